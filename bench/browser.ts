@@ -14,7 +14,9 @@ interface Browser {
 /** The tests' own way to a browser. It has no types, so it is not imported by name. */
 const { BROWSERS, openRemoteSandbox } = (await import(import.meta.resolve("../test/web/sandbox/remote.ts"))) as {
   readonly BROWSERS: readonly Browser[];
-  openRemoteSandbox(browser: Browser): Promise<Sandbox & { call(method: string, args: unknown[]): Promise<unknown> }>;
+  readonly openRemoteSandbox: (
+    browser: Browser,
+  ) => Promise<Sandbox & { call(method: string, args: unknown[]): Promise<unknown> }>;
 };
 
 const WARMING_EDITS = 4;

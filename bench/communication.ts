@@ -39,6 +39,15 @@ const NATIVE = "./solution <to0 >from0 & ./solution <to1 >from1 & ./native from0
 
 const folder = await mkdtemp(path.join(tmpdir(), "dikast-bench-"));
 const sandbox = await createWasmSandbox();
+
+const timed = async (run: () => Promise<boolean>): Promise<number> => {
+  const startMs = performance.now();
+  if (!(await run())) throw new Error("the manager did not accept");
+  return performance.now() - startMs;
+};
+
+const row = (name: string, times: readonly number[]): string =>
+  `${name}: median ${median(times).toFixed(0)} ms (${times.map((ms) => ms.toFixed(0)).join(", ")})`;
 try {
   await writeTree(folder, {
     "problem.yaml":
@@ -54,11 +63,6 @@ try {
   shell("mkfifo to0 from0 to1 from1");
   const sources = [{ name: "solution.cpp", bytes: Buffer.from(SOLUTION) }];
   const task = { language: "cpp", sources, problem, packageDirectory: directory, tests: "all" } as const;
-  const timed = async (run: () => Promise<boolean>): Promise<number> => {
-    const startMs = performance.now();
-    if (!(await run())) throw new Error("the manager did not accept");
-    return performance.now() - startMs;
-  };
   const judged = async (): Promise<boolean> => (await sandbox.judge(task)).verdict === "AC";
   // This compiles the programs and starts the threads.
   await timed(judged);
@@ -67,8 +71,6 @@ try {
     ours.push(await timed(judged));
     native.push(await timed(async () => shell(NATIVE) === "1\n"));
   }
-  const row = (name: string, times: readonly number[]): string =>
-    `${name}: median ${median(times).toFixed(0)} ms (${times.map((ms) => ms.toFixed(0)).join(", ")})`;
   console.log(`${row("sandbox", ours)}\n${row("native", native)}\nratio ${(median(ours) / median(native)).toFixed(2)}`);
 } finally {
   await sandbox.close();

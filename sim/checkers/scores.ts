@@ -76,9 +76,10 @@ function checkBoard(ledger: Ledger, from: number | null, scoring: Scoring): void
   }
 }
 
+const verdictOf = (each: LedgerSubmission) => each.override?.verdict ?? each.verdict?.statement.verdict ?? "JE";
+
 /** The submissions that count: all uploads, or the last program that compiled. */
 function countedOf(kind: ProblemKind, made: readonly LedgerSubmission[]): readonly LedgerSubmission[] {
-  const verdictOf = (each: LedgerSubmission) => each.override?.verdict ?? each.verdict?.statement.verdict ?? "JE";
   return kind.startsWith("answers") ? made : made.filter((each) => !["CE", "JE"].includes(verdictOf(each))).slice(-1);
 }
 

@@ -10,7 +10,6 @@ import {
   isRegistered,
   mayRead,
   type Notice,
-  type ParticipantCommand,
   type ParticipantConfig,
   type ParticipantEvent,
   participantRestoring,

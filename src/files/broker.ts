@@ -149,6 +149,11 @@ function readThroughBroker(file: string, at: number, length: number): FilePart {
   }
 }
 
+const refusal = (error: NodeJS.ErrnoException): FilePart => ({
+  sizeBytes: -1,
+  bytes: Buffer.from(error.code ?? "EIO"),
+});
+
 /** Answers a confined process, which may be hostile. A malformed request closes the socket. */
 export function serveFiles(socket: Duplex, mayRead: (file: string) => boolean): void {
   let pending: Buffer = Buffer.alloc(0);
@@ -164,10 +169,6 @@ export function serveFiles(socket: Duplex, mayRead: (file: string) => boolean): 
     pending = Buffer.alloc(0);
     if (requests === undefined) return void socket.destroy();
     isAnswering = true;
-    const refusal = (error: NodeJS.ErrnoException): FilePart => ({
-      sizeBytes: -1,
-      bytes: Buffer.from(error.code ?? "EIO"),
-    });
     void Promise.all(requests.map((request) => answer(mayRead, ...request).catch(refusal))).then((parts) => {
       isAnswering = false;
       socket.cork();
@@ -183,12 +184,13 @@ export function serveFiles(socket: Duplex, mayRead: (file: string) => boolean): 
   });
 }
 
+const isCount = (value: number): boolean => Number.isSafeInteger(value) && value >= 0;
+
 function parseRequests(bytes: Buffer): readonly Request[] | undefined {
   try {
     const requests = (JSON.parse(bytes.toString()) as Request[]).map(
       ([file, at, length]): Request => [file, at, length],
     );
-    const isCount = (value: number): boolean => Number.isSafeInteger(value) && value >= 0;
     const isValid = requests.every(([file, at, length]) => typeof file === "string" && isCount(at) && isCount(length));
     const total = requests.reduce((sum, [, , length]) => sum + length, 0);
     return isValid && requests.length <= BATCH_FILES && total <= REPLY_BYTES_MAX ? requests : undefined;

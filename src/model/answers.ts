@@ -83,10 +83,11 @@ export function matchAnswers(
   return { answers: new Map(answers), leftOut };
 }
 
+const loose = (name: string): string =>
+  name.replace(/^(?:output|out|answer)[_.-]?(?=.)/, "").replaceAll(/(^|\D)0+(?=\d)/g, "$1");
+
 /** `03.out`, `3.txt`, `03.in.out` and CMS's `output_003.txt` all answer the test `03`, unless that is ambiguous. */
 function testFinder(tests: readonly string[]): (path: string) => string | undefined {
-  const loose = (name: string): string =>
-    name.replace(/^(?:output|out|answer)[_.-]?(?=.)/, "").replaceAll(/(^|\D)0+(?=\d)/g, "$1");
   const exact = new Map(tests.map((test) => [test.toLowerCase(), test]));
   const similar = new Map<string, string | undefined>();
   for (const [name, test] of exact) similar.set(loose(name), similar.has(loose(name)) ? undefined : test);

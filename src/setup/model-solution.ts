@@ -51,6 +51,8 @@ export function generatorFileName({ language }: ModelSolution): string {
   return `${language === "java" ? "Main" : "generator"}.${LANGUAGE_TABLE[language].extensions[0]}`;
 }
 
+const refuse = (reason: string): SetupError => new SetupError("DIKAST_GENERATOR", reason);
+
 /** What the generator prints for the arguments in `line`. @throws SetupError */
 export async function generatedInput(
   generator: ModelSolution,
@@ -58,7 +60,6 @@ export async function generatedInput(
   sandbox: () => Promise<Sandbox>,
 ): Promise<string> {
   const path = "the generator";
-  const refuse = (reason: string): SetupError => new SetupError("DIKAST_GENERATOR", reason);
   const sources = [{ name: generatorFileName(generator), bytes: Buffer.from(generator.source) }];
   const program = { path, language: generator.language, sources };
   try {

@@ -58,15 +58,16 @@ test("zip: a cut or changed archive never yields other content", () => {
     }
 });
 
+const match = (tests, names, bytesMax = 9) => {
+  const found = matchAnswers(
+    tests,
+    [{ name: "all.zip", bytes: zipped(Object.fromEntries(names.map((name) => [name, "12"]))) }],
+    bytesMax,
+  );
+  return found.type ?? [...[...found.answers].map(([id, { name }]) => `${id}=${name}`), ...found.leftOut].join(" ");
+};
+
 test("answers: files find their tests by name", () => {
-  const match = (tests, names, bytesMax = 9) => {
-    const found = matchAnswers(
-      tests,
-      [{ name: "all.zip", bytes: zipped(Object.fromEntries(names.map((name) => [name, "12"]))) }],
-      bytesMax,
-    );
-    return found.type ?? [...[...found.answers].map(([id, { name }]) => `${id}=${name}`), ...found.leftOut].join(" ");
-  };
   assert.equal(
     match(["01", "02", "10"], ["out\\10.OUT", "output_1.txt", "02.in.out"]),
     "01=output_1.txt 02=02.in.out 10=out/10.OUT",

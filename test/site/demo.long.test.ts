@@ -90,7 +90,7 @@ for (const { name, skip, start: startDriver } of browsers)
       "all are judged",
       `document.querySelectorAll(".row-link").length === 27 && !document.querySelector("main .tone-pending")`,
     );
-    await driver.evaluate(`void (indexedDB.open("dikast-practice/${contest}").onsuccess = ({ target }) =>
+    await driver.evaluate(`void (indexedDB.open("dikast-practice/${String(contest)}").onsuccess = ({ target }) =>
       (target.result.transaction("texts").objectStore("texts").getAll().onsuccess = (read) =>
         (window.results = read.target.result.map((text) => JSON.parse(text).result))))`);
     await until("the results are read", "window.results");

@@ -34,7 +34,10 @@ for (const commit of RELEASED_COMMITS)
   test(`site: the archive of ${commit}: every submission has valid signatures`, async (t) => {
     const { site, evidence } = await released(t, commit).publish({});
     assert.deepEqual(site.record.teams.map(({ displayName }) => displayName).toSorted(), ["Ada", "Bob", "Cleo"]);
-    assert.deepEqual(evidence.map(checkSignatures), Array(4).fill({ source: "valid", result: "valid", judges: 2 }));
+    assert.deepEqual(
+      evidence.map(checkSignatures),
+      Array.from({ length: 4 }, () => ({ source: "valid", result: "valid", judges: 2 })),
+    );
   });
 
 test("site: a changed source, scoreboard or vote: the check fails", async (t) => {
@@ -65,7 +68,10 @@ test("site: replaced names: no name, key or address is left, even in the signed 
     site.record.submissions.map(({ submitter }) => teams.has(submitter)),
     [true, true, true, true],
   );
-  assert.deepEqual(evidence.map(checkSignatures), Array(4).fill({ source: "absent", result: "absent", judges: 0 }));
+  assert.deepEqual(
+    evidence.map(checkSignatures),
+    Array.from({ length: 4 }, () => ({ source: "absent", result: "absent", judges: 0 })),
+  );
 });
 
 test("site: the choice of sources, and a contest that still runs", async (t) => {

@@ -53,12 +53,12 @@ for (const level of ["all", "organizers"])
     );
     assert.partialDeepStrictEqual(
       open.evidence.map(checkSignatures),
-      Array(2).fill({ source: "valid", result: "valid" }),
+      Array.from({ length: 2 }, () => ({ source: "valid", result: "valid" })),
     );
     if (level === "all") return;
     const anonymous = await publish({ isAnonymous: true });
     assert.deepEqual(
       anonymous.evidence.map(checkSignatures),
-      Array(2).fill({ source: "absent", result: "valid", judges: 1 }),
+      Array.from({ length: 2 }, () => ({ source: "absent", result: "valid", judges: 1 })),
     );
   });

@@ -17,6 +17,7 @@ export class ConfinedWorker {
   constructor(toolchains: Toolchains, script: string) {
     this.script = script;
     this.#toolchains = toolchains;
+    // oxlint-disable-next-line unicorn/prefer-add-event-listener -- assigning also starts the port
     this.#channel.port1.onmessage = ({ data }: MessageEvent<FromWorker>) => {
       if (data.type === "keep") void toolchains.keep(data.key, data.content);
       else this.onMessage(data);

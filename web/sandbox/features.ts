@@ -7,7 +7,7 @@ const PROBES = {
   /** For the meter's model of caches. */
   memories: "05050200000000",
   /** CPython's trampoline tests the types of functions. */
-  typeTests: "010401600000" + "03020100" + "0a0a010800d070fb14001a0b",
+  typeTests: "010401600000030201000a0a010800d070fb14001a0b",
   vectors: "01050160017b00",
 } as const;
 
@@ -22,9 +22,10 @@ const NEEDS: Readonly<Partial<Record<Language, readonly (keyof typeof PROBES)[]>
   go: ["memories"],
 };
 
+const isValid = (feature: keyof typeof PROBES): boolean =>
+  WebAssembly.validate(fromHex(`0061736d01000000${PROBES[feature]}`) as Uint8Array<ArrayBuffer>);
+
 export function isSupported(language: Language): boolean {
   if (typeof WebAssembly === "undefined" || typeof DecompressionStream === "undefined") return false;
-  const isValid = (feature: keyof typeof PROBES): boolean =>
-    WebAssembly.validate(fromHex(`0061736d01000000${PROBES[feature]}`) as Uint8Array<ArrayBuffer>);
   return NEEDS[language]?.every(isValid) ?? false;
 }

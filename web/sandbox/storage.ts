@@ -41,13 +41,13 @@ export class ToolchainStorage {
       const opening = indexedDB.open(DATABASE);
       opening.onupgradeneeded = () => opening.result.createObjectStore(STORE);
       opening.onsuccess = () => resolve(opening.result);
-      opening.onerror = () => reject(opening.error as Error);
+      opening.addEventListener("error", () => reject(opening.error));
     });
     const transaction = (await this.#database).transaction(STORE, mode);
     const request = make(transaction.objectStore(STORE));
     return await new Promise((resolve, reject) => {
       transaction.oncomplete = () => resolve(request.result);
-      transaction.onabort = () => reject(transaction.error as Error);
+      transaction.addEventListener("abort", () => reject(transaction.error));
     });
   }
 }

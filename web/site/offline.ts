@@ -18,10 +18,11 @@ export function keepForOffline(): void {
   );
 }
 
+const keep = async (address: string): Promise<unknown> => await fetch(address).catch(() => undefined);
+
 /** The first visit has loaded some files before the worker existed, so they are requested again through it. */
 function keepEarlierFiles(): void {
   const since = performance.now();
-  const keep = async (address: string): Promise<unknown> => await fetch(address).catch(() => undefined);
   const keepAll = async (entries: PerformanceEntryList): Promise<unknown> => {
     const earlier = entries.filter(({ name, startTime }) => startTime < since && /\/(?:assets|data)\//.test(name));
     return await Promise.all(earlier.map(async ({ name }) => await keep(name)));

@@ -67,4 +67,5 @@ async function fetchAndKeep(request: Request | string, address: string): Promise
   return response;
 }
 
+// oxlint-disable-next-line unicorn/require-module-specifiers -- this makes the file a module
 export type {};

@@ -34,8 +34,7 @@ surroundings.read = async (directory, name) => {
   if (typeof content === "string") throw new Error(content);
   return content;
 };
-surroundings.keep = (key, content) =>
-  send({ type: "keep", key, content: new Blob([content as Uint8Array<ArrayBuffer>]) });
+surroundings.keep = (key, content) => send({ type: "keep", key, content: new Blob([content]) });
 
 const onRun = (costMax: number): void => send({ type: "running", costMax });
 const runner = new DeepRunner({ ...OPTIONS, onRun });
@@ -63,9 +62,10 @@ async function onCompile(request: CompileRequest, switchesStacks: boolean): Prom
   }
 }
 
+const unpack = (archive: Blob): Promise<ArrayBuffer> =>
+  new Response(archive.stream().pipeThrough(new DecompressionStream("gzip"))).arrayBuffer();
+
 async function install(archives: readonly Blob[], kept: ReadonlyMap<string, Blob>): Promise<void> {
-  const unpack = (archive: Blob): Promise<ArrayBuffer> =>
-    new Response(archive.stream().pipeThrough(new DecompressionStream("gzip"))).arrayBuffer();
   for (const archive of await Promise.all(archives.map(unpack)))
     for (const [name, bytes] of decodeArchive(archive)) surroundings.files.set(name, bytes);
   for (const [key, content] of kept) surroundings.files.set(key, new Uint8Array(await content.arrayBuffer()));
@@ -88,6 +88,7 @@ async function onMessage(message: ToWorker): Promise<void> {
 Object.assign(globalThis, {
   onmessage({ ports: [given] }: { readonly ports: readonly [Port] }): void {
     port = given;
+    // oxlint-disable-next-line unicorn/prefer-add-event-listener -- assigning also starts the port
     port.onmessage = ({ data }) => {
       onMessage(data).catch((error: unknown) => send({ type: "guard", reason: String(error) }));
     };

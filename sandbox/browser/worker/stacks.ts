@@ -52,7 +52,7 @@ let instances: WeakRef<WebAssembly.Instance>[] = [];
 export interface Judgement<T> {
   /** Whether the result would show a trap's message or place. */
   needsTrap(result: T): boolean;
-  hasOverflowed(result: T): boolean;
+  readonly hasOverflowed: (result: T) => boolean;
 }
 
 type Tried<T> =
@@ -115,19 +115,20 @@ function resetRoom({ exports }: WebAssembly.Instance): void {
   (exports[ROOM] as WebAssembly.Global).value = OWN_ROOM_BYTES;
 }
 
+const refusal = (error: unknown): RangeError => new RangeError(`this browser cannot run the program: ${String(error)}`);
+
 /**
  * Call this once, before any engine is made. It also keeps a browser's shortcomings from becoming verdicts: our
  * compilers make only valid modules, so one that this browser refuses or cannot instantiate means that it abstains.
  */
 export function adaptWebAssembly(): void {
-  const refusal = (error: unknown): RangeError =>
-    new RangeError(`this browser cannot run the program: ${String(error)}`);
   Object.assign(WebAssembly, {
     validate(bytes: Uint8Array<ArrayBuffer>): boolean {
       if (!validate(bytes)) throw refusal("it lacks a feature of WebAssembly");
       return true;
     },
     Module: class extends Module {
+      // oxlint-disable-next-line constructor-super -- the other path throws
       constructor(bytes: Uint8Array<ArrayBuffer>) {
         try {
           super(attempt === undefined ? bytes : (switchingModule(bytes) as Uint8Array<ArrayBuffer>));
@@ -163,7 +164,7 @@ function createSwitcher(): WebAssembly.Exports {
     try {
       ended = run(callee);
     } catch (error) {
-      ended = Promise.reject(error as Error);
+      ended = Promise.reject(error);
     }
     current.stacks -= 1;
     if (state.value !== 0) return;
@@ -177,6 +178,9 @@ function createSwitcher(): WebAssembly.Exports {
   const state = exports["state"] as WebAssembly.Global;
   return exports;
 }
+
+const fromHex = (hex: string): Buffer => Buffer.from(hex.replaceAll(" ", ""), "hex");
+const text = (name: string): string => Buffer.from([name.length, ...Buffer.from(name)]).toString("hex");
 
 /**
  * ```wat
@@ -202,22 +206,20 @@ function createSwitcher(): WebAssembly.Exports {
  * ```
  */
 function switcherModule(): Uint8Array<ArrayBuffer> {
-  const bytes = (hex: string): Buffer => Buffer.from(hex.replaceAll(" ", ""), "hex");
-  const text = (name: string): string => Buffer.from([name.length, ...Buffer.from(name)]).toString("hex");
   const code = new Writer();
   code.u32(3);
-  code.block(bytes("00 4100 2000 2600 0269 1f40 01 0300 4100 110100 0b 4101 2400 0f 0b 2401 4102 2400 0b"));
-  code.block(bytes("01 017f 2000 1000 2300 2101 4100 2400 2001 45 0440 00 0b 2001 4102 46 0440 2301 0a 0b 0b"));
-  code.block(bytes("00 2302 0b"));
+  code.block(fromHex("00 4100 2000 2600 0269 1f40 01 0300 4100 110100 0b 4101 2400 0f 0b 2401 4102 2400 0b"));
+  code.block(fromHex("01 017f 2000 1000 2300 2101 4100 2400 2001 45 0440 00 0b 2001 4102 46 0440 2301 0a 0b 0b"));
+  code.block(fromHex("00 2302 0b"));
   const out = new Writer();
-  out.raw(bytes("0061736d 01000000"));
-  out.section(SECTION.type, bytes("03 60017000 600000 6000017f"));
-  out.section(SECTION.import, bytes(`01 ${text("host")} ${text("enter")} 0000`));
-  out.section(SECTION.function, bytes("03 00 00 02"));
-  out.section(SECTION.table, bytes("01 700001"));
-  out.section(SECTION.global, bytes("03 7f01 4100 0b 6901 d069 0b 7f01 4100 0b"));
+  out.raw(fromHex("0061736d 01000000"));
+  out.section(SECTION.type, fromHex("03 60017000 600000 6000017f"));
+  out.section(SECTION.import, fromHex(`01 ${text("host")} ${text("enter")} 0000`));
+  out.section(SECTION.function, fromHex("03 00 00 02"));
+  out.section(SECTION.table, fromHex("01 700001"));
+  out.section(SECTION.global, fromHex("03 7f01 4100 0b 6901 d069 0b 7f01 4100 0b"));
   const globals = `${text("state")} 0300 ${text("roomBytes")} 0302`;
-  out.section(SECTION.export, bytes(`05 ${globals} ${text("run")} 0001 ${text("switch")} 0002 ${text("room")} 0003`));
+  out.section(SECTION.export, fromHex(`05 ${globals} ${text("run")} 0001 ${text("switch")} 0002 ${text("room")} 0003`));
   out.section(SECTION.code, code.view());
   return out.finish() as Uint8Array<ArrayBuffer>;
 }

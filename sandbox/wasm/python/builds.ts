@@ -59,12 +59,10 @@ export const PLAIN_BUILD: PythonBuild = {
   version: "3",
   exports: ["_PyRuntime", "_PyEM_EMSCRIPTEN_TRAMPOLINE_OFFSET"],
   patch: (wasm) => wasm,
-  connect: (instance) =>
-    void installTrampoline(
-      instance.exports["memory"] as WebAssembly.Memory,
-      tableOf(instance),
-      tableOf(instance).grow(1),
-    ),
+  connect: (instance) => {
+    installTrampoline(instance.exports["memory"] as WebAssembly.Memory, tableOf(instance), tableOf(instance).grow(1));
+    return undefined;
+  },
   prepare: (interpreter) => {
     const offset = interpreter.guest.u32(interpreter.address("_PyEM_EMSCRIPTEN_TRAMPOLINE_OFFSET"));
     interpreter.guest.setU32(interpreter.address("_PyRuntime") + offset, tableOf(interpreter.instance).length - 1);

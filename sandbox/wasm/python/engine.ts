@@ -14,7 +14,6 @@ import { restoreSnapshot } from "../interpreter/snapshot.ts";
 import { ENVIRONMENT, type PreparedPython, preparePython } from "./boot.ts";
 import { PAGE_BYTES } from "../wasi/index.ts";
 import { COMPILING_BUILD, PLAIN_BUILD, type PythonBuild } from "./builds.ts";
-import type { Known } from "./compiler/known.ts";
 import { type Compiling, Session } from "./compiler/session.ts";
 import { FileSystem } from "./file-system.ts";
 import { Interpreter } from "./interpreter.ts";
@@ -239,14 +238,7 @@ class Execution {
     // A profile needs to hear of every line, so its run is only interpreted.
     const { machine } = interpreter;
     if (machine !== undefined && profile === undefined && compiling !== "never")
-      machine.session = new Session(
-        machine,
-        interpreter.guest,
-        snapshot.state as Known,
-        ledger(),
-        compiling,
-        stackPointer,
-      );
+      machine.session = new Session(machine, interpreter.guest, snapshot.state, ledger(), compiling, stackPointer);
     const status = ledger().settle((): RunStatus => {
       if (profile !== undefined) {
         interpreter.interceptSeeks((descriptor, offset) => profile.onSeek(descriptor, offset));

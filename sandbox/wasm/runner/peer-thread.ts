@@ -19,9 +19,10 @@ function carryOut(job: PeerJob): PeerReply {
   }
 }
 
+const send = (message: PartyMessage): void => parentPort?.postMessage(message);
+
 /** Runs one program of a communication task. If it throws, the thread ends and its owner stops the others. */
 function takePart({ job, packs, turn }: PartyStart): void {
-  const send = (message: PartyMessage): void => parentPort?.postMessage(message);
   engines.usePacks(packs);
   const network = new PipeNetwork(job.buffer, job.run.rules.instances, job.party);
   const turns = new ThreadTurns(network, turn, job.party);

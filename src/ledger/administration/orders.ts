@@ -2,7 +2,6 @@
 import {
   elapsedMs,
   forget,
-  instantOf,
   isOverForAll,
   isPaused,
   setTeams,

@@ -21,6 +21,8 @@ const lastOf = (made) => made.findLast((each) => verdictOf(each) !== "CE");
 const rightAnswers = ({ hasRightTests }, { program, variant }) =>
   program === "AC" ? [variant !== 1 && hasRightTests, variant !== 0] : [false, false];
 
+const valueIn = (last) => (last?.override === undefined && last?.judged === "AC" ? valueOf(last) : 0);
+
 /**
  * `request` is what a pupil sends for a program that is meant to get a verdict, in one of three variants. `judge` is
  * its verdict with the present tests. `cell` is a pupil's result, from the pupil's submissions and everyone's.
@@ -80,7 +82,6 @@ export const KINDS = {
       withSource(each.program === "AC" ? `# @FAKE@ print ${valueOf(each)}\n` : SOURCES[each.program], salt),
     judge: (_contest, { program }) => program,
     cell: (made, all) => {
-      const valueIn = (last) => (last?.override === undefined && last?.judged === "AC" ? valueOf(last) : 0);
       const last = lastOf(made);
       const best = Math.max(1, ...all.map((each) => valueIn(lastOf(each))));
       return {

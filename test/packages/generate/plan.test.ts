@@ -59,12 +59,13 @@ test("generators.yaml: faults are named", () => {
     assert.throws(() => plan(text), message);
 });
 
+const isRewritten = (body) => {
+  const source = `#define rep(i, a, b) for (int i = a; i < b; i++)\nmt19937 rng;\nint draw() { return rng(); }\nint main() { ${body} }`;
+  const program = { path: "g.cpp", language: "cpp", sources: [{ name: "g.cpp", bytes: Buffer.from(source) }] };
+  return withGccArgumentOrder(program) !== program.sources;
+};
+
 test("generators: only calls in which several arguments draw numbers are rewritten", () => {
-  const isRewritten = (body) => {
-    const source = `#define rep(i, a, b) for (int i = a; i < b; i++)\nmt19937 rng;\nint draw() { return rng(); }\nint main() { ${body} }`;
-    const program = { path: "g.cpp", language: "cpp", sources: [{ name: "g.cpp", bytes: Buffer.from(source) }] };
-    return withGccArgumentOrder(program) !== program.sources;
-  };
   for (const body of ["f(draw(), draw());", "pair<int, int> p(rand(), a[rng() % 3]);"])
     assert.ok(isRewritten(body), body);
   for (const body of [

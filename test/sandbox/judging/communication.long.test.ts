@@ -66,15 +66,7 @@ test("communication: the manager's score counts, unless an instance fails or the
   );
 });
 
-test("communication: named pipes carry more than they hold, and a checker judges the manager's output", async (t) => {
-  const manager = `import sys
-to, source = open(sys.argv[2], "w"), open(sys.argv[1])
-print("x" * 300000, input(), file=to, flush=True)
-print(source.readline().strip("y \\n"))
-`;
-  const checker = "import sys\nsys.exit(42 if sys.stdin.read() == open(sys.argv[2]).read() else 43)";
-  const judge = await judgeOf(t, "{io: pipes}", { "manager/m.py": manager, "output_validator/check.py": checker });
-  const solution = (more, then = "") => String.raw`#include <cstdio>
+const solution = (more, then = "") => String.raw`#include <cstdio>
 int main(int, char** argv) {
     FILE *in = fopen(argv[1], "r"), *out = fopen(argv[2], "w");
     int n;
@@ -84,6 +76,15 @@ int main(int, char** argv) {
     fprintf(out, " %d\n", n + ${more});
     ${then}
 }`;
+
+test("communication: named pipes carry more than they hold, and a checker judges the manager's output", async (t) => {
+  const manager = `import sys
+to, source = open(sys.argv[2], "w"), open(sys.argv[1])
+print("x" * 300000, input(), file=to, flush=True)
+print(source.readline().strip("y \\n"))
+`;
+  const checker = "import sys\nsys.exit(42 if sys.stdin.read() == open(sys.argv[2]).read() else 43)";
+  const judge = await judgeOf(t, "{io: pipes}", { "manager/m.py": manager, "output_validator/check.py": checker });
   assert.equal((await judge(solution(2), { language: "cpp" })).verdict, "AC");
   const python =
     "import sys\nsource, to = open(sys.argv[1]), open(sys.argv[2], 'w')\nsource.readline()\nprint(1, file=to)\n";

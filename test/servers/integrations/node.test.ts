@@ -67,6 +67,7 @@ test("integrations on real nodes: a script submits, and the feed reports it and 
     return ((await response.json()) as { readonly id: string }).id;
   };
   await eventually("the tests are counted before anything is judged", async () => {
+    // oxlint-disable-next-line unicorn/consistent-function-scoping -- it uses variables of the test
     const read = async (address: string) => await (await fetch(`${one.server.url}api/${address}`, { headers })).json();
     const [{ id: contestId }] = await read("contests");
     return (await read(`contests/${contestId}/problems`))[0]?.test_data_count === 1;

@@ -6,7 +6,7 @@ import { decode, encode } from "./wire.ts";
 const socket = new WebSocket(`ws://${location.host}/`);
 const send = (message) => socket.send(encode(message));
 const readFile = async (directory, name) => {
-  const response = await fetch(`file?${new URLSearchParams({ directory, name })}`);
+  const response = await fetch(`file?${new URLSearchParams({ directory, name }).toString()}`);
   if (!response.ok) throw new Error("no such file");
   return new Uint8Array(await response.arrayBuffer());
 };
@@ -28,6 +28,7 @@ const OWN_CALLS = {
   },
 };
 
+// oxlint-disable-next-line unicorn/prefer-add-event-listener -- there is only this listener
 socket.onmessage = async ({ data }) => {
   const { id, method, args, reports } = decode(data);
   if (method === "abort") return running.get(id).abort();

@@ -56,6 +56,7 @@ export async function openRemoteSandbox(browser) {
   const cleanups = [];
   /** `tamper` may change a response, or throw to refuse it. */
   const site = { requests: [], tamper: (_name, content) => content };
+  // oxlint-disable-next-line typescript/no-misused-promises -- a rejection fails the test
   const server = createServer(async ({ url }, response) => {
     site.requests.push(url);
     try {

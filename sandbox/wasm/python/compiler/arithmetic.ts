@@ -241,6 +241,8 @@ const binaryOperation: Translation = (e, operand) => {
   e.finish(2, owned(object));
 };
 
+const isInterned = (text: Code): Code => i32.ne(i32.and(i32.load(text, STRING.state), 3), 0);
+
 /** Compares the top two values without running Python code, if what was seen allows it. */
 export function comparison(e: Emitter, name: Comparison): Code | undefined {
   const [left, right] = [seenAt(e, 1), seenAt(e, 0)];
@@ -258,7 +260,6 @@ export function comparison(e: Emitter, name: Comparison): Code | undefined {
     if (isOnly(both, INTEGRAL | FLOATS)) return f64[name](floatAt(e, 1, true), floatAt(e, 0, true));
     if (both === SEEN.str && (name === "eq" || name === "ne")) {
       const [a, b] = [objectAt(e, 1, TYPE.str), objectAt(e, 0, TYPE.str)];
-      const isInterned = (text: Code): Code => i32.ne(i32.and(i32.load(text, STRING.state), 3), 0);
       const isEqual = either(all(isInterned(a), isInterned(b)), i32.eq(a, b), cpython._PyUnicode_Equal(a, b), I32);
       return name === "eq" ? isEqual : i32.eqz(isEqual);
     }

@@ -59,13 +59,14 @@ function mergedRegister(a: Register | undefined, b: Register | undefined): Regis
   };
 }
 
+const describe = (value: Value): string =>
+  value.kind === "object"
+    ? [value.isOwned, value.type, value.constant, value.source?.id].join()
+    : value.kind === "int"
+      ? `${value.bits} ${value.isScattered}`
+      : `${value.kind} ${value.kind === "slot" ? value.type : ""}`;
+
 function keyOf({ stack, registers }: State): string {
-  const describe = (value: Value): string =>
-    value.kind === "object"
-      ? [value.isOwned, value.type, value.constant, value.source?.id].join()
-      : value.kind === "int"
-        ? `${value.bits} ${value.isScattered}`
-        : `${value.kind} ${value.kind === "slot" ? value.type : ""}`;
   const variables = Array.from(
     registers,
     ([{ id }, each]) => `${id} ${describe(each.value)} ${each.isDirty} ${each.isCertain}`,

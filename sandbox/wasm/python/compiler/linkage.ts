@@ -136,12 +136,13 @@ export interface FunctionCode {
 /** All imports come from a module of this name. */
 export const IMPORT_MODULE = "python";
 
+const vector = (items: readonly Code[]): Code => [leb(items.length), items];
+
 /** @param firstEntry where the functions go in the table. */
 export function writeModule(functions: readonly FunctionCode[], firstEntry: number): Uint8Array {
   const out = new Writer();
   const section = (id: number, items: readonly Code[]): void =>
     out.section(id, encode([leb(items.length), items]).view());
-  const vector = (items: readonly Code[]): Code => [leb(items.length), items];
   const name = (text: string): Code => vector([...new TextEncoder().encode(text)]);
   const types = (letters: string): Code => vector(Array.from(letters, (letter) => VALUE_TYPES[letter]!));
   const indexed = functions.map((each, i) => ({ ...each, index: leb(IMPORTED_NAMES.length + i) }));

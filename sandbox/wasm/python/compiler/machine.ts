@@ -43,6 +43,9 @@ export function writeUnit(unit: FunctionCode, entry: number): Uint8Array {
 let runtime: WebAssembly.Module | undefined;
 const modules = new Map<string, WebAssembly.Module>();
 
+const global = (value: "i32" | "i64"): WebAssembly.Global =>
+  new WebAssembly.Global({ value, mutable: true }, value === "i64" ? 2n ** 62n : 0);
+
 export class Machine {
   /** Without a session, nothing is compiled. */
   session: HostCalls | undefined;
@@ -51,8 +54,6 @@ export class Machine {
   #entriesUsed = 0;
 
   constructor({ exports }: WebAssembly.Instance) {
-    const global = (value: "i32" | "i64"): WebAssembly.Global =>
-      new WebAssembly.Global({ value, mutable: true }, value === "i64" ? 2n ** 62n : 0);
     const calls: HostCalls = {
       hot: (a, b, c) => this.session?.hot(a, b, c),
       record: (a, b, c) => this.session?.record(a, b, c),

@@ -106,14 +106,17 @@ const forever = (...body: readonly ((again: symbol) => Code)[]): Code => {
   return [openLoop(again), body.map((each) => each(again)), br(again), END, UNREACHABLE];
 };
 
+const orderOf = (lt: Code, gt: Code): Code => i32.sub(gt, lt);
+
+const asFloat = (object: Code): Code =>
+  either(hasType(object, TYPE.float), f64.load(object, FLOAT.value), f64.convert(compactValue(object)), F64);
+
+const isExactFloat = (object: Code): Code =>
+  any(hasType(object, TYPE.float), all(hasType(object, TYPE.int), isCompact(object)));
+
 export const CONTAINERS = {
   /** Orders numbers, strings and flat tuples of them: -1, 0, 1 or `UNKNOWN`. */
   compare: define("iiiiilldd", (a, b, type, index, count, x, y, left, right, p, q) => {
-    const order = (lt: Code, gt: Code): Code => i32.sub(gt, lt);
-    const asFloat = (object: Code): Code =>
-      either(hasType(object, TYPE.float), f64.load(object, FLOAT.value), f64.convert(compactValue(object)), F64);
-    const isExactFloat = (object: Code): Code =>
-      any(hasType(object, TYPE.float), all(hasType(object, TYPE.int), isCompact(object)));
     return [
       set(type, loadScattered(a, OBJECT.type)),
       when(
@@ -128,7 +131,7 @@ export const CONTAINERS = {
             when(i32.ne(x, y), rarely(hasType(x, TYPE.tuple), unknown), when(tee(type, own.compare(x, y)), ret(type))),
             set(index, i32.add(index, 1)),
           ),
-          ret(order(i32.lt(sizeOf(a), sizeOf(b)), i32.gt(sizeOf(a), sizeOf(b)))),
+          ret(orderOf(i32.lt(sizeOf(a), sizeOf(b)), i32.gt(sizeOf(a), sizeOf(b)))),
         ),
         when(
           i32.eq(type, TYPE.int),
@@ -141,7 +144,7 @@ export const CONTAINERS = {
             ),
             ret(i32.of(0)),
           ),
-          ret(order(i64.lt(left, right), i64.gt(left, right))),
+          ret(orderOf(i64.lt(left, right), i64.gt(left, right))),
         ),
         when(i32.eq(type, TYPE.str), ret(cpython.PyUnicode_Compare(a, b))),
       ),
@@ -149,7 +152,7 @@ export const CONTAINERS = {
       set(p, asFloat(a)),
       set(q, asFloat(b)),
       rarely(any(f64.ne(p, p), f64.ne(q, q)), unknown),
-      order(f64.lt(p, q), f64.gt(p, q)),
+      orderOf(f64.lt(p, q), f64.gt(p, q)),
     ];
   }),
 
