@@ -1,4 +1,4 @@
-/** A guest with the new kinds of problem, in a browser. `SHOTS=DIR` saves pictures. */
+/** A guest and the jury with the new kinds of problem, in a browser. `SHOTS=DIR` saves pictures. */
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
@@ -10,6 +10,7 @@ import { enter, newPage, write } from "../../web/guests/actions.ts";
 import { bundledCommand } from "../bundle.ts";
 import { command, contestFolder, freePort, Machine, programOf, until, WAIT_MS } from "../machine.ts";
 import { KINDS } from "../model/kinds.ts";
+import { pointsOf } from "./contest.ts";
 
 /** 6.9 MB of numbers in an order that compresses to 3 MB. */
 function largeAnswer() {
@@ -19,13 +20,6 @@ function largeAnswer() {
     [numbers[at], numbers[state % (at + 1)]] = [numbers[state % (at + 1)], numbers[at]];
   }
   return `${numbers.join(" ")}\n`;
-}
-
-/** A team's points for each problem, to two decimals. */
-function pointsOf({ rows }, name) {
-  return rows
-    .find(({ displayName }) => displayName === name)
-    .cells.map(({ pointsMicros }) => Math.round(pointsMicros / 10_000) / 100);
 }
 
 /** One of the model-based test's problems, under another name. */
@@ -142,5 +136,17 @@ test("answers, values and exact times in the page, at a secret level", { skip: N
     await see(page, "Output only", "problems");
     await go("Rules");
     await see(page, "your value ÷ the highest value of any team", "rules");
+  });
+
+  await t.test("the jury sees the answers and each test", async () => {
+    const { origin, pathname } = new URL(sage.pageOf(contest));
+    const { submission } = (await run(sage, "jury", "--problem", "A")).find(
+      (line) => line.submission.scoreMicros > 50e6,
+    ).submission;
+    await page.goto(sage.pageOf(contest));
+    await see(page, "Dashboard");
+    await page.goto(`${origin}${pathname}submissions/${submission}`);
+    await see(page, "3.out");
+    await see(page, "secret/2", "jury");
   });
 });

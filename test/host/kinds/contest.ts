@@ -1,0 +1,105 @@
+/** A contest with one problem of each kind, on real processes that share one real sandbox. */
+import path from "node:path";
+import { createContest, readExample } from "../../../src/packages/template/index.ts";
+import { start } from "../../support/command.ts";
+import { temporaryDirectory } from "../../support/directories.ts";
+import { eventually } from "../../support/eventually.ts";
+import { writeTree } from "../../support/trees.ts";
+import { bundledCommand } from "../bundle.ts";
+import { command, Machine, until, WAIT_MS } from "../machine.ts";
+import { ask } from "../../support/ask-page.ts";
+
+const ROOT = path.resolve(import.meta.dirname, "../../..");
+const EXAMPLES = path.join(ROOT, "examples/kinds");
+
+/** The problems are A output-only, B optimization, C fastest and D communication. */
+export async function startContest(t, { settings, names, options = {} }) {
+  const [directory, main] = [await temporaryDirectory(t), await bundledCommand(t)];
+  const folder = path.join(directory, "contest");
+  await createContest(folder, await readExample(EXAMPLES, "all"));
+  await writeTree(folder, {
+    "contest.yaml": `name: Every kind\nduration: 1h\nproblems: [output-only, optimization, fastest, communication]\nfinal_tests: [final]\ntie_break: time\nchecks_percent: 0\n${settings}`,
+  });
+  const socket = path.join(directory, "evaluator.sock");
+  const evaluator = start([socket, "2"], {}, 900_000, [], path.join(ROOT, "bin/demo/evaluator.ts"));
+  const [reader, sage, ...nodes] = ["reader", "sage", ...names].map((name) =>
+    Object.assign(new Machine(path.join(directory, name), main), { name }),
+  );
+  const stop = async () => {
+    await Promise.all([reader, sage, ...nodes].map(async (each) => await each.kill()));
+    evaluator.process.stdin.end();
+    await evaluator.ended;
+  };
+  t.after(stop);
+  await eventually("the evaluator is ready", () => evaluator.stdout().includes("ready"), WAIT_MS);
+  const shared = ["--sandbox", "wasm", "--evaluator", socket];
+  const { invite, contest } = await sage.start(["sage", "--contest", folder, ...shared, ...(options.sage ?? [])]);
+  await Promise.all(
+    nodes.map(
+      async (node) =>
+        await node.start([
+          "join",
+          invite,
+          "--name",
+          node.name,
+          "--web",
+          "off",
+          ...shared,
+          ...(options[node.name] ?? []),
+        ]),
+    ),
+  );
+  const run = async (machine, ...args) => await command(machine, ...args, "--contest", contest);
+  await until(
+    "all have registered",
+    async () => (await run(sage, "registration", "list")).at(-1).registrations.length === nodes.length,
+  );
+  const open = async () => {
+    await sage.ask(contest, "open-contest", { inMs: 0 });
+    for (const node of nodes)
+      await until(
+        `${node.name} has the problems`,
+        async () =>
+          (await node.call(contest, "problems")).problems.every(({ state }) => state === "open") &&
+          (await node.call(contest, "status")).status.phase === "running",
+      );
+  };
+  /** Files are relative to the example's `submissions/`. Returns the judged submission. */
+  const submit = async (node, problem, ...files) => {
+    const paths = files.map((file) => path.resolve(EXAMPLES, problem, "submissions", file));
+    const [{ submission }] = await run(node, "submit", ...paths, "--problem", problem);
+    return await until(`${files[0]} is judged`, async () => {
+      const view = (await node.call(contest, "submission", { submission })).submission;
+      return view.verdict !== null && view;
+    });
+  };
+  const board = async (machine, full = false) => (await machine.call(contest, "board", { full })).board;
+  /** `audit` is the promise of the command's end. */
+  const finish = async () => {
+    await until("it is finalized", async () => await run(sage, "contest", "finalize"));
+    const archive = path.join(directory, "kinds.dikast-archive");
+    await until(
+      "the keys are public",
+      async () =>
+        (await sage.call(contest, "status")).status.secrecy.keys === "published" || !settings.includes("evaluators"),
+    );
+    await run(sage, "export", "--archive", archive);
+    return {
+      archive,
+      audit: start(["audit", archive, "--reexecute", "all", "--json"], { DIKAST_SANDBOX: "wasm" }, 600_000).ended,
+    };
+  };
+  /** Returns a function that calls the archive's page. */
+  const browse = async (archive) => {
+    const { address } = await reader.start(["web", archive, ...shared], "page");
+    return async (operation, request = {}) => await ask(address, operation, request);
+  };
+  return { sage, nodes, contest, run, open, submit, board, finish, browse };
+}
+
+/** A team's points for each problem, to two decimals. */
+export function pointsOf({ rows }, name) {
+  return rows
+    .find(({ displayName }) => displayName === name)
+    .cells.map(({ pointsMicros }) => Math.round(pointsMicros / 10_000) / 100);
+}
