@@ -51,6 +51,11 @@ export const EXCLUDED: Readonly<Record<string, string>> = {
   "test/web/sandbox/determinism.long.test.ts": "takes minutes: it starts every compiler in two browsers",
   "test/sim/proving/large-contests.long.test.ts": "takes more than five minutes for a hundred large contests",
   "test/sim/proving/random-worlds.long.test.ts": "takes minutes; .ci/run has a shorter campaign of its own",
+  "test/host/kinds/audit.long.test.ts": "no time within the limit: it compiles five examples on real nodes",
+  "test/host/kinds/page.long.test.ts":
+    "no time within the limit; the model-based test has the same kinds without a browser",
+  "test/site/demo.long.test.ts": "takes minutes to judge the demo's solutions in a browser",
+  "test/site/website.long.test.ts": "no time within the limit: it runs a contest, and then its site in a browser",
   "test/systems/classroom.long.test.ts": "takes minutes under Wine; the same guide runs on Linux",
   "test/systems/installer.long.test.ts": "takes minutes to build and install under Wine",
   "test/systems/linux.long.test.ts": "takes minutes to install Debian and to compile under qemu",
