@@ -1,6 +1,7 @@
 /** Writes a planned site into a folder, and replaces an earlier site there. */
-import { copyFile, lstat, mkdir, readdir, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
+import { copyFile, lstat, mkdir, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import path from "node:path";
+import { move } from "../files/index.ts";
 import { type JudgeProfile, toolchainFiles } from "../../sandbox/index.ts";
 import { supports } from "../model/protocol-versions.ts";
 import type { Language } from "../model/index.ts";
@@ -72,7 +73,7 @@ export async function writeSite(plan: SitePlan, directory: string, options: Writ
     await writeFile(path.join(directory, MARKER), JSON.stringify([...new Set([...earlier, ...entries])]));
     // What is no longer published, such as the names before they were replaced, must not stay behind.
     for (const name of earlier) await rm(path.join(directory, name), { recursive: true, force: true });
-    for (const name of entries) await rename(path.join(staging, name), path.join(directory, name));
+    for (const name of entries) await move(path.join(staging, name), path.join(directory, name));
     await writeFile(path.join(directory, MARKER), JSON.stringify(entries));
     await writeFile(path.join(directory, NO_JEKYLL), "");
     return written;

@@ -136,7 +136,7 @@ for (const [what, bytes] of [
   ["a line that is not valid JSON", Buffer.from("hello\n")],
   ["a line that is not an object", Buffer.from("null\n")],
   ["a request without a number", Buffer.from('{"command":{"type":"status"}}\n')],
-  ["a line without end", Buffer.alloc(3 * 1024 * 1024, 97)],
+  ["a line without end", Buffer.alloc(7 * 1024 * 1024, 97)],
 ] as const) {
   test(`api: ${what}: that connection is closed, others keep working`, async (context) => {
     const { api, directory } = await rig(context);

@@ -40,6 +40,17 @@ function problemOf(kind, id) {
   );
 }
 
+const see = async (where, text, picture) => {
+  await where
+    .getByText(text)
+    .first()
+    .waitFor()
+    .catch(async () => assert.fail(`no ${text} in: ${await where.locator("body").innerText()}`));
+  if (picture && process.env["SHOTS"])
+    await where.screenshot({ path: path.join(process.env["SHOTS"], `${picture}.png`) });
+};
+const file = (name, buffer) => ({ name, mimeType: "text/plain", buffer });
+
 test("answers, values and exact times in the page, at a secret level", { skip: NO_BROWSER }, async (t) => {
   const [directory, main, browser] = await Promise.all([temporaryDirectory(t), bundledCommand(t), startBrowser()]);
   const [sage, ada] = ["sage", "ada"].map((name) => new Machine(path.join(directory, name), main));
@@ -68,27 +79,17 @@ test("answers, values and exact times in the page, at a secret level", { skip: N
   );
   await sage.ask(contest, "open-contest", { inMs: 0 });
   const board = async (machine, full = false) => (await machine.call(contest, "board", { full })).board;
-  const see = async (where, text, picture) => {
-    await where
-      .getByText(text)
-      .first()
-      .waitFor()
-      .catch(async () => assert.fail(`no ${text} in: ${await where.locator("body").innerText()}`));
-    if (picture && process.env["SHOTS"])
-      await where.screenshot({ path: path.join(process.env["SHOTS"], `${picture}.png`) });
-  };
   const go = async (...names) => {
     for (const name of names) await page.getByRole("link", { name, exact: true }).first().click();
   };
   const press = async (name) => await page.getByRole("button", { name, exact: true }).click();
-  const file = (name, buffer) => ({ name, mimeType: "text/plain", buffer });
 
   await t.test("a guest gets the inputs, and answers in two parts, one of 6.9 MB", async () => {
     await go("Problems", "answers");
     const [download] = await Promise.all([page.waitForEvent("download"), press("Download all inputs")]);
     const inputs = zipEntries(await readFile(await download.path()));
     assert.equal(
-      inputs.map(({ name, read }) => `${name} ${Buffer.from(read())}`).join(""),
+      inputs.map(({ name, read }) => `${name} ${Buffer.from(read()).toString()}`).join(""),
       "1.in 20 22\n2.in 3 4\n3.in 1000000\n",
     );
     const utf16 = Buffer.from("\uFEFF42\r\n", "utf16le");

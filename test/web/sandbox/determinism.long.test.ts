@@ -140,7 +140,9 @@ for (const browser of BROWSERS) {
         assert.equal(expected.get(name).verdict, verdict, expected.get(name).compileLog);
         const found = await work(sandbox);
         // WebKit cannot switch stacks, and Firefox has too few of them for an endless recursion in QuickJS.
-        const mayAbstain = isComplete ? browser.name === "Firefox" && name === "DEEP_JAVASCRIPT" : /^DEEP/.test(name);
+        const mayAbstain = isComplete
+          ? browser.name === "Firefox" && name === "DEEP_JAVASCRIPT"
+          : name.startsWith("DEEP");
         if (mayAbstain && found.verdict === "JE") return;
         assert.deepEqual(JSON.parse(encode(found)), JSON.parse(encode(expected.get(name))));
       });
