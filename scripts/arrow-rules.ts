@@ -136,6 +136,7 @@ const RULES: Readonly<Record<string, FolderRule>> = {
     folders: [
       "src/model",
       "src/contest",
+      "src/files",
       "src/ledger",
       "src/packages",
       "src/node",
