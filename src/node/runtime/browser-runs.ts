@@ -3,6 +3,7 @@ import { type JudgeProfile, type ToolchainFiles, toolchainFiles } from "../../..
 import { readPackageFile } from "../../../sandbox/judging/index.ts";
 import type { Language, Problem } from "../../model/index.ts";
 import { PASS_FAIL_SCORING, type TestGroup, testsOf } from "../../model/problem.ts";
+import { needsSecretValidator } from "../test-runs/index.ts";
 import type { ProblemOnDisk } from "./problem-library.ts";
 
 /** Larger samples are left to the host. */
@@ -21,13 +22,14 @@ export interface RunKit {
  */
 export async function runKitOf({ problem: whole, directory }: ProblemOnDisk): Promise<RunKit | undefined> {
   const { grader: _grader, ...problem } = whole;
-  const samples = testsOf(problem.root).filter(({ id }) => id.startsWith("sample/"));
+  // With `interactive_samples: never` and public tests, this node has the interactor, but only in order to judge.
+  const isWithheld = needsSecretValidator(problem);
+  const samples = isWithheld ? [] : testsOf(problem.root).filter(({ id }) => id.startsWith("sample/"));
   const children = samples.map(({ inputValidatorArgs: _args, ...test }) => ({ type: "test", test }) as const);
   const group: TestGroup = { id: "sample", scoring: PASS_FAIL_SCORING, children };
   const names = new Set([
     ...samples.flatMap(({ inputFile, answerFile, extraFiles = [] }) => [inputFile, answerFile, ...extraFiles]),
-    ...("program" in problem.validator ? problem.validator.program.files : []),
-    ...(problem.communication?.checker?.files ?? []),
+    ...(isWithheld ? [] : validatorFilesOf(problem)),
     ...(problem.includes ?? []).flatMap(({ files }) => files),
   ]);
   const files = new Map<string, Uint8Array>();
@@ -41,6 +43,10 @@ export async function runKitOf({ problem: whole, directory }: ProblemOnDisk): Pr
   }
   const root: TestGroup = { id: "", scoring: PASS_FAIL_SCORING, children: [{ type: "group", group }] };
   return { problem: { ...problem, root }, files };
+}
+
+function validatorFilesOf({ validator, communication }: Problem): readonly string[] {
+  return [...("program" in validator ? validator.program.files : []), ...(communication?.checker?.files ?? [])];
 }
 
 /** A failure is remembered this long, so that requests cannot keep the machine busy. */

@@ -5,6 +5,8 @@ import { createWasmSandbox } from "../../../sandbox/index.ts";
 import { ANSWERS, startContest } from "./contest.ts";
 import { snoop } from "./snoop.ts";
 
+process.env["DIKAST_GUESTS_RUN"] = "browser";
+
 const sandbox = await createWasmSandbox({ workers: 1 });
 after(async () => await sandbox.close());
 
@@ -37,10 +39,23 @@ async function samplesAt(contest, name, problem, source) {
   return await contest.network.node(name).tryProgram({ problem, language: "python3", sources, input: null }, hooks);
 }
 
+const secretsIn = (text) =>
+  ["SECRET-CHECKER", "SECRET-INTERACTOR", ANSWERS.a, ANSWERS.b].filter((secret) => text.includes(secret));
+
 async function secretsAt(contest, name) {
   await contest.fetched(name);
-  const { text } = await snoop(contest.network, contest.root, name, contest.received.get(name));
-  return ["SECRET-CHECKER", "SECRET-INTERACTOR", ANSWERS.a, ANSWERS.b].filter((secret) => text.includes(secret));
+  return secretsIn((await snoop(contest.network, contest.root, name, contest.received.get(name))).text);
+}
+
+/** What this host sends to its guests' browsers, so that they can run the samples. */
+async function secretsForGuestsOf(contest, name) {
+  const { forBrowsers } = contest.network.node(name);
+  const kits = await Promise.all(["a", "b"].map((each) => forBrowsers.runKit(each, AbortSignal.timeout(60_000))));
+  return secretsIn(
+    kits
+      .flatMap(({ problem, files }) => [JSON.stringify(problem), ...files.values()].map((part) => Buffer.from(part)))
+      .join(),
+  );
 }
 
 test("secrecy, real sandbox: a checker and an interactor judge, and reach solvers only", async (t) => {
@@ -67,6 +82,7 @@ test("secrecy, real sandbox: a checker and an interactor judge, and reach solver
   assert.deepEqual(await secretsAt(contest, "p2"), []);
   await contest.until("the solver has its keys", () => contest.network.node("p1").state.secrets.keys.size === 4);
   assert.equal((await secretsAt(contest, "p1")).length, 4);
+  for (const host of ["sage", "p1", "p2"]) assert.deepEqual(await secretsForGuestsOf(contest, host), [], host);
 
   await contest.end();
   await contest.order({ type: "finalize" });
@@ -81,6 +97,7 @@ test("secrecy, real sandbox: interactive_samples: always: contestants get the in
   assert.deepEqual([verdict, runs[0].turns.map(({ text }) => text).join("")], ["AC", "1 2\n3\n"]);
   assert.equal((await samplesAt(contest, "p1", "b", NEGATED)).verdict, "WA");
   assert.deepEqual(await secretsAt(contest, "p1"), ["SECRET-INTERACTOR"]);
+  assert.deepEqual(await secretsForGuestsOf(contest, "sage"), ["SECRET-INTERACTOR"]);
 });
 
 test("secrecy, real sandbox: interactive_samples: never: the samples are refused at evaluators: all", async (t) => {
@@ -89,4 +106,5 @@ test("secrecy, real sandbox: interactive_samples: never: the samples are refused
   await assert.rejects(samplesAt(contest, "p1", "b", SUM), { code: "DIKAST_SECRET_INTERACTOR" });
   assert.equal((await samplesAt(contest, "p1", "a", NEGATED)).verdict, "AC");
   assert.equal((await contest.judged("p1", "b", SUM)).verdict, "AC");
+  assert.deepEqual(await secretsForGuestsOf(contest, "p1"), ["SECRET-CHECKER"]);
 });
