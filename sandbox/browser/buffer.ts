@@ -13,4 +13,12 @@ for (const name of ["compare", "copy", "equals", "includes", "indexOf", "lastInd
   };
 }
 
+// The package's own would first copy both, which can be a program's whole output.
+Buffer.compare = (one: Uint8Array, other: Uint8Array): -1 | 0 | 1 => {
+  const length = Math.min(one.length, other.length);
+  let at = 0;
+  while (at < length && one[at] === other[at]) at++;
+  return Math.sign(at < length ? one[at]! - other[at]! : one.length - other.length) as -1 | 0 | 1;
+};
+
 export { Buffer };

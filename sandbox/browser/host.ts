@@ -3,6 +3,7 @@ import { sha256 } from "@noble/hashes/sha2.js";
 import type { Pack } from "../packs/format.ts";
 import { SandboxError } from "../sandbox.ts";
 import type { Host, Sha256 } from "../wasm/host/host.ts";
+import { isAllZero } from "./zeros.ts";
 
 /** The worker fills this in. */
 export const surroundings = {
@@ -38,13 +39,7 @@ class NobleSha256 implements Sha256 {
 
 export const createSha256: Host["createSha256"] = () => new NobleSha256();
 
-export const isZero: Host["isZero"] = (bytes) => {
-  if (bytes.byteOffset % 4 !== 0 || bytes.length % 16 !== 0) return bytes.every((byte) => byte === 0);
-  const words = new Int32Array(bytes.buffer, bytes.byteOffset, bytes.length / 4);
-  for (let at = 0; at < words.length; at += 4)
-    if ((words[at]! | words[at + 1]! | words[at + 2]! | words[at + 3]!) !== 0) return false;
-  return true;
-};
+export const isZero: Host["isZero"] = isAllZero;
 
 export const installedFile: Host["installedFile"] = (name) => asBuffer(surroundings.files.get(name) ?? missing(name));
 

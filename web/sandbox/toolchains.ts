@@ -32,6 +32,8 @@ export class Toolchains {
   readonly #url: string;
   readonly #storage = new ToolchainStorage();
   readonly #manifests = new Map<Language, Promise<ToolchainManifest>>();
+  /** All their files were here when last checked. Asking the storage before each Run would take milliseconds. */
+  readonly #complete = new Set<ToolchainManifest>();
   /** One download at a time leaves the browser's other connections to the contest. */
   #downloads: Promise<unknown> = Promise.resolve();
 
@@ -47,7 +49,10 @@ export class Toolchains {
   /** @throws SandboxError, or the signal's reason */
   async download(language: Language, stop?: AbortSignal): Promise<ToolchainManifest> {
     const manifest = await this.#manifest(language);
-    if ((await this.#missing(manifest)).length === 0) return manifest;
+    if (this.#complete.has(manifest) || (await this.#missing(manifest)).length === 0) {
+      this.#complete.add(manifest);
+      return manifest;
+    }
     const done = this.#downloads.then(async () => await this.#downloadMissing(manifest, stop));
     this.#downloads = done.catch(() => undefined);
     await done;
@@ -57,8 +62,9 @@ export class Toolchains {
   /** @throws SandboxError if the browser has removed it meanwhile. */
   async file(name: string): Promise<Blob> {
     const file = await this.#storage.get<Blob>(FILE + name);
-    if (file === undefined) throw failure("the browser has removed it from its storage");
-    return file;
+    if (file !== undefined) return file;
+    this.#complete.clear();
+    throw failure("the browser has removed it from its storage");
   }
 
   /** What a worker has prepared for later ones. Keys have the form `kind-hash`, and the newest of a kind stays. */

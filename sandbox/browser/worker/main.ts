@@ -7,6 +7,7 @@ import { OpenPacks } from "../../wasm/runner/index.ts";
 import { decodeArchive } from "../archive.ts";
 import { surroundings } from "../host.ts";
 import type { CompileReply, CompileRequest, FromWorker, ToWorker } from "../messages.ts";
+import { watchMemories } from "../zeros.ts";
 import { DeepRunner } from "./deep-runner.ts";
 import { adaptWebAssembly, CAN_SWITCH_STACKS, isOverflow, withSwitchedStacks } from "./stacks.ts";
 
@@ -20,6 +21,7 @@ let port: Port | undefined;
 const send = (message: FromWorker): void => port?.postMessage(message);
 const OPTIONS = { cacheDirectory: "" };
 
+watchMemories();
 adaptWebAssembly();
 
 const reading = new Map<number, (content: Uint8Array | string) => void>();

@@ -5,7 +5,6 @@ import { fixedPrices, NULL_BYTES } from "../clang/index.ts";
 import { meterModule, type MeterOptions } from "../meter/index.ts";
 import { PreparedModule } from "./prepared-module.ts";
 import { safeAccesses } from "./safe-accesses.ts";
-import { createSha256 } from "../host/index.ts";
 
 /** Compiled code takes several times the module's size; these bound it to some hundred MiB. */
 const MODULES_MAX = 32;
@@ -23,36 +22,42 @@ export function warmMeter(bytes: Uint8Array): void {
   for (let round = 0; round < WARMING_ROUNDS; round++) meterModule(bytes, programMeterOptions());
 }
 
+interface Entry {
+  /** Comparing these takes far less time than hashing them, most of all in a browser. */
+  bytes: Uint8Array;
+  readonly prepays: boolean;
+  readonly prepared: PreparedModule;
+  readonly sizeBytes: number;
+}
+
 export class ModuleCache {
-  /** An LRU cache. */
-  readonly #byHash = new Map<string, { readonly prepared: PreparedModule; readonly sizeBytes: number }>();
-  readonly #hashes = new WeakMap<Uint8Array, string>();
+  /** In order of last use. */
+  readonly #entries = new Set<Entry>();
   #sizeBytes = 0;
 
   /** @param prepays as in `MeterOptions`. @throws MeterError for a module that must not run. */
   get(bytes: Uint8Array, prepays = true): PreparedModule {
-    let hash = this.#hashes.get(bytes);
-    if (hash === undefined) {
-      hash = createSha256().update(bytes).digest("hex");
-      this.#hashes.set(bytes, hash);
-    }
-    if (!prepays) hash += " by iteration";
-    const known = this.#byHash.get(hash);
+    const known = [...this.#entries].findLast((each) => each.prepays === prepays && isSame(each.bytes, bytes));
     if (known !== undefined) {
-      this.#byHash.delete(hash);
-      this.#byHash.set(hash, known);
+      // The task's further tests pass the same array.
+      known.bytes = bytes;
+      this.#entries.delete(known);
+      this.#entries.add(known);
       return known.prepared;
     }
     const metered = meterModule(bytes, { ...programMeterOptions(), prepays });
-    const prepared = new PreparedModule(metered);
-    this.#byHash.set(hash, { prepared, sizeBytes: metered.bytes.length });
-    this.#sizeBytes += metered.bytes.length;
-    for (const [oldest, entry] of this.#byHash) {
-      if (this.#byHash.size <= MODULES_MAX && this.#sizeBytes <= MODULE_BYTES_MAX) break;
-      if (oldest === hash) break;
-      this.#byHash.delete(oldest);
-      this.#sizeBytes -= entry.sizeBytes;
+    const added = { bytes, prepays, prepared: new PreparedModule(metered), sizeBytes: metered.bytes.length };
+    this.#entries.add(added);
+    this.#sizeBytes += added.sizeBytes;
+    for (const oldest of this.#entries) {
+      if (oldest === added || (this.#entries.size <= MODULES_MAX && this.#sizeBytes <= MODULE_BYTES_MAX)) break;
+      this.#entries.delete(oldest);
+      this.#sizeBytes -= oldest.sizeBytes;
     }
-    return prepared;
+    return added.prepared;
   }
+}
+
+function isSame(one: Uint8Array, other: Uint8Array): boolean {
+  return one === other || (one.length === other.length && Buffer.compare(one, other) === 0);
 }

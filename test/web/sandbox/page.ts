@@ -19,6 +19,11 @@ const OWN_CALLS = {
     await sandbox.close();
     sandbox = new BrowserSandbox({ url: "toolchains/", readFile });
   },
+  async timeRun(task) {
+    const startMs = performance.now();
+    const { verdict } = await sandbox.run(task);
+    return { verdict, ms: performance.now() - startMs };
+  },
   /** Runs a script where the sandbox's own would run, and returns its first message. */
   async confined(script) {
     await globalThis.caches?.open("page");
