@@ -15,6 +15,7 @@ import { guest } from "../state/guest.ts";
 import { sandboxTexts } from "../texts/en/sandbox.ts";
 import { BrowserSandbox } from "./browser-sandbox.ts";
 import { isTooSmallFor, watchingForCrash } from "./device.ts";
+import { canFindLines } from "./features.ts";
 import { DownloadProgress } from "./progress.tsx";
 import { type LocalProblem, tryInBrowser } from "./try.ts";
 
@@ -74,7 +75,11 @@ function languagesOf(problem: string, own: readonly Language[]): readonly Langua
   return [...own, ...checkerLanguagesOf(kit)];
 }
 
-const isPossible = (language: Language): boolean => sandbox.supports(language) && !isTooSmallFor(language);
+/** Their ordinary runs print stack traces. If this browser's would be empty, the host is the better place. */
+const PRINTS_LINES: ReadonlySet<Language> = new Set(["java", "kotlin"]);
+
+const isPossible = (language: Language): boolean =>
+  sandbox.supports(language) && !isTooSmallFor(language) && (!PRINTS_LINES.has(language) || canFindLines());
 
 async function getReady(page: ProblemPage, language: Language, left: AbortSignal): Promise<void> {
   if (!isPossible(language)) return;
@@ -130,7 +135,8 @@ async function tryAnywhere(
       return undefined;
     });
   };
-  const early = needed.includes("downloaded") ? await atHost(onProgress) : undefined;
+  const prefersHost = needed.includes("downloaded") || (request.explain !== undefined && !canFindLines());
+  const early = prefersHost ? await atHost(onProgress) : undefined;
   if (early !== undefined) return early;
 
   let shownRuns = 0;

@@ -4,8 +4,10 @@
  *
  * The engines know nothing of it, because `adaptWebAssembly` puts it into the constructors that they call.
  */
-import { SECTION } from "../../wasm/binary/module.ts";
+import { HEADER_BYTES, SECTION, sectionsOf } from "../../wasm/binary/module.ts";
 import { Writer } from "../../wasm/binary/writer.ts";
+import { fromHex, nameInHex } from "./rewriting.ts";
+import { attachSecondMemory, HAS_MEMORIES, type SecondMemory, withoutSecondMemory } from "./second-memory.ts";
 import { ROOM, SLOT, SWITCH_TABLE, switchingModule } from "./switching-module.ts";
 
 type Promising = (exported: unknown) => (callee: unknown) => Promise<void>;
@@ -115,6 +117,14 @@ function resetRoom({ exports }: WebAssembly.Instance): void {
   (exports[ROOM] as WebAssembly.Global).value = OWN_ROOM_BYTES;
 }
 
+const secondMemories = new WeakMap<WebAssembly.Module, SecondMemory>();
+
+/** The meter puts the names first, but Firefox reads them only at the end. The copy there moves no offset. */
+function withNamesLast(module: Uint8Array): Uint8Array {
+  const [first] = module[HEADER_BYTES] === SECTION.custom ? sectionsOf(module) : [];
+  return first?.reader.name() === "name" ? Buffer.concat([module, first.whole]) : module;
+}
+
 const refusal = (error: unknown): RangeError => new RangeError(`this browser cannot run the program: ${String(error)}`);
 
 /**
@@ -131,7 +141,10 @@ export function adaptWebAssembly(): void {
       // oxlint-disable-next-line constructor-super -- the other path throws
       constructor(bytes: Uint8Array<ArrayBuffer>) {
         try {
-          super(attempt === undefined ? bytes : (switchingModule(bytes) as Uint8Array<ArrayBuffer>));
+          const split = HAS_MEMORIES ? undefined : withoutSecondMemory(bytes);
+          const fitting = split?.module ?? bytes;
+          super((attempt === undefined ? withNamesLast(fitting) : switchingModule(fitting)) as Uint8Array<ArrayBuffer>);
+          if (split !== undefined) secondMemories.set(this, split.memory);
         } catch (error) {
           throw refusal(error);
         }
@@ -141,6 +154,8 @@ export function adaptWebAssembly(): void {
       constructor(module: WebAssembly.Module, imports?: WebAssembly.Imports) {
         try {
           super(module, imports);
+          const memory = secondMemories.get(module);
+          if (memory !== undefined) attachSecondMemory(this, memory, imports);
         } catch (error) {
           throw refusal(error);
         }
@@ -179,9 +194,6 @@ function createSwitcher(): WebAssembly.Exports {
   return exports;
 }
 
-const fromHex = (hex: string): Buffer => Buffer.from(hex.replaceAll(" ", ""), "hex");
-const text = (name: string): string => Buffer.from([name.length, ...Buffer.from(name)]).toString("hex");
-
 /**
  * ```wat
  * (import "host" "enter" (func $enter (param funcref)))
@@ -214,12 +226,13 @@ function switcherModule(): Uint8Array<ArrayBuffer> {
   const out = new Writer();
   out.raw(fromHex("0061736d 01000000"));
   out.section(SECTION.type, fromHex("03 60017000 600000 6000017f"));
-  out.section(SECTION.import, fromHex(`01 ${text("host")} ${text("enter")} 0000`));
+  out.section(SECTION.import, fromHex(`01 ${nameInHex("host")} ${nameInHex("enter")} 0000`));
   out.section(SECTION.function, fromHex("03 00 00 02"));
   out.section(SECTION.table, fromHex("01 700001"));
   out.section(SECTION.global, fromHex("03 7f01 4100 0b 6901 d069 0b 7f01 4100 0b"));
-  const globals = `${text("state")} 0300 ${text("roomBytes")} 0302`;
-  out.section(SECTION.export, fromHex(`05 ${globals} ${text("run")} 0001 ${text("switch")} 0002 ${text("room")} 0003`));
+  const globals = `${nameInHex("state")} 0300 ${nameInHex("roomBytes")} 0302`;
+  const functions = `${nameInHex("run")} 0001 ${nameInHex("switch")} 0002 ${nameInHex("room")} 0003`;
+  out.section(SECTION.export, fromHex(`05 ${globals} ${functions}`));
   out.section(SECTION.code, code.view());
   return out.finish() as Uint8Array<ArrayBuffer>;
 }

@@ -11,9 +11,10 @@ import { EXTERNAL, HEADER_BYTES, SECTION, type Section, sectionsOf } from "../..
 import { Reader } from "../../wasm/binary/reader.ts";
 import { Writer } from "../../wasm/binary/writer.ts";
 import { ADDED_FUNCTION, movedFunction } from "../../wasm/explain/engine-stack.ts";
-import { type FunctionType, readLimits, readValueType } from "../../wasm/meter/module-shape.ts";
+import { type FunctionType, readValueType } from "../../wasm/meter/module-shape.ts";
 import { OP } from "../../wasm/meter/opcodes.ts";
 import { EMPTY_BLOCK, TYPE } from "../../wasm/meter/snippets.ts";
+import { constant, entriesOf, FUNCREF, FUNCTION_TYPE, put, readImport, SECTION_ORDER, Vector } from "./rewriting.ts";
 
 /** The exported table, whose first two slots the host fills, and the exported global with the room in bytes. */
 export const SWITCH_TABLE = "dikast.switch";
@@ -24,8 +25,6 @@ export const SLOT = { host: 0, room: 1, callee: 2 } as const;
 /** The frames of a function and of its wrapper, without parameters and locals. */
 const FRAME_BYTES = 96;
 
-const FUNCTION_TYPE = 0x60;
-const FUNCREF = 0x70;
 const V128 = 0x7b;
 const I32_LT_S = 0x48;
 const TABLE_SET = 0x26;
@@ -40,35 +39,6 @@ const ZEROS: Readonly<Record<number, readonly number[]>> = {
   [FUNCREF]: [0xd0, FUNCREF],
   0x6f: [0xd0, 0x6f],
 };
-const ORDER = "type import function table memory tag global export start element dataCount code data".split(" ");
-
-/** A section that is a vector, and the entries that are added to it. */
-class Vector {
-  /** The index of its first entry, which follows the imported ones. */
-  readonly first: number;
-  count: number;
-  readonly #out = new Writer();
-
-  constructor(section: Section | undefined, first = 0) {
-    const reader = section && new Reader(section.reader.bytes, section.reader.offset, section.end);
-    this.count = reader?.u32() ?? 0;
-    this.first = first;
-    if (reader !== undefined) this.#out.range(reader.bytes, reader.offset, reader.end);
-  }
-
-  /** Returns the new entry's index. */
-  add(write: (out: Writer) => void): number {
-    write(this.#out);
-    return this.first + this.count++;
-  }
-
-  content(): Uint8Array {
-    const out = new Writer(this.#out.length + 8);
-    out.u32(this.count);
-    out.raw(this.#out.view());
-    return out.view();
-  }
-}
 
 interface Body {
   /** The function's index in the original module, and the offset of its code there. */
@@ -99,8 +69,8 @@ class Rewriter {
     this.#module = module;
     const sections = new Map(sectionsOf(module).map((section) => [section.id, section]));
     this.#sections = sections;
-    const imported = importCounts(this.#entries(SECTION.import, (reader) => readImport(reader)));
-    this.#signatures = this.#entries(SECTION.type, readSignature);
+    const imported = importCounts(entriesOf(sections.get(SECTION.import), readImport));
+    this.#signatures = entriesOf(sections.get(SECTION.type), readSignature);
     const vectors = {
       type: new Vector(sections.get(SECTION.type)),
       function: new Vector(sections.get(SECTION.function), imported(EXTERNAL.function)),
@@ -129,9 +99,9 @@ class Rewriter {
 
   rewritten(): Uint8Array {
     const { function: functions, element } = this.#vectors;
-    const types = this.#entries(SECTION.function, (reader) => reader.u32());
+    const types = entriesOf(this.#sections.get(SECTION.function), (reader) => reader.u32());
     const firstAdded = functions.first + functions.count;
-    const own = this.#entries(SECTION.code, (reader, position): Body => {
+    const own = entriesOf(this.#sections.get(SECTION.code), (reader, position): Body => {
       const bytes = reader.take(reader.u32());
       const body = { origin: { index: functions.first + position, offset: reader.offset - bytes.length }, bytes };
       return this.#wrapped(body, types[position]!);
@@ -145,7 +115,7 @@ class Rewriter {
     const out = new Writer(2 * this.#module.length);
     out.range(this.#module, 0, HEADER_BYTES);
     let names: readonly string[] = [];
-    for (const name of ORDER as (keyof typeof SECTION)[]) {
+    for (const name of SECTION_ORDER) {
       const id = SECTION[name];
       const vector = (this.#vectors as Partial<Record<string, Vector>>)[name];
       if (name === "code") names = writeCode(out, [...own, ...this.#added]);
@@ -238,41 +208,12 @@ class Rewriter {
     this.#added.push(body);
     return this.#vectors.function.add((out) => out.u32(type));
   }
-
-  #entries<T>(id: number, read: (reader: Reader, position: number) => T): T[] {
-    const section = this.#sections.get(id);
-    if (section === undefined) return [];
-    const reader = new Reader(this.#module, section.reader.offset, section.end);
-    return Array.from({ length: reader.u32() }, (_, position) => read(reader, position));
-  }
-}
-
-function put(out: Writer, opcode: number, operand: number): void {
-  out.byte(opcode);
-  out.u32(operand);
-}
-
-function constant(out: Writer, value: number): void {
-  out.byte(OP.i32Const);
-  out.signed(value);
 }
 
 function readSignature(reader: Reader): FunctionType {
   if (reader.byte() !== FUNCTION_TYPE) throw new Error("only modules with plain function types can switch stacks");
   const list = (): Uint8Array[] => Array.from({ length: reader.u32() }, () => readValueType(reader));
   return { params: list(), results: list() };
-}
-
-/** Returns the import's kind. */
-function readImport(reader: Reader): number {
-  reader.skipBytes();
-  reader.skipBytes();
-  const kind = reader.byte();
-  if (kind === EXTERNAL.table || kind === EXTERNAL.global) readValueType(reader);
-  if (kind === EXTERNAL.tag) reader.byte();
-  if (kind === EXTERNAL.table || kind === EXTERNAL.memory) readLimits(reader);
-  else reader.u32();
-  return kind;
 }
 
 function importCounts(kinds: readonly number[]): (kind: number) => number {

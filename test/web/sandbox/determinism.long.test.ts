@@ -70,6 +70,11 @@ for reading, writing in pipes * 3:
 print(int(n == 617 * 64))`;
 const DOUBLING = "require('readline').createInterface({ input: process.stdin }).on('line', (n) => console.log(2 * n));";
 const OUT_OF_BOUNDS = "#include <vector>\nint main() {\n  std::vector<int> a(3);\n  return a[7] + 1;\n}\n";
+/** Its stack trace is longer than any engine records. */
+const LONG_TRACE = `public class Main {
+  static int down(int n) { return n == 0 ? 1 / n : down(n - 1) % 7 + n; }
+  public static void main(String[] args) { down(500); }
+}`;
 
 const explain = (task) => async (sandbox) => {
   const explanation = await explainRun(
@@ -77,51 +82,56 @@ const explain = (task) => async (sandbox) => {
     { ...task, ...LIMITS },
     { verdict: "RE", checks: true, profiles: false },
   );
-  assert.ok(explanation.stack.length > 0);
-  return { verdict: "RE", explanation };
+  if (sandbox === node) assert.ok(explanation.stack.length > 0);
+  return explanation === undefined ? { verdict: "JE", compileLog: "no explanation" } : { verdict: "RE", explanation };
 };
 
-/** The name, the languages, the verdict, and the work. */
+/** The name, the verdict, and the work. */
 const CASES = [
   ...Object.entries(corpus).map(([name, text]) => {
     const program = programOf(name.split("_").at(-1), text);
-    return [name, [program.language], /^JAVA$|CRASH/.test(name) ? "RE" : "AC", run(program)];
+    return [name, /^JAVA$|CRASH/.test(name) ? "RE" : "AC", run(program)];
   }),
   [
     "an interactor in C++",
-    ["cpp", "python3"],
     "AC",
     judge(interactive("a.cpp", INTERACTORS.cpp), programOf("PYTHON", PROGRAMS.guess.python3)),
   ],
   [
     "an interactor in Python",
-    ["cpp", "python3"],
     "AC",
     judge(interactive("a.py", INTERACTORS.python3), programOf("CPP", PROGRAMS.guess.cpp)),
   ],
   [
     "full pipes",
-    ["python3"],
     "AC",
     judge(interactive("a.py", FLOODING), programOf("PYTHON", "for _ in range(3): print(2 * input())")),
   ],
   [
     "a deadlock",
-    ["python3"],
     "TLE",
     judge(interactive("a.py", "import sys\nsys.stdin.read()\nsys.exit(42)"), programOf("PYTHON", "input()")),
   ],
   [
     "a manager with two instances",
-    ["python3"],
     "AC",
     judge(interactive("a.py", MANAGER), programOf("JAVASCRIPT", DOUBLING), {
       communication: { instances: 2, io: "standard" },
     }),
   ],
-  ["the line of a mistake", ["cpp"], "RE", explain(programOf("CPP", OUT_OF_BOUNDS))],
-  ["DEEP: the line of a crash", ["cpp"], "RE", explain(programOf("CPP", corpus.DEEP_CRASH_CPP))],
+  ["a long stack trace", "RE", run(programOf("JAVA", LONG_TRACE))],
+  ["the line of a mistake", "RE", explain(programOf("CPP", OUT_OF_BOUNDS))],
+  ["DEEP: the line of a crash", "RE", explain(programOf("CPP", corpus.DEEP_CRASH_CPP))],
 ];
+
+/** Leaves out as many of the outermost calls as `found` lacks. */
+function withTraceCutLike(found, whole) {
+  const stack = whole.explanation.stack.slice(0, found.explanation.stack.length);
+  const cut = { ...whole, explanation: { ...whole.explanation, stack } };
+  if (whole.stderr === undefined) return cut;
+  assert.match(Buffer.from(whole.stderr.subarray(found.stderr.length)).toString(), /^(?:\tat .*\n)*$/);
+  return { ...cut, stderr: whole.stderr.subarray(0, found.stderr.length) };
+}
 
 const expected = new Map();
 
@@ -129,10 +139,8 @@ for (const browser of BROWSERS) {
   test(`determinism in ${browser.name}`, { skip: browser.skip }, async (t) => {
     const sandbox = await openRemoteSandbox(browser);
     t.after(() => sandbox.close());
-    const isComplete = browser.name !== "WebKit";
-    for (const [name, languages, verdict, work] of CASES) {
-      const supported = await Promise.all(languages.map((language) => sandbox.call("supports", [language])));
-      if (!isComplete && supported.includes(false)) continue;
+    const isWebKit = browser.name === "WebKit";
+    for (const [name, verdict, work] of CASES) {
       // Firefox unwinds so many frames too slowly, and abstains only after minutes.
       if (browser.name === "Firefox" && name === "DEEP_THROW_CPP") continue;
       await t.test(name, async () => {
@@ -140,15 +148,20 @@ for (const browser of BROWSERS) {
         assert.equal(expected.get(name).verdict, verdict, expected.get(name).compileLog);
         const found = await work(sandbox);
         // WebKit cannot switch stacks, and Firefox has too few of them for an endless recursion in QuickJS.
-        const mayAbstain = isComplete
-          ? browser.name === "Firefox" && name === "DEEP_JAVASCRIPT"
-          : name.startsWith("DEEP");
-        if (mayAbstain && found.verdict === "JE") return;
-        assert.deepEqual(JSON.parse(encode(found)), JSON.parse(encode(expected.get(name))));
+        const mayAbstain = isWebKit
+          ? name.startsWith("DEEP")
+          : browser.name === "Firefox" && name === "DEEP_JAVASCRIPT";
+        if (mayAbstain && found.verdict === "JE") return t.diagnostic(`${name}: ${found.compileLog}`);
+        // WebKit's stack traces have no offsets, and Firefox's end after 128 calls.
+        const isCut = isWebKit
+          ? /^JAVA$|trace|mistake/.test(name)
+          : browser.name === "Firefox" && name.includes("trace");
+        const wanted = isCut ? withTraceCutLike(found, expected.get(name)) : expected.get(name);
+        assert.deepEqual(JSON.parse(encode(found)), JSON.parse(encode(wanted)));
       });
     }
     assert.equal(sandbox.profile.hash, node.profile.hash);
-    for (const [language, bytesMax] of isComplete ? Object.entries(DOWNLOAD_BYTES_MAX) : []) {
+    for (const [language, bytesMax] of Object.entries(DOWNLOAD_BYTES_MAX)) {
       const [{ files }] = await sandbox.call("download", [[language]]);
       assert.ok(files.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) <= bytesMax, language);
     }
