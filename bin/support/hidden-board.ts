@@ -10,5 +10,7 @@ export function concealmentOf(rules: { readonly freezeMs: number | null } | unde
 
 /** Asks the node only if `isFrozen`, because the word is not needed otherwise. */
 export async function concealmentAt(api: ApiClient, isFrozen: boolean): Promise<Concealment> {
-  return concealmentOf(isFrozen ? (await api.call("rules", {})).rules : undefined);
+  // A node that cannot tell, such as an older one, must not keep the scoreboard from being shown.
+  const reply = isFrozen ? await api.call("rules", {}).catch(() => undefined) : undefined;
+  return concealmentOf(reply?.rules);
 }

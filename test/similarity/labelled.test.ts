@@ -21,7 +21,7 @@ test("similar: disguised copies: above every independent pair", {
 }, async () => {
   const files = globSync("*/{originals,copies}/*", { cwd: DATA });
   const { pairs } = await compareSolutions(
-    files.map((file) => solutionOf(file, readFileSync(path.join(DATA, file), "utf8"))),
+    files.map((file) => solutionOf(file.replaceAll(path.sep, "/"), readFileSync(path.join(DATA, file), "utf8"))),
   );
   const rows = readFileSync(path.join(DATA, "pairs.tsv"), "utf8").trim().split("\n").slice(1);
   const labels = new Map(

@@ -176,7 +176,12 @@ const FAMILIES = {
     workload: work(5, 24),
     safetyMs: 18_000,
   }),
-  "frozen-sets-best": scored({ type: "ioi" }, "max", { orders: [{ atMs: 7000, order: { type: "freeze" } }] }),
+  "frozen-sets-best": scored({ type: "ioi" }, "max", {
+    orders: [
+      { atMs: 7000, order: { type: "freeze" } },
+      { atMs: 11_000, order: { type: "unfreeze" } },
+    ],
+  }),
   "others-not-rescored": scored({ type: "ioi" }, "min", { workload: work(4, 12, 4000, 3000), safetyMs: 42_000 }),
   "answers-not-combined": scored({ type: "ioi" }, "answers", {
     workload: work(3, 12).map((each) => ({ ...each, verdict: "WA" })),

@@ -25,7 +25,10 @@ export function TeamTimes() {
       <div class="card">
         <Table
           caption={title}
-          columns={[t().board.team, juryTexts().started, juryTexts().timeLeft, ""].map((label) => ({ label }))}
+          columns={[
+            ...[t().board.team, juryTexts().started, juryTexts().timeLeft].map((label) => ({ label })),
+            { label: dashboardTexts().teams.actions, isQuiet: true },
+          ]}
         >
           {shown.slice(0, SHOWN_MAX).map((each) => (
             <tr key={each.team}>

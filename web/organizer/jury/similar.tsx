@@ -47,7 +47,10 @@ function Pairs({ to }: { readonly to: RequestOf<"jury-similar"> }) {
         <div class="card">
           <Table
             caption={juryTexts().similar}
-            columns={[juryTexts().similarity, team, team, ""].map((label) => ({ label }))}
+            columns={[
+              ...[juryTexts().similarity, team, team].map((label) => ({ label })),
+              { label: juryTexts().compare, isQuiet: true },
+            ]}
           >
             {value.pairs.map((pair) => (
               <tr key={pair.left.submission + pair.right.submission}>
