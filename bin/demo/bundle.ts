@@ -46,7 +46,7 @@ export async function bundled(
 ): Promise<readonly string[]> {
   if (!sources.every((source) => source.endsWith(".ts"))) return sources;
   const folder = path.join(root, ".tools", "bundle");
-  const directory = path.join(folder, stampOf(root));
+  const directory = path.join(folder, stampOf(root, sources));
   const entries = sources.map((source) => path.join(directory, `${path.basename(source, ".ts")}.mjs`));
   const isThere = (): boolean => entries.every((entry) => existsSync(entry));
   if (isThere()) return entries;
@@ -112,10 +112,10 @@ function withItsPath(text: string, file: string): string {
     .replaceAll(`${META}.dirname`, JSON.stringify(path.dirname(file)));
 }
 
-/** Changes with every source, every dependency, and the checkout's path. */
-function stampOf(root: string): string {
-  const hash = createHash("sha256").update(root).update(process.version);
-  const sources = globSync(`{${SOURCE_FOLDERS.join(",")}}/**/*.ts`, { cwd: root }).sort();
+/** Changes with every source, every dependency, the checkout's path and the choice of programs. */
+function stampOf(root: string, entries: readonly string[]): string {
+  const hash = createHash("sha256").update([root, process.version, ...entries].join("\0"));
+  const sources = globSync(`{${SOURCE_FOLDERS.join(",")}}/**/*.{ts,cjs}`, { cwd: root }).sort();
   for (const file of [...sources, "package-lock.json"]) {
     const { mtimeMs, size } = statSync(path.join(root, file));
     hash.update(`${file}\0${mtimeMs}\0${size}\n`);

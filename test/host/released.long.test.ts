@@ -2,12 +2,11 @@
 import assert from "node:assert/strict";
 import { cpSync, existsSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { after, test } from "node:test";
+import { test } from "node:test";
 import { setTimeout as delay } from "node:timers/promises";
 import * as fc from "fast-check";
 import { contestsIn, scheduleIn } from "../../src/node/config/index.ts";
 import { RELEASED_COMMITS, releasedSample } from "../support/released.ts";
-import { bundledCommand } from "./bundle.ts";
 import { command, Machine, until } from "./machine.ts";
 
 const SEED = Number(process.env["SEED"] ?? 1);
@@ -15,7 +14,6 @@ const DIRECTORIES = ["sage", "ada", "bob", "cleo", "secret/sage", "secret/ada"];
 /** The stored contest is opened and summarized within this time after the process has locked its folder. */
 const MIGRATION_MS = 300;
 
-const main = await bundledCommand({ after });
 const rowsOf = ({ rows }) => rows.map(({ displayName, rank, solved, penalty }) => [displayName, rank, solved, penalty]);
 
 async function contentOf(machine) {
@@ -30,7 +28,7 @@ for (const [index, commit] of RELEASED_COMMITS.entries()) {
     using sample = releasedSample(commit);
     const waits = fc.sample(fc.nat(MIGRATION_MS), { seed: SEED + index, numRuns: DIRECTORIES.length, unbiased: true });
     for (const name of DIRECTORIES.filter((each) => existsSync(path.join(sample.directory, each)))) {
-      const machine = new Machine(path.join(sample.directory, name), main);
+      const machine = new Machine(path.join(sample.directory, name));
       const untouched = new Machine(`${machine.root}-untouched`);
       cpSync(machine.root, untouched.root, { recursive: true });
       try {

@@ -1,9 +1,8 @@
 /** Runs `dikast` commands as processes. */
 import { type ChildProcess, spawn } from "node:child_process";
-import { fileURLToPath } from "node:url";
 import { eventually } from "./eventually.ts";
+import { MAIN } from "./main.ts";
 
-const MAIN = fileURLToPath(new URL("../../bin/main.ts", import.meta.url));
 /** A command that hangs fails its test instead of the whole run. */
 const RUN_MS_MAX = 120_000;
 

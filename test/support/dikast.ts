@@ -1,9 +1,8 @@
 /** Runs the `dikast` command as a process of its own. */
 import { execFile } from "node:child_process";
-import path from "node:path";
 import process from "node:process";
+import { MAIN } from "./main.ts";
 
-const MAIN = path.resolve(import.meta.dirname, "../../bin/main.ts");
 const TIMEOUT_MS = 300_000;
 
 export interface CommandOutcome {

@@ -117,7 +117,7 @@ const OF_WORLD = {
       const file = world.place("backup");
       await world.teacher.kill();
       await command(world.teacher, "backup", file, "--move");
-      world.teacher = new Machine(world.place("laptop"), world.teacher.main);
+      world.teacher = new Machine(world.place("laptop"));
       await command(world.teacher, "restore", file);
       await world.startTeacher();
     },

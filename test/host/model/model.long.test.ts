@@ -9,7 +9,6 @@ import { test } from "node:test";
 import * as fc from "fast-check";
 import { pageClient } from "../../../src/host/page.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
-import { bundledCommand } from "../bundle.ts";
 import { ACTION_NAMES, ACTIONS, BEGINNING, LEVELS } from "./actions.ts";
 import { newModel } from "./model.ts";
 import { World } from "./world.ts";
@@ -26,11 +25,11 @@ const AT_ONCE = Number(process.env["MODEL_AT_ONCE"] ?? 3);
 /** So many sequences draw even the rarest action. */
 const RUNS_FOR_ALL_ACTIONS = 30;
 
-async function runSequence(t, seed, main, counts) {
+async function runSequence(t, seed, counts) {
   const sequence = fc.array(fc.oneof(...ACTIONS), { minLength: DRAWN_ACTIONS, maxLength: DRAWN_ACTIONS });
   // A run takes seconds, so a failure is reported with its steps instead of being shrunk.
   const [commands] = fc.sample(fc.tuple(BEGINNING, sequence), { seed, numRuns: 1, unbiased: true });
-  const [model, world] = [newModel(STEPS), await World.open(await temporaryDirectory(t), main)];
+  const [model, world] = [newModel(STEPS), await World.open(await temporaryDirectory(t))];
   try {
     await world.startTeacher();
     await fc.asyncModelRun(() => ({ model, real: world }), commands.flat());
@@ -54,14 +53,11 @@ async function runSequence(t, seed, main, counts) {
 
 test("every acknowledged submission is everywhere, with its verdict and time", { concurrency: AT_ONCE }, async (t) => {
   const counts = Object.fromEntries([...ACTION_NAMES, ...LEVELS, ...Object.keys(KINDS)].map((name) => [name, 0]));
-  const main = await bundledCommand(t);
   // Otherwise each of the first processes would build the page.
   await pageClient().files();
   const seeds = Array.from({ length: RUNS }, (_, index) => FIRST_SEED + index);
   await Promise.all(
-    seeds.map(
-      async (seed) => await t.test(`seed ${seed}`, async (each) => await runSequence(each, seed, main, counts)),
-    ),
+    seeds.map(async (seed) => await t.test(`seed ${seed}`, async (each) => await runSequence(each, seed, counts))),
   );
   t.diagnostic(JSON.stringify(counts));
   if (RUNS >= RUNS_FOR_ALL_ACTIONS) assert.ok(!Object.values(counts).includes(0), "an action was never drawn");

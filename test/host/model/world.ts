@@ -12,11 +12,11 @@ export class World {
   #tabs = new Map();
   #names = 0;
 
-  static async open(directory, main) {
+  static async open(directory) {
     const world = new World();
     world.directory = directory;
-    world.teacher = new Machine(path.join(directory, "teacher"), main);
-    world.node = new Machine(path.join(directory, "node"), main);
+    world.teacher = new Machine(path.join(directory, "teacher"));
+    world.node = new Machine(path.join(directory, "node"));
     world.guests = `127.0.0.1:${await freePort()}`;
     world.api = `127.0.0.1:${await freePort()}`;
     return world;

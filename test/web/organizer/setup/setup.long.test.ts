@@ -8,6 +8,7 @@ import { createInterface } from "node:readline";
 import { type TestContext, test } from "node:test";
 import { temporaryDirectory } from "../../../support/directories.ts";
 import { packageFiles } from "../../../support/folders.ts";
+import { MAIN } from "../../../support/main.ts";
 import { zipOf } from "../../../support/zips.ts";
 import { NO_BROWSER, startBrowser } from "../../browser.ts";
 import { violations } from "../../accessibility.ts";
@@ -15,7 +16,6 @@ import { openContest } from "../dashboard/steps.ts";
 import { User } from "../user.ts";
 import * as steps from "./steps.ts";
 
-const MAIN = path.resolve(import.meta.dirname, "../../../../bin/main.ts");
 /** The budget is 15, including one click for the rehearsal (`rehearsal.long.test.ts`). */
 const CLICKS_MAX = 14;
 const LONG_MS = 60_000;

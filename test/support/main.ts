@@ -1,0 +1,9 @@
+/** The `dikast` command as a bundle. Loading its modules one by one would take most of a process test's time. */
+import path from "node:path";
+import { bundled } from "../../bin/demo/bundle.ts";
+
+const ROOT = path.resolve(import.meta.dirname, "../..");
+
+export const [MAIN] = await bundled(ROOT, [path.join(ROOT, "bin", "main.ts")], (error) => {
+  throw error;
+});
