@@ -14,6 +14,11 @@ const INTRODUCTION = `# Command reference
 
 \`dikast COMMAND --help\` prints the same text in a terminal.`;
 
+/** An option with the same meaning in this many commands is described once. */
+const SHARED_FROM = 3;
+
+type Meanings = ReadonlyMap<string, string>;
+
 export async function cliReference(): Promise<string> {
   const program = createProgram();
   await loadAllCommands(program);
@@ -24,15 +29,41 @@ export async function cliReference(): Promise<string> {
       commands.map((command) => [`[\`${command.name()}\`](#dikast-${command.name()})`, escaped(command.summary())]),
     ),
   );
-  const sections = program.commands.flatMap((command) => sectionsOf(command, "##"));
-  return `${[INTRODUCTION, ...contents, ...afterHelp(program), ...sections].join("\n\n")}\n`;
+  const shared = sharedOptions(program);
+  const sharedRows = [...shared].map(([flags, meaning]) => [`\`${flags}\``, meaning]);
+  const sections = program.commands.flatMap((command) => sectionsOf(command, "##", shared));
+  const options = ["## Shared options", table(["option", "meaning"], sharedRows)];
+  return `${[INTRODUCTION, ...contents, ...afterHelp(program), ...options, ...sections].join("\n\n")}\n`;
 }
 
-function sectionsOf(command: Command, level: string): readonly string[] {
+function subcommandsOf(command: Command): readonly Command[] {
+  return command
+    .createHelp()
+    .visibleCommands(command)
+    .filter((each) => command.commands.includes(each));
+}
+
+function optionsBelow(command: Command): readonly Option[] {
+  return [...command.options.filter(({ hidden }) => !hidden), ...subcommandsOf(command).flatMap(optionsBelow)];
+}
+
+/** The most frequent meaning of each option that several commands have, by its flags. */
+function sharedOptions(program: Command): Meanings {
+  const shared = new Map<string, string>();
+  const uses = Map.groupBy(optionsBelow(program), (option) => `${option.flags} ${meaningOf(option)}`);
+  for (const [option, ...others] of [...uses.values()].sort((a, b) => b.length - a.length))
+    if (option !== undefined && others.length + 1 >= SHARED_FROM && !shared.has(option.flags))
+      shared.set(option.flags, meaningOf(option));
+  return shared;
+}
+
+function sectionsOf(command: Command, level: string, shared: Meanings): readonly string[] {
   const help = command.createHelp();
+  const options = command.options.filter(({ hidden }) => !hidden);
+  const common = options.filter((option) => shared.get(option.flags) === meaningOf(option));
   const rows = [
     ...command.registeredArguments.map((argument) => [`\`${argument.name()}\``, meaningOf(argument)]),
-    ...command.options.filter(({ hidden }) => !hidden).map((option) => [`\`${option.flags}\``, meaningOf(option)]),
+    ...options.filter((option) => !common.includes(option)).map((option) => [`\`${option.flags}\``, meaningOf(option)]),
   ];
   const description = command.description().replace(/^./, (first) => first.toUpperCase());
   return [
@@ -40,11 +71,11 @@ function sectionsOf(command: Command, level: string): readonly string[] {
     `\`\`\`\n${help.commandUsage(command)}\n\`\`\``,
     escaped(description.endsWith(".") ? description : `${description}.`),
     ...(rows.length === 0 ? [] : [table(["argument or option", "meaning"], rows)]),
+    ...(common.length === 0
+      ? []
+      : [`[Shared](#shared-options): ${common.map(({ long }) => `\`${long}\``).join(", ")}`]),
     ...afterHelp(command),
-    ...help
-      .visibleCommands(command)
-      .filter((each) => command.commands.includes(each))
-      .flatMap((each) => sectionsOf(each, "###")),
+    ...subcommandsOf(command).flatMap((each) => sectionsOf(each, "###", shared)),
   ];
 }
 
@@ -81,8 +112,8 @@ function escaped(text: string): string {
 }
 
 function table(header: readonly string[], rows: readonly (readonly string[])[]): string {
-  const lines = [header, header.map(() => "---"), ...rows];
-  return lines.map((cells) => `| ${cells.map((cell) => cell.replaceAll("|", "\\|")).join(" | ")} |`).join("\n");
+  const lines = [header, ...rows].map((cells) => `| ${cells.map((cell) => cell.replaceAll("|", "\\|")).join(" | ")} |`);
+  return lines.toSpliced(1, 0, `|${"---|".repeat(header.length)}`).join("\n");
 }
 
 if (import.meta.main) writeFileSync(REFERENCE_FILE, await cliReference());
