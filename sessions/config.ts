@@ -40,6 +40,8 @@ export interface ParticipantConfig {
   /** This node's multiaddrs, which it sends to the sage. */
   readonly addresses: readonly string[];
   readonly capabilities: Capabilities;
+  /** The kind of this node's sandbox. It decides whether the node can continue a contest of an earlier release. */
+  readonly sandbox?: string;
   /** The invite's sages. They are used until the manifest, which names all sages, is known. */
   readonly sages: readonly NodeId[];
   /** Known from the start by sages and in tests; others receive it with their admission. */

@@ -10,6 +10,8 @@ import { changedInvite } from "../support/invites.ts";
 import { PACKAGE, writeTree } from "../support/trees.ts";
 
 const FAKE = { DIKAST_SANDBOX: "fake", DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0" };
+/** The bundle has no modules whose loading could be delayed. */
+const SOURCES = path.resolve(import.meta.dirname, "../../bin/main.ts");
 /** That module is loaded after the node has started. */
 const SLOW_DISK = `
 import { registerHooks } from "node:module";
@@ -29,7 +31,8 @@ test("join: the sage answers before the page is up: the registration is printed,
   await writeFile(at("slow.mjs"), SLOW_DISK);
   const started: Running[] = [];
   const daemon = (name: string, args: readonly string[], environment = {}): Running => {
-    const running = start([...args, "--data-dir", at(name), "--stop-with-input"], { ...FAKE, ...environment }, 60_000);
+    const all = [...args, "--data-dir", at(name), "--stop-with-input"];
+    const running = start(all, { ...FAKE, ...environment }, 60_000, [], SOURCES);
     started.push(running);
     return running;
   };

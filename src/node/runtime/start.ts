@@ -74,6 +74,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     region: settings.region,
     addresses: settings.announce.length > 0 ? settings.announce : [],
     capabilities,
+    sandbox: sandbox.profile.sandbox,
     sages: options.sages.map(({ id }) => id),
     ...(organized === undefined ? {} : { manifest: organized.manifest }),
     ...(options.timing === undefined ? {} : { timing: options.timing }),
