@@ -74,6 +74,7 @@ test("contest orders: pause, resume, extend, freeze, finalize: done, or one sent
   assert.deepEqual([again.exitCode, again.json[0]?.["code"]], [1, "DIKAST_PAUSED"]);
   assert.match((await sage("contest", "state")).stdout, /^contest\s+paused: fire$/m);
   assert.match((await sage("contest", "state")).stdout, /^end\s+moves along while it is paused$/m);
+  assert.match((await sage("contest", "end")).stderr, /resume it first/);
   await sage("contest", "resume");
   const { endsAt } = network.administration();
   assert.equal((await sage("contest", "extend", "-1m30s")).exitCode, 0);

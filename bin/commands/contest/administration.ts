@@ -1,5 +1,5 @@
 /**
- * The organizer's admin commands: `dikast contest extend | pause | resume | freeze | unfreeze | disqualify | finalize |
+ * The organizer's admin commands: `dikast contest extend | end | pause | resume | freeze | unfreeze | disqualify | finalize |
  * state`.
  */
 import type { Command } from "commander";
@@ -9,9 +9,12 @@ import { type Concealment, concealmentAt } from "../../support/hidden-board.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
 import { signedDuration } from "../../support/durations.ts";
 import { byPrefix, FORCE_HELP, sendAdminCommand, sendIrreversibleCommand } from "../../support/admin-commands.ts";
-import { counted, print, printable, printJson, shortId, styled, table } from "../../support/output.ts";
+import { CommandError, counted, print, printable, printJson, shortId, styled, table } from "../../support/output.ts";
 import { registerExtraTime, registerRestartWindow } from "../homework.ts";
 import { mergeText } from "./merges.ts";
+
+/** The end cannot be moved into the past, so the command needs some time to reach the log. */
+const END_DELAY_MS = 5_000;
 
 export function registerAdministration(contest: Command): void {
   withSharedOptions(contest.command("state"))
@@ -39,6 +42,9 @@ export function registerAdministration(contest: Command): void {
       };
       await sendAdminCommand(options, { type: "extend", byMs: signedDuration(text) }, done);
     });
+  withSharedOptions(contest.command("end"))
+    .description("end the contest in five seconds; `extend` can reopen it")
+    .action(endNow);
   registerExtraTime(contest);
   registerRestartWindow(contest);
   withSharedOptions(contest.command("pause"))
@@ -92,6 +98,14 @@ export function registerAdministration(contest: Command): void {
       if (life.frozenFrom !== null)
         print("participants cannot see the final scoreboard yet; reveal it with: dikast contest unfreeze");
     });
+}
+
+async function endNow(options: SharedOptions): Promise<void> {
+  const { life } = await ask(options, { type: "life" });
+  if (life.paused) throw new CommandError("DIKAST_PAUSED", "the contest is paused; resume it first");
+  const byMs = Math.round(Date.now() + END_DELAY_MS - (life.endsAt ?? 0));
+  if (byMs >= 0) throw new CommandError("DIKAST_OVER", "the contest is over, or ends within five seconds");
+  await sendAdminCommand(options, { type: "extend", byMs }, "the contest ends in five seconds");
 }
 
 function simple(contest: Command, type: "resume" | "freeze" | "unfreeze", what: string, done: string): void {
