@@ -106,5 +106,6 @@ test("test --watch: runs again on every save, also when an editor replaces the f
   await replaceFile(`${source}~`, source);
   await endsWith(/"summary","verdict":"AC"/);
   watching.process.kill("SIGINT");
-  assert.equal((await watching.ended).code, 130);
+  // On Windows, a signal from another process ends the command without running its handlers.
+  assert.equal((await watching.ended).code, process.platform === "win32" ? null : 130);
 });

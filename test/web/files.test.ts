@@ -6,6 +6,7 @@ import {
   base64Of,
   FILE_NAME,
   FILES_MAX,
+  mistakenLanguage,
   languageOf,
   plainName,
   SOURCE_BYTES_MAX,
@@ -59,4 +60,14 @@ test("dropped file: its extension chooses the language, an allowed one where the
 test("dropped file: any length and any character goes into JSON and back", () => {
   const text = "å😀\n".repeat(30_000);
   assert.equal(Buffer.from(base64Of(text), "base64").toString("utf8"), text);
+});
+
+test("code that is plainly in another language is recognized, and correct code never is", () => {
+  const of = (name, text, chosen) => mistakenLanguage({ name, text }, chosen);
+  assert.equal(of("main.cpp", "print(int(input()) * 2)", "cpp"), "python3");
+  assert.equal(of("main.py", "#include <cstdio>\nint main() {}", "python3"), "cpp");
+  assert.equal(of("sum.py", "", "cpp"), "python3");
+  assert.equal(of("main.cpp", 'int main() { std::print("1"); }', "cpp"), undefined);
+  assert.equal(of("main.kt", "fun main() = print(1)", "kotlin"), undefined);
+  assert.equal(of("main.py", "#include <the last item>\nprint(1)", "python3"), undefined);
 });

@@ -64,3 +64,12 @@ export function isSame(one: readonly SourceFile[], other: readonly SourceFile[])
     one.every((file, index) => file.name === other[index]?.name && file.text === other[index]?.text)
   );
 }
+
+/** The language of a file that is plainly not in the chosen one. Beginners forget to switch before they type. */
+export function mistakenLanguage({ name, text }: SourceFile, chosen: Language): Language | undefined {
+  const named = languageOfFile(name);
+  if (named !== undefined && named !== chosen) return named;
+  if (chosen === "python3") return /^#include *</m.test(text) && /\bint main *\(/.test(text) ? "cpp" : undefined;
+  const needsSemicolons = chosen === "c" || chosen === "cpp" || chosen === "java";
+  return needsSemicolons && !text.includes(";") && /\b(?:print|input)\(/.test(text) ? "python3" : undefined;
+}

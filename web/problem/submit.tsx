@@ -1,7 +1,7 @@
 /** The Submit action, with the checks that save a contestant from a needless penalty. */
 import type { ComponentChildren } from "preact";
 import { useRef, useState } from "preact/hooks";
-import { languageOfFile } from "../../src/model/language.ts";
+import { mistakenLanguage } from "../editor/files.ts";
 import type { Workbench } from "../editor/workbench.ts";
 import { announce, toast } from "../parts/announce.tsx";
 import { Dialog } from "../parts/dialog.tsx";
@@ -29,13 +29,16 @@ function fingerprintOf(bench: Workbench): string {
   return `${first}/${second}`;
 }
 
-function warningOf(bench: Workbench): string | null {
+export function languageWarning(bench: Workbench): string | null {
   const words = t().editor;
-  const [main, chosen] = [bench.files.peek()[0]?.name ?? "", bench.language.peek()];
-  const named = languageOfFile(main);
-  if (named !== undefined && named !== chosen)
-    return words.otherLanguage(main, words.languages[named], words.languages[chosen]);
-  return submitted.peek().includes(fingerprintOf(bench)) ? words.duplicate(labelOf(bench.problem)) : null;
+  const [[main = { name: "", text: "" }], chosen] = [bench.files.peek(), bench.language.peek()];
+  const meant = mistakenLanguage(main, chosen);
+  return meant === undefined ? null : words.otherLanguage(main.name, words.languages[meant], words.languages[chosen]);
+}
+
+function warningOf(bench: Workbench): string | null {
+  const isDuplicate = submitted.peek().includes(fingerprintOf(bench));
+  return languageWarning(bench) ?? (isDuplicate ? t().editor.duplicate(labelOf(bench.problem)) : null);
 }
 
 /** Returns the action and its dialog. `onSending` is called at once, because a reply can take long. */

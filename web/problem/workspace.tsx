@@ -3,6 +3,7 @@ import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { ProblemPage, ProblemView } from "../../src/api/operations/index.ts";
 import { EditorPane } from "../editor/pane.tsx";
 import { Workbench } from "../editor/workbench.ts";
+import { toast } from "../parts/announce.tsx";
 import { Split } from "../parts/split.tsx";
 import { go } from "../router.ts";
 import { customTestsOf } from "../run/custom-tests.tsx";
@@ -17,7 +18,7 @@ import { t } from "../texts/index.ts";
 import { Letter } from "./letter.tsx";
 import { OpenInEditor } from "./open-in-editor.tsx";
 import { Statement } from "./statement.tsx";
-import { useSubmit } from "./submit.tsx";
+import { languageWarning, useSubmit } from "./submit.tsx";
 import { lazy } from "../parts/lazy.tsx";
 
 const OutputOnly = lazy(async () => (await import("./answers.tsx")).OutputOnly);
@@ -115,6 +116,8 @@ function Solver({ page, contest }: { readonly page: ProblemPage; readonly contes
   const run = (): void => {
     const wanted = !hasSamples ? "own" : tab === "own" ? tab : "samples";
     setTab(wanted);
+    const warning = languageWarning(bench);
+    if (warning !== null) toast(warning, { tone: "slow" });
     void runner.run(page.id, bench.language.peek(), bench.files.peek(), wanted === "own" ? tests.peek() : null);
   };
   const [submit, submitDialog] = useSubmit(bench, () => setTab("mine"));
