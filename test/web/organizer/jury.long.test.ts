@@ -162,7 +162,7 @@ test("jury: the guide, from a failed test to an audited override", { skip: NO_BR
 
   const talk = await submit(ada, 'input()\nprint("pong")\n', "B");
   await page.goto(new URL(`/jury/${talk}`, page.url()).href);
-  await page.locator(".results").getByText("pong").waitFor();
+  await page.locator(".results").getByText("pong", { exact: true }).waitFor();
 
   await page.goto(new URL(`/jury/${second}`, page.url()).href);
   await user.press("Rejudge");
