@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { earlyStopFor } from "../../bin/commands/judging/deciding-tests.ts";
+import { areAboutSubtasks, earlyStopFor, lacksRequiredVerdict } from "../../bin/commands/judging/deciding-tests.ts";
 import { progressLine, Workers } from "../../bin/commands/judging/workers.ts";
 import { readPackage } from "../../src/packages/index.ts";
 import { temporaryDirectory } from "../support/directories.ts";
@@ -59,4 +59,17 @@ test("verify: only results that settle the expectation stop a submission", async
   assert.deepEqual([Object.keys(partial.verdicts), partial.needsPoints], [["secret/100/1"], true]);
   assert.equal(exact, undefined);
   assert.deepEqual(slow.verdicts["secret/100/1"], ["WA", "MLE", "OLE", "RE"]);
+});
+
+test("verify: rules about whole subtasks need the tests after a failure only to find a required verdict", async (t) => {
+  const { problem } = await readPackage(await writeTree(await temporaryDirectory(t), PACKAGE));
+  const rules = [
+    { pattern: "secret/0", permitted: ["AC"] },
+    { pattern: "secret/100", required: ["TLE"] },
+  ];
+  assert.ok(areAboutSubtasks(problem, rules));
+  for (const other of [{ permitted: ["AC", "TLE"] }, { pattern: "secret/0/1" }, { message: "late" }])
+    assert.ok(!areAboutSubtasks(problem, [{ ...rules[0], ...other }]));
+  const lacks = (verdict) => lacksRequiredVerdict(rules, { tests: [{ id: "secret/100/1", verdict }] });
+  assert.deepEqual([lacks("WA"), lacks("TLE")], [true, false]);
 });

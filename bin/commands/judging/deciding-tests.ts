@@ -1,14 +1,15 @@
 /** Which test results make it certain whether a package's submission gets its expected result. */
 import type { JudgeProfile, JudgeTask } from "../../../sandbox/index.ts";
 import { groupOf, type Problem, type TestCase, testsOf } from "../../../src/model/problem.ts";
-import type { Verdict } from "../../../src/model/verdict.ts";
-import { globMatches, type PackageSubmission } from "../../../src/packages/index.ts";
+import type { JudgeResult, Verdict } from "../../../src/model/verdict.ts";
+import { brokenTestRule, globMatches, type PackageSubmission } from "../../../src/packages/index.ts";
 
 /** A submission that has used less virtual time than this runs on, because its score is worth more than the wait. */
 const QUICK_MS = 500;
 export const FAILURES: readonly Verdict[] = ["WA", "TLE", "MLE", "OLE", "RE"];
 
 type EarlyStop = NonNullable<JudgeTask["earlyStop"]>;
+type Rules = NonNullable<NonNullable<PackageSubmission["expectation"]>["tests"]>;
 
 /** Stops at the first test that gets one of these verdicts. */
 export function stopAt(problem: Problem, verdicts: readonly Verdict[]): EarlyStop {
@@ -50,6 +51,22 @@ export function earlyStopFor(
       : [],
   );
   return { verdicts: byTest(worthPoints, () => FAILURES), needsPoints: true, costMin };
+}
+
+/** Whether the rules only say which subtasks pass, so that no test after a failure in its subtask can break one. */
+export function areAboutSubtasks(problem: Problem, rules: Rules): boolean {
+  const secret = groupOf(problem.root, "secret");
+  if (secret?.scoring.type !== "points" || secret.scoring.aggregation !== "sum") return false;
+  const subtasks = new Set(secret.children.flatMap((child) => (child.type === "group" ? [child.group.id] : [])));
+  return rules.every(
+    ({ pattern = "", permitted = ["AC"], message }) =>
+      subtasks.has(pattern) && permitted.join() === "AC" && message === undefined,
+  );
+}
+
+export function lacksRequiredVerdict(rules: Rules, { tests }: JudgeResult): boolean {
+  const required = rules.map((rule) => ({ pattern: rule.pattern, required: rule.required, permitted: undefined }));
+  return brokenTestRule(required, tests) !== undefined;
 }
 
 function byTest(tests: readonly TestCase[], verdicts: (test: TestCase) => readonly Verdict[]): EarlyStop["verdicts"] {

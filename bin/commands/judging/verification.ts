@@ -18,7 +18,7 @@ import {
   type ProblemPackage,
   timeLimitFrom,
 } from "../../../src/packages/index.ts";
-import { earlyStopFor, stopAt } from "./deciding-tests.ts";
+import { areAboutSubtasks, earlyStopFor, lacksRequiredVerdict, stopAt } from "./deciding-tests.ts";
 import { type Judge, mapInParallel } from "./workers.ts";
 import { canJudgeIn } from "../../../src/model/language-table.ts";
 
@@ -198,9 +198,11 @@ export async function verifySubmission(
   const task = { ...(await taskOf(isByTest ? runningAllTests(found) : found, submission, language)), earlyStop };
   const messages = new Map<string, string>();
   const onTest = ({ id, judgeMessage = "" }: TestReport): void => void messages.set(id, judgeMessage);
-  const result = isByTest
-    ? await sandbox.judge({ ...task, verifies: true }, { ...options, onTest })
-    : await sandbox.judge(task, options);
+  const triesUsual = !isByTest || areAboutSubtasks(found.problem, expectation.tests);
+  let result = triesUsual ? await sandbox.judge(task, options) : undefined;
+  // A required verdict may be on a test that the usual judging skips.
+  if (result === undefined || (isByTest && lacksRequiredVerdict(expectation.tests, result)))
+    result = await sandbox.judge({ ...task, verifies: true }, { ...options, onTest });
   const wallMs = Math.round(performance.now() - startMs);
   const complaint = complaintAbout(result, submission, found, messages);
   const detail = detailOf(result, complaint);

@@ -8,6 +8,7 @@ import type { PackageTree, TreeEntry } from "../tree.ts";
 import { parseYaml, type YamlMap } from "../yaml.ts";
 import type { CheckerCall, CheckerConvention } from "./checker-adapter.ts";
 import { whyPythonFails } from "./python-adapter.ts";
+import type { StatedResults } from "./subtask-results.ts";
 
 /** A file to copy, or the data itself. */
 export type Content = { readonly tree: PackageTree; readonly path: string } | string | Uint8Array;
@@ -83,6 +84,8 @@ export class Draft {
   subtasks: readonly Subtask[] = [];
   /** Statements, attachments, graders and solutions, by their path in the package. */
   readonly files = new Map<string, Content>();
+  /** For solutions whose results differ between subtasks, by their path in the package. */
+  readonly statedResults = new Map<string, StatedResults>();
   /** What could not be carried over. */
   readonly warnings: string[] = [];
   /** Files of the source that were read but are not copied, such as its settings. */
@@ -118,7 +121,7 @@ export class Draft {
   }
 
   /** `folder` is below `submissions/` and states the expected verdict. */
-  addSolution(folder: string, name: string, content: Content): void {
+  addSolution(folder: string, name: string, content: Content, results?: StatedResults): void {
     const language = languageOfFile(name);
     const lacksGrader = language !== undefined && this.graderLanguages.size > 0 && !this.graderLanguages.has(language);
     if (language === undefined || lacksGrader) {
@@ -131,6 +134,7 @@ export class Draft {
     let path = `submissions/${folder}/${name}`;
     for (let copy = 2; this.files.has(path); copy += 1) path = `submissions/${folder}/${copy}-${name}`;
     this.files.set(path, content);
+    if (results !== undefined) this.statedResults.set(path, results);
   }
 
   /** Adds each `STEM.*` of the folders as a grader, with the headers beside it. Call it before adding solutions. */

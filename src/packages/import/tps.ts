@@ -27,6 +27,7 @@ import {
 import type { PlannedTests } from "./generated.ts";
 import { hideManagerHeaders, opensPipes, setManager, stubsOf } from "./manager.ts";
 import { addStatements } from "./statements.ts";
+import type { SubtaskResult } from "./subtask-results.ts";
 import { hasGenerators, plannedSubtasks } from "./tps-generators.ts";
 
 const FILE = "problem.json";
@@ -46,6 +47,21 @@ const FOLDERS = new Map(
     incorrect: "rejected",
     failed: "rejected",
     protocol_violation: "rejected",
+  }),
+);
+/** What each verdict means for one subtask. */
+const RESULTS = new Map(
+  Object.entries<SubtaskResult>({
+    model_solution: { points: "all" },
+    correct: { points: "all" },
+    partially_correct: { points: "some" },
+    time_limit: { points: "none", verdicts: ["TLE"] },
+    memory_limit: { points: "none", verdicts: ["RTE"] },
+    runtime_error: { points: "none", verdicts: ["RTE"] },
+    time_limit_and_runtime_error: { points: "none", verdicts: ["TLE", "RTE"] },
+    incorrect: { points: "none", verdicts: ["WA"] },
+    failed: { points: "none" },
+    protocol_violation: { points: "none" },
   }),
 );
 const KEYS: KeyTable = {
@@ -308,11 +324,15 @@ function addListedSolutions(draft: Draft, tree: PackageTree, planned: PlannedTes
     }
     const verdict = value.map().get("verdict")?.string() ?? "";
     if (verdict === "model_solution") planned.solution = path;
-    const exceptions = value.map().get("except")?.map().entries() ?? [];
-    // A solution that fails in different ways in different subtasks is only known to fail.
-    const isUniform = exceptions.every((each) => each.value.string() === "correct");
-    const folder = isUniform ? (FOLDERS.get(verdict) ?? "mixed") : "rejected";
-    draft.addSolution(folder, name.slice(name.lastIndexOf("/") + 1), { tree, path });
+    const listed = value.map().get("except")?.map().entries() ?? [];
+    const exceptions = new Map(listed.map((each) => [each.name, each.value.string()]));
+    const fileName = name.slice(name.lastIndexOf("/") + 1);
+    if ([...exceptions.values()].every((each) => each === verdict))
+      draft.addSolution(FOLDERS.get(verdict) ?? "mixed", fileName, { tree, path });
+    else
+      draft.addSolution("mixed", fileName, { tree, path }, (subtask) =>
+        RESULTS.get(exceptions.get(subtask) ?? verdict),
+      );
   }
 }
 

@@ -23,6 +23,7 @@ import {
   type Subtask,
 } from "./draft.ts";
 import { PYTHON_CHECKER_FILE, pythonAdapter } from "./python-adapter.ts";
+import { submissionRules, type WrittenSubtask } from "./subtask-results.ts";
 
 const MIB = 2 ** 20;
 const OUTPUT_MIB_DEFAULT = 8;
@@ -177,6 +178,7 @@ class Writer {
   /** Returns the sum of all points. */
   async #subtasks(givesParts: boolean): Promise<number> {
     const folders = new Map<Subtask, string>();
+    const written: WrittenSubtask[] = [];
     const subtasks = this.#draft.subtasks.filter(({ tests }) => tests.length > 0);
     const rounded = roundedPoints(subtasks.map(({ points }) => points));
     for (const [index, subtask] of subtasks.entries()) {
@@ -199,7 +201,9 @@ class Writer {
         "",
       );
       folders.set(subtask, folder);
+      written.push({ name: subtask.name, folder, points });
     }
+    await this.#yaml("submissions/submissions.yaml", submissionRules(this.#draft.statedResults, written));
     return rounded.total;
   }
 

@@ -132,6 +132,18 @@ test("import: TPS: a subtask that includes another requires it instead of repeat
   assert.ok(testsOf(problem.root).every(({ validatorArgs }) => validatorArgs.join() === "case_sensitive"));
 });
 
+test("import: TPS: verdicts of single subtasks become rules for verify", async (t) => {
+  const except = { samples: "correct", small: "partially_correct" };
+  const solutions = JSON.stringify({ "sum.py": { verdict: "correct" }, "small.py": { verdict: "time_limit", except } });
+  const [, { path: file, expectation }] = (await imported(t, { ...TPS, "solutions.json": solutions })).submissions;
+  assert.equal(file, "mixed/small.py");
+  assert.deepEqual(expectation.tests, [
+    { pattern: "secret/01-samples", permitted: ["AC"], required: undefined },
+    { pattern: "secret/02-small", permitted: ["AC"], required: undefined, scoreMicros: { min: 1, max: 39_999_999 } },
+    { pattern: "secret/03-large", permitted: undefined, required: ["TLE"] },
+  ]);
+});
+
 test("import: DMOJ: batches, dependencies, tolerances and tests found by their names", async (t) => {
   const { subtasks, remarks } = await imported(t, { ...DMOJ, "problem.md": "Print the sum.\n" });
   assert.deepEqual(subtasks, ["10 sum of 1", "30 min of 1", "60 min of 1 secret/02-batch-1"]);
