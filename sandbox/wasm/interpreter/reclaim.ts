@@ -27,7 +27,10 @@ export function collectGarbage(): void {
 /** To be called between runs, with the size of a memory that is not used any more. */
 export function dropMemory(bytes: number): void {
   gathered += bytes;
-  if (gathered >= GATHERED_BYTES_MAX) collectGarbage();
+  if (gathered < GATHERED_BYTES_MAX) return;
+  collectGarbage();
+  // The caller's own variables may have kept it alive, and the next run must not start beside a large dead memory.
+  if (bytes >= GATHERED_BYTES_MAX) gathered = bytes;
 }
 
 /**
@@ -35,6 +38,6 @@ export function dropMemory(bytes: number): void {
  */
 export function collectIfGrown(): void {
   const resident = residentBytes();
-  if (resident - residentLeast >= GATHERED_BYTES_MAX) collectGarbage();
+  if (Math.max(gathered, resident - residentLeast) >= GATHERED_BYTES_MAX) collectGarbage();
   residentLeast = Math.min(residentLeast, resident);
 }

@@ -1,6 +1,6 @@
 /** The threads of programs that talk to each other: one for interactors, and a pool for communication tasks. */
 import { once } from "node:events";
-import { Worker } from "node:worker_threads";
+import { resourceLimits, Worker } from "node:worker_threads";
 import type { CommunicationOutcome, CommunicationRun, InteractionOutcome, ValidatorOutcome } from "../../engine.ts";
 import type { PackReference } from "../../sandbox.ts";
 import { threadStackMib } from "../../../src/platform/index.ts";
@@ -25,8 +25,10 @@ const ENTRY = new URL(`./peer-thread${import.meta.url.endsWith(".ts") ? ".ts" : 
 /** More threads than this are not kept between tests. */
 const IDLE_THREADS_MAX = 32;
 
+/** It gets this thread's heap limit. With the default, V8 would collect at each growth of a memory near 2 GiB. */
 function startThread(options: EngineOptions): Worker {
-  return new Worker(ENTRY, { workerData: options, resourceLimits: { stackSizeMb: threadStackMib(ENGINE_STACK_MIB) } });
+  const limits = { ...resourceLimits, stackSizeMb: threadStackMib(ENGINE_STACK_MIB) };
+  return new Worker(ENTRY, { workerData: options, resourceLimits: limits });
 }
 
 export class Peer {

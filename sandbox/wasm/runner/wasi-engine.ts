@@ -33,6 +33,8 @@ export class WasiEngine implements ProgramEngine<ProgramOf<"wasi">> {
     let overdraft = 0;
     const run = (module: WebAssembly.Module, costMax: number): ValidatorOutcome => {
       const ended = runOnce(module, { input, limits: { ...limits, costMax }, io }, initialBytes, explained?.observer());
+      // Only now is the instance unreachable. Two dead memories of 2 GiB would exceed what the process may hold.
+      dropMemory(ended.outcome.memoryBytes);
       overdraft = ended.overdraft ?? 0;
       return ended.outcome;
     };
@@ -68,7 +70,6 @@ function runOnce(
   const error = observer === undefined ? callEntry(exports) : withDeepStacks(() => callEntry(exports));
   const ended = meter.statusAfter(error);
   const memoryBytes = memory === undefined ? 0 : usedBytes(memory);
-  dropMemory(memoryBytes);
   const outcome: ValidatorOutcome = {
     // Growth beyond the limit ends a run at once; a stack that made it too much shows at the end, unless another
     // limit came first.
