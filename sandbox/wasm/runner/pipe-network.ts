@@ -30,6 +30,14 @@ function wordCount(instancesMax: number): number {
   return WORD.count + instancesMax + 1 + 2 * instancesMax * PIPE.count;
 }
 
+/** Most messages are a few bytes, and making a view takes longer than copying this many. */
+const LOOP_BYTES_MAX = 64;
+
+function copy(from: Uint8Array, start: number, to: Uint8Array, at: number, count: number): void {
+  if (count > LOOP_BYTES_MAX) to.set(from.subarray(start, start + count), at);
+  else for (let index = 0; index < count; index++) to[at + index] = from[start + index]!;
+}
+
 /** The size of the buffer, which must be all zeros at first. */
 export function networkBytes(instancesMax: number): number {
   return COST_BYTES + wordCount(instancesMax) * 4 + 2 * instancesMax * PIPE_BYTES;
@@ -105,8 +113,8 @@ export class PipeNetwork {
     const bytes = new Uint8Array(Math.min(max, length));
     const first = Math.min(bytes.length, PIPE_BYTES - start);
     const base = pipe * PIPE_BYTES;
-    bytes.set(this.#data.subarray(base + start, base + start + first));
-    if (first < bytes.length) bytes.set(this.#data.subarray(base, base + bytes.length - first), first);
+    copy(this.#data, base + start, bytes, 0, first);
+    copy(this.#data, base, bytes, first, bytes.length - first);
     this.#words[at + PIPE.start] = (start + bytes.length) % PIPE_BYTES;
     this.#words[at + PIPE.length] = length - bytes.length;
     return bytes;
@@ -122,7 +130,7 @@ export class PipeNetwork {
       const count = Math.min(bytes.length - done, PIPE_BYTES - length, PIPE_BYTES - end);
       if (count === 0) yield* this.#wait(pipe);
       else {
-        this.#data.set(bytes.subarray(done, done + count), pipe * PIPE_BYTES + end);
+        copy(bytes, done, this.#data, pipe * PIPE_BYTES + end, count);
         this.#words[at + PIPE.length] = length + count;
         done += count;
       }

@@ -10,26 +10,23 @@ export class BadPointer extends Error {
 
 export class GuestMemory {
   readonly #memory: WebAssembly.Memory;
-  // Growing detaches the buffer, so the views are created again when its identity changes.
-  #buffer: ArrayBuffer;
   #bytes: Uint8Array;
   #view: DataView;
 
   constructor(memory: WebAssembly.Memory) {
     this.#memory = memory;
-    this.#buffer = memory.buffer;
-    this.#bytes = new Uint8Array(this.#buffer);
-    this.#view = new DataView(this.#buffer);
+    this.#bytes = new Uint8Array(memory.buffer);
+    this.#view = new DataView(memory.buffer);
   }
 
   get byteLength(): number {
     return this.#memory.buffer.byteLength;
   }
 
+  /** Growing detaches the buffer, which empties the views. Asking the memory for its buffer would be far slower. */
   #refresh(): void {
-    const buffer = this.#memory.buffer;
-    if (buffer === this.#buffer) return;
-    this.#buffer = buffer;
+    if (this.#bytes.length > 0) return;
+    const { buffer } = this.#memory;
     this.#bytes = new Uint8Array(buffer);
     this.#view = new DataView(buffer);
   }
