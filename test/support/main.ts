@@ -3,7 +3,8 @@ import path from "node:path";
 import { bundled } from "../../bin/demo/bundle.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "../..");
+const SOURCE = path.join(ROOT, "bin", "main.ts");
 
-export const [MAIN] = await bundled(ROOT, [path.join(ROOT, "bin", "main.ts")], (error) => {
+export const [MAIN = SOURCE] = await bundled(ROOT, [SOURCE], (error) => {
   throw error;
 });

@@ -1,7 +1,4 @@
-/**
- * The organizer's admin commands: `dikast contest extend | end | pause | resume | freeze | unfreeze | disqualify | finalize |
- * state`.
- */
+/** The organizer's admin commands, such as `dikast contest pause`, and `dikast contest state`. */
 import type { Command } from "commander";
 import type { AdministrationView, PeerView } from "../../../sessions/index.ts";
 import { ask, withApi } from "../../support/api.ts";
