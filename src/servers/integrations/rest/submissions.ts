@@ -1,8 +1,12 @@
 /** Submitting over HTTP, and following a submission. */
+import { promisify } from "node:util";
+import { deflateRaw } from "node:zlib";
 import type * as v from "valibot";
 import type { SubmissionView } from "../../../../sessions/index.ts";
 import { limitFault } from "../../../ledger/scheduling/limits.ts";
+import { ANSWERS_FILENAME } from "../../../model/answers.ts";
 import { type GivenFile, type Hash, type NodeId, readProgram } from "../../../model/index.ts";
+import { isZip, zipOf } from "../../../model/zip.ts";
 import { DATA_HEADERS } from "../../http/headers.ts";
 import { httpError, tooManyRequests } from "../../http/responses.ts";
 import { jsonLine, openStream } from "../../http/stream.ts";
@@ -65,8 +69,10 @@ export async function submit(
     ?.ledger.basis.manifest.problems.find(
       ({ id, label }) => id === problem || label.toLowerCase() === problem.toLowerCase(),
     );
-  const answers = { type: "program", language: "text", files: [main, ...extra] } as const;
-  const program = entry?.outputOnly === undefined ? readProgram([main, ...extra], language) : answers;
+  const program =
+    entry?.outputOnly === undefined
+      ? readProgram([main, ...extra], language)
+      : ({ type: "program", language: "text", files: await compressed([main, ...extra]) } as const);
   if (program.type === "refused") throw httpError(400, program.reason.replace("--language", "`language`"));
   const { status } = await backend.service.ask("status", {});
   checkInterval(backend, status.node, problem);
@@ -81,6 +87,15 @@ export async function submit(
     companions,
   });
   return { id: submission, place: status.pending + status.undelivered + 1 };
+}
+
+/** The size limit of answers applies after compression, as in the page and on the command line. */
+async function compressed(answers: readonly GivenFile[]): Promise<readonly GivenFile[]> {
+  if (answers.some(({ source }) => isZip(source))) return answers;
+  const files = [];
+  for (const { filename, source } of answers)
+    files.push({ name: filename, bytes: source, deflated: await promisify(deflateRaw)(source) });
+  return [{ filename: ANSWERS_FILENAME, source: zipOf(files) }];
 }
 
 /** The leader would refuse a submission that comes too soon after the last one, but only later. */
