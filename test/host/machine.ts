@@ -89,21 +89,13 @@ export async function command(machine, ...given) {
 export class Machine {
   processes = [];
 
-  /** `main` replaces the sources as the command's entry point. */
-  constructor(root, main) {
-    this.main = main;
+  constructor(root) {
     this.root = root;
   }
 
   /** Starts a command that keeps running, and returns its first line of that type. */
   async start(args, type = "ready") {
-    const running = start(
-      [...args, "--json", "--no-open", "--data-dir", this.root],
-      ENVIRONMENT,
-      1_800_000,
-      [],
-      this.main,
-    );
+    const running = start([...args, "--json", "--no-open", "--data-dir", this.root], ENVIRONMENT, 1_800_000);
     this.processes.push(running);
     let ended;
     void running.ended.then((ran) => (ended = ran));

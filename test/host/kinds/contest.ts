@@ -1,29 +1,36 @@
 /** A contest with one problem of each kind, on real processes that share one real sandbox. */
+import { createHash } from "node:crypto";
 import path from "node:path";
 import { createContest, readExample } from "../../../src/packages/template/index.ts";
 import { start } from "../../support/command.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { eventually } from "../../support/eventually.ts";
 import { writeTree } from "../../support/trees.ts";
-import { bundledCommand } from "../bundle.ts";
 import { command, Machine, until, WAIT_MS } from "../machine.ts";
 import { ask } from "../../support/ask-page.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "../../..");
-const EXAMPLES = path.join(ROOT, "examples/kinds");
+export const EXAMPLES = path.join(ROOT, "examples/kinds");
 
-/** The problems are A output-only, B optimization, C fastest and D communication. */
+/** 5.2 MB that compress to just under 4 MiB. */
+export const LARGE_ANSWER = `${createHash("shake256", { outputLength: 3_900_000 }).digest("base64").replaceAll(/.{76}/g, "$&\n")}\n`;
+
+/** The problems are A output-only, B optimization, C fastest, D communication, and E, which asks for `LARGE_ANSWER`. */
 export async function startContest(t, { settings, names, options = {} }) {
-  const [directory, main] = [await temporaryDirectory(t), await bundledCommand(t)];
+  const directory = await temporaryDirectory(t);
   const folder = path.join(directory, "contest");
   await createContest(folder, await readExample(EXAMPLES, "all"));
   await writeTree(folder, {
-    "contest.yaml": `name: Every kind\nduration: 1h\nproblems: [output-only, optimization, fastest, communication]\nfinal_tests: [final]\ntie_break: time\nchecks_percent: 0\n${settings}`,
+    "contest.yaml": `name: Every kind\nduration: 1h\nproblems: [output-only, optimization, fastest, communication, large]\nfinal_tests: [final]\ntie_break: time\nchecks_percent: 0\n${settings}`,
+    "large/problem.yaml": "problem_format_version: 2025-09\nname: Large\ntype: [scoring, submit-answer]\n",
+    "large/statement/problem.en.md": "Guess.",
+    "large/data/secret/1.in": "1\n",
+    "large/data/secret/1.ans": LARGE_ANSWER,
   });
   const socket = path.join(directory, "evaluator.sock");
   const evaluator = start([socket, "2"], {}, 900_000, [], path.join(ROOT, "bin/demo/evaluator.ts"));
   const [reader, sage, ...nodes] = ["reader", "sage", ...names].map((name) =>
-    Object.assign(new Machine(path.join(directory, name), main), { name }),
+    Object.assign(new Machine(path.join(directory, name)), { name }),
   );
   const stop = async () => {
     await Promise.all([reader, sage, ...nodes].map(async (each) => await each.kill()));
@@ -64,14 +71,16 @@ export async function startContest(t, { settings, names, options = {} }) {
           (await node.call(contest, "status")).status.phase === "running",
       );
   };
+  const judged = async (node, submission) =>
+    await until(`${submission} is judged`, async () => {
+      const view = (await node.call(contest, "submission", { submission })).submission;
+      return view.verdict !== null && view;
+    });
   /** Files are relative to the example's `submissions/`. Returns the judged submission. */
   const submit = async (node, problem, ...files) => {
     const paths = files.map((file) => path.resolve(EXAMPLES, problem, "submissions", file));
     const [{ submission }] = await run(node, "submit", ...paths, "--problem", problem);
-    return await until(`${files[0]} is judged`, async () => {
-      const view = (await node.call(contest, "submission", { submission })).submission;
-      return view.verdict !== null && view;
-    });
+    return await judged(node, submission);
   };
   const board = async (machine, full = false) => (await machine.call(contest, "board", { full })).board;
   /** `audit` is the promise of the command's end. */
@@ -94,7 +103,23 @@ export async function startContest(t, { settings, names, options = {} }) {
     const { address } = await reader.start(["web", archive, ...shared], "page");
     return async (operation, request = {}) => await ask(address, operation, request);
   };
-  return { sage, nodes, contest, run, open, submit, board, finish, browse };
+  return { sage, nodes, contest, run, open, submit, judged, board, finish, browse };
+}
+
+/** Returns a function that calls the APIs of a machine with `--api PORT`. A body is a form or becomes JSON. */
+export async function apiOf(machine, port, ...scopes) {
+  const [{ token }] = await command(machine, "token", "new", "test", ...scopes.flatMap((scope) => ["--scope", scope]));
+  return async (route, body) => {
+    const isJson = body !== undefined && !(body instanceof FormData);
+    const response = await fetch(`http://127.0.0.1:${port}${route}`, {
+      method: body === undefined ? "GET" : "POST",
+      headers: { authorization: `Bearer ${token}`, ...(isJson && { "content-type": "application/json" }) },
+      body: isJson ? JSON.stringify(body) : body,
+    });
+    const text = await response.text();
+    if (!response.ok) throw new Error(`${route}: ${response.status} ${text}`);
+    return JSON.parse(text);
+  };
 }
 
 /** A team's points for each problem, to two decimals. */

@@ -7,7 +7,6 @@ import { zipEntries } from "../../../src/model/zip.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { NO_BROWSER, startBrowser } from "../../web/browser.ts";
 import { enter, newPage, write } from "../../web/guests/actions.ts";
-import { bundledCommand } from "../bundle.ts";
 import { command, contestFolder, freePort, Machine, programOf, until, WAIT_MS } from "../machine.ts";
 import { KINDS } from "../model/kinds.ts";
 import { pointsOf } from "./contest.ts";
@@ -52,8 +51,8 @@ const see = async (where, text, picture) => {
 const file = (name, buffer) => ({ name, mimeType: "text/plain", buffer });
 
 test("answers, values and exact times in the page, at a secret level", { skip: NO_BROWSER }, async (t) => {
-  const [directory, main, browser] = await Promise.all([temporaryDirectory(t), bundledCommand(t), startBrowser()]);
-  const [sage, ada] = ["sage", "ada"].map((name) => new Machine(path.join(directory, name), main));
+  const [directory, browser] = await Promise.all([temporaryDirectory(t), startBrowser()]);
+  const [sage, ada] = ["sage", "ada"].map((name) => new Machine(path.join(directory, name)));
   t.after(async () => await Promise.all([browser.close(), sage.kill(), ada.kill()]));
   const [large, answer] = [path.join(directory, "3.out"), largeAnswer()];
   await writeFile(large, answer);
