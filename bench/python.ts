@@ -1,30 +1,35 @@
 /**
- * Python: start from the snapshot, speed against native CPython, how well virtual time follows it.
+ * Python as it judges, beside CPython, PyPy and the interpreter of release 0.3.0. Real time is processor time.
  *
- * `node bench/python.ts [--rounds N] [--only NAME] [--native COMMAND]`; the native one should be an optimized build
- * (`--enable-optimizations`), as distributions have it: others take up to twice the time. `--record` only measures
- * native times and keeps them as those of the reference machine, which a test compares virtual times with
- * (`test/sandbox/wasm/python/time.long.test.ts`).
+ * `node bench/python.ts [--rounds N] [--only NAME] [--native COMMAND]` runs our own programs. The native CPython should
+ * be an optimized build (`--enable-optimizations`), as distributions have it: others take up to twice the time.
  *
- * It measures the interpreter alone, unless `--compiled` is given; PyPy is then the peer (`--native pypy3`). Nothing is
- * compiled without the meter, so the unmetered column is always the interpreter's.
+ * `--solutions FOLDER [--pypy COMMAND] [--limit-ms N] [--memory-mib N]` runs each `NAME.py` on `NAME.in` instead, if it
+ * takes PyPy 0.2 s or more. An output that equals neither PyPy's nor `NAME.ans` is marked, and needs a checker.
+ *
+ * `--record` only measures native times and keeps them as those of the reference machine, which a test compares virtual
+ * times with (`test/sandbox/wasm/python/time.long.test.ts`).
  */
 import { spawnSync } from "node:child_process";
-import { writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { cpus } from "node:os";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
+import { COST_PER_VIRTUAL_MS } from "../sandbox/wasm/meter/index.ts";
 import {
+  type BenchJob,
+  type BenchRun,
+  BenchThread,
   corpus,
-  InterpreterBench,
-  medianAndRange,
-  medianAndWorst,
   type NativeRun,
   row,
+  runNative,
   stdinOf,
   versionOf,
   withRunProcessFlags,
 } from "./support/interpreter-bench.ts";
+import { median } from "./support/statistics.ts";
 
 withRunProcessFlags(import.meta.filename);
 const { values } = parseArgs({
@@ -32,19 +37,25 @@ const { values } = parseArgs({
     rounds: { type: "string", default: "3" },
     only: { type: "string", default: "" },
     native: { type: "string", default: "/usr/bin/python3" },
-    compiled: { type: "boolean", default: false },
+    solutions: { type: "string" },
+    pypy: { type: "string", default: "pypy3" },
+    "limit-ms": { type: "string", default: "1000" },
+    "memory-mib": { type: "string", default: "512" },
     record: { type: "boolean", default: false },
   },
 });
 const rounds = Number(values.rounds);
-const folder = join(import.meta.dirname, "corpus", "python");
+const limitMs = Number(values["limit-ms"]);
+const PYPY_MS_MIN = 200;
+/** In virtual time: enough to reach a program's main work, and so the parts of CPython that it uses. */
+const WARMING_MS = 40;
 
 /** The least CPU time of several runs, without the interpreter's start. */
-function runNative(file: string, stdin: Uint8Array): NativeRun {
+function runCPython(file: string, stdin: Uint8Array, times: number): NativeRun {
   const script = join(import.meta.dirname, "support", "native-python.py");
   const env = { PATH: "/usr/bin:/bin", LANG: "C.UTF-8", PYTHONHASHSEED: "0" };
   let best: NativeRun | undefined;
-  for (let round = 0; round < rounds; round += 1) {
+  for (let round = 0; round < times; round += 1) {
     const ran = spawnSync(values.native, [script, file], { input: stdin, env, maxBuffer: 2 ** 28 });
     if (ran.status !== 0) throw new Error(`${file}: ${ran.stderr.toString()}`);
     const cpuMs = Number(ran.stderr.toString().trim().split("\n").at(-1));
@@ -56,49 +67,158 @@ function runNative(file: string, stdin: Uint8Array): NativeRun {
 if (values.record) {
   const times = corpus("python", ".py").map(({ name, file }) => [
     name,
-    Math.round(10 * runNative(file, stdinOf(name)).cpuMs) / 10,
+    Math.round(10 * runCPython(file, stdinOf(name), rounds).cpuMs) / 10,
   ]);
   const machine = `${cpus()[0]?.model ?? "unknown"}, ${versionOf(values.native, "--version") ?? ""}`;
   writeFileSync(
-    join(folder, "reference.json"),
+    join(import.meta.dirname, "corpus", "python", "reference.json"),
     `${JSON.stringify({ machine, times: Object.fromEntries(times) }, null, 2)}\n`,
   );
   process.exit();
 }
 
-const hello = { name: "main.py", source: "print(input())", stdin: new TextEncoder().encode("hi\n") };
-const bench = new InterpreterBench({ language: "python", ...hello, isInterpreted: !values.compiled }, rounds);
+interface Program {
+  readonly name: string;
+  readonly file: string;
+  readonly stdin: () => Uint8Array;
+}
 
-console.log(
-  `native: ${versionOf(values.native, "--version") ?? "none"}; CPU milliseconds of the program's thread, least of ${rounds} runs`,
-);
-console.log(`${await bench.starts()} (target 50)`);
-console.log(row("program", "native", "metered", "ratio", "unmetered", "metering", "virtual", "virt/nat", "MiB"));
-const ratios: number[] = [];
-const metering: number[] = [];
-const follows: number[] = [];
-for (const { name, file } of corpus("python", ".py")) {
-  if (!name.includes(values.only)) continue;
-  const native = runNative(file, stdinOf(name));
-  const { meteredMs, unmeteredMs, virtualMs, memoryMib } = await bench.measure(name, file, native.stdout);
-  ratios.push(meteredMs / native.cpuMs);
-  metering.push(meteredMs / unmeteredMs);
-  follows.push(virtualMs / native.cpuMs);
+const thread = new BenchThread({ metered: true });
+const virtualMs = ({ cost }: BenchRun): number => cost / COST_PER_VIRTUAL_MS;
+const geometricMean = (ratios: readonly number[]): string =>
+  Math.exp(ratios.reduce((sum, each) => sum + Math.log(each), 0) / ratios.length).toFixed(2);
+const least = <T extends { readonly cpuMs: number }>(best: T | undefined, next: T): T =>
+  best !== undefined && best.cpuMs < next.cpuMs ? best : next;
+
+async function runSource(source: string, stdin: Uint8Array, how: Partial<BenchJob>): Promise<BenchRun> {
+  const memoryBytesMax = Number(values["memory-mib"]) * 2 ** 20;
+  const { runs } = await thread.run({
+    language: "python",
+    name: "main.py",
+    source,
+    stdin,
+    times: 1,
+    memoryBytesMax,
+    ...how,
+  });
+  return runs[0]!;
+}
+const run = ({ file, stdin }: Program, how: Partial<BenchJob> = {}): Promise<BenchRun> =>
+  runSource(readFileSync(file, "utf8"), stdin(), how);
+
+/** The engine optimizes the interpreters in the background. This waits until it has done so. */
+async function warm(programs: readonly Program[], variants: readonly Partial<BenchJob>[]): Promise<void> {
+  for (const how of variants) for (const each of programs) await run(each, { ...how, limitMs: WARMING_MS });
+  for (let isBusy = true; isBusy; ) {
+    const before = process.cpuUsage();
+    await sleep(2_000);
+    isBusy = process.cpuUsage(before).user > 50_000;
+  }
+}
+
+const againstRelease = { real: new Map<string, number>(), virtual: new Map<string, number>() };
+
+function compareWithRelease(name: string, now: BenchRun, released: BenchRun): void {
+  againstRelease.real.set(name, now.cpuMs / released.cpuMs);
+  againstRelease.virtual.set(name, now.cost / released.cost);
+}
+
+async function measureCorpus(): Promise<void> {
+  const programs = corpus("python", ".py")
+    .filter(({ name }) => name.includes(values.only))
+    .map(({ name, file }) => ({ name, file, stdin: () => stdinOf(name) }));
+  await warm(programs, [{}, { variant: "interpreted" }, { variant: "released" }]);
+  console.log(`${versionOf(values.native, "--version") ?? values.native}; milliseconds, least of ${rounds} runs`);
+  console.log(row("program", "CPython", "interpreted", "real", "virtual", "0.3.0 real", "virtual"));
+  const ratios = { interpreted: [] as number[], judged: [] as number[] };
+  for (const program of programs) {
+    let native!: NativeRun, interpreted!: BenchRun, now!: BenchRun, released!: BenchRun;
+    for (let round = 0; round < rounds; round += 1) {
+      native = least(native, runCPython(program.file, program.stdin(), 1));
+      interpreted = least(interpreted, await run(program, { variant: "interpreted" }));
+      now = least(now, await run(program));
+      released = least(released, await run(program, { variant: "released" }));
+    }
+    if (!native.stdout.equals(now.stdout)) throw new Error(`${program.name}: the output differs from CPython's`);
+    // CPython's time is without its start.
+    const startMs = (await trivialTest({})).cpuMs;
+    ratios.interpreted.push((interpreted.cpuMs - startMs) / native.cpuMs);
+    ratios.judged.push((now.cpuMs - startMs) / native.cpuMs);
+    compareWithRelease(program.name, now, released);
+    const times = [native.cpuMs, interpreted.cpuMs, now.cpuMs, virtualMs(now), released.cpuMs, virtualMs(released)];
+    console.log(row(program.name.replace(".py", ""), ...times));
+  }
+  console.log(`real time against CPython, geometric mean: ${geometricMean(ratios.judged)}`);
+  console.log(`the same without the compiler: ${geometricMean(ratios.interpreted)} (target 1.8)`);
+}
+
+const tokensOf = (text: Uint8Array): string => Buffer.from(text).toString().trim().split(/\s+/).join(" ");
+
+async function measureSolutions(folder: string): Promise<void> {
+  const beside = (file: string, extension: string): string => file.replace(/\.py$/, extension);
+  const programs = readdirSync(folder)
+    .filter((name) => name.endsWith(".py") && name.includes(values.only))
+    .sort()
+    .map((name) => ({ name, file: resolve(folder, name) }))
+    .map(({ name, file }) => ({ name, file, stdin: () => readFileSync(beside(file, ".in")) }));
+  const runPyPy = ({ file, stdin }: Program): NativeRun => runNative([values.pypy], file, stdin(), 1);
+  const slow = new Map<Program, NativeRun>();
+  for (const program of programs) {
+    try {
+      const first = runPyPy(program);
+      if (first.cpuMs >= PYPY_MS_MIN) slow.set(program, first);
+    } catch {
+      console.log(`${program.name} is left out, because it has no input or fails in ${values.pypy}`);
+    }
+  }
+  await warm([...slow.keys()], [{}, { variant: "released" }]);
+  console.log(`${versionOf(values.pypy, "--version") ?? values.pypy}; milliseconds, least of ${rounds} runs`);
+  console.log(row("solution", "PyPy", "real", "ratio", "virtual", "MiB"));
+  const ratios: number[] = [];
+  let inTime = 0;
+  for (const program of slow.keys()) {
+    let pypy!: NativeRun, now!: BenchRun;
+    // In turns, so that other work on the machine slows both alike.
+    for (let round = 0; round < rounds; round += 1) {
+      pypy = least(pypy, runPyPy(program));
+      now = least(now, await run(program, { limitMs: 10 * limitMs }));
+    }
+    // To finish would take it many times as long. Where it is stopped, the ratios are upper bounds.
+    compareWithRelease(program.name, now, await run(program, { variant: "released", limitMs: 1.5 * virtualMs(now) }));
+    const answer = beside(program.file, ".ans");
+    const expected = [pypy.stdout, ...(existsSync(answer) ? [readFileSync(answer)] : [])].map(tokensOf);
+    const isInTime = now.endedWell && virtualMs(now) <= limitMs;
+    const note = !now.endedWell ? "failed" : !expected.includes(tokensOf(now.stdout)) ? "differs" : "";
+    ratios.push(now.cpuMs / pypy.cpuMs);
+    inTime += Number(isInTime);
+    const figures = [pypy.cpuMs, now.cpuMs, now.cpuMs / pypy.cpuMs, virtualMs(now), now.memoryBytes / 2 ** 20];
+    console.log(row(program.name.slice(0, -3).slice(0, 18), ...figures, note));
+  }
+  console.log(`${slow.size} of ${programs.length} solutions take PyPy ${PYPY_MS_MIN} ms or more`);
+  console.log(`real time against PyPy, geometric mean: ${geometricMean(ratios)} (target 2)`);
   console.log(
-    row(
-      name.replace(".py", ""),
-      native.cpuMs,
-      meteredMs,
-      meteredMs / native.cpuMs,
-      unmeteredMs,
-      meteredMs / unmeteredMs,
-      virtualMs,
-      virtualMs / native.cpuMs,
-      memoryMib,
-    ),
+    `within ${limitMs} ms of virtual time: ${inTime}, ${((100 * inTime) / slow.size).toFixed(0)} % (target 95)`,
   );
 }
-console.log(`metered / native: ${medianAndWorst(ratios)} (target for the median 2.5)`);
-console.log(`metered / unmetered: ${medianAndWorst(metering)}`);
-console.log(`virtual / native: ${medianAndRange(follows)}`);
-console.log(await bench.close());
+
+/** The second of two runs, which finds the instance of the first. */
+async function trivialTest(how: Partial<BenchJob>): Promise<BenchRun> {
+  const once = (): Promise<BenchRun> => runSource("print(input())", new TextEncoder().encode("hi\n"), how);
+  await once();
+  return await once();
+}
+
+await (values.solutions === undefined ? measureCorpus() : measureSolutions(values.solutions));
+for (const [kind, ratios] of Object.entries(againstRelease)) {
+  const [name, worst] = [...ratios].sort(([, a], [, b]) => b - a)[0] ?? ["none", Number.NaN];
+  const over = [...ratios.values()].filter((ratio) => ratio > 1.1).length;
+  console.log(`${kind} time against 0.3.0: at most ${worst.toFixed(2)} (${name}); ${over} above the target of 1.1`);
+}
+const trivial = { now: [] as number[], released: [] as number[] };
+for (let round = 0; round < 25; round += 1) {
+  trivial.now.push((await trivialTest({})).cpuMs);
+  trivial.released.push((await trivialTest({ variant: "released" })).cpuMs);
+}
+const [now, released] = [median(trivial.now), median(trivial.released)];
+console.log(`a trivial test: median ${now.toFixed(1)} ms, ${(now / released).toFixed(2)} times 0.3.0's (target 1.1)`);
+await thread.close();

@@ -15,14 +15,18 @@ export interface BenchJob {
   readonly source: string;
   readonly stdin: Uint8Array;
   readonly times: number;
-  /** For Python: without its compiler. */
-  readonly isInterpreted?: boolean;
+  /** For Python: without its compiler, or with the interpreter of release 0.3.0, which older contests keep. */
+  readonly variant?: "interpreted" | "released";
+  /** In virtual time. Without it, a run that does not end well is an error. */
+  readonly limitMs?: number;
+  readonly memoryBytesMax?: number;
 }
 
 export interface BenchRun {
   readonly wallMs: number;
   /** Processor time of the thread that runs the program: other work on the machine changes it little. */
   readonly cpuMs: number;
+  readonly endedWell: boolean;
   readonly cost: number;
   readonly memoryBytes: number;
   readonly stdout: Uint8Array;
@@ -42,7 +46,7 @@ export function withRunProcessFlags(script: string): void {
   process.exit(again.status ?? 1);
 }
 
-class BenchThread {
+export class BenchThread {
   readonly #worker: Worker;
 
   constructor(options: { readonly metered: boolean }) {

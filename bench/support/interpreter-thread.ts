@@ -14,40 +14,48 @@ const engines = {
   javascript: lazy(() => createJavaScriptEngine(options)),
 };
 const limits = {
-  costMax: 600_000 * COST_PER_VIRTUAL_MS,
-  memoryBytesMax: 2 ** 30,
   stdoutBytesMax: 64 * 2 ** 20,
   stderrBytesMax: 65_536,
 };
 
-parentPort?.on("message", ({ language, name, source, stdin, times, isInterpreted }: BenchJob) => {
-  const engine = engines[isInterpreted ? "interpretedPython" : language]();
-  const runs: BenchRun[] = [];
-  for (let round = 0; round < times; round += 1) {
-    const sources = [{ name, bytes: new TextEncoder().encode(source) }];
-    const cpu = process.threadCpuUsage();
-    const start = performance.now();
-    const program = { type: language, sources };
-    const outcome = (engine.run as (p: unknown, ...rest: unknown[]) => ReturnType<typeof engine.run>)(
-      program,
-      { args: [], stdin },
-      limits,
-    );
-    const wallMs = performance.now() - start;
-    const spent = process.threadCpuUsage(cpu);
-    if (outcome.status.type !== "exited" || outcome.status.code !== 0) {
-      throw new Error(`${name}: ${JSON.stringify(outcome.status)} ${new TextDecoder().decode(outcome.stderr)}`);
+parentPort?.on(
+  "message",
+  ({ language, name, source, stdin, times, variant, limitMs, memoryBytesMax = 2 ** 30 }: BenchJob) => {
+    const engine = engines[variant === "interpreted" ? "interpretedPython" : language]();
+    const runs: BenchRun[] = [];
+    for (let round = 0; round < times; round += 1) {
+      const sources = [{ name, bytes: new TextEncoder().encode(source) }];
+      const cpu = process.threadCpuUsage();
+      const start = performance.now();
+      const program = { type: language, sources };
+      const outcome = (engine.run as (p: unknown, ...rest: unknown[]) => ReturnType<typeof engine.run>)(
+        program,
+        { args: [], stdin },
+        {
+          ...limits,
+          memoryBytesMax,
+          costMax: (limitMs ?? 600_000) * COST_PER_VIRTUAL_MS,
+          plainPython: variant === "released",
+        },
+      );
+      const wallMs = performance.now() - start;
+      const spent = process.threadCpuUsage(cpu);
+      const endedWell = outcome.status.type === "exited" && outcome.status.code === 0;
+      if (!endedWell && limitMs === undefined) {
+        throw new Error(`${name}: ${JSON.stringify(outcome.status)} ${new TextDecoder().decode(outcome.stderr)}`);
+      }
+      runs.push({
+        wallMs,
+        cpuMs: (spent.user + spent.system) / 1_000,
+        endedWell,
+        cost: outcome.cost,
+        memoryBytes: outcome.memoryBytes,
+        stdout: outcome.stdout,
+      });
     }
-    runs.push({
-      wallMs,
-      cpuMs: (spent.user + spent.system) / 1_000,
-      cost: outcome.cost,
-      memoryBytes: outcome.memoryBytes,
-      stdout: outcome.stdout,
-    });
-  }
-  parentPort?.postMessage({ runs, residentBytes: process.memoryUsage.rss() });
-});
+    parentPort?.postMessage({ runs, residentBytes: process.memoryUsage.rss() });
+  },
+);
 
 function lazy<T>(make: () => T): () => T {
   let made: { readonly value: T } | undefined;
