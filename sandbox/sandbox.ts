@@ -124,6 +124,8 @@ export interface RunTask {
   readonly outputLimitMiB: number;
   /** As in `JudgeTask`. */
   readonly build?: Build;
+  /** As in `JudgeTask`. */
+  readonly plainPython?: boolean;
   /** Instead of one run on `stdin`, a batch of a stress test. Only the embedded sandbox does them. */
   readonly stress?: StressTask;
 }

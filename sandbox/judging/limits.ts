@@ -14,5 +14,6 @@ export function freeLimits(task: RunTask, engine: Pick<JudgeEngine, "costMaxFor"
     memoryBytesMax: task.memoryLimitMiB * MIB,
     stdoutBytesMax: outputBytesMax,
     stderrBytesMax: outputBytesMax,
+    ...(task.plainPython && { plainPython: true }),
   };
 }

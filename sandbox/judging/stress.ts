@@ -82,7 +82,7 @@ async function prepareCases(task: RunTask, stress: StressTask, engine: JudgeEngi
   const { judged } = stress;
   const { problem, packageDirectory = "" } = judged ?? {};
   const judgeTaskOf = ({ language, sources }: StressProgram) =>
-    judged && ({ ...judged, language, sources, tests: "samples" } as const);
+    judged && ({ ...judged, language, sources, tests: "samples", plainPython: task.plainPython === true } as const);
   const compile = async (role: Role, { language, sources }: StressProgram): Promise<Compiled> => {
     // The brute force gets the problem's grader files too.
     const submitted = role === "generator" ? undefined : judgeTaskOf({ language, sources });

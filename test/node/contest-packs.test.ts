@@ -35,7 +35,11 @@ async function nodeWith(t, { entry: change = {}, profile = PROFILE, protocol = 3
     manifest: () => ({ packs: [entry], protocol }),
     library: { keep: () => arrived.promise },
     files,
-    sandbox: async () => ({ profile, run: async (_task, options) => options.packs, judge: async (task) => task }),
+    sandbox: async () => ({
+      profile,
+      run: async (task, options) => (task.language === "python3" ? task : options.packs),
+      judge: async (task) => task,
+    }),
     profile,
     logger: pino({ level: "silent" }),
   });
@@ -71,11 +75,18 @@ test("contest packs: a node whose code for Go differs judges the other languages
   assert.match(check().text, /this node will not judge Go/);
 });
 
-test("contest packs: only a contest before protocol 4 is judged with the plain Python", async (t) => {
+test("contest packs: only a contest before protocol 4 judges and runs with the plain Python", async (t) => {
   const task = { language: "python3", problem: { validator: { type: "default" } } };
-  const isPlain = async (protocol) =>
-    (await (await (await nodeWith(t, { protocol })).packs.sandbox()).judge(task)).plainPython;
-  assert.deepEqual([await isPlain(3), await isPlain(4)], [true, undefined]);
+  for (const [protocol, isPlain] of [
+    [3, true],
+    [4, undefined],
+  ]) {
+    const sandbox = await (await nodeWith(t, { protocol })).packs.sandbox();
+    assert.deepEqual(
+      [(await sandbox.judge(task)).plainPython, (await sandbox.run(task)).plainPython],
+      [isPlain, isPlain],
+    );
+  }
 });
 
 test("language profiles: a change in one toolchain leaves the other languages reproducible", () => {

@@ -90,14 +90,15 @@ export class ContestPacks {
       ...options,
       packs: await this.#use(languages, options.signal),
     });
+    const python = supports(manifest, "compiledPython") ? {} : { plainPython: true };
     return {
       profile: { ...own.profile, languages: LANGUAGES.filter(has) },
       judge: async (task, options) =>
         await own.judge(
-          supports(manifest, "compiledPython") ? task : { ...task, plainPython: true },
+          { ...task, ...python },
           await needing([task.language, ...programLanguagesOf(task.problem)], options),
         ),
-      run: async (task, options) => await own.run(task, await needing(runLanguagesOf(task), options)),
+      run: async (task, options) => await own.run({ ...task, ...python }, await needing(runLanguagesOf(task), options)),
       prepare: async (problem, directory, options) =>
         await own.prepare(problem, directory, await needing(programLanguagesOf(problem), options)),
       warm: async (languages, options) => await own.warm(languages, await needing(languages, options)),
