@@ -26,9 +26,9 @@ export class GuestMemory {
     return this.#memory.buffer.byteLength;
   }
 
-  /** Growing detaches the old buffer, also when the guest grew it. */
+  /** Growing detaches the old buffer, also when the guest grew it, and a view of that is empty. */
   #refresh(): void {
-    if (this.#bytes.buffer === this.#memory.buffer) return;
+    if (this.#bytes.length > 0) return;
     this.#bytes = new Uint8Array(this.#memory.buffer);
     this.#view = new DataView(this.#memory.buffer);
   }

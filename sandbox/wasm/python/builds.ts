@@ -2,11 +2,13 @@
  * The two builds of CPython's module. New contests have the one with the compiler. Contests of older protocol versions
  * keep the plain one, whose costs are those of release 0.3.0, so that their verdicts stay.
  */
+import { POOL_TABLE_BYTES } from "./allocator.ts";
 import { Heap } from "./compiler/heap.ts";
 import { KNOWN_SCRIPT, readKnown } from "./compiler/known.ts";
 import { STATE, WORKSPACE } from "./compiler/layout.ts";
 import { CPYTHON_FUNCTIONS } from "./compiler/linkage.ts";
 import { Machine } from "./compiler/machine.ts";
+import { opcodeOf } from "./compiler/opcodes.ts";
 import type { Interpreter } from "./interpreter.ts";
 import { aritiesOf, patchInterpreter } from "./patches.ts";
 import { installTrampoline } from "./trampoline.ts";
@@ -32,7 +34,7 @@ export interface PythonBuild {
 
 export const COMPILING_BUILD: PythonBuild = {
   name: "python",
-  version: `5 ${KNOWN_SCRIPT} ${CPYTHON_FUNCTIONS.join()}`,
+  version: `7 ${KNOWN_SCRIPT} ${CPYTHON_FUNCTIONS.join()}`,
   exports: [...CPYTHON_FUNCTIONS, "PyFloat_FromDouble"],
   patch: patchInterpreter,
   connect: (instance) => new Machine(instance),
@@ -41,13 +43,17 @@ export const COMPILING_BUILD: PythonBuild = {
     // Nothing is compiled until a session lowers this.
     guest.setU32(STATE.cStackFloor, 2 ** 32 - 1);
     interpreter.call("__wasm_call_ctors");
+    guest.setU32(STATE.poolTable, interpreter.allocate(new Uint8Array(POOL_TABLE_BYTES)));
+    guest.setU32(STATE.continuation, opcodeOf("JUMP_BACKWARD_NO_JIT"));
     guest.setU32(STATE.arities, interpreter.allocate(aritiesOf(wasm)));
     guest.setU32(STATE.workspace, interpreter.allocate(new Uint8Array(WORKSPACE.bytes)));
   },
   finish: (interpreter, printed) => {
     for (const [index, value] of [Infinity, -Infinity].entries())
       interpreter.guest.setU32(STATE.infinities + 4 * index, interpreter.call("PyFloat_FromDouble", value));
-    return readKnown(new Heap(interpreter.guest), printed(KNOWN_SCRIPT));
+    const known = readKnown(new Heap(interpreter.guest), printed(KNOWN_SCRIPT));
+    interpreter.guest.setU32(STATE.textFile, known.textFile);
+    return known;
   },
 };
 

@@ -14,7 +14,8 @@ import { restoreSnapshot } from "../interpreter/snapshot.ts";
 import { ENVIRONMENT, type PreparedPython, preparePython } from "./boot.ts";
 import { PAGE_BYTES } from "../wasi/index.ts";
 import { COMPILING_BUILD, PLAIN_BUILD, type PythonBuild } from "./builds.ts";
-import { type Compiling, Session } from "./compiler/session.ts";
+import { STATE } from "./compiler/layout.ts";
+import { type Compiling, Session, START_AGAIN } from "./compiler/session.ts";
 import { FileSystem } from "./file-system.ts";
 import { Interpreter } from "./interpreter.ts";
 import { LineProfile } from "./line-profile.ts";
@@ -50,6 +51,9 @@ const GROWTH_STEP_BYTES = 1 << 20;
 const HOST_FUEL = 5;
 /** The same price per page as for a program that grows its own memory. */
 const FUEL_PER_PAGE = COST_TABLE.growPage * HOST_FUEL;
+
+/** Until a program has this share of its memory, the collector leaves its old objects alone. */
+const PLENTIFUL_SHARE = 1 / 4;
 
 type Command = "run" | "check";
 
@@ -114,7 +118,14 @@ function engineOf(build: PythonBuild, options: PythonOptions): Engine {
     io?: ProgramIo,
   ): ValidatorOutcome => {
     const execution = new Execution(instances, prepared, settings, limits);
-    return withQuickStart(() => execution.run(command, program, input, io, options.compiling ?? "when-hot"));
+    const compiling = options.compiling ?? "when-hot";
+    // What a program has told another one cannot be taken back, so it must never have to start again.
+    const attempt = (fuelLost?: number): Attempt =>
+      execution.run(command, program, input, io, { compiling, fuelLost, isExact: (fuelLost ?? io) !== undefined });
+    return withQuickStart(() => {
+      const first = attempt();
+      return first.fuelLost === undefined ? first.outcome : attempt(first.fuelLost).outcome;
+    });
   };
 
   return {
@@ -170,6 +181,19 @@ class Instances {
   }
 }
 
+interface Manner {
+  readonly compiling: Compiling | "never";
+  readonly isExact: boolean;
+  /** What the attempt before this one has spent. */
+  readonly fuelLost: number | undefined;
+}
+
+interface Attempt {
+  readonly outcome: ValidatorOutcome;
+  /** If the program has to start again (`compiler/introspection.ts`): what it has spent. */
+  readonly fuelLost: number | undefined;
+}
+
 class Execution {
   readonly #instances: Instances;
   readonly #prepared: PreparedPython;
@@ -188,8 +212,8 @@ class Execution {
     program: PythonProgram,
     input: RunInput,
     io: ProgramIo | undefined,
-    compiling: Compiling | "never",
-  ): ValidatorOutcome {
+    { compiling, isExact, fuelLost = 0 }: Manner,
+  ): Attempt {
     const { meter, rate, costPerVirtualMs } = this.#settings;
     const { snapshot, library } = this.#prepared;
     const limits = this.#limits;
@@ -235,11 +259,16 @@ class Execution {
     account.current = new RunAccount(meter.gauge(interpreter.instance), rate, limits);
     interpreter.useStack(stackBase, stackEnd, stackPointer);
     const profile = command === "run" && program.profiles ? new LineProfile(program.sources, ledger()) : undefined;
-    // A profile needs to hear of every line, so its run is only interpreted.
     const { machine } = interpreter;
-    if (machine !== undefined && profile === undefined && compiling !== "never")
-      machine.session = new Session(machine, interpreter.guest, snapshot.state, ledger(), compiling, stackPointer);
+    if (machine !== undefined)
+      interpreter.guest.setU32(STATE.plentifulPages, (limits.memoryBytesMax * PLENTIFUL_SHARE) / PAGE_BYTES);
+    // A profile needs to hear of every line, so its run is only interpreted.
+    if (machine !== undefined && profile === undefined && compiling !== "never") {
+      const options = { mode: compiling, isExact, cStack: stackPointer };
+      machine.session = new Session(machine, interpreter.guest, snapshot.state, ledger(), options);
+    }
     const status = ledger().settle((): RunStatus => {
+      ledger().charge(fuelLost);
       if (profile !== undefined) {
         interpreter.interceptSeeks((descriptor, offset) => profile.onSeek(descriptor, offset));
         interpreter.call("PyRun_SimpleString", interpreter.allocateText(profile.setup));
@@ -252,8 +281,12 @@ class Execution {
       ...ledger().outcome(status, interpreter.guest.size),
       ...(profile && { observed: profile.end() }),
     };
+    const spent = ledger().fuelSpent;
     this.#instances.giveBack(instance);
-    return { ...outcome, ...files.missed.report, writtenFiles: files.filesBelow(input.writableDirectory) };
+    return {
+      outcome: { ...outcome, ...files.missed.report, writtenFiles: files.filesBelow(input.writableDirectory) },
+      fuelLost: status === START_AGAIN ? spent : undefined,
+    };
   }
 }
 

@@ -28,21 +28,21 @@ import { type ModuleShape, readModuleShape } from "../meter/module-shape.ts";
 import { OP } from "../meter/opcodes.ts";
 import { appendToVector } from "../meter/sections.ts";
 import { sha256 } from "../sha256.ts";
+import { ALLOCATION } from "./allocator.ts";
 import { CODE, COUNTER, FRAME, HOOK, IMMORTAL, LIST, STATE, THREAD } from "./compiler/layout.ts";
+import { untagged } from "./compiler/objects.ts";
 import { opcodeOf } from "./compiler/opcodes.ts";
-import { withQuickParsing } from "./quick-parsing.ts";
+import { callHook, cStack, type Prefixes, TYPE_BY_ARITY, withPrefix } from "./prefix.ts";
+import { SHORTCUTS } from "./shortcuts.ts";
+import { watchIdentity, WATCHING } from "./watching.ts";
 
 const BUILD = "cc36e3cab04fdfc9a63ff13eb52eae2b911bf46c025cc7b281f394bd3de1d5e6";
 const FUNCTION = {
   evaluate: PYTHON_HINTS.markedFunction,
   pollSignals: 5208,
   trampoline: 5209,
-  toInt: 932,
-  newInt: 2000,
 } as const;
-const STACK_POINTER = 280;
-/** The indices of the types that take this many `i32` and return one. */
-const TYPE_BY_ARITY = [8, 2, 0, 1] as const;
+const PREFIXES: Prefixes = { ...ALLOCATION, ...SHORTCUTS, ...WATCHING };
 /** The locals of `_PyEval_EvalFrameDefault`. */
 const [thread, frame, scratch, next, stack] = [local(0), local(1), local(2), local(3), local(4)];
 const [operand, stackAtError, word] = [local(6), local(9), local(11)];
@@ -64,8 +64,9 @@ export function patchInterpreter(wasm: Uint8Array): Uint8Array {
     bodies.u32(reader.u32());
     for (let index = shape.importedFunctionCount; index < shape.functionTypes.length; index++) {
       const body = reader.take(reader.u32());
+      const [prefix, { params }] = [PREFIXES[index], shape.types[shape.functionTypes[index]!]!];
       if (index === FUNCTION.evaluate) bodies.block(patchEvaluation(body, shape));
-      else if (index === FUNCTION.toInt) bodies.block(withQuickParsing(body, FUNCTION.newInt));
+      else if (prefix !== undefined) bodies.block(withPrefix(body, params.length, prefix));
       else bodies.block(index === FUNCTION.trampoline ? trampoline() : body);
     }
     out.section(id, bodies.view());
@@ -147,7 +148,8 @@ function patchEvaluation(body: Uint8Array, shape: ModuleShape): Uint8Array {
       if (targets.length === 256) {
         hooks.set(targets[opcodeOf("JUMP_BACKWARD_NO_JIT") - 1]!, loopHook);
         hooks.set(targets[opcodeOf("RESUME_CHECK") - 1]!, entryHook);
-        encode(rarely(i32.load(i32.of(STATE.recording)), callHook(HOOK.record), OP.drop), out);
+        hooks.set(targets[opcodeOf("IS_OP") - 1]!, () => watchIdentity(onStack(0), onStack(1)));
+        encode(rarely(i32.load(i32.of(STATE.recording)), callHook(HOOK.record, frame, next, stack), OP.drop), out);
       }
     } else skipInstruction(reader, opcode, shape);
     if (mayWait(body, start)) encode(HINT, out);
@@ -160,7 +162,7 @@ function patchEvaluation(body: Uint8Array, shape: ModuleShape): Uint8Array {
   return out.finish();
 }
 
-const callHook = (entry: number): Code => callIndirect(TYPE_BY_ARITY[3], i32.of(entry), frame, next, stack);
+const onStack = (depth: number): Code => untagged(i32.load(i32.sub(stack, 4 * (depth + 1))));
 
 /** A jump counts in its own cache entry. */
 function loopHook(depth: number): Code {
@@ -177,9 +179,9 @@ function entryHook(depth: number): Code {
 
 /** If compiled code has run, the interpreter continues wherever that has left the thread. */
 function enter(depth: number): Code {
-  const hasRoom = i32.gtU([OP.globalGet, leb(STACK_POINTER)], i32.load(i32.of(STATE.cStackFloor)));
+  const hasRoom = i32.gtU(cStack, i32.load(i32.of(STATE.cStackFloor)));
   return when(
-    tee(scratch, either(hasRoom, callHook(HOOK.enter), i32.of(HOOK.declined), I32)),
+    tee(scratch, either(hasRoom, callHook(HOOK.enter, frame, next, stack), i32.of(HOOK.declined), I32)),
     set(next, i32.load(tee(frame, i32.load(thread, THREAD.frame)), FRAME.instruction)),
     set(stack, i32.load(frame, FRAME.stack)),
     rarely(i32.eq(scratch, HOOK.raised), set(stackAtError, stack), set(next, i32.add(next, 2)), [

@@ -6,7 +6,7 @@ import { INTS, isOnly, NUMBERS, SEEN } from "./feedback.ts";
 import { Unsupported } from "./heap.ts";
 import { ADDRESS, SET, STRING, TYPE } from "./layout.ts";
 import { cpython, helper } from "./linkage.ts";
-import { ABSENT, all, any, boolObject, hasType, INT_BITS, isOutOfRange, sizeOf } from "./objects.ts";
+import { ABSENT, all, any, boolObject, hasType, INT_BITS, isNumber, isOutOfRange, sizeOf } from "./objects.ts";
 import { type Comparison, COMPARISONS, type Operator, OPERATORS, SUBSCRIPT } from "./opcodes.ts";
 import { UNKNOWN } from "./runtime/containers.ts";
 import { extendedAt, floatAt, guardBits, intAt, objectAt, seenAt, typeAt } from "./unboxing.ts";
@@ -326,6 +326,13 @@ const identity: Translation = (e, isNegated) => {
     if (value.kind === "int" || value.kind === "float") e.replace(depth, e.hold(value));
     return value.kind === "bool" ? boolObject(value.code) : objectAt(e, depth);
   });
+  const mayBeNumber = [0, 1].every((depth) => {
+    const value = e.peek(depth);
+    return (
+      value.kind === "object" && (value.type === undefined || value.type === TYPE.int || value.type === TYPE.float)
+    );
+  });
+  if (mayBeNumber) e.emit(rarely(isNumber(a!), helper.watchIdentity(a!, b!)));
   e.finish(2, bool(e, (isNegated ? i32.ne : i32.eq)(a!, [b!])));
 };
 

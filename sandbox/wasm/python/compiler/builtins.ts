@@ -5,7 +5,7 @@ import { append, character, findInDict, keyObject, takeAt } from "./containers.t
 import { type Emitter, frame } from "./emitter.ts";
 import { INTS, isOnly, SEEN } from "./feedback.ts";
 import type { Known } from "./known.ts";
-import { ADDRESS, STRING, TYPE } from "./layout.ts";
+import { ADDRESS, DEFINITION, DEQUE, STATE, STRING, TYPE, WORKSPACE } from "./layout.ts";
 import { cpython, helper } from "./linkage.ts";
 import { all, decref, INT_BITS, sizeOf } from "./objects.ts";
 import { UNKNOWN } from "./runtime/containers.ts";
@@ -17,6 +17,7 @@ export type Builtin = (e: Emitter, count: number) => Value | undefined;
 
 const NONE = objectConstant(ADDRESS.none, TYPE.none);
 const RANGE_BITS = 30;
+const INTS_MAX = 12;
 const depths = (count: number): number[] => Array.from({ length: count }, (_, i) => count - 1 - i);
 const areAll = (e: Emitter, count: number, allowed: number): boolean =>
   depths(count).every((depth) => isOnly(seenAt(e, depth), allowed));
@@ -136,7 +137,27 @@ const bitsOf =
   (e, given) =>
     given === 0 && isOnly(seenAt(e, 0), INTS) ? integer(e, count(magnitude(intAt(e, 0))), 7, false) : undefined;
 
+/** Calls a method of a deque that cannot fail or run Python code here, so that nothing has to be written back. */
+const onDeque =
+  (name: keyof Known, given: 0 | 1): Builtin =>
+  (e, count) => {
+    const { known } = e.around.program;
+    if (count !== given || !isExactly(e, count, known.deque)) return undefined;
+    const deque = objectAt(e, count, known.deque);
+    e.guard(given === 0 ? sizeOf(deque) : i32.lt(i32.load(deque, DEQUE.limit), 0));
+    const item = given === 0 ? borrowed(i32.of(0)) : keyObject(e, e.peek());
+    e.commit();
+    const pointer = i32.of(e.heap.word(known[name], DEFINITION.function));
+    const result = e.temporary(I32, cpython.callPointer(pointer, deque, item.code, i32.of(0)));
+    e.releaseNow([item]);
+    return given === 0 ? owned(result) : NONE;
+  };
+
 export const METHODS: Partial<Record<keyof Known, Builtin>> = {
+  appendToDeque: onDeque("appendToDeque", 1),
+  appendLeft: onDeque("appendLeft", 1),
+  popFromDeque: onDeque("popFromDeque", 0),
+  popLeft: onDeque("popLeft", 0),
   bitLength: bitsOf((value) => i64.sub(i64.of(64), i64.clz(value))),
   bitCount: bitsOf(i64.popcnt),
   append: (e, count) => {
@@ -180,6 +201,26 @@ export function quotientAndRest(e: Emitter, count: number): readonly Value[] | u
   if (count !== 2 || !areAll(e, 2, INTS)) return undefined;
   const [a, b] = [intAt(e, 1), intAt(e, 0)];
   return (["%", "//"] as const).map((operator) => division(e, operator, a, b, e.site.operand(0).identity));
+}
+
+/** `a, b = map(int, text.split())` needs no objects. This is the call of `split`, and it does the next two as well. */
+export function readsInts(e: Emitter, count: number): boolean {
+  const [call, unpack] = [1, 2].map((distance) => e.around.instructions[e.instruction.index + distance]);
+  if (count !== 0 || e.depth < 5 || call?.name !== "CALL" || unpack?.name !== "UNPACK_SEQUENCE") return false;
+  const is = (depth: number, type: number): boolean => {
+    const value = e.peek(depth);
+    return value.kind === "object" && value.constant === type;
+  };
+  const type = typeAt(e, 0);
+  const isIdiom = call.operand === 2 && is(4, TYPE.map) && e.peek(3).kind === "empty" && is(2, TYPE.int);
+  const isPlain = !e.around.isJoin(call) && !e.around.isJoin(unpack) && unpack.operand <= INTS_MAX;
+  if (!isIdiom || !isPlain || (type !== TYPE.str && type !== TYPE.bytes)) return false;
+  e.guard(helper.parseInts(objectAt(e, 0, type), i32.of(unpack.operand)));
+  const values = i32.of(e.heap.word(STATE.workspace) + WORKSPACE.values);
+  const ints = Array.from({ length: unpack.operand }, (_, i) => integer(e, i64.load(values, 8 * i), 60));
+  e.finish(5, ...ints.reverse());
+  e.skipped = 2;
+  return true;
 }
 
 export const CLASSES: Readonly<Record<number, Builtin>> = {

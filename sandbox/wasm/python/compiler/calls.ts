@@ -1,6 +1,6 @@
 /** Calls and returns. Below the arguments, the stack has the callable, and then a receiver or nothing. */
 import { type Code, either, HINT, i32, I32, i64, I64, rarely, ret, set, when } from "../../binary/code.ts";
-import { CLASSES, FUNCTIONS, METHODS, quotientAndRest } from "./builtins.ts";
+import { CLASSES, FUNCTIONS, METHODS, quotientAndRest, readsInts } from "./builtins.ts";
 import { asArray } from "./containers.ts";
 import { depthLeft, type Emitter, frame } from "./emitter.ts";
 import { INTS, isOnly } from "./feedback.ts";
@@ -11,6 +11,7 @@ import {
   BUILTIN,
   CLASS,
   CODE,
+  CODE_FLAG,
   DEFINITION,
   DESCRIPTOR,
   EMPTY,
@@ -30,7 +31,6 @@ import { borrowed, MAY_BE_INFINITE, owned } from "./values.ts";
 import type { Translation } from "./variables.ts";
 
 const ARGUMENTS_MAX = 30;
-const FLAG = { optimized: 1, variadic: 4 | 8, suspends: 0x20 | 0x80 | 0x200 } as const;
 const CONVENTION = { noArguments: 4, oneArgument: 8, array: 0x80 } as const;
 /** `METH_COEXIST` does not change how a function is called. */
 const CONVENTION_BITS = ~0x40;
@@ -44,7 +44,8 @@ export function prologueOf(program: Program, code: number): readonly Instruction
   const flags = program.heap.word(code, CODE.flags);
   const instructions = program.instructionsOf(code);
   const length = instructions.findIndex(({ name }) => name !== "MAKE_CELL" && name !== "COPY_FREE_VARS");
-  const isPlain = flags & FLAG.optimized && !(flags & FLAG.suspends) && instructions[length]?.name === "RESUME";
+  const isPlain =
+    flags & CODE_FLAG.optimized && !(flags & CODE_FLAG.suspends) && instructions[length]?.name === "RESUME";
   return isPlain && length <= ARGUMENTS_MAX ? instructions.slice(0, length) : undefined;
 }
 
@@ -106,7 +107,7 @@ function callFunction(e: Emitter, count: number, code: number, entry: number, ke
     keywords === 0 &&
     args.length === heap.word(code, CODE.argumentCount) &&
     heap.word(code, CODE.keywordOnlyCount) === 0 &&
-    !(heap.word(code, CODE.flags) & FLAG.variadic);
+    !(heap.word(code, CODE.flags) & CODE_FLAG.variadic);
   const fields: readonly (readonly [number, Code])[] = [
     [FRAME.code, i32.of(code | 1)],
     [FRAME.previous, frame],
@@ -212,6 +213,7 @@ function callsBuiltin(e: Emitter, count: number): boolean {
   const { known } = e.around.program;
   const name = (Object.keys(known) as (keyof Known)[]).find((each) => known[each] === identity);
   const next = e.around.instructions[e.instruction.index + 1];
+  if (hasReceiver && (name === "split" || name === "splitBytes") && readsInts(e, count)) return true;
   const pair =
     name === "divmod" && next?.name === "UNPACK_SEQUENCE" && next.operand === 2 && !e.around.isJoin(next)
       ? quotientAndRest(e, count)
@@ -255,7 +257,7 @@ function call(e: Emitter, count: number, keywords: number): void {
 }
 
 function returnValue(e: Emitter): void {
-  if (e.depth !== 1 || e.heap.word(e.around.code, CODE.flags) & FLAG.suspends)
+  if (e.depth !== 1 || e.heap.word(e.around.code, CODE.flags) & CODE_FLAG.suspends)
     throw new Unsupported("a generator ends");
   // A frame object outlives the call, with the variables.
   e.emit(e.leave(EXIT_KIND.ordinary, e.instruction.start, i32.load(frame, FRAME.object)));
@@ -270,6 +272,7 @@ function returnValue(e: Emitter): void {
       : i64.shl(i64.extendU(e.own(top).code), 1);
   e.pop(1);
   for (const variable of e.state.registers.keys()) if (variable.scope !== "local") e.flush(variable);
+  e.noteSavings(e.around.region.first);
   e.act(helper.popFrame(frame), ret(result));
 }
 

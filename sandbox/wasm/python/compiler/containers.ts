@@ -10,13 +10,14 @@ import {
   at,
   DIGIT_BITS,
   DIGIT_MASK,
+  hasType,
   incref,
   isImmortal,
   isSole,
   loadScattered,
   sizeOf,
   smallInt,
-  word,
+  thread,
 } from "./objects.ts";
 import { UNKNOWN } from "./runtime/containers.ts";
 import { intAt, kindFor, objectAt, seenAt, typeAt, unbox } from "./unboxing.ts";
@@ -26,7 +27,6 @@ import { takeSlot, type Translation } from "./variables.ts";
 const ITEMS_MAX = 30;
 const LIST_TO_TUPLE = 6;
 const none = i32.of(ADDRESS.none);
-const thread = word(ADDRESS.currentThread);
 
 /** The type of a container whose operation may have code of its own. */
 export const containerAt = (e: Emitter, depth: number): number | undefined =>
@@ -141,7 +141,10 @@ function overwriteWithInt(e: Emitter, place: Code, old: Code, { code, constant }
     i32.store(old, INT.digits, i32.and(i32.wrap(code), DIGIT_MASK)),
     i32.store(old, INT.digits + 4, i32.wrap(i64.shrU(code, DIGIT_BITS))),
   );
-  const usual = constant === undefined ? [seen & SEEN.wide ? wide : [], compact, small] : small;
+  // A table often keeps an entry, as in `best[i] = max(best[i], other)`.
+  const isSame = i64.eq(i64.load(old, INT.tag), i64.or(i64.shl(code, 32), 8));
+  const same = attempt(all(isSame, hasType(old, TYPE.int), isBetween(257, 2n ** 30n)));
+  const usual = constant === undefined ? [seen & SEEN.wide ? wide : [], compact, small, same] : small;
   return [openBlock(done), usual, e.mayDoom(helper.storeInt(place, code)), END];
 }
 

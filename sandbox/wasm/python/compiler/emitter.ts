@@ -12,6 +12,7 @@ import {
   HINT,
   i32,
   I32,
+  i64,
   type Label,
   local,
   type Local,
@@ -22,7 +23,7 @@ import {
 } from "../../binary/code.ts";
 import type { Site } from "./feedback.ts";
 import { type Heap, type Instruction, Unsupported } from "./heap.ts";
-import { CELL, CODE, EMPTY, FRAME, TYPE } from "./layout.ts";
+import { CELL, CODE, EMPTY, FRAME, STATE, TYPE } from "./layout.ts";
 import { helper } from "./linkage.ts";
 import { boolObject, decref, decrefShared, incref, referenceTo, untagged } from "./objects.ts";
 import { EXIT_KIND } from "./runtime/frames.ts";
@@ -43,6 +44,9 @@ import {
 export const [frame, depthLeft, hasDoomed] = [local(0), local(1), local(2)];
 /** Why an exit was taken. Its *site* is four times the instruction's index, plus this. */
 export const REASON = { guard: 0, freed: 1, link: 2, cold: 3 } as const;
+
+/** A call of CPython takes back what this many compiled instructions have saved. */
+const CALL_OUT_LOSS = 2;
 
 export interface Exit {
   readonly label: Label;
@@ -69,6 +73,8 @@ export class Emitter {
 
   readonly #stackOffset: number;
   readonly #named = new Map<string, Local>();
+  /** The indices of the instructions that leave their work to CPython. */
+  readonly #callsOut = new Set<number>();
   #temporaries = 0;
   #checkpoint: Exit | undefined;
   /** The state at the start of the instruction, until that has an effect. */
@@ -224,6 +230,16 @@ export class Emitter {
     };
   }
 
+  /** Counts what the way from that instruction to this one has saved, as far as the feedback tells. */
+  noteSavings(first: number): void {
+    const passes = Math.max(1, this.site.count);
+    let saved = 0;
+    for (let index = first; index <= this.instruction.index; index++)
+      saved += Math.min(passes, this.around.siteOf(index).count) * (this.#callsOut.has(index) ? -CALL_OUT_LOSS : 1);
+    const place = i32.of(STATE.saved);
+    this.emit(i64.store(place, 0, i64.add(i64.load(place), Math.trunc(saved / passes))));
+  }
+
   // The stack.
 
   get depth(): number {
@@ -363,7 +379,7 @@ export class Emitter {
   }
 
   #isVisible({ scope }: Variable): boolean {
-    return scope !== "local" || this.around.program.seesLocals;
+    return scope !== "local" || this.around.showsLocals;
   }
 
   /** Prepares for code that can look at anything and change anything. */
@@ -376,6 +392,7 @@ export class Emitter {
     }
     this.act(i32.store(frame, FRAME.instruction, i32.of(this.instruction.address)));
     this.lastAllocation = this.instruction.index;
+    this.#callsOut.add(this.instruction.index);
     this.mustLink = true;
   }
 

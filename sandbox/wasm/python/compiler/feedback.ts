@@ -14,6 +14,7 @@ import {
   INT,
   METHOD,
   TYPE,
+  ZIP,
 } from "./layout.ts";
 import { OPCODES } from "./opcodes.ts";
 
@@ -42,7 +43,10 @@ const merged = (old: number, now: number): number => (old === 0 || old === now ?
 export class Operand {
   seen = 0;
   type = 0;
-  /** A function's code, a built-in's definition, a class, a compact integer's value, or the type that is enumerated. */
+  /**
+   * A function's code, a built-in's definition, a class, a compact integer's value, the type that is enumerated, or the
+   * number of lists that are zipped.
+   */
   identity = 0;
 }
 const NOTHING = new Operand();
@@ -162,11 +166,22 @@ export class Feedback {
         return heap.word(object, DESCRIPTOR.definition);
       case TYPE.enumerate:
         return heap.typeOf(heap.word(object, ENUMERATE.iterator));
+      case TYPE.zip:
+        return this.#listsInZip(object);
       case TYPE.type:
       case TYPE.module:
         return kept(object);
       default:
         return MANY;
     }
+  }
+
+  #listsInZip(zip: number): number {
+    const heap = this.#heap;
+    const count = heap.word(zip, ZIP.count);
+    if (count === 0 || count > OPERANDS_MAX || heap.word(zip, ZIP.isStrict) !== 0) return MANY;
+    for (let i = 0; i < count; i++)
+      if (heap.typeOf(heap.item(heap.word(zip, ZIP.iterators), i)) !== TYPE.listIterator) return MANY;
+    return count;
   }
 }

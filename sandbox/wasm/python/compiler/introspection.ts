@@ -1,4 +1,7 @@
-/** Finds out whether a program could notice how the compiler keeps numbers. */
+/**
+ * Guesses whether a program could notice how the compiler keeps numbers. Only speed depends on the guess: if a program
+ * is about to notice after all, a guard of `watching.ts` starts it again, and it is then compiled `EXACT`.
+ */
 import type { Heap, Instruction } from "./heap.ts";
 import { CODE, TYPE } from "./layout.ts";
 
@@ -8,6 +11,8 @@ export interface Introspection {
   /** It may look at a running function's local variables, so these are written back before every call. */
   readonly seesLocals: boolean;
 }
+
+export const EXACT: Introspection = { keepsIdentity: true, seesLocals: true };
 
 const CLASS_NAMES = /^(int|float|str|bool|list|tuple|dict|set|bytes|NotImplemented)$/;
 /** The built-ins, attributes and modules that lead to local variables. */
@@ -26,7 +31,7 @@ export function introspectionOf(
   const codes = new Set([outermost]);
   for (const code of codes) {
     const instructions = instructionsOf(code);
-    if (instructions.length === 0 || codes.size > CODES_MAX) return { keepsIdentity: true, seesLocals: true };
+    if (instructions.length === 0 || codes.size > CODES_MAX) return EXACT;
     for (const { name, operand, index } of instructions) {
       const hasFlag = name === "LOAD_GLOBAL" || name === "LOAD_ATTR";
       const used = USES_NAME.test(name)

@@ -2,7 +2,7 @@
 import { type Code, i32, I32, i64, I64, when } from "../../binary/code.ts";
 import { characterAt, containerAt } from "./containers.ts";
 import { type Emitter, frame } from "./emitter.ts";
-import { ENUMERATE, ITERATOR, LIST, RANGE_ITERATOR, TUPLE, TYPE } from "./layout.ts";
+import { ENUMERATE, ITERATOR, LIST, RANGE_ITERATOR, TUPLE, TYPE, ZIP } from "./layout.ts";
 import { cpython, helper } from "./linkage.ts";
 import { all, at, hasType, increase, sizeOf } from "./objects.ts";
 import { objectAt } from "./unboxing.ts";
@@ -27,17 +27,34 @@ export function getIterator(e: Emitter): void {
 
 /** Advances an iterator over a list, a tuple or a string. All of its guards come first. */
 function nextInSequence(e: Emitter, iterator: Code, type: number, ifEnded: () => Code): Value {
+  e.guard(i32.load(iterator, ITERATOR.sequence));
+  return advance(e, iterator, type, ifEnded);
+}
+
+function advance(e: Emitter, iterator: Code, type: number, ifEnded: () => Code): Value {
   const sequence = e.temporary(I32, i32.load(iterator, ITERATOR.sequence));
   const index = e.temporary(I32, i32.load(iterator, ITERATOR.index));
-  e.guard(sequence);
+  const isReversed = type === TYPE.reversedListIterator;
+  const isList = isReversed || type === TYPE.listIterator;
   // A list that grows later must not revive its iterator.
-  const end = type === TYPE.listIterator ? i32.store(iterator, ITERATOR.index, i32.of(-1)) : [];
+  const end = isList ? i32.store(iterator, ITERATOR.index, i32.of(-1)) : [];
   e.emit(when(i32.geU(index, sizeOf(sequence)), end, ifEnded()));
-  const items = type === TYPE.listIterator ? i32.load(sequence, LIST.items) : i32.add(sequence, TUPLE.items);
+  const items = isList ? i32.load(sequence, LIST.items) : i32.add(sequence, TUPLE.items);
   const isText = type === e.around.program.known.asciiIterator;
   const item = isText ? characterAt(e, sequence, index) : borrowed(e.temporary(I32, i32.load(at(items, index))));
-  e.act(i32.store(iterator, ITERATOR.index, i32.add(index, 1)));
+  e.act(i32.store(iterator, ITERATOR.index, i32.add(index, isReversed ? -1 : 1)));
   return item;
+}
+
+function nextInLists(e: Emitter, count: number, ifEnded: () => Code): readonly Value[] {
+  const zip = objectAt(e, 0, TYPE.zip);
+  e.guard(all(i32.eq(i32.load(zip, ZIP.count), count), i32.eqz(i32.load(zip, ZIP.isStrict))));
+  const iterators = Array.from({ length: count }, (_, i) =>
+    e.temporary(I32, i32.load(i32.load(zip, ZIP.iterators), TUPLE.items + 4 * i)),
+  );
+  for (const each of iterators)
+    e.guard(all(hasType(each, TYPE.listIterator), i32.ne(i32.load(each, ITERATOR.sequence), 0)));
+  return iterators.map((each) => advance(e, each, TYPE.listIterator, ifEnded));
 }
 
 /** @param goToEnd emits the jump to the end of the loop. */
@@ -58,7 +75,10 @@ export function nextItem(e: Emitter, goToEnd: () => void): void {
     e.act(i32.store(iterator, RANGE_ITERATOR.next, i32.add(next, i32.load(iterator, RANGE_ITERATOR.step))));
     return e.push({ kind: "int", code: e.temporary(I64, i64.extend(next)), bits: 31 });
   }
-  if (type === TYPE.listIterator || type === TYPE.tupleIterator || type === known.asciiIterator)
+  if (
+    type !== undefined &&
+    [TYPE.listIterator, TYPE.reversedListIterator, TYPE.tupleIterator, known.asciiIterator].includes(type)
+  )
     return e.push(nextInSequence(e, objectAt(e, 0, type), type, ifEnded));
   const following = e.around.instructions[e.instruction.index + 1];
   const inner = e.site.operand(0).identity;
@@ -72,6 +92,11 @@ export function nextItem(e: Emitter, goToEnd: () => void): void {
     e.act(increase(enumeration, ENUMERATE.index, 1));
     e.skipped = 1;
     return e.push(item, { kind: "int", code: e.temporary(I64, i64.extend(index)), bits: 31 });
+  }
+  if (type === TYPE.zip && following?.name === "UNPACK_SEQUENCE" && following.operand === inner) {
+    const items = nextInLists(e, inner, ifEnded);
+    e.skipped = 1;
+    return e.push(...items.toReversed());
   }
   const [iterator, slot] = [objectAt(e, 0), e.slotOffset(e.depth)];
   const found = e.perform(0, () => cpython.PyIter_NextItem(iterator, i32.add(frame, slot)));

@@ -7,6 +7,7 @@ const EXPRESSIONS = {
   deque: "collections.deque",
   defaultdict: "collections.defaultdict",
   asciiIterator: "type(iter('a'))",
+  textFile: "io.TextIOWrapper",
   emptyString: "''",
   abs: "abs",
   chr: "chr",
@@ -24,13 +25,19 @@ const EXPRESSIONS = {
   pop: "list.pop",
   get: "dict.get",
   add: "set.add",
+  split: "str.split",
+  splitBytes: "bytes.split",
+  appendToDeque: "collections.deque.append",
+  appendLeft: "collections.deque.appendleft",
+  popFromDeque: "collections.deque.pop",
+  popLeft: "collections.deque.popleft",
   bitLength: "int.bit_length",
   bitCount: "int.bit_count",
 } as const;
 export type Known = Readonly<Record<keyof typeof EXPRESSIONS, number>>;
 
 /** It prints their addresses. */
-export const KNOWN_SCRIPT = `exec("""import collections, heapq, math, os
+export const KNOWN_SCRIPT = `exec("""import collections, heapq, io, math, os
 os.write(1, " ".join(str(id(each)) for each in (${Object.values(EXPRESSIONS).join(", ")})).encode())""", {})`;
 
 export function readKnown(heap: Heap, printed: string): Known {

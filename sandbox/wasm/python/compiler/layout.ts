@@ -11,8 +11,8 @@ export const LIST = { items: 12, allocated: 16 } as const;
 export const TUPLE = { tracked: -8, hash: 12, items: 16 } as const;
 export const BYTES = { data: 16 } as const;
 export const BYTEARRAY = { start: 20 } as const;
-/** `asciiData` holds if `state` has both bits of `compactAscii`. */
-export const STRING = { hash: 12, state: 16, asciiData: 20, compactAscii: 0x60 } as const;
+/** `asciiData` holds if `state` has both bits of `compactAscii`. An interned or static string has one of `kept`. */
+export const STRING = { hash: 12, state: 16, asciiData: 20, compactAscii: 0x60, kept: 0x83 } as const;
 export const CELL = { value: 8 } as const;
 export const DICT = { keys: 24, values: 28 } as const;
 export const KEYS = { log2Size: 4, log2IndexBytes: 5, kind: 6, version: 8, entries: 16, indices: 20 } as const;
@@ -26,6 +26,13 @@ export const DEFINITION = { name: 0, function: 4, flags: 8 } as const;
 export const RANGE_ITERATOR = { next: 8, step: 12, left: 16, bytes: 20 } as const;
 export const ITERATOR = { index: 8, sequence: 12 } as const;
 export const ENUMERATE = { index: 8, iterator: 12 } as const;
+export const MAP = { iterators: 8, function: 12 } as const;
+export const ZIP = { count: 8, iterators: 12, isStrict: 20 } as const;
+/** `limit` is `maxlen`, or -1. */
+export const DEQUE = { limit: 32 } as const;
+/** `state` is 0 while it runs, and above that once it has ended. */
+export const GENERATOR = { exception: 20, outerException: 24, state: 35, frame: 36, suspended: -2 } as const;
+export const FRAME_OBJECT = { frame: 12 } as const;
 export const FUNCTION = { globals: 8, builtins: 12, code: 24, defaults: 28, closure: 36, version: 72 } as const;
 export const CLASS = {
   name: 12,
@@ -34,6 +41,7 @@ export const CLASS = {
   flags: 84,
   weakReferences: 104,
   base: 128,
+  dictOffset: 144,
   version: 192,
   sharedKeys: 440,
 } as const;
@@ -45,6 +53,7 @@ export const CODE = {
   keywordOnlyCount: 36,
   localCount: 48,
   frameWords: 52,
+  freeCount: 64,
   version: 68,
   localKinds: 76,
   fileName: 80,
@@ -53,6 +62,7 @@ export const CODE = {
   monitoring: 112,
   instructions: 128,
 } as const;
+export const CODE_FLAG = { optimized: 1, variadic: 4 | 8, suspends: 0x20 | 0x80 | 0x200 } as const;
 /** Locals and stack hold pointers whose lowest bit says that the reference is not counted. `EMPTY` is no value. */
 export const FRAME = {
   code: 0,
@@ -65,15 +75,19 @@ export const FRAME = {
   instruction: 28,
   stack: 32,
   returnOffset: 36,
+  /** It is `ENDED` once only a frame object keeps the frame. */
+  owner: 38,
   locals: 40,
 } as const;
 export const EMPTY = 1;
+export const ENDED = 2;
 export const THREAD = {
   interpreter: 8,
   /** Not zero when a collection is due, or once the program has used tracing. */
   breaker: 12,
   callsLeft: 32,
   frame: 52,
+  exception: 76,
   chunk: 144,
   top: 148,
   limit: 152,
@@ -82,6 +96,7 @@ export const THREAD = {
 export const CHUNK = { data: 12 } as const;
 /** A free list is its first object and its length. */
 export const INTERPRETER = {
+  collects: 3_748,
   freeFloats: 5_800,
   freeInts: 5_808,
   commonConstants: 113_820,
@@ -118,6 +133,10 @@ export const TYPE = {
   module: 3_200_380,
   type: 3_214_388,
   generator: 3_182_832,
+  frame: 3_187_196,
+  map: 3_229_056,
+  zip: 3_229_312,
+  reversedListIterator: 3_191_072,
 } as const;
 
 export const ADDRESS = {
@@ -151,6 +170,23 @@ export const STATE = {
   spareTupleIterators: 560,
   /** Compiled code is not entered with a lower C stack, so it cannot make a deep recursion use more of it. */
   cStackFloor: 568,
+  /** Not zero while `watching.ts` has to report these. */
+  watchesIdentity: 572,
+  watchesLocals: 576,
+  /** A memory with fewer pages is plentiful (`shortcuts.ts`). */
+  plentifulPages: 580,
+  /** For `finishFrame`: a jump that always calls the hook, and where compiled code has stopped. */
+  continuation: 584,
+  stoppedFrame: 588,
+  stoppedInstruction: 592,
+  /** A 64-bit estimate of the work that compiled code has saved, in instructions of the interpreter. */
+  saved: 600,
+  /** For `allocator.ts`: the address of its table, an empty pool, and a list for each of 32 sizes. */
+  poolTable: 608,
+  sparePool: 616,
+  pools: 640,
+  /** The class `io.TextIOWrapper`. */
+  textFile: 612,
 } as const;
 
 /** Offsets in a block that is allocated at boot. */
@@ -167,7 +203,17 @@ export const WORKSPACE = {
 export const SHARED_INT_BITS = 12;
 
 /** The entries that are added to CPython's function table, and the results of `enter`. */
-export const HOOK = { enter: 8_733, record: 8_734, declined: 0, resumed: 1, raised: 2 } as const;
+export const HOOK = {
+  enter: 8_733,
+  record: 8_734,
+  call: 8_735,
+  resume: 8_736,
+  identity: 8_737,
+  locals: 8_738,
+  declined: 0,
+  resumed: 1,
+  raised: 2,
+} as const;
 
 /**
  * A loop's counter falls by `step` until it loses the bit `counting`, and a function's rises to `calls`. Then the hook

@@ -16,6 +16,7 @@ const IMPORTS = {
   _PyEval_UnpackIterableStackRef: "iiiii:i",
   _PyEvalFramePushAndInit: "iiiiiii:i",
   _PyFunction_SetVersion: "ii:",
+  _PyGen_SetStopIterationValue: "i:i",
   _PyList_AppendTakeRefListResize: "ii:i",
   _PyList_Extend: "ii:i",
   _PyTuple_FromStackRefStealOnSuccess: "ii:i",
@@ -57,7 +58,14 @@ const IMPORTS = {
 export const CPYTHON_FUNCTIONS: readonly string[] = Object.keys(IMPORTS);
 
 /** See `Session`. */
-const HOST_CALLS = { hot: "ii:", record: "iii:", exited: "ii:", relink: "i:i" } as const;
+const HOST_CALLS = {
+  hot: "ii:",
+  record: "iii:",
+  exited: "ii:",
+  relink: "i:i",
+  sawIdentity: ":",
+  sawLocals: "i:",
+} as const;
 export type HostCalls = Readonly<Record<keyof typeof HOST_CALLS, (a: number, b: number, c: number) => unknown>>;
 
 /** The files of `runtime/` describe them. */
@@ -91,6 +99,9 @@ const HELPERS = {
   popFrame: "i:",
   interpret: "ii:l",
   relink: "i:i",
+  finishFrame: "i:i",
+  watchIdentity: "ii:",
+  parseInts: "ii:i",
 } as const;
 export type HelperName = keyof typeof HELPERS;
 export const HELPER_NAMES = Object.keys(HELPERS) as readonly HelperName[];

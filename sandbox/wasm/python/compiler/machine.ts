@@ -15,8 +15,10 @@ import {
 } from "./linkage.ts";
 import { METER_OPTIONS } from "./prices.ts";
 import { CONTAINERS } from "./runtime/containers.ts";
+import { ENTRIES, ENTRY_HOOKS } from "./runtime/entries.ts";
 import { FRAMES, HOOKS } from "./runtime/frames.ts";
 import { NUMBERS } from "./runtime/numbers.ts";
+import { TEXT } from "./runtime/text.ts";
 
 export const FIRST_FREE_ENTRY = HELPER_NAMES.length;
 /** The name under which `exposeState` exports the memory of the model of caches. */
@@ -27,10 +29,12 @@ const MODULES_KEPT = 32;
 const compile = (bytes: Uint8Array): WebAssembly.Module =>
   new WebAssembly.Module(meterModule(bytes, METER_OPTIONS).bytes as Uint8Array<ArrayBuffer>);
 
+const ALL_HOOKS = { ...HOOKS, ...ENTRY_HOOKS };
+
 function writeRuntime(): Uint8Array {
-  const definitions = { ...NUMBERS, ...CONTAINERS, ...FRAMES };
+  const definitions = { ...NUMBERS, ...CONTAINERS, ...FRAMES, ...ENTRIES, ...TEXT };
   const helpers = HELPER_NAMES.map((name) => ({ ...definitions[name], signature: signatureOfHelper(name) }));
-  const hooks = Object.entries(HOOKS).map(([exportedAs, hook]) => ({ ...hook, signature: "iii:i", exportedAs }));
+  const hooks = Object.entries(ALL_HOOKS).map(([exportedAs, hook]) => ({ ...hook, signature: "iii:i", exportedAs }));
   return writeModule([...helpers, ...hooks], 0);
 }
 
@@ -59,6 +63,8 @@ export class Machine {
       record: (a, b, c) => this.session?.record(a, b, c),
       exited: (a, b, c) => this.session?.exited(a, b, c),
       relink: (a, b, c) => this.session?.relink(a, b, c),
+      sawIdentity: (a, b, c) => this.session?.sawIdentity(a, b, c),
+      sawLocals: (a, b, c) => this.session?.sawLocals(a, b, c),
     };
     // An interpreter without a meter has none of these, and neither has the one that boots.
     const defaults = {
@@ -71,9 +77,9 @@ export class Machine {
     this.#imports = { [IMPORT_MODULE]: { ...defaults, ...exports, ...calls, table: this.#table } };
     const hooks = new WebAssembly.Instance((runtime ??= compile(writeRuntime())), this.#imports).exports;
     const functions = exports["__indirect_function_table"] as WebAssembly.Table;
-    functions.grow(2);
-    functions.set(HOOK.enter, hooks["enter"]);
-    functions.set(HOOK.record, hooks["record"]);
+    const names = Object.keys(ALL_HOOKS) as (keyof typeof ALL_HOOKS)[];
+    functions.grow(names.length);
+    for (const name of names) functions.set(HOOK[name], hooks[name]);
   }
 
   /** Until something is installed there, the entry runs its function in the interpreter. */

@@ -1,6 +1,6 @@
 /** Pieces of code about CPython's objects, which the runtime and compiled code share. Their operands must be locals. */
 import { type Code, HINT, i32, i64, rarely, select, when } from "../../binary/code.ts";
-import { ADDRESS, IMMORTAL, INT, LIST, OBJECT, STATE, TUPLE, TYPE } from "./layout.ts";
+import { ADDRESS, IMMORTAL, INT, LIST, OBJECT, STATE, STRING, TUPLE, TYPE } from "./layout.ts";
 
 /**
  * An unboxed integer is in [-2^62, 2^62), so a sum cannot wrap. Two further values stand for `float("inf")` and its
@@ -17,6 +17,7 @@ export const isOutOfRange = (value: Code): Code => i64.lt(i64.add(value, 2n ** 6
 export const word = (address: number): Code => i32.load(i32.of(address));
 export const setWord = (address: number, value: Code): Code => i32.store(i32.of(address), 0, value);
 export const inWorkspace = (offset: Code): Code => i32.add(word(STATE.workspace), offset);
+export const thread = word(ADDRESS.currentThread);
 export const typeOf = (object: Code): Code => i32.load(object, OBJECT.type);
 export const hasType = (object: Code, type: number): Code => i32.eq(typeOf(object), type);
 export const sizeOf = (object: Code): Code => i32.load(object, OBJECT.size);
@@ -26,6 +27,9 @@ export const increase = (address: Code, offset: number, by: number): Code =>
 export const all = (...tests: readonly Code[]): Code => tests.reduce((a, b) => i32.and(a, [b]));
 export const any = (...tests: readonly Code[]): Code => tests.reduce((a, b) => i32.or(a, [b]));
 export const at = (items: Code, index: Code): Code => i32.add(items, i32.shl(index, 2));
+export const isNumber = (object: Code): Code => any(hasType(object, TYPE.int), hasType(object, TYPE.float));
+export const isAscii = (text: Code): Code =>
+  i32.eq(i32.and(i32.load(text, STRING.state), STRING.compactAscii), STRING.compactAscii);
 export const itemsOf = (sequence: Code): Code =>
   select(hasType(sequence, TYPE.list), i32.load(sequence, LIST.items), i32.add(sequence, TUPLE.items));
 

@@ -4,7 +4,7 @@ import { COST_PER_VIRTUAL_MS, COST_TABLE, type CostTable, type MeterOptions } fr
 import { IMPORT_MODULE } from "./linkage.ts";
 
 /** Raise this whenever the same program would be compiled or charged differently. */
-export const COMPILER_VERSION = 1;
+export const COMPILER_VERSION = 2;
 
 const FUEL_PER_UNIT = LANGUAGE_RATES.python.denominator / LANGUAGE_RATES.python.numerator;
 export const FUEL_PER_MS = COST_PER_VIRTUAL_MS * FUEL_PER_UNIT;
@@ -56,6 +56,8 @@ export const METER_OPTIONS: MeterOptions = {
 export const PRICES = {
   hostCall: microseconds(0.2),
   record: microseconds(0.05),
+  /** What an instruction that is compiled saves at least. */
+  saved: microseconds(0.0004),
   /** For each instruction or name that the host reads. */
   read: microseconds(0.05),
   unit: microseconds(400),

@@ -5,6 +5,7 @@
  * When a loop or a function gets hot, the interpreter first records for a while. Then the region becomes a *unit*. If
  * a unit often leaves because an assumption fails, the interpreter records again and the unit is replaced.
  */
+import type { RunStatus } from "../../../engine.ts";
 import type { GuestMemory } from "../../interpreter/guest-memory.ts";
 import { MeterError } from "../../meter/index.ts";
 import { PROGRAM_DIRECTORY } from "../prelude.ts";
@@ -19,6 +20,7 @@ import {
   CODE,
   COUNTER,
   DICT,
+  ENDED,
   FRAME,
   INTERPRETER,
   KEYS,
@@ -31,7 +33,7 @@ import {
 import type { HostCalls } from "./linkage.ts";
 import { FIRST_FREE_ENTRY, type Machine, writeUnit } from "./machine.ts";
 import { OPCODES } from "./opcodes.ts";
-import { FUEL_PER_MS, PRICES } from "./prices.ts";
+import { PRICES } from "./prices.ts";
 import { EXIT, EXITS_PER_REPORT } from "./runtime/frames.ts";
 import { type Program, type Region, Surroundings } from "./surroundings.ts";
 import { isSupported, translate } from "./unit.ts";
@@ -45,14 +47,24 @@ export type Compiling = "when-hot" | "eagerly" | "once";
 export interface Account {
   readonly fuelSpent: number;
   charge(fuel: number): void;
+  end(status: RunStatus): never;
 }
 
-/** Shorter runs are left alone. */
-const FUEL_BEFORE_RECORDING = FUEL_PER_MS;
+/** Ends an attempt that has to be followed by an exact one. */
+export const START_AGAIN: RunStatus = { type: "trapped", reason: "the program has to start again" };
+
+export interface SessionOptions {
+  readonly mode: Compiling;
+  /** Every number is the object that the interpreter would have, and every variable is in its frame. */
+  readonly isExact: boolean;
+  /** The stack pointer at the start. */
+  readonly cStack: number;
+}
+
 /** The numbers of instructions that are recorded at a hot place, and after a failure. */
 const WINDOW = { hot: 1_500, failure: 300 } as const;
-/** Compiling may take this share of the run so far: little until the first unit has begun to pay for it. */
-const SHARE = { first: 1 / 10, later: 1 / 4 } as const;
+/** Recording and compiling may take this share of the run so far, and what compiled code has saved. */
+const SHARE = 1 / 12;
 const EXITS_BEFORE_REPLACING = { "when-hot": 2 * EXITS_PER_REPORT, eagerly: 2, once: Infinity } as const;
 const VISITS_BEFORE_COMPILING = { "when-hot": 2, eagerly: 1, once: 4 } as const;
 const VERSIONS_MAX = 12;
@@ -63,11 +75,17 @@ const CODES_MAX = 4_000;
 const FRAMES_SEARCHED_MAX = 2_000_000;
 /** A region must run this many instructions for each one that it has to leave to the interpreter. */
 const INSTRUCTIONS_PER_EXIT = 12;
+const INSTRUCTIONS_PER_YIELD = 6;
 /** These count as exits too: the interpreter calls their Python code directly, and compiled code by way of C. */
-const CALLS_THROUGH_C = /^(FOR_ITER_GEN|CALL_ALLOC_AND_ENTER_INIT|BINARY_OP_SUBSCR_GETITEM|LOAD_ATTR_PROPERTY)$/;
+const CALLS_THROUGH_C = /^(CALL_ALLOC_AND_ENTER_INIT|BINARY_OP_SUBSCR_GETITEM|LOAD_ATTR_PROPERTY)$/;
 /** Below this much of the C stack, everything is interpreted. */
 const C_STACK_BYTES = 96 * 1_024;
 const NO_VERSION = 2 ** 32 - 1;
+
+function gainOf(instruction: Instruction): number {
+  if (instruction.name === "YIELD_VALUE" || instruction.form === "FOR_ITER_GEN") return -INSTRUCTIONS_PER_YIELD;
+  return isSupported(instruction) && !CALLS_THROUGH_C.test(instruction.form) ? 1 : -INSTRUCTIONS_PER_EXIT;
+}
 
 interface Unit {
   readonly region: Region;
@@ -85,10 +103,8 @@ export class Session implements HostCalls, Program {
   readonly heap: Heap;
   readonly feedback: Feedback;
   readonly known: Known;
-  keepsIdentity = false;
-  seesLocals = false;
-  /** How many units were compiled. */
-  compiled = 0;
+  keepsIdentity: boolean;
+  seesLocals: boolean;
 
   readonly #machine: Machine;
   readonly #account: Account;
@@ -103,11 +119,16 @@ export class Session implements HostCalls, Program {
   readonly #links = new Map<number, { readonly around: Surroundings; count: number }>();
   readonly #searched = new Set<number>();
   readonly #programFiles = new Map<number, boolean>();
+  /** The code that has a unit whose local variables stay in registers during calls. */
+  readonly #hidingLocals = new Set<number>();
   #toRecord = 0;
   #dataUsed: number = WORKSPACE.data;
   #fuelOfCompiling = 0;
 
-  constructor(machine: Machine, memory: GuestMemory, known: Known, account: Account, mode: Compiling, cStack: number) {
+  constructor(machine: Machine, memory: GuestMemory, known: Known, account: Account, options: SessionOptions) {
+    const { mode, isExact, cStack } = options;
+    this.keepsIdentity = this.seesLocals = isExact;
+    memory.setU32(STATE.watchesLocals, Number(!isExact));
     this.heap = new Heap(memory);
     this.feedback = new Feedback(this.heap);
     this.known = known;
@@ -145,7 +166,7 @@ export class Session implements HostCalls, Program {
 
   record(frame: number, instruction: number, stack: number): void {
     // Charging each one would take as long as recording it.
-    if (this.#toRecord % 50 === 0) this.#account.charge(50 * PRICES.record);
+    if (this.#toRecord % 50 === 0) this.#pay(50 * PRICES.record);
     if (--this.#toRecord <= 0) this.heap.memory.setU32(STATE.recording, 0);
     if (this.#mode !== "when-hot") {
       if (!this.#isOfProgram(this.#codeOf(frame))) return;
@@ -190,7 +211,7 @@ export class Session implements HostCalls, Program {
     const code = this.#codeOf(frame);
     if (OPCODES[heap.memory.u8(address)]?.name === "RESUME") heap.memory.setU32(code + CODE.counter, 0);
     else heap.memory.setU16(address + 2, 0xffff);
-    if (this.#mode === "when-hot" && this.#account.fuelSpent < FUEL_BEFORE_RECORDING) return;
+    if (!this.#canAfford(PRICES.unit)) return;
     this.#account.charge(PRICES.hostCall);
     const instructions = this.instructionsOf(code);
     const visits = (this.#visits.get(address) ?? 0) + 1;
@@ -244,9 +265,7 @@ export class Session implements HostCalls, Program {
   #isWorthwhile(region: Region): boolean {
     const seen = this.#seenIn(region);
     if (seen[0]?.index !== region.first) return false;
-    const weight = (each: Instruction): number =>
-      this.feedback.at(each.address).count *
-      (isSupported(each) && !CALLS_THROUGH_C.test(each.form) ? 1 : -INSTRUCTIONS_PER_EXIT);
+    const weight = (each: Instruction): number => this.feedback.at(each.address).count * gainOf(each);
     return this.#mode !== "when-hot" || seen.reduce((sum, each) => sum + weight(each), 0) > 0;
   }
 
@@ -255,8 +274,11 @@ export class Session implements HostCalls, Program {
   }
 
   #canAfford(fuel: number): boolean {
-    const share = this.compiled === 0 ? SHARE.first : SHARE.later;
-    return this.#mode !== "when-hot" || this.#fuelOfCompiling + fuel <= share * this.#account.fuelSpent;
+    if (this.#mode !== "when-hot") return true;
+    const { fuelSpent } = this.#account;
+    // The estimate is in the program's memory, so it is bounded.
+    const saved = Math.min(fuelSpent, Math.max(0, PRICES.saved * Number(this.heap.memory.i64(STATE.saved))));
+    return this.#fuelOfCompiling + fuel <= SHARE * fuelSpent + saved;
   }
 
   #pay(fuel: number): void {
@@ -325,8 +347,25 @@ export class Session implements HostCalls, Program {
     if (bytes.length > UNIT_BYTES_MAX || this.#dataUsed > WORKSPACE.bytes) return false;
     this.#links.set(around.linkAddress, { around, count: 0 });
     this.#machine.install(bytes);
-    this.compiled++;
+    if (!this.keepsIdentity) this.heap.memory.setU32(STATE.watchesIdentity, 1);
+    if (!around.showsLocals) this.#hidingLocals.add(around.code);
     return true;
+  }
+
+  /** The program is about to tell equal numbers apart, after compiled code may have copied or shared them. */
+  sawIdentity(): void {
+    this.#account.end(START_AGAIN);
+  }
+
+  /** The program is about to get at the local variables of a frame, or with 0 at those of any. */
+  sawLocals(frame: number): void {
+    const { heap } = this;
+    this.#account.charge(PRICES.hostCall);
+    if (frame !== 0 && heap.memory.u8(frame + FRAME.owner) === ENDED) return;
+    if (frame === 0 ? this.#hidingLocals.size > 0 : this.#hidingLocals.has(this.#codeOf(frame)))
+      this.#account.end(START_AGAIN);
+    this.seesLocals = true;
+    if (this.#hidingLocals.size === 0) heap.memory.setU32(STATE.watchesLocals, 0);
   }
 
   /** Makes the interpreter enter the unit. */

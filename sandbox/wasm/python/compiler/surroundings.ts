@@ -4,7 +4,7 @@ import type { Feedback, Site } from "./feedback.ts";
 import { type Heap, type Instruction, NAMES_MAX, Unsupported } from "./heap.ts";
 import type { Introspection } from "./introspection.ts";
 import type { Known } from "./known.ts";
-import { ADDRESS, CODE, DICT, FRAME, KEYS, STATE, TYPE } from "./layout.ts";
+import { ADDRESS, CODE, CODE_FLAG, DICT, FRAME, KEYS, STATE, TYPE } from "./layout.ts";
 import { helper } from "./linkage.ts";
 import { any, INFINITE, word } from "./objects.ts";
 import { objectConstant, type ObjectValue, type Value, type Variable } from "./values.ts";
@@ -44,6 +44,10 @@ export class Surroundings {
   /** The objects of the constants that were unboxed. */
   readonly boxes = new Map<bigint | string, number>();
   usesNamespace = false;
+  /** The local variables are written back before other code runs. Those of a module belong to comprehensions. */
+  readonly showsLocals: boolean;
+  /** It leaves in most rounds of its loop, so numbers would only be boxed again. */
+  readonly yields: boolean;
 
   readonly #targets: ReadonlySet<number | undefined>;
   readonly #variables = new Map<string, Variable>();
@@ -58,6 +62,8 @@ export class Surroundings {
     this.instructions = program.instructionsOf(region.code);
     this.#targets = new Set(this.instructions.map(({ target }) => target));
     this.linkAddress = linkAddress;
+    this.showsLocals = program.seesLocals || !(this.heap.word(region.code, CODE.flags) & CODE_FLAG.optimized);
+    this.yields = this.instructions.slice(region.first, region.last + 1).some(({ name }) => name === "YIELD_VALUE");
     this.#globals = this.heap.placesIn(region.globals);
     this.#builtins = this.heap.placesIn(region.builtins);
   }

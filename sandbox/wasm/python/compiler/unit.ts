@@ -244,6 +244,7 @@ class Pass {
     if (name === "FOR_ITER") return nextItem(e, () => this.#goTo(target));
     if (name.startsWith("JUMP_")) {
       if (target <= instruction.index && e.lastAllocation >= target) this.#collectIfDue();
+      if (target <= instruction.index) e.noteSavings(target);
       return this.#goTo(target);
     }
     let test: Code;

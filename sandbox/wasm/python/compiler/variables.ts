@@ -1,11 +1,23 @@
 /** The instructions for constants, variables and the stack. */
-import { type Code, f64, i32, I32, rarely, set, when } from "../../binary/code.ts";
+import { type Code, either, f64, i32, I32, i64, rarely, set, when } from "../../binary/code.ts";
 import { type Emitter, frame } from "./emitter.ts";
 import { SEEN } from "./feedback.ts";
 import { Unsupported } from "./heap.ts";
-import { ADDRESS, CODE, EMPTY, FLOAT, INTERPRETER, THREAD, TYPE } from "./layout.ts";
+import { ADDRESS, CODE, EMPTY, FLOAT, INT, INTERPRETER, THREAD, TYPE } from "./layout.ts";
 import { helper } from "./linkage.ts";
-import { any, decref, hasType, incref, INFINITE, isImmortal, referenceTo, untagged, word } from "./objects.ts";
+import {
+  all,
+  any,
+  decref,
+  hasType,
+  incref,
+  INFINITE,
+  isImmortal,
+  isSole,
+  referenceTo,
+  untagged,
+  word,
+} from "./objects.ts";
 import { keyOfConstant } from "./surroundings.ts";
 import { kindFor, typeAt, unbox } from "./unboxing.ts";
 import {
@@ -95,7 +107,7 @@ function load(e: Emitter, variable: Variable, seen: number, mayBeUnbound: boolea
 /** Stores the top of the stack, and returns it as it could be pushed again. */
 function store(e: Emitter, variable: Variable, seen: number): Value {
   const top = e.peek();
-  const isUnboxed = top.kind === "object" && !top.isOwned && kindFor(seen) !== undefined;
+  const isUnboxed = top.kind === "object" && !top.isOwned && kindFor(seen) !== undefined && !e.around.yields;
   if (mayUnbox(e, variable) && (isUnboxed || top.kind === "int" || top.kind === "float")) {
     const value = top.kind === "object" ? unbox(e, top, seen) : top;
     if (top.kind === "float" && top.constant === undefined) e.guardNot(isAbsent(value));
@@ -108,6 +120,8 @@ function store(e: Emitter, variable: Variable, seen: number): Value {
   }
   e.around.scattered.add(variable);
   const isLocal = variable.scope === "local";
+  if (top.kind === "int" && top.constant === undefined && e.site.level === 0 && e.around.program.keepsIdentity)
+    return storeNewInt(e, variable, top.code);
   if (top.kind === "slot" && !isLocal) throw new Unsupported("a saved value is stored elsewhere");
   e.pop(1);
   const object = top.kind === "slot" ? undefined : e.own(top);
@@ -119,6 +133,19 @@ function store(e: Emitter, variable: Variable, seen: number): Value {
   e.act(i32.store(...e.placeOf(variable), stored));
   releaseIf(e, isLocal ? i32.eqz(i32.and(old, 1)) : old, old);
   return borrowed(object?.code ?? untagged(i32.load(...e.placeOf(variable))));
+}
+
+/** No program can tell whether a new number has taken over the object of one that nothing refers to any more. */
+function storeNewInt(e: Emitter, variable: Variable, value: Code): Value {
+  guardPlain(e, variable);
+  e.pop(1);
+  e.secure(variable);
+  const place = e.placeOf(variable);
+  const old = e.temporary(I32, i32.load(...place));
+  const fits = all(isSole(old, TYPE.int), i32.eqz(i32.and(old, 1)), i64.ltU(i64.sub(value, 257), 2 ** 30 - 257));
+  const slowly = helper.storeIntVariable(i32.add(...place), value, i32.of(Number(variable.scope === "local")));
+  e.act(either(fits, i64.store(old, INT.tag, i64.or(i64.shl(value, 32), 8)), slowly));
+  return borrowed(e.temporary(I32, untagged(i32.load(...place))));
 }
 
 /** Releases the object if the test holds. */

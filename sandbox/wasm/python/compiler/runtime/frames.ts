@@ -18,7 +18,7 @@ import {
   tee,
   when,
 } from "../../../binary/code.ts";
-import { ADDRESS, CHUNK, CODE, COUNTER, FRAME, HOOK, STATE, TABLE_ENTRIES, THREAD, WORKSPACE } from "../layout.ts";
+import { CHUNK, CODE, COUNTER, FRAME, HOOK, STATE, TABLE_ENTRIES, THREAD, WORKSPACE } from "../layout.ts";
 import { callUnit, cpython, own, session } from "../linkage.ts";
 import {
   ABSENT,
@@ -31,6 +31,7 @@ import {
   inWorkspace,
   referenceTo,
   setWord,
+  thread,
   untagged,
   word,
 } from "../objects.ts";
@@ -54,11 +55,12 @@ export const PLACE = { stack: 0, local: 8, cell: 16, global: 24 } as const;
 /** The host hears of an exit at powers of two, and from here on at each multiple. */
 export const EXITS_PER_REPORT = 128;
 /** How much of the engine's stack, as the meter counts it, calls between compiled functions may take. */
-const DEPTH_BYTES = 400_000;
+export const DEPTH_BYTES = 400_000;
 /** The length of `CALL` and `CALL_KW` with its cache. */
 const CALL_UNITS = 4;
 
-const thread = word(ADDRESS.currentThread);
+export const objectOfResult = (result: Code): Code =>
+  either(i32.and(i32.wrap(result), 1), own.newInt(i64.shr(result, 1)), i32.wrap(i64.shrU(result, 1)), I32);
 const cases = (value: Code, bodies: Readonly<Record<number, Code>>): Code =>
   Object.entries(bodies).map(([key, body]) => when(i32.eq(value, Number(key)), body));
 
@@ -159,6 +161,12 @@ export const FRAMES = {
 export const HOOKS = {
   /** The interpreter calls this at a loop's jump or a function's start whose counter is not counting. */
   enter: define("iiiil", (frame, instruction, stack, code, entry, caller, object, result) => [
+    rarely(
+      i32.eq(instruction, STATE.continuation),
+      i32.store(frame, FRAME.instruction, word(STATE.stoppedInstruction)),
+      i32.store(thread, THREAD.frame, word(STATE.stoppedFrame)),
+      ret(word(STATE.outcome)),
+    ),
     set(code, untagged(i32.load(frame, FRAME.code))),
     when(any(i32.load(thread, THREAD.breaker), i32.load(code, CODE.monitoring)), ret(i32.of(HOOK.declined))),
     set(
@@ -179,10 +187,7 @@ export const HOOKS = {
     i32.store(frame, FRAME.stack, at(i32.add(frame, FRAME.locals), i32.load(code, CODE.localCount))),
     set(caller, i32.load(frame, FRAME.previous)),
     when(i64.eqz(tee(result, callUnit(entry, frame, i32.of(DEPTH_BYTES)))), ret(word(STATE.outcome))),
-    set(
-      object,
-      either(i32.and(i32.wrap(result), 1), own.newInt(i64.shr(result, 1)), i32.wrap(i64.shrU(result, 1)), I32),
-    ),
+    set(object, objectOfResult(result)),
     i32.store(tee(stack, i32.load(caller, FRAME.stack)), 0, referenceTo(object)),
     increase(caller, FRAME.stack, 4),
     i32.store(
@@ -193,5 +198,11 @@ export const HOOKS = {
     i32.of(HOOK.resumed),
   ]),
 
-  record: define("", (frame, instruction, stack) => [session.record(frame, instruction, stack), i32.of(0)]),
+  record: define("", (frame, instruction, stack) => [
+    when(i32.ne(instruction, STATE.continuation), session.record(frame, instruction, stack)),
+    i32.of(0),
+  ]),
+
+  identity: define("", (a, b) => [own.watchIdentity(a, b), i32.of(0)]),
+  locals: define("", (frame) => [session.sawLocals(frame), i32.of(0)]),
 };

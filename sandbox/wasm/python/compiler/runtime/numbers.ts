@@ -6,6 +6,7 @@ import {
   i32,
   I32,
   i64,
+  I64,
   type Local,
   rarely,
   repeat,
@@ -16,7 +17,6 @@ import {
   when,
 } from "../../../binary/code.ts";
 import {
-  ADDRESS,
   CLASS,
   CLASS_FLAG,
   FREE_TUPLES,
@@ -32,7 +32,7 @@ import {
   TYPE,
   WORKSPACE,
 } from "../layout.ts";
-import { cpython, own } from "../linkage.ts";
+import { cpython, own, session } from "../linkage.ts";
 import {
   ABSENT,
   all,
@@ -55,12 +55,13 @@ import {
   setWord,
   sizeOf,
   smallInt,
+  thread,
   typeOf,
   word,
 } from "../objects.ts";
 import { define, type Definitions } from "./define.ts";
 
-const interpreter = i32.load(word(ADDRESS.currentThread), THREAD.interpreter);
+const interpreter = i32.load(thread, THREAD.interpreter);
 const absolute = (value: Code): Code => select(i64.lt(value, 0), i64.sub(i64.of(0), value), value);
 const digit = (object: Code, index: number): Code => i64.load32(object, INT.digits + 4 * index);
 
@@ -105,6 +106,8 @@ const overwrite = (object: Code, value: Code, magnitude: Local, digits: Local, d
     writeDigits(object, value, magnitude, digits),
     done,
   );
+
+const valueOf = (object: Code): Code => either(isCompact(object), compactValue(object), own.intValue(object), I64);
 
 const sharedPlace = (value: Code): Code =>
   at(
@@ -160,7 +163,7 @@ export const NUMBERS = {
     when(any(isSmall(value), isOutOfRange(value)), ret(own.newInt(value))),
     when(
       tee(old, i32.load(tee(place, sharedPlace(value)))),
-      when(i64.eq(own.intValue(old), value), increase(old, OBJECT.references, 1), ret(old)),
+      when(i64.eq(valueOf(old), value), increase(old, OBJECT.references, 1), ret(old)),
       decref(old, own.destroyNow(old)),
     ),
     i32.store(place, 0, tee(object, own.newInt(value))),
@@ -187,13 +190,27 @@ export const NUMBERS = {
     select(i32.and(tag, 2), i64.sub(i64.of(0), value), value),
   ]),
 
+  /** Compiled code can change whether two numbers are one object only if they are equal and can be unboxed. */
+  watchIdentity: define("l", (a, b, value) => [
+    when(any(i32.eqz(word(STATE.watchesIdentity)), i32.ne(typeOf(a), typeOf(b))), ret()),
+    when(
+      either(
+        hasType(a, TYPE.int),
+        all(i64.eq(tee(value, own.intValue(a)), own.intValue(b)), i64.ne(value, ABSENT), i32.eqz(isSmall(value))),
+        f64.eq(f64.load(a, FLOAT.value), f64.load(b, FLOAT.value)),
+        I32,
+      ),
+      session.sawIdentity(),
+    ),
+  ]),
+
   /** Replaces an item of a container. The result is that of `destroy`. */
   storeInt: define("iiil", (place, value, old, shared, digits, magnitude) => [
     set(old, i32.load(place)),
     when(
       all(hasType(old, TYPE.int), i32.eq(i32.load(old), 2)),
       when(
-        i32.eq(i32.load(tee(shared, sharedPlace(own.intValue(old)))), old),
+        i32.eq(i32.load(tee(shared, sharedPlace(valueOf(old)))), old),
         i32.store(shared, 0, i32.of(0)),
         i32.store(old, OBJECT.references, i32.of(1)),
       ),

@@ -53,6 +53,55 @@ far = [inf] * 9
 for i in range(40):
     a = i * 1000; b = a; c = i * 1000; far[i % 4] = min(inf, far[8])
     print(a is b, a is c, far[i % 4] is inf)`,
+  "reading numbers from lines": `
+lines = ["1 -2", " 30\\t4\\r\\n", "999999999999999999 -0"] * 9
+for odd in ["1", "1 2 3", "1-2", "1 -", "+1 2", "1_0 2", "1 2x", "1\\x1c2", "1 2\\0", "9" * 19 + " 1", "١ 2", ""]:
+    for texts in (lines + [odd], [each.encode() for each in lines + [odd]]):
+        try:
+            for text in texts:
+                a, b = map(int, text.split())
+                print(a, b)
+        except ValueError as error: print(error)`,
+  "calls from C that leave or raise": `
+import functools, itertools, traceback
+def inner(x): return 100 // x
+def outer(scale):
+    def key(x): return inner(x - 77) * scale
+    return key
+for items in (range(30), [1 << 70, 2.5, 5], range(60, 90)):
+    try: print(sorted(items, key=outer(3)), list(itertools.accumulate(items, lambda a, b: a * b % 1009)))
+    except ZeroDivisionError: traceback.print_exc()
+def deep(n): return n and sum(map(deep, [n - 1])) + 1
+for n in (3, 3, 3, 400, 5000): print(deep(n))`,
+  "generators that are resumed from C": `
+def squares(items):
+    try:
+        for x in items: yield x * x
+    finally: print("closed")
+    return "done"
+def again():
+    for i in range(40): yield i if i < 30 else next(own)
+for items in (range(30), [1, 2.5, 1 << 70] * 9, [1] * 30 + [None]):
+    each = squares(items)
+    try:
+        while True: print(next(each))
+    except (StopIteration, TypeError) as error: print(repr(error), error.__traceback__.tb_next is None, list(each))
+own = again()
+print(list(own))`,
+  "lists in zip and reversed that change": `
+from collections import deque
+for n in range(20):
+    a, b, queue = list(range(n % 7 + 3)), list(range(6)), deque(maxlen=2 if n > 15 else None)
+    first = iter(a)
+    for x, y in zip(first, b):
+        queue.appendleft(x * 1000 + y)
+        if n > 12 and x == 1: b.pop()
+    for x in reversed(a):
+        queue.append(x)
+        if n > 9 and x == 4: del a[2:]
+    print(list(first), queue)
+for _ in range(30): print(queue.pop() if n else 0, queue.append(1), queue.append(2), queue.popleft())
+while True: queue.popleft()`,
   "tracing that begins in a loop": `
 import sys
 calls = []
@@ -90,6 +139,120 @@ for (const [name, source] of Object.entries(AS_INTERPRETED)) {
     const { status, stdout, stderr } = await python.run({ source, limits, compiling: "eagerly" });
     assert.equal(expected.status.type, "exited");
     assert.deepEqual([status, stdout, stderr], [expected.status, expected.stdout, expected.stderr]);
+  });
+}
+
+/** Each gives `same(a, b)`, without a name that the compiler would recognize. */
+const IDENTITY_ROUTES = {
+  id: `look = getattr(__import__("buil" + "tins"), "i" + "d")\nsame = lambda a, b: look(a) == look(b)`,
+  "id as an argument": "same = lambda *both: len(set(map(id, both))) == 1",
+  "operator.is_": "from operator import is_ as same",
+  "operator.is_not": "from operator import is_not\nsame = lambda a, b: not is_not(a, b)",
+  "object.__eq__": "same = lambda a, b: object.__eq__(a, b) is True",
+  "object.__hash__": "same = lambda a, b: object.__hash__(a) == object.__hash__(b)",
+  "object.__repr__": "same = lambda a, b: object.__repr__(a) == object.__repr__(b)",
+  "`is` in code that is made later": `same = getattr(__import__("buil" + "tins"), "ev" + "al")("lambda a, b: a is b")`,
+};
+
+for (const [name, route] of Object.entries(IDENTITY_ROUTES)) {
+  test(`python compiler: identity by way of ${name}: as in the interpreter`, async () => {
+    const source = `${route}
+def main():
+    print("start")
+    for i in range(40):
+        # Until then it is a small number, of which there is only one object.
+        a = (i > 30) * 1000; b = a; c = (i > 30) * 1000
+        results = same(a, b), same(a, c)
+        if i > 30: print(*results)
+main()`;
+    const { stdout, stderr } = await python.run({ source, compiling: "eagerly" });
+    assert.equal(stdout, `start\n${"True False\n".repeat(9)}`, stderr);
+  });
+}
+
+/** Each is an expression for the variable `total` of `main`, where `get` finds a built-in by its reversed name. */
+const LOCALS_ROUTES = {
+  locals: `get("slacol")()["total"]`,
+  eval: `get("lave")("total")`,
+  "a frame": `getattr(top(), "slacol_f"[::-1])["total"]`,
+  "a view that was made earlier": `early["total"]`,
+  "a view that is made by its class": `View(top())["total"]`,
+  "the collector": `max(x for x in getattr(gc, "stnerefer_teg"[::-1])(running) if type(x) is int)`,
+};
+
+for (const [name, route] of Object.entries(LOCALS_ROUTES)) {
+  test(`python compiler: local variables by way of ${name}: as in the interpreter`, async () => {
+    const source = `import gc, sys, _collections_abc
+get = lambda name: getattr(sys.modules[len.__module__], name[::-1])
+top, View = getattr(sys, "emarfteg_"[::-1]), getattr(_collections_abc, "yxorpslacolemarf"[::-1])
+def main():
+    total = 0
+    early = ${route.startsWith("early") ? `getattr(top(), "slacol_f"[::-1])` : "None"}
+    for i in range(400):
+        total += 1000
+        seen = ${route}
+        if seen != total: print("stale")
+    yield total
+running = main()
+print(*running)`;
+    const { stdout, stderr } = await python.run({ source, compiling: "eagerly" });
+    assert.equal(stdout, "400000\n", stderr);
+  });
+}
+
+test("python compiler: a program that starts again pays for both attempts, and the same every time", async () => {
+  const asking = (same) => ({ source: `from operator import is_\n${KNAPSACK}\nprint(is_(best[-1], ${same}))` });
+  const [once, twice] = [await python.run(asking("None")), await python.run(asking("best[-1]"))];
+  assert.equal(twice.stdout, once.stdout.replace("False", "True"));
+  assert.ok(twice.cost > 1.5 * once.cost, `${twice.cost} against ${once.cost}`);
+  assert.deepEqual(await python.run(asking("best[-1]")), twice);
+});
+
+test("python compiler: an interactive program never starts again", async () => {
+  const source = `from operator import is_\nprint(input(), flush=True)\n${KNAPSACK}\nprint(is_(best[-1], best[-1]))`;
+  const { stdout } = await python.run({ source, script: ["hello\n"] });
+  assert.match(stdout, /^hello\n\d+\nTrue\n$/);
+});
+
+test("python: numbers as text: as in release 0.3.0", async () => {
+  const source = `import sys
+numbers = [sign * (base ** power + near) for sign in (1, -1) for base in (2, 10) for power in range(64) for near in (-1, 0, 1)]
+texts = list(map(str, numbers))
+print(*numbers, 1.5, True, texts, list(map(int, texts)) == numbers, sys.stdin.isatty())
+sys.stdout.write = sys.stderr.write
+print(12345)
+list(map(int, ["1", "x"]))`;
+  const expected = await python.run({ source, limits: { plainPython: true } });
+  const { status, stdout, stderr } = await python.run({ source });
+  assert.match(stderr, /^12345\nTraceback/);
+  assert.deepEqual([status, stdout, stderr], [expected.status, expected.stdout, expected.stderr]);
+});
+
+const FITTING = {
+  "small blocks keep their bytes while others are freed, resized and traced": `
+import random, tracemalloc
+kept = [bytearray() for _ in range(5000)]
+for step in range(20000):
+    if step == 19000: tracemalloc.start()
+    i = random.randrange(5000)
+    assert kept[i] == bytes([i % 251]) * len(kept[i])
+    if step % 3: kept[i] += bytes([i % 251]) * random.randrange(150)
+    else: kept[i] = bytearray()
+assert tracemalloc.get_traced_memory()[0] > 30000`,
+  "a large object can use what small ones have left": `
+small = [str(i) * 30 for i in range(200000)]
+del small
+large = bytes(105 << 20)`,
+  "cycles are freed that grow old before they are dropped": `
+for _ in range(18):
+    nodes = [[None] * 200 for _ in range(10000)]
+    for node in nodes: node[0] = node`,
+};
+
+for (const [name, source] of Object.entries(FITTING)) {
+  test(`python: memory: ${name}`, async () => {
+    const { status, stderr } = await python.run({ source, limits: { memoryBytesMax: 140 * 2 ** 20 } });
+    assert.deepEqual(status, { type: "exited", code: 0 }, stderr);
   });
 }
 
