@@ -1,4 +1,4 @@
-/** Code that is put at the start of one of CPython's functions. It returns, or else the function continues as before. */
+/** Code that is put at the start of a function of CPython. Unless it returns, the function continues as before. */
 import { callIndirect, type Code, encode, i32, I32, I64, local, type Local } from "../binary/code.ts";
 import { leb } from "../binary/module.ts";
 import { Reader } from "../binary/reader.ts";
