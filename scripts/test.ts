@@ -35,6 +35,8 @@ const AGAIN_MAX = 4;
 const LONG_FILE_TIMEOUT_MS = 60 * 60 * 1000;
 /** About half of a test's time goes into waiting for timers and networks, so four files fill two cores. */
 const FILES_AT_ONCE = 4;
+/** A run of more files than this ends with a list of the slowest. */
+const SLOWEST_LISTED = 20;
 /** These files compute all the time, while most others wait. */
 const COMPUTING = /^test\/(?:contest|install|ledger|model|packages|sandbox|sessions|sim|systems)\//;
 /** These take minutes. Started late, one of them would keep the run going alone. */
@@ -105,6 +107,7 @@ async function runFiles(chosen: readonly string[], concurrency: number): Promise
   const events = run({ files: chosen, concurrency, timeout, signal: stopping.signal });
   const failures = new Set<string>();
   const skipped: Skip[] = [];
+  const durationsMs = new Map<string, number>();
   let isSuccess = false;
   events.on("test:fail", (test) => {
     if (chosen.includes(testFileOf(test))) failures.add(testFileOf(test));
@@ -112,6 +115,7 @@ async function runFiles(chosen: readonly string[], concurrency: number): Promise
   events.on("test:summary", (summary) => {
     if (summary.file === undefined) isSuccess = summary.success;
     else if (!summary.success) failures.add(testFileOf(summary));
+    if (summary.file !== undefined) durationsMs.set(testFileOf(summary), summary.duration_ms);
   });
   events.on("test:pass", (test) => {
     const skip = test.skip ?? test.todo ?? false;
@@ -119,6 +123,9 @@ async function runFiles(chosen: readonly string[], concurrency: number): Promise
   });
   await pipeline(events, new spec(), process.stdout, { end: false });
   if (stopping.signal.aborted) process.exit(130);
+  if (chosen.length > SLOWEST_LISTED)
+    for (const [file, ms] of [...durationsMs].sort((a, b) => b[1] - a[1]).slice(0, SLOWEST_LISTED))
+      console.log(`SLOW ${file}: ${Math.round(ms / 1000)} s`);
   // A failure that names no file must still fail the run.
   return { failed: isSuccess || failures.size > 0 ? [...failures] : chosen, skips: skipped };
 }
