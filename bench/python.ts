@@ -153,9 +153,9 @@ async function measureCorpus(): Promise<void> {
 }
 
 const tokensOf = (text: Uint8Array): string => Buffer.from(text).toString().trim().split(/\s+/).join(" ");
+const beside = (file: string, extension: string): string => file.replace(/\.py$/, extension);
 
 async function measureSolutions(folder: string): Promise<void> {
-  const beside = (file: string, extension: string): string => file.replace(/\.py$/, extension);
   const programs = readdirSync(folder)
     .filter((name) => name.endsWith(".py") && name.includes(values.only))
     .sort()

@@ -62,12 +62,13 @@ test("dropped file: any length and any character goes into JSON and back", () =>
   assert.equal(Buffer.from(base64Of(text), "base64").toString("utf8"), text);
 });
 
+const recognized = (name, text, chosen) => mistakenLanguage({ name, text }, chosen);
+
 test("code that is plainly in another language is recognized, and correct code never is", () => {
-  const of = (name, text, chosen) => mistakenLanguage({ name, text }, chosen);
-  assert.equal(of("main.cpp", "print(int(input()) * 2)", "cpp"), "python3");
-  assert.equal(of("main.py", "#include <cstdio>\nint main() {}", "python3"), "cpp");
-  assert.equal(of("sum.py", "", "cpp"), "python3");
-  assert.equal(of("main.cpp", 'int main() { std::print("1"); }', "cpp"), undefined);
-  assert.equal(of("main.kt", "fun main() = print(1)", "kotlin"), undefined);
-  assert.equal(of("main.py", "#include <the last item>\nprint(1)", "python3"), undefined);
+  assert.equal(recognized("main.cpp", "print(int(input()) * 2)", "cpp"), "python3");
+  assert.equal(recognized("main.py", "#include <cstdio>\nint main() {}", "python3"), "cpp");
+  assert.equal(recognized("sum.py", "", "cpp"), "python3");
+  assert.equal(recognized("main.cpp", 'int main() { std::print("1"); }', "cpp"), undefined);
+  assert.equal(recognized("main.kt", "fun main() = print(1)", "kotlin"), undefined);
+  assert.equal(recognized("main.py", "#include <the last item>\nprint(1)", "python3"), undefined);
 });

@@ -151,6 +151,7 @@ export function adaptWebAssembly(): void {
       }
     },
     Instance: class extends Instance {
+      // oxlint-disable-next-line constructor-super -- the other path throws
       constructor(module: WebAssembly.Module, imports?: WebAssembly.Imports) {
         try {
           super(module, imports);

@@ -151,7 +151,7 @@ for (const browser of BROWSERS) {
         const mayAbstain = isWebKit
           ? name.startsWith("DEEP")
           : browser.name === "Firefox" && name === "DEEP_JAVASCRIPT";
-        if (mayAbstain && found.verdict === "JE") return t.diagnostic(`${name}: ${found.compileLog}`);
+        if (mayAbstain && found.verdict === "JE") return t.diagnostic(`The browser abstains: ${found.compileLog}`);
         // WebKit's stack traces have no offsets, and Firefox's end after 128 calls.
         const isCut = isWebKit
           ? /^JAVA$|trace|mistake/.test(name)

@@ -200,8 +200,9 @@ print(*running)`;
   });
 }
 
+const asking = (same) => ({ source: `from operator import is_\n${KNAPSACK}\nprint(is_(best[-1], ${same}))` });
+
 test("python compiler: a program that starts again pays for both attempts, and the same every time", async () => {
-  const asking = (same) => ({ source: `from operator import is_\n${KNAPSACK}\nprint(is_(best[-1], ${same}))` });
   const [once, twice] = [await python.run(asking("None")), await python.run(asking("best[-1]"))];
   assert.equal(twice.stdout, once.stdout.replace("False", "True"));
   assert.ok(twice.cost > 1.5 * once.cost, `${twice.cost} against ${once.cost}`);
