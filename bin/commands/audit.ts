@@ -58,7 +58,7 @@ export function registerAudit(program: Command): void {
     .addHelpText(
       "after",
       `
-The audit checks the manifest, the roster, every block, every leader's votes, the assignment of every task, the
+The audit checks the manifest, the member list, every block, every leader's votes, the assignment of every task, the
 signatures on every verdict and source, the receipts' times, and the bundles with their keys. Then it recomputes the
 scoreboard. The first failed check is reported with its position, and the exit code is 3.
 

@@ -22,19 +22,14 @@ export function registerContest(program: Command): void {
   contest.addHelpText(
     "after",
     `
-A contest is a folder: contest.yaml, and a folder for each problem package.
+A contest is a folder with contest.yaml and a folder for each problem package. Host it with \`dikast sage\`, and run the
+commands that manage it on that machine.
 
-  dikast contest new spring          a commented contest.yaml and a sample problem
-  dikast contest import p.zip spring a problem from Polygon
-  dikast contest check spring        what a careful judge would complain about
-  dikast contest pack spring --out spring.packed
-  dikast sage --contest spring       hold it
-
-The organizer's orders to a running contest go through the sage's node:
-
-  dikast contest state               where it stands, what is open
-  dikast contest replace C spring/   replace a problem with a fixed package
-  dikast contest extend 10m          also pause, resume, freeze, unfreeze, disqualify
-  dikast contest finalize            when everything is judged and answered`,
+Examples:
+  dikast contest new spring
+  dikast contest import divisor.zip spring
+  dikast contest check spring --verify
+  dikast contest extend 10m
+  dikast contest finalize`,
   );
 }

@@ -62,22 +62,20 @@ export function registerExport(program: Command): void {
       "the contest as a CLICS contest package, in a new folder: every endpoint, the feed and, on a sage's node, the sources",
     )
     .addOption(
-      new Option("--api-version <version>", "with --feed and --contest-package: of the CLICS Contest API")
+      new Option("--api-version <version>", "with --feed and --contest-package: the version of the CLICS Contest API")
         .choices(API_VERSIONS)
         .default(API_VERSIONS[0]),
     )
     .addHelpText(
       "after",
       `
-Standings are folded from this node's own committed log. Submissions and the archive with sources come from a sage's node
-(--data-dir), which gathers every source; it may run, or have been stopped. While the contest runs, participants' nodes refuse
-both; a source that cannot be found is listed as missing. During a freeze the event feed has the hidden verdicts on a sage's
-node only; the resolver takes it once the contest is finalized.
+Any node can export the standings. Sources, and the verdicts that a freeze hides, are on a sage (--data-dir), which need not
+be running. Missing sources are listed. During the contest, participants' nodes export neither submissions nor an archive.
 
-  tsv   as the ICPC's tools read it (scoreboard.tsv)
+  tsv   scoreboard.tsv for the ICPC's tools
   csv   for spreadsheets; names cannot become formulas
-  json  names as in the CLICS Contest API's scoreboard
-  html  one page without scripts, to be put anywhere
+  json  with the field names of the CLICS Contest API
+  html  a single page without scripts
 
 Examples:
   dikast export --out standings.html

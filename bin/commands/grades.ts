@@ -23,9 +23,9 @@ export function registerGrades(program: Command): void {
     .addHelpText(
       "after",
       `
-There is a row for each contestant in alphabetical order, including those who never submitted. The results include what a
-frozen or hidden scoreboard does not show. Prefer .xlsx: a spreadsheet program may turn a name such as 007 in a CSV file
-into a number.
+There is a row for each contestant, including those who never submitted, and a spreadsheet keeps the class list's order and
+columns. The results include what a frozen or hidden scoreboard does not show. Prefer .xlsx: a spreadsheet program may turn
+a name such as 007 in a CSV file into a number.
 
 Examples:
   dikast grades

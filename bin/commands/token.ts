@@ -26,7 +26,7 @@ export function registerToken(program: Command): void {
   read     your submissions, the problems, the scoreboard and clarifications
   submit   submit solutions and ask questions
   contest  on an organizer's node, the full Contest API with hidden verdicts and source code
-  jury     on an organizer's node, read all submissions with their tests over REST, and rejudge them
+  jury     on an organizer's node, read, rejudge and override submissions, and manage the roster with its passwords
   metrics  /metrics, if the node listens for other machines
 
 A running node accepts a new token immediately. Send it as \`Authorization: Bearer TOKEN\`, or as the password in basic

@@ -44,11 +44,9 @@ export function registerVerify(program: Command): void {
     .command("verify")
     .summary("check a problem package with its own submissions")
     .description(
-      `Judge every submission of problem packages and compare each verdict with the meaning of its folder (accepted, wrong_answer, …), with submissions.yaml, and with @EXPECTED_RESULTS@ tags in its source.
+      `Judge the reference solutions of problem packages, and compare each verdict with the one that its folder, submissions.yaml or an @EXPECTED_RESULTS@ tag states.
 
-A package without a time limit gets one as the format prescribes: slowest accepted submission times the package's multiplier. Submissions in languages that the sandbox lacks are skipped and counted as such.
-
-Exit code 0 only if every other one is as expected, 3 if one is not, 1 if a package cannot be read.`,
+If a package has no time limit, it is measured. Solutions in languages that the sandbox lacks are skipped. The exit code is 0 if all others are as expected, 3 if one is not, and 1 if a package cannot be read.`,
     )
     .argument(
       "<package...>",
@@ -57,7 +55,7 @@ Exit code 0 only if every other one is as expected, 3 if one is not, 1 if a pack
     .addOption(sandboxOption())
     .addOption(jobsOption())
     .option("--all-tests", "do not stop a slow submission once its outcome is certain, so that its score is known")
-    .option("--json", "JSON Lines: one object per package and submission, then a summary")
+    .option("--json", "print JSON Lines: one object per package and submission, then a summary")
     .action(async (folders: string[], options: VerifyOptions) => {
       const all = expandPatterns(folders);
       await withSandbox(

@@ -61,7 +61,7 @@ export function registerAdministration(contest: Command): void {
   withSharedOptions(contest.command("disqualify"))
     .description("remove a participant or judge-only machine from the scoreboard, from judging and from leading")
     .argument("<participant>", "their name on the scoreboard, or the beginning or end of their ID")
-    .option("--reason <text>", "for the log", "")
+    .option("--reason <text>", "the reason, for the audit log", "")
     .option("--undo", "take it back")
     .action(async (named: string, options: SharedOptions & { readonly reason: string; readonly undo?: true }) => {
       const { node, displayName } = await participant(options, named);
@@ -72,7 +72,7 @@ export function registerAdministration(contest: Command): void {
   withSharedOptions(contest.command("accept-time"))
     .description("count a delayed submission at the time that its submitter claims; without an id, list them")
     .argument("[submission]", "the beginning of its id")
-    .option("--reason <text>", "for the log", "")
+    .option("--reason <text>", "the reason, for the audit log", "")
     .action(async (named: string | undefined, options: SharedOptions & { readonly reason: string }) => {
       const { delayed = [] } = (await ask(options, { type: "life" })).life;
       if (named === undefined) return listDelayed(delayed, options);

@@ -27,15 +27,11 @@ export function registerCheck(contest: Command): void {
     .command("check")
     .summary("check a contest's settings and problem packages")
     .description(
-      `Check contest.yaml and every problem package: settings and unknown keys, statements, licenses, tests, limits, validators,
-submissions. Every finding names file, line and rule. Exit code 1 if there are errors; warnings alone are 0.
-Tests that a package lists in generators/generators.yaml are generated first, if they are missing or out of date.
-
-With --verify every example submission is judged, too, and must get what its folder says, and every input must pass the input
-validators.`,
+      `Check contest.yaml and every problem package. Each finding names its file, line and rule. The exit code is 1 if there are
+errors, and 0 if there are only warnings. Missing or outdated tests from generators/generators.yaml are generated first.`,
     )
     .argument("<dir>", "the folder of a contest or of one problem package, or a .zip of it")
-    .option("--verify", "run example submissions and input validators (takes a while)")
+    .option("--verify", "judge the reference solutions and run the input validators")
     .option(
       "--teams <n>",
       "the expected number of teams, to estimate the cores that trusted judges need",
@@ -44,7 +40,7 @@ validators.`,
     )
     .addOption(sandboxOption())
     .addOption(jobsOption())
-    .option("--json", "JSON Lines: one object per finding, then a summary")
+    .option("--json", "print JSON Lines: one object per finding, then a summary")
     .action(async (directory: string, options: Options) => {
       await withPackageFolder(directory, async (folder) => await check(folder, options));
     });

@@ -8,15 +8,13 @@ export function registerNew(contest: Command): void {
   contest
     .command("new")
     .summary("start a contest: a commented contest.yaml and a sample problem")
-    .description(
-      "Write a contest.yaml in which every setting is explained, and a small complete problem to copy from, into a new or empty folder.",
-    )
-    .argument("<dir>", "the folder of the contest")
+    .description("Create a contest folder with a commented contest.yaml and a small problem.")
+    .argument("<dir>", "a new or empty folder")
     .option(
       "--example <kind>",
       "start from an example instead: output-only, communication, generated, optimization, fastest, or all",
     )
-    .option("--json", "JSON Lines")
+    .option("--json", "print JSON Lines")
     .action(async (directory: string, options: { readonly json?: true; readonly example?: string }) => {
       const examples = fileURLToPath(new URL("../../../examples/kinds", import.meta.url));
       const example = options.example === undefined ? undefined : await readExample(examples, options.example);

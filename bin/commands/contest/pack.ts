@@ -32,16 +32,15 @@ export function registerPack(contest: Command): void {
     .command("pack")
     .summary("build the public and encrypted bundles that are distributed")
     .description(
-      `Pack every problem into an open bundle (what may be known before the start) and a sealed one (statements, tests, validators; not
-submissions and generators), and describe them in contest.json. The keys go into a file of their own, readable by you alone:
-anyone who has it can read the contest. Packing again with the same keys gives the same bytes.`,
+      `Encrypt a contest's problems, without their reference solutions and generators. The keys go into a separate file; anyone
+who has it can read the problems. Packing again with the same keys gives the same bytes.`,
     )
     .argument("<dir>", "the folder of the contest")
     .requiredOption("--out <path>", "a new folder, or a file, if the name ends in .dikast")
     .option("--keys <file>", "the key file, created if it is missing (default: the output's name with .keys.json)")
     .option("--force", "pack even if the check finds errors")
     .addOption(sandboxOption())
-    .option("--json", "JSON Lines")
+    .option("--json", "print JSON Lines")
     .action(async (directory: string, options: Options) => {
       const contest = await withTimeLimits(await checked(directory, options), options.sandbox);
       const controller = new AbortController();

@@ -10,12 +10,11 @@ export function registerReplace(contest: Command): void {
     .description("replace a problem's statement, tests, limits and validators; then run `dikast rejudge --problem …`")
     .argument("<problem>", "its short name or its letter")
     .argument("<dir>", "the contest's folder, containing the fixed package")
-    .option("--reason <text>", "for the log", "")
+    .option("--reason <text>", "the reason, for the audit log", "")
     .addHelpText(
       "after",
       `
-The package is packed and sealed on the sage's machine; every node fetches it as it did before the start. What is
-assigned from then on is judged with it. Verdicts that are there stay until you have them judged again.
+Every node downloads the new package, and judges later submissions with it. Existing verdicts stay until you rejudge.
 
 Example:
   dikast contest replace C spring/ --reason "answer 7 was wrong" && dikast rejudge --problem C
