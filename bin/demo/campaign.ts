@@ -6,6 +6,7 @@ import { ApiError } from "../../src/api/client/index.ts";
 import { COMPANIONS_MAX, type Hash, type Language, type Verdict } from "../../src/model/index.ts";
 import type { Contest, Expectation } from "../../src/packages/index.ts";
 import { checked } from "../support/api.ts";
+import type { DemoNetwork } from "./network.ts";
 import type { NodeProcess } from "./node-process.ts";
 import { canJudgeIn } from "../../src/model/language-table.ts";
 
@@ -71,24 +72,34 @@ export function attemptsOf(
   return { attempts, leftOut };
 }
 
-/** Submits through the participants in turn, `concurrency` at a time. */
+/**
+ * Submits through the participants in turn, `concurrency` at a time. The language that is ready first goes first,
+ * because the C++ compiler's first start takes longer than judging all other solutions.
+ */
 export async function runCampaign(
   attempts: readonly Attempt[],
-  participants: readonly NodeProcess[],
+  network: Pick<DemoNetwork, "participants" | "warmed">,
   concurrency: number,
   onResult: (result: AttemptResult) => void,
 ): Promise<readonly AttemptResult[]> {
   const results: AttemptResult[] = [];
-  let next = 0;
-  const worker = async (): Promise<void> => {
-    for (let index = (next += 1) - 1; index < attempts.length; index = (next += 1) - 1) {
-      const node = participants[index % participants.length] as NodeProcess;
-      const result = await judged(attempts[index] as Attempt, node);
+  const waiting = Map.groupBy(attempts, ({ language }) => language);
+  let submitted = 0;
+  const worker = async (queue: Attempt[]): Promise<void> => {
+    for (let attempt = queue.shift(); attempt !== undefined; attempt = queue.shift()) {
+      const node = network.participants[submitted++ % network.participants.length] as NodeProcess;
+      const result = await judged(attempt, node);
       results.push(result);
       onResult(result);
     }
   };
-  await Promise.all(Array.from({ length: Math.min(concurrency, attempts.length) }, worker));
+  while (waiting.size > 0) {
+    const [language, queue] = await Promise.race(
+      [...waiting].map((group) => network.warmed(group[0]).then(() => group)),
+    );
+    waiting.delete(language);
+    await Promise.all(Array.from({ length: Math.min(concurrency, queue.length) }, () => worker(queue)));
+  }
   return results;
 }
 

@@ -26,7 +26,6 @@ export class Child {
   readonly name: string;
   readonly #process: ChildProcess;
   readonly #ready = Promise.withResolvers<Readonly<Record<string, unknown>>>();
-  readonly #warm = Promise.withResolvers<void>();
   readonly #onProgress: (line: Readonly<Record<string, unknown>>) => void;
   readonly #exited = Promise.withResolvers<string>();
   #stderr = "";
@@ -90,11 +89,6 @@ export class Child {
     return this.#ready.promise;
   }
 
-  /** Resolves when the process reports that it is warm, or when it exits. */
-  get warm(): Promise<void> {
-    return this.#warm.promise;
-  }
-
   writeLine(line: string): void {
     this.#process.stdin?.write(`${line}\n`);
   }
@@ -113,7 +107,6 @@ export class Child {
   }
 
   #onLine(line: string): void {
-    if (line === '{"type":"warm"}') this.#warm.resolve();
     if (line.startsWith('{"type":"warmed"')) this.#onProgress(JSON.parse(line) as Readonly<Record<string, unknown>>);
     if (!line.startsWith('{"type":"ready"')) return;
     this.#ready.resolve(JSON.parse(line) as Readonly<Record<string, unknown>>);
@@ -127,7 +120,6 @@ export class Child {
     const error = lines.find((line) => line.startsWith("dikast: ")) ?? lines.at(-1);
     const words = error?.replace(/^dikast: /, "");
     this.#ready.reject(new ChildError(words === undefined || words === "" ? `${this.name} ended (${reason})` : words));
-    this.#warm.resolve();
     this.#exited.resolve(reason);
   }
 }

@@ -1,7 +1,9 @@
 /** Prints what happens in the network: each event once, however many nodes report it. */
+import process from "node:process";
 import type { NodeId } from "../../src/model/index.ts";
 import { noticeLine, type NoticeNames } from "../support/notices.ts";
 import { print, printJson, styled } from "../support/output.ts";
+import { wrapped } from "../support/paragraphs.ts";
 import type { AnyNotice, NodeProcess } from "./node-process.ts";
 
 /** Events that are printed with the name of the reporting node. */
@@ -10,6 +12,9 @@ const LOCAL: ReadonlySet<string> = new Set(["evaluation-finished", "escalated", 
 const SILENT: ReadonlySet<string> = new Set(["contest-known", "registered", "vote-cast", "keys-released", "roster"]);
 /** How many events are remembered for deduplication. Old ones do not recur. */
 const SEEN_MAX = 20_000;
+const COLUMNS_DEFAULT = 80;
+/** As wide as the time that begins a line. */
+const INDENT = " ".repeat(8);
 
 export interface NarratorCounts {
   readonly sessions: number;
@@ -44,7 +49,8 @@ export class Narrator {
   }
 
   say(line: string): void {
-    if (!this.#json && !this.#quiet) print(`${this.#time()} ${line}`);
+    const lines = wrapped(line, (process.stdout.columns || COLUMNS_DEFAULT) - INDENT.length);
+    this.plain(`${this.#time()} ${lines.replaceAll("\n", `\n${INDENT}`)}`);
   }
 
   /** Prints a line without a timestamp. */
@@ -68,7 +74,7 @@ export class Narrator {
     }
     const line = SILENT.has(notice.type) ? undefined : noticeLine(notice, this.#names);
     if (line === undefined) return;
-    print(`${this.#time()} ${LOCAL.has(notice.type) ? `${node.name}: ` : ""}${line}`);
+    this.say(`${LOCAL.has(notice.type) ? `${node.name}: ` : ""}${line}`);
   }
 
   #time(): string {

@@ -65,6 +65,7 @@ export class DemoNetwork {
   readonly sage: NodeProcess;
   readonly participants: readonly NodeProcess[];
   readonly #evaluator: Child | undefined;
+  readonly #warmed = new Map<string, PromiseWithResolvers<void>>();
   #invite = Promise.withResolvers<string>();
 
   constructor(options: DemoNetworkOptions) {
@@ -76,6 +77,7 @@ export class DemoNetwork {
         ? undefined
         : new Child("the evaluator", options.evaluator, [socket, `${slotsOf(availableParallelism())}`], {}, (line) => {
             options.onWarmed(line["language"] as string, line["tookMs"] as number);
+            this.#warmed.get(line["language"] as string)?.resolve();
           });
     const shared = [
       "--json",
@@ -148,10 +150,16 @@ export class DemoNetwork {
     return this.#evaluator === undefined ? LANGUAGES : ((await this.#evaluator.ready)["languages"] as string[]);
   }
 
-  /** Loads the compilers and runtimes. Calling this after the network is up makes the network start sooner. */
-  async warm(): Promise<void> {
-    this.#evaluator?.writeLine("warm");
-    await this.#evaluator?.warm;
+  /** Begins to load compilers and runtimes. This slows the network's start down. */
+  warm(languages: readonly string[]): void {
+    for (const language of languages) this.#warmed.set(language, Promise.withResolvers());
+    this.#evaluator?.writeLine(`warm ${languages.join(" ")}`);
+  }
+
+  /** Resolves when there is nothing to wait for before submitting in this language. */
+  async warmed(language: string): Promise<void> {
+    if (this.#evaluator === undefined || !(await this.languages()).includes(language)) return;
+    await Promise.race([this.#warmed.get(language)?.promise, this.#evaluator.exited]);
   }
 
   async stop(): Promise<void> {

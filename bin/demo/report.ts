@@ -20,32 +20,28 @@ export interface Summary {
   readonly verdictMsP95: number | null;
 }
 
-export function resultLine({
-  attempt,
-  by,
-  verdict,
-  asExpected,
-  tookMs,
-  voters,
-  remark,
-}: AttemptResult): readonly string[] {
-  return [
-    asExpected ? styled("green", "ok") : styled(["red", "bold"], "NOT AS EXPECTED"),
-    `${attempt.label} ${attempt.problem}`,
-    attempt.path,
-    attempt.expectation.verdicts.join("/"),
-    verdict === undefined ? "-" : verdictText(verdict),
-    tookMs === undefined ? "-" : formatMs(tookMs),
-    `${voters}`,
-    by,
-    remark,
-  ];
+/** Describes a result that is not the expected one. */
+export function surprise({ attempt, verdict, remark }: AttemptResult): string {
+  const found = `${attempt.label} ${attempt.path} got ${verdict ?? "no verdict"}`;
+  const cause = remark === "" ? "" : ` (${remark})`;
+  return `${styled(["red", "bold"], "not as expected:")} ${found}, and should get ${attempt.expectation.verdicts.join(" or ")}${cause}`;
 }
 
+/** A solution's folder names the expected verdict. */
 export function resultTable(results: readonly AttemptResult[]): string {
-  const header = ["", "problem", "submission", "expected", "verdict", "took", "signed", "submitted by", ""];
-  const sorted = results.toSorted((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1));
-  return table([header.map((text) => styled("bold", text)), ...sorted.map(resultLine)], [5, 6]);
+  const header = ["", "", "solution", "verdict", "took", "signed", "by"].map((text) => styled("bold", text));
+  const rows = results
+    .toSorted((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1))
+    .map(({ attempt, by, verdict, asExpected, tookMs, voters }) => [
+      asExpected ? styled("green", "ok") : styled(["red", "bold"], "NO"),
+      attempt.label,
+      attempt.path,
+      verdict === undefined ? "-" : verdictText(verdict),
+      tookMs === undefined ? "-" : formatMs(tookMs),
+      `${voters}`,
+      by,
+    ]);
+  return table([header, ...rows], [4, 5], (column) => (column <= 2 ? 1 : 2));
 }
 
 function orderOf({ attempt }: AttemptResult): string {

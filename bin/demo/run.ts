@@ -4,6 +4,7 @@ import path from "node:path";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
 import { formatMs } from "../../src/model/format.ts";
+import { LANGUAGES } from "../../src/model/index.ts";
 import type { ReplyOf } from "../../src/api/operations/index.ts";
 import type { Board } from "../../src/contest/index.ts";
 import { type Contest, formatWarning, readContest } from "../../src/packages/index.ts";
@@ -20,7 +21,7 @@ import { removeDirectory } from "./directory.ts";
 import { Narrator, namesOf } from "./narrator.ts";
 import { DemoNetwork } from "./network.ts";
 import type { DemoPage } from "./page.ts";
-import { compareBoards, resultLine, resultTable, summaryOf } from "./report.ts";
+import { compareBoards, resultTable, summaryOf, surprise } from "./report.ts";
 
 export interface DemoOptions {
   readonly nodes: number;
@@ -155,6 +156,12 @@ async function present(
   page: DemoPage | undefined,
 ): Promise<undefined> {
   const startedMs = performance.now();
+  const warm = (languages: readonly string[]): void => {
+    network.warm(languages);
+    if (options.sandbox !== "fake") narrator.say("loading compilers (up to a minute the first time) …");
+  };
+  // A campaign waits longest for the compilers, whereas someone who watches the page waits for the network.
+  if (options.once === true) warm(languagesOf(contest));
   await network.ready();
   await leadersElected(network);
   const readyMs = Math.round(performance.now() - startedMs);
@@ -164,17 +171,17 @@ async function present(
   narrator.event("ready", { readyMs });
   const [first] = network.participants;
   if (first !== undefined) await page?.show(first.dataDirectory);
-  const warm = network.warm();
-  if (options.sandbox !== "fake") {
-    narrator.say("loading compilers and runtimes (a few seconds, or up to a minute the first time) …");
-  }
   if (options.once === true) {
-    await warm;
     await once(network, narrator, contest, options);
     return undefined;
   }
+  warm(LANGUAGES);
   printSubmitCommand(network, narrator, contest);
   return await new Promise<never>(() => {});
+}
+
+function languagesOf({ problems }: Contest): readonly string[] {
+  return [...new Set(problems.flatMap((each) => each.package.submissions.flatMap(({ language }) => language ?? [])))];
 }
 
 /** Waits until every node is in a session with a central leader, and so can take submissions. */
@@ -204,8 +211,8 @@ async function once(network: DemoNetwork, narrator: Narrator, contest: Contest, 
     narrator.say(styled("yellow", `skipped ${submission}: ${reason}`));
     narrator.event("left-out", { submission, reason });
   }
-  const results = await runCampaign(attempts, network.participants, options.concurrency, (result) => {
-    if (!result.asExpected) narrator.say(resultLine(result).join("  "));
+  const results = await runCampaign(attempts, network, options.concurrency, (result) => {
+    if (!result.asExpected) narrator.say(surprise(result));
     const { attempt, verdict, asExpected, tookMs, by, voters, remark } = result;
     const took = tookMs === undefined ? null : Math.round(tookMs);
     narrator.event("result", {
@@ -225,6 +232,7 @@ async function once(network: DemoNetwork, narrator: Narrator, contest: Contest, 
   if (options.archive !== undefined) await saveArchive(network, contest, path.resolve(options.archive));
   const summary = summaryOf(results, equal, narrator.counts());
   narrator.plain(`\n${resultTable(results)}\n`);
+  for (const result of results) if (!result.asExpected) narrator.say(surprise(result));
   if (board !== null) narrator.plain(`${boardText(board)}\n`);
   if (options.json === true) printJson(summary);
   else {
@@ -233,10 +241,10 @@ async function once(network: DemoNetwork, narrator: Narrator, contest: Contest, 
         ? `all ${network.nodes.length} scoreboards match`
         : styled("red", `scoreboards differ: ${different.join(", ")}`),
     );
-    print(
-      `${summary.asExpected} of ${summary.submissions} verdicts as expected${leftOut.length === 0 ? "" : ` (${leftOut.length} skipped)`} · ${summary.sessions} sessions · ${summary.clusters} clusters · ` +
-        `${summary.elections} elections · verdict after ${seconds(summary.verdictMsP50)} (median), ${seconds(summary.verdictMsP95)} (p95)`,
-    );
+    const skipped = leftOut.length === 0 ? "" : ` (${leftOut.length} skipped)`;
+    print(`sessions: ${summary.sessions} · clusters: ${summary.clusters} · elections: ${summary.elections}`);
+    print(`verdict after ${seconds(summary.verdictMsP50)} (median), ${seconds(summary.verdictMsP95)} (p95)`);
+    print(`${summary.asExpected} of ${summary.submissions} verdicts as expected${skipped}`);
   }
   if (summary.unexpected > 0 || !equal || summary.submissions === 0) process.exitCode = EXIT_NOT_ACCEPTED;
 }

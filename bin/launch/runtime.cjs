@@ -154,7 +154,7 @@ async function nodeBinary(directory = sharedNodeDirectory()) {
 }
 
 async function installNode(directory) {
-  say(`this machine has Node ${process.version}; downloading Node 24 from the npm registry (once, 50 MB) …`);
+  say(`Node ${process.version} is too old; downloading Node 24 (once, 50 MB) …`);
   mkdirSync(directory, { recursive: true });
   writeFileSync(path.join(directory, "package.json"), '{"private":true}\n');
   await npm(["install", "--no-save", NODE_PACKAGES[`${process.platform}-${process.arch}`] ?? "node@24"], directory);

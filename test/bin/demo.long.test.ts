@@ -120,3 +120,14 @@ test("demo --once: a submission that is not as its folder says: exit code 3, the
   );
   assert.equal(code, 3);
 });
+
+test("demo --once: the output fits 80 columns, and names what was not as expected", async () => {
+  const { stdout } = await start(["demo", "--once", "--sandbox", "fake", "--concurrency", "9"]).ended;
+  assert.deepEqual(
+    stdout.split("\n").filter((line) => line.length > 80),
+    [],
+  );
+  // The fake sandbox rejects all of the demo's solutions.
+  assert.match(stdout, /not as expected: A accepted\/count\.cpp got WA, and should get AC/);
+  assert.match(stdout, /^\d+ of 27 verdicts as expected$/m);
+});
