@@ -107,6 +107,7 @@ test("page: editor: a dropped program replaces the draft, and undoing brings it 
 }, async () => {
   await drop({ "my solution.cpp": "int main() {}\r\n" });
   await page.getByText("Replaced main.cpp with my_solution.cpp").first().waitFor();
+  await page.locator(".cm-content").getByText("// first").waitFor({ state: "detached" });
   assert.equal((await text(page)).trim(), "int main() {}");
   await page.locator(".cm-content").click();
   await page.keyboard.press("Control+z");
