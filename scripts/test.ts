@@ -104,7 +104,9 @@ function testFileOf(test: { readonly entryFile?: string | undefined; readonly fi
 
 async function runFiles(chosen: readonly string[], concurrency: number): Promise<Outcome> {
   const timeout = long ? LONG_FILE_TIMEOUT_MS : FILE_TIMEOUT_MS;
-  const events = run({ files: chosen, concurrency, timeout, signal: stopping.signal });
+  // A failed clean-up can leave a browser open, which would hold CI up until the timeout.
+  const forceExit = args.includes("--ci");
+  const events = run({ files: chosen, concurrency, timeout, forceExit, signal: stopping.signal });
   const failures = new Set<string>();
   const skipped: Skip[] = [];
   const durationsMs = new Map<string, number>();

@@ -45,6 +45,8 @@ function plainEnvironment(): NodeJS.ProcessEnv {
     ([name]) => !/^(npm_|NODE_(?!EXTRA_CA_CERTS$)|NODE$|DIKAST_|INIT_CWD)/i.test(name),
   );
   const environment: NodeJS.ProcessEnv = { ...Object.fromEntries(kept), DIKAST_NEARBY: "off" };
+  // At a low priority, the other tests would starve its evaluator.
+  environment["DIKAST_PRIORITY"] = "normal";
   const folders = (environment["PATH"] ?? "").split(path.delimiter);
   environment["PATH"] = folders.filter((folder) => !folder.includes("node_modules")).join(path.delimiter);
   return environment;

@@ -163,7 +163,8 @@ export class Contest {
     const node = new Node(machine, variables.DIKAST_DATA_DIR, running);
     this.#nodes.push(node);
     const failed = running.ended.then(({ stdout, stderr }) => assert.fail(`${machine.name} ended: ${stdout}${stderr}`));
-    node.id = (await Promise.race([lineOf(running, "ready", TIMEOUT_MS), failed]))["node"] as string;
+    // A sage compresses and encrypts its tests first.
+    node.id = (await Promise.race([lineOf(running, "ready", 4 * TIMEOUT_MS), failed]))["node"] as string;
     return node;
   }
 

@@ -20,7 +20,7 @@ export async function writeFolder(
     await mkdir(dirname(file), { recursive: true });
     await writeFile(file, content);
   }
-  return { directory, [Symbol.asyncDispose]: () => rm(parent, { recursive: true, force: true }) };
+  return { directory, [Symbol.asyncDispose]: () => rm(parent, { recursive: true, force: true, maxRetries: 5 }) };
 }
 
 /** A package with one secret test, and whatever else is given. */

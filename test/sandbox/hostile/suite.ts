@@ -11,7 +11,7 @@ import type { Problem } from "../../../src/model/problem.ts";
 import type { JudgeResult } from "../../../src/model/verdict.ts";
 import { readPackage } from "../../../src/packages/index.ts";
 import { type TemporaryFolder, writeFolder } from "../../support/folders.ts";
-import { ANSWER, type HostileProgram, INPUT } from "./program.ts";
+import { ANSWER, INPUT } from "./program.ts";
 import { HOSTILE_PROGRAMS } from "./programs.ts";
 
 export interface HostileSuiteOptions {
@@ -61,12 +61,14 @@ export function testHostilePrograms(open: () => Promise<Sandbox>, options: Hosti
       await folder[Symbol.asyncDispose]();
     });
 
-    async function judged({ language, source }: Pick<HostileProgram, "language" | "source">): Promise<JudgeResult> {
+    async function judged({ language, source, row }): Promise<JudgeResult> {
+      // An endless loop uses its whole limit, and a short one shows as much. Native runtimes need longer to start.
+      const timeMs = row === "endless loops" && options.kind === "wasm" ? 100 : problem.limits.timeMs;
       const bytes = typeof source === "string" ? Buffer.from(source) : source;
       const task: JudgeTask = {
         language,
         sources: [{ name: FILES[language] ?? "main", bytes }],
-        problem,
+        problem: { ...problem, limits: { ...problem.limits, timeMs } },
         packageDirectory: folder.directory,
         tests: "all",
       };

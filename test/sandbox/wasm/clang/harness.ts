@@ -1,7 +1,6 @@
 /** Compiles as the evaluator does: in a worker with a large stack, which can be terminated. */
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { Worker } from "node:worker_threads";
+import { defaultCacheDirectory } from "../../../../sandbox/wasm/evaluator/options.ts";
 import type { CompileLimits, RunStatus } from "../../../../sandbox/engine.ts";
 
 export interface CompileJob {
@@ -29,8 +28,8 @@ export type CompiledAndRun =
       readonly virtualMs: number;
     };
 
-/** Shared by all test files: the precompiled header is made once. */
-export const CACHE_DIRECTORY = join(tmpdir(), "dikast-test-clang");
+/** The evaluators' cache, so that the precompiled header is made once. */
+export const CACHE_DIRECTORY = defaultCacheDirectory();
 /** As the evaluator's compile process has it. */
 const STACK_MIB = 1024;
 

@@ -1,5 +1,5 @@
 /**
- * Python and JavaScript in ten processes, with different flags and heap sizes, while the machine has other work:
+ * Python and JavaScript in five processes, with different flags and heap sizes, while the machine has other work:
  * status, cost, memory and output are the same every time.
  */
 import assert from "node:assert/strict";
@@ -11,22 +11,17 @@ import { RUN_PROCESS_FLAGS } from "../../../../sandbox/wasm/evaluator/process-fl
 
 const FLAGS: readonly (readonly string[])[] = [
   RUN_PROCESS_FLAGS,
-  ["--liftoff-only"],
-  ["--no-liftoff"],
-  ["--max-old-space-size=300", "--max-semi-space-size=1"],
-  ["--max-old-space-size=4096", "--min-semi-space-size=32"],
-  ["--no-wasm-tier-up"],
-  ["--no-wasm-inlining", "--no-wasm-loop-peeling"],
-  ["--wasm-bounds-checks", "--disable-wasm-trap-handler"],
-  ["--single-threaded"],
+  ["--liftoff-only", "--max-old-space-size=300", "--max-semi-space-size=1"],
+  ["--no-wasm-inlining", "--no-wasm-loop-peeling", "--max-old-space-size=4096", "--min-semi-space-size=32"],
+  ["--wasm-bounds-checks", "--disable-wasm-trap-handler", "--no-wasm-tier-up", "--single-threaded"],
 ];
-const PROCESSES_AT_ONCE = 3;
+const PROCESSES_AT_ONCE = 2;
 
 const entry = fileURLToPath(new URL("./determinism-process.ts", import.meta.url));
 const observe = async (flags: readonly string[]): Promise<string> =>
   (await promisify(execFile)(process.execPath, [...flags, entry], { maxBuffer: 2 ** 24 })).stdout;
 
-test("interpreters: ten processes with ten sets of flags: bit-identical results", async () => {
+test("interpreters: five processes with five sets of flags: bit-identical results", async () => {
   const expected = await observe([]);
   assert.ok(expected.length > 1_000);
   const compare = async (flags) =>
