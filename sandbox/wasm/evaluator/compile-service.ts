@@ -71,6 +71,8 @@ export class CompileService {
   }
 
   async warm(languages: readonly Language[], packs: readonly PackReference[] = []): Promise<void> {
+    // Even an empty request would wait for a compiler that is building its header.
+    if (languages.length === 0) return;
     const warm = async (): Promise<void> => {
       for (let step = 0, more = true; more && !this.#closed; step += 1) {
         const answer = await this.#ask({ type: "warm", languages, packs, step }, WALL_EXTRA_MS);
