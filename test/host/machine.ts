@@ -44,15 +44,15 @@ export function programOf(verdict, salt = "") {
 }
 
 /** Waits until `read` returns something truthy, and returns that. An error counts as "not yet". */
-export async function until(what, read) {
+export async function until(what, read, waitMs = WAIT_MS) {
   let failure;
   // Each attempt costs two processes some time, so the pauses grow.
-  for (let [pauseMs, endMs] = [25, Date.now() + WAIT_MS]; Date.now() < endMs; pauseMs = Math.min(pauseMs * 2, 400)) {
+  for (let [pauseMs, endMs] = [25, Date.now() + waitMs]; Date.now() < endMs; pauseMs = Math.min(pauseMs * 2, 400)) {
     const value = await read().catch((error) => void (failure = error));
     if (value) return value;
     await delay(pauseMs);
   }
-  throw new Error(`not within ${WAIT_MS} ms: ${what}: ${failure?.message ?? "no error"}`);
+  throw new Error(`not within ${waitMs} ms: ${what}: ${failure?.message ?? "no error"}`);
 }
 
 /** A browser's storage without the browser. */

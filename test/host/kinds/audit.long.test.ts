@@ -31,8 +31,12 @@ test("every kind of problem is judged, disputed and audited", { concurrency: tru
       const { submission, verdict } = await submit(ada, "communication", "wrong_answer/in-order.py");
       assert.equal(verdict, "WA");
       await run(ada, "dispute", submission, "--reason", "It works on my machine.");
-      const heard = await until("the dispute is heard", async () =>
-        (await run(ada, "dispute"))[0].disputes.find(({ state }) => state !== "waiting" && state !== "hearing"),
+      const isOver = ({ state }) => state !== "waiting" && state !== "hearing";
+      // The hearing waits for a session whose beacon was still unknown.
+      const heard = await until(
+        "the dispute is heard",
+        async () => (await run(ada, "dispute"))[0].disputes.find(isOver),
+        180_000,
       );
       assert.equal(heard.state, "upheld");
     }),
