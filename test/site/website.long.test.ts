@@ -39,7 +39,7 @@ test("site: from Results to a visitor's browser", { skip: NO_BROWSER }, async (t
     ["Grace Hopper", RIGHT],
   ]) {
     await writeFile(path.join(directory, "a.js"), source);
-    await run(
+    const { code, stdout, stderr } = await run(
       "submit",
       path.join(directory, "a.js"),
       "--problem",
@@ -48,6 +48,7 @@ test("site: from Results to a visitor's browser", { skip: NO_BROWSER }, async (t
       "--data-dir",
       contest.directoryOf(name),
     );
+    assert.equal(code, source === WRONG ? 3 : 0, stdout + stderr);
   }
   await contest.command("notice", "Well done, Grace");
   await contest.end();
