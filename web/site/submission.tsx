@@ -76,6 +76,7 @@ export function PublishedSubmission({ id }: { readonly id: string }) {
       </div>
       {override !== undefined && <p class="message tone-slow">{siteTexts().overridden(t().verdicts[override])}</p>}
       <Check loaded={loaded} />
+      <h2>{t().submissions.source}</h2>
       {sourceReply(sourcesOf(submission.files)).files.map((file) => (
         <FileView key={file.filename} file={file} language={language} before={undefined} />
       ))}
