@@ -33,6 +33,11 @@ test("site: from Results to a visitor's browser", { skip: NO_BROWSER }, async (t
     return each;
   };
   await contest.begin();
+  await eventually(
+    "the contest has started",
+    async () => (await run("status", "--json", "--data-dir", contest.directoryOf(READER))).stdout.includes('"running"'),
+    60_000,
+  );
   for (const [name, source] of [
     [READER, WRONG],
     [READER, `// by Ada\n${RIGHT}`],
