@@ -13,6 +13,7 @@ const ZIP =
   "UEsDBBQAAAAAAJsAm135H3gPCAAAAAgAAAAGAAAAMDEub3V0MCAxIDQgNgpQSwECFAMUAAAAAACbAJtd+R94DwgAAAAIAAAABgAAAAAAAAAAAAAAgAEAAAAAMDEub3V0UEsFBgAAAAABAAEANAAAACwAAAAAAA==";
 
 const example = async (file) => await readFile(path.join(EXAMPLES, file), "base64");
+const isOver = ({ state }) => state !== "waiting" && state !== "hearing";
 
 test("every kind of problem is judged, disputed and audited", { concurrency: true }, async (t) => {
   const ports = { ada: await freePort(), sage: await freePort() };
@@ -31,7 +32,6 @@ test("every kind of problem is judged, disputed and audited", { concurrency: tru
       const { submission, verdict } = await submit(ada, "communication", "wrong_answer/in-order.py");
       assert.equal(verdict, "WA");
       await run(ada, "dispute", submission, "--reason", "It works on my machine.");
-      const isOver = ({ state }) => state !== "waiting" && state !== "hearing";
       // The hearing waits for a session whose beacon was still unknown.
       const heard = await until(
         "the dispute is heard",
