@@ -201,8 +201,11 @@ const OF_CONTEST = {
   "submit while the teacher's laptop is off": {
     when: hasSubmitter,
     run: async (contest, world, drawn) => {
+      const user = submitterIn(contest, drawn);
+      // A guest's page can only be opened while its host is on.
+      await world.client(contest, user);
       await world.teacher.kill();
-      await submit(contest, world, submitterIn(contest, drawn), drawn);
+      await submit(contest, world, user, drawn);
       if (drawn.flag) world.closeTabs();
       await world.startTeacher();
     },
