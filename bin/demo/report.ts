@@ -20,8 +20,7 @@ export interface Summary {
   readonly verdictMsP95: number | null;
 }
 
-/** Describes a result that is not the expected one. */
-export function surprise({ attempt, verdict, remark }: AttemptResult): string {
+export function describeUnexpected({ attempt, verdict, remark }: AttemptResult): string {
   const found = `${attempt.label} ${attempt.path} got ${verdict ?? "no verdict"}`;
   const cause = remark === "" ? "" : ` (${remark})`;
   return `${styled(["red", "bold"], "not as expected:")} ${found}, and should get ${attempt.expectation.verdicts.join(" or ")}${cause}`;

@@ -21,7 +21,7 @@ import { removeDirectory } from "./directory.ts";
 import { Narrator, namesOf } from "./narrator.ts";
 import { DemoNetwork } from "./network.ts";
 import type { DemoPage } from "./page.ts";
-import { compareBoards, resultTable, summaryOf, surprise } from "./report.ts";
+import { compareBoards, describeUnexpected, resultTable, summaryOf } from "./report.ts";
 
 export interface DemoOptions {
   readonly nodes: number;
@@ -212,7 +212,7 @@ async function once(network: DemoNetwork, narrator: Narrator, contest: Contest, 
     narrator.event("left-out", { submission, reason });
   }
   const results = await runCampaign(attempts, network, options.concurrency, (result) => {
-    if (!result.asExpected) narrator.say(surprise(result));
+    if (!result.asExpected) narrator.say(describeUnexpected(result));
     const { attempt, verdict, asExpected, tookMs, by, voters, remark } = result;
     const took = tookMs === undefined ? null : Math.round(tookMs);
     narrator.event("result", {
@@ -232,7 +232,7 @@ async function once(network: DemoNetwork, narrator: Narrator, contest: Contest, 
   if (options.archive !== undefined) await saveArchive(network, contest, path.resolve(options.archive));
   const summary = summaryOf(results, equal, narrator.counts());
   narrator.plain(`\n${resultTable(results)}\n`);
-  for (const result of results) if (!result.asExpected) narrator.say(surprise(result));
+  for (const result of results) if (!result.asExpected) narrator.say(describeUnexpected(result));
   if (board !== null) narrator.plain(`${boardText(board)}\n`);
   if (options.json === true) printJson(summary);
   else {
