@@ -6,7 +6,7 @@ import { duration } from "../parts/time.tsx";
 import { stored } from "../state/settings.ts";
 import { homeTexts } from "../texts/en/home.ts";
 import { locale } from "../texts/index.ts";
-import { messageOf, name, text } from "./join.tsx";
+import { joinAndOpen, messageOf, name, text } from "./join.tsx";
 
 const url = stored("directory", "", (value) => typeof value === "string");
 
@@ -87,5 +87,5 @@ async function join(invite: string): Promise<void> {
   // Without a name, the invite goes into the form, which asks for one.
   text.value = invite;
   if (name.peek().trim() === "") document.querySelector(".join")?.scrollIntoView({ block: "nearest" });
-  else await call("join", { text: invite, name: name.peek().trim() });
+  else await joinAndOpen();
 }

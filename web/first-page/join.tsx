@@ -19,6 +19,12 @@ export const name = stored("name", "", (value) => typeof value === "string");
 /** The content of the invite field. The lists of contests can fill it in. */
 export const text = signal(new URLSearchParams(location.search).get("invite") ?? "");
 
+/** Joins with the form's invite and name, and goes to the contest's page. */
+export async function joinAndOpen(): Promise<void> {
+  const { path } = await call("join", { text: text.peek().trim(), name: name.peek().trim() });
+  if (path !== undefined) location.assign(urlAt(path));
+}
+
 export function Join() {
   const words = homeTexts();
   const invite = useSignal<ReplyOf<"invite"> | null>(null);
@@ -60,8 +66,7 @@ export function Join() {
     isBusy.value = true;
     fault.value = "";
     try {
-      const { path } = await call("join", { text: text.value.trim(), name: name.value.trim() });
-      if (path !== undefined) location.assign(urlAt(path));
+      await joinAndOpen();
     } catch (error) {
       isBusy.value = false;
       fault.value = messageOf(error);
