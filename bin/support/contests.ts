@@ -1,11 +1,5 @@
 /** Finds a contest in a data directory by what the user typed. */
-import {
-  contestsIn,
-  contestsNamed,
-  isFinished,
-  isOpenForGuests,
-  type KnownContest,
-} from "../../src/node/config/index.ts";
+import { contestsIn, contestsNamed, type KnownContest, likelyContests } from "../../src/node/config/index.ts";
 import { CommandError, EXIT_USAGE, printable } from "./output.ts";
 
 /** Matches the name or a prefix of the id. @throws CommandError that lists the available contests. */
@@ -18,17 +12,13 @@ export function contestNamed(root: string, text: string): KnownContest {
   throw new CommandError("DIKAST_NO_CONTEST", `${what}${listed === "" ? "" : `; available:${listed}`}`, EXIT_USAGE);
 }
 
-/**
- * The contest that a command means if none is named: the only one, or the only one that is running. A finished contest
- * that is open in the page does not compete with one that is not over. @throws CommandError if several could be meant
- */
+/** The contest that a command means if none is named. @throws CommandError if several could be meant */
 export function onlyContest(root: string): KnownContest | undefined {
-  const all = contestsIn(root);
-  const running = all.filter(({ isRunning, directory }) => isRunning && !isOpenForGuests(directory));
-  const unfinished = running.filter(({ directory }) => !isFinished(directory));
-  const candidates = [unfinished, running, all].find((each) => each.length > 0) ?? [];
+  const candidates = likelyContests(root);
   if (candidates.length <= 1) return candidates[0];
-  const what = running.length > 0 ? "several contests are running" : "this data directory has several contests";
+  const what = candidates.every(({ isRunning }) => isRunning)
+    ? "several contests are running"
+    : "this data directory has several contests";
   const listed = candidates.map(described).join("");
   throw new CommandError("DIKAST_WHICH_CONTEST", `${what}; choose one with --contest:${listed}`, EXIT_USAGE);
 }

@@ -8,6 +8,7 @@ import path from "node:path";
 import { writeAtomic } from "../../files/index.ts";
 import { type ContestId, type NodeId, parseHash, parseNodeId } from "../../model/index.ts";
 import { holderIn } from "../store/lock.ts";
+import { isFinished } from "./schedule.ts";
 
 const MEMBERSHIP_FILE = "membership.json";
 const FOR_GUESTS_FILE = "for-guests";
@@ -126,6 +127,17 @@ export function contestsNamed(root: string, text: string): readonly KnownContest
   );
   if (byName.length > 0) return byName;
   return wanted.length < PREFIX_DIGITS_MIN ? [] : all.filter(({ contest }) => (contest as string).startsWith(wanted));
+}
+
+/**
+ * The contests that can be meant if none is named: those that are running, or else all. A finished contest that is open
+ * in the page does not compete with one that is not over.
+ */
+export function likelyContests(root: string): readonly KnownContest[] {
+  const all = contestsIn(root);
+  const running = all.filter(({ isRunning, directory }) => isRunning && !isOpenForGuests(directory));
+  const unfinished = running.filter(({ directory }) => !isFinished(directory));
+  return [unfinished, running, all].find((each) => each.length > 0) ?? [];
 }
 
 /** The folder in which this contest is or will be stored. */

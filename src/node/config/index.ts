@@ -13,6 +13,7 @@ export {
   markForGuests,
   freePlace,
   type KnownContest,
+  likelyContests,
   type Membership,
   membershipIn,
   placeOfContest,

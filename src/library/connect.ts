@@ -1,0 +1,23 @@
+/** Connects to one contest of a running dikast, which it chooses as the commands do. */
+import process from "node:process";
+import { type ApiClient, ApiError, connectApi as connectToFolder } from "../api/client/index.ts";
+import { contestsNamed, dataDirectoryOf, likelyContests } from "../node/config/index.ts";
+
+/** `contest` is a name or the beginning of an id. @throws ApiError if it is not running, or several could be meant */
+export async function connectApi(
+  dataDirectory?: string,
+  { contest }: { readonly contest?: string } = {},
+): Promise<ApiClient> {
+  const flags = dataDirectory === undefined ? {} : { dataDirectory };
+  const root = dataDirectoryOf({ flags, environment: process.env, workingDirectory: process.cwd() });
+  const found = contest === undefined ? likelyContests(root) : contestsNamed(root, contest);
+  if (contest !== undefined && found.length === 0)
+    throw new ApiError("DIKAST_NO_CONTEST", `there is no contest "${contest}" in ${root}`);
+  if (found.length > 1) {
+    const names = found
+      .map((each) => `${JSON.stringify(each.name)} (${(each.contest as string).slice(0, 8)})`)
+      .join(", ");
+    throw new ApiError("DIKAST_WHICH_CONTEST", `choose a contest with the option "contest": ${names}`);
+  }
+  return await connectToFolder(found[0]?.directory ?? root);
+}
