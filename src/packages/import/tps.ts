@@ -3,6 +3,7 @@
  */
 import { mkdtemp } from "node:fs/promises";
 import { join } from "node:path";
+import { languageOfFile } from "../../model/language.ts";
 import { INSTANCES_MAX } from "../../model/problem.ts";
 import { unpackZip, ZipError } from "../archive/index.ts";
 import { PACKAGE_FILES_MAX, SOURCE_BYTES_MAX } from "../bounds.ts";
@@ -112,6 +113,7 @@ export async function readTps(draft: Draft, tree: PackageTree, work: string, pla
   const scoreType = map.get("score_type");
   if (scoreType !== undefined) checkGroupType(draft, scoreType);
   for (const folder of ["public", "attachments"]) draft.addFolder(tree, folder, "attachments");
+  addStarters(draft, tree, moduleName);
   // With a grader, the tests may contain a secret that only the grader knows, so they are not shown. A
   // manager's input is never shown.
   if (draft.graderLanguages.size === 0 || isManaged)
@@ -122,6 +124,16 @@ export async function readTps(draft: Draft, tree: PackageTree, work: string, pla
     addListedSolutions(draft, tree, planned, await draft.readSettings(tree, "solutions.json"));
   else addExportedSolutions(draft, tree);
   if (tree.hasDirectory("validator")) draft.warn("the input validators are not imported");
+}
+
+/** The public skeleton has the functions that the grader calls, whereas the editor's own template has a `main`. */
+function addStarters(draft: Draft, tree: PackageTree, moduleName: string): void {
+  for (const { path } of tree.below("public")) {
+    const [, name, extension] = /^public\/[^/]+\/([^/]+)\.(\w+)$/.exec(path) ?? [];
+    const language = languageOfFile(path);
+    if (name === moduleName && language !== undefined && draft.graderLanguages.has(language))
+      draft.files.set(`attachments/starter.${extension}`, { tree, path });
+  }
 }
 
 /** An export states bytes, and a working folder MiB. */

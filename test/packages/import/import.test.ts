@@ -132,6 +132,18 @@ test("import: TPS: a subtask that includes another requires it instead of repeat
   assert.ok(testsOf(problem.root).every(({ validatorArgs }) => validatorArgs.join() === "case_sensitive"));
 });
 
+test("import: TPS: the public skeleton of a task with a grader becomes the starter code", async (t) => {
+  const root = await temporaryDirectory(t);
+  const skeletons = {
+    "public/py/sum.py": "def add(a, b): ...\n",
+    "public/py/grader.py": "",
+    "public/java/sum.java": "",
+  };
+  await writeTree(path.join(root, "sum"), { ...TPS, ...skeletons, "grader/py/grader.py": "import sum\n" });
+  await importProblems(path.join(root, "sum"), path.join(root, "out"));
+  assert.deepEqual(await readdir(path.join(root, "out", "sum", "attachments")), ["java", "py", "starter.py"]);
+});
+
 test("import: TPS: verdicts of single subtasks become rules for verify", async (t) => {
   const except = { samples: "correct", small: "partially_correct" };
   const solutions = JSON.stringify({ "sum.py": { verdict: "correct" }, "small.py": { verdict: "time_limit", except } });
