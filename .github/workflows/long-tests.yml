@@ -21,6 +21,9 @@ jobs:
       - uses: actions/checkout@v4
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: bash .ci/run --all
+        env:
+          # This adds the installation from a Git URL.
+          DIKAST_TEST_NODES: "20"
 
   # The container above has no Docker engine, but the runner itself has one.
   docker:

@@ -99,8 +99,9 @@ const SOURCES = {
 
 const wanted = process.env["DIKAST_TEST_NODES"]?.split(",");
 const CASES = {
-  package: wanted ?? ["20"],
-  git: wanted ?? ["18"],
+  package: wanted ?? ["18"],
+  // It installs the same build, and npm takes minutes to clone and pack it.
+  git: wanted ?? [],
 } as const;
 
 before(() => {

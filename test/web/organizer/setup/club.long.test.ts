@@ -105,7 +105,8 @@ test("a club writes a problem, fixes a test, and adds up two contests", { skip: 
   await page.getByText("The tests were replaced.").first().waitFor();
   await inspect(page, "judging");
   await submit(ada, `${ROUNDED}# again\n`);
-  await ada.locator(".mine").getByText("100/100").waitFor();
+  // The first submission has been rejudged.
+  await ada.locator(".mine").getByText("100/100").nth(1).waitFor();
   await finish("week1.dikast-archive");
   const grades = await run("grades", "--json", ...data);
   assert.deepEqual(grades.lines[0].rows, [

@@ -14,7 +14,7 @@ const PICTURES = process.env["PICTURES"];
 test("setup shows the summary of an import, and saves only after it is confirmed", { skip: NO_BROWSER }, async (t) => {
   const { at, command } = await openLaptop(t);
   await writeTree(at("round", "sum"), HYDRO);
-  await writeTree(at("round", "talk"), { ...CMS, "check/controller.cpp": "" });
+  await writeTree(at("round", "talk"), { ...CMS, "check/manager.pas": "" });
   const page = await command("web");
   const user = new User(page);
   await beginContest(user, "Imports");
@@ -22,7 +22,7 @@ test("setup shows the summary of an import, and saves only after it is confirmed
   const folder = page.getByLabel("Choose a folder");
 
   await folder.setInputFiles(at("round"));
-  assert.match(await dialog.innerText(), /round\/talk: check\/controller\.cpp.*3 hidden, 1 sample.*100 in 2 groups/s);
+  assert.match(await dialog.innerText(), /round\/talk: check\/manager\.pas.*3 hidden, 1 sample.*100 in 2 groups/s);
   if (PICTURES !== undefined) await page.screenshot({ path: path.join(PICTURES, "import.png") });
   await user.press("Cancel", dialog);
   await page.reload();
