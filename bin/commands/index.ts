@@ -107,10 +107,19 @@ export function createProgram(): Command {
     .addHelpText("after", AFTER_HELP)
     .exitOverride()
     .enablePositionalOptions()
-    .configureHelp({ sortOptions: false, subcommandTerm: commandTerm })
+    .configureHelp({
+      sortOptions: false,
+      subcommandTerm: commandTerm,
+      // Commander wraps each line separately, which leaves a short line after each long one.
+      commandDescription: (command) => fitParagraphs(command.description(), helpColumns()),
+    })
     .configureOutput({
-      writeOut: (text) => void process.stdout.write(fitParagraphs(text, process.stdout.columns ?? HELP_COLUMNS)),
+      writeOut: (text) => void process.stdout.write(fitParagraphs(text, helpColumns())),
     });
+}
+
+function helpColumns(): number {
+  return process.stdout.columns ?? HELP_COLUMNS;
 }
 
 /** Top-level commands are listed by name alone, because their arguments are unknown until they are loaded. */

@@ -270,7 +270,7 @@ async function writeCards(
     if (address === undefined)
       throw new CommandError(
         "DIKAST_GUESTS_OFF",
-        "this node does not serve guests; start it with --guests, or give --address",
+        "this contest does not serve guests; turn on guest access on its Invite page, or give --address",
       );
     const { cardsHtml } = await import("./roster/cards.ts");
     const { name } = (await api.call("status", {})).status;

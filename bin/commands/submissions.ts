@@ -41,17 +41,22 @@ Examples:
         const { status } = await api.call("status", {});
         const [one] = shown;
         if (prefix !== undefined && one !== undefined) print(wholeOf(one, labels, info, status));
-        else
-          print(
-            all.length === 0
-              ? "you have no submissions yet"
-              : table(all.map((each) => rowOf(each, labels, info, status))),
-          );
+        else print(all.length === 0 ? "you have no submissions yet" : listText(all, labels, info, status));
       });
     });
 }
 
 type Labels = ReadonlyMap<string, string>;
+
+/** The reason for waiting is a long sentence, so it stands below the table. */
+export function listText(all: readonly SubmissionView[], labels: Labels, info: NodeInfo, status: Status): string {
+  const reasons = new Set(all.filter(isWaiting).map(phaseText));
+  return [table(all.map((each) => rowOf(each, labels, info, status))), ...reasons].join("\n\n");
+}
+
+function isWaiting({ verdict, waits }: SubmissionView): boolean {
+  return verdict === null && waits !== undefined;
+}
 
 function rowOf(view: SubmissionView, labels: Labels, info: NodeInfo, status: Status): string[] {
   const { submission, problem, language } = view;
@@ -62,6 +67,7 @@ function rowOf(view: SubmissionView, labels: Labels, info: NodeInfo, status: Sta
 }
 
 function outcomeOf(view: SubmissionView): string {
+  if (isWaiting(view)) return "waiting";
   const outcome = view.verdict === null ? phaseText(view) : verdictText(view.verdict);
   const notes = [view.practice && view.verdict !== null ? "practice" : "", view.rejudging ? "rejudged" : ""];
   const noted = notes.filter((note) => note !== "").join(", ");

@@ -1,11 +1,21 @@
 /** Prints the guests' address and its QR code. */
 import process from "node:process";
 import { entryCodeOf } from "../../src/model/entry-code.ts";
+import { endpointOf, isPublic, scopeOf } from "../../src/node/network/index.ts";
 import { isTerminal as writesToTerminal, print, styled } from "./output.ts";
 import { qrCode } from "./qr-code.ts";
 
+/** Says how to reach guests on other networks, if other nodes have a public address for this one but guests do not. */
+export function remoteGuestsHint(address: string, nodeAddresses: readonly string[]): string | undefined {
+  const url = new URL(address);
+  const host = endpointOf(nodeAddresses.find(isPublic) ?? "")?.host;
+  if (host === undefined || scopeOf(url.hostname.replace(/^\[|\]$/g, "")) !== "private") return undefined;
+  url.hostname = host.includes(":") ? `[${host}]` : host;
+  return `That address works only on this network. For other networks, open port ${url.port} and add --guests-url ${url.origin}`;
+}
+
 /** The QR code is omitted if the terminal is too narrow. */
-export function printGuests([address, ...others]: readonly string[]): void {
+export function printGuests([address, ...others]: readonly string[], nodeAddresses: readonly string[]): void {
   if (address === undefined) return;
   const isTerminal = writesToTerminal();
   const { lines, width } = qrCode(address, isTerminal && process.env["NO_COLOR"] === undefined);
@@ -15,6 +25,8 @@ export function printGuests([address, ...others]: readonly string[]): void {
     print(`Or they open ${typed} and type the entry code ${styled("bold", entryCodeOf(decodeURIComponent(token)))}\n`);
   if (others.length > 0)
     print(`On this machine's other networks: ${others.map((other) => other.split("/#")[0]).join(", ")}\n`);
+  const hint = remoteGuestsHint(address, nodeAddresses);
+  if (hint !== undefined) print(`${hint}\n`);
   if (address.startsWith("https:"))
     print("Browsers fail over from HTTPS only to other HTTPS hosts, so give every host of this contest HTTPS.\n");
   if (isTerminal && process.stdout.columns < width) return;

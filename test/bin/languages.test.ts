@@ -23,6 +23,7 @@ test("languages: a pack from a file is installed, listed and removed", async (t)
   );
   assert.match((await run("languages", "add", "go.dikast-pack")).stdout, /^Go is installed \(Go 9, /);
   assert.partialDeepStrictEqual(await states(), { cpp: "built-in", go: "installed", rust: "docker" });
+  assert.match((await run("contest", "new", "spring")).stdout, /not offered until you add them to "languages": go\./);
   assert.equal((await run("languages", "remove", "golang")).stdout, "Go was removed\n");
   assert.equal((await states()).go, "addable");
 });

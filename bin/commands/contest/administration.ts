@@ -162,6 +162,9 @@ function stateText(life: AdministrationView, concealment: Concealment): string {
     ["questions", `${unfinished.unanswered} of ${life.questions} unanswered`],
     ["notices", `${life.notices}`],
   ];
+  const { length: delayed } = life.delayed ?? [];
+  if (delayed > 0 && life.finalized === null)
+    rows.push(["delayed", `${counted(delayed, "submission")}; review with: dikast contest accept-time`]);
   for (const { node, displayName, reason } of life.disqualified) {
     rows.push([
       "disqualified",

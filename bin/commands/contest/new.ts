@@ -1,6 +1,7 @@
 /** `dikast contest new DIR` */
 import { fileURLToPath } from "node:url";
 import type { Command } from "commander";
+import { installedPacks } from "../../../sandbox/packs/index.ts";
 import { createContest, readExample } from "../../../src/packages/template/index.ts";
 import { print, printJson } from "../../support/output.ts";
 
@@ -25,6 +26,9 @@ export function registerNew(contest: Command): void {
         print(
           `${files.length} files in ${directory}: contest.yaml, and the sample problem${folders.size > 1 ? "s" : ""} in ${[...folders].join(", ")}.`,
         );
+        const packs = installedPacks().map(({ language }) => language);
+        if (packs.length > 0)
+          print(`Installed, but not offered until you add them to "languages": ${packs.join(", ")}.`);
         print(`Next: edit contest.yaml, then  dikast contest check ${directory}`);
       }
     });

@@ -126,7 +126,7 @@ function onReady(
   print("your node is running; leave it open, and press Ctrl-C to stop it");
   if (page !== null) print(`open the contest in your browser: ${styled("bold", page)}`);
   if (api !== null) print(`HTTP API: ${api}`);
-  printGuests(guests);
+  printGuests(guests, node.addresses());
   const output: NodeConsole = new NodeConsole({
     node,
     verbose: options.verbose === true,

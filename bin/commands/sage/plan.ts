@@ -250,7 +250,7 @@ function onReady(
   }
   if (page !== null) print(`Open the contest in your browser: ${styled("bold", page)}\n`);
   if (api !== null) print(`HTTP API: ${api}\n`);
-  printGuests(guests);
+  printGuests(guests, node.addresses());
   const warning = node.diskWarning();
   if (warning !== null) print(styled("red", printable(warning)));
   const names = new NodeNames(node);

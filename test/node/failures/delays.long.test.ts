@@ -52,6 +52,7 @@ describe("real processes", { concurrency: true }, () => {
       warnings().map((warning) => warning.submission),
       [submission],
     );
+    assert.match((await run("contest", "state", "--data-dir", network.at("sage"))).stdout, /^delayed +1 submission;/m);
     const listed = await run("contest", "accept-time", "--data-dir", network.at("sage"));
     assert.match(listed.stdout, new RegExp(`${submission.slice(0, 8)}.*Bob.*${new Date(claimedAt).toISOString()}`));
     await at(network, "sage", "contest", "accept-time", submission.slice(0, 8));
