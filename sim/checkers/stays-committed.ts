@@ -122,7 +122,10 @@ function* brokenTimeline(seen: Sightings, ledger: Ledger, isBinding: IsBinding):
   const addedMs = [...extensions.values()].reduce((sum, byMs) => sum + Math.max(0, byMs), 0);
   // The same holds for an early end that followed an extension which the merge had to refuse.
   const wasRefused = [...seen.commands.values()].some(({ id, action }) => action.type === "extend" && !isBinding(id));
-  const mostMs = endedTwice || wasRefused ? Math.max(durationMs, lastAt - timeline.startsAt + addedMs) : durationMs;
+  // And for one that counted on a pause which the other side had ended sooner.
+  const countOf = (type: Action["type"]): number => commands.filter(({ action }) => action.type === type).length;
+  const mayEndLater = endedTwice || wasRefused || countOf("resume") > (timeline.pauses?.length ?? 0);
+  const mostMs = mayEndLater ? Math.max(durationMs, lastAt - timeline.startsAt + addedMs) : durationMs;
   if (timeline.durationMs < durationMs || timeline.durationMs > mostMs)
     yield `the contest lasts ${timeline.durationMs} ms instead of ${durationMs}`;
   for (const { from, until } of seen.pauses.values()) {
