@@ -35,9 +35,11 @@ const OWN_CALLS = {
 
 // oxlint-disable-next-line unicorn/prefer-add-event-listener -- there is only this listener
 socket.onmessage = async ({ data }) => {
-  const { id, method, args, reports } = decode(data);
+  const { id, method, args, reports, isAborted } = decode(data);
   if (method === "abort") return running.get(id).abort();
   running.set(id, new AbortController());
+  // A separate message would come too late for a call that has nothing to wait for.
+  if (isAborted) running.get(id).abort();
   const options = {
     signal: running.get(id).signal,
     onProgress: (progress) => send({ id, progress }),

@@ -92,8 +92,7 @@ export async function openRemoteSandbox(browser) {
         resolve(result);
       });
       const abort = () => socket.send(encode({ id, method: "abort" }));
-      socket.send(encode({ id, method, args, reports: onTest !== undefined }));
-      if (signal?.aborted) abort();
+      socket.send(encode({ id, method, args, reports: onTest !== undefined, isAborted: signal?.aborted }));
       signal?.addEventListener("abort", abort);
     });
   const sandbox = {
