@@ -11,7 +11,7 @@ import {
 } from "../src/model/index.ts";
 import { notify } from "./effects.ts";
 import { enqueue, standDown } from "./council/leading.ts";
-import { deposeCentralLeader } from "./election/central-election.ts";
+import { deposeCentralLeader, watchOrStand } from "./election/central-election.ts";
 import { concernsNode } from "./election/first-clusters.ts";
 import { deposeClusterLeader } from "./election/cluster-election.ts";
 import { onChange } from "./evaluation/dispatch.ts";
@@ -90,8 +90,7 @@ export function onLedgerChange(m: Machine, live: Live, change: LedgerChange, ind
       break;
     case "ordered":
       onOrdered(m, live, change);
-      if (change.order.action.type === "disqualify" && live.ledger.excluded.has(change.order.action.node))
-        depose(m, live, change.order.action.node);
+      if (change.order.action.type === "disqualify") onDisqualificationChanged(m, live, change.order.action.node);
       break;
     case "asked":
       onQuestionLogged(m, change);
@@ -192,6 +191,12 @@ function onReceived(m: Machine, change: ChangeOf<"received">, index: number): vo
 function onAssigned(m: Machine, change: ChangeOf<"assigned">, index: number): void {
   notifyOfChange(m, change, index);
   notifyWatchers(m, change.submission.id);
+}
+
+function onDisqualificationChanged(m: Machine, live: Live, node: NodeId): void {
+  if (live.ledger.excluded.has(node)) depose(m, live, node);
+  // Members that were behind may have elected it meanwhile. It can now stand for central leader, so it needs its timer.
+  else if (node === m.self) watchOrStand(m, live);
 }
 
 function onSettled(m: Machine, live: Live, change: ChangeOf<"settled">, index: number): void {

@@ -1,6 +1,7 @@
 /** Faults that campaigns found. Each has a scenario here, because a seed's run changes with the protocol. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import { CENTRAL_ELECTION_TIMER } from "../../../sessions/index.ts";
 import { TRUSTED } from "../../../src/model/index.ts";
 import { begin } from "./script.ts";
 
@@ -143,5 +144,22 @@ describe("simulator: faults that campaigns found", () => {
     s.order({ type: "resume" });
     s.until(40);
     assert.match(s.describe(solution), /^AC/);
+  });
+
+  it("a cluster leader that is reinstated watches the central leader again", () => {
+    const s = begin();
+    const [cluster, certificate] = [...s.state().live.sessions[0].leaders].find(
+      ([, { leader }]) => leader !== s.id(s.leader()),
+    );
+    const node = s.contest.nodeOf.get(certificate.leader);
+    const timer = () => s.world.hosts[node].timerIn(CENTRAL_ELECTION_TIMER);
+    s.order({ type: "disqualify", node: s.id(node), out: true, reason: "" });
+    s.until(40);
+    assert.equal(timer(), undefined);
+    // Members that have not heard of the disqualification can elect it.
+    s.state(node).live.sessions[0].leaders.set(cluster, { ...certificate, round: 9 });
+    s.command(0, { type: "order", wish: { type: "disqualify", node: s.id(node), out: false, reason: "" } });
+    while (s.ledger(node).excluded.has(s.id(node)) && s.world.now < 45e6) s.world.runUntil(s.world.now + 100);
+    assert.notEqual(timer(), undefined);
   });
 });
