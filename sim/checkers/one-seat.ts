@@ -2,6 +2,7 @@
  * Invariant 16: a team has one seat, however many nodes it signs in on. No draw of clusters, council or dispute panel
  * has two of them, and none of them decides its own team's verdict. In the end one with the current login has the seat.
  */
+import { isBehindAcknowledged } from "../../sessions/index.ts";
 import type { NodeId } from "../../src/model/index.ts";
 import { GUEST_KEYS_FROM } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
@@ -40,6 +41,10 @@ export const oneSeat: CheckerMaker = ({ contest, isHonest }) => {
       if (present.length > 1) return "a team has two seats";
       if (!present.every(isSignedIn)) return "a node with an old login has its team's seat";
       const isPenalized = disqualified.has(team) || hosts.some(({ id }) => ledger.excluded.has(id));
+      // After a fork, the holder stays absent until the log has passed what it signed, and an idle log never does.
+      const holder = hosts.find(({ id }) => id === ledger.attendance.teamSeats.get(team)?.holder);
+      const live = holder && contest.stateOf(holder)?.live;
+      if (live != null && isBehindAcknowledged(live)) continue;
       if (present.length === 0 && entry !== undefined && !isPenalized && hosts.some(isSignedIn))
         return "a team has signed in on a node, and has no seat";
     }
