@@ -41,6 +41,10 @@ export function drawLargeScenario(seed: number): Scenario {
     joining: "given",
     participants,
     jurors: 0,
+    // Only a juror can become a trusted judge, and the last command needs time to take effect.
+    orders: (drawn.orders ?? []).flatMap(({ atMs, order }) =>
+      order.type === "judge" ? [] : { atMs: Math.min(atMs, LIVENESS_MS), order },
+    ),
     // The constants of real contests, not those of small test networks.
     timing: { ...drawn.timing, standingClusters: 16, announcePerThousandMs: 1000 },
     sessionMs:
