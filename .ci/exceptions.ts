@@ -40,6 +40,7 @@ export const EXCLUDED: Readonly<Record<string, string>> = {
   "test/internet/bundles.long.test.ts": "takes minutes to send 300 MB over a slow link",
   "test/node/failures/departures.long.test.ts": "takes minutes; the simulator's campaign has the same outages",
   "test/node/language-packs.long.test.ts": "takes minutes; test/systems/windows judges Java on two nodes",
+  "test/sandbox/jvm/kotlin.long.test.ts": "takes minutes to start kotlinc; Java's tests cover the same virtual machine",
   "test/sandbox/wasm/go/programs.long.test.ts": "no time within the limit; Go's compliance suite runs",
   "test/sim/mutants/mutants.long.test.ts": "takes minutes, and tests the simulator's checkers instead of the product",
   "test/node/days.long.test.ts": "takes more than five minutes, and needs an idle machine",

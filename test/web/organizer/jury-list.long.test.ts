@@ -1,4 +1,4 @@
-/** The jury's list with 20,000 submissions. `bench/jury-list.ts` measures its speed. */
+/** The jury's list with 20,000 submissions. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { hashOfText } from "../../../src/model/index.ts";
