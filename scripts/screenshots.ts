@@ -41,7 +41,7 @@ const SHOTS: readonly Shot[] = [
   ["questions", "/questions", waitFor(".entry")],
   ["network", "/network", waitFor(".picture svg")],
   ["proof", "/submissions", openProof],
-  ["settings", "/problems", async (page) => await page.locator(".bar > button").click()],
+  ["settings", "/problems", async (page) => await page.getByRole("button", { name: "Settings" }).click()],
 ];
 
 /** The organizer's views. */
