@@ -117,6 +117,10 @@ async function makeContest(page: Page): Promise<void> {
     await page.getByLabel("Choose a folder").setInputFiles(path.join(ROOT, "examples", "demo"));
   }
   await page.getByText("All solutions get the expected verdict").nth(4).waitFor();
+  // The manual shows the usual data directory instead of this temporary one.
+  await page.getByText(/^Saved automatically in /).evaluate((line: { textContent: string | null }) => {
+    line.textContent = "Saved automatically in ~/.dikast/made/spring-contest-2027";
+  });
 }
 
 async function shoot(browser: Browser, address: string, shots: readonly Shot[]): Promise<void> {
