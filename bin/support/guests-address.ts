@@ -11,7 +11,7 @@ export function remoteGuestsHint(address: string, nodeAddresses: readonly string
   const host = endpointOf(nodeAddresses.find(isPublic) ?? "")?.host;
   if (host === undefined || scopeOf(url.hostname.replace(/^\[|\]$/g, "")) !== "private") return undefined;
   url.hostname = host.includes(":") ? `[${host}]` : host;
-  return `That address works only on this network. For other networks, open port ${url.port} and add --guests-url ${url.origin}`;
+  return `That address works only on this network. For others, open port ${url.port} and add\n--guests-url ${url.origin}`;
 }
 
 /** The QR code is omitted if the terminal is too narrow. */
