@@ -16,16 +16,16 @@ export function registerRegistration(program: Command): void {
       const registrations = await registrationsOf(options);
       if (options.json === true) return printJson({ type: "registrations", registrations });
       const header = ["name", "role", "registered", "admitted by", "id", ""].map((text) => styled("bold", text));
-      const rows = registrations.map(({ displayName, role, at, admittedBy, node, removed, reason }) => [
+      const rows = registrations.map(({ displayName, role, at, admittedBy, node, removed, reason, team }) => [
         printable(displayName),
-        role,
+        team === undefined ? role : "team's node",
         new Date(at).toLocaleString(),
         shortId(admittedBy),
         node,
         removed ? `removed${reason === null || reason === "" ? "" : `: ${printable(reason)}`}` : "",
       ]);
       print(table([header, ...rows]));
-      print(`${registrations.filter(({ removed }) => !removed).length} registered`);
+      print(`${registrations.filter(({ removed, team }) => !removed && team === undefined).length} registered`);
     });
   withSharedOptions(registration.command("ban"))
     .description("ban a participant before the contest starts (organizers)")

@@ -35,6 +35,8 @@ interface People {
   /** Names of the participants that this node knows. */
   readonly names: readonly string[];
   readonly byId: ReadonlyMap<Status["node"], string>;
+  /** The number of other nodes that a team has signed in on. The team is counted instead. */
+  readonly teamNodes: number;
   readonly pausedFor: string;
 }
 
@@ -42,24 +44,26 @@ interface People {
 async function peopleOf(api: ApiClient, { role }: Status, pausedFor: string): Promise<People> {
   const { peers } = await api.request({ type: "peers" });
   const byId = new Map(peers.map(({ peer, displayName }) => [peer, displayName]));
+  const teamNodes = peers.filter(({ team }) => team !== undefined).length;
   if (role === "sage") {
     const reply = await api.request({ type: "registrations" });
     if (reply.type === "registrations") {
       const registered = reply.registrations.filter(({ removed, team }) => !removed && team === undefined);
-      return { names: registered.map(({ displayName }) => displayName), byId, pausedFor };
+      return { names: registered.map(({ displayName }) => displayName), byId, teamNodes, pausedFor };
     }
   }
   const members = peers.filter((peer) => peer.role === "participant" || peer.role === "juror");
-  return { names: members.map(({ displayName }) => displayName), byId, pausedFor };
+  return { names: members.map(({ displayName }) => displayName), byId, teamNodes, pausedFor };
 }
 
 const NAMES_CHARACTERS_MAX = 55;
 
-function registeredText({ registered: nodes, guests = 0, role, phase }: Status, { names }: People): string {
+function registeredText(status: Status, { names, teamNodes }: People, { teamSeat }: NodeInfo): string {
+  const { registered: nodes, guests = 0, role, phase } = status;
   // This node is not among its own peers.
   const all = role === "sage" || names.length === 0 || phase === "joining" ? names : [...names, "you"];
   // Before the start, only a sage knows of guests.
-  const registered = Math.max(nodes + guests, all.length);
+  const registered = Math.max(nodes + guests - teamNodes - (teamSeat === "holder" ? 1 : 0), all.length);
   if (all.length === 0) return `${registered}`;
   const shown: string[] = [];
   for (const name of all.map(printable).sort()) {
@@ -109,7 +113,7 @@ function statusText(
     ["phase", phaseText(status, people, concealment)],
     ["start", startText(status)],
     ["end", endText(status)],
-    ["registered", registeredText(status, people)],
+    ["registered", registeredText(status, people, info)],
     ["node", `${status.node} (${status.role}, process ${info.pid})`],
     [
       "cluster",

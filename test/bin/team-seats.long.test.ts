@@ -61,7 +61,9 @@ test("teams that sign in on their own nodes judge each other while the organizer
     },
     60_000,
   );
-  assert.match((await command("sage", ["status"])).stdout, /: Team ada, Team bo, Team cy\n/);
+  assert.match((await command("sage", ["status"])).stdout, /registered +3: Team ada, Team bo, Team cy\n/);
+  assert.match((await command("bo", ["status"])).stdout, /registered +3: /);
+  assert.match((await command("sage", ["registration", "list"])).stdout, /team's node.*\n3 registered\n/s);
 
   nodes.get("sage").process.kill("SIGKILL");
   await nodes.get("sage").ended;
