@@ -70,6 +70,14 @@ export function namedTests({ tests }: SubmissionView, status: Status): NonNullab
   );
 }
 
+/** A package can accept a partial solution, so "AC" alone would read as full marks. */
+function partialNote({ problem }: SubmissionView, { points }: NodeInfo, earned: string): string {
+  const worth = points?.find(({ id }) => id === problem);
+  if (worth === undefined || worth.fullScoreMicros === null) return "";
+  const full = formatPoints(worth.pointsMicros);
+  return earned === full || earned === "0" ? "" : ` of ${full} (partially correct)`;
+}
+
 /** The verdict and its signers, the first failed test, points, time, memory and compiler output. */
 export function verdictLines(view: SubmissionView, info: NodeInfo, status: Status): readonly string[] {
   const signed =
@@ -89,7 +97,12 @@ export function verdictLines(view: SubmissionView, info: NodeInfo, status: Statu
   if (failed !== undefined) lines.push(`first failed test: ${printable(failed.id)} (${failed.verdict})`);
   const points = pointsText(view, info);
   const isRelative = info.points?.some(({ id, optimization }) => id === view.problem && optimization) === true;
-  if (points !== "") lines.push(isRelative ? `average ${points}; the scoreboard has the points` : `points: ${points}`);
+  if (points !== "")
+    lines.push(
+      isRelative
+        ? `average ${points}; the scoreboard has the points`
+        : `points: ${points}${partialNote(view, info, points)}`,
+    );
   if (view.testValues !== undefined && (isAnswers || view.testValues.length > 1))
     lines.push(`by test: ${view.testValues.map((value) => (value === null ? "-" : formatPoints(value))).join(" ")}`);
   if (isAnswers && view.verdict === "WA" && info.points !== null)

@@ -321,7 +321,10 @@ test("submissions: one per line, with the reason for a wait; an id's prefix show
   assert.match(rows[1] ?? "", /sum {2}cpp +CE$/);
   assert.match(rows[2] ?? "", /sum {2}cpp +TLE +30 +2\.5 ms$/);
   const one = await dikast(["submissions", SLOW.submission.slice(0, 6), "--data-dir", directory]);
-  assert.match(one.stdout, /^first failed test: #2 \(TLE\)\npoints: 30\ntime 2\.5 ms, memory 3 MiB$/m);
+  assert.match(
+    one.stdout,
+    /^first failed test: #2 \(TLE\)\npoints: 30 of 100 \(partially correct\)\ntime 2\.5 ms, memory 3 MiB$/m,
+  );
   assert.match(one.stdout, /^#1 {2}AC +1 ms$/m);
   const none = await dikast(["submissions", "zz", "--data-dir", directory]);
   assert.deepEqual([none.exitCode, none.stderr], [2, "dikast: there is no submission zz\n"]);
