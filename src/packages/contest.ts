@@ -103,6 +103,14 @@ export async function readContest(directory: string): Promise<Contest> {
   });
 }
 
+/** The ids that the folder's settings list. Undefined if they list none, so that every package belongs to the contest. */
+export async function listedProblems(root: string): Promise<readonly string[] | undefined> {
+  const ignore = (): void => {};
+  const settings = await readContestFile(root, "contest", ignore);
+  const yaml = settings === undefined ? NO_SETTINGS : readContestYaml(settings.text, settings.file, badValue, ignore);
+  return (await readEntries(root, yaml.problems, ignore))?.map(({ id }) => id);
+}
+
 /** Problems of contest.yaml, else of the first file beside it that names any. */
 async function readEntries(
   root: string,

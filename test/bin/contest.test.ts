@@ -9,7 +9,7 @@ import { unpackBundle } from "../../src/packages/bundle/index.ts";
 import type { Hash } from "../../src/model/index.ts";
 import { dikast } from "../support/dikast.ts";
 import { temporaryDirectory } from "../support/directories.ts";
-import { readTree } from "../support/trees.ts";
+import { readTree, writeTree } from "../support/trees.ts";
 import { zipOf } from "../support/zips.ts";
 import { assertOwnerOnly } from "../support/file-modes.ts";
 
@@ -100,6 +100,20 @@ test("contest: check, import, verify: a file that is not an archive, or half of 
   await writeFile(path.join(directory, "link.zip"), zipOf([{ name: "../evil" }]));
   assert.match((await dikast(["contest", "check", "link.zip"], at)).stderr, /^dikast: link\.zip: .*\.\.\/evil/);
   assert.deepEqual((await readdir(directory)).toSorted(), ["cut.zip", "empty.zip", "link.zip", "page.zip"]);
+});
+
+test("contest: import asks for a change to contest.yaml only if that lists other problems", async (t) => {
+  const directory = await temporaryDirectory(t);
+  await writeTree(directory, {
+    "sum/1.in": "1 2\n",
+    "sum/1.out": "3\n",
+    "listed/contest.yaml": "problems: [other]\n",
+    "unlisted/contest.yaml": "name: Spring\n",
+  });
+  const importInto = async (contest: string) =>
+    (await dikast(["contest", "import", "sum", contest], { cwd: directory })).stdout;
+  assert.match(await importInto("listed"), /^Next: add "sum" to the problems in contest\.yaml/m);
+  assert.match(await importInto("unlisted"), /^Next: dikast contest check unlisted --verify$/m);
 });
 
 test("contest: pack: an output that exists, keys inside of it, a damaged key file: one sentence, nothing touched", async (t) => {

@@ -2,6 +2,7 @@
 import process from "node:process";
 import type { Command } from "commander";
 import { summaryRows } from "../../../src/model/problem-summary.ts";
+import { commandLine } from "../../../src/platform/index.ts";
 import { withGeneration } from "../judging/generation.ts";
 import { jobsOption } from "../judging/workers.ts";
 import { counted, print, printJson, printable, styled } from "../../support/output.ts";
@@ -60,11 +61,23 @@ Tests that the source lacks are made by its generators and its model solution, w
       for (const { message } of leftOut) print(styled("red", `left out: ${printable(message)}`));
       const done = isDryRun ? "can be imported" : "imported";
       print(`${counted(imported.length, "problem")} ${done}, ${leftOut.length} left out.`);
-      const names = imported.length === 1 ? `"${imported[0]?.id}"` : "them";
       if (isDryRun) print("Nothing was saved.");
-      else
+      else if (imported.length > 0)
         print(
-          `Next: add ${names} to the problems in contest.yaml, then run: dikast contest check ${directory} --verify`,
+          await nextStep(
+            directory,
+            imported.map(({ id }) => id),
+          ),
         );
     });
+}
+
+async function nextStep(directory: string, ids: readonly string[]): Promise<string> {
+  const { listedProblems } = await import("../../../src/packages/index.ts");
+  // The check explains what is wrong with the settings, and the import has succeeded regardless.
+  const listed = await listedProblems(directory).catch(() => undefined);
+  const missing = ids.filter((id) => listed?.includes(id) === false);
+  const check = commandLine(["dikast", "contest", "check", directory, "--verify"]);
+  if (missing.length === 0) return `Next: ${check}`;
+  return `Next: add ${missing.map((id) => `"${id}"`).join(", ")} to the problems in contest.yaml, then run: ${check}`;
 }
