@@ -127,3 +127,19 @@ test("dikast roster, dikast login and /rest/jury/roster", async (t) => {
   const { rank, name, category, organization, solved } = (await rest("/board")).body.rows[0];
   assert.deepEqual([rank, name, category, organization, solved], [1, "<Bit> Flippers", "Open", "Northfield", 1]);
 });
+
+test("a contest without guest access says how to turn it on", async (t) => {
+  const folder = await writeFolder(FILES);
+  const at = (name) => path.join(folder.directory, name);
+  const flags = ["--no-open", "--web", "off", "--sandbox", "fake", "--listen", "/ip4/127.0.0.1/tcp/0"];
+  const sage = start(["sage", "--contest", at("contest"), ...flags, "--data-dir", at("sage")], {}, 300_000);
+  t.after(async () => {
+    if (sage.process.kill("SIGINT")) await sage.ended;
+    await folder[Symbol.asyncDispose]();
+  });
+  await eventually("the sage is ready", () => sage.stdout().includes("dikast open"), 60_000);
+  assert.match(sage.stdout(), /only have a browser, add --guests/);
+  const cards = await start(["roster", "cards", "--out", at("cards.html"), "--data-dir", at("sage")]).ended;
+  assert.equal(cards.code, 1);
+  assert.match(cards.stderr, /turn on guest access on its Invite page, or give --address/);
+});

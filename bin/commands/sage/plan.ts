@@ -245,6 +245,7 @@ function onReady(
   if (invite !== null) {
     print("\nParticipants join with:\n");
     print(`  ${commandLine(["dikast", "join", invite])}\n`);
+    if (guests.length === 0) print("For contestants who only have a browser, add --guests.\n");
     const { state, text, fix } = reachability;
     print(`${styled(state === "fail" ? "red" : "dim", printable(`Note: ${text}${fix === "" ? "" : `; ${fix}`}.`))}\n`);
   }
