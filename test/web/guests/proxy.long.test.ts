@@ -12,6 +12,7 @@ import { eventually } from "../../support/eventually.ts";
 import { NO_BROWSER, startBrowser } from "../browser.ts";
 import { User } from "../organizer/user.ts";
 import { openContest } from "../organizer/dashboard/steps.ts";
+import { ANSWERS_REQUEST_BYTES_MAX } from "../../../src/servers/http/request-body.ts";
 import { enter, write } from "./actions.ts";
 import { RIGHT, Room } from "./room.ts";
 
@@ -19,6 +20,10 @@ const NGINX = "/usr/sbin/nginx";
 const SKIP = NO_BROWSER || (existsSync(NGINX) ? false : "nginx is not installed");
 const DOCUMENT = readFileSync(new URL("../../../docs/guides/networking.md", import.meta.url), "utf8");
 const EXAMPLE = /## Guests behind a reverse proxy.*?```nginx\n(.*?)```/s.exec(DOCUMENT)?.[1] ?? "";
+
+test("the guide's nginx example lets the largest submission through", () => {
+  assert.ok(Number(/client_max_body_size (\d+)m/.exec(EXAMPLE)[1]) * 2 ** 20 >= ANSWERS_REQUEST_BYTES_MAX);
+});
 
 test("guests behind nginx with TLS and a sub-path compete, fail over and sign out", { skip: SKIP }, async (t) => {
   const room = await Room.open();
