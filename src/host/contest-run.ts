@@ -22,7 +22,7 @@ import type { ServedTools, ToolsOptions } from "./tools.ts";
 import { StartupFiles } from "./startup-files.ts";
 import { keyOf } from "./key.ts";
 import { isRestored, RESTORED } from "./restored.ts";
-import { saveSettings } from "./saved-settings.ts";
+import { droppedOptionsWarning, savedSettings, saveSettings } from "./saved-settings.ts";
 import type { SharedSandboxes } from "./shared-sandboxes.ts";
 import { SummaryKeeper } from "./summary.ts";
 import { version } from "./version.ts";
@@ -221,8 +221,10 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
   const options = { node, dataDirectory: directory, version: version() };
   parts.api = await serveApi({ ...options, teamLogin, pageAddress: () => page, onStop });
   const { service } = parts.api;
+  let dropped: string | undefined;
   if (!isReadOnly) {
     await keepMembership(parts, node, settings, prepared, follow);
+    dropped = droppedOptionsWarning(await savedSettings(directory), settings);
     await saveSettings(settings);
   }
   parts.summary = new SummaryKeeper(node, service);
@@ -245,6 +247,7 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
   logger.info({ cpuMs: cpuMs() }, "the node is up");
   if (run.isEnding) return;
   plan.onReady?.(node, end, { page, api: parts.tools?.url ?? null, guests: parts.guests?.addresses ?? [] }, follow);
+  if (dropped !== undefined) plan.onWarning?.(dropped);
   forget();
   // Otherwise Node keeps the compile cache in memory until the process exits.
   flushCompileCache();

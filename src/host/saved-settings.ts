@@ -3,7 +3,8 @@ import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { writeAtomic } from "../files/index.ts";
-import { SETTINGS, type Settings } from "../node/config/index.ts";
+import { dashed, GUESTS_PORT, SETTINGS, type Settings } from "../node/config/index.ts";
+import { commandLine } from "../platform/index.ts";
 
 const FILE = "resume.json";
 /** The other settings belong to the process or the machine. */
@@ -49,6 +50,27 @@ export async function savedSettings(directory: string): Promise<Partial<Settings
   } catch {
     return {};
   }
+}
+
+/** Without these, someone who could reach the contest no longer can. A sage keeps its own addresses anyway. */
+const WAYS_IN = ["internet", "websocket", "websocketUrl", "api", "guests", "guestsUrl", "tlsCert", "tlsKey"] as const;
+
+/** A warning with the options that the last run had and this one lacks. Undefined if there are none. */
+export function droppedOptionsWarning(before: Partial<Settings>, now: Settings): string | undefined {
+  const kept = chosenSettings(now);
+  const options = WAYS_IN.flatMap((key) => {
+    const value = before[key];
+    if (value === undefined || key in kept) return [];
+    return [`--${dashed(key)}`, ...(value === "on" ? [] : typeof value === "string" ? [value] : addressWords(value))];
+  });
+  if (options.length === 0) return undefined;
+  return `this contest last ran with the options below. If anyone still connects that way, restart with them:\n  ${commandLine(options)}`;
+}
+
+function addressWords(place: Exclude<Settings["api" | "guests" | "websocket"], "off">): readonly string[] {
+  const host = "host" in place ? place.host : place.address;
+  if (host === null) return place.port === null ? [] : [`${place.port}`];
+  return [`${host.includes(":") ? `[${host}]` : host}:${place.port ?? GUESTS_PORT}`];
 }
 
 /** The settings for one more contest in a process: without the ports that only one contest can have. */
