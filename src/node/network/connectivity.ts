@@ -39,6 +39,7 @@ export function troubleOf(
   isIsolated: (peer: NodeId) => boolean,
 ): string | null {
   const lost = peers.filter(({ id, lastRelay }) => !isConnected(id) && lastRelay !== null && !isConnected(lastRelay));
+  const isAlone = !peers.some(({ id }) => isConnected(id));
   if (lost.length > 0) {
     const relay = peers.some(({ id, keep }) => keep && id === lost[0]?.lastRelay) ? "the sage" : "another node";
     const cause = lost.some(({ id }) => isIsolated(id))
@@ -46,10 +47,11 @@ export function troubleOf(
       : "there is no direct path";
     return (
       `the relay is gone: ${relay} connected this machine to ${counted(lost.length, "other")}, and ${cause}; ` +
-      "start it again, or let a machine with a public address join"
+      (isAlone ? "check this machine's own connection first, and otherwise " : "") +
+      "start the relay again, or let a machine with a public address join"
     );
   }
-  if (peers.some(({ id }) => isConnected(id))) return null;
+  if (!isAlone) return null;
   const failures = peers.filter(({ keep }) => keep).flatMap(({ dialFailures }) => dialFailures);
   return failures.length === 0 ? null : whySageIsUnreachable(failures);
 }

@@ -4,7 +4,7 @@ import { createSocket } from "node:dgram";
 import { test } from "node:test";
 import { type ContestId, hashOf } from "../../../src/model/index.ts";
 import { scopeOf, websocketAddress, websocketUrl } from "../../../src/node/network/addresses.ts";
-import { whySageIsUnreachable } from "../../../src/node/network/connectivity.ts";
+import { troubleOf, whySageIsUnreachable } from "../../../src/node/network/connectivity.ts";
 import { proxyFor } from "../../../src/node/network/http-proxy.ts";
 import { createLibp2pNetwork } from "../../../src/node/network/index.ts";
 import { askStun, serveStun } from "../../../src/node/network/stun.ts";
@@ -59,4 +59,22 @@ test("an unreachable sage: the cause follows from how its addresses failed", () 
   const interfaces = [{ address: "10.20.0.5", prefix: 24 }];
   for (const [address, reason, cause] of cases)
     assert.match(whySageIsUnreachable([loopback, { address, reason, message: "" }], interfaces), cause);
+});
+
+test("a node that has lost every connection does not only blame its relay", () => {
+  const relays = { sage: null, ada: "sage", bo: null };
+  const peers = Object.entries(relays).map(([id, lastRelay]) => ({
+    id,
+    keep: id === "sage",
+    lastRelay,
+    dialFailures: [],
+  }));
+  const troubleWith = (connected) =>
+    troubleOf(
+      peers,
+      (id) => id === connected,
+      () => false,
+    );
+  assert.match(troubleWith(null), /check this machine's own connection/);
+  assert.match(troubleWith("bo"), /no direct path; start the relay again/);
 });
