@@ -70,8 +70,9 @@ function registeredText(status: Status, { names, teamNodes }: People, { teamSeat
     if (widthOf([...shown, name].join(", ")) > NAMES_CHARACTERS_MAX) break;
     shown.push(name);
   }
-  const more = all.length - shown.length;
-  return `${registered}: ${shown.join(", ")}${more === 0 ? "" : ` and ${more} more (dikast peers)`}`;
+  const more = registered - shown.length;
+  const hint = shown.length < all.length ? " (dikast peers)" : "";
+  return `${registered}: ${shown.join(", ")}${more === 0 ? "" : ` and ${more} more${hint}`}`;
 }
 
 function phaseText(status: Status, { pausedFor }: People, concealment: Concealment): string {

@@ -23,7 +23,9 @@ const badValue: Fail = (message, position) => {
   throw new ContestError("DIKAST_CONTEST_BAD_VALUE", message, position);
 };
 
-const NO_SETTINGS: ContestYaml = readContestYaml("{}", "contest.yaml", badValue, () => {});
+const ignore = (): void => {};
+
+const NO_SETTINGS: ContestYaml = readContestYaml("{}", "contest.yaml", badValue, ignore);
 
 /**
  * Reads a folder that holds `contest.yaml` beside problem packages (or below `problems/`), or only packages: then
@@ -103,9 +105,8 @@ export async function readContest(directory: string): Promise<Contest> {
   });
 }
 
-/** The ids that the folder's settings list. Undefined if they list none, so that every package belongs to the contest. */
+/** The ids that the folder's settings list. Undefined if they list none, and so include every package. */
 export async function listedProblems(root: string): Promise<readonly string[] | undefined> {
-  const ignore = (): void => {};
   const settings = await readContestFile(root, "contest", ignore);
   const yaml = settings === undefined ? NO_SETTINGS : readContestYaml(settings.text, settings.file, badValue, ignore);
   return (await readEntries(root, yaml.problems, ignore))?.map(({ id }) => id);
