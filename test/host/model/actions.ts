@@ -293,7 +293,9 @@ const OF_CONTEST = {
     weight: 10,
     when: ({ stage }) => stage === "ended",
     run: async (contest, world) => {
-      await until("it is finalized", async () => await world.run(contest, "contest", "finalize", "--force"));
+      const finalize = async () => await world.run(contest, "contest", "finalize", "--force");
+      // The final run of an optimization problem starts only a minute after the end.
+      await until("it is finalized", finalize, 120_000);
       contest.stage = "final";
     },
   },
