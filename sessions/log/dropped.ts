@@ -44,6 +44,8 @@ export function keepDropped(
   const isConcerned = groups.some(
     ({ blocks, acks }) =>
       acks.some(({ member }) => member === m.self) ||
+      // A leader need not be on the council, and may be the only node to know that its last block was committed.
+      blocks.some(({ signer }) => signer === m.self) ||
       parseBlocks(blocks)?.some(({ block }) => block.entries.some(concerns)),
   );
   let bytes = 0;
