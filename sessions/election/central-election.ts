@@ -247,7 +247,9 @@ export function tryWin(m: Machine, live: Live): void {
   const election = live.centralElection;
   if (election.role.type !== "candidate") return;
   askVoters(m, live, false);
-  if (live.forks.replay !== null || (hasDropped(m, live) && !countsDropped(live, m.self))) return;
+  if (live.forks.replay !== null) return;
+  // After a fork, every candidate may have sat on the losing council. It then wins without its own vote.
+  const own = hasDropped(m, live) && !countsDropped(live, m.self) ? [] : [m.self];
   const end = endOf(live.chain);
   const given = [...election.role.votes].filter(
     ([voter, { head, dropped }]) =>
@@ -256,13 +258,16 @@ export function tryWin(m: Machine, live: Live): void {
   const term = termOf(election.session, election.round);
   if (
     term <= live.promised ||
-    !majorityOfEach(councilsInForce(live), new Set([m.self, ...given.map(([voter]) => voter)]))
+    !majorityOfEach(councilsInForce(live), new Set([...own, ...given.map(([voter]) => voter)]))
   )
     return;
   // It promises only now, when its own vote is the last one that it needs.
   const ballot = castFor(m, live, term, m.self);
   const { signature } = signed(m, VOTE_KIND, ballot);
-  const usable: (readonly [NodeId, CastVote])[] = [...given, [m.self, castOf(ballot, signature)]];
+  const usable: (readonly [NodeId, CastVote])[] = [
+    ...given,
+    ...own.map((voter) => [voter, castOf(ballot, signature)] as const),
+  ];
   const certificate: LeaderCertificate = {
     cluster: null,
     session: election.session,
