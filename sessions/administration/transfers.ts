@@ -14,7 +14,8 @@ export function mayAdministerSoon(m: Machine, live: Live, node: NodeId): boolean
 /** At the leader, proposes the known transfers that are not logged yet, in order for each seat. */
 export function logTransfers(m: Machine, live: Live): void {
   const { leading, ledger } = live;
-  if (leading?.status !== "active") return;
+  // Requests are queued while the term is still opening, and would be void if they came before the transfer.
+  if (leading === null) return;
   for (const message of m.joining.seats?.chain ?? []) {
     const value = codec.decode(authority, message.body, AUTHORITY_BYTES_MAX);
     const id = requestIdOf(message);

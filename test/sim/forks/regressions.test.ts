@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { CENTRAL_ELECTION_TIMER } from "../../../sessions/index.ts";
+import { keepDropped } from "../../../sessions/log/dropped.ts";
 import { TRUSTED } from "../../../src/model/index.ts";
 import { begin } from "./script.ts";
 
@@ -161,5 +162,42 @@ describe("simulator: faults that campaigns found", () => {
     s.command(0, { type: "order", wish: { type: "disqualify", node: s.id(node), out: false, reason: "" } });
     while (s.ledger(node).excluded.has(s.id(node)) && s.world.now < 45e6) s.world.runUntil(s.world.now + 100);
     assert.notEqual(timer(), undefined);
+  });
+
+  it("a leader that is not on the council shows the blocks that it has dropped", () => {
+    const s = begin();
+    const m = { ...s.state(s.leader()), effects: [] };
+    const { head } = m.live.chain.committed;
+    const block = { index: head.index + 1, term: head.term, previous: head.hash, at: m.now, entries: [] };
+    const acks = [{ member: s.id(0), signature: new Uint8Array(64) }];
+    keepDropped(m, m.live, m.live, [{ blocks: [s.sign(s.leader(), "block", block)], acks }], []);
+    assert.notEqual(m.live.forks.dropped, null);
+  });
+
+  it("a central leader is elected although every candidate sat on the council of a losing branch", () => {
+    const s = begin({ participants: 12, clusterSize: 3, councilSize: 3 });
+    for (const node of s.near) {
+      const { live } = s.state(node);
+      live.acknowledged = { ...live.chain.committed.head, index: 1000 };
+    }
+    const old = s.leader();
+    s.world.crash(old);
+    const solution = s.submit(s.far.find((node) => node !== old));
+    s.until(40);
+    assert.ok(s.near.includes(s.leader()));
+    assert.match(s.describe(solution), /^AC/);
+  });
+
+  it("a command of a seat's new holder counts if it reaches a leader before that leader's first block", () => {
+    const s = begin({ councilSize: 3, diskMicros: 50_000 });
+    const old = s.leader();
+    const holder = s.near.find((node) => node !== old);
+    s.world.crash(old);
+    s.command(0, { type: "transfer", to: s.id(holder), addresses: [] });
+    s.world.runUntil(s.world.now + 200e3);
+    const replies = s.command(holder, { type: "order", wish: { type: "notice", problem: null, text: "Hello." } });
+    s.until(40);
+    assert.equal(replies.at(-1).type, "ordered");
+    assert.ok(!s.notices.some(({ type }) => type === "refused"));
   });
 });
