@@ -5,7 +5,7 @@
  *
  * `--beside` is a checkout of an earlier version with its node_modules. Each `--node` is a Node that starts the
  * command; the default is the one that runs this script. `--package` also measures a built or installed package. The
- * rows `clone` and `download` use the npm registry and take minutes, so they run only on request.
+ * row `clone` uses the npm registry and takes minutes, so it runs only on request.
  */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
@@ -13,14 +13,13 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import process from "node:process";
 import { parseArgs } from "node:util";
-import { priorityRows, runRows, startRows } from "./waiting/commands.ts";
-import { idleRows } from "./waiting/idle.ts";
-import { cloneRows, downloadRows, verdictRows } from "./waiting/installing.ts";
+import { runRows, startRows } from "./waiting/commands.ts";
+import { cloneRows } from "./waiting/installing.ts";
 import type { Setup, Subject } from "./waiting/setup.ts";
 
 const { values } = parseArgs({
   options: {
-    rows: { type: "string", default: "start,run,priority,idle,verdicts" },
+    rows: { type: "string", default: "start,run" },
     beside: { type: "string" },
     node: { type: "string", multiple: true, default: [process.execPath] },
     package: { type: "string" },
@@ -38,11 +37,7 @@ function needingBeside(rows: (setup: Setup, beside: Subject) => Promise<void>) {
 const ROWS: Readonly<Record<string, (setup: Setup) => Promise<void>>> = {
   start: startRows,
   run: runRows,
-  priority: priorityRows,
-  idle: needingBeside(idleRows),
-  verdicts: needingBeside(verdictRows),
   clone: needingBeside(cloneRows),
-  download: downloadRows,
 };
 
 const chosen = values.rows === "all" ? Object.keys(ROWS) : values.rows.split(",");

@@ -1,6 +1,6 @@
 /**
  * One machine hosts a class and judges it in the real sandbox, with the settings of docs/guides/classroom.md.
- * `node bench/guests.ts --one-laptop [--guests 60] [--minutes 1] [--language python3|cpp] [--json]`
+ * `node bench/guests/one-laptop.ts [--guests 60] [--minutes 1] [--language python3|cpp] [--json]`
  *
  * Each guest submits once a minute, at a random second. The wait runs from pressing Submit until the guest's page has
  * the verdict. Its median is compared with that of the same kind of submission on the idle machine, and the run fails
@@ -20,7 +20,6 @@ import { Browser } from "./browser.ts";
 
 const { values } = parseArgs({
   options: {
-    "one-laptop": { type: "boolean" },
     guests: { type: "string", default: "60" },
     minutes: { type: "string", default: "1" },
     language: { type: "string", default: "python3" },

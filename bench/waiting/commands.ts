@@ -1,8 +1,6 @@
 /** Whole-process times of the commands that people wait for. */
 import { writeFileSync } from "node:fs";
-import { availableParallelism } from "node:os";
 import path from "node:path";
-import { createWasmSandbox } from "../../sandbox/index.ts";
 import { startContest } from "./contest.ts";
 import { dikast, emptyNodeMs, environmentOf, medians, row, type Setup, type Subject, timed } from "./setup.ts";
 
@@ -12,7 +10,7 @@ const SLOW_ROUNDS = 3;
 let edits = 0;
 
 /** Writes a program that differs from every earlier one, so that no compiled result is reused. Returns its name. */
-export function edited({ directory }: Setup, extension: "cpp" | "py"): string {
+function edited({ directory }: Setup, extension: "cpp" | "py"): string {
   edits += 1;
   const source =
     extension === "py"
@@ -37,7 +35,7 @@ async function nativeMs(setup: Setup): Promise<number> {
 export async function startRows(setup: Setup): Promise<void> {
   for (const subject of setup.subjects) {
     console.log(subject.label);
-    await using contest = await startContest(setup, subject, "fake");
+    await using contest = await startContest(setup, subject);
     const commands = [
       ["--version", 2, () => dikast(setup, subject, ["--version"])],
       ["--help", 3, () => dikast(setup, subject, ["--help"])],
@@ -72,36 +70,5 @@ export async function runRows(setup: Setup): Promise<void> {
     } finally {
       await stop();
     }
-  }
-}
-
-/** The owner compiles while a node's sandbox keeps every core busy with endless submissions. */
-export async function priorityRows(setup: Setup): Promise<void> {
-  const { here } = setup;
-  const workers = availableParallelism();
-  const sandbox = await createWasmSandbox({ workers, lowPriority: true });
-  const endless = {
-    language: "javascript",
-    sources: [{ name: "main.js", bytes: Buffer.from("for (;;);") }],
-    stdin: new Uint8Array(),
-    timeLimitMs: 600_000,
-    memoryLimitMiB: 256,
-    outputLimitMiB: 1,
-  } as const;
-  const measure = async () => [
-    ...(await medians(SLOW_ROUNDS, [() => nativeMs(setup)])),
-    ...(await medians(setup.rounds, [() => runMs(setup, here, "cpp")])),
-  ];
-  try {
-    await sandbox.warm(["javascript"]);
-    await medians(SLOW_ROUNDS, [() => runMs(setup, here, "cpp")]);
-    const [gccMs = 0, ownMs = 0] = await measure();
-    for (let index = 0; index < workers; index += 1) sandbox.run(endless).catch(() => undefined);
-    const [busyGccMs = 0, busyOwnMs = 0] = await measure();
-    row("g++ beside evaluations", busyGccMs, "ms", ["alone", gccMs], 1.2);
-    row("dikast run beside evaluations", busyOwnMs, "ms", ["alone", ownMs], 1.2);
-  } finally {
-    await sandbox.close();
-    await dikast(setup, here, ["evaluator", "stop"]);
   }
 }

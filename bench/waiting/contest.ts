@@ -5,50 +5,30 @@ import { mkdtempSync } from "node:fs";
 import path from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout as delay } from "node:timers/promises";
-import { dikast, type Environment, environmentOf, type Setup, type Subject } from "./setup.ts";
+import { dikast, environmentOf, type Setup, type Subject } from "./setup.ts";
 
 const DEMO = path.resolve(import.meta.dirname, "../../examples/demo");
 const START_TIMEOUT_MS = 120_000;
 
 export interface Contest extends AsyncDisposable {
-  /** The first one submits, and the other two judge. */
-  readonly pids: readonly number[];
   /** Runs a command on the first participant's node. */
   command(...args: readonly string[]): ReturnType<typeof dikast>;
 }
 
-/** @param lastEnvironment is added for the third participant. */
-export async function startContest(
-  setup: Setup,
-  subject: Subject,
-  sandbox: "wasm" | "fake",
-  lastEnvironment: Environment = {},
-): Promise<Contest> {
+export async function startContest(setup: Setup, subject: Subject): Promise<Contest> {
   const directory = mkdtempSync(path.join(setup.directory, "contest-"));
   const nodes: ChildProcess[] = [];
-  const startNode = (name: string, args: readonly string[], more: Environment = {}) => {
+  const startNode = (name: string, args: readonly string[]) => {
     const common = ["--data-dir", path.join(directory, name), "--name", name, "--listen", "/ip4/127.0.0.1/tcp/0"];
-    const all = [
-      subject.launcher,
-      ...args,
-      ...common,
-      "--sandbox",
-      sandbox,
-      "--no-open",
-      "--stop-with-input",
-      "--json",
-    ];
+    const all = [subject.launcher, ...args, ...common, "--sandbox", "fake", "--no-open", "--stop-with-input", "--json"];
     const node = spawn(subject.node, all, {
-      env: environmentOf(setup, subject, more),
+      env: environmentOf(setup, subject),
       stdio: ["pipe", "pipe", "inherit"],
     });
     nodes.push(node);
     return node;
   };
   const contest: Contest = {
-    get pids() {
-      return nodes.slice(1).map(({ pid }) => pid ?? 0);
-    },
     command: (...args) => dikast(setup, subject, [...args, "--data-dir", path.join(directory, "Ada")]),
     async [Symbol.asyncDispose]() {
       const running = nodes.filter(({ exitCode, signalCode }) => exitCode === null && signalCode === null);
@@ -64,8 +44,7 @@ export async function startContest(
         if (line.startsWith('{"type":"ready"')) resolve((JSON.parse(line) as { invite: string }).invite);
       });
     });
-    for (const name of ["Ada", "Bob", "Cyd"])
-      startNode(name, ["join", invite], name === "Cyd" ? lastEnvironment : {}).stdout.resume();
+    for (const name of ["Ada", "Bob", "Cyd"]) startNode(name, ["join", invite]).stdout.resume();
     const deadline = Date.now() + START_TIMEOUT_MS;
     while (!(await contest.command("problems").catch(() => undefined))?.stdout.includes("open")) {
       if (Date.now() > deadline) throw new Error("the contest did not start");
