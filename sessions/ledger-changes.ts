@@ -195,8 +195,9 @@ function onAssigned(m: Machine, change: ChangeOf<"assigned">, index: number): vo
 
 function onDisqualificationChanged(m: Machine, live: Live, node: NodeId): void {
   if (live.ledger.excluded.has(node)) depose(m, live, node);
-  // Members that were behind may have elected it meanwhile. It can now stand for central leader, so it needs its timer.
-  else if (node === m.self) watchOrStand(m, live);
+  // Members that were behind may have elected it, or its team's node, meanwhile. That node can now stand for central
+  // leader, so it needs its timer.
+  else watchOrStand(m, live);
 }
 
 function onSettled(m: Machine, live: Live, change: ChangeOf<"settled">, index: number): void {
