@@ -53,8 +53,9 @@ export function onSubmission(
   const refusal = validateSubmission(m, live, body, signer);
   if (refusal !== undefined) {
     refuse(m, signer, id, refusal.code, refusal.retryMs);
-    // Messages to a team reach the hosts and the node that has its seat, but not the team's other nodes.
-    const isReached = from === m.self || from === nodeOf(live.ledger, signer) || m.guests.hosts.has(from);
+    // Messages to a team reach the hosts and the node that has its seat, but not its other nodes or a former host.
+    const isHost = from === m.self ? m.guests.pages.length > 0 : m.guests.hosts.has(from);
+    const isReached = isHost || from === nodeOf(live.ledger, signer);
     if (live.ledger.maps.guests.has(signer) && !isReached) refuse(m, from, id, refusal.code, refusal.retryMs);
     return ACCEPT;
   }
