@@ -153,6 +153,9 @@ function* brokenTimeline(seen: Sightings, ledger: Ledger, isBinding: IsBinding):
 }
 
 function* brokenSubmissions(seen: Sightings, ledger: Ledger, isInResults: IsBinding): Generator<string> {
+  const { finalized, merges } = ledger.administration;
+  // An earlier receipt that is merged only after the finalization cannot change the results.
+  const areTimesFinal = finalized !== null && merges.length > 0 && merges.every(({ at }) => at > finalized.at);
   for (const [id, { submitter, at, counted, verdict }] of seen.submissions) {
     const now = ledger.submissions.get(id);
     const name = `submission ${id.slice(0, 6)}`;
@@ -162,7 +165,7 @@ function* brokenSubmissions(seen: Sightings, ledger: Ledger, isInResults: IsBind
       isOverFor(ledger.administration.timeline, submitter, now.at);
     if (now === undefined) yield `${name} is lost`;
     else if (!isInResults(id)) continue;
-    else if (now.at - at > TOLERANCE_MS) yield `${name} counts ${now.at - at} ms later than it did`;
+    else if (now.at - at > TOLERANCE_MS && !areTimesFinal) yield `${name} counts ${now.at - at} ms later than it did`;
     else if (counted && now.practice && !isPastWindow) yield `${name} counted, and is now practice`;
     else if (verdict !== undefined && !isSealed(now) && now.verdict?.statement.verdict !== verdict)
       yield `${name} has lost its verdict ${verdict}`;
