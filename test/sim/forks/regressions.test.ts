@@ -3,10 +3,19 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { CENTRAL_ELECTION_TIMER } from "../../../sessions/index.ts";
 import { keepDropped } from "../../../sessions/log/dropped.ts";
-import { TRUSTED } from "../../../src/model/index.ts";
+import { GUEST_KEYS_FROM } from "../../../sim/contest/scenario.ts";
+import { submissionIdOf, TRUSTED } from "../../../src/model/index.ts";
 import { begin } from "./script.ts";
 
 const TIMING = { heartbeatMs: 1000, suspectMs: 3000, deadMs: 7500, recoveryMs: 16_000 };
+const TEAMS = Array.from({ length: 9 }, (_, team) => team);
+/** Each participant's node belongs to a team of the roster. */
+const TEAM_NODES = {
+  clusterSize: 3,
+  guests: TEAMS.map(() => ({ comesMs: 0, enrolled: true, submissions: [] })),
+  teamNodes: Object.fromEntries(TEAMS.map((guest) => [guest + 1, { guest, signsInMs: 500, isLockedOut: false }])),
+  agenda: { steps: [], requests: [], closesMs: null },
+};
 
 describe("simulator: faults that campaigns found", () => {
   for (const protocol of [3, 4]) {
@@ -199,5 +208,39 @@ describe("simulator: faults that campaigns found", () => {
     s.until(40);
     assert.equal(replies.at(-1).type, "ordered");
     assert.ok(!s.notices.some(({ type }) => type === "refused"));
+  });
+
+  it("the node of a reinstated team watches the central leader again", () => {
+    const s = begin(TEAM_NODES);
+    const [cluster, certificate] = [...s.state().live.sessions[0].leaders].find(
+      ([, { leader }]) => leader !== s.id(s.leader()),
+    );
+    const node = s.contest.nodeOf.get(certificate.leader);
+    const team = s.contest.keys.signer(GUEST_KEYS_FROM + node - 1).id;
+    const timer = () => s.world.hosts[node].timerIn(CENTRAL_ELECTION_TIMER);
+    s.order({ type: "disqualify", node: team, out: true, reason: "" });
+    s.until(40);
+    assert.equal(timer(), undefined);
+    s.state(node).live.sessions[0].leaders.set(cluster, { ...certificate, round: 9 });
+    s.command(0, { type: "order", wish: { type: "disqualify", node: team, out: false, reason: "" } });
+    while (s.ledger(node).administration.disqualified.has(team) && s.world.now < 45e6)
+      s.world.runUntil(s.world.now + 100);
+    assert.notEqual(timer(), undefined);
+  });
+
+  it("a leader that no longer hosts guests learns why it refuses a guest's submission in its outbox", () => {
+    const s = begin({ ...TEAM_NODES, teamNodes: {} });
+    const guest = s.contest.keys.signer(GUEST_KEYS_FROM);
+    s.order({ type: "disqualify", node: guest.id, out: true, reason: "" });
+    const m = s.state(s.leader());
+    const program = { problem: "p0", language: "cpp", filename: "a.cpp", companions: [], source: new Uint8Array(1) };
+    const submission = { ...program, nonce: new Uint8Array(16), at: m.now };
+    const message = s.sign(GUEST_KEYS_FROM, "submission", submission);
+    const item = { message, submission, refusal: null, since: m.now, retryAt: m.now, attempts: 0 };
+    m.guests.pages = [];
+    m.outbox.set(submissionIdOf(message), item);
+    // Its own submission makes it deliver the whole outbox.
+    s.submit(s.leader());
+    assert.equal(item.refusal, "disqualified");
   });
 });
