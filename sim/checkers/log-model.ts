@@ -160,7 +160,8 @@ export class LogModel {
     const overturned = statement.digest !== first.digest || statement.verdict !== first.verdict;
     if (overturned) {
       submission.verdict = statement;
-      submission.perjurers = submission.signers;
+      // Trusted judges are never excluded, and their first verdict may have come from the pretests.
+      submission.perjurers = first.cluster === TRUSTED ? [] : submission.signers;
     }
     return { type: "heard", submission, overturned };
   }

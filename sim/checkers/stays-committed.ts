@@ -83,10 +83,15 @@ function* brokenPromises(seen: Sightings, ledger: Ledger): Generator<string, und
   if (seen.finalizations.size > 0 && final === undefined) yield "the contest was finalized, and no longer is";
   if (final?.rows !== undefined && final.rows !== rowsOf(ledger)) yield "the final scoreboard has changed";
   if (seen.hasPublishedKeys && ledger.secrecy.rootKeys.size === 0) yield "the keys were published, and no longer are";
-  const afterFinalTests = ledger.administration.merges.flatMap(({ failed }) =>
-    failed.flatMap(({ order, fault }) => (fault === "final-tests-begun" ? [order.id as string] : [])),
+  // A freeze from the other side never hides final results, even if the finalization came before the fork.
+  const tooLate = ledger.administration.merges.flatMap(({ failed }) =>
+    failed.flatMap(({ order, fault }) =>
+      fault === "final-tests-begun" || (fault === "finalized" && order.action.type === "freeze")
+        ? [order.id as string]
+        : [],
+    ),
   );
-  const isBinding: IsBinding = (id) => (final?.includes.has(id) ?? true) && !afterFinalTests.includes(id);
+  const isBinding: IsBinding = (id) => (final?.includes.has(id) ?? true) && !tooLate.includes(id);
   for (const id of seen.contestants)
     if (isBinding(id) && !takesPart(ledger.maps, id)) yield "a contestant was admitted, and no longer takes part";
   for (const [seat, serial] of seen.transfers) if (seats.nextSerial(seat) < serial) yield "a seat's transfer is undone";
