@@ -3,7 +3,7 @@ import { contestPath } from "../model/contest-path.ts";
 import { contestsIn, isFinished, type KnownContest, scheduleIn, type Settings, stageOf } from "../node/config/index.ts";
 import type { StoredContests } from "../servers/guests/index.ts";
 import type { ContestPlan, ContestRun } from "./contest-run.ts";
-import { storedPlan, whileReading } from "./reading.ts";
+import { onFreePorts, storedPlan, whileReading } from "./reading.ts";
 import { isRestored } from "./restored.ts";
 import { besideOthers, chosenSettings, savedSettings } from "./saved-settings.ts";
 
@@ -144,9 +144,12 @@ export class Opener {
     if (!isFinished(known.directory)) return await this.start(await resume(known.contest, settings));
     try {
       const plan = await storedPlan(known, { ...settings, api: isKept ? given.api : "off" }, false);
-      return await this.start({ ...plan, isForGuests });
+      // Its port may belong to a later contest by now. Guests do not need that port, but cannot use a read-only contest.
+      return await this.start({ ...plan, isForGuests }).catch(
+        async () => await this.start({ ...onFreePorts(plan), isForGuests }),
+      );
     } catch {
-      // Its port may belong to a later contest by now, or its address to another network.
+      // Its address may belong to another network.
       return await this.start({ ...(await storedPlan(known, settings, true)), isForGuests });
     }
   }

@@ -2,7 +2,7 @@
 import { rootOf, type KnownContest, type Settings } from "../node/config/index.ts";
 import { loadOrganized } from "../node/organizer/index.ts";
 import { type ContestPlan, ContestRun, type Shared } from "./contest-run.ts";
-import { savedSettings } from "./saved-settings.ts";
+import { savedSettings, withFreePorts } from "./saved-settings.ts";
 import { SharedSandboxes } from "./shared-sandboxes.ts";
 
 /** Opens the contest as it is stored, without printing anything. */
@@ -14,6 +14,19 @@ export async function storedPlan(known: KnownContest, settings: Settings, isRead
     prepare: async () => {
       const organized = await loadOrganized(directory);
       return organized?.contest === known.contest ? { ...known, organized } : known;
+    },
+  };
+}
+
+/** The same plan, but a sage listens on free ports. Its stored addresses stay as they are. */
+export function onFreePorts(plan: ContestPlan): ContestPlan {
+  return {
+    ...plan,
+    prepare: async (context) => {
+      const prepared = await plan.prepare(context);
+      const { organized } = prepared;
+      if (organized === undefined) return prepared;
+      return { ...prepared, organized: { ...organized, listen: withFreePorts(organized.listen) } };
     },
   };
 }

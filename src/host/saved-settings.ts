@@ -73,9 +73,13 @@ function addressWords(place: Exclude<Settings["api" | "guests" | "websocket"], "
   return [`${host.includes(":") ? `[${host}]` : host}:${place.port ?? GUESTS_PORT}`];
 }
 
+export function withFreePorts(addresses: readonly string[]): readonly string[] {
+  return addresses.map((address) => address.replace(/\/tcp\/\d+/, "/tcp/0"));
+}
+
 /** The settings for one more contest in a process: without the ports that only one contest can have. */
 export function besideOthers(settings: Settings): Settings {
-  const anyPort = settings.listen.map((address) => address.replace(/\/tcp\/\d+/, "/tcp/0"));
+  const anyPort = withFreePorts(settings.listen);
   const listen = isDeepStrictEqual(anyPort, SETTINGS.listen.fallback) ? SETTINGS.listen.fallback : anyPort;
   return { ...settings, listen, announce: [], websocket: "off", websocketUrl: "" };
 }

@@ -1,9 +1,12 @@
 /** One process with several contests, with real commands. */
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import { readFile, rename, writeFile } from "node:fs/promises";
+import { createServer } from "node:net";
 import path from "node:path";
 import { test } from "node:test";
 import { teamIn } from "../../src/host/team-login.ts";
+import { loadOrganized } from "../../src/node/organizer/index.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import {
   command,
@@ -208,6 +211,11 @@ test("a term on one laptop", async (t) => {
     await until("Round is open", async () => await next.ask(round.contest, "status"));
     await until("it is final", async () => await command(next, "contest", "finalize", "--contest", "Round", "--force"));
     await next.kill("SIGINT");
+    // Another program has taken the port on which the contest's nodes met.
+    const { listen } = await loadOrganized(next.known(homework.contest).directory);
+    const squatter = createServer((socket) => socket.destroy());
+    await once(squatter.listen(Number(/\/tcp\/(\d+)/.exec(listen[0])[1]), "127.0.0.1"), "listening");
+    t.after(() => squatter.close());
     await next.start(["web"], "page");
     const ada = await guestAt(`http://${guests}`, homework.contest, storage);
     await until("the contest answers", async () => await ada.call("status"));
