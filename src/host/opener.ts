@@ -144,7 +144,7 @@ export class Opener {
     if (!isFinished(known.directory)) return await this.start(await resume(known.contest, settings));
     try {
       const plan = await storedPlan(known, { ...settings, api: isKept ? given.api : "off" }, false);
-      // Its port may belong to a later contest by now. Guests do not need that port, but cannot use a read-only contest.
+      // Its port may belong to a later contest by now. Guests can do without it, but not with a read-only contest.
       return await this.start({ ...plan, isForGuests }).catch(
         async () => await this.start({ ...onFreePorts(plan), isForGuests }),
       );
