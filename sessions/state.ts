@@ -253,8 +253,8 @@ export interface Distrust {
   tenure: number;
   /** When this node last gave a leader up. */
   givenUpAt: number;
-  /** When to look for overdue verdicts next, and when a leader was last given up over them. */
-  readonly verdicts: { tenure: number; lookAt: number; blamedAt: number };
+  /** When to look for overdue verdicts next, and which leader was last given up over them, when and how often. */
+  readonly verdicts: { tenure: number; lookAt: number; blamed: NodeId | null; blamedAt: number; objections: number };
   /** When the council was last the one that the lot gives, or this term began. */
   readonly lot: { tenure: number; followedAt: Instant };
   /** The end of the log that the leader has not committed, and since when this node holds it. */

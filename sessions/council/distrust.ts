@@ -111,18 +111,25 @@ const VERDICT_WAIT_MS = 180_000;
 /**
  * A leader could log receipts and then sit on the tasks or their verdicts. The council cannot tell that from a lack of
  * evaluators, so it replaces the leader once: tasks that are still waiting afterwards are not held against the next.
+ * An objection can be lost, so it is repeated for as long as the same node leads. That node may be the only candidate,
+ * so the intervals double.
  */
 function watchVerdicts(m: Machine, live: Live, tenure: number): void {
   const { verdicts } = live.distrust;
   const { pending, administration } = live.ledger;
   const waitMs = Math.max(VERDICT_WAIT_MS, 3 * m.timing.assignmentMs);
-  if (verdicts.tenure !== tenure) [verdicts.tenure, verdicts.lookAt] = [tenure, m.now + waitMs];
+  if (verdicts.tenure !== tenure) Object.assign(verdicts, { tenure, lookAt: m.now + waitMs, objections: 0 });
   if (m.now < verdicts.lookAt || !supports(live.basis.manifest, "leaderChecks")) return;
+  const leader = live.leader?.leader ?? null;
+  const excusedUntil = verdicts.blamed === leader ? -1 : verdicts.blamedAt;
   for (const { id, loggedAt } of pending.values()) {
-    if (loggedAt <= verdicts.blamedAt || administration.waiting.has(id) || administration.inWork.has(id)) continue;
+    if (loggedAt <= excusedUntil || administration.waiting.has(id) || administration.inWork.has(id)) continue;
     verdicts.lookAt = loggedAt + waitMs;
     if (m.now < verdicts.lookAt) return;
+    verdicts.blamed = leader;
     verdicts.blamedAt = m.now;
+    verdicts.lookAt = m.now + TIMEOUT_PERIODS * m.timing.censorshipMs * 2 ** verdicts.objections;
+    verdicts.objections += 1;
     giveUpLeader(m, live);
     return;
   }

@@ -120,7 +120,7 @@ export function newLive(
       tenure: -1,
       givenUpAt: 0,
       lot: { tenure: -1, followedAt: 0 as Instant },
-      verdicts: { tenure: -1, lookAt: 0, blamedAt: 0 },
+      verdicts: { tenure: -1, lookAt: 0, blamed: null, blamedAt: 0, objections: 0 },
       stuck: null,
     },
     accused: new Map(),

@@ -55,6 +55,33 @@ describe("simulator: faults that campaigns found", () => {
     });
   }
 
+  it("a leader that withholds a verdict is replaced even if the council's first objections are lost", () => {
+    const s = begin({ participants: 3, clusterSize: 3, councilSize: 3 });
+    const liar = s.leader();
+    const inbound = (event) => (["result", "verdict"].includes(event.message?.kind) ? undefined : event);
+    s.world.hosts[liar].interceptors = [{ name: "shelving", inbound }];
+    const honest = s.far.filter((node) => node !== liar);
+    let lost = 0;
+    for (const node of honest) {
+      let hasObjected = false;
+      const outbound = (effects) => {
+        const others = effects.filter((effect) => effect.message?.kind !== "distrust");
+        if (hasObjected || others.length === effects.length) return effects;
+        hasObjected = true;
+        lost += 1;
+        return others;
+      };
+      s.world.hosts[node].interceptors = [{ name: "lossy", outbound }];
+    }
+    const solution = s.submit(honest[0]);
+    s.until(205);
+    assert.equal(lost, 2);
+    assert.equal(s.describe(solution), "pending at 20 s");
+    s.until(260);
+    assert.notEqual(s.leader(), liar);
+    assert.equal(s.describe(solution), "AC at 20 s");
+  });
+
   it("a node that received the sage's seat during the contest takes over from a dead council", () => {
     const s = begin({ participants: 6, councilSize: 3, timing: TIMING });
     const [holder, submitter] = s.near;
