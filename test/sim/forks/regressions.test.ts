@@ -16,6 +16,7 @@ const TEAM_NODES = {
   teamNodes: Object.fromEntries(TEAMS.map((guest) => [guest + 1, { guest, signsInMs: 500, isLockedOut: false }])),
   agenda: { steps: [], requests: [], closesMs: null },
 };
+const ignoreVerdicts = (event) => (["result", "verdict"].includes(event.message?.kind) ? undefined : event);
 
 describe("simulator: faults that campaigns found", () => {
   for (const protocol of [3, 4]) {
@@ -58,8 +59,7 @@ describe("simulator: faults that campaigns found", () => {
   it("a leader that withholds a verdict is replaced even if the council's first objections are lost", () => {
     const s = begin({ participants: 3, clusterSize: 3, councilSize: 3 });
     const liar = s.leader();
-    const inbound = (event) => (["result", "verdict"].includes(event.message?.kind) ? undefined : event);
-    s.world.hosts[liar].interceptors = [{ name: "shelving", inbound }];
+    s.world.hosts[liar].interceptors = [{ name: "shelving", inbound: ignoreVerdicts }];
     const honest = s.far.filter((node) => node !== liar);
     let lost = 0;
     for (const node of honest) {
