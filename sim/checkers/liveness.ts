@@ -2,9 +2,10 @@
  * Invariant 7: with a majority of the council and of each cluster connected and no more faults, every election ends and
  * every task settles.
  */
-import { type ParticipantState, statusOf, submissionOf } from "../../sessions/index.ts";
+import { isBehindAcknowledged, type ParticipantState, statusOf, submissionOf } from "../../sessions/index.ts";
 import { mayHaveDisputePanel } from "../../src/ledger/disputes/panel.ts";
 import { HEARINGS_MAX } from "../../src/ledger/disputes/state.ts";
+import { supports } from "../../src/model/index.ts";
 import type { Host } from "../world/host.ts";
 import { type CheckerContext, type CheckerMaker, Violation } from "./checker.ts";
 import { divergence } from "./one-log.ts";
@@ -62,6 +63,11 @@ function isWatched(node: number, watched: readonly Host[]): boolean {
   return watched.some((host) => host.index === node);
 }
 
+/** Before protocol 4, a quiet log never passes a block that a node acknowledged on a losing branch. */
+function mayStayAbsent({ live }: ParticipantState): boolean {
+  return live !== null && !supports(live.basis.manifest, "merge") && isBehindAcknowledged(live);
+}
+
 function unsettledAt(host: Host, contest: CheckerContext["contest"], isTimeUp: boolean): string | undefined {
   const state = contest.stateOf(host);
   if (state === undefined) return undefined;
@@ -77,8 +83,8 @@ function unsettledAt(host: Host, contest: CheckerContext["contest"], isTimeUp: b
   // A host may not have heard of the receipt yet.
   const ofGuests = [...state.outbox.values()].filter(({ message }) => message.signer !== host.id).length;
   if (ofGuests > 0) return `${ofGuests} submissions of guests have no verdict there`;
-  if (state.live?.ledger.attendance.absent.has(host.id) === true) return "is recorded as absent";
-
+  if (state.live?.ledger.attendance.absent.has(host.id) === true && !mayStayAbsent(state))
+    return "is recorded as absent";
   if ((state.live?.attested.size ?? 0) > 0 && awaitsLog(state)) return "holds attestations that the log lacks";
   if (status.pending > 0) return `${status.pending} submissions pending`;
   // Panels are drawn when a later session begins.
