@@ -36,7 +36,11 @@ export async function planTests(read: ProblemPackage, directory: string): Promis
   const tests = new Map<string, DroppedTest>();
   for (const test of await droppedTests(directory)) {
     const similar = byLastWord.get(wordsOf(test.name).at(-1)) ?? [];
-    const id = matchOf(test.name, similar, folders) ?? newId(test, folders, known);
+    const id =
+      (await sampleWithSameInput(test, read)) ??
+      matchOf(test.name, similar, folders) ??
+      sampleWithSameNumber(test.name, ids) ??
+      newId(test, folders, known);
     const twin = tests.get(id);
     if (twin !== undefined) throw refused(`"${twin.name}" and "${test.name}" would both become the test ${id}`);
     tests.set(id, test);
@@ -157,6 +161,26 @@ function matchOf(name: string, ids: readonly string[], folders: ReadonlySet<stri
   if (best !== undefined && best.rank === second?.rank)
     throw refused(`"${name}" could be the test ${best.id} or ${second.id}; drop it with its full name and folder`);
   return best?.id;
+}
+
+/** An import renames the samples to 1, 2, …, so a sample's input identifies it better than its name. */
+async function sampleWithSameInput({ name, input }: DroppedTest, read: ProblemPackage): Promise<string | undefined> {
+  if (input === undefined || !isSampleName(name)) return undefined;
+  const dropped = plainTestData(await readFile(input));
+  const same: string[] = [];
+  for (const { id, inputFile } of testsOf(read.problem.root))
+    if (id.startsWith("sample/") && (await readFile(path.join(read.directory, inputFile))).equals(dropped))
+      same.push(id);
+  return same.length === 1 ? same[0] : undefined;
+}
+
+/** `beispiel2` is the sample 2. A name without a number, such as `example`, is the only sample. */
+function sampleWithSameNumber(name: string, ids: readonly string[]): string | undefined {
+  const [word = "", number, ...rest] = wordsOf(path.posix.basename(name));
+  if (!isSampleName(word) || rest.length > 0) return undefined;
+  const samples = ids.filter((id) => id.startsWith("sample/"));
+  const same = samples.filter((id) => number === undefined || wordsOf(path.posix.basename(id)).join() === number);
+  return same.length === 1 ? same[0] : undefined;
 }
 
 /** The package's folder of tests that has the same name as the dropped test's folder. */

@@ -22,12 +22,38 @@ function below(folder: string, files: object) {
 }
 
 const NUMBERED = pairs("sample1", "1", "2", "3");
+const FROM_ZERO = { ...pairs("sample0", "sample1", "1"), "sample1.in": "second\n" };
 const GROUPS = { "problem.yaml": "name: P\n", ...below("data/secret", pairs("small/1", "small/2", "large/1")) };
 const ZIP = zipOf(Object.entries(pairs("tests/2")).map(([name, content]) => ({ name, content })));
 
 const CASES = [
   ["one answer", NUMBERED, { "2.out": "x" }, { replaced: ["secret/02"], added: [] }],
   ["a sample", NUMBERED, pairs("Sample1"), { replaced: ["sample/1"], added: [] }],
+  [
+    "a sample without a number",
+    pairs("sample", "1"),
+    { "sample.in": "y", "sample.out": "x" },
+    { replaced: ["sample/1"], added: [] },
+  ],
+  ["a sample in German", pairs("beispiel1", "1"), { "beispiel1.out": "x" }, { replaced: ["sample/1"], added: [] }],
+  [
+    "samples that count from 0",
+    FROM_ZERO,
+    { "sample1.in": "second\r\n", "sample1.out": "x" },
+    { replaced: ["sample/2"], added: [] },
+  ],
+  [
+    "a second sample with the same input",
+    NUMBERED,
+    pairs("sample1", "sample2"),
+    /would both become the test sample\/1/,
+  ],
+  [
+    "a new sample",
+    NUMBERED,
+    { "sample2.in": "other", "sample2.out": "x" },
+    { replaced: [], added: ["sample/sample2"] },
+  ],
   ["a folder with a new test", NUMBERED, pairs("p/1", "p/4"), { replaced: ["secret/01"], added: ["secret/4"] }],
   ["a ZIP file", NUMBERED, { "tests.zip": ZIP }, { replaced: ["secret/02"], added: [] }],
   ["tests that count from 0", pairs("0", "1", "2"), pairs("1"), { replaced: ["secret/02-1"], added: [] }],
