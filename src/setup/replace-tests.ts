@@ -1,4 +1,5 @@
 /** Replaces a package's tests with loose files, such as `7.out` or a whole folder, matching them by name. */
+import { hash } from "node:crypto";
 import { lstat, mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import path from "node:path";
 import type { TestChanges } from "../api/operations/types.ts";
@@ -34,10 +35,12 @@ export async function planTests(read: ProblemPackage, directory: string): Promis
   const known = new Set(ids);
   const folders = new Set(ids.map((id) => path.posix.dirname(id)));
   const tests = new Map<string, DroppedTest>();
-  for (const test of await droppedTests(directory)) {
+  const dropped = await droppedTests(directory);
+  const byInput = await matchSamplesByInput(dropped, read);
+  for (const test of dropped) {
     const similar = byLastWord.get(wordsOf(test.name).at(-1)) ?? [];
     const id =
-      (await sampleWithSameInput(test, read)) ??
+      byInput.get(test) ??
       matchOf(test.name, similar, folders) ??
       sampleWithSameNumber(test.name, ids) ??
       newId(test, folders, known);
@@ -163,18 +166,34 @@ function matchOf(name: string, ids: readonly string[], folders: ReadonlySet<stri
   return best?.id;
 }
 
-/** An import renames the samples to 1, 2, …, so a sample's input identifies it better than its name. */
-async function sampleWithSameInput({ name, input }: DroppedTest, read: ProblemPackage): Promise<string | undefined> {
-  if (input === undefined || !isSampleName(name)) return undefined;
-  const dropped = plainTestData(await readFile(input));
-  const same: string[] = [];
+/**
+ * An import renames the samples to 1, 2, …, so a sample's input identifies it better than its name. Samples that share
+ * an input are left to their names.
+ */
+async function matchSamplesByInput(
+  dropped: readonly DroppedTest[],
+  read: ProblemPackage,
+): Promise<ReadonlyMap<DroppedTest, string>> {
+  const groups = new Map<string, { ids: string[]; tests: DroppedTest[] }>();
+  const groupFor = async (file: string): Promise<{ ids: string[]; tests: DroppedTest[] }> => {
+    const digest = hash("sha256", plainTestData(await readFile(file)));
+    const group = groups.get(digest) ?? { ids: [], tests: [] };
+    groups.set(digest, group);
+    return group;
+  };
+  for (const test of dropped)
+    if (test.input !== undefined && isSampleName(test.name)) (await groupFor(test.input)).tests.push(test);
   for (const { id, inputFile } of testsOf(read.problem.root))
-    if (id.startsWith("sample/") && (await readFile(path.join(read.directory, inputFile))).equals(dropped))
-      same.push(id);
-  return same.length === 1 ? same[0] : undefined;
+    if (id.startsWith("sample/")) (await groupFor(path.join(read.directory, inputFile))).ids.push(id);
+  const matches = new Map<DroppedTest, string>();
+  for (const { ids, tests } of groups.values()) {
+    const [[id], [test]] = [ids, tests];
+    if (id !== undefined && test !== undefined && ids.length === 1 && tests.length === 1) matches.set(test, id);
+  }
+  return matches;
 }
 
-/** `beispiel2` is the sample 2. A name without a number, such as `example`, is the only sample. */
+/** `beispiel2` means sample 2. A name without a number, such as `example`, means the only sample. */
 function sampleWithSameNumber(name: string, ids: readonly string[]): string | undefined {
   const [word = "", number, ...rest] = wordsOf(path.posix.basename(name));
   if (!isSampleName(word) || rest.length > 0) return undefined;

@@ -46,7 +46,7 @@ const CASES = [
     "a second sample with the same input",
     NUMBERED,
     pairs("sample1", "sample2"),
-    /would both become the test sample\/1/,
+    { replaced: ["sample/1"], added: ["sample/sample2"] },
   ],
   [
     "a new sample",
