@@ -4,7 +4,7 @@
  */
 
 /** The protocol version of new contests. */
-export const PROTOCOL = 4;
+export const PROTOCOL = 5;
 
 /** Each capability, with the version that introduced it. */
 export const CAPABILITIES = {
@@ -59,6 +59,8 @@ export const CAPABILITIES = {
   measures: 4,
   /** Hot Python code is compiled, and so takes less virtual time. */
   compiledPython: 4,
+  /** A seat can have standby machines, any one of which is enough, and a recovery key can add one. */
+  standbys: 5,
 } as const;
 
 export type Capability = keyof typeof CAPABILITIES;
