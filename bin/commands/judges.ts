@@ -4,6 +4,7 @@ import type { JudgeView } from "../../sessions/index.ts";
 import { parseNodeId } from "../../src/model/ids.ts";
 import { commandLine } from "../../src/platform/index.ts";
 import { withApi } from "../support/api.ts";
+import { oneNamed } from "../support/nodes.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { sendAdminCommand } from "../support/admin-commands.ts";
 import { CommandError, EXIT_USAGE, print, printable, printJson, shortId, styled, table } from "../support/output.ts";
@@ -64,17 +65,10 @@ async function judgesOf(options: SharedOptions) {
 
 async function setTrust(options: SharedOptions, named: string, trusted: boolean): Promise<void> {
   const { judges } = await judgesOf(options);
-  const found = judges.filter(({ node, name }) => name.toLowerCase() === named.toLowerCase() || node.endsWith(named));
-  if (found.length > 1)
-    throw new CommandError("DIKAST_AMBIGUOUS", `${found.length} machines match "${named}"; use the id`, EXIT_USAGE);
-  const [known] = found;
-  const node = known?.node ?? parseNodeId(named);
-  if (node === undefined)
-    throw new CommandError(
-      "DIKAST_NOT_FOUND",
-      `no judge-only machine matches "${named}"; see dikast judges`,
-      EXIT_USAGE,
-    );
+  const machines = judges.map(({ node, name }) => ({ id: node, name }));
+  // A machine can be trusted by its id before it has joined.
+  const node = parseNodeId(named) ?? oneNamed(machines, named, "judge-only machine").id;
+  const known = judges.find((each) => each.node === node);
   if (known?.state === "sage")
     throw new CommandError("DIKAST_USAGE", "a sage is always a trusted judge; see dikast sage transfer", EXIT_USAGE);
   const name = known?.name ?? `judge ${shortId(node)}`;

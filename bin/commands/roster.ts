@@ -13,8 +13,8 @@ import {
   type RosterColumn,
 } from "../../src/contest/roster/index.ts";
 import { writeAtomic } from "../../src/files/index.ts";
-import { nameKey } from "../../src/model/index.ts";
 import { withApi } from "../support/api.ts";
+import { oneNamed } from "../support/nodes.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { CommandError, counted, EXIT_USAGE, print, printable, printJson, styled, table } from "../support/output.ts";
 
@@ -156,24 +156,9 @@ async function withTeams(
 ): Promise<void> {
   await withApi(options, async (api) => {
     const { teams } = await api.call("roster", {});
-    await use(api, named.length === 0 ? teams : [...new Set(named.map((each) => teamNamed(teams, each)))]);
+    const found = new Set(named.map((each) => oneNamed(teams, each, "team", "DIKAST_UNKNOWN_TEAM")));
+    await use(api, named.length === 0 ? teams : [...found]);
   });
-}
-
-function teamNamed(teams: readonly RosterTeam[], text: string): RosterTeam {
-  const key = nameKey(text);
-  const [team, other] = teams.filter(
-    ({ id, name, username }) => id === text || [name, username].some((each) => each !== null && nameKey(each) === key),
-  );
-  if (team === undefined)
-    throw new CommandError("DIKAST_UNKNOWN_TEAM", `no team is called "${text}"; see dikast roster list`, EXIT_USAGE);
-  if (other !== undefined)
-    throw new CommandError(
-      "DIKAST_AMBIGUOUS",
-      `"${text}" matches ${team.name} and ${other.name}; use the id`,
-      EXIT_USAGE,
-    );
-  return team;
 }
 
 /** Leaves out the columns that are empty in every row. */

@@ -1,23 +1,25 @@
-/** Finds a node by what the user typed. */
+/** Finds a team or a machine by what the user typed. */
 import type { RegistrationView } from "../../sage/index.ts";
 import type { NodeId } from "../../src/model/index.ts";
+import { findNamed, type Named } from "../../src/model/find-named.ts";
 import { ask } from "./api.ts";
 import type { SharedOptions } from "./options.ts";
-import { CommandError } from "./output.ts";
+import { CommandError, EXIT_USAGE, printable } from "./output.ts";
 
-/** A shorter suffix would often match several ids. */
-const SUFFIX_CHARACTERS_MIN = 4;
-
-export async function registrationsOf(options: SharedOptions): Promise<readonly RegistrationView[]> {
-  const { registrations } = await ask(options, {
-    type: "registrations",
-  });
-  return registrations;
+/** @throws CommandError unless exactly one matches */
+export function oneNamed<T extends Named>(
+  all: readonly T[],
+  text: string,
+  noun: string,
+  ifNone?: `DIKAST_${string}`,
+): T {
+  const refuse = (code: `DIKAST_${string}`, message: string): Error =>
+    new CommandError(code === "DIKAST_NOT_FOUND" ? (ifNone ?? code) : code, printable(message), EXIT_USAGE);
+  return findNamed(all, text, { noun, refuse });
 }
 
-/** Matches the name in any case, the id, or the end of the id. @throws CommandError unless exactly one node matches. */
-export async function nodeNamed(options: SharedOptions, text: string): Promise<RegistrationView> {
-  return named(await registrationsOf(options), text);
+export async function registrationsOf(options: SharedOptions): Promise<readonly RegistrationView[]> {
+  return (await ask(options, { type: "registrations" })).registrations;
 }
 
 export interface NamedNode {
@@ -25,28 +27,24 @@ export interface NamedNode {
   readonly displayName: string;
 }
 
-/** As {@link nodeNamed}; also another sage of the contest. */
-export async function nodeOrSageNamed(options: SharedOptions, text: string): Promise<NamedNode> {
-  const registered = await registrationsOf(options);
-  const { peers } = await ask(options, { type: "peers" });
-  const sages = peers.filter(({ peer, role }) => role === "sage" && !registered.some(({ node }) => node === peer));
-  return named([...registered, ...sages.map(({ peer, displayName }) => ({ node: peer, displayName }))], text);
+/** A registered node, or one of `others`. @throws CommandError unless exactly one matches */
+export async function nodeNamed(
+  options: SharedOptions,
+  text: string,
+  others: readonly NamedNode[] = [],
+): Promise<NamedNode> {
+  const names = new Map([...others, ...(await registrationsOf(options))].map((each) => [each.node, each.displayName]));
+  const all = [...names].map(([id, name]) => ({ id, name }));
+  const { id, name } = findNamed(all, text, {
+    noun: "registered node",
+    refuse: (_, message) => new CommandError("DIKAST_UNKNOWN_NODE", printable(message)),
+  });
+  return { node: id, displayName: name };
 }
 
-function named<T extends NamedNode>(all: readonly T[], text: string): T {
-  const wanted = text.replace(/^…/, "");
-  const byName = all.filter(({ displayName }) => displayName.toLowerCase() === wanted.toLowerCase());
-  const byId = all.filter(
-    ({ node }) => node === wanted || (wanted.length >= SUFFIX_CHARACTERS_MIN && node.endsWith(wanted)),
-  );
-  const found = byName.length > 0 ? byName : byId;
-  const [only, second] = found;
-  if (only === undefined)
-    throw new CommandError(
-      "DIKAST_UNKNOWN_NODE",
-      `no one is registered as "${text}"; \`dikast registration list\` shows the registrations`,
-    );
-  if (second !== undefined)
-    throw new CommandError("DIKAST_UNKNOWN_NODE", `"${text}" matches ${found.length} nodes; give the full id`);
-  return only;
+/** As {@link nodeNamed}; also another sage of the contest. */
+export async function nodeOrSageNamed(options: SharedOptions, text: string): Promise<NamedNode> {
+  const { peers } = await ask(options, { type: "peers" });
+  const sages = peers.flatMap(({ peer, role, displayName }) => (role === "sage" ? [{ node: peer, displayName }] : []));
+  return await nodeNamed(options, text, sages);
 }

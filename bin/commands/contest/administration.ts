@@ -3,6 +3,7 @@ import type { Command } from "commander";
 import type { AdministrationView, PeerView } from "../../../sessions/index.ts";
 import { ask, withApi } from "../../support/api.ts";
 import { type Concealment, concealmentAt } from "../../support/hidden-board.ts";
+import { oneNamed } from "../../support/nodes.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
 import { signedDuration } from "../../support/durations.ts";
 import { byPrefix, FORCE_HELP, sendAdminCommand, sendIrreversibleCommand } from "../../support/admin-commands.ts";
@@ -64,9 +65,9 @@ export function registerAdministration(contest: Command): void {
     .option("--reason <text>", "the reason, for the audit log", "")
     .option("--undo", "take it back")
     .action(async (named: string, options: SharedOptions & { readonly reason: string; readonly undo?: true }) => {
-      const { node, displayName } = await participant(options, named);
+      const { id: node, name } = await participant(options, named);
       const out = options.undo !== true;
-      const done = `${printable(displayName)} is ${out ? "disqualified" : "ranked again"}`;
+      const done = `${printable(name)} is ${out ? "disqualified" : "ranked again"}`;
       await sendAdminCommand(options, { type: "disqualify", node, out, reason: options.reason }, done);
     });
   withSharedOptions(contest.command("accept-time"))
@@ -113,10 +114,7 @@ function simple(contest: Command, type: "resume" | "freeze" | "unfreeze", what: 
     });
 }
 
-async function participant(
-  options: SharedOptions,
-  named: string,
-): Promise<{ node: PeerView["peer"]; displayName: string }> {
+async function participant(options: SharedOptions, named: string): Promise<{ id: PeerView["peer"]; name: string }> {
   return await withApi(options, async (api) => {
     const { peers } = await api.request({ type: "peers" });
     // Guests are not peers, but organizers' nodes know their names.
@@ -124,16 +122,12 @@ async function participant(
     // A team's node has the team's name, but it is the team that is meant.
     const nodes = peers.filter(({ role, team }) => (role === "participant" || role === "juror") && team === undefined);
     const teams = new Set(peers.map(({ team }) => team));
+    const guests = machines.filter(({ node, role }) => role === "guest" || teams.has(node));
     const members = [
-      ...nodes,
-      ...machines.flatMap(({ node, displayName, role }) =>
-        role === "guest" || teams.has(node) ? [{ peer: node, displayName }] : [],
-      ),
+      ...nodes.map(({ peer, displayName }) => ({ id: peer, name: displayName })),
+      ...guests.map(({ node, displayName }) => ({ id: node, name: displayName })),
     ];
-    const exact = members.filter(({ displayName, peer }) => displayName === named || peer.endsWith(named));
-    const found = exact.length === 1 ? exact[0] : undefined;
-    const { peer, displayName } = found ?? byPrefix(members, (member) => member.peer, named, "participant");
-    return { node: peer, displayName };
+    return oneNamed(members, named, "participant");
   });
 }
 

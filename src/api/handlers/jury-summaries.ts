@@ -3,6 +3,7 @@ import { boardOf } from "../../../sessions/index.ts";
 import { type BoardCell, type BoardRow, currentStart, endOf, ownTimeline, type Timeline } from "../../contest/index.ts";
 import { rankedOf } from "../../ledger/clusters/history.ts";
 import type { Instant, NodeId } from "../../model/index.ts";
+import { findNamed } from "../../model/find-named.ts";
 import { ApiError } from "../client/errors.ts";
 import { loggedSubmissions, nameOf, verdictOf } from "./jury.ts";
 import type { ServiceNode } from "./node-info.ts";
@@ -35,12 +36,9 @@ export interface TeamSummary extends TeamTime {
 /** `named` is a node id, a team's name, or a part of only one team's name. @throws ApiError */
 export function teamSummary(node: ServiceNode, named: string): TeamSummary {
   const ledger = node.state.live?.ledger;
-  const teams = ledger === undefined ? [] : rankedOf(ledger.maps).map(({ id }) => ({ id, name: nameOf(node, id) }));
-  const wanted = named.toLowerCase();
-  const exact = teams.filter(({ id, name }) => id === named || name.toLowerCase() === wanted);
-  const [found, other] = exact.length > 0 ? exact : teams.filter(({ name }) => name.toLowerCase().includes(wanted));
-  if (ledger === undefined || found === undefined) throw new ApiError("DIKAST_NOT_FOUND", "there is no such team");
-  if (other !== undefined) throw new ApiError("DIKAST_AMBIGUOUS", "several teams match; give more of the name");
+  if (ledger === undefined) throw new ApiError("DIKAST_NOT_FOUND", "the contest has not started");
+  const teams = rankedOf(ledger.maps).map(({ id }) => ({ id, name: nameOf(node, id) }));
+  const found = findNamed(teams, named, { noun: "team", allowsPart: true, refuse: (...why) => new ApiError(...why) });
   const { timeline, disqualified } = ledger.administration;
   return {
     team: found.id,
