@@ -69,6 +69,7 @@ const RELEASED_PROFILES: ReadonlyMap<string, string> = new Map([
   ["348b734507e0eac4d341fdb45dbf78998c540fb1a386d20c94c95f2f8dbb1f1e", "85cd43f"],
   ["b9a9d64639c92a60e9fefb708a28341ee4026a53c94eef895f8cfdf3dd361bef", "f2bfc31"],
   ["faaa7179d667542f7c76c39a97005015c683c51eb38003e0ef390e808dd5decb", "23db08c"],
+  ["8c3684744b7c0802dcafb4096da96bdddc5f7acda0aa58bc59d9f0db03d0f00e", "7d256bc"],
 ]);
 
 /** The release whose embedded sandbox has this profile. */

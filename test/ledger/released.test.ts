@@ -15,6 +15,7 @@ const RECORDED = [
   { commit: "85cd43f", boardHash: "24e28e314bc34d7edef8f287a4b11800386d33ca40b0777e16af0e85e6fdf56e" },
   { commit: "f2bfc31", boardHash: "79ee2bfa6accc774b1c307cc821ad2f0202632600ed20759c22741b191612f88" },
   { commit: "23db08c", boardHash: "991939bc608e18cb4bfc3a076272193a577573f929f3edbddc727395ab015d51" },
+  { commit: "7d256bc", boardHash: "794e944249d499be865e69eaca343fb8cbdae76933f068d4166d3fd9f78ae7e0" },
 ] as const;
 
 for (const { commit, boardHash } of RECORDED) {

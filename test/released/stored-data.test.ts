@@ -56,36 +56,56 @@ for (const release of RELEASED_COMMITS.slice(1)) {
   });
 }
 
-test("released 23db08c: a secret contest: its roster, override, grades and frozen scoreboard are unchanged", async () => {
-  using sample = releasedSample("23db08c");
-  const file = (name: string) => path.join(sample.directory, "secret", name);
-  const read = (name: string) => readFileSync(file(name), "utf8");
-  const at = (name: string) => ["--data-dir", file(name)];
-  const nodes = [start(["sage", ...at("sage"), ...OFFLINE]), start(["join", ...at("ada"), ...OFFLINE])];
-  try {
-    for (const node of nodes) await lineOf(node, "ready");
-    const stored = read("jury.json").trim().split("\n");
-    assert.equal(stored.length, 2);
-    const jury = await run("jury", "--json", ...at("sage"));
-    assert.partialDeepStrictEqual(
-      jury.lines,
-      stored.map((line) => JSON.parse(line)),
-    );
+for (const release of RELEASED_COMMITS.slice(2)) {
+  test(`released ${release}: a secret contest: its roster, override, grades and frozen scoreboard are unchanged`, async () => {
+    using sample = releasedSample(release);
+    const file = (name: string) => path.join(sample.directory, "secret", name);
+    const read = (name: string) => readFileSync(file(name), "utf8");
+    const at = (name: string) => ["--data-dir", file(name)];
+    const nodes = [start(["sage", ...at("sage"), ...OFFLINE]), start(["join", ...at("ada"), ...OFFLINE])];
+    try {
+      for (const node of nodes) await lineOf(node, "ready");
+      const stored = read("jury.json").trim().split("\n");
+      assert.equal(stored.length, 2);
+      const jury = await run("jury", "--json", ...at("sage"));
+      assert.partialDeepStrictEqual(
+        jury.lines,
+        stored.map((line) => JSON.parse(line)),
+      );
 
-    const grades = await run("grades", "--out", file("today.csv"), ...at("sage"));
-    assert.equal(grades.code, 0, grades.stderr);
-    // Later releases may add columns.
-    const rowsOf = (name: string) => parse(read(name), { bom: true, columns: true });
-    assert.partialDeepStrictEqual(rowsOf("today.csv"), rowsOf("grades.csv"));
+      const grades = await run("grades", "--out", file("today.csv"), ...at("sage"));
+      assert.equal(grades.code, 0, grades.stderr);
+      // Later releases may add columns.
+      const rowsOf = (name: string) => parse(read(name), { bom: true, columns: true });
+      assert.partialDeepStrictEqual(rowsOf("today.csv"), rowsOf("grades.csv"));
 
-    const roster = await run("roster", "list", "--json", ...at("sage"));
-    for (const { Username } of rowsOf("sage/roster.csv")) assert.ok(roster.stdout.includes(Username), roster.stderr);
+      const roster = await run("roster", "list", "--json", ...at("sage"));
+      for (const { Username } of rowsOf("sage/roster.csv")) assert.ok(roster.stdout.includes(Username), roster.stderr);
 
-    // The participant has no key for the frozen verdict, so its submission stays pending.
-    const board = await run("board", "--json", ...at("ada"));
-    assert.partialDeepStrictEqual(board.lines.at(-1), JSON.parse(read("board.json")));
-  } finally {
-    for (const node of nodes) node.process.kill();
-    await Promise.all(nodes.map(({ ended }) => ended));
-  }
-});
+      // The participant has no key for the frozen verdict, so its submission stays pending.
+      const board = await run("board", "--json", ...at("ada"));
+      assert.partialDeepStrictEqual(board.lines.at(-1), JSON.parse(read("board.json")));
+    } finally {
+      for (const node of nodes) node.process.kill();
+      await Promise.all(nodes.map(({ ended }) => ended));
+    }
+  });
+}
+
+for (const release of RELEASED_COMMITS.slice(3)) {
+  test(`released ${release}: two contests in one data directory, and their backup: the grades are unchanged`, async () => {
+    using sample = releasedSample(release);
+    const file = (name: string) => path.join(sample.directory, "term", name);
+    const rowsOf = (name: string) => parse(readFileSync(file(name), "utf8"), { bom: true, columns: true });
+    const restored = await run("restore", file("term.dikast-backup"), "--data-dir", file("restored"));
+    assert.equal(restored.code, 0, restored.stderr);
+    for (const directory of ["sage", "restored"]) {
+      for (const contest of ["week1", "week2"]) {
+        const out = `${directory}-${contest}.csv`;
+        const grades = await run("grades", "--contest", contest, "--out", file(out), "--data-dir", file(directory));
+        assert.equal(grades.code, 0, grades.stderr);
+        assert.partialDeepStrictEqual(rowsOf(out), rowsOf(`${contest}.grades.csv`));
+      }
+    }
+  });
+}

@@ -1,4 +1,4 @@
-/** The commands, options and exported names of every released version still exist. */
+/** The commands, options, operations, routes, modules and exported names of every released version still exist. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import path from "node:path";
@@ -6,7 +6,9 @@ import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import type { Command } from "commander";
 import { createProgram, loadAllCommands } from "../../bin/commands/index.ts";
-import { RELEASED_COMMITS, RELEASES } from "../support/released.ts";
+import { MOVED_MODULES } from "../../scripts/moved-modules.ts";
+import { endpoints, modulePaths } from "../../scripts/record-release.ts";
+import { RELEASED_COMMITS, RELEASES, recordedLines } from "../support/released.ts";
 
 interface Surface {
   readonly faces: Readonly<Record<string, readonly string[]>>;
@@ -62,4 +64,29 @@ test("released: renamed methods answer to their old names", async () => {
     assert.equal(typeof prototype[released], "function", released);
     assert.equal(prototype[released], prototype[current]);
   }
+});
+
+const without = (all = [], some = []) => all.filter((each) => !some.includes(each));
+
+test("released: every operation and REST route keeps its callers and fields, and requires no new field", () => {
+  const current = endpoints();
+  const broken = recordedLines("endpoints.jsonl").flatMap((line) => {
+    const { name, ...released } = JSON.parse(line);
+    const now = current[name];
+    if (now === undefined) return [`${name} is gone`];
+    return [
+      ...["allow", "request", "reply"].flatMap((part) =>
+        without(released[part], now[part]).map((lost) => `${name}: ${part} has lost ${lost}`),
+      ),
+      ...without(now.required, released.required).map((field) => `${name} now requires ${field}`),
+    ];
+  });
+  assert.deepEqual(broken, []);
+});
+
+test("released: every module is where it was, or has a row in scripts/moved-modules.ts", () => {
+  const current = new Set(modulePaths());
+  const gone = (modules) => modules.filter((module) => !current.has(module)).sort();
+  assert.deepEqual(Object.keys(MOVED_MODULES).sort(), gone(recordedLines("modules.txt")));
+  assert.deepEqual(gone(Object.values(MOVED_MODULES).flat()), []);
 });

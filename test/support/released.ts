@@ -2,7 +2,8 @@
  * What released versions stored, unpacked for a test: `test/fixtures/released/COMMIT.tar.gz`, made by that version's
  * own commands.
  */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import assert from "node:assert/strict";
+import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { gunzipSync } from "node:zlib";
@@ -11,13 +12,21 @@ import { tarEntries } from "../../sandbox/wasm/clang/tar.ts";
 export const RELEASES = path.resolve(import.meta.dirname, "..", "fixtures", "released");
 
 /** The commits of all releases, oldest first. */
-export const RELEASED_COMMITS = ["85cd43f", "f2bfc31", "23db08c"];
+export const RELEASED_COMMITS = ["85cd43f", "f2bfc31", "23db08c", "7d256bc"];
+
+/** The lines of every release's record of this kind, which `scripts/record-release.ts` wrote. */
+export function recordedLines(kind: "endpoints.jsonl" | "modules.txt"): string[] {
+  const texts = globSync(`*.${kind}`, { cwd: RELEASES }).map((name) => readFileSync(path.join(RELEASES, name), "utf8"));
+  assert.notEqual(texts.length, 0);
+  return [...new Set(texts.flatMap((text) => text.trim().split(/\r?\n/)))];
+}
 
 export interface ReleasedSample extends Disposable {
   /**
    * `sage`, `ada`, `bob`, `cleo` (data directories), `contest`, `contest.packed`, `contest.dikast-archive`,
    * `contest.invite`, `board.json`, `standings.json`. From f2bfc31 on also `token.json` and `scenario.yaml`, and from
-   * 23db08c on `secret/`, a contest at `solvers` with a roster, an override and a freeze.
+   * 23db08c on `secret/`, a contest at `solvers` with a roster, an override and a freeze. From 7d256bc on also
+   * `term/`, two contests in one data directory with their grades and a backup.
    */
   readonly directory: string;
 }

@@ -1,0 +1,68 @@
+/**
+ * `node scripts/record-release.ts COMMIT`, run in a checkout of that release, records its operations, REST routes and
+ * module paths in `test/fixtures/released/`. The tests in `test/released/` hold every later version to them.
+ */
+import { globSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import { type JsonSchema, toJsonSchema } from "@valibot/to-json-schema";
+import type * as v from "valibot";
+import { GUEST_OPERATIONS } from "../src/api/operations/guest-table.ts";
+import { OPERATIONS } from "../src/api/operations/table.ts";
+import { ROUTES } from "../src/servers/integrations/rest/index.ts";
+
+const ROOT = path.resolve(import.meta.dirname, "..");
+
+interface Endpoint {
+  /** The roles or the scope that may call it. */
+  readonly allow: readonly string[];
+  readonly request: readonly string[];
+  readonly required: readonly string[];
+  readonly reply?: readonly string[];
+}
+
+/** Every field with its type or its values, such as `files.name:string` and `format=csv`. */
+function fieldsOf(schema: JsonSchema | boolean, name = ""): string[] {
+  if (typeof schema === "boolean") return [];
+  const alternatives = [schema.anyOf, schema.oneOf, schema.allOf, schema.items].flatMap((each) => each ?? []);
+  const nested = [
+    ...alternatives.flatMap((each) => fieldsOf(each, name)),
+    ...Object.entries(schema.properties ?? {}).flatMap(([key, each]) => fieldsOf(each, name ? `${name}.${key}` : key)),
+  ];
+  if (nested.length > 0 || name === "") return [...new Set(nested)];
+  const values = schema.const === undefined ? schema.enum : [schema.const];
+  return values?.map((value) => `${name}=${value as string}`) ?? [`${name}:${String(schema.type ?? "any")}`];
+}
+
+function endpointOf(allow: readonly string[], request: v.GenericSchema, reply?: v.GenericSchema): Endpoint {
+  const input = toJsonSchema(request, { errorMode: "ignore" });
+  const output = reply && { reply: fieldsOf(toJsonSchema(reply, { errorMode: "ignore" })) };
+  return { allow, request: fieldsOf(input), required: input.required ?? [], ...output };
+}
+
+/** The operations by name, and the REST routes by method and path. */
+export function endpoints(): Readonly<Record<string, Endpoint>> {
+  const operations = [...Object.entries(OPERATIONS), ...Object.entries(GUEST_OPERATIONS)];
+  return Object.fromEntries([
+    ...operations.map(([name, { allow, request }]) => [name, endpointOf(allow, request)] as const),
+    ...ROUTES.map(
+      (each) => [`${each.method} ${each.path}`, endpointOf([each.scope], each.request, each.reply)] as const,
+    ),
+  ]);
+}
+
+/** The modules that the package gets from the sources, without their extension. */
+export function modulePaths(): readonly string[] {
+  const exclude = ["bin/launch/checkout/**", "**/*.d.ts"];
+  return globSync("{bin,src,sage,sessions,sandbox,sim}/**/*.ts", { cwd: ROOT, exclude })
+    .map((file) => file.replaceAll(path.sep, "/").replace(/\.ts$/, ""))
+    .sort();
+}
+
+if (import.meta.main) {
+  const commit = process.argv[2];
+  if (commit === undefined) throw new Error("usage: node scripts/record-release.ts COMMIT");
+  const prefix = path.join(ROOT, "test", "fixtures", "released", commit);
+  const lines = Object.entries(endpoints()).map(([name, endpoint]) => JSON.stringify({ name, ...endpoint }));
+  writeFileSync(`${prefix}.endpoints.jsonl`, `${lines.join("\n")}\n`);
+  writeFileSync(`${prefix}.modules.txt`, `${modulePaths().join("\n")}\n`);
+}
