@@ -8,6 +8,7 @@ import { EXCLUDED } from "../.ci/exceptions.ts";
 import { aliasProblems } from "./tidy/aliases.ts";
 import { dependencyProblems, type PackageManifest } from "./tidy/dependencies.ts";
 import { textProblems } from "./tidy/text-rules.ts";
+import { fileErrorProblems } from "./tidy/file-errors.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "..");
 const CHECKED = ["*.md", "{bench,bin,docs,sage,sandbox,scripts,sessions,sim,src,test,web}/**/*.{ts,tsx,mjs,css,md}"];
@@ -32,6 +33,7 @@ const problems = (
     ? inText.filter((problem) => !problem.endsWith(" columns"))
     : [
         ...inText,
+        ...[...sources].flatMap(([file, text]) => fileErrorProblems(file, text)),
         ...aliasProblems(sources),
         ...Object.keys(EXCLUDED).flatMap((file) =>
           texts.has(file) ? [] : [`.ci/exceptions.ts: it excludes ${file}, which does not exist`],

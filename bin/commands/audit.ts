@@ -1,8 +1,8 @@
 /** `dikast audit`: verifies a contest's archive offline. */
 import { createReadStream } from "node:fs";
-import { stat } from "node:fs/promises";
 import process from "node:process";
 import { type Command, InvalidArgumentError } from "commander";
+import { statOf } from "../../src/files/index.ts";
 import type { JudgeProfile, Sandbox } from "../../sandbox/index.ts";
 import { withPacks } from "../../sandbox/packs/using/index.ts";
 import {
@@ -79,7 +79,7 @@ Examples:
 }
 
 async function audit(file: string, options: AuditCommandOptions): Promise<void> {
-  const found = await stat(file).catch(() => undefined);
+  const found = await statOf(file);
   if (found?.isFile() !== true)
     throw new CommandError("DIKAST_NO_FILE", `${file} does not exist or is not a file`, EXIT_USAGE);
   const keys = await keysIn(options.keys);

@@ -5,6 +5,7 @@ import path from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout as delay } from "node:timers/promises";
 import { type Command, InvalidArgumentError, Option } from "commander";
+import { statOf } from "../../src/files/index.ts";
 import { LOG_FILE } from "../../src/node/config/index.ts";
 import { isAtLeast, type Level, LEVEL_NAMES, type LogLine, logLineText, readLogLine } from "../support/log-lines.ts";
 import { dataDirectory, type SharedOptions, withSharedOptions } from "../support/options.ts";
@@ -76,7 +77,7 @@ async function follow(file: string, from: number, level: Level, say: (entry: Log
   let position = from;
   let rest = "";
   for (;;) {
-    const size = (await stat(file).catch(() => undefined))?.size ?? 0;
+    const size = (await statOf(file))?.size ?? 0;
     if (size < position) [position, rest] = [0, ""];
     if (size > position) {
       const handle = await open(file);

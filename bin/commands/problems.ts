@@ -1,7 +1,8 @@
 /** `dikast problems` and `dikast statement`: list and show the problems. */
-import { mkdir, stat, writeFile } from "node:fs/promises";
+import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
 import type { Command } from "commander";
+import { exists } from "../../src/files/index.ts";
 import { folderOf, writeSamples, writeStatement } from "../support/sample-files.ts";
 import type { ProblemText, ProblemView } from "../../src/node/runtime/index.ts";
 import type { Sample } from "../../src/api/operations/index.ts";
@@ -155,8 +156,7 @@ Examples:
 }
 
 async function writeOut({ label, files }: SerializedStatement, out: string, json: boolean): Promise<void> {
-  if ((await stat(out).catch(() => undefined)) !== undefined)
-    throw new CommandError("DIKAST_FILE_EXISTS", `"${out}" already exists; choose a new folder`);
+  if (await exists(out)) throw new CommandError("DIKAST_FILE_EXISTS", `"${out}" already exists; choose a new folder`);
   for (const file of files) {
     // The paths were checked when the package was unpacked. They are filtered again because this is the user's own
     // folder.

@@ -1,5 +1,5 @@
 /** `dikast roster …`: teams with logins, their members, categories and organizations. */
-import { readFile, stat } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { ApiClient } from "../../src/api/client/index.ts";
@@ -12,7 +12,7 @@ import {
   ROSTER_FILE_BYTES_MAX,
   type RosterColumn,
 } from "../../src/contest/roster/index.ts";
-import { writeAtomic } from "../../src/files/index.ts";
+import { statOf, writeAtomic } from "../../src/files/index.ts";
 import { withApi } from "../support/api.ts";
 import { oneNamed } from "../support/nodes.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
@@ -211,7 +211,7 @@ async function filesOf(
 ): Promise<readonly { readonly name: string; readonly bytes: string }[]> {
   let bytes = 0;
   for (const name of names) {
-    const found = await stat(name).catch(() => undefined);
+    const found = await statOf(name);
     if (found?.isFile() !== true) throw new CommandError("DIKAST_NOT_FOUND", `${name} is not a file`, EXIT_USAGE);
     bytes += found.size;
   }

@@ -1,9 +1,9 @@
 /** `dikast site`: publishes finished contests and problem packages as a static website. */
 import { rmSync } from "node:fs";
-import { stat } from "node:fs/promises";
 import path from "node:path";
 import process from "node:process";
 import { type Command, Option } from "commander";
+import { statOf } from "../../src/files/index.ts";
 import { installedPacks } from "../../sandbox/packs/using/index.ts";
 import { auditDirectory } from "../../src/archive/index.ts";
 import { siteClient } from "../../src/host/page.ts";
@@ -132,7 +132,7 @@ async function read(inputs: readonly string[], work: string, options: SiteOption
   const packages: Contest[] = [];
   for (const [index, input] of inputs.entries()) {
     const directory = path.join(work, String(index));
-    const found = await stat(input).catch(() => undefined);
+    const found = await statOf(input);
     if (found === undefined) throw new CommandError("DIKAST_NO_FILE", `${input} does not exist`, EXIT_USAGE);
     if (found.isFile() && !(await isZipFile(input))) {
       publications.push(await publishArchive(input, directory, choices));

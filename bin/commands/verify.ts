@@ -1,8 +1,9 @@
 /** `dikast verify PACKAGE…`: checks that every example submission gets the verdict that its folder or tag names. */
 import type { Command } from "commander";
+import { isFile, statOf } from "../../src/files/index.ts";
 import { formatBytes, formatMs, formatPoints } from "../../src/model/format.ts";
 import { formatWarning, type ProblemPackage, readContest, readPackage } from "../../src/packages/index.ts";
-import { mkdtemp, rm, stat } from "node:fs/promises";
+import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { isZipFile, unpackPackageZip } from "../../src/packages/archive/index.ts";
@@ -131,7 +132,7 @@ async function packagesIn(
   tally: Tally,
 ): Promise<readonly ProblemPackage[]> {
   try {
-    const info = await stat(folder).catch(() => undefined);
+    const info = await statOf(folder);
     if (info?.isFile() === true && (await isZipFile(folder)))
       return [await readPackage(await generateAll(await unpacked(folder), options, signal))];
     if (info?.isFile() === true)
@@ -142,7 +143,7 @@ async function packagesIn(
     if (info?.isDirectory() !== true)
       throw new CommandError("DIKAST_NO_FOLDER", `the folder "${folder}" does not exist`);
     await generateAll(folder, options, signal);
-    const isPackage = (await stat(join(folder, "problem.yaml")).catch(() => undefined))?.isFile() === true;
+    const isPackage = await isFile(join(folder, "problem.yaml"));
     if (isPackage) return [await readPackage(folder)];
     return (await readContest(folder)).problems.map((problem) => problem.package);
   } catch (error) {

@@ -1,8 +1,8 @@
 /** What the hook does after a commit. */
 import { createHash } from "node:crypto";
-import { open, readFile, rm, stat } from "node:fs/promises";
+import { open, readFile, rm } from "node:fs/promises";
 import path from "node:path";
-import { writeAtomic } from "../../src/files/index.ts";
+import { statOf, writeAtomic } from "../../src/files/index.ts";
 import type { GitRepository } from "./git.ts";
 import { type HookProblem, type Solution, solutionOf } from "./mapping.ts";
 import { SOURCE_BYTES_MAX } from "../../src/model/messages/evaluation.ts";
@@ -60,7 +60,7 @@ async function locked(file: string): Promise<() => Promise<void>> {
       return async () => await rm(file, { force: true });
     }
     if (handle.code !== "EEXIST") throw handle;
-    const info = await stat(file).catch(() => undefined);
+    const info = await statOf(file);
     // A killed run left it behind.
     if (info !== undefined && Date.now() - info.mtimeMs > LOCK_STALE_MS) await rm(file, { force: true });
     else if (Date.now() > endMs) throw new Error("another commit is being submitted");
@@ -143,7 +143,7 @@ async function loadState(file: string): Promise<State> {
     const { submitted, waiting } = JSON.parse(await readFile(file, "utf8")) as Partial<State>;
     return { submitted: hashes(submitted), waiting: hashes(waiting) };
   } catch {
-    // Missing or damaged: the worst that can happen is a second submission of the same source.
+    // tidy-allow: the worst that can happen is a second submission of the same source.
     return { submitted: [], waiting: [] };
   }
 }

@@ -1,5 +1,6 @@
 /** Reads invites from the command line or a file. */
-import { readFile, stat } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
+import { statOf } from "../../src/files/index.ts";
 import { type Invite, parseInvite } from "../../src/node/config/index.ts";
 import { decodeText } from "../../src/model/text.ts";
 import { CommandError, EXIT_USAGE } from "./output.ts";
@@ -10,7 +11,7 @@ const INVITE_FILE_BYTES_MAX = 16 * 1024;
 /** The invite itself, or the content of a file of that name. */
 export async function inviteText(text: string | undefined): Promise<string | undefined> {
   if (text === undefined || /dikast:\/\//i.test(text)) return text;
-  const found = await stat(text).catch(() => undefined);
+  const found = await statOf(text);
   if (found?.isFile() !== true)
     throw new CommandError(
       "DIKAST_BAD_INVITE",

@@ -1,13 +1,14 @@
 /** A package or contest on the command line can be a folder or a zip archive. */
-import { mkdtemp, rm, stat } from "node:fs/promises";
+import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { isFile } from "../../src/files/index.ts";
 import { isZipFile, unpackPackageZip } from "../../src/packages/archive/index.ts";
 import { CommandError } from "./output.ts";
 
 /** Calls `use` with the folder, unpacking an archive to a temporary one. @throws CommandError for any other file. */
 export async function withPackageFolder<T>(path: string, use: (folder: string) => Promise<T>): Promise<T> {
-  if ((await stat(path).catch(() => undefined))?.isFile() !== true) return await use(path);
+  if (!(await isFile(path))) return await use(path);
   if (!(await isZipFile(path)))
     throw new CommandError(
       "DIKAST_NO_FOLDER",

@@ -1,34 +1,24 @@
 /** A folder from `problems --download` remembers its contest and problem, so that commands in it need no options. */
-import { readFileSync } from "node:fs";
-import { mkdir, writeFile } from "node:fs/promises";
+import { mkdir } from "node:fs/promises";
 import path from "node:path";
+import * as v from "valibot";
+import { stateFile } from "../../src/files/index.ts";
 import { contestsIn } from "../../src/node/config/index.ts";
 import { contestNamed } from "./contests.ts";
 import { rootDirectory, type SharedOptions } from "./options.ts";
 import { CommandError, EXIT_USAGE } from "./output.ts";
 
-const FILE = ".dikast-problem.json";
-
-interface Marker {
-  readonly dataDir: string;
-  readonly contest: string;
-  readonly problem: string;
-}
+const saved = v.object({ dataDir: v.string(), contest: v.string(), problem: v.string() });
+type Marker = v.InferOutput<typeof saved>;
+const FILE = stateFile(".dikast-problem.json", saved, { hasSpare: false });
 
 export async function markProblemFolder(folder: string, marker: Marker): Promise<void> {
   await mkdir(folder, { recursive: true });
-  await writeFile(path.join(folder, FILE), `${JSON.stringify(marker)}\n`);
+  await FILE.write(folder, marker);
 }
 
 function markerIn(folder: string): Marker | undefined {
-  try {
-    const marker = JSON.parse(readFileSync(path.join(folder, FILE), "utf8")) as Marker;
-    return [marker.dataDir, marker.contest, marker.problem].every((each) => typeof each === "string")
-      ? marker
-      : undefined;
-  } catch {
-    return undefined;
-  }
+  return FILE.read(folder);
 }
 
 /** Fills in what the folder of `file` knows. Given options win. @throws CommandError if they name another contest */

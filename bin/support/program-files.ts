@@ -1,6 +1,7 @@
 /** Reads the programs and input files named on the command line. */
-import { readFile, stat } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import path from "node:path";
+import { statOf } from "../../src/files/index.ts";
 import { type GivenFile, type Language, readProgram } from "../../src/model/index.ts";
 import { substitutionNote } from "../../src/model/language-table.ts";
 import { expandPatterns } from "../../src/platform/index.ts";
@@ -30,7 +31,7 @@ export async function readProgramFiles(
 
 /** @throws CommandError if the path is not a file, is too large, or is unreadable. */
 export async function readInput(file: string, bytesMax: number): Promise<Uint8Array> {
-  const info = await stat(file).catch(() => undefined);
+  const info = await statOf(file);
   if (info?.isDirectory() === true) throw new CommandError("DIKAST_NO_FILE", `"${file}" is a folder, not a file`);
   if (info?.isFile() !== true) throw new CommandError("DIKAST_NO_FILE", `the file "${file}" does not exist`);
   if (info.size > bytesMax) {

@@ -1,11 +1,11 @@
 /** Downloads a pinned package into the cache. An interrupted download continues, and its hash is checked. */
 import { createHash, randomUUID } from "node:crypto";
 import { createReadStream } from "node:fs";
-import { mkdir, open, readdir, rm, stat } from "node:fs/promises";
+import { mkdir, open, readdir, rm } from "node:fs/promises";
 import type { IncomingMessage } from "node:http";
 import path from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { replaceFile } from "../../src/files/index.ts";
+import { replaceFile, statOf } from "../../src/files/index.ts";
 import { ProxyError, reasonOf, request } from "../../src/http-client/index.ts";
 import { isAlive } from "../../src/platform/index.ts";
 import { SandboxError } from "../sandbox.ts";
@@ -156,7 +156,7 @@ async function save(
 }
 
 async function sizeOf(file: string): Promise<number> {
-  return (await stat(file).catch(() => undefined))?.size ?? 0;
+  return (await statOf(file))?.size ?? 0;
 }
 
 async function hashOfFile(file: string): Promise<string> {

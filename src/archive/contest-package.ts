@@ -16,7 +16,7 @@ import {
   submissionIdOf,
   viewOf,
 } from "../clics/index.ts";
-import { move } from "../files/index.ts";
+import { ifMissing, move } from "../files/index.ts";
 import { mayOrder } from "../ledger/administration/authority.ts";
 import type { Hash } from "../model/index.ts";
 import { zipFiles } from "../packages/archive/index.ts";
@@ -43,7 +43,7 @@ export async function exportContestPackage(
   directory: string,
   { version, programVersion, costPerVirtualMs }: PackageOptions,
 ): Promise<ExportedPackage> {
-  const there = await readdir(directory).catch(() => []);
+  const there = await readdir(directory).catch(ifMissing([]));
   if (there.length > 0)
     throw new ArchiveError("DIKAST_ARCHIVE_REFUSED", `${directory} is not empty; choose a new folder`, 0);
   const { store, reader, at = Date.now(), appearance } = source;

@@ -1,7 +1,7 @@
 /** Grades and combined standings as spreadsheets, from a running contest or from archives. */
 import { createReadStream } from "node:fs";
-import { stat } from "node:fs/promises";
 import path from "node:path";
+import { isFile } from "../files/index.ts";
 import { combinedSheet, type ContestResults, gradeSheet, type ListedTeam } from "../contest/grades/index.ts";
 import { type Caveat, caveatsOf } from "../ledger/administration/caveats.ts";
 import { counted } from "../model/words.ts";
@@ -105,7 +105,7 @@ function resultsOf({ manifest, log, ledger }: AuditedArchive): ContestResults {
  * are encrypted in it, and only the organizer's data directory has the keys.
  */
 async function audit(file: string, home: string): Promise<AuditedArchive> {
-  if ((await stat(file).catch(() => undefined))?.isFile() !== true) throw new ResultsError(`"${file}" is not a file`);
+  if (!(await isFile(file))) throw new ResultsError(`"${file}" is not a file`);
   const audited = await auditWith(file, undefined);
   if (audited.ledger.secrecy.sealed.size === 0) return audited;
   const hosted = hostedDirectory(audited.contest, home);

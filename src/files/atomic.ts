@@ -1,9 +1,10 @@
 /** Atomic writes: the data goes to a temporary file, which is synced and then renamed. */
 import { randomUUID } from "node:crypto";
-import { type FileHandle, open, rename, rm, stat } from "node:fs/promises";
+import { type FileHandle, open, rename, rm } from "node:fs/promises";
 import path from "node:path";
 import process from "node:process";
 import { setTimeout as delay } from "node:timers/promises";
+import { statOf } from "./missing.ts";
 
 export interface WriteOptions {
   readonly mode?: number;
@@ -34,7 +35,7 @@ async function claim(file: string, mode = 0o666): Promise<void> {
   try {
     await (await open(file, "wx", mode)).close();
   } catch (error) {
-    const left = await stat(file).catch(() => undefined);
+    const left = await statOf(file);
     if ((error as NodeJS.ErrnoException).code !== "EEXIST" || left?.size !== 0) throw error;
   }
 }

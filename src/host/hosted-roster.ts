@@ -1,15 +1,13 @@
 /** Reads the roster that a sage keeps in its data directory, whether or not the sage is running. */
 import { readFile } from "node:fs/promises";
 import path from "node:path";
+import { ifMissing } from "../files/index.ts";
 import { ROSTER_FILE } from "../contest/roster/index.ts";
 import { contestsIn } from "../node/config/index.ts";
 
 /** The text of roster.csv, or undefined if the contest has no roster. */
 export async function rosterIn(directory: string): Promise<string | undefined> {
-  return await readFile(path.join(directory, ROSTER_FILE), "utf8").catch((error: unknown) => {
-    if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
-    return undefined;
-  });
+  return await readFile(path.join(directory, ROSTER_FILE), "utf8").catch(ifMissing(undefined));
 }
 
 /** The roster of the latest contest that this data directory hosted from the folder. */

@@ -1,12 +1,11 @@
 /** The settings that a contest last ran with, so that the page can resume it as it was. */
-import { readFile } from "node:fs/promises";
-import path from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { writeAtomic } from "../files/index.ts";
+import * as v from "valibot";
+import { stateFile } from "../files/index.ts";
 import { dashed, GUESTS_PORT, SETTINGS, type Settings } from "../node/config/index.ts";
 import { commandLine } from "../platform/index.ts";
 
-const FILE = "resume.json";
+const FILE = stateFile("resume.json", v.record(v.string(), v.unknown()));
 /** The other settings belong to the process or the machine. */
 const OF_CONTEST = [
   "listen",
@@ -41,15 +40,11 @@ export function portable({ listen, relayLimit, ...rest }: Settings): Partial<Set
 }
 
 export async function saveSettings(settings: Settings): Promise<void> {
-  await writeAtomic(path.join(settings.dataDirectory, FILE), JSON.stringify(chosenSettings(portable(settings))));
+  await FILE.write(settings.dataDirectory, chosenSettings(portable(settings)));
 }
 
 export async function savedSettings(directory: string): Promise<Partial<Settings>> {
-  try {
-    return chosenSettings(JSON.parse(await readFile(path.join(directory, FILE), "utf8")) as Partial<Settings>);
-  } catch {
-    return {};
-  }
+  return chosenSettings(FILE.read(directory) ?? {});
 }
 
 /** Without these, someone who could reach the contest no longer can. A sage keeps its own addresses anyway. */

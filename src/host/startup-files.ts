@@ -3,6 +3,7 @@
  */
 import { mkdir, readdir, rm, rmdir } from "node:fs/promises";
 import path from "node:path";
+import { ifMissing } from "../files/index.ts";
 
 /** The node's files. Anything else in a data directory belongs to the user. */
 const OURS =
@@ -30,7 +31,7 @@ export class StartupFiles {
    * Removes what the node has created since. The caller must hold the lock, because another node may have started here.
    */
   async remove(): Promise<void> {
-    const now = await readdir(this.#directory).catch((): string[] => []);
+    const now = await readdir(this.#directory).catch(ifMissing<string[]>([]));
     // Other contests of this directory have the same key.
     const isShared = now.includes("contests");
     for (const name of now) {

@@ -1,25 +1,20 @@
 /** Keeps a contest's schedule and its owner's submissions in small files, from which the home page is built. */
-import { readFile } from "node:fs/promises";
-import path from "node:path";
+import * as v from "valibot";
 import type { NodeService } from "../api/service/index.ts";
 import { type PastSubmission, pastSubmissionOf } from "../contest/index.ts";
-import { writeAtomic } from "../files/index.ts";
+import { stateFile, type StateFile } from "../files/index.ts";
 import { type Schedule, SCHEDULE_FILE } from "../node/config/index.ts";
 import type { RunningNode } from "../node/runtime/index.ts";
 
-const HISTORY_FILE = "history.json";
+const pastSubmission = v.custom<PastSubmission>((value) => v.is(v.object({ problem: v.string() }), value));
+const HISTORY_FILE = stateFile("history.json", v.array(pastSubmission), { hasSpare: false });
 const SUBMISSIONS_MAX = 10_000;
 /** Changes come in bursts. Both files are derived from the store, so a crash in between loses nothing. */
 const GATHER_MS = 1_000;
 
 /** Newest first. Empty if the contest has not been opened since 0.3.0. */
 export async function historyIn(directory: string): Promise<readonly PastSubmission[]> {
-  try {
-    const parsed = JSON.parse(await readFile(path.join(directory, HISTORY_FILE), "utf8")) as unknown;
-    return Array.isArray(parsed) ? (parsed as PastSubmission[]) : [];
-  } catch {
-    return [];
-  }
+  return HISTORY_FILE.read(directory) ?? [];
 }
 
 export class SummaryKeeper {
@@ -71,10 +66,10 @@ export class SummaryKeeper {
     if (history !== undefined) await this.#write(HISTORY_FILE, history);
   }
 
-  async #write(name: string, value: unknown): Promise<void> {
+  async #write<T>({ name, write }: StateFile<T, unknown>, value: Parameters<typeof write>[1]): Promise<void> {
     const text = JSON.stringify(value);
     if (this.#written.get(name) === text) return;
-    await writeAtomic(path.join(this.#node.settings.dataDirectory, name), text, { mode: 0o600 });
+    await write(this.#node.settings.dataDirectory, value);
     this.#written.set(name, text);
   }
 }

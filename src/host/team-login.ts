@@ -2,30 +2,30 @@
  * Signs a node's owner in as a team of the roster, and lets the node take the team's seat. The keys stay in the data
  * directory, for the next start.
  */
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
-import path from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import * as v from "valibot";
 import { hostsOf } from "../../sessions/index.ts";
 import { ApiError } from "../api/client/index.ts";
 import { askMachine, type ServiceNode, type TeamClient, type TeamLogin } from "../api/service/index.ts";
 import type { Guest } from "../guest-client/index.ts";
-import { replaceFileSync } from "../files/index.ts";
+import { stateFile } from "../files/index.ts";
 import type { NodeId } from "../model/index.ts";
 import { proveTeamNode, type TeamProof } from "../model/messages/team-seats.ts";
 import type { OwnHost } from "./own-host.ts";
 import { version } from "./version.ts";
 
-const FILE = "login.json";
 /** Hosts announce themselves every 15 seconds. */
 const FIND_HOST_MS = 20_000;
 
-interface Saved {
+const savedLogin = v.object({
   /** The host at which the team signed in. The client finds the others from there. Null if it was this node. */
-  readonly address: string | null;
-  name: string;
+  address: v.nullable(v.string()),
+  name: v.string(),
   /** What a browser would keep in its storage. */
-  readonly storage: Record<string, string>;
-}
+  storage: v.record(v.string(), v.string()),
+});
+type Saved = v.InferOutput<typeof savedLogin>;
+const FILE = stateFile("login.json", savedLogin, { grantsAccess: true });
 
 export async function openTeamLogin(node: ServiceNode, dataDirectory: string): Promise<TeamLogin> {
   const login = new StoredLogin(node, dataDirectory);
@@ -36,23 +36,13 @@ export async function openTeamLogin(node: ServiceNode, dataDirectory: string): P
 /** The id of the team that has signed in on this contest's node, if any. */
 export async function teamIn(dataDirectory: string, contest: string): Promise<NodeId | undefined> {
   const { keyIn, nameIn } = await import("../guest-client/index.ts");
-  return keyIn(savedIn(path.join(dataDirectory, FILE))?.storage[nameIn(contest, "key")] ?? "")?.signer.id;
-}
-
-/** Undefined if the file is missing or damaged. Signing in again replaces it. */
-function savedIn(file: string): Saved | undefined {
-  try {
-    return JSON.parse(readFileSync(file, "utf8")) as Saved;
-  } catch {
-    return undefined;
-  }
+  return keyIn(FILE.read(dataDirectory)?.storage[nameIn(contest, "key")] ?? "")?.signer.id;
 }
 
 class StoredLogin implements TeamLogin {
   team: TeamClient | null = null;
   readonly #node: ServiceNode;
   readonly #dataDirectory: string;
-  readonly #file: string;
   readonly #listeners = new Set<() => void>();
   #saved: Saved | undefined;
   #ownHost: Promise<OwnHost> | undefined;
@@ -61,7 +51,6 @@ class StoredLogin implements TeamLogin {
   constructor(node: ServiceNode, dataDirectory: string) {
     this.#node = node;
     this.#dataDirectory = dataDirectory;
-    this.#file = path.join(dataDirectory, FILE);
   }
 
   async close(): Promise<void> {
@@ -78,7 +67,7 @@ class StoredLogin implements TeamLogin {
   }
 
   async restore(): Promise<void> {
-    const saved = savedIn(this.#file);
+    const saved = FILE.read(this.#dataDirectory);
     if (saved !== undefined) await this.#use(saved, await this.#open(saved));
   }
 
@@ -92,7 +81,7 @@ class StoredLogin implements TeamLogin {
   }
 
   signOut(): void {
-    rmSync(this.#file, { force: true });
+    FILE.remove(this.#dataDirectory);
     [this.#saved, this.team] = [undefined, null];
     this.#setTeam(null).catch(() => undefined);
     for (const listener of this.#listeners) listener();
@@ -164,8 +153,6 @@ class StoredLogin implements TeamLogin {
 
   /** The client expects a signed submission to be stored when the call returns. */
   #save(saved: Saved): void {
-    if (saved !== this.#saved) return;
-    writeFileSync(`${this.#file}.new`, JSON.stringify(saved), { mode: 0o600, flush: true });
-    replaceFileSync(`${this.#file}.new`, this.#file);
+    if (saved === this.#saved) FILE.writeSync(this.#dataDirectory, saved);
   }
 }

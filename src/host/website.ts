@@ -9,7 +9,7 @@ import { operationOn, type TypesOf } from "../api/operations/operation.ts";
 import type { ReplyOf } from "../api/operations/types.ts";
 import { auditDirectory } from "../archive/index.ts";
 import { fileNameOf } from "../contest/export/index.ts";
-import { replaceFile } from "../files/index.ts";
+import { isFolder, replaceFile } from "../files/index.ts";
 import { zipFiles, type ZipInput } from "../packages/archive/index.ts";
 import { type Contest, readContest } from "../packages/index.ts";
 import type { PageBackend } from "../servers/page/index.ts";
@@ -85,8 +85,7 @@ async function withPlan<T>(
 }
 
 async function contestIn(source: string | null): Promise<Contest> {
-  if (source !== null && (await stat(source).catch(() => undefined))?.isDirectory() === true)
-    return await readContest(source);
+  if (source !== null && (await isFolder(source))) return await readContest(source);
   throw new SiteError(
     "DIKAST_NO_CONTEST",
     "editorials and reference solutions need the contest's folder, which is not on this machine",

@@ -1,6 +1,7 @@
 /** Finds a contest's settings files under the names that people and their systems give them. */
-import { readdir, readFile, stat } from "node:fs/promises";
+import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { statOf } from "../files/index.ts";
 import { decodeText, plainText } from "../model/text.ts";
 import { YAML_BYTES_MAX } from "./bounds.ts";
 import { ContestError, type Warning } from "./errors.ts";
@@ -36,7 +37,7 @@ export async function readContestFile(
 }
 
 async function readText(root: string, file: string): Promise<string> {
-  const info = await stat(join(root, file)).catch(() => undefined);
+  const info = await statOf(join(root, file));
   if (info?.isFile() !== true || info.size > YAML_BYTES_MAX)
     throw new ContestError("DIKAST_CONTEST_BAD_VALUE", `must be a file of at most ${YAML_BYTES_MAX} bytes`, { file });
   const decoded = decodeText(new Uint8Array(await readFile(join(root, file))));

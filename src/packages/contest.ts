@@ -1,6 +1,7 @@
 /** Reads a contest folder: see `readContest`. */
 import { readdir, realpath, stat } from "node:fs/promises";
 import { basename, join, relative, sep } from "node:path";
+import { ifMissing, isFile } from "../files/index.ts";
 import { contestWithReleasedFields } from "../compat/contest-fields.ts";
 import { withDefaults } from "../contest/settings/index.ts";
 import { HIDDEN_FREEZE_MS } from "../model/hidden-scoreboard.ts";
@@ -154,7 +155,9 @@ async function allPackages(root: string, warnings: Warning[]): Promise<ContestPr
   if (await isPackage(root)) return [labelled(await readPackage(root), "A", undefined)];
   for (const parent of ["", "problems"]) {
     const folder = join(root, parent);
-    const names = (await readdir(folder).catch(() => [])).filter((name) => !name.startsWith(".")).sort(compareNames);
+    const names = (await readdir(folder).catch(ifMissing([])))
+      .filter((name) => !name.startsWith("."))
+      .sort(compareNames);
     const packages: string[] = [];
     for (const name of names) if (await isPackage(join(folder, name))) packages.push(name);
     if (packages.length === 0) continue;
@@ -176,8 +179,8 @@ async function allPackages(root: string, warnings: Warning[]): Promise<ContestPr
  * Also true if its `problem.yaml` is misnamed, so that reading it reports the mistake instead of skipping it silently.
  */
 async function isPackage(folder: string): Promise<boolean> {
-  if ((await stat(join(folder, "problem.yaml")).catch(() => undefined))?.isFile() === true) return true;
-  return misnamedSettings(await readdir(folder).catch(() => [])) !== undefined;
+  if (await isFile(join(folder, "problem.yaml"))) return true;
+  return misnamedSettings(await readdir(folder).catch(ifMissing([]))) !== undefined;
 }
 
 async function namedPackages(root: string, entries: readonly ProblemEntry[]): Promise<ContestProblem[]> {
@@ -213,7 +216,7 @@ async function findPackage(root: string, entry: ProblemEntry): Promise<string> {
   const ids = [entry.id, ...entry.otherIds];
   // Ignores letter case, as the file systems of Windows and macOS do.
   for (const parent of [root, join(root, "problems")]) {
-    const names = await readdir(parent).catch(() => []);
+    const names = await readdir(parent).catch(ifMissing([]));
     ids.push(...names.filter((name) => name !== entry.id && name.toLowerCase() === entry.id.toLowerCase()));
   }
   for (const folder of ids.flatMap((id) => [join(root, id), join(root, "problems", id)])) {

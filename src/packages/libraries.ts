@@ -1,6 +1,7 @@
 /** The folder of headers and modules that a contest offers to every submission. */
 import { realpath } from "node:fs/promises";
 import { join, sep } from "node:path";
+import { ifMissing } from "../files/index.ts";
 import { LIBRARY_BYTES_MAX, LIBRARY_FILES_MAX, type LibraryFile } from "../model/problem.ts";
 import { PackageError } from "./errors.ts";
 import { scanPackage } from "./tree.ts";
@@ -15,7 +16,9 @@ const NOT_LIBRARY = /^(?:tests?|docs?|document_\w+|examples?|tools)\/|(?:^|\/)__
 /** `setting` is the value of `libraries` in contest.yaml; errors point to it. */
 export async function readLibraries(root: string, setting: YamlValue): Promise<readonly LibraryFile[]> {
   const name = setting.string().replaceAll("\\", "/");
-  const folder = await realpath(join(root, name)).catch(() => setting.fail(`the folder "${name}" does not exist`));
+  const folder =
+    (await realpath(join(root, name)).catch(ifMissing(undefined))) ??
+    setting.fail(`the folder "${name}" does not exist`);
   if (!folder.startsWith(root + sep)) setting.expected("a folder inside the contest's folder");
   return await readLibraryFolder({ folder, name, root }, (reason) => setting.fail(reason));
 }

@@ -4,6 +4,7 @@
  */
 import { lstat, open, readdir, realpath, stat } from "node:fs/promises";
 import { basename, dirname, join, posix, relative, sep } from "node:path";
+import { ifMissing, ifUnreadable } from "../files/index.ts";
 import { PACKAGE_DOT_FILES } from "../model/clutter.ts";
 import { decodeText, plainText } from "../model/text.ts";
 import { PACKAGE_BYTES_MAX, PACKAGE_DEPTH_MAX, PACKAGE_FILE_BYTES_MAX, PACKAGE_FILES_MAX } from "./bounds.ts";
@@ -210,7 +211,9 @@ async function inside(
   const path = join(root, child);
   let info = await lstat(path);
   if (info.isSymbolicLink()) {
-    const target = await realpath(path).catch(() => undefined);
+    const target = await realpath(path).catch((error: NodeJS.ErrnoException) =>
+      error.code === "ELOOP" ? undefined : ifMissing(undefined)(error),
+    );
     if (target === undefined) {
       ignored.push({ file: child, message: "ignored: a broken link" });
       return undefined;
@@ -259,12 +262,13 @@ const CONTEST_FILE = /^(?:contest|problems|problemset)\.(?:ya?ml|json)$/i;
 async function contestFolderOf(root: string): Promise<string | undefined> {
   const above = dirname(root);
   for (const folder of basename(above) === "problems" ? [above, dirname(above)] : [above]) {
-    const names = await readdir(folder).catch(() => []);
+    const names = await readdir(folder).catch(ifUnreadable([]));
     if (names.some((name) => CONTEST_FILE.test(name))) return folder;
   }
-  for (const name of await readdir(above).catch(() => [])) {
+  for (const name of await readdir(above).catch(ifUnreadable([]))) {
     const other = join(above, name, "problem.yaml");
-    if (join(above, name) !== root && (await stat(other).catch(() => undefined))?.isFile() === true) return above;
+    if (join(above, name) !== root && (await stat(other).catch(ifUnreadable(undefined)))?.isFile() === true)
+      return above;
   }
   return undefined;
 }
@@ -272,7 +276,7 @@ async function contestFolderOf(root: string): Promise<string | undefined> {
 /** The Git working tree that contains the package. A link's author also controls any target inside it. */
 async function repositoryOf(root: string): Promise<string | undefined> {
   for (let folder = root; dirname(folder) !== folder; folder = dirname(folder))
-    if ((await stat(join(folder, ".git")).catch(() => undefined)) !== undefined) return folder;
+    if ((await stat(join(folder, ".git")).catch(ifUnreadable(undefined))) !== undefined) return folder;
   return undefined;
 }
 
@@ -280,8 +284,4 @@ async function repositoryOf(root: string): Promise<string | undefined> {
 export function compareNames(a: string, b: string): number {
   if (a === b) return 0;
   return a < b ? -1 : 1;
-}
-
-export async function exists(path: string): Promise<boolean> {
-  return (await stat(path).catch(() => undefined)) !== undefined;
 }

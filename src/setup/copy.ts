@@ -3,7 +3,7 @@ import { constants } from "node:fs";
 import { cp, mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { ROSTER_FILE } from "../contest/roster/index.ts";
-import { writeAtomic } from "../files/index.ts";
+import { ifMissing, writeAtomic } from "../files/index.ts";
 import { CONTEST_KEYS } from "../packages/contest-yaml/index.ts";
 import { readContest, readContestFile } from "../packages/index.ts";
 import { withProblems } from "./problem-list.ts";
@@ -57,10 +57,6 @@ export async function copyContest(from: string, to: string, options: CopyOptions
   if (typeof libraries === "string") await cp(path.join(from, libraries), path.join(to, libraries), COPY);
   const rosterFile = path.join(to, ROSTER_FILE);
   if (roster !== undefined) await writeFile(rosterFile, roster, { mode: 0o600 });
-  else await cp(path.join(from, ROSTER_FILE), rosterFile).catch(ignoreMissing);
+  else await cp(path.join(from, ROSTER_FILE), rosterFile).catch(ifMissing(undefined));
   await writeAtomic(path.join(to, "contest.yaml"), text);
-}
-
-function ignoreMissing(error: unknown): void {
-  if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
 }

@@ -1,7 +1,7 @@
 /** Creates contest folders, and remembers those that were opened in this data directory. */
-import { mkdir, readdir, readFile, realpath, rm, stat } from "node:fs/promises";
+import { mkdir, readdir, realpath, rm, stat } from "node:fs/promises";
 import path from "node:path";
-import { writeAtomic } from "../files/index.ts";
+import { exists, ifMissing, isFile, writeAtomic } from "../files/index.ts";
 import { CONTEST_KEYS } from "../packages/contest-yaml/index.ts";
 import { readContestFile } from "../packages/index.ts";
 import { shortName } from "../packages/import/index.ts";
@@ -9,11 +9,10 @@ import { contestYaml } from "../packages/template/index.ts";
 import { copyContest, type CopyOptions } from "./copy.ts";
 import { SetupError } from "./errors.ts";
 import { withValue, writtenIn } from "./yaml-edit.ts";
+import { DRAFTS_FILE } from "./drafts/index.ts";
 
 const MADE_FOLDER = "made";
-const LIST_FILE = "made.json";
 const LISTED_MAX = 50;
-const LIST_BYTES_MAX = 256 * 1024;
 const NAME_CHARACTERS_MAX = 200;
 
 export interface Draft {
@@ -24,7 +23,7 @@ export interface Draft {
 
 /** Newest first; deleted folders are omitted. */
 export async function draftsIn(home: string): Promise<readonly Draft[]> {
-  const drafts = await Promise.all((await listed(home)).map(draftOf));
+  const drafts = await Promise.all((DRAFTS_FILE.read(home) ?? []).map(draftOf));
   return drafts.flatMap((draft) => draft ?? []).toSorted((a, b) => b.changedAt - a.changedAt);
 }
 
@@ -35,23 +34,14 @@ async function draftOf(folder: string): Promise<Draft | undefined> {
     const name = writtenIn(settings?.text ?? "", CONTEST_KEYS.name);
     return { folder, name: typeof name === "string" ? name : path.basename(folder), changedAt: Math.round(mtimeMs) };
   } catch {
-    return undefined;
-  }
-}
-
-async function listed(home: string): Promise<readonly string[]> {
-  const text = await readFile(path.join(home, LIST_FILE), "utf8").catch(() => "[]");
-  try {
-    const value = text.length <= LIST_BYTES_MAX ? (JSON.parse(text) as unknown) : [];
-    return Array.isArray(value) ? value.filter((item) => typeof item === "string").slice(0, LISTED_MAX) : [];
-  } catch {
-    return [];
+    // tidy-allow: a draft that cannot be read stays in the list, and opening it gives the reason.
+    return (await exists(folder).catch(() => true)) ? { folder, name: path.basename(folder), changedAt: 0 } : undefined;
   }
 }
 
 async function remember(home: string, folder: string): Promise<void> {
-  const folders = [folder, ...(await listed(home)).filter((each) => each !== folder)].slice(0, LISTED_MAX);
-  await writeAtomic(path.join(home, LIST_FILE), `${JSON.stringify(folders)}\n`);
+  const folders = [folder, ...(DRAFTS_FILE.read(home) ?? []).filter((each) => each !== folder)].slice(0, LISTED_MAX);
+  await DRAFTS_FILE.write(home, folders);
 }
 
 /** A class has one lesson and gets grades, and its tests stay on the teacher's machine. */
@@ -114,7 +104,7 @@ async function begin(folder: string, name: string, isClass = false): Promise<voi
 /** Opens a contest folder, or starts a contest in an empty one. @throws SetupError for any other folder */
 export async function existingFolder(home: string, given: string): Promise<string> {
   const wanted = given.trim();
-  const folder = path.isAbsolute(wanted) ? await realpath(wanted).catch(() => undefined) : undefined;
+  const folder = path.isAbsolute(wanted) ? await realpath(wanted).catch(ifMissing(undefined)) : undefined;
   if (folder === undefined || !(await stat(folder)).isDirectory())
     throw new SetupError(
       "DIKAST_MAKING_FOLDER",
@@ -141,6 +131,6 @@ export async function existingFolder(home: string, given: string): Promise<strin
 async function isContest(folder: string, names: readonly string[]): Promise<boolean> {
   if (names.some((name) => /^(?:contest|problems|problemset)\.ya?ml$/i.test(name))) return true;
   for (const place of [...names, ...names.map((name) => path.join("problems", name))])
-    if ((await stat(path.join(folder, place, "problem.yaml")).catch(() => undefined))?.isFile() === true) return true;
+    if (await isFile(path.join(folder, place, "problem.yaml"))) return true;
   return names.includes("problems");
 }

@@ -1,7 +1,8 @@
 /** What an organizer can still do with a contest's folder while this node hosts the contest. */
-import { cp, mkdtemp, rm, stat } from "node:fs/promises";
+import { cp, mkdtemp, rm } from "node:fs/promises";
 import path from "node:path";
 import * as v from "valibot";
+import { isFolder } from "../files/index.ts";
 import type { Sandbox } from "../../sandbox/index.ts";
 import type { ProblemBasics, TestChanges } from "../api/operations/types.ts";
 import { operationOn, runOperation, type TypesOf } from "../api/operations/operation.ts";
@@ -166,7 +167,7 @@ export class HostedContest implements UploadTarget, EditorTarget {
 
   async #folder(): Promise<string> {
     const source = this.#tools.source();
-    if (source !== null && (await stat(source).catch(() => undefined))?.isDirectory() === true) return source;
+    if (source !== null && (await isFolder(source))) return source;
     throw new SetupError(
       "DIKAST_NO_CONTEST",
       `this needs the contest's folder, but ${source === null ? "it is on another machine" : `${source} is not a folder`}`,

@@ -1,10 +1,10 @@
 /** Turns uploaded files into packages of the contest. */
-import { copyFile, mkdtemp, readFile, rm, stat } from "node:fs/promises";
+import { copyFile, mkdtemp, readFile, rm } from "node:fs/promises";
 import path from "node:path";
 import type { Sandbox } from "../../sandbox/index.ts";
 import type { ImportPreview } from "../api/operations/setup.ts";
 import { ROSTER_FILE } from "../contest/roster/index.ts";
-import { move, replaceFile, writeAtomic } from "../files/index.ts";
+import { exists, isFile, isFolder, move, replaceFile, writeAtomic } from "../files/index.ts";
 import { CONTEST_KEYS } from "../packages/contest-yaml/index.ts";
 import { findProblems, ImportError } from "../packages/import/index.ts";
 import { CONTEST_PROBLEMS_MAX } from "../packages/index.ts";
@@ -64,7 +64,7 @@ export async function placePackages(found: Pick<Found, "packages">, contest: str
   for (const [name, from] of found.packages) {
     const to = await placeOf(contest, name);
     const old = `${from}.old`;
-    const isThere = (await stat(to).catch(() => undefined)) !== undefined;
+    const isThere = await exists(to);
     if (isThere) await move(to, old);
     await replaceFile(from, to).catch(async (error: unknown) => {
       if (isThere) await move(old, to);
@@ -77,15 +77,14 @@ export async function placePackages(found: Pick<Found, "packages">, contest: str
 /** Some contests keep their packages below `problems/`. */
 export async function placeOf(contest: string, name: string): Promise<string> {
   const below = path.join(contest, "problems", name);
-  return (await stat(below).catch(() => undefined))?.isDirectory() === true ? below : path.join(contest, name);
+  return (await isFolder(below)) ? below : path.join(contest, name);
 }
 
 /** Takes the class list of an uploaded contest, unless the draft has one. Returns what to tell the organizer. */
 export async function adoptRoster(from: string, contest: string): Promise<readonly string[]> {
   const [uploaded, own] = [path.join(from, ROSTER_FILE), path.join(contest, ROSTER_FILE)];
-  if ((await stat(uploaded).catch(() => undefined))?.isFile() !== true) return [];
-  if ((await stat(own).catch(() => undefined)) !== undefined)
-    return [`the uploaded ${ROSTER_FILE} was ignored, because this contest already has a list`];
+  if (!(await isFile(uploaded))) return [];
+  if (await exists(own)) return [`the uploaded ${ROSTER_FILE} was ignored, because this contest already has a list`];
   await writeAtomic(own, await readFile(uploaded), { mode: 0o600 });
   return [`the list of teams was taken from the uploaded ${ROSTER_FILE}`];
 }
@@ -96,8 +95,7 @@ export async function adoptRoster(from: string, contest: string): Promise<readon
  */
 export async function adoptSettings(from: string, contest: string, before: string): Promise<void> {
   for (const name of CONTEST_FILES)
-    if ((await stat(path.join(from, name)).catch(() => undefined))?.isFile() === true)
-      await copyFile(path.join(from, name), path.join(contest, name));
+    if (await isFile(path.join(from, name))) await copyFile(path.join(from, name), path.join(contest, name));
   const given = writtenIn(before, CONTEST_KEYS.name);
   if (given !== undefined) await editSettings(contest, (text) => withValue(text, CONTEST_KEYS.name, given));
 }

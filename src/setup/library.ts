@@ -1,6 +1,7 @@
 /** The problems of earlier contests and drafts, from which an organizer picks for the next one. */
 import { readdir, readFile, stat } from "node:fs/promises";
 import path from "node:path";
+import { ifUnreadable } from "../files/index.ts";
 import { parseYamlText } from "../yaml/index.ts";
 
 export interface LibraryProblem {
@@ -51,7 +52,7 @@ export async function libraryOf(
 async function problemsIn({ folder, name: contest }: ContestFolder): Promise<readonly LibraryProblem[]> {
   const found: LibraryProblem[] = [];
   for (const parent of [folder, path.join(folder, "problems")]) {
-    const entries = (await readdir(parent).catch(() => [])).slice(0, PROBLEMS_MAX);
+    const entries = (await readdir(parent).catch(ifUnreadable([]))).slice(0, PROBLEMS_MAX);
     for (const entry of entries.toSorted((a, b) => a.localeCompare(b))) {
       const directory = path.join(parent, entry);
       const name = await problemNameIn(directory);
@@ -64,9 +65,9 @@ async function problemsIn({ folder, name: contest }: ContestFolder): Promise<rea
 /** Reads only problem.yaml, because reading whole packages would take minutes. Undefined if there is none. */
 async function problemNameIn(directory: string): Promise<string | undefined> {
   const file = path.join(directory, "problem.yaml");
-  const size = (await stat(file).catch(() => undefined))?.size;
+  const size = (await stat(file).catch(ifUnreadable(undefined)))?.size;
   if (size === undefined) return undefined;
-  const { document } = parseYamlText(size > YAML_BYTES_MAX ? "" : await readFile(file, "utf8").catch(() => ""));
+  const { document } = parseYamlText(size > YAML_BYTES_MAX ? "" : await readFile(file, "utf8").catch(ifUnreadable("")));
   const names = [document.get("name"), document.getIn(["name", "en"])];
   return names.find((each): each is string => typeof each === "string") ?? path.basename(directory);
 }

@@ -1,7 +1,7 @@
 /** Small changes to a package of any format, made in place. Each returns a function that takes it back. */
 import { readFile, rm } from "node:fs/promises";
 import path from "node:path";
-import { writeAtomic } from "../files/index.ts";
+import { ifMissing, writeAtomic } from "../files/index.ts";
 import { type TestCase, testsOf } from "../model/problem.ts";
 import { toUtf8 } from "../model/text.ts";
 import { type ProblemPackage, readPackage, scanPackage } from "../packages/index.ts";
@@ -22,7 +22,7 @@ export async function editFiles(edits: readonly Edit[], verify: () => Promise<un
   };
   try {
     for (const [file, change] of edits) {
-      const before = await readFile(file).catch(() => undefined);
+      const before = await readFile(file).catch(ifMissing(undefined));
       const text = before === undefined ? "" : new TextDecoder().decode(toUtf8(before));
       const after = change(text);
       if (after === text) continue;

@@ -3,7 +3,7 @@ import { hash } from "node:crypto";
 import { lstat, mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import path from "node:path";
 import type { TestChanges } from "../api/operations/types.ts";
-import { move } from "../files/index.ts";
+import { ifMissing, move } from "../files/index.ts";
 import { testsOf } from "../model/problem.ts";
 import { isSampleName, pairFiles, testFileOf } from "../model/test-file-names.ts";
 import { isZipFile, PACKAGE_ZIP, unpackZip } from "../packages/archive/index.ts";
@@ -72,7 +72,7 @@ export async function applyTests(
   };
   const remove = async (file: string): Promise<void> => {
     const [from, to] = [path.join(read.directory, "data", file), path.join(backup, file)];
-    if ((await lstat(from).catch(() => undefined)) === undefined) return;
+    if ((await lstat(from).catch(ifMissing(undefined))) === undefined) return;
     await mkdir(path.dirname(to), { recursive: true });
     await move(from, to);
     steps.push(async () => await move(to, from));

@@ -6,7 +6,7 @@ import { randomUUID } from "node:crypto";
 import { mkdir, open, readdir, rm } from "node:fs/promises";
 import path from "node:path";
 import { validatePath, PathSet } from "../packages/index.ts";
-import { writeAll } from "../files/index.ts";
+import { ifMissing, writeAll } from "../files/index.ts";
 import type { UploadPiece } from "../api/operations/types.ts";
 import { SetupError } from "./errors.ts";
 
@@ -139,7 +139,7 @@ export class Uploads {
 
 /** Deletes the uploads of a process that was interrupted. */
 export async function removeLeftUploads(contest: string): Promise<void> {
-  const names = await readdir(contest).catch(() => []);
+  const names = await readdir(contest).catch(ifMissing([]));
   for (const name of names)
     if (name.startsWith(FOLDER)) await rm(path.join(contest, name), { recursive: true, force: true });
 }

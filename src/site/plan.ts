@@ -1,6 +1,6 @@
 /** Decides what a site publishes. Nothing is written before the organizer has seen this. */
-import { stat } from "node:fs/promises";
 import path from "node:path";
+import { statOf } from "../files/index.ts";
 import type { PackReference } from "../../sandbox/index.ts";
 import { programLanguagesOf } from "../../sandbox/packs/using/index.ts";
 import { type ContestRecord, editorialOf, referenceSolutionsOf, type UnpackedProblems } from "../api/archive/index.ts";
@@ -115,7 +115,7 @@ async function summaryOf(
     const tests = opened === undefined ? [] : testsOf(opened.problem.root);
     let testBytes = 0;
     for (const file of new Set(tests.flatMap(({ inputFile, answerFile }) => [inputFile, answerFile])))
-      testBytes += (await stat(path.join(opened?.directory ?? "", file)).catch(() => undefined))?.size ?? 0;
+      testBytes += (await statOf(path.join(opened?.directory ?? "", file)))?.size ?? 0;
     problems.push({
       label,
       name,

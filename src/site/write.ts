@@ -1,7 +1,7 @@
 /** Writes a planned site into a folder, and replaces an earlier site there. */
 import { copyFile, lstat, mkdir, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { move } from "../files/index.ts";
+import { decodeState, ifMissing, move, statOf } from "../files/index.ts";
 import { type JudgeProfile, toolchainFiles } from "../../sandbox/index.ts";
 import { supports } from "../model/protocol-versions.ts";
 import type { Language } from "../model/index.ts";
@@ -40,19 +40,17 @@ function entriesOf({ contests }: SitePlan): readonly string[] {
 
 /** Returns the entries of an earlier site. @throws SiteError if writing would replace anything else */
 export async function checkFolder(plan: SitePlan, directory: string): Promise<readonly string[]> {
-  const found = await stat(directory).catch(() => undefined);
+  const found = await statOf(directory);
   if (found === undefined) return [];
   if (!found.isDirectory()) throw new SiteError("DIKAST_SITE_FOLDER", `${directory} is not a folder`);
-  const listed = await readFile(path.join(directory, MARKER), "utf8")
-    .then((text): unknown => JSON.parse(text))
-    .catch(() => []);
+  const listed = decodeState(await readFile(path.join(directory, MARKER), "utf8").catch(ifMissing("")), MARKER);
   const earlier = (await readdir(directory)).filter(
     (name) => Array.isArray(listed) && listed.includes(name.normalize("NFC")),
   );
   for (const name of entriesOf(plan))
     if (
       !earlier.some((each) => each.normalize("NFC") === name) &&
-      (await lstat(path.join(directory, name)).catch(() => undefined))
+      (await lstat(path.join(directory, name)).catch(ifMissing(undefined)))
     )
       throw new SiteError(
         "DIKAST_SITE_FOLDER",

@@ -2,6 +2,7 @@
 import { readdir } from "node:fs/promises";
 import path from "node:path";
 import type { Command } from "commander";
+import { ifMissing } from "../../../src/files/index.ts";
 import { rootDirectory, type SharedOptions, withSharedOptions } from "../../support/options.ts";
 import { CommandError, print, printJson } from "../../support/output.ts";
 
@@ -32,7 +33,7 @@ Example:
         import("../../../src/setup/index.ts"),
         import("../../../src/host/hosted-roster.ts"),
       ]);
-      if ((await readdir(to).catch(() => [])).length > 0)
+      if ((await readdir(to).catch(ifMissing([]))).length > 0)
         throw new CommandError("DIKAST_CONTEST_NOT_EMPTY", `${to} is not empty; choose a new folder`);
       const roster = await rosterOfFolder(rootDirectory(options), path.resolve(from));
       const name = options.name ?? path.basename(path.resolve(to));

@@ -1,5 +1,5 @@
 /** `dikast contest pack DIR --out DIR|FILE` */
-import { chmod, mkdtemp, readdir, rm, stat, writeFile } from "node:fs/promises";
+import { chmod, mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import type { Command } from "commander";
 import {
@@ -16,7 +16,7 @@ import { type Contest, packSettings, readContest } from "../../../src/packages/i
 import { type SandboxKind, sandboxOption, withSandbox } from "../judging/sandbox-choice.ts";
 import { settleContest } from "../judging/verification.ts";
 import { CommandError, counted, print, printJson, Progress } from "../../support/output.ts";
-import { replaceFile } from "../../../src/files/index.ts";
+import { exists, replaceFile } from "../../../src/files/index.ts";
 import { isSecretLevel } from "../../../src/model/secrecy.ts";
 
 interface Options {
@@ -86,7 +86,7 @@ export async function withTimeLimits(contest: Contest, kind: SandboxKind): Promi
 async function pack(contest: Contest, options: Options, signal: AbortSignal): Promise<void> {
   const out = resolve(options.out);
   const keyFile = resolve(options.keys ?? `${out}.keys.json`);
-  if ((await stat(out).catch(() => undefined)) !== undefined)
+  if (await exists(out))
     throw new CommandError(
       "DIKAST_CONTEST_OUTPUT_EXISTS",
       `"${options.out}" already exists; choose another name, or remove it`,

@@ -1,6 +1,6 @@
 /** How `dikast join` chooses its contest, and what it prints. */
-import { stat } from "node:fs/promises";
 import path from "node:path";
+import { exists } from "../../../src/files/index.ts";
 import { claimedExpiryOf } from "../../../sage/index.ts";
 import type { ProblemStatus, RunningNode } from "../../../src/node/runtime/index.ts";
 import { setTimeout as delay } from "node:timers/promises";
@@ -88,7 +88,7 @@ function chosen(root: string, text: string | undefined, named: string | undefine
 
 /** A sage may have transferred its authority to this node. */
 async function authorityOf(directory: string, { contest }: Membership): Promise<Pick<Prepared, "organized">> {
-  if ((await stat(path.join(directory, "contest.json")).catch(() => undefined)) === undefined) return {};
+  if (!(await exists(path.join(directory, "contest.json")))) return {};
   const { loadOrganized } = await import("../../../src/node/organizer/index.ts");
   const organized = await loadOrganized(directory);
   return organized?.contest === contest ? { organized } : {};

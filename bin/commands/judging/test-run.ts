@@ -1,7 +1,7 @@
 /** Test runs without submitting: in the running node's warm sandbox, or in the command's own. */
 import { existsSync } from "node:fs";
-import { stat } from "node:fs/promises";
 import path from "node:path";
+import { isFolder } from "../../../src/files/index.ts";
 import type { SourceFile } from "../../../sandbox/index.ts";
 import { type ApiClient, ApiError, connectApi } from "../../../src/api/client/index.ts";
 import type { ExplainRequest, TryProgress, TryResult } from "../../../src/api/views/index.ts";
@@ -85,7 +85,7 @@ export async function withTester<T>(
 /** True for a path, or for an author's package. A contestant's copy of a problem has no secret tests. */
 async function isFolderOnly(problem: string): Promise<boolean> {
   if (/[\\/]|^\.+$/.test(problem)) return true;
-  return (await stat(path.join(problem, "data", "secret")).catch(() => undefined))?.isDirectory() === true;
+  return await isFolder(path.join(problem, "data", "secret"));
 }
 
 export function nodeTester(api: ApiClient, program: Program, problem: string | null, signal: AbortSignal): Tester {

@@ -1,6 +1,6 @@
 /** Decides which contest in a data directory a sage serves, and in which folder. */
-import { stat } from "node:fs/promises";
 import path from "node:path";
+import { statOf } from "../../../src/files/index.ts";
 import { openManifest } from "../../../src/model/index.ts";
 import { contestsIn, contestsNamed, freePlace, type Invite, placeOfContest } from "../../../src/node/config/index.ts";
 import { fastVerifier } from "../../../src/node/identity/index.ts";
@@ -26,7 +26,7 @@ export async function sageFolder(root: string, { contest, joined, isNew }: SageC
   const served = contestsIn(root).filter(({ role }) => role === "sage");
   if (contest === undefined) return { directory: served[0]?.directory ?? root, source: null };
   const source = path.resolve(contest);
-  const found = await stat(source).catch(() => undefined);
+  const found = await statOf(source);
   if (found === undefined) {
     const [named] = contestsNamed(root, contest).filter(({ role }) => role === "sage");
     if (named !== undefined) return { directory: named.directory, source: null };

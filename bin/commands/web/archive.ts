@@ -1,7 +1,8 @@
 /** `dikast web FILE`: serves an archived contest for training, until the command is interrupted. */
+import { isFile } from "../../../src/files/index.ts";
 import { withPacks } from "../../../sandbox/packs/using/index.ts";
 import { rmSync } from "node:fs";
-import { mkdir, stat } from "node:fs/promises";
+import { mkdir } from "node:fs/promises";
 import path from "node:path";
 import process from "node:process";
 import { ArchiveService, openArchivedContest, Training } from "../../../src/api/archive/index.ts";
@@ -21,7 +22,7 @@ export async function serveArchive(
   settings: Settings,
   announce: (address: string, directory: string) => Promise<void>,
 ): Promise<void> {
-  if ((await stat(file).catch(() => undefined))?.isFile() !== true)
+  if (!(await isFile(file)))
     throw new CommandError("DIKAST_NOT_FOUND", `${file} is not a file; \`dikast export --archive\` writes an archive`);
   const { directory: unpacked } = await auditDirectory();
   process.once("exit", () => rmSync(unpacked, { recursive: true, force: true }));

@@ -2,6 +2,7 @@
 import { createReadStream } from "node:fs";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
+import { ifMissing } from "../../files/index.ts";
 import { type AuditedArchive, auditArchive, problemDirectory } from "../../archive/index.ts";
 import type { JudgedSubmission } from "../../contest/index.ts";
 import { judged } from "../../ledger/submission.ts";
@@ -49,6 +50,6 @@ export async function openArchivedContest(file: string, directory: string): Prom
 }
 
 export async function problemIn(directory: string): Promise<OpenProblem | undefined> {
-  const text = await readFile(path.join(directory, ...PROBLEM_FILE.split("/")), "utf8").catch(() => undefined);
+  const text = await readFile(path.join(directory, ...PROBLEM_FILE.split("/")), "utf8").catch(ifMissing(undefined));
   return text === undefined ? undefined : { problem: JSON.parse(text) as Problem, directory };
 }

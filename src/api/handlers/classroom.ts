@@ -1,8 +1,7 @@
 /** What a teacher decides for a class beyond the contest's rules, and the failed test that a pupil may then see. */
-import { readFile } from "node:fs/promises";
-import path from "node:path";
+import * as v from "valibot";
 import { isOverForAll } from "../../contest/index.ts";
-import { writeAtomic } from "../../files/index.ts";
+import { stateFile } from "../../files/index.ts";
 import { judgedRevision } from "../../ledger/secrecy/tests.ts";
 import { isHiddenFreeze } from "../../model/hidden-scoreboard.ts";
 import type { Hash, Language, NodeId } from "../../model/index.ts";
@@ -16,7 +15,7 @@ import { testsHidden } from "./upsolving.ts";
 export const FAILED_TESTS = ["never", "after-end", "at-once"] as const;
 export type FailedTests = (typeof FAILED_TESTS)[number];
 
-const FILE = "classroom.json";
+const FILE = stateFile("classroom.json", v.object({ failedTests: v.picklist(FAILED_TESTS) }));
 /** A pupil who reloads the page does not make the teacher's laptop run the program again. */
 const REMEMBERED_MAX = 200;
 
@@ -41,7 +40,7 @@ export interface FailedTest {
 }
 
 interface Memory {
-  folder?: Promise<FolderFacts | undefined>;
+  folder?: Promise<FolderFacts | undefined> | undefined;
   readonly failed: Map<string, FailedTest | null>;
   /** Those who wait for a run. Each has at most one. */
   readonly waiting: Set<NodeId>;
@@ -57,11 +56,13 @@ function memoryOf(node: ServiceNode): Memory {
 }
 
 export async function classroomOf({ node, dataDirectory }: ServiceOptions): Promise<Classroom> {
-  const folder = await (memoryOf(node).folder ??= readFolder(dataDirectory).catch(() => undefined));
+  const memory = memoryOf(node);
+  // The folder may be on a drive that is unplugged for now, so a failure is not remembered.
+  const folder = await (memory.folder ??= readFolder(dataDirectory).catch(() => (memory.folder = undefined)));
   const isClass = isHiddenFreeze(node.manifest()?.rules.freezeMs ?? null) || folder?.pointsPerTest === true;
   return {
     isClass,
-    failedTests: await failedTestsIn(dataDirectory),
+    failedTests: failedTestsIn(dataDirectory),
     language: isClass ? (folder?.language ?? null) : null,
   };
 }
@@ -79,15 +80,12 @@ async function readFolder(dataDirectory: string): Promise<FolderFacts | undefine
   return { pointsPerTest: settings.pointsPerTest, language: other === undefined ? language : null };
 }
 
-async function failedTestsIn(dataDirectory: string): Promise<FailedTests> {
-  const stored: unknown = await readFile(path.join(dataDirectory, FILE), "utf8")
-    .then((text) => (JSON.parse(text) as { readonly failedTests?: unknown }).failedTests)
-    .catch(() => undefined);
-  return FAILED_TESTS.find((each) => each === stored) ?? "never";
+function failedTestsIn(dataDirectory: string): FailedTests {
+  return FILE.read(dataDirectory)?.failedTests ?? "never";
 }
 
 export async function setFailedTests(dataDirectory: string, failedTests: FailedTests): Promise<void> {
-  await writeAtomic(path.join(dataDirectory, FILE), `${JSON.stringify({ failedTests })}\n`);
+  await FILE.write(dataDirectory, { failedTests });
 }
 
 /** The first test that the caller's submission fails, or null if it fails none. @throws ApiError, SandboxError */
@@ -100,7 +98,7 @@ export async function failedTestOf(
   const submission = logged(node, id);
   if (submission.submitter !== caller)
     throw new ApiError("DIKAST_NOT_YOURS", "only the submitter can see this submission's tests");
-  const policy = node.practice?.areTestsReleased() === true ? "at-once" : await failedTestsIn(dataDirectory);
+  const policy = node.practice?.areTestsReleased() === true ? "at-once" : failedTestsIn(dataDirectory);
   const timeline = node.state.live?.ledger.administration.timeline;
   const isOver = timeline !== undefined && isOverForAll(timeline, node.state.now);
   if (submission.verdict === null || policy === "never" || (policy === "after-end" && !isOver)) throw testsHidden();

@@ -1,5 +1,5 @@
 /** Writes the files that the page offers for download. The data directory keeps the latest one of each kind. */
-import { mkdir, stat } from "node:fs/promises";
+import { mkdir } from "node:fs/promises";
 import path from "node:path";
 import {
   archiveNameOf,
@@ -10,7 +10,7 @@ import {
   standingsTsv,
 } from "../../contest/export/index.ts";
 import { API_VERSIONS } from "../../clics/index.ts";
-import { writeAtomic } from "../../files/index.ts";
+import { statOf, writeAtomic } from "../../files/index.ts";
 import type { Hash } from "../../model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { DownloadKind } from "../views/index.ts";
@@ -62,7 +62,7 @@ export async function downloadAt(dataDirectory: string, file: string): Promise<s
   // This rules out paths that leave the folder, and files that are still being written.
   if (!/^[\p{L}\p{N}][\p{L}\p{M}\p{N}_.-]{0,120}$/u.test(file) || file.endsWith(".partial")) return undefined;
   const target = path.join(dataDirectory, FOLDER, file);
-  const found = await stat(target).catch(() => undefined);
+  const found = await statOf(target);
   return found?.isFile() === true ? target : undefined;
 }
 

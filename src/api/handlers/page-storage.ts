@@ -3,15 +3,17 @@
  * Drafts and custom tests are in the contest's folder, and preferences in the data directory, for all contests.
  */
 import { createHash } from "node:crypto";
-import { mkdir, readdir, readFile } from "node:fs/promises";
+import { mkdir, readdir } from "node:fs/promises";
 import path from "node:path";
-import { writeAtomic } from "../../files/index.ts";
+import * as v from "valibot";
+import { ifMissing, stateFile } from "../../files/index.ts";
 import { PREFERENCES } from "../../model/page-storage.ts";
 import { rootOf } from "../../node/config/index.ts";
 import { ApiError } from "../client/errors.ts";
 
 const FOLDER = "editor";
-const PREFERENCES_FILE = "preferences.json";
+const ENTRIES = v.array(v.object({ key: v.string(), text: v.string(), at: v.number() }));
+const PREFERENCES_FILE = stateFile("preferences.json", ENTRIES);
 /** A hundred problems, each with a draft in every language, its earlier versions and its custom tests. */
 const ENTRIES_MAX = 2_000;
 
@@ -27,9 +29,8 @@ let lastChange: Promise<unknown> = Promise.resolve();
 
 export async function storedEntries(directory: string): Promise<readonly StoredEntry[]> {
   await lastChange;
-  const entries = [...(await entriesIn(preferencesOf(directory)))];
-  for (const name of await namesIn(directory)) entries.push(...(await entriesIn(path.join(directory, FOLDER, name))));
-  return entries;
+  const drafts = (await namesIn(directory)).flatMap((name) => draftFile(name).read(directory) ?? []);
+  return [...(PREFERENCES_FILE.read(rootOf(directory)) ?? []), ...drafts];
 }
 
 /** Resolves when the entry is on disk. @throws ApiError */
@@ -37,35 +38,22 @@ export async function storeEntry(directory: string, entry: StoredEntry): Promise
   const change = lastChange.then(async () => {
     const name = `${createHash("sha256").update(entry.key).digest("hex").slice(0, 32)}.json`;
     const isPreference = PREFERENCES.includes(entry.key);
-    const file = isPreference ? preferencesOf(directory) : path.join(directory, FOLDER, name);
-    const known = await entriesIn(file);
+    const [file, folder] = isPreference ? [PREFERENCES_FILE, rootOf(directory)] : [draftFile(name), directory];
+    const known = file.read(folder) ?? [];
     if (known.some(({ key, at }) => key === entry.key && at > entry.at)) return;
     if (!isPreference && known.length === 0 && (await namesIn(directory)).length >= ENTRIES_MAX)
       throw new ApiError("DIKAST_TOO_MANY", `a contest keeps at most ${ENTRIES_MAX} drafts`);
-    await mkdir(path.dirname(file), { recursive: true });
-    const all = [...known.filter(({ key }) => key !== entry.key), entry];
-    await writeAtomic(file, `${JSON.stringify(all)}\n`, { mode: 0o600 });
+    await mkdir(path.join(folder, path.dirname(file.name)), { recursive: true });
+    await file.write(folder, [...known.filter(({ key }) => key !== entry.key), entry]);
   });
   lastChange = change.catch(() => undefined);
   await change;
 }
 
-function preferencesOf(directory: string): string {
-  return path.join(rootOf(directory), PREFERENCES_FILE);
+function draftFile(name: string): typeof PREFERENCES_FILE {
+  return stateFile(path.join(FOLDER, name), ENTRIES);
 }
 
 async function namesIn(directory: string): Promise<readonly string[]> {
-  return (await readdir(path.join(directory, FOLDER)).catch(() => [])).filter((name) => name.endsWith(".json"));
-}
-
-/** A missing or damaged file has no entries, and the browser's copy replaces it. */
-async function entriesIn(file: string): Promise<readonly StoredEntry[]> {
-  const value: unknown = await readFile(file, "utf8")
-    .then((text) => JSON.parse(text) as unknown)
-    .catch(() => []);
-  return Array.isArray(value) ? value.filter(isEntry) : [];
-}
-
-function isEntry(value: Partial<StoredEntry> | null): value is StoredEntry {
-  return typeof value?.key === "string" && typeof value.text === "string" && typeof value.at === "number";
+  return (await readdir(path.join(directory, FOLDER)).catch(ifMissing([]))).filter((name) => name.endsWith(".json"));
 }

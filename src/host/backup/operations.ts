@@ -1,7 +1,8 @@
 /** The home page's operations that write and restore backups. */
-import { appendFile, mkdir, rm, stat } from "node:fs/promises";
+import { appendFile, mkdir, rm } from "node:fs/promises";
 import path from "node:path";
 import * as v from "valibot";
+import { statOf } from "../../files/index.ts";
 import { ApiError, malformed } from "../../api/client/index.ts";
 import { DONE, operationOn } from "../../api/operations/operation.ts";
 import { base64, flag, integer, text } from "../../api/operations/schemas.ts";
@@ -49,7 +50,7 @@ export const BACKUP_OPERATIONS = {
       const file = inDownloads(root, UPLOAD);
       await mkdir(path.dirname(file), { recursive: true, mode: 0o700 });
       if (at === 0) await rm(file, { force: true });
-      if (at !== ((await stat(file).catch(() => undefined))?.size ?? 0))
+      if (at !== ((await statOf(file))?.size ?? 0))
         throw malformed("the upload was interrupted; choose the file again");
       await appendFile(file, bytes, { mode: 0o600 });
       return DONE;

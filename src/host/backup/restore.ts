@@ -5,18 +5,18 @@ import path from "node:path";
 import { buffer } from "node:stream/consumers";
 import { pipeline } from "node:stream/promises";
 import { createGunzip } from "node:zlib";
+import { DRAFTS_FILE } from "../../setup/drafts/index.ts";
 import { ApiError } from "../../api/client/index.ts";
 import { move, writeAtomic } from "../../files/index.ts";
 import { contestsIn, type KnownContest, saveMembership } from "../../node/config/index.ts";
 import { openStore, type Store } from "../../node/store/index.ts";
 import { READ_ONLY_FILE } from "../restored.ts";
 import { type About, damaged, decrypted, FORMAT, FRAME, framesIn, type Header, keyFrom } from "./format.ts";
-import { DRAFTS_FILE, draftsListedIn } from "./outside.ts";
 
 const HEADER_BYTES_MAX = 256;
 const BATCH_BYTES = 4 * 1024 * 1024;
 /** If the new machine has its own settings already, it keeps them. */
-const SETTINGS_FILES: ReadonlySet<string> = new Set(["preferences.json", "dikast.yaml"]);
+const SETTINGS_FILES: ReadonlySet<string> = new Set(["preferences.json", "preferences.json.spare", "dikast.yaml"]);
 
 /** `passphrase` is called only if the backup has one. Returns the contests. @throws ApiError, or errors of the disk */
 export async function restoreBackup(
@@ -148,6 +148,6 @@ async function adjust(work: string, root: string, about: About): Promise<void> {
       await writeAtomic(path.join(known.directory, READ_ONLY_FILE), "This contest was restored from a backup.\n");
     if (known.source != null) await saveMembership(known.directory, { ...known, source: moved(known.source) });
   }
-  const drafts = await draftsListedIn(work);
-  if (drafts.length > 0) await writeAtomic(path.join(work, DRAFTS_FILE), JSON.stringify(drafts.map(moved)));
+  const drafts = DRAFTS_FILE.read(work) ?? [];
+  if (drafts.length > 0) await DRAFTS_FILE.write(work, drafts.map(moved));
 }

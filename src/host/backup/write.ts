@@ -6,7 +6,7 @@ import path from "node:path";
 import { pipeline } from "node:stream/promises";
 import { createGzip } from "node:zlib";
 import { ApiError } from "../../api/client/index.ts";
-import { replaceFile, writeAtomic } from "../../files/index.ts";
+import { ifMissing, replaceFile, writeAtomic } from "../../files/index.ts";
 import { contestsIn } from "../../node/config/index.ts";
 import { KEY_END, lockDirectory, openStore } from "../../node/store/index.ts";
 import type { ContestRun } from "../contest-run.ts";
@@ -146,7 +146,4 @@ async function* filesAt(
 }
 
 /** A running contest has temporary files that come and go. */
-function ifGone(error: unknown): undefined {
-  if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
-  return undefined;
-}
+const ifGone = ifMissing(undefined);

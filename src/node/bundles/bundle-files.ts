@@ -4,10 +4,10 @@
  */
 import { hash as digest, randomUUID } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
-import { type FileHandle, mkdir, open, readFile, rm, stat } from "node:fs/promises";
+import { type FileHandle, mkdir, open, readFile, rm } from "node:fs/promises";
 import path from "node:path";
 import { pipe } from "it-pipe";
-import { replaceFile, writeAll, writeAtomic } from "../../files/index.ts";
+import { ifMissing, replaceFile, statOf, writeAll, writeAtomic } from "../../files/index.ts";
 import { codec, fromHex, type Hash, hashOf, toHex } from "../../model/index.ts";
 import { BUNDLE_BYTES_MAX, BUNDLE_CHUNK_BYTES, BUNDLE_CHUNKS_MAX } from "../network/limits.ts";
 
@@ -112,7 +112,7 @@ export class BundleFiles {
 
   /** The index, if this node has it (the data may be incomplete). */
   async index(id: Hash): Promise<{ readonly index: BundleIndex; readonly encoded: Uint8Array } | undefined> {
-    const encoded = await readFile(this.#index(id)).catch(() => undefined);
+    const encoded = await readFile(this.#index(id)).catch(ifMissing(undefined));
     if (encoded === undefined) return undefined;
     const index = openIndex(id, new Uint8Array(encoded));
     return index === undefined ? undefined : { index, encoded: new Uint8Array(encoded) };
@@ -121,7 +121,7 @@ export class BundleFiles {
   async isComplete(id: Hash): Promise<boolean> {
     const known = await this.index(id);
     if (known === undefined) return false;
-    const found = await stat(this.#data(id)).catch(() => undefined);
+    const found = await statOf(this.#data(id));
     return found?.size === known.index.length;
   }
 
@@ -205,8 +205,8 @@ export class BundleFiles {
       const index = openIndex(id, new Uint8Array(readFileSync(this.#index(id))));
       const whole = new Uint8Array(readFileSync(this.#data(id)));
       return index?.length === whole.length ? whole : undefined;
-    } catch {
-      return undefined;
+    } catch (error) {
+      return ifMissing(undefined)(error);
     }
   }
 

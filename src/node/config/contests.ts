@@ -2,22 +2,32 @@
  * The contests of a data directory. The first is stored in the directory itself. Each further one has a folder below
  * `contests/` with its own store, problems, log and socket. All of them share the directory's key.
  */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { rm, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { writeAtomic } from "../../files/index.ts";
+import * as v from "valibot";
+import { attempt, ifMissing, stateFile } from "../../files/index.ts";
 import { type ContestId, type NodeId, parseHash, parseNodeId } from "../../model/index.ts";
 import { holderIn } from "../store/lock.ts";
 import { isFinished } from "./schedule.ts";
 
-const MEMBERSHIP_FILE = "membership.json";
 const FOR_GUESTS_FILE = "for-guests";
 const CONTESTS_FOLDER = "contests";
-const MEMBERSHIP_BYTES_MAX = 64 * 1024;
 /** Enough digits of an id to distinguish a data directory's contests. */
 const FOLDER_DIGITS = 12;
 const PREFIX_DIGITS_MIN = 4;
 const ROLES = ["participant", "juror", "observer", "sage"] as const;
+
+const optionalText = v.nullish(v.string(), null);
+const nodeId = v.custom<NodeId>((id) => typeof id === "string" && parseNodeId(id) !== undefined);
+const saved = v.object({
+  role: v.picklist(ROLES),
+  contest: v.custom<ContestId>((id) => typeof id === "string" && parseHash(id) !== undefined),
+  sages: v.array(v.object({ id: nodeId, addresses: v.array(v.string()) })),
+  ...v.entriesFromList(["token", "name", "displayName", "source"], optionalText),
+  usedAt: v.nullish(v.number(), null),
+});
+const MEMBERSHIP_FILE = stateFile("membership.json", saved);
 
 /** The contest that a node takes part in. It is saved so that the node can restart without the invite. */
 export interface Membership {
@@ -42,47 +52,12 @@ export interface KnownContest extends Membership {
 
 export async function saveMembership(directory: string, membership: Membership): Promise<void> {
   const { role, contest, sages, token, name, displayName, usedAt, source } = membership;
-  const text = JSON.stringify({ role, contest, sages, token, name, displayName, usedAt, source });
-  await writeAtomic(path.join(directory, MEMBERSHIP_FILE), text, { mode: 0o600 });
+  await MEMBERSHIP_FILE.write(directory, { role, contest, sages, token, name, displayName, usedAt, source });
 }
 
 /** The last membership of a contest folder; undefined if there is none or its file is damaged. */
 export function membershipIn(directory: string): Membership | undefined {
-  try {
-    const text = readFileSync(path.join(directory, MEMBERSHIP_FILE), "utf8");
-    if (text.length > MEMBERSHIP_BYTES_MAX) return undefined;
-    const value = JSON.parse(text) as Partial<Record<keyof Membership, unknown>>;
-    const { sages } = value;
-    const contest = typeof value.contest === "string" ? parseHash(value.contest) : undefined;
-    const role = ROLES.find((each) => each === value.role);
-    if (contest === undefined || role === undefined || !Array.isArray(sages) || !sages.every(isSage)) return undefined;
-    return {
-      role,
-      contest: contest as ContestId,
-      sages,
-      token: textOf(value.token),
-      name: textOf(value.name),
-      displayName: textOf(value.displayName),
-      usedAt: typeof value.usedAt === "number" ? value.usedAt : null,
-      source: textOf(value.source),
-    };
-  } catch {
-    return undefined;
-  }
-}
-
-function textOf(field: unknown): string | null {
-  return typeof field === "string" ? field : null;
-}
-
-function isSage(value: unknown): value is Membership["sages"][number] {
-  const { id, addresses } = (value ?? {}) as { readonly id?: unknown; readonly addresses?: unknown };
-  return (
-    typeof id === "string" &&
-    parseNodeId(id) !== undefined &&
-    Array.isArray(addresses) &&
-    addresses.every((address) => typeof address === "string")
-  );
+  return MEMBERSHIP_FILE.read(directory);
 }
 
 /** Running contests come first, then the most recently used. */
@@ -96,11 +71,7 @@ export function contestsIn(root: string): readonly KnownContest[] {
 }
 
 function foldersIn(folder: string): readonly string[] {
-  try {
-    return readdirSync(folder).map((name) => path.join(folder, name));
-  } catch {
-    return [];
-  }
+  return attempt(() => readdirSync(folder), ifMissing([])).map((name) => path.join(folder, name));
 }
 
 function isRunning(directory: string): boolean {

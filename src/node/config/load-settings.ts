@@ -1,7 +1,8 @@
 /** Reads the settings. A flag beats an environment variable, which beats the settings file, which beats the default. */
-import { readFile, stat } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { homedir } from "node:os";
 import path from "node:path";
+import { statOf } from "../../files/index.ts";
 import { expandHome } from "../../platform/index.ts";
 import { type Setting, SETTINGS, type Settings, SettingsError, type Table } from "./settings.ts";
 
@@ -59,7 +60,7 @@ export function dashed(key: string): string {
 async function readSettingsFile(
   name: string,
 ): Promise<{ readonly name: string; readonly values: ReadonlyMap<string, string> } | undefined> {
-  const found = await stat(name).catch(() => undefined);
+  const found = await statOf(name);
   if (found === undefined) return undefined;
   if (found.size > SETTINGS_FILE_BYTES_MAX) throw new SettingsError(`${name} is too large`);
   // Loaded only when there is a file, because most commands have none.

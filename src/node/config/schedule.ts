@@ -1,8 +1,10 @@
 /** When a contest runs, kept beside its store so that contests can be listed without opening them. */
-import { readFileSync } from "node:fs";
-import path from "node:path";
+import * as v from "valibot";
+import { stateFile } from "../../files/index.ts";
 
-export const SCHEDULE_FILE = "schedule.json";
+const time = v.nullable(v.number());
+const saved = v.object({ startsAt: time, endsAt: time, isFinal: v.boolean() });
+export const SCHEDULE_FILE = stateFile("schedule.json", saved, { hasSpare: false });
 
 export interface Schedule {
   /** Null if the organizer starts the contest by hand and has not done so yet. */
@@ -21,17 +23,7 @@ export function stageOf({ startsAt, endsAt, isFinal }: Schedule, nowMs: number):
 
 /** Undefined if the contest was last opened by 0.3.0 or earlier, or if the file is damaged. */
 export function scheduleIn(directory: string): Schedule | undefined {
-  try {
-    const text = readFileSync(path.join(directory, SCHEDULE_FILE), "utf8");
-    const { startsAt, endsAt, isFinal } = JSON.parse(text) as Readonly<Record<keyof Schedule, unknown>>;
-    return { startsAt: timeOf(startsAt), endsAt: timeOf(endsAt), isFinal: isFinal === true };
-  } catch {
-    return undefined;
-  }
-}
-
-function timeOf(value: unknown): number | null {
-  return typeof value === "number" ? value : null;
+  return SCHEDULE_FILE.read(directory);
 }
 
 /** False if the schedule is unknown. */

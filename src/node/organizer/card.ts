@@ -3,16 +3,20 @@
  * chain's secret and the address are created and stored here.
  */
 import { randomBytes } from "node:crypto";
-import { readFile } from "node:fs/promises";
-import path from "node:path";
+import * as v from "valibot";
 import { tipOf } from "../../../sage/index.ts";
-import { writeAtomic } from "../../files/index.ts";
+import { stateFile } from "../../files/index.ts";
 import { fromHex, type Hash, type NodeId, toHex } from "../../model/index.ts";
 import { reachableFrom, withFixedPort } from "./addresses.ts";
 import { BEACON_LINKS } from "./bounds.ts";
 import { OrganizerError } from "./errors.ts";
 
-const CARD_FILE = "sage-card.json";
+export const savedSecret = v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/), v.transform(fromHex));
+const saved = v.object({ secret: savedSecret, listen: v.array(v.string()), addresses: v.array(v.string()) });
+const CARD_FILE = stateFile("sage-card.json", saved, {
+  damaged: (file) =>
+    new OrganizerError("DIKAST_CARD_FILE", `${file} is damaged; remove it and send the organizer a new card`),
+});
 
 export interface SageCard {
   readonly id: NodeId;
@@ -36,24 +40,13 @@ export async function sageCard(options: CardOptions): Promise<SageCard> {
   const listen = await Promise.all(options.listen.map(withFixedPort));
   const addresses = (options.announce.length > 0 ? options.announce : listen.flatMap(reachableFrom)).slice(0, 8);
   const secret = new Uint8Array(randomBytes(32));
-  const file = path.join(options.dataDirectory, CARD_FILE);
-  await writeAtomic(file, JSON.stringify({ secret: toHex(secret), listen, addresses }), { mode: 0o600 });
+  await CARD_FILE.write(options.dataDirectory, { secret: toHex(secret), listen, addresses });
   return { id: options.id, addresses, beacon: tipOf(secret, BEACON_LINKS), secret, listen };
 }
 
 export async function loadCard(directory: string, id: NodeId): Promise<SageCard | undefined> {
-  const file = path.join(directory, CARD_FILE);
-  const text = await readFile(file, "utf8").catch(() => undefined);
-  if (text === undefined) return undefined;
-  try {
-    const { secret, listen, addresses } = JSON.parse(text) as { secret: string; listen: string[]; addresses: string[] };
-    const bytes = fromHex(secret);
-    return { id, addresses, listen, secret: bytes, beacon: tipOf(bytes, BEACON_LINKS) };
-  } catch (error) {
-    throw new OrganizerError("DIKAST_CARD_FILE", `${file} is damaged; remove it and send the organizer a new card`, {
-      cause: error,
-    });
-  }
+  const card = CARD_FILE.read(directory);
+  return card && { ...card, id, beacon: tipOf(card.secret, BEACON_LINKS) };
 }
 
 /** For `sages:` of a contest.yaml. */

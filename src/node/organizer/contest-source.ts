@@ -2,9 +2,10 @@
  * Reads what `--contest` names: a contest folder, a zip archive of one, or the output of `dikast contest pack` (a
  * folder or a `.dikast` file, with its key file).
  */
-import { copyFile, mkdir, mkdtemp, open, readdir, readFile, rm, stat } from "node:fs/promises";
+import { copyFile, mkdir, mkdtemp, open, readdir, readFile, rm } from "node:fs/promises";
 import path from "node:path";
 import { createReadStream } from "node:fs";
+import { isFolder, statOf } from "../../files/index.ts";
 import { contestWithReleasedFields } from "../../compat/contest-fields.ts";
 import { codec, type ProblemEntry, problemEntry } from "../../model/index.ts";
 import { isZipFile, unpackPackageZip } from "../../packages/archive/index.ts";
@@ -36,7 +37,7 @@ const DESCRIPTION_BYTES_MAX = 4 * 1024 * 1024;
  * @throws OrganizerError, ZipError or BundleError, with a message that says what to do.
  */
 export async function openContestSource(source: string, work: string, keyFile?: string): Promise<ContestSource> {
-  const found = await stat(source).catch(() => undefined);
+  const found = await statOf(source);
   if (found === undefined) throw new OrganizerError("DIKAST_NO_CONTEST", `${source} does not exist`);
   if (found.isDirectory()) return await openFolder(source, keyFile ?? `${source}.keys.json`);
   if (await isZipFile(source)) {
@@ -78,9 +79,8 @@ async function beginsLike(file: string, magic: string): Promise<boolean> {
 
 async function openFolder(directory: string, keyFile: string): Promise<ContestSource> {
   const description = path.join(directory, CONTEST_DESCRIPTION);
-  const info = await stat(description).catch(() => undefined);
-  const isPacked =
-    info?.isFile() === true && (await stat(path.join(directory, "bundles")).catch(() => undefined))?.isDirectory();
+  const info = await statOf(description);
+  const isPacked = info?.isFile() === true && (await isFolder(path.join(directory, "bundles")));
   if (isPacked !== true) return { type: "folder", directory };
   if (info !== undefined && info.size > DESCRIPTION_BYTES_MAX) throw damaged(description, "it is too large");
   const read = parseDescription(await readFile(description, "utf8"), description);

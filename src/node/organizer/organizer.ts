@@ -3,9 +3,9 @@
  * in the data directory, so a restarted sage serves the same contest.
  */
 import { randomBytes } from "node:crypto";
-import { readFile } from "node:fs/promises";
 import path from "node:path";
-import { writeAtomic } from "../../files/index.ts";
+import * as v from "valibot";
+import { stateFile } from "../../files/index.ts";
 import { beaconChain, tipOf } from "../../../sage/index.ts";
 import type { JudgeProfile } from "../../../sandbox/index.ts";
 import {
@@ -13,7 +13,6 @@ import {
   contestIdOf,
   decodeMessage,
   encodeMessage,
-  fromHex,
   type Hash,
   hashOf,
   LANGUAGES,
@@ -42,8 +41,30 @@ import { BEACON_LINKS } from "./bounds.ts";
 import { OrganizerError } from "./errors.ts";
 import { manifestSettings } from "./manifest-settings.ts";
 import { addPacks } from "./packs.ts";
+import { savedSecret } from "./card.ts";
 
-export const CONTEST_FILE = "contest.json";
+const savedContest = v.object({
+  manifest: v.pipe(
+    v.string(),
+    v.transform((text): unknown => decodeMessage(new Uint8Array(Buffer.from(text, "base64")))),
+    v.custom<SignedMessage>((message) => message !== undefined),
+  ),
+  problemKeys: v.array(v.object({ problem: v.string(), key: savedSecret })),
+  beaconSecret: savedSecret,
+  seat: v.optional(v.string(), ""),
+  listen: v.array(v.string()),
+  addresses: v.exactOptional(v.array(v.string())),
+  files: v.exactOptional(v.record(v.string(), v.string())),
+  medals: v.exactOptional(v.object({ gold: v.number(), silver: v.number(), bronze: v.number() })),
+  token: v.nullable(v.string()),
+});
+const CONTEST_FILE = stateFile("contest.json", savedContest, {
+  damaged: (file) =>
+    new OrganizerError(
+      "DIKAST_CONTEST_FILE",
+      `${file} is damaged, and it holds the keys of the problems; continue from a backup with \`dikast restore --continue\``,
+    ),
+});
 /** How often a submission is assigned before it counts as a judging error. */
 const ATTEMPTS_MAX = 4;
 
@@ -235,53 +256,20 @@ function completed(organized: Organized): OrganizedContest {
   return { ...organized, contest: contestIdOf(manifest), chain: beaconChain(secret, BEACON_LINKS) };
 }
 
-async function save(directory: string, saved: Organized): Promise<void> {
-  const file = path.join(directory, CONTEST_FILE);
-  const text = JSON.stringify({
-    manifest: Buffer.from(encodeMessage(saved.manifest)).toString("base64"),
-    problemKeys: saved.problemKeys.map(({ problem, key }) => ({ problem, key: toHex(key) })),
-    beaconSecret: toHex(saved.secret),
-    seat: saved.seat,
-    listen: saved.listen,
-    addresses: saved.addresses,
-    files: saved.files,
-    medals: saved.medals,
-    token: saved.token,
+async function save(directory: string, organized: Organized & Partial<OrganizedContest>): Promise<void> {
+  const { manifest, problemKeys, secret, contest: _contest, chain: _chain, ...rest } = organized;
+  await CONTEST_FILE.write(directory, {
+    ...rest,
+    manifest: Buffer.from(encodeMessage(manifest)).toString("base64"),
+    problemKeys: problemKeys.map(({ problem, key }) => ({ problem, key: toHex(key) })),
+    beaconSecret: toHex(secret),
   });
-  await writeAtomic(file, text, { mode: 0o600 });
 }
 
 /** The contest that this data directory already holds, or undefined. @throws OrganizerError when it is damaged. */
 export async function loadOrganized(directory: string): Promise<OrganizedContest | undefined> {
-  const file = path.join(directory, CONTEST_FILE);
-  const text = await readFile(file, "utf8").catch(() => undefined);
-  if (text === undefined) return undefined;
-  try {
-    const saved = JSON.parse(text) as {
-      manifest: string;
-      problemKeys: { problem: string; key: string }[];
-      beaconSecret: string;
-      seat?: string;
-      listen: string[];
-      addresses?: string[];
-      files?: Record<string, string>;
-      medals?: Medals;
-      token: string | null;
-    };
-    const manifest = decodeMessage(new Uint8Array(Buffer.from(saved.manifest, "base64")));
-    if (manifest === undefined) throw new TypeError("the manifest is malformed");
-    return completed({
-      manifest,
-      problemKeys: saved.problemKeys.map(({ problem, key }) => ({ problem, key: fromHex(key) })),
-      secret: fromHex(saved.beaconSecret),
-      seat: parseNodeId(saved.seat ?? "") ?? manifest.signer,
-      listen: saved.listen,
-      ...(saved.addresses === undefined ? {} : { addresses: saved.addresses }),
-      ...(saved.files === undefined ? {} : { files: saved.files }),
-      ...(saved.medals === undefined ? {} : { medals: saved.medals }),
-      token: saved.token,
-    });
-  } catch (error) {
-    throw new OrganizerError("DIKAST_CONTEST_FILE", `${file} is damaged`, { cause: error });
-  }
+  const saved = CONTEST_FILE.read(directory);
+  if (saved === undefined) return undefined;
+  const { beaconSecret, seat, ...rest } = saved;
+  return completed({ ...rest, secret: beaconSecret, seat: parseNodeId(seat) ?? saved.manifest.signer });
 }

@@ -1,7 +1,7 @@
 /** Replaces a problem's test data during a contest by sealing a fixed package. */
 import { randomBytes } from "node:crypto";
-import { stat } from "node:fs/promises";
 import path from "node:path";
+import { isFolder } from "../../files/index.ts";
 import { codec, fromHex, type Hash, manifest, MANIFEST_BYTES_MAX, toHex } from "../../model/index.ts";
 import { type ContestProblem, readContest } from "../../packages/index.ts";
 import type { BundleFiles } from "../bundles/index.ts";
@@ -81,7 +81,7 @@ function kindOf({ outputOnly, optimization }: ProblemEntry): string {
 }
 
 async function problemIn(directory: string, named: string): Promise<ContestProblem> {
-  if ((await stat(directory).catch(() => undefined))?.isDirectory() !== true)
+  if (!(await isFolder(directory)))
     throw new OrganizerError("DIKAST_NO_CONTEST", `the folder ${directory} does not exist`);
   const { problems } = await readContest(path.resolve(directory));
   const found = problems.find(({ id, label }) => id === named || label.toLowerCase() === named.toLowerCase());

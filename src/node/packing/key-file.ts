@@ -2,7 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { SEALING_KEY_BYTES } from "../../../sage/sealing/index.ts";
-import { writeAtomic } from "../../files/index.ts";
+import { ifMissing, writeAtomic } from "../../files/index.ts";
 import { fromHex, toHex } from "../../model/bytes.ts";
 import { BundleError } from "../../packages/bundle/index.ts";
 
@@ -11,10 +11,7 @@ export type ProblemKeys = ReadonlyMap<string, Uint8Array>;
 
 /** Undefined if there is no such file. @throws BundleError if it is damaged. */
 export async function loadKeys(file: string): Promise<ProblemKeys | undefined> {
-  const text = await readFile(file, "utf8").catch((error: NodeJS.ErrnoException) => {
-    if (error.code === "ENOENT") return undefined;
-    throw error;
-  });
+  const text = await readFile(file, "utf8").catch(ifMissing(undefined));
   if (text === undefined) return undefined;
   try {
     const { version, keys } = JSON.parse(text) as { version: unknown; keys: Record<string, unknown> };

@@ -1,7 +1,7 @@
 /** Practice submissions in a folder, one file each. */
 import { mkdir, readdir, readFile } from "node:fs/promises";
 import path from "node:path";
-import { writeAtomic } from "../../files/index.ts";
+import { ifMissing, writeAtomic } from "../../files/index.ts";
 import type { NodeId } from "../../model/index.ts";
 import { type LocalJudge, SubmissionQueue, type TextStore } from "./queue/index.ts";
 
@@ -18,7 +18,7 @@ export interface Practice {
 export function folderStore(directory: string): TextStore {
   return {
     place: directory,
-    names: async () => await readdir(directory).catch(() => []),
+    names: async () => await readdir(directory).catch(ifMissing([])),
     read: async (name) => await readFile(path.join(directory, name), "utf8"),
     write: async (name, text) => {
       await mkdir(directory, { recursive: true, mode: 0o700 });

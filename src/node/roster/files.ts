@@ -1,12 +1,14 @@
 /** The roster's files in a sage's data directory. Both can hold passwords. */
 import { readdir, readFile, rm } from "node:fs/promises";
 import path from "node:path";
+import * as v from "valibot";
 import { ROSTER_FILE, type RosterRow } from "../../contest/roster/index.ts";
-import { writeAtomic } from "../../files/index.ts";
+import { ifMissing, stateFile, writeAtomic } from "../../files/index.ts";
 import { planImport } from "./plan.ts";
 
+const row = v.custom<RosterRow>((value) => v.is(v.object({ name: v.string() }), value));
 /** The rows of the contest folder's roster, until the new sage has imported them. */
-const INITIAL_FILE = "initial-roster.json";
+const INITIAL_FILE = stateFile("initial-roster.json", v.array(row));
 
 /**
  * Call this before the contest is created, so that a faulty list stops it. No one has seen a preview of this list, so
@@ -19,7 +21,7 @@ export async function keepInitialRoster(
 ): Promise<readonly string[]> {
   const read = contestFolder === null ? undefined : await readFolderRoster(contestFolder);
   if (read === undefined) await dropInitialRoster(dataDirectory);
-  else await writeAtomic(path.join(dataDirectory, INITIAL_FILE), JSON.stringify(read.rows), { mode: 0o600 });
+  else await INITIAL_FILE.write(dataDirectory, read.rows);
   return read?.notes ?? [];
 }
 
@@ -28,7 +30,7 @@ export async function readFolderRoster(
   folder: string,
 ): Promise<{ readonly rows: readonly RosterRow[]; readonly notes: readonly string[] } | undefined> {
   // Windows finds Roster.CSV under this name too, so the folder must work the same elsewhere.
-  const names = await readdir(folder).catch((): string[] => []);
+  const names = await readdir(folder).catch(ifMissing<string[]>([]));
   const name = names.includes(ROSTER_FILE) ? ROSTER_FILE : names.find((each) => each.toLowerCase() === ROSTER_FILE);
   if (name === undefined) return undefined;
   const { readRoster, RosterError } = await import("../../packages/roster/index.ts");
@@ -38,12 +40,11 @@ export async function readFolderRoster(
 }
 
 export async function initialRoster(dataDirectory: string): Promise<readonly RosterRow[] | undefined> {
-  const text = await readFile(path.join(dataDirectory, INITIAL_FILE), "utf8").catch(() => undefined);
-  return text === undefined ? undefined : (JSON.parse(text) as readonly RosterRow[]);
+  return INITIAL_FILE.read(dataDirectory);
 }
 
 export async function dropInitialRoster(dataDirectory: string): Promise<void> {
-  await rm(path.join(dataDirectory, INITIAL_FILE), { force: true });
+  INITIAL_FILE.remove(dataDirectory);
 }
 
 /** This copy lets the next contest take over the roster while this node is stopped. Null removes it. */

@@ -4,6 +4,7 @@ import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { promisify } from "node:util";
+import { ifMissing } from "../../files/index.ts";
 import type { JudgeProfile } from "../../../sandbox/index.ts";
 import { codec, STORED } from "../../model/index.ts";
 import { judgeRecord, profileHash } from "../../model/judge-profile.ts";
@@ -29,7 +30,7 @@ let build: Promise<string> | undefined;
 
 /** `0.1.0 (f2bfc31)`. A built package has its commit in package.json, and a checkout asks git. */
 async function readBuild(): Promise<string> {
-  const text = await readFile(path.join(ROOT, "package.json"), "utf8").catch(() => "{}");
+  const text = await readFile(path.join(ROOT, "package.json"), "utf8").catch(ifMissing("{}"));
   const { version = "unknown", gitHead } = JSON.parse(text) as { version?: string; gitHead?: string };
   const commit = gitHead ?? (await checkedOutCommit());
   return commit === undefined ? version : `${version} (${commit.slice(0, 7)})`;

@@ -6,7 +6,7 @@ import path from "node:path";
 import { type Logger, pino } from "pino";
 import { LOG_FILE, type LogLevel } from "../config/index.ts";
 import { LogFile } from "./log-file.ts";
-import { replaceFileSync } from "../../files/index.ts";
+import { attempt, replaceFileSync } from "../../files/index.ts";
 
 export { LOG_FILE, type Logger };
 
@@ -22,11 +22,12 @@ export interface Log {
 export function openLog(dataDirectory: string, level: LogLevel, bindings: Readonly<Record<string, string>>): Log {
   const file = path.join(dataDirectory, LOG_FILE);
   mkdirSync(path.dirname(file), { recursive: true });
-  try {
-    if (statSync(file).size > LOG_BYTES_MAX) replaceFileSync(file, `${file}.1`);
-  } catch {
-    // No log yet.
-  }
+  const size = statSync(file, { throwIfNoEntry: false })?.size ?? 0;
+  if (size > LOG_BYTES_MAX)
+    attempt(
+      () => replaceFileSync(file, `${file}.1`),
+      () => undefined,
+    );
   const sink = new LogFile(file);
   const logger = pino(
     { level, base: { pid: process.pid, ...bindings }, timestamp: pino.stdTimeFunctions.isoTime },

@@ -4,11 +4,12 @@
  * so there the holder listens on a socket for as long as it lives.
  */
 import { readFileSync, unlinkSync } from "node:fs";
-import { link, open, readFile, stat, unlink, writeFile } from "node:fs/promises";
+import { link, open, readFile, unlink, writeFile } from "node:fs/promises";
 import { connect, createServer, type Server } from "node:net";
 import { uptime } from "node:os";
 import path from "node:path";
 import { setTimeout } from "node:timers/promises";
+import { ifMissing, statOf } from "../../files/index.ts";
 import { isPipe, socketIn } from "../../platform/index.ts";
 
 export const LOCK_FILE = "lock";
@@ -75,7 +76,7 @@ export async function lockDirectory(directory: string, system: LockSystem = SYST
         isHeld = true;
         return lockAt(file, content, server);
       }
-      const text = await readFile(file, "utf8").catch(() => undefined);
+      const text = await readFile(file, "utf8").catch(ifMissing(undefined));
       if (text === undefined) continue;
       const other = parseHolder(text);
       if (other !== undefined && (await isAlive(other, directory, system)))
@@ -95,7 +96,7 @@ export async function lockDirectory(directory: string, system: LockSystem = SYST
 
 /** The living holder's process id, or undefined. */
 export async function holderOf(directory: string, system: LockSystem = SYSTEM): Promise<number | undefined> {
-  const text = await readFile(path.join(directory, LOCK_FILE), "utf8").catch(() => undefined);
+  const text = await readFile(path.join(directory, LOCK_FILE), "utf8").catch(ifMissing(undefined));
   const holder = text === undefined ? undefined : parseHolder(text);
   return holder !== undefined && (await isAlive(holder, directory, system)) ? holder.pid : undefined;
 }
@@ -136,7 +137,7 @@ async function linked(own: string, file: string, content: string, system: LockSy
 const WRITING_MS_MAX = 1_000;
 
 async function isBeingWritten(file: string): Promise<boolean> {
-  const found = await stat(file).catch(() => undefined);
+  const found = await statOf(file);
   return found !== undefined && Date.now() - found.mtimeMs < WRITING_MS_MAX;
 }
 
@@ -152,14 +153,14 @@ async function removeDead(file: string, deadText: string): Promise<void> {
   try {
     await (await open(guard, "wx")).close();
   } catch {
-    const since = await stat(guard).catch(() => undefined);
+    const since = await statOf(guard);
     if (since !== undefined && Date.now() - since.mtimeMs > STALE_REMOVAL_TIMEOUT_MS)
       await unlink(guard).catch(() => undefined);
     await setTimeout(20);
     return;
   }
   try {
-    if ((await readFile(file, "utf8").catch(() => undefined)) === deadText) await unlink(file);
+    if ((await readFile(file, "utf8").catch(ifMissing(undefined))) === deadText) await unlink(file);
     const { answers } = parseHolder(deadText) ?? {};
     const socket = answers === undefined ? undefined : socketOf(path.dirname(file), answers);
     if (socket !== undefined && !isPipe(socket)) await unlink(socket).catch(() => undefined);

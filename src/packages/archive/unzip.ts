@@ -1,6 +1,6 @@
 /** Unpacks zip archives from strangers, to a folder or into memory. */
 import { randomUUID } from "node:crypto";
-import { mkdir, open, readdir, rm, stat } from "node:fs/promises";
+import { mkdir, open, readdir, rm } from "node:fs/promises";
 import { dirname, join, parse } from "node:path";
 import type { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
@@ -9,11 +9,11 @@ import type { ZipFile } from "yauzl";
 import { PACKAGE_ZIP, type ZipBounds } from "./bounds.ts";
 import { ZipError } from "./errors.ts";
 import { damaged, listZip, type ZipEntry } from "./zip-listing.ts";
-import { replaceFile } from "../../files/index.ts";
+import { exists, isFile, replaceFile } from "../../files/index.ts";
 
 /** Whether a file begins like a zip archive. File types are detected by content, not by name. */
 export async function isZipFile(file: string): Promise<boolean> {
-  if ((await stat(file).catch(() => undefined))?.isFile() !== true) return false;
+  if (!(await isFile(file))) return false;
   const handle = await open(file);
   try {
     const { buffer, bytesRead } = await handle.read(Buffer.alloc(4), 0, 4, 0);
@@ -33,7 +33,7 @@ export async function unpackZip(
   directory: string,
   bounds: ZipBounds = PACKAGE_ZIP,
 ): Promise<{ readonly files: number; readonly bytes: number }> {
-  if ((await stat(directory).catch(() => undefined)) !== undefined)
+  if (await exists(directory))
     throw new ZipError(
       "DIKAST_ZIP_TARGET_EXISTS",
       `"${directory}" already exists; choose another folder, or remove it`,

@@ -1,6 +1,7 @@
 /** Runs the rules over a contest folder or one package. */
-import { readdir, readFile, realpath, stat } from "node:fs/promises";
+import { readdir, readFile, realpath } from "node:fs/promises";
 import { basename, join } from "node:path";
+import { ifMissing, statOf } from "../../files/index.ts";
 import { YAML_BYTES_MAX } from "../bounds.ts";
 import { readContest, unconvertedProblems } from "../contest.ts";
 import type { Contest } from "../contest-model.ts";
@@ -52,7 +53,7 @@ export async function checkContest(
   { checkPackage: check = checkPackage, generation, ...options }: ContestCheckOptions = {},
 ): Promise<CheckedContest> {
   const whole = new Findings();
-  const root = await realpath(directory).catch(() => directory);
+  const root = await realpath(directory).catch(ifMissing(directory));
   const findings: Finding[] = [];
   for (const folder of generation === undefined ? [] : await packageFolders(directory)) {
     const found = new Findings(folder === root ? "" : basename(folder));
@@ -76,7 +77,7 @@ export async function checkContest(
     if (named !== undefined) packages.push(named);
   }
   if (read !== undefined) {
-    const lines = keyLines(await readFile(join(read.directory, "contest.yaml"), "utf8").catch(() => ""));
+    const lines = keyLines(await readFile(join(read.directory, "contest.yaml"), "utf8").catch(ifMissing("")));
     const lineOf = (...keys: readonly string[]): number | undefined => keys.map((key) => lines.get(key)).find(Boolean);
     checkContestRules(read, lineOf, options, whole.report);
     const ofPackages = new Set(read.problems.map((problem) => problem.id));
@@ -178,19 +179,21 @@ async function checkForgotten(contest: Contest, report: Report): Promise<void> {
 
 /** Folders with a problem.yaml, where `readContest` looks for them. */
 export async function packageFolders(directory: string): Promise<string[]> {
-  const root = await realpath(directory).catch(() => undefined);
+  const root = await realpath(directory).catch(ifMissing(undefined));
   if (root === undefined) return [];
   if (await isPackage(root)) return [root];
   const found: string[] = [];
   for (const parent of ["", "problems"]) {
     const folder = join(root, parent);
-    const names = (await readdir(folder).catch(() => [])).filter((name) => !name.startsWith(".")).sort(compareNames);
+    const names = (await readdir(folder).catch(ifMissing([])))
+      .filter((name) => !name.startsWith("."))
+      .sort(compareNames);
     for (const name of names) if (await isPackage(join(folder, name))) found.push(await realpath(join(folder, name)));
   }
   return found;
 }
 
 async function isPackage(folder: string): Promise<boolean> {
-  const info = await stat(join(folder, "problem.yaml")).catch(() => undefined);
+  const info = await statOf(join(folder, "problem.yaml"));
   return info?.isFile() === true && info.size <= YAML_BYTES_MAX;
 }

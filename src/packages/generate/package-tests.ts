@@ -5,7 +5,7 @@
 import { createHash } from "node:crypto";
 import { mkdir, readFile, realpath, rm } from "node:fs/promises";
 import { dirname, join, sep } from "node:path";
-import { writeAtomic } from "../../files/index.ts";
+import { exists, ifMissing, writeAtomic } from "../../files/index.ts";
 import { type Constants, constantsInFile } from "../../model/constants.ts";
 import { PACKAGE_BYTES_MAX, PACKAGE_FILE_BYTES_MAX, SOURCE_BYTES_MAX, YAML_BYTES_MAX } from "../bounds.ts";
 import { PackageError, type Warn } from "../errors.ts";
@@ -13,7 +13,7 @@ import { readPackage } from "../package.ts";
 import { readProblemYaml } from "../problem-yaml.ts";
 import { type FoundProgram, programAt, programsIn } from "../programs.ts";
 import { shellWords } from "../scoring.ts";
-import { exists, type PackageTree, scanPackage } from "../tree.ts";
+import { type PackageTree, scanPackage } from "../tree.ts";
 import {
   type GenerationPlan,
   GENERATORS_YAML,
@@ -271,7 +271,7 @@ class TestWriter {
   }
 
   async #read(path: string): Promise<Uint8Array | undefined> {
-    return await readFile(join(this.#tree.directory, "data", path)).catch(() => undefined);
+    return await readFile(join(this.#tree.directory, "data", path)).catch(ifMissing(undefined));
   }
 
   async #put(path: string, recipe: string, bytes: Uint8Array): Promise<void> {

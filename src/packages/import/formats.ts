@@ -1,9 +1,9 @@
 /** Recognizes a problem's format from the names of its files. */
 import { open, readdir } from "node:fs/promises";
 import { join } from "node:path";
+import { exists, ifMissing } from "../../files/index.ts";
 import { FORMAT_NAMES } from "../../model/problem-summary.ts";
 import { pairFiles } from "../../model/test-file-names.ts";
-import { exists } from "../tree.ts";
 import { testFilesIn } from "./test-folders.ts";
 
 export type Format =
@@ -29,7 +29,7 @@ const UNSUPPORTED: readonly (readonly [name: string, ...files: string[]])[] = [
 
 /** Returns undefined if the folder is not a problem, though it may contain some. */
 export async function formatOf(folder: string): Promise<Format | undefined> {
-  const entries = await readdir(folder, { withFileTypes: true }).catch(() => []);
+  const entries = await readdir(folder, { withFileTypes: true }).catch(ifMissing([]));
   const marked = await markedFormatOf(folder);
   if (marked !== undefined) return marked;
   // A misnamed settings file is reported by name, and a contest's folder is not a problem.
@@ -43,7 +43,7 @@ export async function formatOf(folder: string): Promise<Format | undefined> {
 
 /** The format that the folder's settings files name. */
 async function markedFormatOf(folder: string): Promise<Format | undefined> {
-  const names = new Set(await readdir(folder).catch(() => []));
+  const names = new Set(await readdir(folder).catch(ifMissing([])));
   const has = (...wanted: readonly string[]): boolean => wanted.every((name) => names.has(name));
   if (has("problem.yaml")) return { type: has("testdata") && !has("data") ? "hydro" : "package" };
   if (has("problem.xml") && !(await isFps(join(folder, "problem.xml")))) return { type: "polygon" };

@@ -11,9 +11,8 @@
 import { cp, mkdir, mkdtemp, realpath, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, join, resolve, sep } from "node:path";
-import { replaceFile } from "../../files/index.ts";
+import { exists, replaceFile } from "../../files/index.ts";
 import type { ImportedProblem } from "../polygon/index.ts";
-import { exists } from "../tree.ts";
 import { findProblems, type FoundProblem, ImportError, nothingImported, type SearchOptions } from "./search.ts";
 
 export { listed } from "../leftovers.ts";

@@ -1,13 +1,14 @@
 /** Finds the problems in a folder, zip or FPS file, in any mixture, and converts those that are in another format. */
-import { cp, mkdtemp, readdir, readFile, realpath, stat } from "node:fs/promises";
+import { cp, mkdtemp, readdir, readFile, realpath } from "node:fs/promises";
 import { basename, dirname, join, parse } from "node:path";
+import { exists, statOf } from "../../files/index.ts";
 import type { FileAccount, ImportSummary } from "../../model/problem-summary.ts";
 import { isZipFile, unpackPackageZip, ZipError } from "../archive/index.ts";
 import { formatWarning, PackageError } from "../errors.ts";
 import { generateTests, Generation, type GenerationOptions } from "../generate/index.ts";
 import { readPackage } from "../package.ts";
 import { importPolygon, PolygonError } from "../polygon/index.ts";
-import { exists, scanPackage } from "../tree.ts";
+import { scanPackage } from "../tree.ts";
 import { accountForFiles, isIrrelevant } from "../leftovers.ts";
 import { usedBy } from "./accounting.ts";
 import { CMS_FILES, readCms } from "./cms.ts";
@@ -89,7 +90,7 @@ export async function findProblems(
   name = basename(source),
   { ignore = [], generation }: SearchOptions = {},
 ): Promise<Found> {
-  const info = await stat(source).catch(() => undefined);
+  const info = await statOf(source);
   if (info === undefined) throw new ImportError("DIKAST_PACKAGE_MISSING", `${source} does not exist`);
   const search = new Search(await realpath(work), ignore, generation);
   const place = { path: source, shown: info.isDirectory() ? "" : basename(source), depth: 0 };

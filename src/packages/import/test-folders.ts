@@ -1,6 +1,7 @@
 /** Decides which subfolders hold the tests of the problem above them, and which may be problems of their own. */
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
+import { ifMissing } from "../../files/index.ts";
 import { isSampleName, pairFiles, testFileOf } from "../../model/test-file-names.ts";
 import { isIrrelevant } from "../leftovers.ts";
 import { SOURCE } from "./draft.ts";
@@ -60,7 +61,7 @@ export async function testFilesIn(root: string): Promise<TestFiles> {
 }
 
 async function readFolder(root: string, prefix: string, name: string, depth: number): Promise<Folder> {
-  const entries = await readdir(join(root, prefix), { withFileTypes: true }).catch(() => []);
+  const entries = await readdir(join(root, prefix), { withFileTypes: true }).catch(ifMissing([]));
   const visible = entries.filter((entry) => !entry.name.startsWith(".") && entry.name !== "__MACOSX");
   const folders: Folder[] = [];
   for (const entry of depth === 0 ? [] : visible.filter((each) => each.isDirectory()))

@@ -1,7 +1,7 @@
 /** Converts a Polygon package into one of ours (2025-09 layout). */
 import { lookUp } from "../../model/lookup.ts";
 import { createHash, randomUUID } from "node:crypto";
-import { readFile, rm, stat, writeFile } from "node:fs/promises";
+import { readFile, rm, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { stringify } from "yaml";
 import { languageNamed, languageOfFile } from "../../model/language.ts";
@@ -19,7 +19,7 @@ import { TestlibPrograms } from "./programs.ts";
 import { convertStatements, languageCode } from "./statement.ts";
 import { PackageWriter } from "./writer.ts";
 import { textInDeclaredPage, XML_BYTES_MAX } from "./xml.ts";
-import { replaceFile } from "../../files/index.ts";
+import { exists, replaceFile } from "../../files/index.ts";
 
 export interface ImportedProblem {
   /** The new package. */
@@ -77,7 +77,7 @@ export async function importPolygon(
   if (!SHORT_NAME.test(id) || id.length > 60)
     throw new PolygonError("DIKAST_POLYGON_BAD_VALUE", `"${id}" cannot be a short name`, { file: "problem.xml" });
   const directory = join(parent, id);
-  if ((await stat(directory).catch(() => undefined)) !== undefined)
+  if (await exists(directory))
     throw new PolygonError(
       "DIKAST_POLYGON_TARGET_EXISTS",
       "this folder already exists; move it away, or import into another one",

@@ -2,6 +2,7 @@
 import { copyFile, mkdir, open, readFile, writeFile } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { stringify } from "yaml";
+import { ifMissing } from "../../files/index.ts";
 import { SOURCE_BYTES_MAX } from "../bounds.ts";
 import { validatePath } from "../paths.ts";
 import type { PackageTree } from "../tree.ts";
@@ -41,7 +42,7 @@ export class PackageWriter {
     const file = await this.target(path);
     if (yaml === undefined) return await writeFile(file, text ?? "");
     // Merges these settings with the existing ones.
-    const present = await readFile(file, "utf8").catch(() => "");
+    const present = await readFile(file, "utf8").catch(ifMissing(""));
     await writeFile(file, present + stringify(yaml));
   }
 

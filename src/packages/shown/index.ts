@@ -4,6 +4,7 @@
  */
 import { readdir, readFile, stat } from "node:fs/promises";
 import path from "node:path";
+import { ifMissing } from "../../files/index.ts";
 import { type Constants, constantsInFile } from "../../model/constants.ts";
 import type { Problem } from "../../model/problem.ts";
 import { ROOT_STATEMENTS } from "../../model/statement-files.ts";
@@ -69,14 +70,14 @@ async function filesIn(
   let total = 0;
   // These make the folder that `dikast statement --out` writes a package that `dikast test` accepts.
   for (const name of SHOWN_FILES) {
-    const bytes = await readFile(path.join(directory, name)).catch(() => undefined);
+    const bytes = await readFile(path.join(directory, name)).catch(ifMissing(undefined));
     if (bytes === undefined) continue;
     if (bytes.length > FILE_BYTES_MAX) onTooLarge(name);
     else files.push({ path: name, bytes: textOf(name, new Uint8Array(bytes), constants) });
   }
   for (const folder of SHOWN) {
     const entries = await readdir(path.join(directory, folder), { recursive: true, withFileTypes: true }).catch(
-      () => [],
+      ifMissing([]),
     );
     const names = entries.filter((entry) => entry.isFile()).map((entry) => path.join(entry.parentPath, entry.name));
     for (const name of names.toSorted()) {

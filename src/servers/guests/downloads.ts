@@ -6,10 +6,11 @@
  * - `GET /install/NAME` sends one.
  */
 import { createReadStream } from "node:fs";
-import { readdir, stat } from "node:fs/promises";
+import { readdir } from "node:fs/promises";
 import type { ServerResponse } from "node:http";
 import path from "node:path";
 import { pipeline } from "node:stream/promises";
+import { ifMissing, statOf } from "../../files/index.ts";
 import { fileHeaders } from "../http/headers.ts";
 import { Counts } from "../http/rate-limiter.ts";
 import { notFound, sendJson, tooManyRequests } from "../http/responses.ts";
@@ -71,10 +72,10 @@ export class Downloads {
   async #files(): Promise<readonly OfferedFile[]> {
     const folder = this.#folder;
     if (folder === undefined) return [];
-    const names = (await readdir(folder).catch(() => [])).filter((name) => OFFERED.test(name));
+    const names = (await readdir(folder).catch(ifMissing([]))).filter((name) => OFFERED.test(name));
     const files: OfferedFile[] = [];
     for (const name of names.sort().slice(-FILES_MAX)) {
-      const found = await stat(path.join(folder, name)).catch(() => undefined);
+      const found = await statOf(path.join(folder, name));
       if (found?.isFile() === true) files.push({ name, sizeBytes: found.size });
     }
     return files;

@@ -1,11 +1,8 @@
 /** What a contest's folder remembers about its guests' address, so that links and cards survive a restart. */
-import { readFile } from "node:fs/promises";
-import path from "node:path";
 import * as v from "valibot";
 import { integer } from "../../api/operations/schemas.ts";
-import { writeAtomic } from "../../files/index.ts";
+import { stateFile } from "../../files/index.ts";
 
-const FILE = "guests.json";
 /** Room for a long chain of certificates. */
 const PEM_CHARACTERS_MAX = 64 * 1024;
 
@@ -22,20 +19,16 @@ const savedGuests = v.object({
   publicAddress: v.fallback(v.nullable(v.string()), null),
   tls: v.fallback(v.nullable(tlsFiles), null),
 });
+const FILE = stateFile("guests.json", savedGuests);
 
 export type SavedGuests = v.InferOutput<typeof savedGuests>;
 
 export const NOTHING_SAVED: SavedGuests = v.parse(savedGuests, {});
 
 export async function loadGuests(directory: string): Promise<SavedGuests> {
-  try {
-    return v.parse(savedGuests, JSON.parse(await readFile(path.join(directory, FILE), "utf8")));
-  } catch {
-    // The file is missing or damaged.
-    return NOTHING_SAVED;
-  }
+  return FILE.read(directory) ?? NOTHING_SAVED;
 }
 
 export async function saveGuests(directory: string, saved: SavedGuests): Promise<void> {
-  await writeAtomic(path.join(directory, FILE), `${JSON.stringify(saved)}\n`, { mode: 0o600 });
+  await FILE.write(directory, saved);
 }

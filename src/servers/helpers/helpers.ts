@@ -3,14 +3,12 @@
  * the organizer's page, which enforces each link's scopes and runs only while there are links.
  */
 import { randomBytes } from "node:crypto";
-import { readFile } from "node:fs/promises";
-import path from "node:path";
 import * as v from "valibot";
 import { malformed } from "../../api/client/index.ts";
 import type { TypesOf } from "../../api/operations/operation.ts";
 import { integer, name, nothing } from "../../api/operations/schemas.ts";
 import { HELPER_SCOPES } from "../../api/views/index.ts";
-import { writeAtomic } from "../../files/index.ts";
+import { stateFile } from "../../files/index.ts";
 import { newAccess, TOKEN } from "../page/access.ts";
 import { backendOperation, OrganizerBackend, type PageBackend, type Visitor } from "../page/backend.ts";
 import type { Client } from "../page/client-build.ts";
@@ -18,7 +16,6 @@ import { ownAddresses } from "../page/own-addresses.ts";
 import { type PageServer, servePage } from "../page/page-server.ts";
 import { type LinkOperations, ScopedBackend } from "./scoped-backend.ts";
 
-const FILE = "helpers.json";
 const LINKS_MAX = 20;
 const ID_BYTES = 6;
 
@@ -26,6 +23,7 @@ const scopes = v.pipe(v.array(v.picklist(HELPER_SCOPES)), v.minLength(1));
 const exposure = v.picklist(["machine", "network"]);
 const savedLink = v.object({ id: v.string(), name: v.string(), scopes, token: v.pipe(v.string(), v.regex(TOKEN)) });
 const savedFile = v.object({ port: integer(0, 65_535), place: exposure, links: v.array(savedLink) });
+const FILE = stateFile("helpers.json", savedFile, { grantsAccess: true });
 
 type Saved = v.InferOutput<typeof savedFile>;
 
@@ -84,7 +82,7 @@ export class Helpers extends OrganizerBackend {
   /** Restores the stored links. */
   static async open(options: HelpersOptions): Promise<Helpers> {
     const helpers = new Helpers(options);
-    const saved = await load(options.directory);
+    const saved = FILE.read(options.directory);
     // If the links cannot be served, the node still starts.
     if (saved !== undefined) await helpers.#apply(saved).catch(() => undefined);
     return helpers;
@@ -111,7 +109,7 @@ export class Helpers extends OrganizerBackend {
     }
     if (isNeeded) this.#server ??= await this.#serve(next);
     this.#saved = { ...next, port: this.#server?.port ?? next.port };
-    await writeAtomic(path.join(directory, FILE), `${JSON.stringify(this.#saved)}\n`, { mode: 0o600 });
+    await FILE.write(directory, this.#saved);
   }
 
   async #serve({ port, place }: Saved): Promise<PageServer> {
@@ -129,15 +127,5 @@ export class Helpers extends OrganizerBackend {
   #reply(): Reply {
     const { place, port, links } = this.#saved;
     return { type: "helpers", place, port, hosts: place === "network" ? ownAddresses() : ["127.0.0.1"], links };
-  }
-}
-
-async function load(directory: string): Promise<Saved | undefined> {
-  const text = await readFile(path.join(directory, FILE), "utf8").catch(() => "");
-  try {
-    return v.parse(savedFile, JSON.parse(text));
-  } catch {
-    // The file is missing or damaged, and the organizer has to create the links again.
-    return undefined;
   }
 }

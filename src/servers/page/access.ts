@@ -3,9 +3,9 @@
  * and the token, so that an open page keeps working after the node restarts.
  */
 import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
-import { readFile } from "node:fs/promises";
-import path from "node:path";
-import { writeAtomic } from "../../files/index.ts";
+import * as v from "valibot";
+import { integer } from "../../api/operations/schemas.ts";
+import { stateFile } from "../../files/index.ts";
 
 export interface Access {
   /** 43 characters of base64url. */
@@ -14,8 +14,10 @@ export interface Access {
   readonly port: number;
 }
 
-const ACCESS_FILE = "page.json";
 export const TOKEN = /^[\w-]{43}$/;
+const saved = v.object({ token: v.pipe(v.string(), v.regex(TOKEN)), port: integer(0, 65_535) });
+/** A new token only means that the page must be opened again. */
+const ACCESS_FILE = stateFile("page.json", saved, { hasSpare: false });
 
 export function newAccess(): Access {
   return { token: randomBytes(32).toString("base64url"), port: 0 };
@@ -23,24 +25,11 @@ export function newAccess(): Access {
 
 /** Returns the stored access, or a new one. */
 export async function loadAccess(directory: string): Promise<Access> {
-  const text = await readFile(path.join(directory, ACCESS_FILE), "utf8").catch(() => "");
-  try {
-    const { token, port } = JSON.parse(text) as { readonly token?: unknown; readonly port?: unknown };
-    if (typeof token === "string" && TOKEN.test(token) && Number.isSafeInteger(port) && isPort(port as number))
-      return { token, port: port as number };
-  } catch {
-    // The file is missing or damaged. A new token only means that the page must be opened again.
-  }
-  return newAccess();
+  return ACCESS_FILE.read(directory) ?? newAccess();
 }
 
 export async function saveAccess(directory: string, { token, port }: Access): Promise<void> {
-  const file = path.join(directory, ACCESS_FILE);
-  await writeAtomic(file, `${JSON.stringify({ token, port })}\n`, { mode: 0o600 });
-}
-
-export function isPort(port: number): boolean {
-  return port >= 0 && port <= 65_535;
+  await ACCESS_FILE.write(directory, { token, port });
 }
 
 /** All ports of 127.0.0.1 share their cookies, so each node needs its own cookie name. */

@@ -1,9 +1,9 @@
 /** `GET /downloads/FILE`: streams a file to be saved, which may be larger than memory. */
 import { createReadStream } from "node:fs";
-import { stat } from "node:fs/promises";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import path from "node:path";
 import { pipeline } from "node:stream/promises";
+import { statOf } from "../../files/index.ts";
 import { notFound } from "../http/responses.ts";
 import { fileHeaders } from "../http/headers.ts";
 
@@ -15,7 +15,7 @@ export async function sendDownload(
   { method }: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
-  const found = file === undefined ? undefined : await stat(file).catch(() => undefined);
+  const found = file === undefined ? undefined : await statOf(file);
   if (file === undefined || found === undefined) throw notFound("this file has not been written yet");
   response.writeHead(200, {
     ...fileHeaders(TYPE),

@@ -1,5 +1,6 @@
 /** NAT-PMP (RFC 6886). */
 import { readFile } from "node:fs/promises";
+import { ifUnreadable } from "../../../files/index.ts";
 import { privateIpv4Interfaces } from "../addresses.ts";
 import { askOverUdp, type Gateway, type Ports, type Protocol } from "./gateway.ts";
 
@@ -62,7 +63,7 @@ function mapRequest(protocol: Protocol, { internal, external }: Ports, seconds: 
  * have the subnet's first address, as most do.
  */
 async function routers(): Promise<readonly string[]> {
-  const routes = await readFile("/proc/net/route", "latin1").catch(() => undefined);
+  const routes = await readFile("/proc/net/route", "latin1").catch(ifUnreadable(undefined));
   if (routes !== undefined) {
     const found = routes.matchAll(/^\S+\s+0{8}\s+(?!0{8})([0-9A-F]{8})\s/gm);
     return [...new Set(Array.from(found, ([, hex = ""]) => Buffer.from(hex, "hex").toReversed().join(".")))];

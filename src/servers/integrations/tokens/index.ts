@@ -3,9 +3,10 @@
  * revoked token is refused at once.
  */
 import { createHash, randomBytes } from "node:crypto";
-import { readFile, stat } from "node:fs/promises";
+import { stat } from "node:fs/promises";
 import path from "node:path";
-import { writeAtomic } from "../../../files/index.ts";
+import * as v from "valibot";
+import { ifMissing, isFolder, stateFile } from "../../../files/index.ts";
 
 /**
  * - `read`: what the node's owner sees.
@@ -26,12 +27,20 @@ export interface AccessToken {
   readonly expiresAt: number | null;
 }
 
-interface StoredToken extends AccessToken {
+const storedToken = v.object({
+  name: v.string(),
+  scopes: v.array(v.picklist(SCOPES)),
+  madeAt: v.number(),
+  expiresAt: v.nullable(v.number()),
   /** SHA-256 in hex. A token has 256 random bits, so it needs no slow hash. */
-  readonly hash: string;
-}
+  hash: v.string(),
+});
+type StoredToken = AccessToken & { readonly hash: string };
 
-const TOKENS_FILE = "tokens.json";
+const TOKENS_FILE = stateFile("tokens.json", v.object({ tokens: v.array(storedToken) }), {
+  grantsAccess: true,
+  damaged: (file) => new TokenError("DIKAST_TOKENS_DAMAGED", `${file} is damaged; delete it and create new tokens`),
+});
 const TOKENS_MAX = 1_000;
 const NAME = /^[\p{L}\p{N}][\p{L}\p{N} ._-]{0,59}$/u;
 
@@ -89,7 +98,7 @@ export class TokenBook {
 
   /** Returns undefined if the token is unknown, revoked or expired. */
   async find(token: string, nowMs: number): Promise<AccessToken | undefined> {
-    const file = await stat(path.join(this.#directory, TOKENS_FILE), { bigint: true }).catch(() => undefined);
+    const file = await stat(path.join(this.#directory, TOKENS_FILE.name), { bigint: true }).catch(ifMissing(undefined));
     const stamp = `${file?.ino} ${file?.mtimeNs} ${file?.size}`;
     if (stamp !== this.#stamp) {
       this.#byHash = new Map((await read(this.#directory)).map((stored) => [stored.hash, stored]));
@@ -106,27 +115,14 @@ function hashOf(token: string): string {
 }
 
 async function read(directory: string): Promise<readonly StoredToken[]> {
-  const file = path.join(directory, TOKENS_FILE);
-  const text = await readFile(file, "utf8").catch(() => undefined);
-  if (text === undefined) return [];
-  try {
-    const { tokens } = JSON.parse(text) as { readonly tokens: readonly StoredToken[] };
-    if (tokens.every(isToken)) return tokens;
-  } catch {
-    // The error below covers this too.
-  }
-  throw new TokenError("DIKAST_TOKENS_DAMAGED", `${file} is damaged; delete it and create new tokens`);
-}
-
-function isToken({ name, hash, scopes, madeAt }: StoredToken): boolean {
-  return typeof name === "string" && typeof hash === "string" && Array.isArray(scopes) && typeof madeAt === "number";
+  return TOKENS_FILE.read(directory)?.tokens ?? [];
 }
 
 async function write(directory: string, tokens: readonly StoredToken[]): Promise<void> {
-  if (!(await stat(directory).catch(() => undefined))?.isDirectory())
+  if (!(await isFolder(directory)))
     throw new TokenError(
       "DIKAST_NO_DIRECTORY",
       `${directory} does not exist; start a node there or run \`dikast init\``,
     );
-  await writeAtomic(path.join(directory, TOKENS_FILE), `${JSON.stringify({ tokens }, null, 2)}\n`, { mode: 0o600 });
+  await TOKENS_FILE.write(directory, { tokens });
 }

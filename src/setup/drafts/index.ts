@@ -1,0 +1,8 @@
+/** The list of contest folders that the setup page has opened. Backups read it without loading the rest of setup. */
+import * as v from "valibot";
+import { stateFile } from "../../files/index.ts";
+import { SetupError } from "../errors.ts";
+
+export const DRAFTS_FILE = stateFile("made.json", v.array(v.string()), {
+  damaged: (file) => new SetupError("DIKAST_DAMAGED", `${file} is damaged; delete it and open your drafts again`),
+});
