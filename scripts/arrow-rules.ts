@@ -140,6 +140,7 @@ const RULES: Readonly<Record<string, FolderRule>> = {
       "src/ledger",
       "src/packages",
       "src/node",
+      "src/api/operations",
       "src/api",
       "src/archive",
       "src/servers",
@@ -193,7 +194,7 @@ const RULES: Readonly<Record<string, FolderRule>> = {
       "sandbox/browser",
       "sandbox/judging",
     ],
-    types: ["src/servers", "src/setup", "src/host", "src/site", "sandbox"],
+    types: ["src/servers", "src/site", "sandbox"],
     packages: [
       "@noble/*",
       "preact*",

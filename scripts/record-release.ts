@@ -6,7 +6,9 @@ import { globSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { type JsonSchema, toJsonSchema } from "@valibot/to-json-schema";
 import type * as v from "valibot";
-import { GUEST_OPERATIONS } from "../src/api/operations/guest-table.ts";
+import { GUEST_OPERATIONS } from "../src/api/operations/guests.ts";
+import type { Contract } from "../src/api/operations/operation.ts";
+import { nothing } from "../src/api/operations/schemas.ts";
 import { OPERATIONS } from "../src/api/operations/table.ts";
 import { ROUTES } from "../src/servers/integrations/rest/index.ts";
 
@@ -41,9 +43,9 @@ function endpointOf(allow: readonly string[], request: v.GenericSchema, reply?: 
 
 /** The operations by name, and the REST routes by method and path. */
 export function endpoints(): Readonly<Record<string, Endpoint>> {
-  const operations = [...Object.entries(OPERATIONS), ...Object.entries(GUEST_OPERATIONS)];
+  const operations: [string, Contract][] = [...Object.entries(OPERATIONS), ...Object.entries(GUEST_OPERATIONS)];
   return Object.fromEntries([
-    ...operations.map(([name, { allow, request }]) => [name, endpointOf(allow, request)] as const),
+    ...operations.map(([name, { allow, request = nothing }]) => [name, endpointOf(allow, request)] as const),
     ...ROUTES.map(
       (each) => [`${each.method} ${each.path}`, endpointOf([each.scope], each.request, each.reply)] as const,
     ),

@@ -1,24 +1,19 @@
 /** Every operation that a page can call, whichever server answers it. */
-import type { ArchiveOperations } from "../src/api/archive/index.ts";
-import type { GuestServingOperations } from "../src/servers/guests/index.ts";
-import type { HelperOperations } from "../src/servers/helpers/index.ts";
-import type { FirstPageOperations } from "../src/servers/page/index.ts";
-import type { HomeOperations } from "../src/host/home.ts";
-import type { WebsiteOperations } from "../src/host/website.ts";
-import type { HostedOperations, SetupOperations } from "../src/setup/index.ts";
+import type { ArchiveOperations } from "../src/api/operations/archive.ts";
+import type { DRAFT_OPERATIONS, HOSTED_OPERATIONS } from "../src/api/operations/draft.ts";
 import type { GuestOperations } from "../src/api/operations/guests.ts";
+import type { FIRST_PAGE_OPERATIONS, HOME_OPERATIONS } from "../src/api/operations/home.ts";
 import type { Operations, PageEvent } from "../src/api/operations/index.ts";
+import type { TypesOf } from "../src/api/operations/operation.ts";
+import type { GUEST_SERVING_OPERATIONS, HELPER_OPERATIONS, LINK_OPERATIONS } from "../src/api/operations/serving.ts";
+import type { WEBSITE_OPERATIONS } from "../src/api/operations/website.ts";
 
 export type AllOperations = Operations &
   Pick<GuestOperations, "run-kit"> &
   ArchiveOperations &
-  FirstPageOperations &
-  HomeOperations &
-  GuestServingOperations &
-  HelperOperations &
-  WebsiteOperations &
-  Pick<HostedOperations, "copy-hosted"> &
-  SetupOperations & {
+  TypesOf<typeof FIRST_PAGE_OPERATIONS & typeof HOME_OPERATIONS> &
+  TypesOf<typeof GUEST_SERVING_OPERATIONS & typeof HELPER_OPERATIONS & typeof LINK_OPERATIONS> &
+  TypesOf<typeof DRAFT_OPERATIONS & Pick<typeof HOSTED_OPERATIONS, "copy-hosted"> & typeof WEBSITE_OPERATIONS> & {
     /** Stops the program with all of its contests. */
     readonly quit: { readonly request: object; readonly reply: { readonly type: "stopping" } };
     /** Expires the page's cookie. */

@@ -1,51 +1,35 @@
 /** The home page's backend: the data directory's contests, and what spans them. */
-import * as v from "valibot";
+import { type EarlierContest, HOME_OPERATIONS } from "../api/operations/home.ts";
 import type { PageEvent } from "../api/operations/index.ts";
-import { DONE, operationOn, type Row, runOperation, type TypesOf } from "../api/operations/operation.ts";
-import { hash, nothing } from "../api/operations/schemas.ts";
+import { implement, route, type Routes } from "../api/operations/router.ts";
 import { HOME_PATH } from "../model/contest-path.ts";
 import { type KnownContest, scheduleIn, stageOf } from "../node/config/index.ts";
-import { type EarlierContest, FirstPage, type FirstPageOptions, type PageFile } from "../servers/page/index.ts";
-import { BACKUP_OPERATIONS, backupNamed } from "./backup/operations.ts";
+import { FirstPage, type FirstPageOptions, type PageFile } from "../servers/page/index.ts";
+import { BACKUP_HANDLERS, backupNamed } from "./backup/operations.ts";
 import type { HomeBackend, PageHost } from "./pages.ts";
 import { isRestored } from "./restored.ts";
 import { historyIn } from "./summary.ts";
 import { version } from "./version.ts";
 
-const operation = operationOn<PageHost>();
-
-const HOME_OPERATIONS = {
-  /** The owner's submissions in all contests, newest first. */
-  history: operation({
-    request: nothing,
-    allow: ["owner"],
-    run: async ({ opener, runs }) => {
-      await Promise.all(runs.map(async (run) => await run.saveSummary()));
-      const all = await Promise.all(
-        opener
-          .contests()
-          .map(async ({ contest, name, directory }) =>
-            (await historyIn(directory)).map((each) => ({ ...each, contest, contestName: name ?? "" })),
-          ),
-      );
-      return { type: "history", submissions: all.flat().toSorted((a, b) => b.at - a.at) };
-    },
-  }),
-  ...BACKUP_OPERATIONS,
-  /** Takes one contest offline. The others keep running. */
-  "stop-contest": operation({
-    request: v.object({ contest: hash }),
-    allow: ["owner"],
-    run: async ({ runs }, { contest }) => {
-      const run = runs.find(({ node }) => (node?.contest as string | undefined) === contest);
-      run?.end("asked to stop");
-      await run?.ended;
-      return DONE;
-    },
-  }),
-};
-
-export type HomeOperations = TypesOf<typeof HOME_OPERATIONS>;
+const ROUTES: Routes<{ readonly host: PageHost }> = implement(HOME_OPERATIONS, {
+  ...BACKUP_HANDLERS,
+  history: async ({ host: { opener, runs } }) => {
+    await Promise.all(runs.map(async (run) => await run.saveSummary()));
+    const all = await Promise.all(
+      opener
+        .contests()
+        .map(async ({ contest, name, directory }) =>
+          (await historyIn(directory)).map((each) => ({ ...each, contest, contestName: name ?? "" })),
+        ),
+    );
+    return { type: "history", submissions: all.flat().toSorted((a, b) => b.at - a.at) };
+  },
+  "stop-contest": async ({ host: { runs } }, { contest }) => {
+    const run = runs.find(({ node }) => (node?.contest as string | undefined) === contest);
+    run?.end("asked to stop");
+    await run?.ended;
+  },
+});
 
 export class Home implements HomeBackend {
   readonly #host: PageHost;
@@ -61,8 +45,7 @@ export class Home implements HomeBackend {
 
   async call(name: string, request: unknown): Promise<unknown> {
     if (!Object.hasOwn(HOME_OPERATIONS, name)) return await this.#page.call(name, request);
-    const row: Row<PageHost> = HOME_OPERATIONS[name as keyof HomeOperations];
-    return await runOperation(row, ["owner"], this.#host, request);
+    return await route(ROUTES, name, request, { roles: ["owner"], target: { host: this.#host } });
   }
 
   async download(file: string): Promise<string | undefined> {

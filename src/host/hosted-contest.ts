@@ -1,70 +1,53 @@
 /** Lets the organizer's page work on the folder of the contest that this node hosts. */
 import * as v from "valibot";
 import type { Sandbox } from "../../sandbox/index.ts";
-import { type Row, runOperation } from "../api/operations/operation.ts";
+import { HOSTED_OPERATIONS } from "../api/operations/draft.ts";
+import type { Contracts } from "../api/operations/operation.ts";
+import { route, type Routes } from "../api/operations/router.ts";
+import { WEBSITE_OPERATIONS } from "../api/operations/website.ts";
 import { membershipIn, rootOf } from "../node/config/index.ts";
-import { backendOperation, OrganizerBackend, type PageBackend } from "../servers/page/index.ts";
-import type { HostedContest, HostedOperations } from "../setup/index.ts";
+import { OrganizerBackend, type PageBackend } from "../servers/page/index.ts";
+import type { HostedContest } from "../setup/index.ts";
 import { rosterIn } from "./hosted-roster.ts";
-import type { WebsiteOperations, WebsiteSource } from "./website.ts";
 
-/** Listed here so that the package readers are loaded only on first use. */
-const NAMES = Object.keys({
-  "upload-begin": true,
-  "upload-pieces": true,
-  "plan-tests": true,
-  "replace-tests": true,
-  "combine-standings": true,
-  "copy-hosted": true,
-  "problem-form": true,
-  "problem-basics": true,
-  "preview-form": true,
-  "generate-answers": true,
-  "generate-input": true,
-  "save-problem": true,
-  "save-basics": true,
-} satisfies Record<keyof HostedOperations, true>) as (keyof HostedOperations)[];
-const WEBSITE_NAMES = ["plan-website", "write-website"] as const satisfies (keyof WebsiteOperations)[];
-
-function organizerRow(name: string, run: (request: unknown) => Promise<unknown>): readonly [string, Row<undefined>] {
-  return [
-    name,
-    backendOperation({ request: v.unknown(), allow: ["organizer"], run: async (_, request) => await run(request) }),
-  ];
+/** Passes these operations on unparsed. Their handlers bring the package readers, so they are loaded on first use. */
+function forwarded<Table extends Contracts>(
+  table: Table,
+  call: (name: keyof Table, request: unknown) => unknown,
+): Routes {
+  return Object.fromEntries(
+    Object.entries(table).map(([name, { allow }]) => [
+      name,
+      { allow, request: v.unknown(), run: (_: unknown, request: unknown) => call(name, request) },
+    ]),
+  );
 }
 
 export class HostedContestPage extends OrganizerBackend {
-  readonly #load: () => Promise<HostedContest>;
-  #hosted: Promise<HostedContest> | undefined;
-
-  readonly #website: () => WebsiteSource;
-
-  readonly operations = Object.fromEntries([
-    ...NAMES.map((name) =>
-      organizerRow(name, async (request) => await (await (this.#hosted ??= this.#load())).call(name, request)),
-    ),
-    ...WEBSITE_NAMES.map((name) =>
-      organizerRow(name, async (request) => {
-        const { WEBSITE_OPERATIONS } = await import("./website.ts");
-        return await runOperation<WebsiteSource>(WEBSITE_OPERATIONS[name], ["organizer"], this.#website(), request);
-      }),
-    ),
-  ]);
+  readonly operations: Routes;
 
   constructor(node: PageBackend, directory: string, sandbox: () => Promise<Sandbox>) {
     super(node);
-    this.#website = () => ({ node, source: membershipIn(directory)?.source ?? null });
+    const source = (): string | null => membershipIn(directory)?.source ?? null;
     // A replacement continues even if the page is closed, because the folder has changed by then.
     const hooks = { signal: new AbortController().signal, onNews: () => {} };
-    this.#load = async () =>
+    const load = async (): Promise<HostedContest> =>
       new (await import("../setup/index.ts")).HostedContest({
         home: rootOf(directory),
         directory,
-        source: () => membershipIn(directory)?.source ?? null,
+        source,
         replacePackage: async (problem, folder, reason) =>
           void (await node.call("exchange-tests", { problem, folder, reason }, hooks)),
         sandbox,
         roster: async () => await rosterIn(directory),
       });
+    let hosted: Promise<HostedContest> | undefined;
+    this.operations = {
+      ...forwarded(HOSTED_OPERATIONS, async (name, request) => await (await (hosted ??= load())).call(name, request)),
+      ...forwarded(WEBSITE_OPERATIONS, async (name, request) => {
+        const { WEBSITE_ROUTES } = await import("./website.ts");
+        return await route(WEBSITE_ROUTES, name, request, { roles: ["organizer"], target: { node, source: source() } });
+      }),
+    };
   }
 }

@@ -3,68 +3,45 @@ import { createWriteStream } from "node:fs";
 import { readFile, rm, stat } from "node:fs/promises";
 import path from "node:path";
 import { pipeline } from "node:stream/promises";
-import * as v from "valibot";
 import { installedPacks } from "../../sandbox/packs/using/index.ts";
-import { operationOn, type TypesOf } from "../api/operations/operation.ts";
+import { implement, type Routes } from "../api/operations/router.ts";
 import type { ReplyOf } from "../api/operations/types.ts";
+import { WEBSITE_OPERATIONS, type WebsiteChoices } from "../api/operations/website.ts";
 import { auditDirectory } from "../archive/index.ts";
 import { fileNameOf } from "../contest/export/index.ts";
 import { isFolder, replaceFile } from "../files/index.ts";
 import { zipFiles, type ZipInput } from "../packages/archive/index.ts";
 import { type Contest, readContest } from "../packages/index.ts";
 import type { PageBackend } from "../servers/page/index.ts";
-import {
-  filesBelow,
-  planSite,
-  publishArchive,
-  SiteError,
-  type SitePlan,
-  SOURCE_CHOICES,
-  writeSite,
-} from "../site/index.ts";
+import { filesBelow, planSite, publishArchive, SiteError, type SitePlan, writeSite } from "../site/index.ts";
 import { siteClient } from "./page.ts";
 import { version } from "./version.ts";
 
-export interface WebsiteSource {
+interface WebsiteSource {
   readonly node: PageBackend;
   /** The folder or file that the contest was created from, if it is known. */
   readonly source: string | null;
 }
 
-const request = v.object({ isAnonymous: v.boolean(), sources: v.picklist(SOURCE_CHOICES), hasSolutions: v.boolean() });
-const operation = operationOn<WebsiteSource>();
-
-export const WEBSITE_OPERATIONS = {
-  /** Lists what the website would publish. */
-  "plan-website": operation({
-    request,
-    allow: ["organizer"],
-    run: async (from, choices) =>
-      await withPlan(from, choices, async ({ contests }) => ({
-        type: "website-plan" as const,
-        contests: contests.map(({ summary }) => summary),
-      })),
-  }),
-  /** The page then fetches the file with `GET /downloads/FILE`. */
-  "write-website": operation({
-    request,
-    allow: ["organizer"],
-    run: async (from, choices) =>
-      await withPlan(from, choices, async (plan, work, downloads) => {
-        const site = path.join(work, "site");
-        await writeSite(plan, site, { client: await siteClient().files(), version: version() });
-        const file = `${fileNameOf(plan.contests[0]?.summary.name ?? "")}-website.zip`;
-        return { type: "download" as const, file, bytes: await writeZip(site, path.join(downloads, file)) };
-      }),
-  }),
-};
-
-export type WebsiteOperations = TypesOf<typeof WEBSITE_OPERATIONS>;
+export const WEBSITE_ROUTES: Routes<WebsiteSource> = implement(WEBSITE_OPERATIONS, {
+  "plan-website": async (from, choices) =>
+    await withPlan(from, choices, async ({ contests }) => ({
+      type: "website-plan" as const,
+      contests: contests.map(({ summary }) => summary),
+    })),
+  "write-website": async (from, choices) =>
+    await withPlan(from, choices, async (plan, work, downloads) => {
+      const site = path.join(work, "site");
+      await writeSite(plan, site, { client: await siteClient().files(), version: version() });
+      const file = `${fileNameOf(plan.contests[0]?.summary.name ?? "")}-website.zip`;
+      return { type: "download" as const, file, bytes: await writeZip(site, path.join(downloads, file)) };
+    }),
+});
 
 /** The site is made from the archive, as `dikast site` would make it. */
 async function withPlan<T>(
   { node, source }: WebsiteSource,
-  { hasSolutions, ...choices }: v.InferOutput<typeof request>,
+  { hasSolutions, ...choices }: WebsiteChoices,
   use: (plan: SitePlan, work: string, downloads: string) => Promise<T>,
 ): Promise<T> {
   const solutionsFrom = hasSolutions ? await contestIn(source) : undefined;

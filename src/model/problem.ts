@@ -243,3 +243,6 @@ export const PASS_FAIL_SCORING: GraderScoring = {
   acceptScoreMicros: 1_000_000,
   rejectScoreMicros: 0,
 };
+
+/** No contest waits longer for one test. */
+export const TIME_LIMIT_MS_MAX = 600_000;

@@ -1,13 +1,12 @@
 /** Limits of a problem: what `problem.yaml` says, else the formats' "typical system default". */
-import type { ProblemLimits } from "../model/problem.ts";
+import { type ProblemLimits, TIME_LIMIT_MS_MAX } from "../model/problem.ts";
 import type { Warning } from "./errors.ts";
 import type { PackageFormat, TimeMultipliers } from "./model.ts";
 import type { AmountUnit, YamlMap } from "./yaml.ts";
 
 /** Where a package states no time limit and nothing was measured. */
 export const TIME_LIMIT_DEFAULT_MS = 5_000;
-/** No contest waits longer for one test. */
-export const TIME_LIMIT_MS_MAX = 600_000;
+export { TIME_LIMIT_MS_MAX };
 const MEMORY_MIB_MAX = 65_536;
 const OUTPUT_MIB_MAX = 1_024;
 const CODE_KIB_MAX = 16_384;

@@ -1,34 +1,34 @@
 /** The contest that is being set up. One folder is open at a time, and changes to it run one after the other. */
 import { cp, mkdtemp, readdir, rm } from "node:fs/promises";
 import path from "node:path";
-import type { Setup, ProblemBasics, ProblemChange, ProblemPage, Taken, TestChanges } from "../api/operations/types.ts";
+import type { SavedChange } from "../api/operations/editor.ts";
+import type { ProblemBasics, ProblemChange, ProblemPage, Setup, Taken, TestChanges } from "../api/operations/types.ts";
 import type { Language } from "../model/language-table.ts";
 import type { ProblemPackage } from "../packages/index.ts";
 import { shownFiles } from "../packages/shown/index.ts";
 import { renderProblem } from "../statements/index.ts";
 import { announced, checkedPort } from "./addresses.ts";
 import { FIXES } from "./advice.ts";
-import type { EditorTarget, SavedChange } from "./editor-operations.ts";
-import { cannotFix, SetupError } from "./errors.ts";
 import type { CopyOptions } from "./copy.ts";
+import type { EditorTarget, TestReplacement } from "./editor-operations.ts";
+import { cannotFix, SetupError } from "./errors.ts";
+import { type FixInput, PACKAGE_FIXES } from "./fixes.ts";
 import { copiedFolder, draftsIn, existingFolder, newFolder } from "./folders.ts";
-import { saveBasics } from "./problem-basics.ts";
-import { SolutionVerifier } from "./solution-checks.ts";
-import { PACKAGE_FIXES, type FixInput } from "./fixes.ts";
-import { libraryOf, type LibraryProblem } from "./library.ts";
+import { adoptRoster, adoptSettings, findPackages, type Found, placePackages } from "./import-packages.ts";
 import { LanguageChoice } from "./languages.ts";
+import { libraryOf, type LibraryProblem } from "./library.ts";
+import { saveBasics } from "./problem-basics.ts";
+import { ProblemEditor, type SavedProblem } from "./problem-editor.ts";
 import { namedProblems, type ProblemList, withProblems } from "./problem-list.ts";
 import { FolderReader, type Reading } from "./reading.ts";
 import { RehearsalRun } from "./rehearsal.ts";
-import { CONTEST_FIXES, editSettings, withSetting } from "./settings.ts";
-import { adoptRoster, adoptSettings, findPackages, type Found, placePackages } from "./import-packages.ts";
-import type { SetupTools } from "./tools.ts";
-import { ProblemEditor, type SavedProblem } from "./problem-editor.ts";
 import { applyTests, planTests } from "./replace-tests.ts";
-import type { TestReplacement, UploadTarget } from "./upload-operations.ts";
+import { CONTEST_FIXES, editSettings, withSetting } from "./settings.ts";
+import { SolutionVerifier } from "./solution-checks.ts";
+import type { SetupTools } from "./tools.ts";
 import { removeLeftUploads, Uploads } from "./uploads.ts";
-import { freeId } from "./write-problem.ts";
 import { viewOf } from "./view.ts";
+import { freeId } from "./write-problem.ts";
 
 /** Pages are notified at most this often. */
 const NOTIFY_INTERVAL_MS = 250;
@@ -38,7 +38,7 @@ interface Open {
   readonly reading: Reading;
 }
 
-export class ContestSetup implements UploadTarget, EditorTarget {
+export class ContestSetup implements EditorTarget {
   readonly uploads = new Uploads(() => this.#open?.folder ?? this.#tools.home);
   readonly editor: ProblemEditor;
   readonly #tools: SetupTools;

@@ -1,15 +1,17 @@
 /** What an organizer can still do with a contest's folder while this node hosts the contest. */
 import { cp, mkdtemp, rm } from "node:fs/promises";
 import path from "node:path";
-import * as v from "valibot";
-import { isFolder } from "../files/index.ts";
 import type { Sandbox } from "../../sandbox/index.ts";
-import type { ProblemBasics, TestChanges } from "../api/operations/types.ts";
-import { operationOn, runOperation, type TypesOf } from "../api/operations/operation.ts";
+import { HOSTED_OPERATIONS } from "../api/operations/draft.ts";
+import { EDITOR_OPERATIONS, type SavedChange } from "../api/operations/editor.ts";
+import type { TypesOf } from "../api/operations/operation.ts";
+import { implement, route, type Routes } from "../api/operations/router.ts";
+import type { ProblemBasics, TestChanges } from "../api/operations/setup.ts";
+import { isFolder } from "../files/index.ts";
 import { STATEMENT_ONLY } from "../model/statement-only.ts";
 import { type Contest, type ProblemPackage, readContest } from "../packages/index.ts";
 import type { CopyOptions } from "./copy.ts";
-import { EDITOR_OPERATIONS, type EditorTarget, type SavedChange } from "./editor-operations.ts";
+import { EDITOR_HANDLERS, type EditorTarget, type TestReplacement, UPLOAD_HANDLERS } from "./editor-operations.ts";
 import { SetupError } from "./errors.ts";
 import { copiedFolder } from "./folders.ts";
 import { placePackages } from "./import-packages.ts";
@@ -18,7 +20,6 @@ import type { Undo } from "./package-edits.ts";
 import { saveBasics, setTimeLimit } from "./problem-basics.ts";
 import { ProblemEditor, type SavedProblem } from "./problem-editor.ts";
 import { applyTests, backupFolderIn, planTests, type TestPlan } from "./replace-tests.ts";
-import { allow, copyFields, type TestReplacement, UPLOAD_OPERATIONS, type UploadTarget } from "./upload-operations.ts";
 import { Uploads } from "./uploads.ts";
 
 export interface HostingTools {
@@ -36,20 +37,15 @@ export interface HostingTools {
   readonly sandbox?: (() => Promise<Sandbox>) | undefined;
 }
 
-const HOSTED_OPERATIONS = {
-  ...UPLOAD_OPERATIONS,
-  ...EDITOR_OPERATIONS,
-  /** Saves this contest with its roster as a new draft. */
-  "copy-hosted": operationOn<HostedContest>()({
-    request: v.object(copyFields),
-    allow,
-    run: async (hosted, request) => ({ type: "copied", folder: await hosted.copy(request) }),
-  }),
-};
+const ROUTES: Routes<{ folder: HostedContest }> = implement(HOSTED_OPERATIONS, {
+  ...UPLOAD_HANDLERS,
+  ...EDITOR_HANDLERS,
+  "copy-hosted": async ({ folder }, request) => ({ type: "copied", folder: await folder.copy(request) }),
+});
 
 export type HostedOperations = TypesOf<typeof HOSTED_OPERATIONS>;
 
-export class HostedContest implements UploadTarget, EditorTarget {
+export class HostedContest implements EditorTarget {
   readonly uploads: Uploads;
   readonly editor: ProblemEditor;
   readonly #tools: HostingTools;
@@ -76,7 +72,7 @@ export class HostedContest implements UploadTarget, EditorTarget {
     // A preview follows every keystroke, and its form has been read just before.
     if (Object.hasOwn(EDITOR_OPERATIONS, name) && (name !== "preview-form" || this.#contest === undefined))
       await this.refresh();
-    return await runOperation<HostedContest>(HOSTED_OPERATIONS[name], ["owner"], this, request);
+    return await route(ROUTES, name, request, { roles: ["organizer"], target: { folder: this } });
   }
 
   async planTests(problem: string, upload: string): Promise<TestChanges> {

@@ -1,13 +1,13 @@
 /** The statement, limits and tolerance of a package that the full editor cannot hold, such as one with a checker. */
 import { readFile } from "node:fs/promises";
 import path from "node:path";
+import { SOURCE_CHARACTERS_MAX } from "../api/operations/editor.ts";
 import type { ProblemBasics } from "../api/operations/types.ts";
 import { testsOf } from "../model/problem.ts";
 import { toUtf8 } from "../model/text.ts";
 import { type ProblemPackage, readContest } from "../packages/index.ts";
 import { SetupError } from "./errors.ts";
 import { editFiles, setTolerance, toleranceOf, type Undo } from "./package-edits.ts";
-import { SOURCE_CHARACTERS_MAX } from "./problem-form.ts";
 import { namedProblems, withProblems } from "./problem-list.ts";
 import { editSettings } from "./settings.ts";
 import { editedYaml } from "./yaml-edit.ts";

@@ -1,4 +1,5 @@
 /** Reads a package into the form of the page's problem editor. */
+import { FORM_TESTS_MAX, SOURCE_CHARACTERS_MAX, TYPED_BYTES_MAX } from "../api/operations/editor.ts";
 import type { ProblemForm, StoredTestFile } from "../api/operations/types.ts";
 import { languageOfFile } from "../model/language.ts";
 import { type TestCase, type TestGroup, testsOf } from "../model/problem.ts";
@@ -7,11 +8,6 @@ import { toUtf8 } from "../model/text.ts";
 import { GENERATION_RECORD } from "../packages/generate/index.ts";
 import { DEFAULT_LIMITS, type ProblemPackage, scanPackage } from "../packages/index.ts";
 import { SetupError } from "./errors.ts";
-
-export const FORM_TESTS_MAX = 500;
-/** A larger test is listed with its size, and can be replaced but not typed into. */
-export const TYPED_BYTES_MAX = 16 * 1024;
-export const SOURCE_CHARACTERS_MAX = 256 * 1024;
 
 export type Comparison = Pick<ProblemForm, "tolerance" | "isCaseSensitive">;
 

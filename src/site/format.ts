@@ -12,6 +12,7 @@
  */
 import type { JudgeProfile } from "../../sandbox/index.ts";
 import type { ContestRecord, Solution } from "../api/archive/index.ts";
+import type { SiteKind } from "../api/operations/website.ts";
 import type { ProblemPage } from "../api/views/index.ts";
 import type { StoredSubmission } from "../archive/index.ts";
 import type { Language, NodeId, Problem, Verdict } from "../model/index.ts";
@@ -20,7 +21,7 @@ import type { JudgeRecord } from "../model/judge-profile.ts";
 /** A file below `data/`. */
 export type DataName = string;
 
-export type SiteKind = "archive" | "problems";
+export type { SiteKind };
 
 export type SiteIndex = readonly {
   readonly folder: string;

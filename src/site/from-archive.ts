@@ -10,6 +10,7 @@ import {
   openArchivedContest,
   recordOf,
 } from "../api/archive/index.ts";
+import type { SiteRemark, SOURCE_CHOICES } from "../api/operations/website.ts";
 import { readArchive, type StoredSubmission, storePackageMaterials } from "../archive/index.ts";
 import { isOverForAll } from "../contest/index.ts";
 import { hiddenFrom } from "../ledger/administration/orders.ts";
@@ -32,9 +33,7 @@ import { toUtf8 } from "../model/text.ts";
 import type { Contest } from "../packages/index.ts";
 import { SiteError } from "./errors.ts";
 import { type NameFinder, Pseudonyms } from "./names.ts";
-import type { Publication, PublishedSubmission, SiteRemark } from "./plan.ts";
-
-export const SOURCE_CHOICES = ["accepted", "all", "none"] as const;
+import type { Publication, PublishedSubmission } from "./plan.ts";
 
 export interface ArchiveChoices {
   readonly isAnonymous: boolean;

@@ -9,14 +9,9 @@
  */
 export { SiteError } from "./errors.ts";
 export type * from "./format.ts";
-export { type ArchiveChoices, publishArchive, SOURCE_CHOICES } from "./from-archive.ts";
+export { type ArchiveChoices, publishArchive } from "./from-archive.ts";
 export { joinPackages, publishPackages } from "./from-packages.ts";
-export {
-  type ContestSummary,
-  planSite,
-  type ProblemSummary,
-  type Publication,
-  type SitePlan,
-  type SiteRemark,
-} from "./plan.ts";
+export { planSite, type Publication, type SitePlan } from "./plan.ts";
+export { type ContestSummary, type SiteRemark, SOURCE_CHOICES } from "../api/operations/website.ts";
+export type { ProblemSummary } from "../api/operations/website.ts";
 export { checkFolder, filesBelow, writeSite } from "./write.ts";

@@ -4,13 +4,14 @@ import { statOf } from "../files/index.ts";
 import type { PackReference } from "../../sandbox/index.ts";
 import { programLanguagesOf } from "../../sandbox/packs/using/index.ts";
 import { type ContestRecord, editorialOf, referenceSolutionsOf, type UnpackedProblems } from "../api/archive/index.ts";
+import type { ContestSummary, ProblemSummary, SiteKind, SiteRemark } from "../api/operations/website.ts";
 import type { StoredSubmission } from "../archive/index.ts";
 import { fileNameOf } from "../contest/export/index.ts";
 import type { JudgeRecord } from "../model/judge-profile.ts";
 import { type Language, LANGUAGE_TABLE, LANGUAGES } from "../model/language-table.ts";
 import { testsOf } from "../model/problem.ts";
 import { SiteError } from "./errors.ts";
-import type { SiteKind, SiteSubmission } from "./format.ts";
+import type { SiteSubmission } from "./format.ts";
 
 /** One archive or practice set, reduced to what may be published. */
 export interface Publication {
@@ -26,38 +27,6 @@ export interface Publication {
 
 export interface PublishedSubmission extends Omit<SiteSubmission, "files" | "tests"> {
   readonly stored: StoredSubmission;
-}
-
-export type SiteRemark =
-  | { readonly type: "not-finalized" }
-  | { readonly type: "frozen" | "named-sources"; readonly count: number }
-  | { readonly type: "no-compiler"; readonly language: Language };
-
-/** What the organizer is shown. It is part of the output of `--json`. */
-export interface ContestSummary {
-  readonly name: string;
-  readonly folder: string;
-  readonly kind: SiteKind;
-  readonly problems: readonly ProblemSummary[];
-  readonly teams: number;
-  readonly isAnonymous: boolean;
-  /** Announcements and answers to everyone. */
-  readonly announcements: number;
-  /** Contestants' submissions whose sources are published. */
-  readonly sources: number;
-  readonly languages: readonly Language[];
-  readonly remarks: readonly SiteRemark[];
-}
-
-export interface ProblemSummary {
-  readonly label: string;
-  readonly name: string;
-  readonly hasStatement: boolean;
-  /** Null if only the samples are published. */
-  readonly tests: number | null;
-  readonly testBytes: number;
-  readonly hasEditorial: boolean;
-  readonly referenceSolutions: number;
 }
 
 export interface SitePlan {

@@ -161,7 +161,13 @@ export function fakeContest(options: ContestOptions): FakeContest {
     status: { type: "status", status },
     problems: answer("problems", {
       type: "problems",
-      problems: problems.map((each) => ({ ...each, state: "open", chunksDone: 1, chunksTotal: 1, fault: null })),
+      problems: problems.map((each) => ({
+        ...each,
+        state: "open" as const,
+        chunksDone: 1,
+        chunksTotal: 1,
+        fault: null,
+      })),
     }),
     board: ({ top }: { readonly top?: number }) => ({
       type: "board",
@@ -198,14 +204,14 @@ export function fakeContest(options: ContestOptions): FakeContest {
               {
                 peer: id,
                 displayName,
-                role: "participant",
+                role: "participant" as const,
                 connected: true,
                 lastHeardAt: now as Instant,
                 cluster: groupOf(index),
                 isClusterLeader: leaderOf(groupOf(index)) === id,
                 isCentralLeader: id === central,
                 onCouncil: false,
-                standing: "good",
+                standing: "good" as const,
               },
             ],
       ),

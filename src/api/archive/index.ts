@@ -3,6 +3,7 @@ export { type ArchivedContest, openArchivedContest, problemIn, type UnpackedProb
 export { editorialOf, openedIn, pageOf, textOf } from "./problem-pages.ts";
 export { recordOf, recordOfProblems } from "./record.ts";
 export { byScoreAndTime, editorialFiles, filesOf, referenceSolutionsOf, solutionOf } from "./solutions.ts";
-export type { ContestRecord, Solution, TrainingOperations as ArchiveOperations } from "./training/index.ts";
+export type { ContestRecord, Solution } from "./training/index.ts";
+export type { ArchiveOperations } from "../operations/archive.ts";
 export { ArchiveService } from "./service.ts";
 export { Training } from "./training.ts";

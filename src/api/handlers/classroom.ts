@@ -9,10 +9,10 @@ import { membershipIn } from "../../node/config/index.ts";
 import type { TestDetail } from "../../node/practice/index.ts";
 import { ApiError } from "../client/errors.ts";
 import { logged, rerun, testOf } from "./jury.ts";
+import { FAILED_TESTS } from "../views/index.ts";
 import type { ServiceNode, ServiceOptions } from "./node-info.ts";
 import { testsHidden } from "./upsolving.ts";
 
-export const FAILED_TESTS = ["never", "after-end", "at-once"] as const;
 export type FailedTests = (typeof FAILED_TESTS)[number];
 
 const FILE = stateFile("classroom.json", v.object({ failedTests: v.picklist(FAILED_TESTS) }));

@@ -1,40 +1,85 @@
-/** Operations for a class: the teacher's choices, and a pupil's failed test. */
+/** Operations for a class: the teacher's choices, grades, individual windows and extra time. */
 import * as v from "valibot";
-import { classroomOf, FAILED_TESTS, failedTestOf, setFailedTests } from "../handlers/classroom.ts";
-import { presenceAt } from "../handlers/presence.ts";
-import { DONE, operation } from "./operation.ts";
-import { nothing, ofSubmission } from "./schemas.ts";
+import type { Spreadsheet } from "../../archive/index.ts";
+import type { Caveat } from "../../ledger/administration/caveats.ts";
+import type { Hash, NodeId } from "../../model/index.ts";
+import { DURATION_MS_MAX } from "../../model/messages/manifest.ts";
+import type { Classroom, FailedTest } from "../handlers/classroom.ts";
+import type { TeamTime } from "../handlers/jury-summaries.ts";
+import type { MachineReply, Sent } from "../handlers/machine.ts";
+import { FAILED_TESTS } from "../views/index.ts";
+import { type Contracts, typed } from "./operation.ts";
+import { integer, nodeId, ofSubmission, problem, text } from "./schemas.ts";
+
+type NamedTime = TeamTime & { readonly team: NodeId; readonly displayName: string };
 
 export const CLASSROOM_OPERATIONS = {
-  classroom: operation({
-    request: nothing,
+  classroom: {
+    reply: typed<{ type: "classroom" } & Classroom>(),
     allow: ["owner", "guest"],
-    when: "always",
     invalidatedBy: ["phase-changed"],
-    run: async (context) => ({ type: "classroom", ...(await classroomOf(context)) }),
-  }),
+  },
   /** The guests who have signed in at this machine since it started, and those who are there now. */
-  presence: operation({
-    request: nothing,
+  presence: {
+    reply: typed<{ type: "presence"; seen: readonly NodeId[]; online: readonly NodeId[] }>(),
     allow: ["organizer"],
-    when: "always",
-    run: ({ node }) => ({ type: "presence", ...presenceAt(node) }),
-  }),
+  },
   /** Applies to the contestants who use this machine's address. */
-  "show-failed-tests": operation({
-    request: v.object({ when: v.picklist(FAILED_TESTS) }),
-    allow: ["organizer"],
-    when: "always",
-    run: async ({ dataDirectory }, { when }) => await setFailedTests(dataDirectory, when).then(() => DONE),
-  }),
+  "show-failed-tests": { request: v.object({ when: v.picklist(FAILED_TESTS) }), allow: ["organizer"] },
   /** The first test that one of the caller's submissions fails, if the teacher allows it or the tests are released. */
-  "failed-test": operation({
+  "failed-test": {
     request: ofSubmission,
+    reply: typed<{ type: "failed-test"; failed: FailedTest | null }>(),
     allow: ["owner", "guest"],
     when: "window-open",
-    run: async (context, { submission }) => ({
-      type: "failed-test",
-      failed: await failedTestOf(context, context.guest ?? context.node.id, submission, context.signal),
-    }),
-  }),
-};
+  },
+  /** `hasFallback` says whether the organizer's machines judge when there are too few others. */
+  "start-conditions": {
+    reply: typed<{ type: "start-conditions"; allowsLate: boolean; hasFallback: boolean }>(),
+    allow: ["organizer"],
+  },
+  /** Everything that may still change the results. */
+  caveats: {
+    reply: typed<{ type: "caveats"; caveats: readonly Caveat[] }>(),
+    allow: ["organizer"],
+    invalidatedBy: ["standings-changed", "caught-up", "contest-changed", "rejudged", "phase-changed", "dead-letter"],
+  },
+  /** Rejudges a problem, and applies the new verdicts as soon as they are all there. */
+  "rejudge-and-apply": {
+    request: v.object({ problem }),
+    reply: typed<{ type: "rejudging-started"; rejudging: Hash }>(),
+    allow: ["organizer"],
+    when: "online",
+  },
+  /** The final tests start automatically within a minute of the end. This starts them at once. */
+  "run-final-tests": { request: v.object({ problem }), allow: ["organizer"], when: "online" },
+  /**
+   * A spreadsheet with a row for each contestant. It includes what a freeze hides. With `judgeHere`, this machine first
+   * judges the submissions that have no verdict yet.
+   */
+  grades: {
+    request: v.object({ judgeHere: v.optional(v.boolean(), false) }),
+    reply: typed<Spreadsheet>(),
+    allow: ["organizer"],
+  },
+  /** Opens the caller's individual window, and replies when the log has it. A guest's browser signs this itself. */
+  "start-window": {
+    reply: typed<MachineReply<"started">>(),
+    progress: typed<Sent>(),
+    allow: ["owner"],
+    when: "online",
+    team: "signs",
+  },
+  /** Gives a team as much extra time as it needs to have `fromNowMs` left, however long ago its time ran out. */
+  "reopen-time": {
+    request: v.object({ team: nodeId, fromNowMs: integer(1, DURATION_MS_MAX), reason: v.nullish(text(200), "") }),
+    allow: ["organizer"],
+    when: "online",
+  },
+  /** Each team's own time. `startedAt` is null until it presses Start, and `endsAt` also during a pause. */
+  "team-times": {
+    reply: typed<{ type: "team-times"; windowMs: number | null; teams: readonly NamedTime[] }>(),
+    allow: ["organizer"],
+    invalidatedBy: ["roster", "latecomer", "caught-up", "contest-changed", "window-opened"],
+  },
+} satisfies Contracts;

@@ -1,8 +1,109 @@
-/** The types that a guest's browser needs. They are derived from `guest-table.ts`; this file has no code. */
-import type { GUEST_OPERATIONS } from "./guest-table.ts";
-import type { TypesOf } from "./operation.ts";
+/**
+ * The operations that only guests use (protocol.md, "Guests"). A guest's browser signs, and a node, its host, relays.
+ * `sealed` is base64, encrypted for a single reader: the host or the guest (`sealPayload`). Guests may also call every
+ * row of `table.ts` that allows them.
+ */
+import * as v from "valibot";
+import type { Hash, Instant, Problem } from "../../model/index.ts";
+import { LOGIN_BYTES_MAX } from "../../model/login.ts";
+import type { LogReply } from "../handlers/guests.ts";
+import type { MachineReply, Sent } from "../handlers/machine.ts";
+import type { GuestHost, TryProgress, TryResult } from "../views/index.ts";
+import { type Contracts, typed, type TypesOf } from "./operation.ts";
+import { base64, hash, integer, ofSubmission, problem } from "./schemas.ts";
 
-export type { GuestHost } from "../views/index.ts";
+export type { GuestHost };
+
+interface Hosts {
+  readonly host: GuestHost;
+  readonly others: readonly GuestHost[];
+  /** The contest's time, because a browser's clock can be hours off. */
+  readonly at: Instant;
+  readonly closed: string | null;
+}
+
+interface Invitation extends Hosts {
+  readonly type: "invitation";
+  readonly contest: Hash;
+  /** The manifest as its organizer signed it, and the signed transfers of authority. */
+  readonly manifest: string;
+  readonly authorities: readonly string[];
+  readonly hasLogins: boolean;
+  readonly needsToken: boolean;
+}
+
+interface RunKit {
+  readonly problem: Problem;
+  readonly profile: string;
+  readonly checksAreOff: boolean;
+  readonly files: readonly { readonly name: string; readonly content: string }[];
+}
+
+const sealedRequest = v.object({ sealed: base64 });
+export const loginAttempt = v.object({ locator: v.nullable(hash), box: v.pipe(base64, v.maxLength(LOGIN_BYTES_MAX)) });
+
+export const GUEST_OPERATIONS = {
+  /** Describes the contest and how to enter it. */
+  invitation: { reply: typed<Invitation>(), allow: ["visitor"] },
+  /** Lists the hosts that a guest can fail over to. */
+  hosts: { reply: typed<{ type: "hosts" } & Hosts>(), allow: ["guest"], when: "online" },
+  /**
+   * Trades a signed `guest-entry` for a session, which goes in the header `x-dikast`. After `DIKAST_GUEST_UNKNOWN` the
+   * browser enters again. `name` is null until a sage has admitted the key. A session with `isReset` is of no use.
+   */
+  enter: {
+    request: v.object({ entry: base64 }),
+    reply: typed<{ type: "entered"; session: string; isReset: boolean; name: string | null }>(),
+    allow: ["visitor"],
+    when: "online",
+  },
+  /** Trades a login of the roster for the team's encrypted keys (`src/model/login.ts`). The request is sealed JSON. */
+  login: {
+    request: sealedRequest,
+    reply: typed<{ type: "unlocked"; from: "organizer" | "vault"; box: string }>(),
+    allow: ["visitor"],
+    when: "online",
+  },
+  /** Relays a signed `register` to a sage. Fails with `DIKAST_REJECTED_NAME_TAKEN` and the like. */
+  register: {
+    request: sealedRequest,
+    reply: typed<{ type: "registered"; name: string }>(),
+    allow: ["guest"],
+    when: "online",
+  },
+  /**
+   * Relays a signed start, submission, question or dispute. Once it is on disk, the host retries until it is logged.
+   * Presenting the same message twice, or at two hosts, is harmless.
+   */
+  present: {
+    request: sealedRequest,
+    reply: typed<MachineReply<"submitted" | "started" | "asked" | "disputed" | "sent">>(),
+    progress: typed<Sent>(),
+    allow: ["guest"],
+    when: "online",
+    isLarge: true,
+  },
+  /** `try`, with its request as sealed JSON. */
+  "sealed-try": {
+    request: sealedRequest,
+    reply: typed<TryResult>(),
+    progress: typed<TryProgress>(),
+    allow: ["guest"],
+    when: "window-open",
+    isLarge: true,
+  },
+  /** What the browser needs to run a problem's samples on its own. Null if that is left to the host. */
+  "run-kit": {
+    request: v.object({ problem }),
+    reply: typed<{ type: "run-kit"; kit: RunKit | null }>(),
+    allow: ["guest"],
+    when: "window-open",
+  },
+  /** `source`, with its reply as sealed JSON. */
+  "sealed-source": { request: ofSubmission, reply: typed<{ type: "sealed"; sealed: string }>(), allow: ["guest"] },
+  /** The committed log from a block index onward, for the browser to verify. */
+  log: { request: v.object({ from: integer(0) }), reply: typed<LogReply>(), allow: ["guest"], when: "window-open" },
+} satisfies Contracts;
 
 export type GuestOperations = TypesOf<typeof GUEST_OPERATIONS>;
 export type GuestRequestOf<Name extends keyof GuestOperations> = GuestOperations[Name]["request"];

@@ -1,18 +1,17 @@
 /** The jury's view of all submissions. The admin commands `rejudge` and `override` change their results. */
 import * as v from "valibot";
 import { VERDICTS } from "../../model/index.ts";
-import { malformed } from "../client/errors.ts";
-import { detailsOf, listSubmissions, rerun, testOf } from "../handlers/jury.ts";
-import { similarIn, similarTo } from "../handlers/jury-similar.ts";
-import { problemSummary, teamSummary } from "../handlers/jury-summaries.ts";
-import { problemId } from "../handlers/machine.ts";
-import { operation } from "./operation.ts";
+import type { Similar } from "../handlers/jury-similar.ts";
+import type { ProblemSummary, TeamSummary } from "../handlers/jury-summaries.ts";
+import type { JuryDetails, JurySubmission, Rerun } from "../handlers/jury.ts";
+import type { TestDetailReply } from "../handlers/test-detail.ts";
+import { type Contracts, typed } from "./operation.ts";
 import { hash, integer, ofSubmission, problem, submissionLanguage, text } from "./schemas.ts";
 
 const CHANGES = ["standings-changed", "caught-up", "contest-changed"] as const;
 
 export const JURY_OPERATIONS = {
-  "jury-submissions": operation({
+  "jury-submissions": {
     request: v.object({
       team: v.optional(v.pipe(text(100), v.description("A node id, or part of a team's name."))),
       problem: v.optional(problem),
@@ -22,69 +21,43 @@ export const JURY_OPERATIONS = {
       offset: v.optional(integer(0), 0),
       limit: v.optional(integer(1, 10_000), 100),
     }),
+    reply: typed<{ type: "jury-submissions"; total: number; submissions: readonly JurySubmission[] }>(),
     allow: ["organizer"],
-    when: "always",
     invalidatedBy: CHANGES,
-    run: ({ node }, filter) => ({
-      type: "jury-submissions",
-      ...listSubmissions(node, { ...filter, problem: filter.problem && problemId(node, filter.problem) }),
-    }),
-  }),
+  },
   /** A submission with its source and the changes since the team's previous attempt. */
-  "jury-submission": operation({
+  "jury-submission": {
     request: ofSubmission,
+    reply: typed<{ type: "jury-submission" } & JuryDetails>(),
     allow: ["organizer"],
-    when: "always",
     invalidatedBy: ["standings-changed", "contest-changed"],
-    run: async ({ node }, { submission }) => ({ type: "jury-submission", ...(await detailsOf(node, submission)) }),
-  }),
+  },
   /** The other teams' solutions that resemble a submission, or the most similar pairs of a problem. */
-  "jury-similar": operation({
+  "jury-similar": {
     request: v.object({ submission: v.optional(hash), problem: v.optional(problem) }),
+    reply: typed<{ type: "jury-similar" } & Similar>(),
     allow: ["organizer"],
-    when: "always",
-    run: async ({ node, signal }, request) => {
-      const type = "jury-similar";
-      if (request.submission !== undefined) return { type, ...(await similarTo(node, request.submission, signal)) };
-      if (request.problem === undefined) throw malformed("name a submission or a problem");
-      const { problem: id } = problemSummary(node, problemId(node, request.problem));
-      return { type, ...(await similarIn(node, id, signal)) };
-    },
-  }),
-  "jury-team": operation({
+  },
+  "jury-team": {
     request: v.object({ team: v.pipe(text(100), v.description("A node id, or a team's name.")) }),
+    reply: typed<{ type: "jury-team" } & TeamSummary>(),
     allow: ["organizer"],
-    when: "always",
     invalidatedBy: [...CHANGES, "window-opened"],
-    run: ({ node }, { team }) => ({ type: "jury-team", ...teamSummary(node, team) }),
-  }),
-  "jury-problem": operation({
+  },
+  "jury-problem": {
     request: v.object({ problem }),
+    reply: typed<{ type: "jury-problem" } & ProblemSummary>(),
     allow: ["organizer"],
-    when: "always",
     invalidatedBy: CHANGES,
-    run: ({ node }, request) => ({ type: "jury-problem", ...problemSummary(node, problemId(node, request.problem)) }),
-  }),
-  "jury-tests": operation({
-    request: ofSubmission,
-    allow: ["organizer"],
-    when: "always",
-    run: async ({ node, signal }, { submission }) => ({
-      type: "jury-tests",
-      ...(await rerun(node, submission, signal)),
-    }),
-  }),
-  "jury-test": operation({
+  },
+  "jury-tests": { request: ofSubmission, reply: typed<{ type: "jury-tests" } & Rerun>(), allow: ["organizer"] },
+  "jury-test": {
     request: v.object({
       ...ofSubmission.entries,
       test: v.pipe(text(1_000), v.description("A test's name, such as secret/01.")),
       explain: v.pipe(v.optional(v.boolean(), false), v.description("Repeats a failed run to find the line.")),
     }),
+    reply: typed<{ type: "jury-test"; detail: TestDetailReply["detail"] }>(),
     allow: ["organizer"],
-    when: "always",
-    run: async ({ node, signal }, { submission, test, explain }) => ({
-      type: "jury-test",
-      detail: await testOf(node, submission, test, signal, explain),
-    }),
-  }),
-};
+  },
+} satisfies Contracts;

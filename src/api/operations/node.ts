@@ -1,99 +1,65 @@
-/** Operations about the node itself, and exports. The export code loads on first use. */
+/** Operations for the node itself, its exports, and its copy of the owner's drafts and preferences. */
 import * as v from "valibot";
+import type { ExportedFeed, ExportedPackage } from "../../archive/index.ts";
 import { API_VERSIONS } from "../../clics/versions/index.ts";
-import { askMachine } from "../handlers/machine.ts";
-import { archivedBy, nodeInfo } from "../handlers/node-info.ts";
+import type { Connectivity, PeerStatus } from "../../node/network/index.ts";
+import type { Readiness } from "../../node/readiness/index.ts";
+import type { Written } from "../handlers/downloads.ts";
+import type { MachineReply } from "../handlers/machine.ts";
+import type { StoredEntry } from "../handlers/page-storage.ts";
 import { DOWNLOAD_KINDS, type NodeInfo } from "../views/index.ts";
-import { operation } from "./operation.ts";
-import { absolutePath } from "./absolute-path.ts";
-import { flag, nothing } from "./schemas.ts";
+import { type Contracts, typed } from "./operation.ts";
+import { absolutePath, flag, integer, text } from "./schemas.ts";
 
 const version = v.picklist(API_VERSIONS);
 
 export const NODE_OPERATIONS = {
-  node: operation({
-    request: nothing,
+  node: {
+    reply: typed<NodeInfo>(),
     allow: ["owner", "guest"],
-    when: "always",
     team: "local",
     invalidatedBy: ["contest-known", "disk-changed"],
-    run: (context): NodeInfo => {
-      const info = nodeInfo(context);
-      if (context.guest === null) return info;
-      // Fields are copied by name, so that a new one does not leak to guests.
-      const { type, contest, points, judge, problemsOpen } = info;
-      const shared = { type, contest, version: info.version, points, judge, problemsOpen };
-      const hidden = { pid: 0, dataDirectory: "", addresses: [], invite: null, diskWarning: null, counters: null };
-      return { ...shared, ...hidden, node: context.guest, role: "participant" };
-    },
-  }),
+  },
   /** The path to each peer, and what depends on this node. */
-  connections: operation({
-    request: nothing,
+  connections: {
+    reply: typed<{ type: "connections"; peers: readonly PeerStatus[]; network: Connectivity | null }>(),
     allow: ["owner", "socket"],
     when: "online",
     invalidatedBy: ["network-changed"],
-    run: ({ node }) => ({ type: "connections", peers: node.peers(), network: node.connectivity?.() ?? null }),
-  }),
+  },
   /** Checks whether this node is ready to take part. */
-  readiness: operation({
-    request: nothing,
-    allow: ["socket"],
-    when: "online",
-    run: async ({ node }) => ({ type: "readiness", readiness: await node.readiness() }),
-  }),
+  readiness: { reply: typed<{ type: "readiness"; readiness: Readiness }>(), allow: ["socket"], when: "online" },
   /** Leaves the contest. This is possible only before the start. */
-  withdraw: operation({
-    request: nothing,
-    allow: ["socket"],
-    when: "online",
-    run: async (context) => await askMachine<"withdrawn">(context, { type: "withdraw" }),
-  }),
+  withdraw: { reply: typed<MachineReply<"withdrawn">>(), allow: ["socket"], when: "online" },
   /** Writes a file under `downloads/` in the data directory. The page fetches it with `GET /downloads/FILE`. */
-  download: operation({
+  download: {
     /** With `full`, an organizer's standings include the results that the freeze hides. */
     request: v.object({ what: v.picklist(DOWNLOAD_KINDS), full: flag }),
+    reply: typed<{ type: "download"; file: string } & Written>(),
     allow: ["owner"],
-    when: "always",
-    run: async (context, { what, full }) => {
-      const { writeDownload } = await import("../handlers/downloads.ts");
-      return await writeDownload(context, what, full);
-    },
-  }),
+  },
   /** Writes the contest's archive or, if `archive` is null, a zip of the submissions. */
-  export: operation({
+  export: {
     request: v.object({
       file: absolutePath,
       archive: v.nullable(v.object({ sources: flag, bundles: flag, packs: v.optional(flag) })),
     }),
+    reply: typed<{ type: "exported"; file: string } & Omit<Written, "isFrozen">>(),
     allow: ["socket"],
-    when: "always",
-    run: async ({ node }, { file, archive }) => {
-      const { writeArchive } = await import("../handlers/downloads.ts");
-      return { type: "exported", file, ...(await writeArchive(node, file, archive)) };
-    },
-  }),
+  },
   /** Writes the Contest API's event feed. */
-  "export-feed": operation({
+  "export-feed": {
     request: v.object({ file: absolutePath, version }),
+    reply: typed<{ type: "exported-feed"; file: string } & ExportedFeed>(),
     allow: ["socket"],
-    when: "always",
-    run: async ({ node }, request) => {
-      const { exportFeed } = await import("../../archive/index.ts");
-      const written = await exportFeed(archivedBy(node), request.file, request.version);
-      return { type: "exported-feed", file: request.file, ...written };
-    },
-  }),
+  },
   /** Writes a CLICS contest package into a new folder. */
-  "export-contest-package": operation({
+  "export-contest-package": {
     request: v.object({ directory: absolutePath, version }),
+    reply: typed<{ type: "exported-contest-package"; directory: string } & ExportedPackage>(),
     allow: ["socket"],
-    when: "always",
-    run: async ({ node, version: programVersion }, request) => {
-      const { exportContestPackage } = await import("../../archive/index.ts");
-      const options = { version: request.version, programVersion, costPerVirtualMs: node.profile.costPerVirtualMs };
-      const written = await exportContestPackage(archivedBy(node), request.directory, options);
-      return { type: "exported-contest-package", directory: request.directory, ...written };
-    },
-  }),
-};
+  },
+  "page-storage": { reply: typed<{ type: "page-storage"; entries: readonly StoredEntry[] }>(), allow: ["owner"] },
+  /** The size of a request bounds the text. */
+  "store-for-page": { request: v.object({ key: text(300), text: v.string(), at: integer(0) }), allow: ["owner"] },
+} satisfies Contracts;

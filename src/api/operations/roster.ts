@@ -1,6 +1,6 @@
 /** Operations on the roster: teams, their logins, categories and organizations (docs/guides/rosters.md). */
 import * as v from "valibot";
-import { teamSeatStatus } from "../../../sessions/index.ts";
+import type { TeamSeatStatus } from "../../../sessions/index.ts";
 import {
   PASSWORD_CHARACTERS_MAX,
   ROSTER_COLUMNS,
@@ -14,10 +14,9 @@ import {
   TEAM_LABEL_CHARACTERS_MAX,
   TEAM_MEMBERS_MAX,
 } from "../../model/index.ts";
-import { previewOf, readUpload, rosterOf, rowsToImport, teamView, teamViews } from "../handlers/roster.ts";
-import { DONE, operation } from "./operation.ts";
-import { base64, nodeId, nothing, text } from "./schemas.ts";
-import { ApiError } from "../client/errors.ts";
+import type { RosterPreview, RosterTeam } from "../views/index.ts";
+import { type Contracts, typed } from "./operation.ts";
+import { base64, nodeId, text } from "./schemas.ts";
 
 const FILES_MAX = 20;
 
@@ -62,107 +61,55 @@ export const rosterUpload = v.object({
 
 export const ROSTER_OPERATIONS = {
   /** All competing teams by name, with their passwords, and the addresses where this node serves guests. */
-  roster: operation({
-    request: nothing,
+  roster: {
+    reply: typed<{ type: "roster"; teams: readonly RosterTeam[]; addresses: readonly string[] }>(),
     allow: ["organizer"],
-    when: "always",
     invalidatedBy: ["roster", "latecomer", "desk-changed", "admitted", "removed"],
-    run: async ({ node }) => ({
-      type: "roster",
-      teams: teamViews(await rosterOf(node).teams()),
-      addresses: node.state.guests.pages,
-    }),
-  }),
+  },
   /** The teams with logins as `roster.csv`. Null if there are none. */
-  "roster-file": operation({
-    request: nothing,
-    allow: ["organizer"],
-    when: "always",
-    run: async ({ node }) => ({ type: "roster-file", text: await rosterOf(node).file() }),
-  }),
-  "roster-preview": operation({
+  "roster-file": { reply: typed<{ type: "roster-file"; text: string | null }>(), allow: ["organizer"] },
+  "roster-preview": {
     request: rosterUpload,
+    reply: typed<{ type: "roster-preview" } & RosterPreview>(),
     allow: ["organizer"],
-    when: "always",
-    run: async ({ node }, upload) => {
-      const read = await readUpload(upload);
-      return { type: "roster-preview", ...previewOf(read, await rosterOf(node).plan(read.rows)) };
-    },
-  }),
+  },
   /** Adds new teams, and updates those with the same username or name. */
-  "import-roster": operation({
+  "import-roster": {
     request: rosterUpload,
+    reply: typed<{ type: "roster-imported" } & RosterPreview>(),
     allow: ["organizer"],
     when: "online",
-    run: async ({ node }, upload) => {
-      const read = await readUpload(upload);
-      return { type: "roster-imported", ...previewOf(read, await rosterOf(node).import(rowsToImport(read))) };
-    },
-  }),
-  "roster-add": operation({
+  },
+  "roster-add": {
     request: v.object({ name, username: v.optional(line(USERNAME_CHARACTERS_MAX), ""), password, ...details }),
+    reply: typed<{ type: "team"; team: RosterTeam }>(),
     allow: ["organizer"],
     when: "online",
-    run: async ({ node }, { members = [], category = "", organization = "", country = "", unofficial, ...login }) => {
-      const row = { ...login, members, category, organization, country, unofficial: unofficial ?? null };
-      return { type: "team", team: await teamView(node, await rosterOf(node).add(row)) };
-    },
-  }),
+  },
   /** Changes the given fields of these teams. An empty string clears a field. */
-  "roster-edit": operation({
+  "roster-edit": {
     request: v.object({
       teams: v.pipe(v.array(nodeId), v.minLength(1), v.maxLength(ROSTER_TEAMS_MAX)),
       ...teamChange.entries,
     }),
     allow: ["organizer"],
     when: "online",
-    run: async ({ node }, { teams, ...change }) =>
-      await rosterOf(node)
-        .change(teams, change)
-        .then(() => DONE),
-  }),
+  },
   /** Sets a new password and signs out all of the team's devices. The team keeps its submissions. */
-  "roster-reset": operation({
+  "roster-reset": {
     request: v.object({ team: nodeId, password }),
+    reply: typed<{ type: "team"; team: RosterTeam }>(),
     allow: ["organizer"],
     when: "online",
-    run: async ({ node }, request) => ({
-      type: "team",
-      team: await teamView(node, await rosterOf(node).reset(request.team, request.password)),
-    }),
-  }),
+  },
   /** From now on, this node's owner acts as a team of the roster. */
-  "team-sign-in": operation({
+  "team-sign-in": {
     request: v.object({ username: text(USERNAME_CHARACTERS_MAX), password: text(PASSWORD_CHARACTERS_MAX) }),
+    reply: typed<{ type: "signed-in"; name: string; teamSeat: TeamSeatStatus | null }>(),
     allow: ["owner"],
     when: "online",
-    run: async ({ node, teamLogin }, request) => {
-      if (teamLogin === undefined || node.organizing.isOrganizer)
-        throw new ApiError(
-          "DIKAST_NOT_A_PARTICIPANT",
-          "this node cannot act as a team; sign in at the guests' address",
-        );
-      const name = await teamLogin.signIn(request.username, request.password);
-      return { type: "signed-in", name, teamSeat: teamSeatStatus(node.state) };
-    },
-  }),
-  "team-sign-out": operation({
-    request: nothing,
-    allow: ["owner"],
-    when: "online",
-    run: ({ teamLogin }) => {
-      teamLogin?.signOut();
-      return DONE;
-    },
-  }),
+  },
+  "team-sign-out": { allow: ["owner"], when: "online" },
   /** Possible only before the start. */
-  "roster-remove": operation({
-    request: v.object({ team: nodeId }),
-    allow: ["organizer"],
-    when: "online",
-    run: async ({ node }, { team }) =>
-      await rosterOf(node)
-        .remove(team)
-        .then(() => DONE),
-  }),
-};
+  "roster-remove": { request: v.object({ team: nodeId }), allow: ["organizer"], when: "online" },
+} satisfies Contracts;

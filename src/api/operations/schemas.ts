@@ -84,3 +84,9 @@ export const base64 = v.pipe(
 );
 
 export const ofSubmission = v.object({ submission: v.pipe(hash, v.description("The submission's id.")) });
+
+/** Only a node validates this field. Browsers load the file too, so it cannot import `node:path`. */
+export const absolutePath = v.pipe(
+  text(4096),
+  v.check((value) => process.getBuiltinModule("node:path").isAbsolute(value), "must be an absolute path"),
+);

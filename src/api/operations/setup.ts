@@ -1,4 +1,4 @@
-/** What the page sees of a contest that is being set up. The operations are in `src/setup/operations.ts`. */
+/** What the page sees of a contest that is being set up. The operations are in `draft.ts` and `editor.ts`. */
 
 import type { ImportSummary } from "../../model/problem-summary.ts";
 import type { Language } from "../../model/index.ts";

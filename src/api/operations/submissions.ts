@@ -1,163 +1,101 @@
-/** Operations on submissions: submit, test, follow, inspect, dispute and print. */
+/** Operations for submissions: submit, test, follow, inspect, dispute, print and upsolve. */
 import * as v from "valibot";
-import { disputesOf, submissionOf, submissionsOf } from "../../../sessions/index.ts";
-import { validateChallenge } from "../../ledger/disputes/challenges.ts";
-import { refused } from "../client/errors.ts";
-import {
-  askMachine,
-  assertOnline,
-  type MachineReply,
-  problemId,
-  type Sent,
-  startedContest,
-} from "../handlers/machine.ts";
-import { requestPrint } from "../handlers/printing.ts";
-import { proofOf } from "../handlers/proof.ts";
-import { sourceOf } from "../handlers/source.ts";
-import { traceOf } from "../handlers/trace.ts";
-import { watchLocal } from "../handlers/upsolving.ts";
-import type { TryProgress } from "../views/index.ts";
-import { type Context, operation } from "./operation.ts";
-import { GUEST_LIST_MAX, submissionsRequest, submitRequest, tryRequest } from "./requests.ts";
-import { anyText, hash, nothing, ofSubmission } from "./schemas.ts";
+import type { Hash } from "../../model/index.ts";
+import type { MachineReply, Sent } from "../handlers/machine.ts";
+import type { SourceReply } from "../handlers/source-reply.ts";
+import type { TestDetailReply } from "../handlers/test-detail.ts";
+import type { Proof, Trace, TryProgress, TryResult, VirtualParticipation } from "../views/index.ts";
+import { type Contracts, typed } from "./operation.ts";
+import { submissionsRequest, submitRequest, testDetailRequest, tryRequest } from "./requests.ts";
+import { anyText, hash, ofSubmission, problem, text } from "./schemas.ts";
 
-const NEVER_HEARD: ReadonlySet<string> = new Set(["no-jury", "not-deterministic", "finalized"]);
+export interface PracticeReply {
+  readonly type: "practice";
+  /** True if contestants may see every test, and this machine judges their submissions alone. */
+  readonly testsReleased: boolean;
+  /** Only an archived contest has one. */
+  readonly virtual: VirtualParticipation | null;
+}
 
 export const SUBMISSION_OPERATIONS = {
-  submit: operation({
-    request: submitRequest,
-    allow: ["owner"],
-    when: "always",
-    team: "signs",
-    run: async (context, request): Promise<MachineReply<"submitted">> => {
-      const { practice } = context.node;
-      const id = problemId(context.node, request.problem);
-      if (
-        practice === undefined ||
-        !(practice.judgesAlone ?? practice.areTestsReleased)() ||
-        context.node.problemNamed(id) === undefined
-      ) {
-        assertOnline(context.node);
-        return await askMachine<"submitted">(context, { type: "submit", ...request, problem: id });
-      }
-      const files = [{ filename: request.filename, source: request.source }, ...request.companions];
-      const submission = await practice.submissions.submit(id, request.language, files, context.state.now);
-      return { type: "submitted", submission };
-    },
-  }),
+  submit: { request: submitRequest, reply: typed<MachineReply<"submitted">>(), allow: ["owner"], team: "signs" },
   /** Runs a program in this node's sandbox without submitting it. */
-  try: operation({
+  try: {
     request: tryRequest,
+    reply: typed<TryResult>(),
+    progress: typed<TryProgress>(),
     allow: ["owner"],
-    when: "always",
     team: "if-sealed",
-    run: async ({ node, signal, emit }: Context<TryProgress>, request) => {
-      const { evaluating, queued } = node.status();
-      emit({ type: "try-progress", phase: evaluating + queued > 0 ? "waiting" : "compiling", done: 0, total: 0 });
-      return await node.tryProgram(request, { signal, onNews: emit });
-    },
-  }),
+  },
   /** Lists submissions, newest first: those of the node `of`, or everyone's. Guests get only their own. */
-  submissions: operation({
+  submissions: {
     request: submissionsRequest,
+    reply: typed<MachineReply<"submissions">>(),
     allow: ["owner", "guest"],
-    when: "always",
     invalidatedBy: ["caught-up", "contest-changed", "freeze-changed"],
-    run: ({ node, state, guest, explain }, request): MachineReply<"submissions"> => {
-      const of = guest ?? request.of;
-      const count = guest === null ? request.countMax : Math.min(request.countMax, GUEST_LIST_MAX);
-      const local = of === node.id ? (node.practice?.submissions.views() ?? []) : [];
-      return explain({
-        type: "submissions",
-        submissions: [...local, ...submissionsOf(state, of, count)].slice(0, count),
-      });
-    },
-  }),
-  submission: operation({
+  },
+  submission: {
     request: ofSubmission,
+    reply: typed<MachineReply<"submission">>(),
     allow: ["owner", "guest"],
     when: "window-open",
-    run: ({ node, state, guest, explain }, request): MachineReply<"submission"> => {
-      const local = guest === null ? node.practice?.submissions.view(request.submission) : undefined;
-      const submission = local ?? submissionOf(state, request.submission);
-      if (submission === undefined)
-        throw refused({
-          type: "failed",
-          code: "unknown-submission",
-          reason: "this node does not know that submission",
-        });
-      return explain({ type: "submission", submission });
-    },
-  }),
+  },
   /** Reports every change of a submission, and replies when it has a verdict. */
-  watch: operation({
+  watch: {
     request: ofSubmission,
+    reply: typed<MachineReply<"submission">>(),
+    progress: typed<MachineReply<"submission">>(),
     allow: ["socket"],
-    when: "always",
     team: "signs",
-    run: async (context: Context<MachineReply<"submission">>, request): Promise<MachineReply<"submission">> => {
-      const local = context.node.practice?.submissions;
-      const view = local?.view(request.submission);
-      if (local === undefined || view === undefined)
-        return await askMachine<"submission">(context, { type: "watch", ...request });
-      const emit = (submission: typeof view): void => context.emit({ type: "submission", submission });
-      return { type: "submission", submission: await watchLocal(local, view, context.signal, emit) };
-    },
-  }),
+  },
   /** The files of one of the caller's submissions. Organizers can read any source that their node has collected. */
-  source: operation({
+  source: { request: ofSubmission, reply: typed<SourceReply>(), allow: ["owner"], team: "signs" },
+  proof: {
     request: ofSubmission,
-    allow: ["owner"],
-    when: "always",
-    team: "signs",
-    run: async ({ node }, { submission }) => await sourceOf(node, submission, null),
-  }),
-  proof: operation({
-    request: ofSubmission,
+    reply: typed<{ type: "proof"; proof: Proof }>(),
     allow: ["owner", "guest"],
     when: "window-open",
-    run: async ({ node, state }, { submission }) => ({ type: "proof", proof: await proofOf(node, state, submission) }),
-  }),
-  trace: operation({
-    request: ofSubmission,
-    allow: ["owner"],
-    when: "online",
-    run: async ({ node }, { submission }) => ({ type: "trace", trace: await traceOf(node, submission) }),
-  }),
-  dispute: operation({
+  },
+  trace: { request: ofSubmission, reply: typed<{ type: "trace"; trace: Trace }>(), allow: ["owner"], when: "online" },
+  dispute: {
     request: v.object({ submission: hash, reason: v.optional(anyText, "") }),
+    reply: typed<MachineReply<"disputed">>(),
+    progress: typed<Sent>(),
     allow: ["owner"],
     when: "online",
     team: "signs",
-    run: async (context: Context<Sent>, request) =>
-      await askMachine<"disputed">(context, { type: "dispute", ...request }),
-  }),
-  disputes: operation({
-    request: nothing,
+  },
+  disputes: {
+    reply: typed<MachineReply<"disputes">>(),
     allow: ["owner", "guest"],
     when: "window-open",
     invalidatedBy: ["disputed", "jury-drawn", "dispute-heard"],
-    run: ({ state }): MachineReply<"disputes"> => ({ type: "disputes", ...disputesOf(state, startedContest(state)) }),
-  }),
+  },
   /** Whether a panel could be drawn to hear the caller's dispute of this verdict. */
-  disputable: operation({
+  disputable: {
     request: ofSubmission,
+    reply: typed<{ type: "disputable"; isPossible: boolean }>(),
     allow: ["owner", "guest"],
-    when: "always",
-    run: ({ node, guest }, { submission }) => {
-      const ledger = node.state.live?.ledger;
-      const attempt = ledger?.submissions.get(submission)?.verdict?.statement.attempt ?? 1;
-      const challenge = { id: submission, signer: guest ?? node.id, submission, attempt, reason: "", result: null };
-      const fault = ledger && validateChallenge(ledger, challenge);
-      return { type: "disputable", isPossible: !NEVER_HEARD.has(fault ?? "") };
-    },
-  }),
+  },
   /** Asks the organizers to print a text or one of the caller's submissions. */
-  print: operation({
+  print: {
     request: v.object({ title: anyText, submission: v.optional(hash), text: v.optional(anyText) }),
+    reply: typed<{ type: "printing"; id: Hash }>(),
     allow: ["owner"],
     when: "online",
     team: "signs",
-    run: async ({ node }, request) => ({ type: "printing", id: await requestPrint(node, request) }),
-  }),
-};
+  },
+  practice: {
+    reply: typed<PracticeReply>(),
+    allow: ["owner", "guest"],
+    invalidatedBy: ["caught-up", "contest-changed"],
+  },
+  /** Runs one of the caller's submissions again on one test, once the tests are released. */
+  "test-detail": { request: testDetailRequest, reply: typed<TestDetailReply>(), allow: ["owner", "guest"] },
+  /** Sends the problem and its samples to editors on this machine, as Competitive Companion does. */
+  "open-in-editor": {
+    request: v.object({ problem, url: text(2_000) }),
+    reply: typed<{ type: "opened-in-editor"; editors: number }>(),
+    allow: ["owner"],
+  },
+} satisfies Contracts;

@@ -1,7 +1,7 @@
 /** How the events of the node's owner differ from those of guests. */
 import { type Notice, seenBy } from "../../../sessions/index.ts";
 import type { ServiceNode, ServiceOptions } from "../handlers/node-info.ts";
-import { guestStatus } from "../operations/contest.ts";
+import { guestStatus } from "../live/contest.ts";
 import type { Role, Trigger } from "../operations/operation.ts";
 import { ANYONE, type Audience } from "./events.ts";
 

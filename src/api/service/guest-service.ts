@@ -1,9 +1,10 @@
 /**
- * The operation table for guests, who take part from a browser alone. Each guest's state here is bounded, and the guest
+ * A live contest for guests, who take part from a browser alone. Each guest's state here is bounded, and the guest
  * loses nothing if this node fails, because the browser fails over to another host.
  */
 import type { ToolchainFiles } from "../../../sandbox/index.ts";
 import { guestNameOf, isClosed, statusOf } from "../../../sessions/index.ts";
+import { LOGIN_RESET } from "../../ledger/administration/teams.ts";
 import type { Language, NodeId } from "../../model/index.ts";
 import { fastVerifier } from "../../node/identity/index.ts";
 import { ApiError } from "../client/errors.ts";
@@ -14,35 +15,32 @@ import { askMachine } from "../handlers/machine.ts";
 import type { ServiceOptions } from "../handlers/node-info.ts";
 import { noteSeen } from "../handlers/presence.ts";
 import { guestFolderOf } from "../handlers/problem-page.ts";
-import { GUEST_OPERATIONS, type Hosting } from "../operations/guest-table.ts";
+import type { Context, Hosting } from "../live/context.ts";
+import { GUEST_HANDLERS } from "../live/guests.ts";
+import { LIVE_ROUTES } from "../live/index.ts";
+import { GUEST_OPERATIONS } from "../operations/guests.ts";
+import { implement, route, routeNamed, type Routes } from "../operations/router.ts";
+import { STALE_AFTER } from "../operations/table.ts";
 import type { GuestHost, PageEvent } from "../operations/types.ts";
-import type { AnyOperation } from "../operations/operation.ts";
-import { parseRequest } from "../operations/schemas.ts";
-import { operationNamed, STALE_AFTER } from "../operations/table.ts";
 import { guestAudience } from "./audiences.ts";
 import { ANYONE, EventHub } from "./events.ts";
 import { GuestRuns } from "./guest-runs.ts";
 import { GuestSessions } from "./guest-sessions.ts";
-import { contextOf, type ProblemFile, problemFile, unknownOperation } from "./service.ts";
-import { LOGIN_RESET } from "../../ledger/administration/teams.ts";
+import { contextOf, type ProblemFile, problemFile } from "./service.ts";
 
 export interface GuestCall extends Required<OperationHooks> {
   /** The value of the header `x-dikast`, if any. */
   readonly session: string | null;
 }
 
-const GUEST_ROWS: ReadonlyMap<string, AnyOperation<Hosting>> = new Map(Object.entries(GUEST_OPERATIONS));
+const ROUTES: Routes<Context & Hosting> = { ...LIVE_ROUTES, ...implement(GUEST_OPERATIONS, GUEST_HANDLERS) };
 
 /** More than any contest has problems. */
 const CACHED_PAGES_MAX = 200;
 
-function rowNamed(name: string): AnyOperation<Hosting> | undefined {
-  return GUEST_ROWS.get(name) ?? operationNamed(name);
-}
-
 /** True if a guest's request for this operation may be as large as a submission. */
 export function isLargeOperation(name: string): boolean {
-  return rowNamed(name)?.isLarge === true;
+  return routeNamed(ROUTES, name)?.isLarge === true;
 }
 
 /** Answers guests between `open(["http://192.168.1.7:8080"])` and `close()`. Both calls notify the other hosts. */
@@ -72,7 +70,7 @@ export class GuestService {
 
   open(addresses: readonly string[]): void {
     this.#unsubscribe ??= this.#options.node.subscribe(
-      ({ type }) => void (STALE_AFTER.get(type)?.some((name) => operationNamed(name)?.isCached) && this.#pages.clear()),
+      ({ type }) => void (STALE_AFTER.get(type)?.some((name) => ROUTES[name]?.isCached) && this.#pages.clear()),
     );
     this.#announce(addresses);
   }
@@ -130,16 +128,19 @@ export class GuestService {
   /** `name` and `request` are untrusted. @throws ApiError, or the signal's reason */
   async call(name: string, request: unknown, call: GuestCall): Promise<unknown> {
     this.#assertOpen();
-    const row = rowNamed(name);
-    const isPublic = row?.allow.includes("visitor") === true;
+    const isPublic = routeNamed(ROUTES, name)?.allow.includes("visitor") === true;
     const guest = isPublic ? ANYONE : this.#guestOf(call.session);
-    if (row === undefined || !(isPublic || row.allow.includes("guest"))) throw unknownOperation(name);
-    const parsed = parseRequest(row.request, request);
-    const context = { ...contextOf(this.#options, guest, call), ...this.#hosting(guest, call.signal) };
-    if (row.when === "window-open" && isClosed(context.state))
-      throw new ApiError("DIKAST_NOT_STARTED", "your time has not started; press Start first");
-    const run = async (): Promise<unknown> => await row.run(context, parsed);
-    return await (row.isCached === true ? this.#cached(JSON.stringify([name, parsed]), run) : run());
+    const target = { ...contextOf(this.#options, guest), ...this.#hosting(guest, call.signal) };
+    return await route(ROUTES, name, request, {
+      ...call,
+      roles: [isPublic ? "visitor" : "guest"],
+      target,
+      around: async (run, { when, isCached }, parsed) => {
+        if (when === "window-open" && isClosed(target.state))
+          throw new ApiError("DIKAST_NOT_STARTED", "your time has not started; press Start first");
+        return await (isCached === true ? this.#cached(JSON.stringify([name, parsed]), run) : run());
+      },
+    });
   }
 
   /** Sends `hello` before it returns, then every event until the returned function is called. @throws ApiError */

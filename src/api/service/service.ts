@@ -1,16 +1,16 @@
-/** The operation table for the node's owner: checks the caller's role, validates the request, and runs the handler. */
+/** A live contest as the node's owner uses it. */
 import { seenBy } from "../../../sessions/index.ts";
 import type { NodeId } from "../../model/index.ts";
-import { type ApiError, malformed } from "../client/errors.ts";
 import type { OperationHooks } from "../client/wire.ts";
 import { assertOnline } from "../handlers/machine.ts";
 import type { ServiceNode, ServiceOptions } from "../handlers/node-info.ts";
-import type { NodeInfo, ProgressOf, OperationName, PageEvent, ReplyOf, RequestOf } from "../operations/types.ts";
-import { type Context, type Role, runOperation } from "../operations/operation.ts";
-import { allows, operationNamed } from "../operations/table.ts";
+import type { Context } from "../live/context.ts";
+import { LIVE_ROUTES } from "../live/index.ts";
+import type { Role } from "../operations/operation.ts";
+import { route, routeNamed } from "../operations/router.ts";
+import type { NodeInfo, OperationName, PageEvent, ProgressOf, ReplyOf, RequestOf } from "../operations/types.ts";
 import { ownerAudience, ownerRoles } from "./audiences.ts";
 import { EventHub } from "./events.ts";
-import { parseRequest } from "../operations/schemas.ts";
 import { callAsTeam, infoAsTeam, isForTeam, listenAsTeam, statusAsTeam } from "./team.ts";
 
 export interface ProblemFile {
@@ -45,19 +45,21 @@ export class NodeService {
 
   /** `name` and `request` are untrusted. @throws ApiError, or the signal's reason */
   async call(name: string, request: unknown, hooks: OperationHooks = {}, extraRole?: Role): Promise<unknown> {
-    const roles = [...ownerRoles(this.#options.node), ...(extraRole === undefined ? [] : [extraRole])];
-    const row = allows(name, [...roles, "organizer"]) ? operationNamed(name) : undefined;
-    if (row === undefined) throw unknownOperation(name);
-    if (row.when === "online") assertOnline(this.#options.node);
-    const team = this.#options.teamLogin?.team ?? null;
-    if (team !== null && isForTeam(row, this.#options.node) && row.allow.some((role) => roles.includes(role))) {
-      parseRequest(row.request, request);
-      const hosts = await callAsTeam(team, name, request, hooks);
-      if (name !== "status") return hosts;
-      return { type: name, status: statusAsTeam((hosts as ReplyOf<"status">).status, this.#options.node.status()) };
-    }
-    const reply = await runOperation(row, roles, contextOf(this.#options, null, hooks), request);
-    return team !== null && name === "node" ? infoAsTeam(reply as NodeInfo, team) : reply;
+    const { node, teamLogin } = this.#options;
+    if (routeNamed(LIVE_ROUTES, name)?.when === "online") assertOnline(node);
+    const team = teamLogin?.team ?? null;
+    return await route(LIVE_ROUTES, name, request, {
+      ...hooks,
+      roles: [...ownerRoles(node), ...(extraRole === undefined ? [] : [extraRole])],
+      target: contextOf(this.#options, null),
+      around: async (run, contract) => {
+        if (team === null) return await run();
+        const reply = await (isForTeam(contract, node) ? callAsTeam(team, name, request, hooks) : run());
+        if (name === "node") return infoAsTeam(reply as NodeInfo, team);
+        if (name !== "status") return reply;
+        return { type: name, status: statusAsTeam((reply as ReplyOf<"status">).status, node.status()) };
+      },
+    });
   }
 
   async file(problem: string, path: string): Promise<ProblemFile | undefined> {
@@ -76,26 +78,11 @@ export class NodeService {
   }
 }
 
-export function contextOf(options: ServiceOptions, guest: NodeId | null, hooks: OperationHooks): Context<unknown> {
-  const { node, dataDirectory, version, teamLogin } = options;
-  const own = node.stateNow?.() ?? node.state;
-  const state = guest === null ? own : seenBy(own, guest);
-  const signal = hooks.signal ?? new AbortController().signal;
-  return {
-    node,
-    dataDirectory,
-    version,
-    teamLogin,
-    guest,
-    state,
-    explain: (reply) => (guest === null ? (node.explain?.(reply) ?? reply) : reply),
-    signal,
-    emit: (progress) => hooks.onNews?.(progress),
-  };
-}
-
-export function unknownOperation(name: string): ApiError {
-  return malformed(`there is no operation ${JSON.stringify(name.slice(0, 100))}`);
+export function contextOf(options: ServiceOptions, guest: NodeId | null): Context {
+  const { node } = options;
+  const state = node.stateNow?.() ?? node.state;
+  if (guest !== null) return { ...options, guest, state: seenBy(state, guest), explain: (reply) => reply };
+  return { ...options, guest, state, explain: (reply) => node.explain?.(reply) ?? reply };
 }
 
 /** A file of an open problem that contestants may see. */

@@ -7,13 +7,13 @@ import type { Status, SubmissionView } from "../../../sessions/index.ts";
 import type { OperationHooks } from "../client/wire.ts";
 import type { ServiceNode, TeamClient, TeamLogin } from "../handlers/node-info.ts";
 import type { PageEvent } from "../operations/types.ts";
-import type { AnyOperation } from "../operations/operation.ts";
+import type { Contract } from "../operations/operation.ts";
 import type { NodeInfo } from "../views/index.ts";
 
 const WATCH_INTERVAL_MS = 250;
 const RECONNECT_MS = 1_000;
 
-export function isForTeam({ allow, team }: AnyOperation, node: Pick<ServiceNode, "problems">): boolean {
+export function isForTeam({ allow, team }: Contract, node: Pick<ServiceNode, "problems">): boolean {
   if (team === "if-sealed") return node.problems().some(({ state }) => state !== "open");
   return team === "signs" || (allow.includes("guest") && team !== "local");
 }

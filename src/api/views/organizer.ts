@@ -69,3 +69,6 @@ export type HelperScope = (typeof HELPER_SCOPES)[number];
 /** The files that the operation `download` can write. They match those of `dikast export`. */
 export const DOWNLOAD_KINDS = ["html", "csv", "json", "tsv", "submissions", "archive", "feed"] as const;
 export type DownloadKind = (typeof DOWNLOAD_KINDS)[number];
+
+/** When contestants may see the first test that they fail. */
+export const FAILED_TESTS = ["never", "after-end", "at-once"] as const;

@@ -1,16 +1,15 @@
 /** Starts and stops the guests' server, as the command line or the stored switch on the organizer's page says. */
 import { createSecureContext } from "node:tls";
-import * as v from "valibot";
 import { ApiError, malformed } from "../../api/client/index.ts";
 import type { TypesOf } from "../../api/operations/operation.ts";
-import { nothing, text } from "../../api/operations/schemas.ts";
+import { implement, type Routes } from "../../api/operations/router.ts";
+import { GUEST_SERVING_OPERATIONS, type GuestsReply } from "../../api/operations/serving.ts";
 import type { GuestService } from "../../api/service/index.ts";
-import type { GuestHost } from "../../api/operations/index.ts";
 import { entryCodeOf } from "../../model/entry-code.ts";
 import { GUESTS_PORT, type GuestsAddress } from "../../node/config/index.ts";
-import { backendOperation, OrganizerBackend, type PageBackend } from "../page/backend.ts";
+import { OrganizerBackend, type PageBackend } from "../page/backend.ts";
 import { addressesOf, certificateWarning } from "./addresses.ts";
-import { loadGuests, NOTHING_SAVED, type SavedGuests, saveGuests, tlsFiles } from "./saved.ts";
+import { loadGuests, NOTHING_SAVED, type SavedGuests, saveGuests } from "./saved.ts";
 import type { GuestServerOptions } from "./server.ts";
 import { type Attachment, GuestServers } from "./servers.ts";
 
@@ -32,29 +31,7 @@ export interface GuestsOptions extends Pick<GuestServerOptions, "client" | "down
   readonly isReadOnly?: boolean;
 }
 
-interface Reply {
-  readonly type: "guests";
-  readonly isOn: boolean;
-  /** Why the last attempt to switch it on failed, or null. */
-  readonly fault: string | null;
-  /** Why browsers will not trust the certificate, or null. */
-  readonly warning: string | null;
-  /** The URLs that guests open, best first. Empty while it is off. */
-  readonly addresses: readonly string[];
-  /** What guests enter if they type the address. Null if the contest needs no code. */
-  readonly code: string | null;
-  /** The number of guests that this node has seen recently. */
-  readonly count: number;
-  /** The other nodes that serve guests of this contest. */
-  readonly others: readonly GuestHost[];
-  /** The port that the server listens on, or last listened on. 0 if it never has. */
-  readonly port: number;
-  /** The address under which other networks reach this machine, as the organizer entered it. */
-  readonly publicAddress: string | null;
-  readonly hasTls: boolean;
-}
-
-export type GuestServingOperations = TypesOf<Guests["operations"]>;
+export type GuestServingOperations = TypesOf<typeof GUEST_SERVING_OPERATIONS>;
 
 /** Adds the switch to the node's page. Any machine can be a second host, so its owner need not be an organizer. */
 export class Guests extends OrganizerBackend {
@@ -66,28 +43,23 @@ export class Guests extends OrganizerBackend {
   /** The contest whose address this one has taken over. Undefined once the organizer has chosen. */
   #previous: SavedGuests | undefined;
 
-  readonly operations = {
-    guests: backendOperation({ request: nothing, allow: ["owner"], run: (): Reply => this.#reply() }),
-    /** `publicAddress` is HOST, HOST:PORT or a URL, and `tls` is in PEM. Null removes either, and both are stored. */
-    "serve-guests": backendOperation({
-      request: v.object({ isOn: v.boolean(), publicAddress: v.nullish(text(300)), tls: v.nullish(tlsFiles) }),
-      allow: ["owner"],
-      run: async (_, { isOn, publicAddress = this.#saved.publicAddress, tls: given }): Promise<Reply> => {
-        // A lesson that follows a homework takes after the last lesson, and the other way round.
-        const isNew = this.#previous !== undefined;
-        if (isNew) this.#previous = this.#options.earlier?.find((each) => each.publicAddress === publicAddress);
-        const tls = given === undefined ? ((isNew ? this.#previous : this.#saved)?.tls ?? null) : given;
-        if (publicAddress !== null) publicOriginOf(publicAddress, 0, false);
-        if (tls !== null) checkCertificate(tls);
-        if (tls?.cert !== this.#saved.tls?.cert) await this.#end();
-        this.#saved = { ...this.#saved, isOn, isRefused: !isOn, publicAddress, tls };
-        await this.#turn(isOn);
-        this.#previous = undefined;
-        await saveGuests(this.#options.directory, this.#saved);
-        return this.#reply();
-      },
-    }),
-  };
+  readonly operations: Routes = implement(GUEST_SERVING_OPERATIONS, {
+    guests: () => this.#reply(),
+    "serve-guests": async (_, { isOn, publicAddress = this.#saved.publicAddress, tls: given }) => {
+      // A lesson that follows a homework takes after the last lesson, and the other way round.
+      const isNew = this.#previous !== undefined;
+      if (isNew) this.#previous = this.#options.earlier?.find((each) => each.publicAddress === publicAddress);
+      const tls = given === undefined ? ((isNew ? this.#previous : this.#saved)?.tls ?? null) : given;
+      if (publicAddress !== null) publicOriginOf(publicAddress, 0, false);
+      if (tls !== null) checkCertificate(tls);
+      if (tls?.cert !== this.#saved.tls?.cert) await this.#end();
+      this.#saved = { ...this.#saved, isOn, isRefused: !isOn, publicAddress, tls };
+      await this.#turn(isOn);
+      this.#previous = undefined;
+      await saveGuests(this.#options.directory, this.#saved);
+      return this.#reply();
+    },
+  });
 
   /** Use {@link Guests.open}. */
   constructor(options: GuestsOptions) {
@@ -132,7 +104,7 @@ export class Guests extends OrganizerBackend {
     return this.#options.tls ?? this.#saved.tls ?? undefined;
   }
 
-  #reply(): Reply {
+  #reply(): GuestsReply {
     // The laptop may have moved to another network.
     this.#announce();
     const { desk, token } = this.#options;

@@ -1,13 +1,8 @@
 /** What a contest's folder remembers about its guests' address, so that links and cards survive a restart. */
 import * as v from "valibot";
 import { integer } from "../../api/operations/schemas.ts";
+import { tlsFiles } from "../../api/operations/serving.ts";
 import { stateFile } from "../../files/index.ts";
-
-/** Room for a long chain of certificates. */
-const PEM_CHARACTERS_MAX = 64 * 1024;
-
-const pem = v.pipe(v.string(), v.maxLength(PEM_CHARACTERS_MAX));
-export const tlsFiles = v.object({ cert: pem, key: pem });
 
 const savedGuests = v.object({
   /** The switch on the organizer's page. */

@@ -6,34 +6,33 @@ import { randomBytes } from "node:crypto";
 import * as v from "valibot";
 import { malformed } from "../../api/client/index.ts";
 import type { TypesOf } from "../../api/operations/operation.ts";
-import { integer, name, nothing } from "../../api/operations/schemas.ts";
-import { HELPER_SCOPES } from "../../api/views/index.ts";
+import { implement, type Routes } from "../../api/operations/router.ts";
+import { integer } from "../../api/operations/schemas.ts";
+import {
+  exposure,
+  HELPER_OPERATIONS,
+  type HelpersReply,
+  type LINK_OPERATIONS,
+  scopes,
+} from "../../api/operations/serving.ts";
 import { stateFile } from "../../files/index.ts";
 import { newAccess, TOKEN } from "../page/access.ts";
-import { backendOperation, OrganizerBackend, type PageBackend, type Visitor } from "../page/backend.ts";
+import { OrganizerBackend, type PageBackend, type Visitor } from "../page/backend.ts";
 import type { Client } from "../page/client-build.ts";
 import { ownAddresses } from "../page/own-addresses.ts";
 import { type PageServer, servePage } from "../page/page-server.ts";
-import { type LinkOperations, ScopedBackend } from "./scoped-backend.ts";
+import { ScopedBackend } from "./scoped-backend.ts";
 
 const LINKS_MAX = 20;
 const ID_BYTES = 6;
 
-const scopes = v.pipe(v.array(v.picklist(HELPER_SCOPES)), v.minLength(1));
-const exposure = v.picklist(["machine", "network"]);
 const savedLink = v.object({ id: v.string(), name: v.string(), scopes, token: v.pipe(v.string(), v.regex(TOKEN)) });
 const savedFile = v.object({ port: integer(0, 65_535), place: exposure, links: v.array(savedLink) });
 const FILE = stateFile("helpers.json", savedFile, { grantsAccess: true });
 
 type Saved = v.InferOutput<typeof savedFile>;
 
-/** `place` says where links work: on this machine or in its network. A link is `http://HOST:PORT/?token=TOKEN`. */
-interface Reply extends Readonly<Saved> {
-  readonly type: "helpers";
-  readonly hosts: readonly string[];
-}
-
-export type HelperOperations = TypesOf<Helpers["operations"]> & LinkOperations;
+export type HelperOperations = TypesOf<typeof HELPER_OPERATIONS & typeof LINK_OPERATIONS>;
 
 export interface HelpersOptions {
   readonly node: PageBackend;
@@ -48,30 +47,21 @@ export class Helpers extends OrganizerBackend {
   #visitors: readonly (Visitor & { readonly id: string })[] = [];
   #server: PageServer | undefined;
 
-  readonly operations = {
-    helpers: backendOperation({ request: nothing, allow: ["organizer"], run: (): Reply => this.#reply() }),
-    /** `place` applies to all links from now on. */
-    "invite-helper": backendOperation({
-      request: v.object({ name, scopes, place: exposure }),
-      allow: ["organizer"],
-      run: async (_, { place, ...wanted }): Promise<Reply> => {
-        const { links } = this.#saved;
-        if (links.length >= LINKS_MAX) throw malformed(`there are already ${LINKS_MAX} links; revoke one first`);
-        const id = randomBytes(ID_BYTES).toString("hex");
-        const link = { id, name: wanted.name, scopes: [...new Set(wanted.scopes)], token: newAccess().token };
-        await this.#apply({ ...this.#saved, place, links: [...links, link] });
-        return this.#reply();
-      },
-    }),
-    "dismiss-helper": backendOperation({
-      request: v.object({ id: v.string() }),
-      allow: ["organizer"],
-      run: async (_, { id }): Promise<Reply> => {
-        await this.#apply({ ...this.#saved, links: this.#saved.links.filter((link) => link.id !== id) });
-        return this.#reply();
-      },
-    }),
-  };
+  readonly operations: Routes = implement(HELPER_OPERATIONS, {
+    helpers: () => this.#reply(),
+    "invite-helper": async (_, { place, ...wanted }) => {
+      const { links } = this.#saved;
+      if (links.length >= LINKS_MAX) throw malformed(`there are already ${LINKS_MAX} links; revoke one first`);
+      const id = randomBytes(ID_BYTES).toString("hex");
+      const link = { id, name: wanted.name, scopes: [...new Set(wanted.scopes)], token: newAccess().token };
+      await this.#apply({ ...this.#saved, place, links: [...links, link] });
+      return this.#reply();
+    },
+    "dismiss-helper": async (_, { id }) => {
+      await this.#apply({ ...this.#saved, links: this.#saved.links.filter((link) => link.id !== id) });
+      return this.#reply();
+    },
+  });
 
   /** Use {@link Helpers.open}. */
   constructor(options: HelpersOptions) {
@@ -124,7 +114,7 @@ export class Helpers extends OrganizerBackend {
     });
   }
 
-  #reply(): Reply {
+  #reply(): HelpersReply {
     const { place, port, links } = this.#saved;
     return { type: "helpers", place, port, hosts: place === "network" ? ownAddresses() : ["127.0.0.1"], links };
   }

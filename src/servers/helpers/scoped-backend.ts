@@ -1,30 +1,15 @@
 /** The backend of a helper's link: only the operations that allow one of its scopes. */
-import type { BalloonView, HelperScope, PageEvent } from "../../api/operations/index.ts";
-import { operationOn, runOperation, type TypesOf } from "../../api/operations/operation.ts";
-import { nothing } from "../../api/operations/schemas.ts";
-import { allows } from "../../api/operations/table.ts";
 import type { ApiError } from "../../api/client/index.ts";
+import type { BalloonView, PageEvent } from "../../api/operations/index.ts";
+import { implement, route, type Routes } from "../../api/operations/router.ts";
+import { type HelperLink, LINK_OPERATIONS } from "../../api/operations/serving.ts";
+import { allows } from "../../api/operations/table.ts";
 import { httpError } from "../http/responses.ts";
 import type { CallHooks, PageBackend } from "../page/backend.ts";
 
-export interface HelperLink {
-  /** Identifies the link without revealing its token. */
-  readonly id: string;
-  /** The helper's name. */
-  readonly name: string;
-  readonly scopes: readonly HelperScope[];
-}
-
-const LINK_OPERATIONS = {
-  /** Tells a helper's page whose link it is and what it may do. */
-  helper: operationOn<HelperLink>()({
-    request: nothing,
-    allow: ["visitor"],
-    run: ({ name, scopes }) => ({ type: "helper", name, scopes }),
-  }),
-};
-
-export type LinkOperations = TypesOf<typeof LINK_OPERATIONS>;
+const ROUTES: Routes<HelperLink> = implement(LINK_OPERATIONS, {
+  helper: ({ name, scopes }) => ({ type: "helper", name, scopes }),
+});
 
 export class ScopedBackend implements PageBackend {
   readonly #link: HelperLink;
@@ -36,7 +21,7 @@ export class ScopedBackend implements PageBackend {
   }
 
   async call(operation: string, request: unknown, hooks: CallHooks): Promise<unknown> {
-    if (operation === "helper") return await runOperation(LINK_OPERATIONS.helper, ["visitor"], this.#link, {});
+    if (operation === "helper") return await route(ROUTES, operation, {}, { roles: ["visitor"], target: this.#link });
     if (!this.#may(operation)) throw notAllowed();
     const fields = typeof request === "object" ? request : null;
     // The link decides whose name is recorded, not the request.

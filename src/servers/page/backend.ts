@@ -1,6 +1,6 @@
 /** What a page shows: a running node, a node that is starting, or the first page. */
+import { route, routeNamed, type Routes } from "../../api/operations/router.ts";
 import type { PageEvent } from "../../api/operations/types.ts";
-import { operationOn, type Row, runOperation } from "../../api/operations/operation.ts";
 import type { CallHooks } from "../http/operation-requests.ts";
 
 export type { CallHooks };
@@ -28,26 +28,24 @@ export interface Visitor {
   readonly backend: PageBackend;
 }
 
-/** Defines a row of an {@link OrganizerBackend}. Its handler uses the backend itself, so it has no target. */
-export const backendOperation = operationOn<undefined>();
-
 /** Adds organizer operations to a node's page and forwards everything else. They run one at a time. */
 export abstract class OrganizerBackend implements PageBackend {
   readonly #node: PageBackend;
   #last: Promise<unknown> = Promise.resolve();
 
-  abstract readonly operations: Readonly<Record<string, Row<undefined>>>;
+  abstract readonly operations: Routes;
 
   constructor(node: PageBackend) {
     this.#node = node;
   }
 
   async call(operation: string, request: unknown, hooks: CallHooks): Promise<unknown> {
-    const row = Object.hasOwn(this.operations, operation) ? this.operations[operation] : undefined;
+    const row = routeNamed(this.operations, operation);
     if (row === undefined) return await this.#node.call(operation, request, hooks);
     // The node refuses this unless its owner is an organizer.
     if (!row.allow.includes("owner")) await this.#node.call("contest-folder", {}, hooks);
-    const reply = this.#last.then(async () => await runOperation(row, ["owner", "organizer"], undefined, request));
+    const caller = { ...hooks, roles: ["owner", "organizer"], target: {} } as const;
+    const reply = this.#last.then(async () => await route(this.operations, operation, request, caller));
     this.#last = reply.catch(() => undefined);
     return await reply;
   }

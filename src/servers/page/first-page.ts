@@ -1,37 +1,15 @@
 /** The home page's backend: it lists the contests, and joins or creates another. */
-import * as v from "valibot";
-import type { PageEvent } from "../../api/operations/types.ts";
-import { operationOn, type Row, runOperation, type TypesOf } from "../../api/operations/operation.ts";
 import { ApiError, malformed } from "../../api/client/index.ts";
-import { flag, name, text } from "../../api/operations/schemas.ts";
+import {
+  type EarlierContest,
+  FIRST_PAGE_OPERATIONS,
+  type Joined,
+  type NearbyContest,
+} from "../../api/operations/home.ts";
+import type { TypesOf } from "../../api/operations/operation.ts";
+import { implement, route, type Routes } from "../../api/operations/router.ts";
+import type { PageEvent } from "../../api/operations/types.ts";
 import type { PageBackend } from "./backend.ts";
-
-/** A contest on the local network. Its name is untrusted. */
-export interface NearbyContest {
-  readonly contest: string;
-  readonly name: string;
-  readonly invite: string | null;
-}
-
-/** A contest that this data directory has been used for. */
-export interface EarlierContest {
-  readonly contest: string;
-  readonly name: string | null;
-  /** True if this data directory's node is the contest's sage. */
-  readonly organizes: boolean;
-  readonly displayName: string | null;
-  readonly lastUsedAt: number | null;
-  /** Null until the contest has been read. */
-  readonly stage?: "upcoming" | "running" | "finished" | null;
-  readonly startsAt?: number | null;
-  readonly endsAt?: number | null;
-  /** True if its node is running. */
-  readonly isOnline?: boolean;
-  /** True if it was restored from a backup, or moved away. */
-  readonly isReadOnly?: boolean;
-  /** The folder that it was created from. */
-  readonly source?: string | null;
-}
 
 /** Contest setup, whose operations this page only forwards. */
 export interface SetupPage {
@@ -75,65 +53,34 @@ export type Choice =
 
 type Fields = Readonly<Record<string, unknown>>;
 
-interface Joined {
-  readonly type: "joined";
-  readonly path?: string;
-}
+type Target = FirstPageOptions & { readonly choose: (choice: Choice) => Promise<Joined> };
 
-const operation = operationOn<FirstPageOptions & { readonly choose: (choice: Choice) => Promise<Joined> }>();
-const invite = text(16_384);
+const ROUTES: Routes<Target> = implement(FIRST_PAGE_OPERATIONS, {
+  invite: ({ open }, request) => ({ type: "invite", ...open(request.text) }),
+  join: async ({ open, choose }, request) => {
+    open(request.text);
+    return await choose({ type: "join", ...request });
+  },
+  contests: async ({ earlier, look }, request) => ({
+    type: "contests",
+    earlier: earlier(),
+    looks: look !== undefined,
+    nearby: request.look && look !== undefined ? await look() : [],
+  }),
+  directory: async ({ directoryUrl = "" }, request) => {
+    const url = request.url || directoryUrl;
+    const { downloadDirectory, listContests } = await import("../../node/directory/index.ts");
+    const { fastVerifier } = await import("../../node/identity/index.ts");
+    const listed = url === "" ? undefined : listContests(fastVerifier, await downloadDirectory(url), url);
+    return { type: "directory", url, contests: listed?.contests ?? [], invalid: listed?.invalid.length ?? 0 };
+  },
+  continue: async ({ earlier, choose }, { contest }) => {
+    if (!earlier().some((each) => each.contest === contest)) throw malformed("this data directory has no such contest");
+    return await choose({ type: "continue", contest });
+  },
+});
 
-const OPERATIONS = {
-  /** Decodes an invite without using it. */
-  invite: operation({
-    request: v.object({ text: invite }),
-    allow: ["owner"],
-    run: ({ open }, request) => ({ type: "invite", ...open(request.text) }),
-  }),
-  join: operation({
-    request: v.object({ text: invite, name }),
-    allow: ["owner"],
-    run: async ({ open, choose }, request) => {
-      open(request.text);
-      return await choose({ type: "join", ...request });
-    },
-  }),
-  /** Lists this data directory's contests and, with `look`, those on the local network. */
-  contests: operation({
-    request: v.object({ look: flag }),
-    allow: ["owner"],
-    run: async ({ earlier, look }, request) => ({
-      type: "contests",
-      earlier: earlier(),
-      /** False if the settings forbid searching the local network. */
-      looks: look !== undefined,
-      nearby: request.look && look !== undefined ? await look() : [],
-    }),
-  }),
-  /** Downloads a contest directory and returns its verified entries. An empty `url` means the configured one. */
-  directory: operation({
-    request: v.object({ url: text(2_000) }),
-    allow: ["owner"],
-    run: async ({ directoryUrl = "" }, request) => {
-      const url = request.url || directoryUrl;
-      const { downloadDirectory, listContests } = await import("../../node/directory/index.ts");
-      const { fastVerifier } = await import("../../node/identity/index.ts");
-      const listed = url === "" ? undefined : listContests(fastVerifier, await downloadDirectory(url), url);
-      return { type: "directory", url, contests: listed?.contests ?? [], invalid: listed?.invalid.length ?? 0 };
-    },
-  }),
-  continue: operation({
-    request: v.object({ contest: v.string() }),
-    allow: ["owner"],
-    run: async ({ earlier, choose }, { contest }) => {
-      if (!earlier().some((each) => each.contest === contest))
-        throw malformed("this data directory has no such contest");
-      return await choose({ type: "continue", contest });
-    },
-  }),
-};
-
-export type FirstPageOperations = TypesOf<typeof OPERATIONS>;
+export type FirstPageOperations = TypesOf<typeof FIRST_PAGE_OPERATIONS>;
 
 export class FirstPage implements PageBackend {
   readonly #options: FirstPageOptions;
@@ -153,7 +100,7 @@ export class FirstPage implements PageBackend {
     const fields: Fields = { ...(typeof request === "object" ? request : null) };
     const { making } = this.#options;
     if (making?.answers(called) === true) return await making.call(called, fields);
-    if (!Object.hasOwn(OPERATIONS, called))
+    if (!Object.hasOwn(ROUTES, called))
       throw new ApiError("DIKAST_NO_CONTEST", "this node has not joined a contest yet", { status: 409 });
     const choose = async (choice: Choice): Promise<Joined> => {
       const { start } = this.#options;
@@ -161,9 +108,7 @@ export class FirstPage implements PageBackend {
       this.choose(choice);
       return { type: "joined" };
     };
-    const target = { ...this.#options, choose };
-    const row: Row<typeof target> = OPERATIONS[called as keyof FirstPageOperations];
-    return await runOperation(row, ["owner"], target, fields);
+    return await route(ROUTES, called, fields, { roles: ["owner"], target: { ...this.#options, choose } });
   }
 
   async file(problem: string, file: string): ReturnType<PageBackend["file"]> {

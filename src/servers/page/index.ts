@@ -9,7 +9,6 @@
  */
 export { type Access, loadAccess, newAccess, pageKeyOf, saveAccess } from "./access.ts";
 export {
-  backendOperation,
   type CallHooks,
   OrganizerBackend,
   type PageBackend,
@@ -22,10 +21,10 @@ export { type PageServer, type PageServerOptions, servePage, type Site } from ".
 export { StartingBackend, type StartingStep } from "./starting.ts";
 export {
   type Choice,
-  type EarlierContest,
   FirstPage,
+  type FirstPageOperations,
   type FirstPageOptions,
   type SetupPage,
-  type NearbyContest,
 } from "./first-page.ts";
-export type { FirstPageOperations } from "./first-page.ts";
+export type { EarlierContest, NearbyContest } from "../../api/operations/home.ts";
+export * from "../../compat/servers-page.ts";

@@ -1,5 +1,5 @@
 /** Upsolving and virtual participation. This folder runs in a node and, for a static website, in browsers. */
-export { problemPageOf, type TrainingOperations, type TrainingOptions } from "./operations.ts";
+export { problemPageOf, type TrainingOptions } from "./operations.ts";
 export type { ContestRecord, PublishedContest, PublishedProblem, Solution } from "./published-contest.ts";
 export { TrainingService } from "./service.ts";
 export { TRAINEE, TrainingSession } from "./session.ts";

@@ -1,8 +1,4 @@
-/**
- * The operations of an archived contest's page. A row with the name of a live node's operation has that operation's
- * request and reply, so the same page serves both.
- */
-import * as v from "valibot";
+/** The handlers of an archived contest. Most have a live contest's contracts, so the same page serves both. */
 import type { SubmissionView } from "../../../../sessions/index.ts";
 import { packed } from "../../../contest/index.ts";
 import type { Hash, SourceFile } from "../../../model/index.ts";
@@ -12,11 +8,10 @@ import type { EditorRequest } from "../../handlers/editor.ts";
 import { rulesOf } from "../../handlers/rules.ts";
 import { sourceReply } from "../../handlers/source-reply.ts";
 import { testDetailOf, testsHidden } from "../../handlers/test-detail.ts";
-import type { OperationName, ProblemPage, ProgressOf, ReplyOf } from "../../operations/index.ts";
-import { DONE } from "../../operations/operation.ts";
-import { submissionsRequest, submitRequest, testDetailRequest, tryRequest } from "../../operations/requests.ts";
-import { flag, name, nothing, ofSubmission, problem, text } from "../../operations/schemas.ts";
-import type { OPERATIONS } from "../../operations/table.ts";
+import { ARCHIVE_OPERATIONS } from "../../operations/archive.ts";
+import type { ProblemPage } from "../../operations/index.ts";
+import { type Handlers, implement, type Routes } from "../../operations/router.ts";
+import { OPERATIONS } from "../../operations/table.ts";
 import { TRAINEE, type TrainingSession } from "./session.ts";
 import { clarificationsOf, contestStateOf, problemsOf, statusOf } from "./views.ts";
 
@@ -29,55 +24,15 @@ export interface TrainingOptions {
   readonly sendToEditors: (request: EditorRequest) => Promise<number>;
 }
 
-export interface TrainingContext<Progress = never> extends TrainingOptions {
-  readonly signal: AbortSignal;
-  readonly emit: (progress: Progress) => void;
+interface TrainingContext extends TrainingOptions {
   /** Makes open pages read everything again. */
   readonly restart: () => void;
 }
 
-export interface TrainingOperation<Schema extends v.GenericSchema, Reply, Progress = never> {
-  readonly request: Schema;
-  run(context: TrainingContext<Progress>, request: v.InferOutput<Schema>): Reply | Promise<Reply>;
-}
-
-function row<Schema extends v.GenericSchema, const Reply>(
-  request: Schema,
-  run: TrainingOperation<Schema, Reply>["run"],
-): TrainingOperation<Schema, Reply> {
-  return { request, run };
-}
-
-/** The table of operations cannot be loaded in a browser, so only the type check compares these with it. */
-export const REQUESTS = {
-  node: nothing,
-  status: nothing,
-  life: nothing,
-  clarifications: nothing,
-  problems: nothing,
-  rules: nothing,
-  "problem-page": v.object({ problem }),
-  "open-in-editor": v.object({ problem, url: text(2_000) }),
-  standings: v.object({ packed: flag }),
-  try: tryRequest,
-  submit: submitRequest,
-  submissions: submissionsRequest,
-  submission: ofSubmission,
-  source: ofSubmission,
-  practice: nothing,
-  "test-detail": testDetailRequest,
-} satisfies { readonly [Name in OperationName]?: (typeof OPERATIONS)[Name]["request"] };
-
-type Handlers = {
-  readonly [Name in keyof typeof REQUESTS]: TrainingOperation<
-    (typeof OPERATIONS)[Name]["request"],
-    ReplyOf<Name>,
-    ProgressOf<Name>
-  >["run"];
-};
+type LiveHandlers = Handlers<typeof OPERATIONS, TrainingContext>;
 
 /** The live node's operations that also make sense offline. */
-export const SHARED_OPERATIONS: Handlers = {
+const SHARED_HANDLERS: Partial<LiveHandlers> = {
   node: async ({ training, dataDirectory, version, pid }) => {
     const { sandbox, hash, costPerVirtualMs } = (await training.judge.sandbox()).profile;
     const { contest, manifest, problems, points } = training.record;
@@ -155,40 +110,35 @@ export const SHARED_OPERATIONS: Handlers = {
   },
 };
 
-/** The operations that only an archived contest has. */
-export const OWN_OPERATIONS = {
-  "start-virtual": row(v.object({ name }), async ({ training, restart }, request) => {
+const ARCHIVE_HANDLERS: Handlers<typeof ARCHIVE_OPERATIONS, TrainingContext> = {
+  "start-virtual": async ({ training, restart }, request) => {
     await training.startVirtual(request.name);
     restart();
-    return DONE;
-  }),
-  "end-virtual": row(nothing, async ({ training, restart }) => {
+  },
+  "end-virtual": async ({ training, restart }) => {
     await training.endVirtual();
     restart();
-    return DONE;
-  }),
-  solutions: row(v.object({ problem }), async ({ training }, request) => {
+  },
+  solutions: async ({ training }, request) => {
     const id = withSolutions(training, request.problem);
     const [solutions, editorial] = await Promise.all([
       training.published.solutions(id),
       training.published.editorial(id),
     ]);
     return { type: "solutions", solutions, editorial };
-  }),
-  solution: row(v.object({ problem, id: text(500) }), async ({ training }, request) => {
+  },
+  solution: async ({ training }, request) => {
     const id = withSolutions(training, request.problem);
     const isListed = (await training.published.solutions(id)).some((solution) => solution.id === request.id);
     const files = isListed ? await training.published.files(id, request.id) : undefined;
     if (files === undefined) throw unknownSubmission();
     return sourceReply(files);
-  }),
+  },
 };
 
-export type TrainingOperations = {
-  readonly [Name in keyof typeof OWN_OPERATIONS]: {
-    readonly request: v.InferInput<(typeof OWN_OPERATIONS)[Name]["request"]>;
-    readonly reply: Awaited<ReturnType<(typeof OWN_OPERATIONS)[Name]["run"]>>;
-  };
+export const ARCHIVE_ROUTES: Routes<TrainingContext> = {
+  ...implement(OPERATIONS, SHARED_HANDLERS as LiveHandlers),
+  ...implement(ARCHIVE_OPERATIONS, ARCHIVE_HANDLERS),
 };
 
 export async function problemPageOf(training: TrainingSession, wanted: string): Promise<ProblemPage> {

@@ -1,29 +1,12 @@
 /** Serves an archived contest's page: its operations and events. */
-import type * as v from "valibot";
 import type { JudgedSubmission } from "../../../contest/index.ts";
 import { ApiError } from "../../client/errors.ts";
 import type { OperationHooks } from "../../client/wire.ts";
 import type { PageEvent } from "../../operations/index.ts";
-import { parseRequest } from "../../operations/schemas.ts";
-import {
-  REQUESTS,
-  SHARED_OPERATIONS,
-  OWN_OPERATIONS,
-  type TrainingOperation,
-  type TrainingOptions,
-} from "./operations.ts";
+import { route } from "../../operations/router.ts";
+import { ARCHIVE_ROUTES, type TrainingOptions } from "./operations.ts";
 import { TRAINEE } from "./session.ts";
 import { clarificationsOf, statusOf } from "./views.ts";
-
-type Row = TrainingOperation<v.GenericSchema, unknown, unknown>;
-
-const ROWS: ReadonlyMap<string, Row> = new Map([
-  ...Object.entries(SHARED_OPERATIONS).map(([name, run]) => [
-    name,
-    { request: REQUESTS[name as keyof typeof REQUESTS], run },
-  ]),
-  ...Object.entries(OWN_OPERATIONS),
-] as [string, Row][]);
 
 /** The real teams' submissions appear on the scoreboard within this time. */
 const REPLAY_INTERVAL_MS = 500;
@@ -58,15 +41,10 @@ export class TrainingService {
 
   /** `name` and `request` are untrusted. @throws ApiError, or the signal's reason */
   async call(name: string, request: unknown, hooks: OperationHooks = {}): Promise<unknown> {
-    const row = ROWS.get(name);
-    if (row === undefined) throw new ApiError("DIKAST_ARCHIVED", "this is not possible in an archived contest");
-    const context = {
-      ...this.#options,
-      signal: hooks.signal ?? new AbortController().signal,
-      emit: (progress: unknown) => hooks.onNews?.(progress),
-      restart: () => this.#emitChanges(),
-    };
-    return await row.run(context, parseRequest(row.request, request));
+    if (!Object.hasOwn(ARCHIVE_ROUTES, name))
+      throw new ApiError("DIKAST_ARCHIVED", "this is not possible in an archived contest");
+    const target = { ...this.#options, restart: () => this.#emitChanges() };
+    return await route(ARCHIVE_ROUTES, name, request, { ...hooks, roles: ["owner"], target });
   }
 
   /** Call this when another tab has stored the text of this name. */

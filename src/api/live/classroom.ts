@@ -1,0 +1,92 @@
+/** Handlers for a class: the teacher's choices, grades, individual windows and extra time. */
+import { boardOf, finalTestsOrder, logOf, membersOf, standingsView } from "../../../sessions/index.ts";
+import { extraTimeFromNow, isOver } from "../../contest/index.ts";
+import { type Caveat, caveatsOf } from "../../ledger/administration/caveats.ts";
+import { hasFallback } from "../../ledger/clusters/attendance.ts";
+import { rankedOf } from "../../ledger/clusters/history.ts";
+import { DURATION_MS_MAX } from "../../model/messages/manifest.ts";
+import { ApiError } from "../client/errors.ts";
+import { classroomOf, failedTestOf, setFailedTests } from "../handlers/classroom.ts";
+import { boardWith, judgeWaiting } from "../handlers/grades.ts";
+import { timeOf } from "../handlers/jury-summaries.ts";
+import { nameOf } from "../handlers/jury.ts";
+import { askMachine, problemId, sendToLog } from "../handlers/machine.ts";
+import { presenceAt } from "../handlers/presence.ts";
+import { rejudgeAndApply } from "../handlers/rejudging.ts";
+import { rosterOf } from "../handlers/roster.ts";
+import type { CLASSROOM_OPERATIONS } from "../operations/classroom.ts";
+import type { Handlers } from "../operations/router.ts";
+import type { Context } from "./context.ts";
+
+export const CLASSROOM_HANDLERS: Handlers<typeof CLASSROOM_OPERATIONS, Context> = {
+  classroom: async (context) => ({ type: "classroom", ...(await classroomOf(context)) }),
+  presence: ({ node }) => ({ type: "presence", ...presenceAt(node) }),
+  "show-failed-tests": async ({ dataDirectory }, { when }) => await setFailedTests(dataDirectory, when),
+  "failed-test": async (context, { submission }) => ({
+    type: "failed-test",
+    failed: await failedTestOf(context, context.guest ?? context.node.id, submission, context.signal),
+  }),
+  "start-conditions": ({ state: { manifest } }) => ({
+    type: "start-conditions",
+    allowsLate: manifest?.registration.late === true,
+    hasFallback: manifest !== null && hasFallback(manifest),
+  }),
+  caveats: ({ state }) => {
+    const log = logOf(state);
+    return { type: "caveats", caveats: log === null ? [] : caveatsOf(log.ledger, state.now) };
+  },
+  "rejudge-and-apply": async ({ node }, request) => ({
+    type: "rejudging-started",
+    rejudging: await rejudgeAndApply(node, problemId(node, request.problem)),
+  }),
+  "run-final-tests": async ({ node, state }, request) => {
+    if (state.live === null) throw new ApiError("DIKAST_NO_BOARD", "the contest has not started");
+    const wish = finalTestsOrder(state, state.live, problemId(node, request.problem));
+    await sendToLog(node, { type: "order", wish });
+  },
+  grades: async ({ node, signal }, { judgeHere }) => {
+    const local = judgeHere ? await judgeWaiting(node, signal) : undefined;
+    const { state } = node;
+    const [standings, logged, log] = [standingsView(state), boardOf(state, true), logOf(state)];
+    if (standings === null || logged === null || log === null)
+      throw new ApiError("DIKAST_NO_BOARD", "the contest has not started");
+    const open = caveatsOf(log.ledger, state.now);
+    const here = local && boardWith(log.ledger, local);
+    const board = here?.board ?? logged;
+    const caveats = open.flatMap((each): readonly Caveat[] => {
+      if (each.type !== "unjudged" || here === undefined) return [each];
+      return here.left === 0 ? [] : [{ type: "unjudged", count: here.left }];
+    });
+    const { rules, submissions } = standings;
+    const disqualified = (membersOf(state) ?? []).flatMap((each) =>
+      each.disqualified === null ? [] : each.displayName,
+    );
+    const teams = await rosterOf(node).teams();
+    const classList = new Map(teams.flatMap(({ name, listed }) => (listed == null ? [] : [[name, listed] as const])));
+    const results = { name: node.manifest()?.name ?? "Contest", rules, board, submissions, disqualified, classList };
+    const { gradesOf } = await import("../../archive/index.ts");
+    return await gradesOf(results, !isOver(rules, state.now), caveats);
+  },
+  "start-window": async (context) => await askMachine<"started">(context, { type: "start" }),
+  "reopen-time": async ({ node, state: { live, now } }, { team, fromNowMs, reason }) => {
+    if (live === null) throw new ApiError("DIKAST_NOT_STARTED", "the contest has not started");
+    const { timeline } = live.ledger.administration;
+    const extraMs = extraTimeFromNow(timeline, team, now, fromNowMs);
+    if (extraMs <= (timeline.extraMs?.[team] ?? 0))
+      throw new ApiError("DIKAST_TOO_SHORT", "this contestant already has more time left than that");
+    if (extraMs > DURATION_MS_MAX)
+      throw new ApiError("DIKAST_OVER", "this contestant's time ended too long ago to be reopened");
+    await sendToLog(node, { type: "order", wish: { type: "extra-time", node: team, extraMs, reason } });
+  },
+  "team-times": ({ node, state: { live, manifest } }) => {
+    const windowMs = manifest?.windowMs ?? null;
+    if (live === null) return { type: "team-times", windowMs, teams: [] };
+    const { timeline } = live.ledger.administration;
+    const teams = rankedOf(live.ledger.maps).map(({ id }) => ({
+      team: id,
+      displayName: nameOf(node, id),
+      ...timeOf(timeline, id),
+    }));
+    return { type: "team-times", windowMs, teams };
+  },
+};

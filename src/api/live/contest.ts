@@ -1,0 +1,106 @@
+/** Handlers for reading the contest, and for clarification requests. */
+import {
+  administrationView,
+  boardOf,
+  clarificationsFor,
+  isClosed,
+  noticesOf,
+  peersOf,
+  questionsOf,
+  standingsView,
+  type Status,
+  statusOf,
+} from "../../../sessions/index.ts";
+import { packed } from "../../contest/index.ts";
+import { askMachine, type MachineReply, problemId, startedContest } from "../handlers/machine.ts";
+import { guestFolderOf, renderPage } from "../handlers/problem-page.ts";
+import { rulesOf } from "../handlers/rules.ts";
+import type { CONTEST_OPERATIONS } from "../operations/contest.ts";
+import type { Handlers } from "../operations/router.ts";
+import type { Context } from "./context.ts";
+
+/** A guest sees the contest's status without the host's own duties. */
+export function guestStatus(state: Context["state"]): Status {
+  const duties = { evaluating: 0, queued: 0, isClusterLeader: false, isCentralLeader: false, cluster: null };
+  return { ...statusOf(state), ...duties };
+}
+
+/** A guest's host may have opened a problem that is still closed to the guest. */
+function asSealed<View extends { readonly state: string }>(view: View): View {
+  return view.state === "open" ? { ...view, state: "sealed" } : view;
+}
+
+function ownClarifications(state: Context["state"]): Omit<MachineReply<"clarifications">, "type"> {
+  const live = startedContest(state);
+  return { notices: noticesOf(live), questions: questionsOf(state, live) };
+}
+
+export const CONTEST_HANDLERS: Handlers<typeof CONTEST_OPERATIONS, Context> = {
+  status: ({ node, state, guest, explain }) => {
+    // Before the start, a sage counts its registrations only on request.
+    const { registered } = node.status();
+    const status = guest === null ? statusOf(state) : guestStatus(state);
+    return explain({ type: "status", status: { ...status, registered } });
+  },
+  life: ({ state }) => ({ type: "life", life: administrationView(state, startedContest(state)) }),
+  problems: ({ node, state }) => ({
+    type: "problems",
+    problems: isClosed(state) ? node.problems().map(asSealed) : node.problems(),
+  }),
+  outline: ({ node }) => {
+    const outputOnly = new Set(node.manifest()?.problems.flatMap((each) => (each.outputOnly ? [each.id] : [])));
+    const problems = node
+      .problems()
+      .map(({ id, label, name }) => ({ id, label, name, ...(outputOnly.has(id) && { isOutputOnly: true }) }));
+    return { type: "outline", contest: node.contest, name: node.manifest()?.name ?? null, problems };
+  },
+  rules: async ({ node }) => await rulesOf(node),
+  "problem-page": async ({ node, guest }, request) => {
+    const text = await node.statement(problemId(node, request.problem));
+    const entry = node.manifest()?.problems.find(({ id }) => id === text.id);
+    const languages =
+      (entry?.outputOnly ? undefined : entry?.languages) ?? node.manifest()?.languages ?? node.profile.languages;
+    const page = await renderPage(text, languages, guest === null ? undefined : guestFolderOf(node, text.id));
+    return { type: "problem-page", page };
+  },
+  statement: async ({ node }, request) => {
+    const { files, ...text } = await node.statement(request.problem);
+    const encoded = files.map(({ path, bytes }) => ({ path, bytes: Buffer.from(bytes).toString("base64") }));
+    return { type: "statement", statement: { ...text, files: encoded } };
+  },
+  file: async ({ node }, request) => {
+    const file = (await node.statement(request.problem)).files.find(({ path }) => path === request.path);
+    return { type: "file", bytes: file === undefined ? null : Buffer.from(file.bytes).toString("base64") };
+  },
+  board: ({ state, guest }, { full, top }) => {
+    const board = boardOf(state, full && guest === null);
+    return {
+      type: "board",
+      board: board && top !== undefined ? { ...board, rows: board.rows.slice(0, top) } : board,
+    };
+  },
+  standings: ({ state }, request) => {
+    const standings = standingsView(state);
+    if (!request.packed) return { type: "standings", standings };
+    return { type: "standings", standings: null, packed: standings && packed(standings) };
+  },
+  medals: ({ node }) => ({ type: "medals", medals: node.organized?.medals ?? null }),
+  peers: ({ node, state, guest }) => ({
+    type: "peers",
+    // The host has no connection to itself, but a guest is connected to it.
+    peers: peersOf(state).map((each) =>
+      guest !== null && each.peer === node.id ? { ...each, connected: true } : each,
+    ),
+  }),
+  clarifications: ({ node, state, guest }) => {
+    // A guest's texts stay encrypted, because only its browser has the key.
+    const all = guest === null ? ownClarifications(state) : clarificationsFor(node.state, guest);
+    const reply = { type: "clarifications", ...all } as const;
+    if (!isClosed(state)) return reply;
+    // What others have asked would give the problems away.
+    const questions = reply.questions.filter(({ asker }) => asker === state.self);
+    return { ...reply, questions, notices: reply.notices.filter((each) => each.problem === null) };
+  },
+  ask: async (context, { problem: about, text }) =>
+    await askMachine<"asked">(context, { type: "ask", problem: problemId(context.node, about), text }),
+};

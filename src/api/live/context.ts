@@ -1,0 +1,29 @@
+/** What the handlers of a live contest work on. */
+import type { ParticipantState } from "../../../sessions/index.ts";
+import type { NodeId } from "../../model/index.ts";
+import type { ServiceOptions } from "../handlers/node-info.ts";
+
+export interface Context extends ServiceOptions {
+  /** The calling guest. Null if the caller acts as this node. */
+  readonly guest: NodeId | null;
+  /** The contest as the caller may see it now. Views that read this respect the freeze for owners and guests alike. */
+  readonly state: ParticipantState;
+  /** Adds what the node knows about its network to the reasons in a reply. Guests are not told. */
+  readonly explain: <Reply>(reply: Reply) => Reply;
+}
+
+/** What the guests' operations need from the host's `GuestService`. */
+export interface Hosting {
+  /** The calling guest. Only operations that allow visitors run without one. */
+  readonly caller: NodeId;
+  readonly addresses: readonly string[];
+  readonly enter: (entry: Uint8Array) => {
+    readonly guest: NodeId;
+    readonly session: string;
+    readonly isReset: boolean;
+  };
+  /** Runs a guest's program when its turn comes. */
+  readonly queueRun: <T>(run: () => Promise<T>) => Promise<T>;
+  /** Runs one log read at a time, so that a whole class reading at once does not starve the node's own reads. */
+  readonly queueRead: <T>(read: () => Promise<T>) => Promise<T>;
+}

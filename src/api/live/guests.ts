@@ -1,0 +1,80 @@
+/** Handlers for the operations that only guests use. */
+import { guestNameOf } from "../../../sessions/index.ts";
+import { encodeMessage, sealPayload } from "../../model/index.ts";
+import { ApiError } from "../client/errors.ts";
+import { closedReason, hostOf, logFrom, otherHosts, register, signedBy, toBase64, unseal } from "../handlers/guests.ts";
+import { hasLoginsAt, unlock } from "../handlers/logins.ts";
+import { askMachine } from "../handlers/machine.ts";
+import { sourceOf } from "../handlers/source.ts";
+import { type GUEST_OPERATIONS, loginAttempt } from "../operations/guests.ts";
+import { tryRequest } from "../operations/requests.ts";
+import type { Handlers } from "../operations/router.ts";
+import { parseRequest } from "../operations/schemas.ts";
+import type { Context, Hosting } from "./context.ts";
+
+export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting> = {
+  invitation: async ({ node, state, addresses }) => {
+    const hasLogins = await hasLoginsAt(node);
+    const { manifestMessage, manifest, joining, now } = state;
+    if (manifestMessage === null || manifest === null)
+      throw new ApiError("DIKAST_STARTING", "this node has not received the contest yet");
+    return {
+      type: "invitation",
+      contest: node.contest,
+      manifest: toBase64(encodeMessage(manifestMessage)),
+      authorities: (joining.seats?.chain ?? []).map((message) => toBase64(encodeMessage(message))),
+      host: hostOf(node, node.id, addresses),
+      others: otherHosts(node),
+      hasLogins,
+      needsToken: manifest.registration.policy === "token",
+      at: now,
+      closed: closedReason(node),
+    };
+  },
+  hosts: ({ node, state, addresses }) => ({
+    type: "hosts",
+    at: state.now,
+    host: hostOf(node, node.id, addresses),
+    others: otherHosts(node),
+    closed: closedReason(node),
+  }),
+  enter: ({ node, enter }, { entry }) => {
+    const { guest, session, isReset } = enter(entry);
+    return { type: "entered", session, isReset, name: isReset ? null : (guestNameOf(node.state, guest) ?? null) };
+  },
+  login: async ({ node }, { sealed }) => {
+    const request = parseRequest(loginAttempt, JSON.parse(new TextDecoder().decode(unseal(node, sealed))));
+    const { from, box } = await unlock(node, request.locator, request.box);
+    return { type: "unlocked", from, box: toBase64(box) };
+  },
+  register: async ({ node, caller, signal }, { sealed }) => ({
+    type: "registered",
+    name: await register(node, signedBy(node, caller, sealed), signal),
+  }),
+  present: async (context, { sealed }) => {
+    const message = signedBy(context.node, context.caller, sealed);
+    return await askMachine<"submitted" | "started" | "asked" | "disputed" | "sent">(context, {
+      type: "present",
+      message,
+    });
+  },
+  "sealed-try": async ({ node, caller, signal, emit, queueRun }, { sealed }) => {
+    const request = parseRequest(tryRequest, JSON.parse(new TextDecoder().decode(unseal(node, sealed))));
+    if (guestNameOf(node.state, caller) === undefined)
+      throw new ApiError("DIKAST_NOT_REGISTERED", "register for the contest before you run programs");
+    emit({ type: "try-progress", phase: "waiting", done: 0, total: 0 });
+    return await queueRun(async () => await node.tryProgram(request, { signal, onNews: emit }));
+  },
+  "run-kit": async ({ node, caller, signal }, request) => {
+    if (guestNameOf(node.state, caller) === undefined)
+      throw new ApiError("DIKAST_NOT_REGISTERED", "register for the contest before you run programs");
+    const kit = await node.forBrowsers?.runKit(request.problem, signal);
+    const files = Array.from(kit?.files ?? [], ([name, bytes]) => ({ name, content: toBase64(bytes) }));
+    return { type: "run-kit", kit: kit === undefined ? null : { ...kit, files } };
+  },
+  "sealed-source": async ({ node, caller }, { submission }) => {
+    const plain = new TextEncoder().encode(JSON.stringify(await sourceOf(node, submission, caller)));
+    return { type: "sealed", sealed: toBase64(sealPayload(caller, plain, node.state.config.secretBytes)) };
+  },
+  log: async ({ node, queueRead }, { from }) => await queueRead(async () => await logFrom(node, from)),
+};

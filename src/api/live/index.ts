@@ -1,0 +1,23 @@
+/** The handlers of a live contest. Their longer code is in `../handlers`. */
+import { implement, type Routes } from "../operations/router.ts";
+import { OPERATIONS } from "../operations/table.ts";
+import { CLASSROOM_HANDLERS } from "./classroom.ts";
+import { CONTEST_HANDLERS } from "./contest.ts";
+import type { Context } from "./context.ts";
+import { JURY_HANDLERS } from "./jury.ts";
+import { NODE_HANDLERS } from "./node.ts";
+import { ORGANIZER_HANDLERS } from "./organizer.ts";
+import { ROSTER_HANDLERS } from "./roster.ts";
+import { SUBMISSION_HANDLERS } from "./submissions.ts";
+import { VENUE_HANDLERS } from "./venue.ts";
+
+export const LIVE_ROUTES: Routes<Context> = implement(OPERATIONS, {
+  ...CLASSROOM_HANDLERS,
+  ...CONTEST_HANDLERS,
+  ...JURY_HANDLERS,
+  ...NODE_HANDLERS,
+  ...ORGANIZER_HANDLERS,
+  ...ROSTER_HANDLERS,
+  ...SUBMISSION_HANDLERS,
+  ...VENUE_HANDLERS,
+});

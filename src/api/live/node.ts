@@ -1,0 +1,48 @@
+/** Handlers for the node itself, its exports, and its copy of the owner's drafts and preferences. */
+import { isKeptFor } from "../../model/page-storage.ts";
+import { malformed } from "../client/errors.ts";
+import { askMachine } from "../handlers/machine.ts";
+import { archivedBy, nodeInfo } from "../handlers/node-info.ts";
+import { storedEntries, storeEntry } from "../handlers/page-storage.ts";
+import type { NODE_OPERATIONS } from "../operations/node.ts";
+import type { Handlers } from "../operations/router.ts";
+import type { Context } from "./context.ts";
+
+export const NODE_HANDLERS: Handlers<typeof NODE_OPERATIONS, Context> = {
+  node: (context) => {
+    const info = nodeInfo(context);
+    if (context.guest === null) return info;
+    // Fields are copied by name, so that a new one does not leak to guests.
+    const { type, contest, points, judge, problemsOpen } = info;
+    const shared = { type, contest, version: info.version, points, judge, problemsOpen };
+    const hidden = { pid: 0, dataDirectory: "", addresses: [], invite: null, diskWarning: null, counters: null };
+    return { ...shared, ...hidden, node: context.guest, role: "participant" };
+  },
+  connections: ({ node }) => ({ type: "connections", peers: node.peers(), network: node.connectivity?.() ?? null }),
+  readiness: async ({ node }) => ({ type: "readiness", readiness: await node.readiness() }),
+  withdraw: async (context) => await askMachine<"withdrawn">(context, { type: "withdraw" }),
+  download: async (context, { what, full }) => {
+    const { writeDownload } = await import("../handlers/downloads.ts");
+    return await writeDownload(context, what, full);
+  },
+  export: async ({ node }, { file, archive }) => {
+    const { writeArchive } = await import("../handlers/downloads.ts");
+    return { type: "exported", file, ...(await writeArchive(node, file, archive)) };
+  },
+  "export-feed": async ({ node }, request) => {
+    const { exportFeed } = await import("../../archive/index.ts");
+    const written = await exportFeed(archivedBy(node), request.file, request.version);
+    return { type: "exported-feed", file: request.file, ...written };
+  },
+  "export-contest-package": async ({ node, version: programVersion }, request) => {
+    const { exportContestPackage } = await import("../../archive/index.ts");
+    const options = { version: request.version, programVersion, costPerVirtualMs: node.profile.costPerVirtualMs };
+    const written = await exportContestPackage(archivedBy(node), request.directory, options);
+    return { type: "exported-contest-package", directory: request.directory, ...written };
+  },
+  "page-storage": async ({ dataDirectory }) => ({ type: "page-storage", entries: await storedEntries(dataDirectory) }),
+  "store-for-page": async ({ node, dataDirectory }, entry) => {
+    if (!isKeptFor(node.contest, entry.key)) throw malformed("this key is not kept for this contest");
+    await storeEntry(dataDirectory, entry);
+  },
+};

@@ -1,0 +1,128 @@
+/** Handlers for running the contest: registration, admin commands, rejudging, authority and trusted judges. */
+import path from "node:path";
+import {
+  type AdminCommand,
+  cutOffOf,
+  judgesView,
+  logOf,
+  ordersOf,
+  type ParticipantState,
+} from "../../../sessions/index.ts";
+import { rejudgeable } from "../../ledger/administration/rejudging.ts";
+import { type NodeId, protocolOf, toHex } from "../../model/index.ts";
+import { isIrreversible } from "../../model/messages/orders.ts";
+import { BundleFiles } from "../../node/bundles/index.ts";
+import { formatInvite, membershipIn } from "../../node/config/index.ts";
+import { ApiError, refused } from "../client/errors.ts";
+import { askMachine, problemId, sendToLog } from "../handlers/machine.ts";
+import { machinesOf, organizersOf } from "../handlers/machines.ts";
+import { inviteOf, type ServiceNode } from "../handlers/node-info.ts";
+import { type ORGANIZER_OPERATIONS, REASON_LENGTH_MAX } from "../operations/organizer.ts";
+import type { Handlers } from "../operations/router.ts";
+import type { Context } from "./context.ts";
+
+function withProblemIds(node: ServiceNode, command: AdminCommand): AdminCommand {
+  if (command.type === "rejudge")
+    return { ...command, selection: { ...command.selection, problem: problemId(node, command.selection.problem) } };
+  return "problem" in command ? ({ ...command, problem: problemId(node, command.problem) } as AdminCommand) : command;
+}
+
+function refuseIfCutOff(state: ParticipantState, command: AdminCommand): void {
+  const cutOff = isIrreversible(command) ? cutOffOf(state) : undefined;
+  if (cutOff === undefined) return;
+  const reason =
+    `this machine can reach only ${cutOff.reachable} of the contest's ${cutOff.members} machines. If the others are still ` +
+    "running, what they have accepted since the connection was lost will not count, and that cannot be undone";
+  throw refused({ type: "failed", code: "cut-off", reason });
+}
+
+/** With `to` null, takes the authority back. */
+async function transferAuthority(node: ServiceNode, to: NodeId | null, force: boolean) {
+  const reply = await node.transferAuthority(to, force);
+  if (reply.type === "failed") throw refused(reply);
+  return reply;
+}
+
+export const ORGANIZER_HANDLERS: Handlers<typeof ORGANIZER_OPERATIONS, Context> = {
+  invitation: ({ node }, { validMs }) => ({
+    type: "invitation",
+    invite: inviteOf(node, validMs === null ? null : Date.now() + validMs),
+    canExpire: node.organized?.token != null,
+    reachability: node.reachability?.() ?? null,
+  }),
+  "invite-until": ({ node }, { untilMs }) => ({
+    type: "invite",
+    invite: inviteOf(node, untilMs),
+    expires: node.organized?.token != null,
+  }),
+  registrations: async (context) => await askMachine<"registrations">(context, { type: "registrations" }),
+  machines: async ({ node }) => ({
+    type: "machines",
+    machines: await machinesOf(node),
+    organizers: organizersOf(node),
+    diskWarning: node.diskWarning(),
+  }),
+  "open-contest": async (context, { inMs }) => await askMachine<"opening">(context, { type: "open-contest", inMs }),
+  ban: async (context, { node, reason }) =>
+    await askMachine<"done">(context, {
+      type: "ban",
+      node,
+      reason: reason.slice(0, REASON_LENGTH_MAX).toWellFormed(),
+    }),
+  order: async (context, { wish, force }) => {
+    if (!force) refuseIfCutOff(context.state, wish);
+    return await askMachine<"ordered">(context, { type: "order", wish: withProblemIds(context.node, wish) });
+  },
+  orders: ({ state }) => ({ type: "orders", orders: ordersOf(state) }),
+  rejudgings: async (context) => await askMachine<"rejudgings">(context, { type: "rejudgings" }),
+  rejudging: async (context, request) => await askMachine<"rejudging">(context, { type: "rejudging", ...request }),
+  rejudgeable: ({ state }) => {
+    const log = logOf(state);
+    return { type: "rejudgeable", groups: log === null ? [] : rejudgeable(log.ledger) };
+  },
+  "exchange-tests": async ({ node, dataDirectory }, request) => {
+    // The package readers load on first use.
+    const { replacementOf } = await import("../../node/organizer/index.ts");
+    const files = new BundleFiles(path.join(dataDirectory, "bundles"));
+    const { wish } = await replacementOf(
+      request.folder,
+      problemId(node, request.problem),
+      request.reason,
+      files,
+      dataDirectory,
+    );
+    await sendToLog(node, { type: "order", wish });
+  },
+  "contest-folder": ({ dataDirectory }) => ({
+    type: "contest-folder",
+    folder: membershipIn(dataDirectory)?.source ?? null,
+  }),
+  "hand-over": async ({ node }, { to }) => void (await transferAuthority(node, to, false)),
+  "take-back": async ({ node }, { isForced }) => void (await transferAuthority(node, null, isForced)),
+  "transfer-authority": async ({ node }, { to, force }) => await transferAuthority(node, to, to === null && force),
+  judges: async (context) => {
+    const { node, state } = context;
+    const { organized } = node;
+    const isEarly = state.live === null && organized !== undefined;
+    const known = isEarly ? (await askMachine<"registrations">(context, { type: "registrations" })).registrations : [];
+    const { token, ...view } = judgesView(
+      state,
+      known.filter(({ role, removed }) => role === "juror" && !removed),
+    );
+    const invite =
+      token === null || organized === undefined
+        ? null
+        : formatInvite({
+            contest: node.contest,
+            sages: node.sages(),
+            token,
+            protocol: protocolOf(organized.manifest),
+          });
+    return { type: "judges", ...view, invite };
+  },
+  "root-keys": ({ node }) => {
+    if (node.organized === undefined) throw new ApiError("DIKAST_NOT_A_SAGE", "only a sage has the problems' keys");
+    const keys = node.organized.problemKeys.map(({ problem, key }) => [problem, toHex(key)] as const);
+    return { type: "root-keys", keys: Object.fromEntries(keys) };
+  },
+};

@@ -1,0 +1,44 @@
+/** Handlers for the roster of teams. */
+import { teamSeatStatus } from "../../../sessions/index.ts";
+import { ApiError } from "../client/errors.ts";
+import { previewOf, readUpload, rosterOf, rowsToImport, teamView, teamViews } from "../handlers/roster.ts";
+import type { ROSTER_OPERATIONS } from "../operations/roster.ts";
+import type { Handlers } from "../operations/router.ts";
+import type { Context } from "./context.ts";
+
+export const ROSTER_HANDLERS: Handlers<typeof ROSTER_OPERATIONS, Context> = {
+  roster: async ({ node }) => ({
+    type: "roster",
+    teams: teamViews(await rosterOf(node).teams()),
+    addresses: node.state.guests.pages,
+  }),
+  "roster-file": async ({ node }) => ({ type: "roster-file", text: await rosterOf(node).file() }),
+  "roster-preview": async ({ node }, upload) => {
+    const read = await readUpload(upload);
+    return { type: "roster-preview", ...previewOf(read, await rosterOf(node).plan(read.rows)) };
+  },
+  "import-roster": async ({ node }, upload) => {
+    const read = await readUpload(upload);
+    return { type: "roster-imported", ...previewOf(read, await rosterOf(node).import(rowsToImport(read))) };
+  },
+  "roster-add": async (
+    { node },
+    { members = [], category = "", organization = "", country = "", unofficial, ...login },
+  ) => {
+    const row = { ...login, members, category, organization, country, unofficial: unofficial ?? null };
+    return { type: "team", team: await teamView(node, await rosterOf(node).add(row)) };
+  },
+  "roster-edit": async ({ node }, { teams, ...change }) => await rosterOf(node).change(teams, change),
+  "roster-reset": async ({ node }, request) => ({
+    type: "team",
+    team: await teamView(node, await rosterOf(node).reset(request.team, request.password)),
+  }),
+  "team-sign-in": async ({ node, teamLogin }, request) => {
+    if (teamLogin === undefined || node.organizing.isOrganizer)
+      throw new ApiError("DIKAST_NOT_A_PARTICIPANT", "this node cannot act as a team; sign in at the guests' address");
+    const name = await teamLogin.signIn(request.username, request.password);
+    return { type: "signed-in", name, teamSeat: teamSeatStatus(node.state) };
+  },
+  "team-sign-out": ({ teamLogin }) => teamLogin?.signOut(),
+  "roster-remove": async ({ node }, { team }) => await rosterOf(node).remove(team),
+};

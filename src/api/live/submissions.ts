@@ -1,0 +1,99 @@
+/** Handlers for submissions: submit, test, follow, inspect, dispute, print and upsolve. */
+import { disputesOf, submissionOf, submissionsOf } from "../../../sessions/index.ts";
+import { validateChallenge } from "../../ledger/disputes/challenges.ts";
+import { refused } from "../client/errors.ts";
+import { sendToEditors } from "../handlers/editor.ts";
+import { askMachine, assertOnline, problemId, startedContest } from "../handlers/machine.ts";
+import { requestPrint } from "../handlers/printing.ts";
+import { renderPage } from "../handlers/problem-page.ts";
+import { proofOf } from "../handlers/proof.ts";
+import { sourceOf } from "../handlers/source.ts";
+import type { TestDetailReply } from "../handlers/test-detail.ts";
+import { traceOf } from "../handlers/trace.ts";
+import { ownTestDetail, watchLocal } from "../handlers/upsolving.ts";
+import { GUEST_LIST_MAX } from "../operations/requests.ts";
+import type { Handlers } from "../operations/router.ts";
+import type { SUBMISSION_OPERATIONS } from "../operations/submissions.ts";
+import type { Context, Hosting } from "./context.ts";
+
+const NEVER_HEARD: ReadonlySet<string> = new Set(["no-jury", "not-deterministic", "finalized"]);
+
+export const SUBMISSION_HANDLERS: Handlers<typeof SUBMISSION_OPERATIONS, Context & Partial<Hosting>> = {
+  submit: async (context, request) => {
+    const { practice } = context.node;
+    const id = problemId(context.node, request.problem);
+    if (
+      practice === undefined ||
+      !(practice.judgesAlone ?? practice.areTestsReleased)() ||
+      context.node.problemNamed(id) === undefined
+    ) {
+      assertOnline(context.node);
+      return await askMachine<"submitted">(context, { type: "submit", ...request, problem: id });
+    }
+    const files = [{ filename: request.filename, source: request.source }, ...request.companions];
+    const submission = await practice.submissions.submit(id, request.language, files, context.state.now);
+    return { type: "submitted", submission };
+  },
+  try: async ({ node, signal, emit }, request) => {
+    const { evaluating, queued } = node.status();
+    emit({ type: "try-progress", phase: evaluating + queued > 0 ? "waiting" : "compiling", done: 0, total: 0 });
+    return await node.tryProgram(request, { signal, onNews: emit });
+  },
+  submissions: ({ node, state, guest, explain }, request) => {
+    const of = guest ?? request.of;
+    const count = guest === null ? request.countMax : Math.min(request.countMax, GUEST_LIST_MAX);
+    const local = of === node.id ? (node.practice?.submissions.views() ?? []) : [];
+    return explain({
+      type: "submissions",
+      submissions: [...local, ...submissionsOf(state, of, count)].slice(0, count),
+    });
+  },
+  submission: ({ node, state, guest, explain }, request) => {
+    const local = guest === null ? node.practice?.submissions.view(request.submission) : undefined;
+    const submission = local ?? submissionOf(state, request.submission);
+    if (submission === undefined)
+      throw refused({
+        type: "failed",
+        code: "unknown-submission",
+        reason: "this node does not know that submission",
+      });
+    return explain({ type: "submission", submission });
+  },
+  watch: async (context, request) => {
+    const local = context.node.practice?.submissions;
+    const view = local?.view(request.submission);
+    if (local === undefined || view === undefined)
+      return await askMachine<"submission">(context, { type: "watch", ...request });
+    const emit = (submission: typeof view): void => context.emit({ type: "submission", submission });
+    return { type: "submission", submission: await watchLocal(local, view, context.signal, emit) };
+  },
+  source: async ({ node }, { submission }) => await sourceOf(node, submission, null),
+  proof: async ({ node, state }, { submission }) => ({ type: "proof", proof: await proofOf(node, state, submission) }),
+  trace: async ({ node }, { submission }) => ({ type: "trace", trace: await traceOf(node, submission) }),
+  dispute: async (context, request) => await askMachine<"disputed">(context, { type: "dispute", ...request }),
+  disputes: ({ state }) => ({ type: "disputes", ...disputesOf(state, startedContest(state)) }),
+  disputable: ({ node, guest }, { submission }) => {
+    const ledger = node.state.live?.ledger;
+    const attempt = ledger?.submissions.get(submission)?.verdict?.statement.attempt ?? 1;
+    const challenge = { id: submission, signer: guest ?? node.id, submission, attempt, reason: "", result: null };
+    const fault = ledger && validateChallenge(ledger, challenge);
+    return { type: "disputable", isPossible: !NEVER_HEARD.has(fault ?? "") };
+  },
+  print: async ({ node }, request) => ({ type: "printing", id: await requestPrint(node, request) }),
+  practice: ({ node }) => ({
+    type: "practice",
+    testsReleased: node.practice?.areTestsReleased() === true,
+    virtual: null,
+  }),
+  "test-detail": async (context, { submission, test, explain }) => {
+    const { node, guest, signal, queueRun } = context;
+    const run = async (): Promise<TestDetailReply> =>
+      await ownTestDetail(node, submission, test, signal, explain, guest);
+    return await (queueRun?.(run) ?? run());
+  },
+  "open-in-editor": async ({ node }, { problem: name, url }) => {
+    const page = await renderPage(await node.statement(problemId(node, name)), []);
+    const request = { page, contest: node.manifest()?.name ?? "", url };
+    return { type: "opened-in-editor", editors: await sendToEditors(request, node.settings?.editorPorts ?? []) };
+  },
+};

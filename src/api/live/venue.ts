@@ -1,0 +1,30 @@
+/** Handlers for an on-site contest: seats, balloons and printing. */
+import { balloonViews, setBalloonColour, setDelivered } from "../handlers/balloons.ts";
+import { problemId } from "../handlers/machine.ts";
+import { nameOf, placeKeyOf } from "../handlers/machines.ts";
+import { markPrinted, pagesOf, printsOf } from "../handlers/printing.ts";
+import type { Handlers } from "../operations/router.ts";
+import type { VENUE_OPERATIONS } from "../operations/venue.ts";
+import type { Context } from "./context.ts";
+
+export const VENUE_HANDLERS: Handlers<typeof VENUE_OPERATIONS, Context> = {
+  "name-desk": async ({ node }, request) => {
+    await node.organizing.desk.write(`name/${node.id}`, request.name, request.name);
+  },
+  "place-team": async ({ node }, { team, place }) => {
+    await node.organizing.desk.write(placeKeyOf(team), place.trim(), nameOf(node, node.id));
+  },
+  balloons: async ({ node }) => ({ type: "balloons", balloons: await balloonViews(node) }),
+  "tick-balloon": async ({ node }, request) => {
+    const balloon = { ...request, problem: problemId(node, request.problem) };
+    await setDelivered(node, balloon, request.by ?? nameOf(node, node.id));
+  },
+  "colour-balloon": async ({ node }, request) => {
+    await setBalloonColour(node, problemId(node, request.problem), request.colour, nameOf(node, node.id));
+  },
+  prints: ({ node }) => ({ type: "prints", prints: printsOf(node) }),
+  "print-pages": async ({ node }, { id }) => ({ type: "print-pages", files: await pagesOf(node, id) }),
+  "print-done": async ({ node }, request) => {
+    await markPrinted(node, request.id, request.by ?? "");
+  },
+};

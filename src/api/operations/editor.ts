@@ -1,0 +1,165 @@
+/** Uploads and the problem editor, which the page offers both for a draft and during a contest. */
+import * as v from "valibot";
+import type { Spreadsheet } from "../../archive/index.ts";
+import { TIME_LIMIT_MS_MAX } from "../../model/problem.ts";
+import { STARTER_BYTES_MAX } from "../../model/starter-code.ts";
+import type { ProblemPage } from "../views/index.ts";
+import { type Contracts, typed } from "./operation.ts";
+import { flag, integer, language, text } from "./schemas.ts";
+import type { ProblemBasics, ProblemForm, TestChanges } from "./setup.ts";
+
+export const FORM_TESTS_MAX = 500;
+/** A larger test is listed with its size, and can be replaced but not typed into. */
+export const TYPED_BYTES_MAX = 16 * 1024;
+export const SOURCE_CHARACTERS_MAX = 256 * 1024;
+const PIECES_MAX = 5_000;
+const PREVIEWED_SAMPLES_MAX = 20;
+const IMAGES_MAX = 50;
+const SUBTASKS_MAX = 50;
+/** The most that a WebAssembly program can address. */
+const MEMORY_MIB_MAX = 4_096;
+
+export interface SavedChange {
+  readonly problem: string;
+  /** True if a running contest's verdicts may differ now. */
+  readonly changesVerdicts: boolean;
+}
+
+export const line = text(4_000);
+/** The handler checks the range, and explains it. */
+export const whole = v.pipe(v.number(), v.safeInteger("must be a whole number"));
+/** Null for a new problem. */
+const problem = v.nullable(line);
+const source = text(SOURCE_CHARACTERS_MAX);
+const solution = v.object({ language, source });
+const testFile = v.object({ from: v.picklist(["upload", "package"]), path: line });
+/** Null if no test file was typed or dropped. */
+const upload = v.nullable(line);
+const timeMs = v.nullable(integer(1, TIME_LIMIT_MS_MAX));
+const tolerance = v.nullable(v.pipe(v.number(), v.gtValue(0), v.maxValue(1)));
+const imageName = v.pipe(
+  text(100),
+  v.regex(/^\w[\w-]*\.(?:png|jpe?g|gif|svg|webp)$/i, "must be a PNG, JPEG, GIF, SVG or WebP file with a plain name"),
+);
+const typedTest = v.pipe(v.string(), v.maxLength(TYPED_BYTES_MAX));
+
+export const UPLOAD_OPERATIONS = {
+  /** Announces an upload's size. A new upload replaces an unfinished one. */
+  "upload-begin": {
+    request: v.object({ files: whole, bytes: whole }),
+    reply: typed<{ type: "upload"; upload: string }>(),
+    allow: ["organizer"],
+  },
+  "upload-pieces": {
+    request: v.object({
+      upload: line,
+      pieces: v.pipe(v.array(v.object({ path: line, at: whole, bytes: v.string() })), v.maxLength(PIECES_MAX)),
+    }),
+    allow: ["organizer"],
+  },
+  /** What `replace-tests` would do with the uploaded files. */
+  "plan-tests": {
+    request: v.object({ problem: line, upload: line }),
+    reply: typed<{ type: "test-changes" } & TestChanges>(),
+    allow: ["organizer"],
+  },
+  /** Changes the package in the contest's folder. A running contest then gets the new package. */
+  "replace-tests": {
+    request: v.object({ problem: line, upload: line, deletesOthers: flag, reason: v.nullish(text(200), "") }),
+    allow: ["organizer"],
+  },
+  /** Adds up the standings of the uploaded archives. With `best`, only so many contests count for each contestant. */
+  "combine-standings": {
+    request: v.object({ upload: line, best: v.nullish(integer(1), null) }),
+    reply: typed<Spreadsheet>(),
+    allow: ["organizer"],
+  },
+} satisfies Contracts;
+
+export const EDITOR_OPERATIONS = {
+  "problem-form": {
+    request: v.object({ problem: line }),
+    reply: typed<{ type: "problem-form"; form: ProblemForm }>(),
+    allow: ["organizer"],
+  },
+  /** What can be edited of any package. `isEditable` says whether `problem-form` can open it instead. */
+  "problem-basics": {
+    request: v.object({ problem: line }),
+    reply: typed<{ type: "problem-basics"; isEditable: boolean } & ProblemBasics>(),
+    allow: ["organizer"],
+  },
+  "save-basics": {
+    request: v.object({
+      problem: line,
+      statements: v.pipe(v.array(v.object({ file: line, text: source })), v.maxLength(100)),
+      timeMs,
+      memoryMiB: integer(1, MEMORY_MIB_MAX),
+      tolerance,
+    }),
+    reply: typed<{ type: "saved" } & SavedChange>(),
+    allow: ["organizer"],
+  },
+  /** The unsaved problem as contestants would read it. */
+  "preview-form": {
+    request: v.object({
+      problem,
+      name: line,
+      statement: source,
+      timeMs,
+      /** Images that have not been saved yet. The page shows its own copies. */
+      images: v.optional(v.pipe(v.array(imageName), v.maxLength(IMAGES_MAX)), []),
+      samples: v.pipe(v.array(v.object({ input: typedTest, answer: typedTest })), v.maxLength(PREVIEWED_SAMPLES_MAX)),
+    }),
+    reply: typed<{ type: "preview"; page: ProblemPage }>(),
+    allow: ["organizer"],
+  },
+  /** An answer is null if it is too large to show. Saving generates it again. */
+  "generate-answers": {
+    request: v.object({
+      problem,
+      upload,
+      solution,
+      tests: v.pipe(v.array(v.object({ number: integer(1), input: testFile })), v.maxLength(FORM_TESTS_MAX)),
+    }),
+    reply: typed<{ type: "answers"; answers: readonly (string | null)[] }>(),
+    allow: ["organizer"],
+  },
+  /** Runs the generator once. `line` has its arguments, separated by spaces. */
+  "generate-input": {
+    request: v.object({ generator: solution, line: text(1_000) }),
+    reply: typed<{ type: "input"; text: string }>(),
+    allow: ["organizer"],
+  },
+  /** Writes a package and adds it to the contest. The model solution generates the answers that are null. */
+  "save-problem": {
+    request: v.object({
+      problem,
+      upload,
+      name: v.pipe(text(200), v.trim(), v.minLength(1)),
+      statement: source,
+      timeMs,
+      tolerance,
+      memoryMiB: v.nullish(integer(1, MEMORY_MIB_MAX), null),
+      subtasks: v.optional(v.pipe(v.array(integer(1, 1_000_000)), v.maxLength(SUBTASKS_MAX)), []),
+      starter: v.nullish(v.object({ language, source: text(STARTER_BYTES_MAX / 4) }), null),
+      generator: v.nullish(solution, null),
+      /** New images. Those that the package has are kept. */
+      images: v.optional(v.pipe(v.array(v.object({ name: imageName, file: testFile })), v.maxLength(IMAGES_MAX)), []),
+      isCaseSensitive: flag,
+      solution: v.nullable(solution),
+      tests: v.pipe(
+        v.array(
+          v.object({
+            isSample: flag,
+            subtask: v.optional(integer(0), 0),
+            input: testFile,
+            answer: v.nullable(testFile),
+          }),
+        ),
+        v.maxLength(FORM_TESTS_MAX),
+      ),
+    }),
+    reply: typed<{ type: "saved" } & SavedChange>(),
+    allow: ["organizer"],
+  },
+} satisfies Contracts;

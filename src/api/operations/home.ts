@@ -1,0 +1,95 @@
+/** The home page's operations: the contests of a data directory, and what spans them. */
+import * as v from "valibot";
+import type { PastSubmission } from "../../contest/index.ts";
+import type { ListedContest } from "../../node/directory/index.ts";
+import { type Contracts, typed } from "./operation.ts";
+import { base64, flag, hash, integer, name, text } from "./schemas.ts";
+
+/** A contest on the local network. Its name is untrusted. */
+export interface NearbyContest {
+  readonly contest: string;
+  readonly name: string;
+  readonly invite: string | null;
+}
+
+/** A contest that this data directory has been used for. */
+export interface EarlierContest {
+  readonly contest: string;
+  readonly name: string | null;
+  /** True if this data directory's node is the contest's sage. */
+  readonly organizes: boolean;
+  readonly displayName: string | null;
+  readonly lastUsedAt: number | null;
+  /** Null until the contest has been read. */
+  readonly stage?: "upcoming" | "running" | "finished" | null;
+  readonly startsAt?: number | null;
+  readonly endsAt?: number | null;
+  /** True if its node is running. */
+  readonly isOnline?: boolean;
+  /** True if it was restored from a backup, or moved away. */
+  readonly isReadOnly?: boolean;
+  /** The folder that it was created from. */
+  readonly source?: string | null;
+}
+
+interface ContestsReply {
+  readonly type: "contests";
+  readonly earlier: readonly EarlierContest[];
+  /** False if the settings forbid searching the local network. */
+  readonly looks: boolean;
+  readonly nearby: readonly NearbyContest[];
+}
+
+export interface Joined {
+  readonly type: "joined";
+  readonly path?: string;
+}
+
+const invite = text(16_384);
+const passphrase = v.nullable(v.pipe(text(1_000), v.minLength(1)));
+
+export const FIRST_PAGE_OPERATIONS = {
+  /** Decodes an invite without using it. */
+  invite: {
+    request: v.object({ text: invite }),
+    reply: typed<{ type: "invite"; contest: string; sages: readonly string[]; needsName: boolean }>(),
+    allow: ["owner"],
+  },
+  join: { request: v.object({ text: invite, name }), reply: typed<Joined>(), allow: ["owner"] },
+  /** Lists this data directory's contests and, with `look`, those on the local network. */
+  contests: { request: v.object({ look: flag }), reply: typed<ContestsReply>(), allow: ["owner"] },
+  /** Downloads a contest directory and returns its verified entries. An empty `url` means the configured one. */
+  directory: {
+    request: v.object({ url: text(2_000) }),
+    reply: typed<{ type: "directory"; url: string; contests: readonly ListedContest[]; invalid: number }>(),
+    allow: ["owner"],
+  },
+  continue: { request: v.object({ contest: v.string() }), reply: typed<Joined>(), allow: ["owner"] },
+} satisfies Contracts;
+
+export const BACKUP_OPERATIONS = {
+  /** Writes a backup for `GET /downloads/FILE`. With `isMove` the contests stop, and are read-only here afterwards. */
+  backup: {
+    request: v.object({ passphrase, isMove: flag }),
+    reply: typed<{ type: "backup"; contests: number; missing: readonly string[]; file: string }>(),
+    allow: ["owner"],
+  },
+  /** Uploads a backup for `restore`, in order. */
+  "backup-piece": { request: v.object({ at: integer(0), bytes: base64 }), allow: ["owner"] },
+  /** After `DIKAST_PASSPHRASE` the upload is kept for another attempt. */
+  restore: { request: v.object({ passphrase }), allow: ["owner"] },
+} satisfies Contracts;
+
+export const HOME_OPERATIONS = {
+  ...BACKUP_OPERATIONS,
+  /** The owner's submissions in all contests, newest first. */
+  history: {
+    reply: typed<{
+      type: "history";
+      submissions: readonly (PastSubmission & { contest: string; contestName: string })[];
+    }>(),
+    allow: ["owner"],
+  },
+  /** Takes one contest offline. The others keep running. */
+  "stop-contest": { request: v.object({ contest: hash }), allow: ["owner"] },
+} satisfies Contracts;

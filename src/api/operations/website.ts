@@ -1,0 +1,55 @@
+/** The operations that publish a contest as a static website. */
+import * as v from "valibot";
+import type { Language } from "../../model/index.ts";
+import { type Contracts, typed } from "./operation.ts";
+
+export type SiteKind = "archive" | "problems";
+
+export type SiteRemark =
+  | { readonly type: "not-finalized" }
+  | { readonly type: "frozen" | "named-sources"; readonly count: number }
+  | { readonly type: "no-compiler"; readonly language: Language };
+
+/** What the organizer is shown. It is part of the output of `--json`. */
+export interface ContestSummary {
+  readonly name: string;
+  readonly folder: string;
+  readonly kind: SiteKind;
+  readonly problems: readonly ProblemSummary[];
+  readonly teams: number;
+  readonly isAnonymous: boolean;
+  /** Announcements and answers to everyone. */
+  readonly announcements: number;
+  /** Contestants' submissions whose sources are published. */
+  readonly sources: number;
+  readonly languages: readonly Language[];
+  readonly remarks: readonly SiteRemark[];
+}
+
+export interface ProblemSummary {
+  readonly label: string;
+  readonly name: string;
+  readonly hasStatement: boolean;
+  /** Null if only the samples are published. */
+  readonly tests: number | null;
+  readonly testBytes: number;
+  readonly hasEditorial: boolean;
+  readonly referenceSolutions: number;
+}
+
+export const SOURCE_CHOICES = ["accepted", "all", "none"] as const;
+
+const request = v.object({ isAnonymous: v.boolean(), sources: v.picklist(SOURCE_CHOICES), hasSolutions: v.boolean() });
+
+export type WebsiteChoices = v.InferOutput<typeof request>;
+
+export const WEBSITE_OPERATIONS = {
+  /** Lists what the website would publish. */
+  "plan-website": {
+    request,
+    reply: typed<{ type: "website-plan"; contests: readonly ContestSummary[] }>(),
+    allow: ["organizer"],
+  },
+  /** The page then fetches the file with `GET /downloads/FILE`. */
+  "write-website": { request, reply: typed<{ type: "download"; file: string; bytes: number }>(), allow: ["organizer"] },
+} satisfies Contracts;
