@@ -7,10 +7,8 @@ import {
   ADDRESSES_MAX,
   AUTHORITIES_BYTES_MAX,
   AUTHORITIES_KIND,
-  AUTHORITY_BYTES_MAX,
   authorities,
   AUTHORITY_KIND,
-  authority,
   codec,
   hashOf,
   later,
@@ -36,8 +34,10 @@ export const NO_AUTHORITY: SageReply = {
 
 /** Transfers all of this sage's seats to another sage or to a registered node. */
 export function transfer(s: Sage, to: NodeId, addresses: readonly string[]): SageReply {
-  const held = s.seats.heldBy(s.self);
-  if (held.length === 0) return NO_AUTHORITY;
+  if (!s.seats.isHolder(s.self)) return NO_AUTHORITY;
+  const held = s.seats.seats.filter((seat) => s.seats.holderOf(seat) === s.self);
+  if (held.length === 0)
+    return { type: "failed", code: "no-authority", reason: "a standby has nothing to hand over; add another standby" };
   // As a trusted judge, a team's node would be asked to judge its own team.
   const registered = isNode(s, to) && !s.removed.has(to) && s.admitted.get(to)?.admission.team === undefined;
   if (to === s.self || !(registered || s.seats.wasSage(to)))
@@ -89,7 +89,7 @@ export function reclaim(s: Sage, addresses: readonly string[]): SageReply {
     serial: s.seats.nextReclaim(seat),
     to: seat,
     addresses: addresses.slice(0, ADDRESSES_MAX),
-    at: s.now,
+    at: s.seats.nextClaimAt(s.now),
     roster: s.certificate === null ? null : hashOf(s.certificate.roster),
   };
   if (value.serial > EPOCH_SERIALS * RECLAIMS_MAX || !take(s, signed(s, AUTHORITY_KIND, value)))
@@ -110,19 +110,20 @@ export function beginListening(s: Sage): void {
 /** Whether this sage may have missed a transfer of its seats, or the opening of the contest. */
 export function mayHaveMissed(s: Sage): boolean {
   const held = s.seats.heldBy(s.self);
+  if (held.some((seat) => s.seats.wasReclaimed(seat))) return true;
   // A sage that has just taken over does not have the admissions yet.
-  return held.some((seat) => (seat === s.self ? s.seats.wasReclaimed(seat) : s.admitted.size > 0));
+  return held.some((seat) => seat !== s.self && s.admitted.size > 0);
 }
 
 function take(s: Sage, message: SignedMessage): boolean {
   return s.seats.apply(message, s.config.verifier, s.contest);
 }
 
-function announce(s: Sage): void {
+export function announce(s: Sage): void {
   store(s, { key: AUTHORITIES_KEY, value: codec.encode(authorities, { messages: s.seats.chain }) });
   const message = publishAuthorities(s);
   if (message === undefined) return;
-  const concerned = [...s.seats.holders(), ...s.seats.chain.map(({ signer }) => signer)];
+  const concerned = [...s.seats.holders(), ...s.seats.formerHolders()];
   for (const node of new Set([
     ...concerned,
     ...[...s.admitted.keys()].filter((each) => isNode(s, each)).slice(0, DIRECT_MAX),
@@ -135,11 +136,8 @@ function announce(s: Sage): void {
  */
 export function remindFormer(s: Sage): void {
   if (s.seats.lastReclaimed === null) return;
-  const former = new Set(s.seats.chain.map(({ body }) => codec.decode(authority, body, AUTHORITY_BYTES_MAX)?.to));
-  for (const node of former) {
-    if (node === undefined || node === s.self || s.seats.heldBy(node).length > 0) continue;
-    forward(s, node, signed(s, AUTHORITIES_KIND, { messages: s.seats.chain }));
-  }
+  for (const node of s.seats.formerHolders())
+    if (node !== s.self) forward(s, node, signed(s, AUTHORITIES_KIND, { messages: s.seats.chain }));
 }
 
 /** Nodes that join later learn of it from the first node that they ask. */

@@ -29,3 +29,4 @@ export {
   viewOfSage,
 } from "./machine.ts";
 export { SAGE_KINDS } from "./routes.ts";
+export { type Appointment, signStandby, signTakeover } from "./appointments.ts";

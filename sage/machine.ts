@@ -29,8 +29,16 @@ import {
   sendAdmissions,
   sendAuthorities,
 } from "./registration.ts";
-import { BALLOT_TIMER, propose, restoreAgreement, MEMBER_LIST_KEY } from "./member-list-agreement.ts";
 import {
+  askForMemberList,
+  BALLOT_TIMER,
+  followMemberList,
+  propose,
+  restoreAgreement,
+  MEMBER_LIST_KEY,
+} from "./member-list-agreement.ts";
+import {
+  announce,
   AUTHORITIES_KEY,
   beginListening,
   giveBack,
@@ -119,6 +127,7 @@ export function restoreSage(config: SageConfig, records: Iterable<StoredRecord>)
     closed: false,
     openInMs: null,
     listenUntil: 0 as Instant,
+    proposingSince: null,
     ballots: { epoch: 0, promised: -1, accepted: null, proposing: null },
     certificate: null,
     roster: null,
@@ -128,6 +137,7 @@ export function restoreSage(config: SageConfig, records: Iterable<StoredRecord>)
   const stored = [...records];
   // Transfers come first, because the signers of the other records may have received their seats through them.
   for (const { key, value } of stored) if (key === AUTHORITIES_KEY) restoreAuthorities(s, value);
+  for (const message of config.authorities ?? []) s.seats.apply(message, config.verifier, contest);
   if (!s.seats.wasSage(s.self)) throw new InvariantError("the manifest does not name this sage");
   for (const { key, value } of stored) {
     restoreAgreement(s, key, value);
@@ -182,6 +192,7 @@ function dispatch(s: Sage, event: Exclude<SageEvent, { readonly type: "message-r
       if (s.admitted.has(event.peer)) s.heardAt.set(event.peer, s.now);
       // A former holder that was offline may still believe that it holds the seat.
       if (s.seats.wasSage(event.peer)) sendAuthorities(s, event.peer);
+      if (s.seats.wasSage(event.peer) && !s.closed && s.config.authorities !== undefined) askForAdmissions(s);
       return;
     case "peer-disconnected":
     case "evaluation-progressed":
@@ -202,6 +213,7 @@ function reply(s: Sage, request: string, body: SageReply): void {
 
 function onStarted(s: Sage): void {
   if (mayHaveMissed(s)) beginListening(s);
+  if (s.config.authorities !== undefined) announce(s);
   askForAdmissions(s);
   setTimer(s, SYNC_TIMER, s.timing.syncMs);
   scheduleOpening(s);
@@ -233,6 +245,7 @@ function onTimer(s: Sage, timer: string): void {
       for (const sage of othersOf(s)) if (!s.closed) sendAdmissions(s, sage);
       if (s.admitted.size === 0) askForAdmissions(s);
       publishAuthorities(s);
+      if (s.certificate === null) for (const sage of othersOf(s)) askForMemberList(s, sage);
       remindFormer(s);
       setTimer(s, SYNC_TIMER, s.timing.syncMs * SYNC_INTERVALS);
       return;
@@ -292,6 +305,10 @@ function onCommand(s: Sage, command: SageCommand): SageReply {
       return { type: "opening" };
     case "registrations":
       return { type: "registrations", registrations: registrationsOf(s) };
+    case "follow-member-list":
+      followMemberList(s, command.certificate);
+      scheduleContest(s);
+      return { type: "done" };
     case "transfer":
       return transfer(s, command.to, command.addresses);
     case "give-back":

@@ -29,6 +29,7 @@ import {
   type ListedMember,
   memberListVote,
   signingDigest,
+  supports,
 } from "../src/model/index.ts";
 import { sendAdmissions } from "./registration.ts";
 import {
@@ -65,10 +66,13 @@ const storedBallots = codec.struct({
 /** Starts a ballot. Each sage has its own ballot numbers, so two never propose in the same one. */
 export function propose(s: Sage): void {
   if (s.certificate !== null || isListening(s)) return;
-  const { seats } = s.seats;
-  const own = seats.indexOf(s.seats.heldBy(s.self)[0] as NodeId);
+  const owners = ballotOwners(s);
+  const own = owners.indexOf(s.self);
   if (own < 0) return;
-  const count = seats.length;
+  const count = owners.length;
+  // A machine that does not answer may have opened the contest before it failed.
+  if (s.proposingSince !== null) for (const node of heardLately(s).slice(0, DIRECT_MAX)) askForMemberList(s, node);
+  s.proposingSince ??= s.now;
   const above = Math.max(s.ballots.promised, s.ballots.proposing?.ballot ?? -1) + 1;
   const ballot = above + ((own - (above % count) + count) % count);
   s.ballots.proposing = { ballot, promises: new Map(), proposal: null, votes: new Map() };
@@ -76,12 +80,31 @@ export function propose(s: Sage): void {
   setTimer(s, BALLOT_TIMER, s.timing.ballotMs + jitter(s, s.timing.ballotMs));
 }
 
+/** Ballot `n` belongs to the machine at index `n` modulo their number. */
+function ballotOwners({ seats }: Sage): readonly (NodeId | undefined)[] {
+  return [...seats.seats.map((seat) => seats.holderOf(seat)), ...seats.standbys()];
+}
+
+export function askForMemberList(s: Sage, node: NodeId): void {
+  if (node !== s.self) send(s, node, "contest-request", { nonce: new Uint8Array(16) });
+}
+
+/**
+ * Only a majority of the machines rules out a second member list. Where fewer may act, they first wait for the others
+ * for `listenMs`. If there are two lists after all, sessions/joining/rival-list.ts repairs that.
+ */
+function mayGoAhead(s: Sage, machines: ReadonlyMap<NodeId, unknown>): boolean {
+  if (!supports(s.manifest, "standbys") || machines.size * 2 > s.seats.holders().length) return true;
+  return s.now - (s.proposingSince ?? s.now) >= s.timing.listenMs;
+}
+
 export function onPrepare(s: Sage, body: codec.ShapeOf<typeof memberListPrepare>, proposer: NodeId): void {
-  if (!isSage(s) || isListening(s) || body.epoch !== s.ballots.epoch || body.ballot <= s.ballots.promised) return;
+  if (!isSage(s) || isListening(s) || body.epoch !== s.ballots.epoch) return;
   if (s.certificate !== null && certificateHolds(s, s.certificate)) {
     send(s, proposer, "roster", s.certificate);
     return;
   }
+  if (body.ballot <= s.ballots.promised) return;
   s.ballots.promised = body.ballot;
   storeBallots(s);
   close(s);
@@ -112,7 +135,7 @@ function close(s: Sage): void {
 function ownReveal(s: Sage): Reveal | null {
   const preimage = s.config.chain[1];
   const seat = s.config.seat ?? s.self;
-  return preimage === undefined || s.seats.holderOf(seat) !== s.self ? null : { sage: seat, session: 0, preimage };
+  return preimage === undefined || !s.seats.heldBy(s.self).includes(seat) ? null : { sage: seat, session: 0, preimage };
 }
 
 /** Ids of tens of thousands would leave no room for a member list in the same message. */
@@ -131,7 +154,7 @@ export function onPromise(s: Sage, body: codec.ShapeOf<typeof memberListPromise>
   const { proposing } = s.ballots;
   if (proposing === null || body.ballot !== proposing.ballot || proposing.proposal !== null) return;
   proposing.promises.set(sage, { accepted: body.accepted, reveal: body.reveal, heard: body.heard, marks: body.marks });
-  if (!s.seats.areMajority(proposing.promises.keys())) return;
+  if (!s.seats.areMajority(proposing.promises.keys()) || !mayGoAhead(s, proposing.promises)) return;
   proposing.proposal = proposalOf(s, proposing);
   for (const each of s.seats.holders())
     send(s, each, "roster-propose", { ballot: body.ballot, roster: proposing.proposal });
@@ -185,6 +208,8 @@ function ownMemberList(s: Sage, proposing: Proposing): MemberList {
   const reveals = [...proposing.promises.values()]
     .map((promise) => promise.reveal)
     .filter((shown) => shown !== null)
+    // A standby shows the same reveal as the seat's holder.
+    .filter(({ sage }, index, all) => all.findIndex((other) => other.sage === sage) === index)
     .sort((a, b) => (a.sage < b.sage ? -1 : 1));
   return {
     epoch: s.ballots.epoch,
@@ -209,8 +234,8 @@ export function onProposal(s: Sage, body: codec.ShapeOf<typeof memberListProposa
   const { ballot } = body;
   const value = decodeMemberList(body.roster);
   if (value === undefined || value.epoch !== s.ballots.epoch || ballot < s.ballots.promised) return;
-  const { seats } = s.seats;
-  if (!isSage(s) || isListening(s) || s.seats.holderOf(seats[ballot % seats.length] as NodeId) !== proposer) return;
+  const owners = ballotOwners(s);
+  if (!isSage(s) || isListening(s) || owners[ballot % owners.length] !== proposer) return;
   s.ballots.promised = ballot;
   s.ballots.accepted = { ballot, roster: body.roster };
   storeBallots(s);
@@ -223,7 +248,7 @@ export function onVote(s: Sage, body: codec.ShapeOf<typeof memberListVote>, sage
   if (proposing?.proposal === null || proposing === null || body.ballot !== proposing.ballot) return;
   if (body.roster !== hashOf(proposing.proposal) || s.certificate !== null) return;
   proposing.votes.set(sage, signature);
-  if (!s.seats.maySign(body.roster, [...proposing.votes.keys()])) return;
+  if (!s.seats.maySign(body.roster, [...proposing.votes.keys()]) || !mayGoAhead(s, proposing.votes)) return;
   const votes = [...proposing.votes].map(([voter, each]) => ({ sage: voter, signature: each }));
   const certificate = {
     roster: proposing.proposal,
@@ -292,6 +317,12 @@ export function adoptMemberList(s: Sage, certificate: codec.ShapeOf<typeof membe
     type: "notify",
     notice: { type: "roster-signed", epoch, members: members.length, startsAt: startsAt as Instant },
   });
+}
+
+export function followMemberList(s: Sage, certificate: MemberListCertificate): void {
+  if (s.certificate !== null && hashOf(s.certificate.roster) === hashOf(certificate.roster)) return;
+  s.certificate = null;
+  adoptMemberList(s, certificate);
 }
 
 function storeBallots(s: Sage): void {

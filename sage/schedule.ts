@@ -57,7 +57,7 @@ export function revealNext(s: Sage): void {
   const session = Math.floor((s.now + leadMs - s.roster.startsAt) / sessionMs);
   const preimage = s.config.chain[session + 1];
   const seat = s.config.seat ?? s.self;
-  if (session > s.revealed && preimage !== undefined && s.seats.holderOf(seat) === s.self) {
+  if (session > s.revealed && preimage !== undefined && s.seats.heldBy(s.self).includes(seat)) {
     s.revealed = session;
     s.effects.push({ type: "publish", message: signed(s, "reveal", { sage: seat, session, preimage }) });
     s.effects.push({ type: "notify", notice: { type: "revealed", session } });

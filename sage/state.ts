@@ -86,6 +86,8 @@ export interface Sage {
   openInMs: number | null;
   /** Until this time the sage waits to learn of an existing member list, and does not propose one. */
   listenUntil: Instant;
+  /** When this sage began to wait for the other machines' promises. */
+  proposingSince: Instant | null;
   ballots: Ballots;
   certificate: MemberListCertificate | null;
   roster: MemberList | null;

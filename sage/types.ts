@@ -4,6 +4,7 @@ import type {
   Event,
   Hash,
   Instant,
+  MemberListCertificate,
   NodeId,
   PeerAddresses,
   SignedMessage,
@@ -23,6 +24,8 @@ export interface SageConfig {
   readonly chain: readonly Hash[];
   /** The seat whose commitment the chain belongs to. The default is this sage's own. */
   readonly seat?: NodeId;
+  /** The messages that gave this machine its seat, if it signed them before its first start. */
+  readonly authorities?: readonly SignedMessage[];
   /** The invite token, which is needed to check expiring invites. If null, only the plain token is accepted. */
   readonly token?: string | null;
   /**
@@ -63,6 +66,8 @@ export type SageCommand =
    */
   | { readonly type: "open-contest"; readonly inMs: number | null }
   | { readonly type: "registrations" }
+  /** This node's session machine has given up its member list for this one. */
+  | { readonly type: "follow-member-list"; readonly certificate: MemberListCertificate }
   /** Signs the seats of this sage over to another sage or a registered node. Answer: `transferred` or `failed`. */
   | { readonly type: "transfer"; readonly to: NodeId; readonly addresses: readonly string[] }
   /** Signs one seat back to the sage that the manifest names. Answer: `transferred` or `failed`. */

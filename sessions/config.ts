@@ -46,6 +46,8 @@ export interface ParticipantConfig {
   readonly sages: readonly NodeId[];
   /** Known from the start by sages and in tests; others receive it with their admission. */
   readonly manifest?: SignedMessage;
+  /** The messages that gave this machine a sage's seat, if it signed them before its first start. */
+  readonly authorities?: readonly SignedMessage[];
   /** A member list that is already agreed, for simulations that are too large to gossip it. It is not verified. */
   readonly roster?: MemberListCertificate;
   readonly timing?: Partial<Timing>;

@@ -16,7 +16,7 @@ import { peerOf } from "./effects.ts";
 import { newGuests } from "./guests/state.ts";
 import { onInternalEvent } from "./internal-events.ts";
 import { announceKeys } from "./joining/keys.ts";
-import { continueJoining, learnManifest, learnMemberList } from "./joining/joining.ts";
+import { continueJoining, learnAuthorities, learnManifest, learnMemberList } from "./joining/joining.ts";
 import { notifyFormerSage } from "./joining/reclaim.ts";
 import { newClock, readClock } from "./liveness/clock.ts";
 import { recordContact, onLeaderConnection } from "./liveness/heartbeats.ts";
@@ -157,6 +157,7 @@ function dispatch(m: Machine, event: OtherEvent): void {
 function onStarted(m: Machine): void {
   const { manifest, roster: memberList } = m.config;
   if (manifest !== undefined) learnManifest(m, manifest);
+  learnAuthorities(m, m.config.authorities ?? []);
   if (m.live === null && memberList !== undefined) learnMemberList(m, memberList, true);
   else if (m.live !== null) m.pending.push({ type: "roster-known" });
   announceKeys(m);

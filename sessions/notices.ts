@@ -13,7 +13,14 @@ export type Notice =
   /** The request for a new name was refused. This node keeps the name `stays`. */
   | { readonly type: "name-refused"; readonly name: string; readonly stays: string; readonly reason: string }
   /** A sage's seat has a new holder. `from` equals `to` if this node has seen only a reclaim. */
-  | { readonly type: "authority-passed"; readonly seat: NodeId; readonly from: NodeId; readonly to: NodeId }
+  | {
+      readonly type: "authority-passed";
+      /** Present if `to` became a standby or stopped being one. `from` then keeps the seat. */
+      readonly standby?: boolean;
+      readonly seat: NodeId;
+      readonly from: NodeId;
+      readonly to: NodeId;
+    }
   /**
    * A sage reclaimed its seat and opened the contest with a different member list, so no one else accepts this node's.
    */

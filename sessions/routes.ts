@@ -61,6 +61,7 @@ import { notifyWatchers } from "./submissions/watches.ts";
 import { isTrustedJudge } from "../src/ledger/secrecy/judges.ts";
 import { onAbsence, onPresence, onSuspects } from "./liveness/attendance.ts";
 import { onDroppedBlocks } from "./log/forks.ts";
+import { onRivalList } from "./joining/rival-list.ts";
 import { onJudgeRequest } from "./secrecy/approval.ts";
 import { reportStatus } from "./secrecy/duties.ts";
 import { onJudgeAbstained, onJudgeStatus } from "./secrecy/judge-queue.ts";
@@ -231,6 +232,7 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
     handle: (m, live, body, _signer, from, message) => onCommitted(m, live, body, from, message),
   }),
   "dropped-blocks": members("dropped-blocks", { handle: onDroppedBlocks }),
+  "rival-list": during("rival-list", { handle: onRivalList }),
   suspects: members("suspects", { handle: onSuspects }),
   absence: members("absence", {
     handle: (m, live, body, _signer, _from, message) => onAbsence(m, live, body, message),

@@ -295,6 +295,8 @@ export interface Forks {
   readonly pausedUntil: Map<NodeId, number>;
   /** While this is set the node is switching branches, and its log does not grow. */
   replay: Replay | null;
+  /** What a sage said of the log that this node has switched to. It counts until this node has caught up. */
+  listWeight?: number;
   /** log/review: the losing branch that is being folded, those that wait, and the last blocks of those that were. */
   review: Replay | null;
   toReview: Rival[];
@@ -332,6 +334,8 @@ export interface Replay {
   readonly rival: Rival;
   readonly until: number;
   readonly fresh: Live;
+  /** Present if the other branch starts from another member list. */
+  readonly certificate?: MemberListCertificate;
   readonly voids: Set<string>;
   /** This node's own groups of blocks from the fork on, and their keys in the store. */
   readonly own: Committed[];

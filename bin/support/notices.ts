@@ -148,6 +148,11 @@ export function noticeLine(notice: Notice | SageNotice | DiskNotice, names: Noti
     case "contest-ended":
       return styled("bold", "the contest has ended");
     case "authority-passed":
+      if (notice.standby !== undefined)
+        return styled(
+          "cyan",
+          `${does(notice.to, "is", "are")} ${notice.standby ? "now" : "no longer"} a standby of the organizer's node`,
+        );
       return styled(
         "cyan",
         notice.from === notice.to

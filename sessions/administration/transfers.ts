@@ -1,5 +1,5 @@
 /** Gets seat transfers into the log (protocol.md §2). */
-import { AUTHORITY_BYTES_MAX, authority, codec, requestIdOf, type NodeId } from "../../src/model/index.ts";
+import { requestIdOf, type NodeId } from "../../src/model/index.ts";
 import { enqueue } from "../council/leading.ts";
 import type { Live, Machine } from "../state.ts";
 import { mayOrder, speaksFor } from "../../src/ledger/administration/authority.ts";
@@ -17,14 +17,8 @@ export function logTransfers(m: Machine, live: Live): void {
   // Requests are queued while the term is still opening, and would be void if they came before the transfer.
   if (leading === null) return;
   for (const message of m.joining.seats?.chain ?? []) {
-    const value = codec.decode(authority, message.body, AUTHORITY_BYTES_MAX);
     const id = requestIdOf(message);
-    if (
-      value === undefined ||
-      value.serial < ledger.administration.seats.nextSerial(value.seat) ||
-      leading.queued.has(id)
-    )
-      continue;
+    if (!ledger.administration.seats.awaits(message) || leading.queued.has(id)) continue;
     leading.queued.add(id);
     enqueue(m, live, { type: "entry", entry: { type: "authority", message } });
   }

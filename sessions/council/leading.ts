@@ -355,12 +355,17 @@ export function yieldIfDisplaced(m: Machine, live: Live): void {
  * higher term does that at once.
  */
 export function passRivalTerm(m: Machine, live: Live, { chain, history, index }: Rival): void {
-  const { leading, ledger, centralElection } = live;
+  const { ledger } = live;
   // Without a merge, an election now would change the order of the requests that are being sent again.
   if (!supports(live.basis.manifest, "merge")) return;
   const { term } = chain.committed.head;
   const isOutage = history.recoveries.length > 0 || ledger.history.recoveries.some((each) => each.index >= index);
-  if (leading === null || !isOutage || term < leading.term || sessionOfTerm(term) !== centralElection.session) return;
+  if (isOutage) passTerm(m, live, term);
+}
+
+export function passTerm(m: Machine, live: Live, term: number): void {
+  const { leading, centralElection } = live;
+  if (leading === null || term < leading.term || sessionOfTerm(term) !== centralElection.session) return;
   if (roundOfTerm(term) > roundBound(m, live, centralElection.session)) return;
   centralElection.round = Math.max(centralElection.round, roundOfTerm(term));
   standDown(m, live);

@@ -15,7 +15,8 @@ import {
   decodeMessage,
   DISPLAY_NAME_CHARACTERS_MAX,
   encodeMessage,
-  isReclaim,
+  EPOCH_SERIALS,
+  type Authority,
   MANIFEST_KIND,
   manifest as manifestShape,
   MANIFEST_BYTES_MAX,
@@ -85,9 +86,14 @@ export function continueJoining(m: Machine): void {
     // A rejected node may still follow as an observer.
     if (isSilent(m) || proof !== null || m.admission !== null || m.joining.rejectedBy.size > 0) requestContest(m, sage);
   }
+  // The sages that this node knows may be gone, and a sage that was restored may have missed the start.
+  const peers = [...m.peers].flatMap(([id, { connected }]) => (connected && !sages.includes(id) ? [id] : []));
+  const peer = peers[m.joining.attempt % Math.max(1, peers.length)];
+  const isCutOff = !sages.some((each) => m.peers.get(each)?.connected === true);
+  if (peer !== undefined && isCutOff && m.manifest !== null) requestContest(m, peer);
   // A node that is waiting for the start polls often, because it may have missed the member list's gossip.
   const wait = backOff(m, m.joining.attempt);
-  const waitsForStart = m.admission !== null || (m.config.role === "observer" && m.manifest !== null);
+  const waitsForStart = m.admission !== null || (isSilent(m) && m.manifest !== null);
   setTimer(m, JOIN_TIMER, waitsForStart ? Math.min(wait, MEMBER_LIST_POLL_MS) : wait);
 }
 
@@ -145,16 +151,24 @@ export function learnAuthorities(m: Machine, messages: readonly SignedMessage[])
   const { seats } = m.joining;
   if (seats === null) return false;
   const before = seats.chain.length;
+  let claim: Authority | undefined;
   for (const message of messages) {
     const value = codec.decode(authority, message.body, AUTHORITY_BYTES_MAX);
     const from = value && seats.holderOf(value.seat);
     if (value === undefined || from === undefined || !seats.apply(message, m.config.verifier, m.contest)) continue;
-    if (isReclaim(value, message.signer) && onReclaimed(m, value))
-      setTimer(m, JOIN_TIMER, randomWait(m, SHOWN_WITHIN_MS));
+    const isClaim = value.standby === undefined && value.serial % EPOCH_SERIALS === 0;
+    if (isClaim) claim = value;
     if (value.to !== m.self) m.effects.push({ type: "remember-peer", peer: value.to, addresses: value.addresses });
-    notify(m, { type: "authority-passed", seat: value.seat, from, to: value.to });
+    notify(m, {
+      type: "authority-passed",
+      seat: value.seat,
+      from,
+      to: value.to,
+      ...(value.standby === undefined ? {} : { standby: value.standby }),
+    });
   }
   if (seats.chain.length === before) return false;
+  if (claim !== undefined && onReclaimed(m, claim)) setTimer(m, JOIN_TIMER, randomWait(m, SHOWN_WITHIN_MS));
   store(m, { key: AUTHORITIES_KEY, value: codec.encode(authorities, { messages: seats.chain }) });
   emit(m, { type: "seat-passed" });
   return true;

@@ -10,7 +10,8 @@ import { openMemberList, memberListHashOf } from "../../src/ledger/certificates/
 /** @returns whether this node should now present its admission. */
 export function onReclaimed(m: Machine, { seat, roster: memberList }: Authority): boolean {
   const own = m.rosterCertificate;
-  if (own !== null && memberListHashOf(own) !== memberList && seat !== m.self) send(m, seat, "roster", own);
+  const holder = m.joining.seats?.holderOf(seat) ?? seat;
+  if (own !== null && memberListHashOf(own) !== memberList && holder !== m.self) send(m, holder, "roster", own);
   return scheduleAdmissionResend(m);
 }
 
@@ -18,8 +19,9 @@ export function onReclaimed(m: Machine, { seat, roster: memberList }: Authority)
 export function scheduleAdmissionResend(m: Machine): boolean {
   const { joining } = m;
   const seat = joining.seats?.lastReclaimed ?? null;
-  if (seat === null || seat === m.self || m.live !== null || joining.admission === null) return false;
-  joining.resendTo = seat;
+  const holder = seat === null ? undefined : joining.seats?.holderOf(seat);
+  if (holder === undefined || holder === m.self || m.live !== null || joining.admission === null) return false;
+  joining.resendTo = holder;
   joining.attempt = 0;
   return true;
 }
@@ -50,9 +52,13 @@ export function renewMemberList(m: Machine, certificate: MemberListCertificate):
   return !isOther;
 }
 
-/** A former holder that was offline during the reclaim still believes that it holds the seat. */
+/**
+ * A former holder that was offline during the reclaim still believes that it holds the seat, and a
+ * machine that has appointed itself is a stranger to every node.
+ */
 export function notifyFormerSage(m: Machine, peer: NodeId): void {
   const { seats } = m.joining;
-  if (seats === null || seats.lastReclaimed === null || !seats.wasSage(peer)) return;
+  if (seats === null) return;
+  if (m.config.authorities === undefined && (seats.lastReclaimed === null || !seats.wasSage(peer))) return;
   send(m, peer, AUTHORITIES_KIND, { messages: seats.chain });
 }

@@ -16,6 +16,7 @@ import {
   supports,
 } from "../../src/model/index.ts";
 import { emit, notify, send, setTimer, store } from "../effects.ts";
+import { showOwnList } from "../joining/own-list.ts";
 import { greet } from "../liveness/greeting.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { ForkProbe, Live, Machine, Rival } from "../state.ts";
@@ -104,6 +105,8 @@ export function onProbeAnswer(m: Machine, live: Live, range: BodyOf<"log-range">
       return true;
     }
   }
+  const hasOtherStart = found === "earlier" || (range.head.index === -1 && range.head.hash !== live.basis.rosterHash);
+  if (hasOtherStart && probe.from === 0) showOwnList(m, live, signer, false);
   endProbe(m, live);
   if (probe.rival !== null) decide(m, live, probe.rival, signer);
   return true;

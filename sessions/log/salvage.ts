@@ -1,5 +1,6 @@
 /** Carries what matters from the losing branch of a fork into the log that counts (protocol.md §5, "Forks"). */
 import { hiddenFrom } from "../../src/ledger/administration/orders.ts";
+import { takesPart } from "../../src/ledger/clusters/history.ts";
 import { factsOf, isAutomatic, missingFacts } from "../../src/ledger/merge/facts.ts";
 import type { Ledger } from "../../src/ledger/state.ts";
 import {
@@ -54,7 +55,7 @@ export interface LostBranch {
 export function salvage(m: Machine, live: Live, branch: LostBranch): readonly Fact[] {
   const { ledger, blocks, index, isBelieved, isOwn } = branch;
   const valid = factsOf(ledger, blocks, live.rules.verifier).filter((fact) => !isAutomatic(ledger, fact));
-  const facts = missingFacts(live.ledger, valid);
+  const facts = missingFacts(live.ledger, fromOtherList(m, live, ledger, valid));
   const merges = supports(live.basis.manifest, "merge");
   const isSage = mayAdministerSoon(m, live, m.self);
   const frozenFrom = isBelieved ? hiddenFrom(ledger, blocks.at(-1)?.at ?? 0) : null;
@@ -89,6 +90,26 @@ export function salvage(m: Machine, live: Live, branch: LostBranch): readonly Fa
       resend(m, entry.message, isSage);
   }
   return facts;
+}
+
+/**
+ * A branch with another member list may have started earlier, and with people whom this list lacks. A sage admits them.
+ * The nodes of teams claim their seats themselves.
+ */
+function fromOtherList(m: Machine, live: Live, { basis }: Ledger, facts: readonly Fact[]): readonly Fact[] {
+  if (basis.rosterHash === live.basis.rosterHash) return facts;
+  const { startsAt: at, manifest } = live.basis;
+  const { members, guests = [] } = basis.roster;
+  const capabilities = { languages: [], judgeProfile: manifest.judgeProfile, slots: 0 };
+  const listed = [
+    ...members.filter(({ team }) => team === undefined),
+    ...guests.map((guest) => ({ ...guest, role: "guest" as const, capabilities, region: "" })),
+  ];
+  const missing = mayAdministerSoon(m, live, m.self) ? listed.filter(({ id }) => !takesPart(live.ledger.maps, id)) : [];
+  const admissions = missing.map(
+    ({ id, ...rest }): Fact => ({ type: "signed", at, message: signed(m, ADMISSION_KIND, { ...rest, node: id, at }) }),
+  );
+  return [...admissions, ...facts.map((fact) => ({ ...fact, at: Math.max(fact.at, at) }))];
 }
 
 function resend(m: Machine, message: SignedMessage, isSage: boolean): void {

@@ -1,7 +1,8 @@
 /** Switches to the other branch of a fork, and continues as after a restart (protocol.md §5, "Forks"). */
+import { encodeCertificate } from "../../src/ledger/certificates/member-list.ts";
 import { isFresh } from "../../src/ledger/forks.ts";
 import { parseBlocks } from "../../src/ledger/linked-block.ts";
-import type { StoredRecord } from "../../src/model/index.ts";
+import { STORED, type StoredRecord } from "../../src/model/index.ts";
 import { standDown } from "../council/leading.ts";
 import { storeAcknowledged } from "../council/validate-block.ts";
 import { emit, notify } from "../effects.ts";
@@ -30,13 +31,14 @@ export function onSwitchRead(m: Machine, live: Live, read: string, records: read
   return progress !== undefined;
 }
 
-function finishSwitch(m: Machine, old: Live, { fresh, rival, own, ownKeys }: Replay): void {
+function finishSwitch(m: Machine, old: Live, { fresh, rival, own, ownKeys, certificate }: Replay): void {
   for (const task of old.evaluator.running.keys()) m.effects.push({ type: "cancel-evaluation", task });
   const { index } = rival;
   const blocks = own
     .flatMap((group) => parseBlocks(group.blocks) ?? [])
     .flatMap(({ block }) => (block.index >= index ? [block] : []));
   const isBelieved =
+    certificate !== undefined ||
     old.ledger.history.recoveries.some((recovery) => recovery.index >= index) ||
     isFresh(forkAt(m, old, index), rival.history, rival.chain.committed.head, m.now);
   carryOver(old, fresh);
@@ -46,9 +48,11 @@ function finishSwitch(m: Machine, old: Live, { fresh, rival, own, ownKeys }: Rep
   storeAcknowledged(m, fresh);
   // What matters in the dropped blocks is stored before they are deleted.
   const facts = salvage(m, fresh, { index, ledger: old.ledger, blocks, isBelieved, isOwn: true });
-  keepDropped(m, old, fresh, own, facts);
+  if (certificate === undefined) keepDropped(m, old, fresh, own, facts);
   const keys = [...ownKeys, ...[...old.storedTail].map(tailKey)];
-  m.effects.push({ type: "store", writes: keys.map((key) => ({ key, value: undefined })) });
+  const list = certificate === undefined ? [] : [{ key: STORED.roster, value: encodeCertificate(certificate) }];
+  m.rosterCertificate = certificate ?? m.rosterCertificate;
+  m.effects.push({ type: "store", writes: [...keys.map((key) => ({ key, value: undefined })), ...list] });
   emit(m, { type: "roster-known" });
   for (const group of rival.groups) onCommitted(m, fresh, group, m.self, null);
   for (const id of old.uncollected.keys()) if (fresh.ledger.submissions.has(id)) fresh.uncollected.set(id, 0);

@@ -110,13 +110,17 @@ function propose(m: Machine, live: Live, proposal: Omit<RecoveryStatement, "atte
   const { signed: before, known } = live.recovery;
   const { head } = live.chain.committed;
   const again = before !== null && before.statement.base.hash === head.hash;
-  if (again && m.now - before.at < m.timing.recoveryMs * SIGN_AGAIN) {
+  // A sage that needs no other vote has nothing to wait for if the council that it named has failed too.
+  const needsVotes = m.joining.seats?.areMajority([m.self]) !== true || !supports(live.basis.manifest, "standbys");
+  if (again && needsVotes && m.now - before.at < m.timing.recoveryMs * SIGN_AGAIN) {
     // The vote is still open, and the others may have missed it.
     sendAll(m, others(m), RECOVERY_VOTE_KIND, before.statement);
     return;
   }
 
-  const attempt = Math.max(before?.statement.attempt ?? 0, known?.statement.attempt ?? 0) + 1;
+  // A machine that was added later knows earlier attempts only from the log.
+  const logged = live.ledger.history.recoveries.at(-1)?.attempt ?? 0;
+  const attempt = Math.max(before?.statement.attempt ?? 0, known?.statement.attempt ?? 0, logged) + 1;
   sign(m, live, { attempt, base: head, ...proposal });
 }
 

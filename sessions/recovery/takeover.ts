@@ -21,6 +21,20 @@ const SAMPLED = 4;
 /** A council that misses this many looks was out of reach, which is not its failure. */
 const MISSED_CHECKS = 3;
 
+/** Long enough for a restart or a change of network, and short enough to judge again within a minute. */
+const SAGE_SILENCE_MS = 15_000;
+
+/**
+ * How long a council may be silent. One of sages is replaced quickly by a sage that may act alone, because no member
+ * can continue the contest meanwhile.
+ */
+export function silenceLimitMs(m: Machine, council: readonly NodeId[]): number {
+  const { seats } = m.joining;
+  const { recoveryMs, deadMs } = m.timing;
+  const isOfSages = seats?.areMajority([m.self]) === true && council.every((node) => seats.wasSage(node));
+  return isOfSages ? Math.min(recoveryMs, Math.max(SAGE_SILENCE_MS, 2 * deadMs)) : recoveryMs;
+}
+
 export function checkIntervalMs({ timing }: Machine): number {
   return Math.min(Math.max(CHECK_INTERVAL_MS, timing.recoveryMs / 24), timing.recoveryMs / 8);
 }
@@ -50,10 +64,14 @@ export function checkForTakeover(
   ) {
     recovery.rollCall = { at: m.now, head: chain.committed.head.hash };
     greet(m, live, sample(m, live, LIVING_MAX));
-  } else if (m.now - rollCall.at >= checkIntervalMs(m) * (0.5 + Math.min(2, sages.indexOf(m.self)))) {
+  } else if (m.now - rollCall.at >= checkIntervalMs(m) * (0.5 + Math.min(2, rankAmongLiving(m, sages)))) {
     return statementOf(m, live, sages, cause, m.now - rollCall.at);
   }
   return undefined;
+}
+
+function rankAmongLiving(m: Machine, sages: readonly NodeId[]): number {
+  return sages.filter((sage) => isHeardWithin(m, sage, MISSED_CHECKS * checkIntervalMs(m))).indexOf(m.self);
 }
 
 function sample(m: Machine, { ledger }: Live, count: number): readonly NodeId[] {
@@ -74,7 +92,8 @@ function councilHeardAt(m: Machine, live: Live): number {
 export function takeoverCauseOf(m: Machine, live: Live): TakeoverCause | undefined {
   const { recovery, ledger, chain, leader } = live;
   const isOverdue = (since: number): boolean => m.now - Math.max(since, recovery.watchedSince) >= m.timing.recoveryMs;
-  if (isOverdue(Math.max(councilHeardAt(m, live), chain.committed.at))) return isNeeded(m, live) ? "silent" : undefined;
+  const silentMs = m.now - Math.max(councilHeardAt(m, live), chain.committed.at, recovery.watchedSince);
+  if (silentMs >= silenceLimitMs(m, councilsInForce(live).flat())) return isNeeded(m, live) ? "silent" : undefined;
   if (!isOverdue(recovery.unreachableAt)) return undefined;
   const isLeaderless = leader === null || !isHeardWithin(m, leader.leader, m.timing.recoveryMs);
   const isFailing =
@@ -89,6 +108,10 @@ export function takeoverCauseOf(m: Machine, live: Live): TakeoverCause | undefin
 function isNeeded(m: Machine, live: Live): boolean {
   const waiting =
     live.ledger.pending.size + m.requests.size + m.guests.admissions.size + awaitingReceipt(m, live).length;
+  // A machine that has taken the seat over can do nothing until the log names it.
+  if (!live.ledger.administration.seats.isHolder(m.self) && m.config.authorities !== undefined) return true;
+  const isOfSages = silenceLimitMs(m, councilsInForce(live).flat()) < m.timing.recoveryMs;
+  if (isOfSages && [...m.peers.values()].some(({ connected }) => connected)) return true;
   return waiting > 0 || m.now - live.recovery.greetedAt < m.timing.recoveryMs;
 }
 

@@ -22,6 +22,7 @@ import {
   type Scenario,
 } from "./scenario.ts";
 import { SecretsScript } from "./secrets.ts";
+import { appointmentOf } from "./standbys.ts";
 import { signInTeamNodes } from "./team-nodes.ts";
 import { languageOf } from "./kinds.ts";
 
@@ -70,7 +71,9 @@ export class ContestWorld {
     const nodes = nodesFrom(0, nodeCount(scenario));
     // Which node each host is; a twin's second host comes last.
     const hosts = scenario.twin === null ? nodes : [...nodes, scenario.twin];
-    const sageIds = sageNodes(scenario).map((node) => keys.signer(node).id);
+    const sageIds = sageNodes(scenario)
+      .filter((node) => scenario.appointed?.[node] === undefined)
+      .map((node) => keys.signer(node).id);
     const memberList = scenario.joining === "given" ? givenMemberList(scenario, keys.signer) : undefined;
     const traits = new Randomness(scenario.seed);
     const spread = (node: number, purpose: string, max: number): number =>
@@ -86,6 +89,7 @@ export class ContestWorld {
           verifier: keys.verifier,
           manifest: this.manifest,
           sageIds,
+          authorities: appointmentOf(scenario, node, this.manifest, keys.signer),
           roster: memberList,
           // A node that contradicts itself does not share a ledger.
           ledgers: scenario.liars[node] === undefined && node !== scenario.twin ? ledgers : undefined,
@@ -93,7 +97,7 @@ export class ContestWorld {
           openAtRegistered:
             scenario.participants +
             scenario.jurors -
-            Object.keys(scenario.lateJoiners ?? {}).length -
+            Object.keys(scenario.lateJoiners ?? {}).filter((late) => Number(late) >= scenario.sages).length -
             Object.values(scenario.liars).filter((role) => role === "mute").length,
         }),
       ),

@@ -17,6 +17,7 @@ import { EPOCH_MS } from "../world/clock.ts";
 import { plainManifest, plainProblem } from "./plain-manifest.ts";
 import { GUEST_KEYS_FROM, nodeCount, nodesFrom, regionOf, type Scenario } from "./scenario.ts";
 import { problemId, secretsOfProblem } from "./secrets.ts";
+import { recoveryKeyOf } from "./standbys.ts";
 import { entryOfKind, kindOf } from "./kinds.ts";
 
 export const JUDGE_PROFILE = hashOf(new TextEncoder().encode("simulated judge"));
@@ -39,12 +40,14 @@ export function beaconSecret(scenario: Scenario, sage: number): Uint8Array {
 export { problemId };
 
 export function drawManifest(scenario: Scenario, signerOf: (node: number) => Signer): SignedMessage {
-  const sages = nodesFrom(0, scenario.sages);
+  const sages = nodesFrom(0, scenario.sages).filter((node) => scenario.appointed?.[node] === undefined);
+  const recoveryKey = recoveryKeyOf(scenario, signerOf)?.id;
   const idOf = (node: number): NodeId => signerOf(node).id;
   const value = plainManifest(idOf(0), {
     name: `simulated ${scenario.seed}`,
     protocol: scenario.protocol ?? PROTOCOL,
     ...(scenario.fallback === false ? { fallback: false } : {}),
+    ...(recoveryKey === undefined ? {} : { recoveryKey }),
     durationMs: scenario.durationMs,
     sessionMs: scenario.sessionMs,
     problems: nodesFrom(0, scenario.problems).map((index) =>

@@ -37,6 +37,8 @@ export interface NodeParts {
   readonly manifest: SignedMessage;
   /** If undefined, nodes register with the sages. */
   readonly roster: MemberListCertificate | undefined;
+  /** Present at a standby or a successor. */
+  readonly authorities?: readonly SignedMessage[] | undefined;
   readonly sageIds: readonly NodeId[];
   /** How many registrations open the contest. */
   readonly openAtRegistered: number;
@@ -63,7 +65,7 @@ export function contestBlueprint(parts: NodeParts): Blueprint {
       const { scenario, node } = parts;
       if (!isSage(scenario, node)) return bootParticipant(parts, boot);
       if (parts.roster !== undefined) return bootParticipant(parts, boot, "observer");
-      chain ??= beaconChain(beaconSecret(scenario, node), beaconLinks(scenario));
+      chain ??= beaconChain(beaconSecret(scenario, parts.authorities === undefined ? node : 0), beaconLinks(scenario));
       return bootSage(parts, boot, chain);
     },
   };
@@ -90,6 +92,7 @@ function configOf(parts: NodeParts, boot: Boot, role: NodeRole): ParticipantConf
     sages: parts.sageIds,
     ...(role === "sage" || parts.roster !== undefined ? { manifest: parts.manifest } : {}),
     ...(parts.roster === undefined ? {} : { roster: parts.roster }),
+    ...(parts.authorities === undefined ? {} : { authorities: parts.authorities }),
     timing: scenario.timing,
     isUnattended: scenario.attended === "sages" && !isSage(scenario, node),
     ...(parts.ledgers === undefined ? {} : { folding: parts.ledgers.foldingOf(host) }),
@@ -170,6 +173,7 @@ function sageConfig(parts: NodeParts, boot: Boot, chain: readonly Hash[]): SageC
     manifest: parts.manifest,
     addresses: [],
     chain,
+    ...(parts.authorities === undefined ? {} : { authorities: parts.authorities, seat: parts.manifest.signer }),
     openAtRegistered: parts.scenario.teamNodes === undefined ? parts.openAtRegistered : null,
     leadMs: LEAD_MS,
     problemKeys: rootKeysOf(parts.scenario),

@@ -118,6 +118,11 @@ export interface Scenario {
   /** Nodes 0 … sages−1 are sages, then participants, then jurors. */
   readonly sages: number;
   /**
+   * Sages, by node index, that the manifest does not name. A standby shares node 0's seat, and a successor takes it
+   * over, as after `dikast recover`. `lateJoiners` says when they are switched on.
+   */
+  readonly appointed?: Readonly<Record<number, "standby" | "successor">>;
+  /**
    * `sages`: nodes register; `given`: everybody holds the member list from the start, as in networks too large to
    * gossip it.
    */

@@ -186,13 +186,25 @@ function transfersForOwnSage({ config: { signer }, contest, joining }: Participa
   return { type: "send", to: signer.id, message: signMessage(signer, contest, AUTHORITIES_KIND, body) };
 }
 
+/** Of two member lists, the session machine chooses one, because only it knows the log. */
+function listForOwnSage(participant: ParticipantState, sage: SageState, { at }: Event): readonly Effect[] {
+  const { rosterCertificate: certificate } = participant;
+  if (certificate === null || !supports(sage.manifest, "standbys")) return [];
+  const command = { type: "follow-member-list", certificate } as const;
+  const { effects } = handleSageEvent(sage, { type: "command-received", at, request: command.type, command });
+  return effects.filter(({ type }) => type !== "reply");
+}
+
 function stepBoth(participant: ParticipantState, sage: SageState, event: Event): StepResult {
   const toParticipant = (): StepResult => {
     const known = event.type === "started" ? sage.seats.chain.length : participant.joining.seats?.chain.length;
+    const listBefore = event.type === "started" ? null : participant.rosterCertificate;
     const { effects, validity } = handleEvent(participant, event as ParticipantEvent);
     const hasNews = (participant.joining.seats?.chain.length ?? 0) > (known ?? 0);
     const all = hasNews ? [...effects, transfersForOwnSage(participant)] : effects;
-    return { effects: withOwnQuestions(participant, sage, event, all), validity };
+    const routed = withOwnQuestions(participant, sage, event, all);
+    const isSameList = participant.rosterCertificate === listBefore;
+    return { effects: isSameList ? routed : [...routed, ...listForOwnSage(participant, sage, event)], validity };
   };
   const toSage = (): StepResult => {
     const { effects, validity } = handleSageEvent(sage, event as SageEvent);

@@ -189,6 +189,12 @@ export function mustSwitch(manifest: Manifest, ours: Branch, theirs: Branch): bo
   if (ourLast !== undefined && theirLast !== undefined && ourLast.attempt !== theirLast.attempt) {
     return theirLast.attempt > ourLast.attempt;
   }
+  // Two of the organizer's machines that lost sight of each other count their attempts separately.
+  if (ourLast !== undefined && theirLast !== undefined && supports(manifest, "standbys")) {
+    const [ourSide, theirSide] = [String(ourLast.living), String(theirLast.living)];
+    if (ourLast.at !== theirLast.at) return theirLast.at > ourLast.at;
+    if (ourSide !== theirSide) return theirSide > ourSide;
+  }
   if (ourLast !== undefined && theirLast === undefined) return outlives(theirs, ours, windowMs);
   if (ourLast === undefined && theirLast !== undefined) return !outlives(ours, theirs, windowMs);
   // Someone lied. A branch that has grown for a while is never given up, or an old council could rewrite history.

@@ -423,6 +423,15 @@ export const CONTEST_SETTINGS = {
     help: "Whether the organizer's machines order and judge submissions when too few other machines are left.",
     default: true,
   },
+  sageMajority: {
+    keys: ["sage_majority"],
+    section: "network",
+    storedIn: { manifest: "sageMajority", optional: true },
+    kind: { type: "boolean" },
+    label: "Require a majority of the sages",
+    help: "For partners who do not trust each other. Otherwise any one sage can start the contest or take it over.",
+    default: false,
+  },
   keepRegions: {
     keys: ["keep_regions"],
     section: "network",

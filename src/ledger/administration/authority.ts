@@ -27,10 +27,12 @@ export function mayOrder(ledger: Ledger, node: NodeId): boolean {
 
 /** The nodes that can read questions and private answers, sorted. */
 export function readersOf({ administration, basis }: Ledger): readonly NodeId[] {
-  const { organizer } = basis.manifest;
+  const { organizer, recoveryKey } = basis.manifest;
   return [
     ...new Set([
       ...administration.seats.holders(),
+      // A machine that the organizer adds later reads with this key.
+      ...(recoveryKey === undefined ? [] : [recoveryKey]),
       ...(administration.seats.seats.includes(organizer) ? [] : [organizer]),
     ]),
   ].sort();

@@ -1,10 +1,25 @@
 /**
  * Who may speak as a sage (protocol.md §2). The manifest names the seats. A holder may sign a seat over to another
  * node, which may sign it back. If that node is gone, the seat's own key can reclaim it, which outranks every earlier
- * transfer. The chain of transfers is distributed with the manifest.
+ * transfer. The recovery key can give the organizer's seat to any machine, and add standbys that share it. The chain of
+ * these messages is distributed with the manifest.
  */
-import { decode, hash, integer, list, nodeId, nullable, type ShapeOf, struct, text } from "../codec.ts";
+import {
+  boolean,
+  decode,
+  hash,
+  integer,
+  list,
+  nodeId,
+  nullable,
+  optional,
+  type ShapeOf,
+  struct,
+  text,
+} from "../codec.ts";
+import { equalBytes } from "../bytes.ts";
 import type { ContestId, Hash, NodeId } from "../ids.ts";
+import { supports } from "../protocol-versions.ts";
 import { signedMessage, type SignedMessage, type Verifier, verifyMessage } from "../signing.ts";
 import { INSTANT_MAX, MULTIADDR_CHARACTERS_MAX, type Manifest } from "./manifest.ts";
 
@@ -24,6 +39,8 @@ export const AUTHORITY_SERIAL_MAX = RECLAIMS_MAX * EPOCH_SERIALS + TRANSFERS_MAX
 export const AUTHORITIES_MAX = 256;
 /** The remainder is reserved for reclaims, so that a holder cannot keep its seat by filling the chain. */
 const ALL_TRANSFERS_MAX = 192;
+/** A clarification request is encrypted for every standby, and has at most 40 readers. */
+export const STANDBYS_MAX = 5;
 export const AUTHORITIES_BYTES_MAX = AUTHORITIES_MAX * 1024;
 
 /**
@@ -44,6 +61,8 @@ export const authority = struct({
    * Otherwise null.
    */
   roster: nullable(hash),
+  /** Signed by the recovery key: `to` becomes a standby, or stops being one. `serial` then counts for `to` alone. */
+  standby: optional(boolean),
 });
 export type Authority = ShapeOf<typeof authority>;
 
@@ -60,9 +79,19 @@ export class Seats {
   readonly #serials = new Map<NodeId, number>();
   /** For each reclaimed seat, its holders since then and the earlier member list that still counts. */
   readonly #reigns = new Map<NodeId, { readonly holders: Set<NodeId>; readonly roster: Hash | null }>();
+  /** The latest message about each machine that is or was a standby. */
+  readonly #standbys = new Map<NodeId, Authority>();
+  readonly #recovery: { readonly key: NodeId; readonly seat: NodeId } | undefined;
+  readonly #quorum: number;
+  /** The latest claim to the organizer's seat, by the recovery key or the seat's own key. */
+  #claim: Authority | undefined;
+  #lastReclaimed: NodeId | null = null;
 
-  constructor(manifest: Pick<Manifest, "sages">) {
-    this.#seats = manifest.sages.map(({ id }) => id).sort();
+  constructor(manifest: Pick<Manifest, "sages"> & Partial<Manifest>) {
+    const { organizer, recoveryKey, sageMajority, sages } = manifest;
+    this.#recovery = recoveryKey && organizer && { key: recoveryKey, seat: organizer };
+    this.#quorum = supports(manifest, "standbys") && sageMajority !== true ? 1 : Math.floor(sages.length / 2) + 1;
+    this.#seats = sages.map(({ id }) => id).sort();
     for (const { id, addresses } of manifest.sages) {
       this.#holders.set(id, id);
       this.#ever.set(id, new Set([id]));
@@ -80,29 +109,46 @@ export class Seats {
     return this.#chain;
   }
 
-  /** The current holders, sorted and without duplicates. */
+  /** The current holders and standbys, sorted and without duplicates. */
   holders(): readonly NodeId[] {
-    return [...new Set(this.#holders.values())].sort();
+    return [...new Set([...this.#holders.values(), ...this.standbys()])].sort();
   }
 
+  /** The machines that share the organizer's seat with its holder, sorted. */
+  standbys(): readonly NodeId[] {
+    return [...this.#standbys.keys()].filter((node) => this.#isStandby(node)).sort();
+  }
+
+  #isStandby(node: NodeId): boolean {
+    const latest = this.#standbys.get(node);
+    return latest?.standby === true && this.#holders.get(latest.seat) !== node;
+  }
+
+  /** The one machine that can transfer the seat. */
   holderOf(seat: NodeId): NodeId | undefined {
     return this.#holders.get(seat);
   }
 
-  /** The seats that a node holds now, sorted. */
+  /** The seats that a node holds or shares now, sorted. */
   heldBy(node: NodeId): readonly NodeId[] {
-    return this.#seats.filter((seat) => this.#holders.get(seat) === node);
+    const shared = this.#isStandby(node) ? this.#recovery?.seat : undefined;
+    return this.#seats.filter((seat) => seat === shared || this.#holders.get(seat) === node);
   }
 
-  /** Whether a node currently holds a sage's seat. */
+  /** Whether a node currently holds or shares a sage's seat. */
   isHolder(node: NodeId): boolean {
     for (const holder of this.#holders.values()) if (holder === node) return true;
-    return false;
+    return this.#isStandby(node);
   }
 
   /** Whether a node's signatures as a sage count, because it holds or once held a seat. */
   wasSage(node: NodeId): boolean {
     return this.#ever.has(node);
+  }
+
+  /** The nodes that once held or shared a seat, and no longer do. */
+  formerHolders(): readonly NodeId[] {
+    return [...this.#ever.keys()].filter((node) => !this.isHolder(node));
   }
 
   addressesOf(node: NodeId): readonly string[] {
@@ -118,16 +164,25 @@ export class Seats {
     return (Math.floor((this.#serials.get(seat) ?? 0) / EPOCH_SERIALS) + 1) * EPOCH_SERIALS;
   }
 
+  nextStandbySerial(node: NodeId): number {
+    return (this.#standbys.get(node)?.serial ?? 0) + 1;
+  }
+
+  /** A time that outranks every known claim, even one from a clock that was ahead. */
+  nextClaimAt(now: number): number {
+    return Math.min(INSTANT_MAX, Math.max(now, (this.#claim?.at ?? 0) + 1));
+  }
+
   get lastReclaimed(): NodeId | null {
-    return [...this.#reigns.keys()].at(-1) ?? null;
+    return this.#lastReclaimed;
   }
 
   wasReclaimed(seat: NodeId): boolean {
-    return this.#reigns.has(seat);
+    return this.#reigns.has(seat) || this.#claim?.seat === seat;
   }
 
   /**
-   * Whether these signers represent a majority of the seats. Holders before a reclaim count only for the member list
+   * Whether these signers represent enough of the seats. Holders before a reclaim count only for the member list
    * that it names.
    */
   maySign(memberList: Hash, voters: readonly NodeId[]): boolean {
@@ -136,40 +191,80 @@ export class Seats {
       return voters.some(
         (voter) =>
           this.#ever.get(voter)?.has(seat) === true &&
-          (reign === undefined || reign.roster === memberList || reign.holders.has(voter)),
+          (reign === undefined || reign.roster === memberList || reign.holders.has(voter) || this.#isStandby(voter)),
       );
     });
-    return seats.length * 2 > this.#seats.length;
+    return seats.length >= this.#quorum;
   }
 
-  /** Whether these nodes hold, or once held, a majority of the seats. */
+  /** Whether these nodes hold, or once held, enough seats to act: a majority, or one if the manifest allows. */
   areMajority(voters: Iterable<NodeId>): boolean {
     const seats = new Set([...voters].flatMap((voter) => [...(this.#ever.get(voter) ?? [])]));
-    return seats.size * 2 > this.#seats.length;
+    return seats.size >= this.#quorum;
   }
 
-  /** Applies a transfer. Returns false unless it is a reclaim, or the seat's next transfer, signed by its holder. */
+  /** Returns false unless the message is new, and its signer is entitled to it. */
   apply(message: SignedMessage, verifier: Verifier, contest: ContestId): boolean {
     if (message.kind !== AUTHORITY_KIND) return false;
     const value = decode(authority, message.body, AUTHORITY_BYTES_MAX);
-    if (value === undefined || !this.#isNext(value, message.signer)) return false;
+    if (value === undefined || this.has(message) || !this.#isNext(value, message.signer)) return false;
     if (!verifyMessage(verifier, contest, message)) return false;
-    const { seat, serial, to, addresses, roster: memberList } = value;
-    this.#holders.set(seat, to);
-    this.#serials.set(seat, serial);
+    const { seat, to, addresses } = value;
+    if (value.standby === undefined) this.#pass(value, message.signer);
+    else if (outranksStandby(value, this.#standbys.get(to))) this.#standbys.set(to, value);
     this.#ever.set(to, new Set([...(this.#ever.get(to) ?? []), seat]));
-    if (isReclaim(value, message.signer)) {
-      // Reinserted, so that the newest entry comes last.
-      this.#reigns.delete(seat);
-      this.#reigns.set(seat, { holders: new Set([seat]), roster: memberList });
-    } else this.#reigns.get(seat)?.holders.add(to);
     if (addresses.length > 0) this.#addresses.set(to, addresses);
     this.#chain.push(message);
     return true;
   }
 
+  has({ signer, body }: SignedMessage): boolean {
+    return this.#chain.some((known) => known.signer === signer && equalBytes(known.body, body));
+  }
+
+  /** Whether the message could still be applied, now or after the transfers that precede it. */
+  awaits(message: SignedMessage): boolean {
+    const value = decode(authority, message.body, AUTHORITY_BYTES_MAX);
+    if (value === undefined || this.has(message)) return false;
+    const { signer } = message;
+    return this.#isAppointment(value, signer)
+      ? this.#isNext(value, signer)
+      : value.serial >= this.nextSerial(value.seat);
+  }
+
+  #pass(value: Authority, signer: NodeId): void {
+    const { seat, serial, to, roster: memberList } = value;
+    if (this.#isAppointment(value, signer)) {
+      if (!outranksClaim(value, this.#claim)) return;
+      this.#claim = value;
+      this.#lastReclaimed = seat;
+    }
+    this.#holders.set(seat, to);
+    this.#serials.set(seat, serial);
+    if (isReclaim(value, signer)) {
+      this.#lastReclaimed = seat;
+      this.#reigns.set(seat, { holders: new Set([seat]), roster: memberList });
+    } else this.#reigns.get(seat)?.holders.add(to);
+  }
+
+  /**
+   * Machines that cannot reach each other may each sign an appointment. All of them are therefore accepted, and their
+   * result does not depend on the order in which they arrive.
+   */
+  #isAppointment(value: Authority, signer: NodeId): boolean {
+    return value.seat === this.#recovery?.seat && (signer === this.#recovery.key || isReclaim(value, signer));
+  }
+
   #isNext(value: Authority, signer: NodeId): boolean {
-    const { seat, serial, to } = value;
+    const { seat, serial, to, standby } = value;
+    if (standby !== undefined)
+      return (
+        signer === this.#recovery?.key &&
+        seat === this.#recovery.seat &&
+        (!standby || this.#isStandby(to) || this.standbys().length < STANDBYS_MAX) &&
+        this.#chain.length < ALL_TRANSFERS_MAX
+      );
+    if (this.#isAppointment(value, signer)) return serial % EPOCH_SERIALS === 0 && this.#chain.length < AUTHORITIES_MAX;
     if (isReclaim(value, signer))
       return (
         this.#holders.has(seat) &&
@@ -185,6 +280,15 @@ export class Seats {
       this.#chain.length < ALL_TRANSFERS_MAX
     );
   }
+}
+
+function outranksClaim({ at, to }: Authority, known: Authority | undefined): boolean {
+  return known === undefined || at > known.at || (at === known.at && to > known.to);
+}
+
+/** Of two messages with one serial number, the removal counts. */
+function outranksStandby({ serial, standby }: Authority, known: Authority | undefined): boolean {
+  return known === undefined || serial > known.serial || (serial === known.serial && standby === false);
 }
 
 /** Whether the seat's original key is taking it back without its holder's consent. */

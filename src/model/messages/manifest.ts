@@ -179,6 +179,10 @@ export const manifest = struct({
   /** False: test runs are not repeated with checks or with a profile. Absent: they are. */
   checkedRuns: optional(boolean),
   sages: list(struct({ id: nodeId, addresses: list(text(MULTIADDR_CHARACTERS_MAX), 8) }), SAGES_MAX, 1),
+  /** True: only a majority of the sages can start the contest or take it over. Absent since protocol 5: any one can. */
+  sageMajority: optional(boolean),
+  /** The public half of the key that appoints the organizer's machines (protocol.md §2, "Standbys"). */
+  recoveryKey: optional(nodeId),
   registration: struct({
     opensAt: nullable(integer(0, INSTANT_MAX)),
     /** Null: until the member list of epoch 0 is signed. */
@@ -242,6 +246,10 @@ export function validateManifest(value: Manifest): string | undefined {
     return "language packs need version 3 of the protocol";
   if (value.checkedRuns !== undefined && !supports(value, "checkedRuns"))
     return "checked_runs needs version 4 of the protocol";
+  if ((value.sageMajority ?? value.recoveryKey) !== undefined && !supports(value, "standbys"))
+    return "sage_majority and recovery keys need version 5 of the protocol";
+  if (value.recoveryKey !== undefined && !sages.has(value.organizer))
+    return "a contest with a recovery key needs its organizer as a sage";
   if (new Set(value.packs?.map((pack) => pack.language)).size !== (value.packs?.length ?? 0))
     return "a language has two packs";
   if (value.beacon.some((entry) => !sages.has(entry.sage))) return "a beacon commitment names no sage";

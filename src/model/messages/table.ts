@@ -40,6 +40,7 @@ import {
   timeAnswer,
   timeRequest,
 } from "./liveness.ts";
+import { rivalList } from "./rival-list.ts";
 import {
   ack,
   append,
@@ -288,6 +289,14 @@ export const MESSAGES = {
   ),
   "log-request": row(logRequest, 256, "normal", "any node", "any node", "asks for blocks that are missing"),
   "log-range": row(logRange, LOG_RANGE_BYTES_MAX, "bulk", "any node", "any node", "answers with them"),
+  "rival-list": row(
+    rivalList,
+    MEMBER_LIST_BYTES_MAX,
+    "bulk",
+    "any node",
+    "node with another member list",
+    "the sender's member list, and how much its log holds",
+  ),
   "dropped-blocks": row(
     droppedBlocks,
     LOG_RANGE_BYTES_MAX,

@@ -13,8 +13,8 @@ const seconds = (instant: number) => Math.round((instant - EPOCH_MS) / 1000);
 
 export type Script = ReturnType<typeof begin>;
 
-/** Returns at second 20, when the contest has a leader. */
-export function begin(options = {}) {
+/** Returns at second 20, when the contest has a leader. `early` acts before that. */
+export function begin(options = {}, early = (_script) => {}) {
   const scenario = plainScenario({
     participants: 9,
     sessionMs: 600_000,
@@ -36,6 +36,11 @@ export function begin(options = {}) {
     world.command(node, body, (reply) => void replies.push(reply));
     return replies;
   };
+  const cutUntil = (second: number, side: number[]) => {
+    const atMs = world.now / 1000 + 1;
+    injector.schedule([{ type: "partition", atMs, side, oneWay: false, forMs: second * 1000 - atMs }]);
+  };
+  early({ world, until, command, cutUntil });
   until(20);
   const nodes = world.hosts.map((_, node) => node);
   const council = ledger().council.map((id) => contest.nodeOf.get(id));
@@ -59,10 +64,7 @@ export function begin(options = {}) {
     sign: (node: number, kind, body) =>
       signMessage(contest.keys.signer(node), contest.contest, kind, encodeBody(kind, body)),
     /** Cuts the council off from everyone else, or `side` from the rest. */
-    cutUntil(second: number, side = council) {
-      const atMs = world.now / 1000 + 1;
-      injector.schedule([{ type: "partition", atMs, side, oneWay: false, forMs: second * 1000 - atMs }]);
-    },
+    cutUntil: (second: number, side = council) => cutUntil(second, side),
     /** Runs for a second, and asserts that the command took effect. */
     order(wish: object, sage = 0) {
       const replies = command(sage, { type: "order", wish });

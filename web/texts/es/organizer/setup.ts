@@ -200,6 +200,10 @@ export const setup: Translation<typeof setupTexts> = {
         name: "Máquinas del organizador como respaldo",
         more: "Ordenan y evalúan los envíos cuando quedan muy pocas máquinas.",
       },
+      sage_majority: {
+        name: "Exigir la mayoría de los nodos organizadores",
+        more: "Para socios que no confían entre sí. Si no, cualquiera de ellos puede iniciar el concurso o continuarlo.",
+      },
       keep_regions: { name: "Regiones", more: "Forma los clústeres con máquinas de la misma región." },
       id: { name: "Nombre corto", more: "Se usa en nombres de archivo y URL. Solo letras, cifras y - _ ." },
       formal_name: { name: "Nombre oficial", more: "Se usa en los resultados exportados." },

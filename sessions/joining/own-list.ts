@@ -1,0 +1,18 @@
+/** Shows this node's member list to a peer whose log starts from another one (protocol.md §2, "Two member lists"). */
+import { type NodeId, supports } from "../../src/model/index.ts";
+import { send } from "../effects.ts";
+import type { Live, Machine } from "../state.ts";
+
+/** Final results are never given up. */
+export const FINAL_WEIGHT = Number.MAX_SAFE_INTEGER;
+
+export function weightOf({ ledger, forks }: Live): number {
+  if (ledger.administration.finalized !== null) return FINAL_WEIGHT;
+  return Math.max(ledger.submissions.size, forks.listWeight ?? 0);
+}
+
+export function showOwnList(m: Machine, live: Live, peer: NodeId, isAnswer: boolean): void {
+  const { rosterCertificate: certificate } = m;
+  if (certificate === null || !supports(live.basis.manifest, "standbys")) return;
+  send(m, peer, "rival-list", { certificate, weight: weightOf(live), head: live.chain.committed.head, isAnswer });
+}

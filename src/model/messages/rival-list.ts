@@ -1,0 +1,13 @@
+/** Two of the organizer's machines have each started the contest (protocol.md §2, "Two member lists"). */
+import { boolean, integer, struct } from "../codec.ts";
+import { logHead } from "./election.ts";
+import { memberListCertificate } from "./member-list.ts";
+
+export const rivalList = struct({
+  certificate: memberListCertificate,
+  /** How much the sender's side would lose by giving way. */
+  weight: integer(0, Number.MAX_SAFE_INTEGER),
+  head: logHead,
+  /** An answer is not answered again. */
+  isAnswer: boolean,
+});

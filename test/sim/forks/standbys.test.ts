@@ -1,0 +1,124 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { begin, type Script } from "./script.ts";
+
+/** Node 0 is the organizer's laptop, and node 1 its other machine. */
+const withStandby = (options = {}) => begin({ sages: 2, appointed: { 1: "standby" }, durationMs: 400_000, ...options });
+const withSuccessor = (atSecond: number, options = {}) =>
+  withStandby({ appointed: { 1: "successor" }, lateJoiners: { 1: atSecond * 1000 }, ...options });
+
+function finalize(s: Script, sage: number) {
+  s.until(430);
+  s.order({ type: "finalize", force: true }, sage);
+  assert.equal(s.ledger(sage).excluded.size, 0);
+}
+
+for (const participants of [1, 5]) {
+  for (const [lost, left] of [
+    [0, 1],
+    [1, 0],
+  ]) {
+    test(`standbys: ${participants} nodes lose machine ${lost}: the other judges within a minute and finalizes`, () => {
+      const s = withStandby({ participants, evaluators: "organizers" });
+      const before = s.submit(2);
+      s.until(40);
+      s.world.crash(lost);
+      const after = s.submit(2, "WA");
+      s.until(100);
+      assert.equal(s.describe(before, left), "AC at 20 s");
+      assert.match(s.describe(after, left), /^WA at 4[01] s$/);
+      finalize(s, left);
+    });
+  }
+
+  test(`standbys: one is added to a contest of ${participants} nodes: it reveals frozen verdicts alone`, () => {
+    const s = withStandby({ participants, evaluators: "solvers", lateJoiners: { 1: 60_000 } });
+    s.order({ type: "freeze" });
+    const frozen = s.submit(2);
+    s.until(90);
+    s.world.crash(0);
+    s.until(410);
+    assert.equal(s.describe(frozen, 2), "encrypted at 21 s");
+    s.order({ type: "unfreeze" }, 1);
+    finalize(s, 1);
+    assert.equal(s.describe(frozen, 2), "AC at 21 s");
+  });
+
+  for (const protocol of [4, 5]) {
+    test(`standbys: an empty machine takes ${participants} nodes over in protocol ${protocol}: the laptop steps down`, () => {
+      const s = withSuccessor(60, { participants, protocol, evaluators: "organizers" });
+      const before = s.submit(2);
+      s.until(40);
+      s.world.crash(0);
+      s.until(70);
+      const after = s.submit(2, "WA");
+      s.until(120);
+      assert.equal(s.describe(before, 1), "AC at 20 s");
+      assert.match(s.describe(after, 1), /^WA at/);
+      s.world.start(0);
+      finalize(s, 1);
+      assert.deepEqual(s.ledger(0).administration.seats.holders(), [s.id(1)]);
+    });
+  }
+}
+
+test("standbys: both machines run a room for a long time: the merge keeps both rooms' submissions", () => {
+  const s = withStandby({ participants: 2, evaluators: "organizers", sessionMs: 30_000 });
+  s.cutUntil(300, [1, 3]);
+  s.until(100);
+  const ids = [s.submit(2), s.submit(3)];
+  s.until(360);
+  s.assertRepaired();
+  assert.deepEqual(
+    ids.map((id) => s.describe(id)),
+    ["AC at 100 s", "AC at 100 s"],
+  );
+  finalize(s, 0);
+});
+
+test("standbys: the laptop was only cut off when it was replaced: it contributes its submissions", () => {
+  const s = withSuccessor(60, { participants: 2, evaluators: "organizers" });
+  s.cutUntil(200, [0, 2]);
+  s.until(120);
+  const ids = [s.submit(2), s.submit(3)];
+  s.until(300);
+  s.assertRepaired();
+  assert.deepEqual(
+    ids.map((id) => s.describe(id, 1)),
+    ["AC at 120 s", "AC at 120 s"],
+  );
+  finalize(s, 1);
+});
+
+for (const participants of [2, 8]) {
+  test(`standbys: each machine starts the contest for its half of ${participants} nodes: they become one contest`, () => {
+    const half = Array.from({ length: participants / 2 }, (_, index) => 3 + 2 * index);
+    const s = begin({ sages: 2, participants, durationMs: 400_000 }, (early) => {
+      early.cutUntil(120, [1, ...half]);
+      early.until(5);
+      for (const sage of [0, 1]) early.command(sage, { type: "open-contest", inMs: 1000 + sage });
+    });
+    s.until(80);
+    assert.notEqual(s.ledger(0).basis.rosterHash, s.ledger(1).basis.rosterHash);
+    const ids = [s.submit(2, "WA"), s.submit(2), s.submit(3)];
+    s.until(240);
+    s.assertRepaired();
+    assert.deepEqual(
+      ids.map((id) => s.describe(id)),
+      ["WA at 80 s", "AC at 80 s", "AC at 80 s"],
+    );
+    s.world.crash(1);
+    s.world.start(1);
+    finalize(s, 1);
+  });
+}
+
+for (const sageMajority of [false, true]) {
+  test(`sages: one of two dies with sage_majority ${sageMajority}: the other ${sageMajority ? "waits" : "continues"}`, () => {
+    const s = begin({ sages: 2, participants: 1, manifest: { sageMajority } });
+    s.world.crash(1);
+    const id = s.submit(2);
+    s.until(300);
+    assert.match(s.describe(id), sageMajority ? /not in the log/ : /^AC at 2[01] s/);
+  });
+}
