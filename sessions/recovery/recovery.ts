@@ -23,7 +23,8 @@ import {
 } from "../../src/model/index.ts";
 import { bySortition } from "../../src/ledger/clusters/cluster-map.ts";
 import { lastHeardAt, notify, publish, sendAll, setTimer, signed, store } from "../effects.ts";
-import { watchOrStand } from "../election/central-election.ts";
+import { standDown } from "../council/leading.ts";
+import { deposeCentralLeader, watchOrStand } from "../election/central-election.ts";
 import { isSage, sagesOf } from "../joining/joining.ts";
 import { sayHello } from "../liveness/heartbeats.ts";
 import { noteHead } from "../log/catch-up.ts";
@@ -224,6 +225,11 @@ function accept(m: Machine, live: Live, found: Recovery): boolean {
   live.recovery.watchedSince = m.now;
   store(m, { key: RECOVERY_KEY, value: codec.encode(recoveryShape, found) });
   notify(m, { type: "recovery", attempt: found.statement.attempt, council: found.statement.council });
+  // A leader that has outlived its council still sends heartbeats, but only a new term can log the recovery.
+  if (isInForce(live, found) && found.statement.council.includes(m.self)) {
+    standDown(m, live);
+    deposeCentralLeader(m, live);
+  }
   // The set of voters has changed.
   watchOrStand(m, live);
   return true;
