@@ -31,7 +31,7 @@ import { followEnd, onMapLogged } from "./session.ts";
 import { onGuestLogged } from "./guests/registering.ts";
 import { reportPresence } from "./liveness/attendance.ts";
 import { readSource } from "./log/salvage.ts";
-import { deliver } from "./submissions/outbox.ts";
+import { deliver, releaseAfterReceipt } from "./submissions/outbox.ts";
 import { beginDetail, settleDetail } from "./submissions/details.ts";
 import { notifyWatchers } from "./submissions/watches.ts";
 import { readableVerdict } from "./secrecy/readable.ts";
@@ -176,6 +176,7 @@ function depose(m: Machine, live: Live, node: NodeId): void {
 
 function onReceived(m: Machine, change: ChangeOf<"received">, index: number): void {
   const { id, submitter } = change.submission;
+  releaseAfterReceipt(m, id);
   // The guest's host may die, so every host must be able to report everything.
   const isServed = m.guests.pages.length > 0 && m.live?.ledger.maps.guests.has(submitter) === true;
   if (isServed && !m.details.has(id)) beginDetail(m, id, submitter);

@@ -22,6 +22,7 @@ import { START_KIND } from "../../src/model/messages/jury.ts";
 import { signed } from "../effects.ts";
 import { overrideActionOf } from "./overriding.ts";
 import { nextMergePart } from "../log/merging.ts";
+import { freezeBeforeShortening } from "./older-freezes.ts";
 
 type Reply = (body: AdministrationReply | Failed, final: boolean) => void;
 
@@ -131,7 +132,10 @@ function issue(m: Machine, live: Live, request: string, command: AdminCommand, r
   const fault = validateAdminCommand(live.ledger, action, m.now);
   if (fault !== undefined) reply(faulty(live.ledger, fault, m.now), true);
   else if (isFull(m)) reply(faulty(live.ledger, "too-many", m.now), true);
-  else reply({ type: "sent", id: submitRequest(m, signAdminCommand(m, action), request) }, false);
+  else {
+    freezeBeforeShortening(m, live, action);
+    reply({ type: "sent", id: submitRequest(m, signAdminCommand(m, action), request) }, false);
+  }
 }
 
 /** The reply tells a former sage who holds its seat now. */

@@ -192,10 +192,19 @@ export interface AdministrationView {
    * finalizing it or publishing its keys must be confirmed.
    */
   readonly cutOff?: { readonly reachable: number; readonly members: number };
+  /** At an organizer: teams lost this time, and an extension gives it back. */
+  readonly unheardResume?: UnheardResume;
   /** The judging that this node has done for others, and that its submissions took. */
   readonly work?: { readonly givenMs: number; readonly usedMs: number };
   /** Whether this node may issue admin commands. */
   readonly mayOrder: boolean;
+}
+
+/** A `resume` that the other nodes heard of late, because its signer was cut off. */
+export interface UnheardResume {
+  readonly by: NodeId;
+  readonly resumedAt: Instant;
+  readonly heardAt: Instant;
 }
 
 export interface MergeSummary {

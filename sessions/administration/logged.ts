@@ -15,6 +15,7 @@ import { type Failed, faulty } from "./faults.ts";
 import { dropRequest, letterFor, submitRequest, signQuestion, textOf } from "./requests.ts";
 import { announceRevisions } from "../joining/keys.ts";
 import { requestStatements } from "./windows.ts";
+import { giveTimeBack } from "./unheard-resume.ts";
 
 export function onOrdered(m: Machine, live: Live, change: Extract<LedgerChange, { readonly type: "ordered" }>): void {
   const { order, fault } = change;
@@ -88,6 +89,7 @@ export function afterBlock(m: Machine, live: Live, changes: readonly LedgerChang
     live.uncollected.set(change.submission.id, 0);
     if (isFirst) scheduleCollecting(m, live);
   }
+  if (collects(m) && changes.some(({ type }) => type === "merged" || type === "present")) giveTimeBack(m, live);
   if (live.leading === null) return;
   // If one block has an extension and a receipt, a submission that looked like practice may count.
   if (changes.some((change) => REQUEUE.has(change.type))) assignUnassigned(m, live);

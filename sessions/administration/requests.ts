@@ -80,6 +80,11 @@ export function submitRequest(m: Machine, message: SignedMessage, request?: stri
   return id;
 }
 
+/** Whether this node has signed such a command, and the log does not have it yet. */
+export function isCommandWaiting({ requests }: Machine, type: Action["type"]): boolean {
+  return [...requests.values()].some(({ message }) => openOrder(message)?.action.type === type);
+}
+
 export function restoreRequest(m: Machine, value: Uint8Array): void {
   const message = decodeMessage(value, MESSAGE_BYTES_MAX);
   if (message !== undefined)

@@ -31,6 +31,8 @@ import type { LoggedQuestion, Rejudging } from "../../src/ledger/administration/
 import { unattestedClaim } from "../../src/ledger/attestation.ts";
 import { readableLedger, readableRejudging } from "../secrecy/readable.ts";
 import { cutOffOf, mergeViews } from "./merge-view.ts";
+import { isScheduled } from "../../src/ledger/administration/hidden-from.ts";
+import { unheardResume } from "./unheard-resume.ts";
 
 export function administrationView(m: Machine, live: Live): AdministrationView {
   const { ledger } = live;
@@ -45,7 +47,7 @@ export function administrationView(m: Machine, live: Live): AdministrationView {
     pausedFor: isPaused(administration.timeline, m.now) ? administration.pausedFor : "",
     over: isOver(own, m.now),
     frozenFrom: hiddenFrom(ledger, m.now),
-    freeze: administration.freeze.type,
+    freeze: isScheduled(live.basis.manifest, administration) ? "auto" : administration.freeze.type,
     finalized: administration.finalized,
     unfinished: unfinished(ledger, m.now),
     notices: administration.notices.length,
@@ -76,12 +78,13 @@ export function administrationView(m: Machine, live: Live): AdministrationView {
   };
 }
 
-function organizerParts(m: Machine, live: Live): Pick<AdministrationView, "delayed" | "merges" | "cutOff"> {
-  const [merges, cutOff] = [mergeViews(live.ledger), cutOffOf(m)];
+function organizerParts(m: Machine, live: Live): Partial<AdministrationView> {
+  const [merges, cutOff, unheard] = [mergeViews(live.ledger), cutOffOf(m), unheardResume(m, live)];
   return {
     delayed: delayedOf(live.ledger),
     ...(merges.length === 0 ? {} : { merges }),
     ...(cutOff === undefined ? {} : { cutOff }),
+    ...(unheard === undefined ? {} : { unheardResume: unheard }),
   };
 }
 

@@ -3,7 +3,7 @@
  * council members contact it themselves, so its answer never passes through the leader.
  */
 import { absenceAllowance, confirmedAbsent, councilByLot, endsAbsence } from "../../src/ledger/clusters/attendance.ts";
-import { hasLostSeat } from "../../src/ledger/clusters/team-seats.ts";
+import { hasLostSeat, mayBeMarkedSilent, missingSince } from "../../src/ledger/clusters/team-seats.ts";
 import {
   type BodyOf,
   type Instant,
@@ -49,7 +49,8 @@ export function reportSilentMembers(m: Machine, live: Live, leading: Leading): v
     ),
   );
   for (const node of greeted.keys()) if (!silent.has(node)) greeted.delete(node);
-  if (silent.size === 0 || absenceAllowance(ledger) === 0) return;
+  if (silent.size === 0) return;
+  if (absenceAllowance(ledger) === 0 && ![...silent].some((node) => mayBeMarkedSilent(ledger, node))) return;
   const nodes = [...greeted].flatMap(([node, at]) => (m.now - at >= deadMs / 2 ? [node] : []));
   for (const node of silent) if (greeted.size < REPORTED_MAX && !greeted.has(node)) greeted.set(node, m.now);
   greet(m, live, greeted.keys());
@@ -106,7 +107,7 @@ export function onAbsence(m: Machine, live: Live, { term }: BodyOf<"absence">, m
 /** If the log has this node as absent, it objects until the log has that too. */
 export function reportPresence(m: Machine, live: Live): void {
   const { attendance, ledger, leader } = live;
-  const since = hasLostSeat(ledger, m.self) ? undefined : ledger.attendance.absent.get(m.self);
+  const since = hasLostSeat(ledger, m.self) ? undefined : missingSince(ledger, m.self);
   attendance.presenceTries = since === undefined ? 0 : attendance.presenceTries + 1;
   if (since === undefined) return;
   // After a fork this node can neither acknowledge nor vote until the log has passed what it signed on the other

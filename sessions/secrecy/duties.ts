@@ -6,6 +6,7 @@ import { nodeOf } from "../../src/ledger/clusters/team-seats.ts";
 import { isTrustedJudge, keepsSecrets } from "../../src/ledger/secrecy/judges.ts";
 import { isReservedCluster } from "../../src/ledger/secrecy/route.ts";
 import type { LedgerChange } from "../../src/ledger/state.ts";
+import { freezeOnSchedule } from "../administration/older-freezes.ts";
 import { sendAll, setTimer } from "../effects.ts";
 import type { InternalEvent, Live, Machine } from "../state.ts";
 import { requestApproval } from "./approval.ts";
@@ -36,6 +37,7 @@ function duties(m: Machine, live: Live): readonly boolean[] {
   return [
     isSage,
     isLeading,
+    freezeOnSchedule(m, live, m.timing.deadMs / 2),
     requestKeys(m, live),
     reportStatus(m, live),
     watchJudges(m, live),

@@ -3,7 +3,6 @@
  * without a receipt signs the time, stores both, and delivers them itself: the submitter may leave, and cannot take an
  * attested submission back.
  */
-import { isOver, ownTimelineAt } from "../../src/contest/index.ts";
 import { attestedTime, recentCouncils, validateTime } from "../../src/ledger/attestation.ts";
 import {
   type Attestation,
@@ -23,7 +22,7 @@ import {
 import { backOff, forward, notify, setTimer, signed, store } from "../effects.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
-import type { Attested } from "./state.ts";
+import { type Attested, OUTBOX_TIMER } from "./state.ts";
 import { validateSubmission } from "./admissible.ts";
 import { isBeingMerged } from "../log/merging.ts";
 
@@ -33,8 +32,6 @@ export const ATTESTED_TIMER = "attested";
 const HELD_MAX = 20_000;
 const HELD_BYTES_MAX = 128 * 1024 * 1024;
 const HELD_PER_SUBMITTER_MAX = 64;
-/** A smaller gain is not worth a log entry, unless the contest ended in between. */
-const GAIN_MIN_MS = 1000;
 /** A council member's attestation alone proves nothing, so it is offered only a few times after the receipt. */
 const OFFERS_MAX = 4;
 
@@ -43,8 +40,8 @@ export function isAttestor({ ledger, basis, chain }: Live, node: NodeId): boolea
   return ledger.administration.seats.isHolder(node) || chain.committed.councils.flat().includes(node);
 }
 
-/** A valid submission has reached this node and is not in the log. */
-export function attest(m: Machine, live: Live, message: SignedMessage): void {
+/** A valid submission has reached this node and is not in the log. `sender` gets the attestation too. */
+export function attest(m: Machine, live: Live, message: SignedMessage, sender?: NodeId): void {
   const id = submissionIdOf(message);
   if (!isAttestor(live, m.self) || live.ledger.submissions.has(id)) return;
   const known = live.attested.get(id);
@@ -52,6 +49,7 @@ export function attest(m: Machine, live: Live, message: SignedMessage): void {
   const own = known?.attestations.get(m.self) ?? signed(m, "attestation", { submission: id, at: m.now });
   if (known?.submission == null || !known.attestations.has(m.self)) hold(m, live, id, [own, message]);
   forward(m, message.signer, own);
+  if (sender !== undefined) forward(m, sender, own);
 }
 
 function hasRoom({ attested }: Live, { signer, body }: SignedMessage): boolean {
@@ -111,19 +109,20 @@ export function onAttestation(m: Machine, live: Live, { submission }: Attestatio
   const { signer } = message;
   const wasOnCouncil = recentCouncils(ledger, m.now).some(({ council }) => council.includes(signer));
   if (!isAttestor(live, signer) && !wasOnCouncil) return ignore("not-an-attestor");
-  const isOwn = m.outbox.has(submission);
-  if (!isOwn && live.attested.get(submission)?.submission == null) {
+  const item = m.outbox.get(submission);
+  if (item === undefined && live.attested.get(submission)?.submission == null) {
     if (leading === null) return ignore("not-mine");
     merge(m, live, submission, [message]);
     setTimer(m, ATTESTED_TIMER, m.timing.retryMinMs);
     return ACCEPT;
   }
   const known = live.attested.get(submission)?.attestations.get(signer);
+  if (item?.isAwaited === true) setTimer(m, OUTBOX_TIMER, 0);
   if (known !== undefined && timeOf(known) <= timeOf(message)) return ACCEPT;
   const before = provenTime(m, live, submission);
   hold(m, live, submission, [message]);
   const at = provenTime(m, live, submission);
-  if (!isOwn || before !== undefined || at === undefined) return ACCEPT;
+  if (item === undefined || before !== undefined || at === undefined) return ACCEPT;
   notify(m, { type: "submission-attested", submission, at });
   shareProof(m, live, live.attested.get(submission) as Attested);
   return ACCEPT;
@@ -147,17 +146,13 @@ export function provenTime(m: Pick<Machine, "now">, { attested, ledger }: Live, 
   return held && (attestedTime(ledger, id, held.attestations.values(), m.now) as Instant | undefined);
 }
 
-function isGain({ ledger, attested }: Live, id: Hash, attestedAt: number, loggedAt: number): boolean {
-  const submitter = ledger.submissions.get(id)?.submitter ?? attested.get(id)?.submission?.signer;
-  const shared = ledger.administration.timeline;
-  const timeline = submitter === undefined ? shared : ownTimelineAt(shared, submitter, attestedAt);
-  return loggedAt - attestedAt >= GAIN_MIN_MS || (isOver(timeline, loggedAt) && !isOver(timeline, attestedAt));
-}
-
-/** The entry that moves a submission from `loggedAt` to its attested time, if there is anything to gain. */
+/**
+ * The entry that moves a submission from `loggedAt` to its attested time, if that is earlier. Even a millisecond counts,
+ * because the submitter's next submission may have been attested in between.
+ */
 export function attestedEntry(live: Live, id: Hash, loggedAt: number, now: Instant): EntryOf<"attested"> | undefined {
   const at = provenTime({ now }, live, id);
-  if (at === undefined || !isGain(live, id, at, loggedAt)) return undefined;
+  if (at === undefined || at >= loggedAt) return undefined;
   const logged = live.ledger.submissions.get(id);
   if (logged !== undefined && validateTime(live.ledger, logged, at) !== undefined) return undefined;
   return { type: "attested", messages: [...(live.attested.get(id)?.attestations.values() ?? [])] };
@@ -204,7 +199,7 @@ function isDone(m: Machine, live: Live, id: Hash, held: Attested): boolean {
   // A proof is offered for as long as the log can take it, because the leader may be out of reach for any time.
   if (provenTime(m, live, id) !== undefined) return attestedEntry(live, id, logged.at, m.now) === undefined;
   const earliest = Math.min(...[...held.attestations.values()].map(timeOf));
-  return !isGain(live, id, earliest, logged.at) || held.offers >= OFFERS_MAX;
+  return earliest >= logged.at || held.offers >= OFFERS_MAX;
 }
 
 /** The submissions that this node holds and that an honest leader would accept now. */

@@ -28,10 +28,11 @@ export function onSubmission(
 ): Validity {
   const id = submissionIdOf(message);
   const { leading } = live;
+  const sender = missesReplies(m, live, signer, from) ? from : undefined;
   if (leading === null) {
     const refusal = validateSubmission(m, live, body, signer);
     watchPresented(m, live, signer, message, refusal !== undefined);
-    if (refusal === undefined || refusal.code === "overloaded") attest(m, live, message);
+    if (refusal === undefined || refusal.code === "overloaded") attest(m, live, message, sender);
     redirect(m, live, id, from, message);
     return ACCEPT;
   }
@@ -47,16 +48,13 @@ export function onSubmission(
   if (leading.queued.has(id)) {
     // Its block may be stuck for want of a majority.
     if (m.now - (leading.inFlight?.since ?? m.now) > m.timing.appendRetryMs || leading.status !== "active")
-      attest(m, live, message);
+      attest(m, live, message, sender);
     return ACCEPT;
   }
   const refusal = validateSubmission(m, live, body, signer);
   if (refusal !== undefined) {
     refuse(m, signer, id, refusal.code, refusal.retryMs);
-    // Messages to a team reach the hosts and the node that has its seat, but not its other nodes or a former host.
-    const isHost = from === m.self ? m.guests.pages.length > 0 : m.guests.hosts.has(from);
-    const isReached = isHost || from === nodeOf(live.ledger, signer);
-    if (live.ledger.maps.guests.has(signer) && !isReached) refuse(m, from, id, refusal.code, refusal.retryMs);
+    if (sender !== undefined) refuse(m, sender, id, refusal.code, refusal.retryMs);
     return ACCEPT;
   }
   if (!hasRoomOverall(leading.overall, m.now)) {
@@ -72,6 +70,12 @@ export function onSubmission(
   leading.queued.add(id);
   enqueue(m, live, { type: "receipt", id, message, submission: body, at: m.now });
   return ACCEPT;
+}
+
+/** Messages to a team reach the hosts and the node that has its seat, but not its other nodes or a former host. */
+function missesReplies(m: Machine, { ledger }: Live, submitter: NodeId, node: NodeId): boolean {
+  const isHost = node === m.self ? m.guests.pages.length > 0 : m.guests.hosts.has(node);
+  return ledger.maps.guests.has(submitter) && !isHost && node !== nodeOf(ledger, submitter);
 }
 
 /**

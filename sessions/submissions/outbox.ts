@@ -33,7 +33,7 @@ import type { CommandFailure, ParticipantCommand } from "../commands.ts";
 import { BODY_KEY_PREFIX } from "../council/bodies.ts";
 import { backOff, forward, notify, setTimer, signed, store } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
-import type { OutboxItem } from "./state.ts";
+import { OUTBOX_TIMER, type OutboxItem } from "./state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import { beginDetail } from "./details.ts";
 import { takesPart } from "../../src/ledger/clusters/history.ts";
@@ -43,8 +43,9 @@ import { sealOwnSubmission } from "../secrecy/judging.ts";
 import { isBeingMerged } from "../log/merging.ts";
 import { LANGUAGE_NAMES } from "../../src/model/language-table.ts";
 import { transferMs } from "../large-messages.ts";
+import { holdBack, ORDER_GAP_MS, queueOf } from "./ordering.ts";
 
-export const OUTBOX_TIMER = "outbox";
+export { OUTBOX_TIMER };
 export const OUTBOX_KEY_PREFIX = STORED.outbox;
 /** The maximum number of own submissions without a verdict. */
 const OUTBOX_MAX = 256;
@@ -66,13 +67,21 @@ export function submit(m: Machine, command: SubmitCommand): Hash | Failure {
     source,
     companions,
     nonce: m.config.secretBytes(NONCE_BYTES),
-    at: m.now,
+    at: nextSigningTime(m),
   };
   const body = sealOwnSubmission(m, plain);
   const message = signed(m, SUBMISSION_KIND, body);
   const id = submissionIdOf(message);
   keepSubmission(m, id, message, body);
   return id;
+}
+
+/** The signed times give the outbox its order after a restart, so they increase even if the clock does not. */
+function nextSigningTime({ outbox, self, now }: Machine): number {
+  let at: number = now;
+  for (const { message, submission } of outbox.values())
+    if (message.signer === self) at = Math.max(at, submission.at + 1);
+  return at;
 }
 
 /** Adds this node's or a guest's submission, which is resent until it is logged and kept until the verdict. */
@@ -191,8 +200,9 @@ export function deliver(m: Machine): void {
   const { live } = m;
   if (live === null) return;
   let soonest: number | undefined;
+  const held = holdBack(m, live);
   for (const [id, item] of m.outbox) {
-    if (!isWaiting(live, id, item)) continue;
+    if (!isWaiting(live, id, item) || held.has(item)) continue;
     if (isBeingMerged(m, live, id)) item.retryAt = later(m.now, m.timing.retryMinMs);
     if (item.retryAt <= m.now) {
       for (const receiver of receiversOf(m, live, id, item)) forward(m, receiver, item.message);
@@ -202,8 +212,19 @@ export function deliver(m: Machine): void {
       if (m.now < attestAt && attestAt < item.retryAt) item.retryAt = attestAt;
     }
     soonest = Math.min(soonest ?? Number.POSITIVE_INFINITY, item.retryAt - m.now);
+    const gapMs = (item.provenAt ?? 0) + ORDER_GAP_MS - m.now;
+    if (gapMs > 0) soonest = Math.min(soonest, gapMs);
   }
   if (soonest !== undefined) setTimer(m, OUTBOX_TIMER, Math.max(1, soonest));
+}
+
+/** A submission has its receipt, so the next one may go. The leader is working, so that one needs no attestation yet. */
+export function releaseAfterReceipt(m: Machine, id: Hash): void {
+  const item = m.outbox.get(id);
+  if (item?.isAwaited !== true) return;
+  const queue = queueOf(item);
+  for (const next of m.outbox.values()) if (next.attempts === 0 && queueOf(next) === queue) next.since = m.now;
+  setTimer(m, OUTBOX_TIMER, 0);
 }
 
 /** The receivers: the leader or, after a few failed attempts, the whole council, which then watches the leader (§9). */

@@ -1,12 +1,18 @@
 /** What a node keeps about its own and its guests' submissions, beside the log. */
 import type { Hash, Instant, NodeId, SignedMessage, Submission, TestResult } from "../../src/model/index.ts";
 
+export const OUTBOX_TIMER = "outbox";
+
 export interface OutboxItem {
   readonly message: SignedMessage;
   readonly submission: Submission;
   refusal: string | null;
-  /** When this node got it, or restarted. */
-  readonly since: Instant;
+  /** When this node got it or restarted, or when the one before it got its receipt. */
+  since: Instant;
+  /** When the outbox first saw the attestations that prove its time. */
+  provenAt?: Instant;
+  /** Whether a later submission has been held back for it. */
+  isAwaited?: boolean;
   /** Not before this instant, after a refusal with a time. */
   retryAt: Instant;
   attempts: number;

@@ -147,7 +147,10 @@ function finalityOf(fork: Fork, { finals }: LogHistory, previous: readonly Hash[
  * When a majority of the council at the fork was following this side's recovery. From then on that council has no
  * excuse for a branch of its own. Undefined if this side has no recovery, or the council has not come back.
  */
-export function councilBackAt(fork: Fork, { recoveries, returns }: LogHistory): number | undefined {
+export function councilBackAt(
+  fork: Pick<Fork, "index" | "common" | "verifier" | "contest">,
+  { recoveries, returns }: LogHistory,
+): number | undefined {
   const recovery = recoveries.find(({ index }) => index >= fork.index);
   const council = fork.common.councils.findLast(({ index }) => index < fork.index)?.council;
   if (recovery === undefined || council === undefined) return undefined;

@@ -110,6 +110,8 @@ export interface TeamSeat {
   readonly nodes: readonly NodeId[];
   /** How many of them came before the last reset. */
   readonly formerNodes: number;
+  /** The block that confirmed the holder's silence, if too few members were left to record it as absent. */
+  readonly silentSince?: number | undefined;
 }
 
 /** See `clusters/next-draw.ts`. */

@@ -59,6 +59,12 @@ export const CAPABILITIES = {
   measures: 4,
   /** Hot Python code is compiled, and so takes less virtual time. */
   compiledPython: 4,
+  /** An early unfreeze returns to the scheduled freeze, and an earlier end never starts a freeze in the past. */
+  scheduledFreeze: 5,
+  /** A team's seat can move from a silent node, even if the contest is too small to record that node as absent. */
+  silentSeats: 5,
+  /** The organizer can settle disputes, unjudged submissions and failed final tests, in order to finalize. */
+  settling: 5,
   /** A seat can have standby machines, any one of which is enough, and a recovery key can add one. */
   standbys: 5,
 } as const;

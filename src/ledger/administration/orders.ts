@@ -47,7 +47,7 @@ import { rotateSourceKey } from "../secrecy/source-keys.ts";
 import { applyTeams, describedTeamsOf, validateTeams } from "./teams.ts";
 import { applyOverride, validateOverride } from "./overrides.ts";
 import { applyExtraTime, applyRestart, setTimeline, validateExtraTime, validateRestart } from "./windows.ts";
-import { hiddenFrom } from "./hidden-from.ts";
+import { afterExtension, afterUnfreeze, hiddenFrom, isScheduled } from "./hidden-from.ts";
 
 /** Decodes an admin command. Neither its signature nor its signer's authority is checked here. */
 export function openOrder(message: SignedMessage): Order | undefined {
@@ -166,7 +166,8 @@ function validateUnfreeze(ledger: Ledger, at: number): AdminCommandError | undef
   if (hiddenFrom(ledger, at) === null) return "not-frozen";
   // Unfreezing during the contest would show some contestants what others cannot see, so only a manual freeze may end
   // early.
-  return administration.freeze.type === "auto" && !isOverForAll(administration.timeline, at) ? "not-over" : undefined;
+  const isOver = isOverForAll(administration.timeline, at);
+  return isOver || !isScheduled(ledger.basis.manifest, administration) ? undefined : "not-over";
 }
 
 function validateRejudging(
@@ -275,7 +276,7 @@ export function carryOut(ledger: Ledger, order: LoggedAdminCommand): void {
       administration.freeze = { type: "on", from: at };
       return;
     case "unfreeze":
-      administration.freeze = { type: "off", from: hiddenFrom(ledger, at) ?? at, at };
+      administration.freeze = afterUnfreeze(ledger.basis.manifest, administration, at);
       return;
     case "rejudge":
       requeue(ledger, { id, by, at, selection: action.selection, reason: action.reason });
@@ -330,12 +331,11 @@ export function carryOut(ledger: Ledger, order: LoggedAdminCommand): void {
   }
 }
 
-/** A freeze that has begun stays in place. A future one moves with the end. */
 function extend(ledger: Ledger, byMs: number, at: Instant): void {
-  const frozen = hiddenFrom(ledger, at);
-  if (frozen !== null && ledger.administration.freeze.type === "auto")
-    ledger.administration.freeze = { type: "on", from: frozen };
-  setTimeline(ledger, { durationMs: ledger.administration.timeline.durationMs + byMs });
+  const { administration, basis } = ledger;
+  const extended = { ...administration.timeline, durationMs: administration.timeline.durationMs + byMs };
+  administration.freeze = afterExtension(basis.manifest, administration, extended, at);
+  setTimeline(ledger, extended);
 }
 
 /** The ranked teams. */

@@ -19,7 +19,7 @@ import { majorityOf } from "../certificates/quorum.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
 import { CLUSTER_SIZE_MIN } from "./cluster-map.ts";
 import { lotOrder } from "./history.ts";
-import { hasLostSeat } from "./team-seats.ts";
+import { hasLostSeat, mayBeMarkedSilent, missingSince, setSilent } from "./team-seats.ts";
 
 /** Whether the organizer's machines order and judge when too few peers are left. */
 export function hasFallback(manifest: Manifest): boolean {
@@ -56,7 +56,10 @@ export function absenceAllowance(ledger: Ledger): number {
   return Math.max(0, presentCount(ledger) - Math.max(CLUSTER_SIZE_MIN, majorityOf(ledger.attendance.presentAtDraw)));
 }
 
-/** The members that these reports would record as absent, sorted. The caller checks the signatures. */
+/**
+ * The members that these reports would record, sorted: as absent while the allowance lasts, and then as silent holders
+ * of seats. The caller checks the signatures.
+ */
 export function confirmedAbsent(ledger: Ledger, term: number, messages: readonly SignedMessage[]): readonly NodeId[] {
   const { absent, returned } = ledger.attendance;
   const witnesses = new Map<NodeId, Set<NodeId>>();
@@ -71,7 +74,8 @@ export function confirmedAbsent(ledger: Ledger, term: number, messages: readonly
   }
   const needed = majorityOf(ledger.council.length);
   const confirmed = [...witnesses].flatMap(([node, signers]) => (signers.size >= needed ? [node] : []));
-  return confirmed.sort().slice(0, absenceAllowance(ledger));
+  const allowance = absenceAllowance(ledger);
+  return confirmed.sort().filter((node, place) => place < allowance || mayBeMarkedSilent(ledger, node));
 }
 
 export function applyAbsence(
@@ -83,14 +87,16 @@ export function applyAbsence(
   const genuine = messages.every((message) => verifyMessage(verifier, ledger.basis.contest, message));
   const nodes = genuine ? confirmedAbsent(ledger, block.term, messages) : [];
   if (nodes.length === 0) return { type: "void", entry: "absence", fault: genuine ? "not-confirmed" : "forged" };
-  for (const node of nodes) ledger.attendance.absent.set(node, block.index);
+  const allowance = absenceAllowance(ledger);
+  for (const node of nodes.slice(0, allowance)) ledger.attendance.absent.set(node, block.index);
+  for (const node of nodes.slice(allowance)) setSilent(ledger, node, block.index);
   return { type: "absent", nodes };
 }
 
 /** Whether this message would end its signer's absence. The caller checks the signature. */
 export function endsAbsence(ledger: Ledger, { kind, signer, body }: SignedMessage): boolean {
   const since = kind === "presence" ? decodeBody("presence", body)?.since : undefined;
-  return since !== undefined && ledger.attendance.absent.get(signer) === since && !hasLostSeat(ledger, signer);
+  return since !== undefined && missingSince(ledger, signer) === since && !hasLostSeat(ledger, signer);
 }
 
 export function applyPresence(
@@ -103,6 +109,7 @@ export function applyPresence(
   if (!verifyMessage(verifier, ledger.basis.contest, message))
     return { type: "void", entry: "presence", fault: "forged" };
   ledger.attendance.absent.delete(message.signer);
+  setSilent(ledger, message.signer, undefined);
   ledger.attendance.returned.set(message.signer, block.index);
   return { type: "present", node: message.signer };
 }

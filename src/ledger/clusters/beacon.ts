@@ -11,18 +11,21 @@ export function nextBeacon(previous: Hash, reveals: readonly Reveal[]): Hash {
   return hashOf(concat(fromHex(previous), ...reveals.map((shown) => fromHex(shown.preimage))));
 }
 
-/** Caches valid reveals, which arrive repeatedly by gossip and in blocks. */
-const fitting = new Map<Hash, string>();
-const FITTING_MAX = 1000;
+/**
+ * The last valid reveal of each chain, by its tip. The next one is checked against it with one hash. Going back to the
+ * tip each time would take ten million hashes for the log of a month.
+ */
+const lastReveals = new Map<Hash, Pick<Reveal, "session" | "preimage">>();
+const CHAINS_MAX = 1000;
 
-/** Whether `preimage`, revealed for `session`, leads back to the committed tip: session + 1 hashes. */
+/** Whether `preimage`, revealed for `session`, leads back to the committed tip in session + 1 hashes. */
 export function revealFits(tip: Hash, session: number, preimage: Hash): boolean {
-  const place = `${session} before ${tip}`;
-  if (fitting.get(preimage) === place) return true;
+  const last = lastReveals.get(tip);
+  const known = last !== undefined && last.session <= session ? last : { session: -1, preimage: tip };
   let value = preimage;
-  for (let step = 0; step <= session; step += 1) value = hashOf(fromHex(value));
-  if (value !== tip) return false;
-  if (fitting.size >= FITTING_MAX) fitting.clear();
-  fitting.set(preimage, place);
+  for (let step = known.session; step < session; step += 1) value = hashOf(fromHex(value));
+  if (value !== known.preimage) return false;
+  if (lastReveals.size >= CHAINS_MAX) lastReveals.clear();
+  lastReveals.set(tip, { session, preimage });
   return true;
 }

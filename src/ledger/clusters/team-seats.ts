@@ -11,6 +11,7 @@ import {
   type NodeId,
   MEMBERS_MAX,
   type SignedMessage,
+  supports,
   type Verifier,
   verifyMessage,
 } from "../../model/index.ts";
@@ -46,6 +47,23 @@ export function hasLostSeat(ledger: Ledger, node: NodeId): boolean {
   return team !== node && seatOf(ledger, team).holder !== node;
 }
 
+/** The block since which the log has this node as absent, or as the silent holder of a seat. */
+export function missingSince(ledger: Ledger, node: NodeId): number | undefined {
+  return ledger.attendance.absent.get(node) ?? seatOf(ledger, teamOf(ledger.maps, node)).silentSince;
+}
+
+/** A teammate that replaces a silent holder leaves as many members present as before, so this needs no allowance. */
+export function mayBeMarkedSilent(ledger: Ledger, node: NodeId): boolean {
+  const { holder, silentSince } = seatOf(ledger, teamOf(ledger.maps, node));
+  return supports(ledger.basis.manifest, "silentSeats") && holder === node && silentSince === undefined;
+}
+
+export function setSilent(ledger: Ledger, node: NodeId, silentSince: number | undefined): void {
+  const team = teamOf(ledger.maps, node);
+  const seat = seatOf(ledger, team);
+  if (seat.holder === node) ledger.attendance.teamSeats.set(team, { ...seat, silentSince });
+}
+
 export function nodesWithoutSeat(ledger: Ledger): readonly NodeId[] {
   return [...ledger.attendance.absent.keys()].filter((node) => hasLostSeat(ledger, node));
 }
@@ -60,7 +78,7 @@ export function validateSeatClaim(
   node: NodeId,
   { proof: { team, login }, serial }: Pick<SeatClaim, "proof" | "serial">,
 ): SeatClaimError | undefined {
-  const { maps, administration, attendance, excluded, quarantine } = ledger;
+  const { maps, administration, excluded, quarantine } = ledger;
   const entry = administration.teams.get(team);
   if (entry?.enrolled !== true) return "unknown-team";
   if (entry.login !== login?.key) return "login-reset";
@@ -73,7 +91,7 @@ export function validateSeatClaim(
     (each) => excluded.has(each) || (each !== node && quarantine.suspended.has(each)),
   );
   if (isPenalized || administration.disqualified.has(team)) return "excluded";
-  if (seat.holder !== null && (seat.holder === node || !attendance.absent.has(seat.holder))) return "taken";
+  if (seat.holder !== null && (seat.holder === node || missingSince(ledger, seat.holder) === undefined)) return "taken";
   if (serial !== seat.serial) return "stale";
   const hasRoom =
     seat.nodes.length - seat.formerNodes < NODES_PER_LOGIN_MAX && maps.members.size + maps.guests.size < MEMBERS_MAX;
@@ -102,7 +120,8 @@ export function applySeatClaim(
   const seat = seatOf(ledger, team);
   const isKnown = seat.nodes.includes(id);
   const nodes = isKnown ? seat.nodes : [...seat.nodes, id];
-  attendance.teamSeats.set(team, { ...seat, holder: id, serial: seat.serial + 1, nodes });
+  attendance.teamSeats.set(team, { ...seat, holder: id, serial: seat.serial + 1, nodes, silentSince: undefined });
+  if (seat.holder !== null && !attendance.absent.has(seat.holder)) attendance.absent.set(seat.holder, index);
   if (attendance.absent.delete(id)) attendance.returned.set(id, index);
   const displayName = maps.guests.get(team)?.displayName ?? "";
   if (!isKnown) admitMember(maps, { id, displayName, role: "participant", capabilities, region, team });

@@ -1,8 +1,14 @@
 /** After a merge, the timeline, the freeze and what counts as practice are derived from both branches' facts. */
 import { elapsedMs, forget, isOverFor, isPaused, type Timeline } from "../../contest/index.ts";
-import type { Instant } from "../../model/index.ts";
-import { hiddenFrom } from "../administration/orders.ts";
-import type { LoggedAdminCommand } from "../administration/state.ts";
+import { type Instant, supports } from "../../model/index.ts";
+import {
+  afterExtension,
+  afterUnfreeze,
+  type FreezeState,
+  frozenSince,
+  hiddenFrom,
+} from "../administration/hidden-from.ts";
+import type { Freeze, LoggedAdminCommand } from "../administration/state.ts";
 import { isBeforeWindow, setTimeline } from "../administration/windows.ts";
 import { countReceipt, giveBack, limitFault } from "../scheduling/limits.ts";
 import { sealLater } from "../secrecy/freeze.ts";
@@ -10,13 +16,15 @@ import type { Ledger, LedgerChange } from "../state.ts";
 import { judged, type LedgerSubmission, rescore } from "../submission.ts";
 import type { Merge } from "./state.ts";
 
-/** The timeline after each command that changed it, in the order of their times, beginning with the planned one. */
-function timelinesOf({
-  administration,
-  basis,
-}: Ledger): readonly { readonly from: number; readonly timeline: Timeline }[] {
+function plannedTimeline({ administration, basis }: Ledger): Timeline {
   const { extraMs: _, ...current } = administration.timeline;
-  let timeline: Timeline = { ...current, durationMs: basis.manifest.durationMs, pauses: [] };
+  return { ...current, durationMs: basis.manifest.durationMs, pauses: [] };
+}
+
+/** The timeline after each command that changed it, in the order of their times, beginning with the planned one. */
+function timelinesOf(ledger: Ledger): readonly { readonly from: number; readonly timeline: Timeline }[] {
+  const { administration } = ledger;
+  let timeline = plannedTimeline(ledger);
   const timelines = [{ from: 0, timeline }];
   for (const order of administration.orders.toSorted((a, b) => a.at - b.at)) {
     const next = timelineAfter(timeline, order);
@@ -92,13 +100,32 @@ export function mergeFreeze(ledger: Ledger, begun: readonly (number | null)[], n
     administration.orders.flatMap(({ action, at }) => (action.type === type ? [at] : []));
   const liftedAt = Math.max(-1, ...timesOf("unfreeze"));
   const starts = [...begun.flatMap((from) => from ?? []), ...timesOf("freeze")];
-  const from = Math.min(...starts.filter((start) => start > liftedAt));
+  const replays = supports(ledger.basis.manifest, "scheduledFreeze");
+  if (replays) administration.freeze = replayedFreeze(ledger);
+  const replayedFrom = (replays ? hiddenFrom(ledger, now) : null) ?? Number.POSITIVE_INFINITY;
+  const from = Math.min(replayedFrom, ...starts.filter((start) => start > liftedAt));
   if (Number.isFinite(from)) {
     if (hiddenFrom(ledger, now) !== from) administration.freeze = { type: "on", from: from as Instant };
     for (const submission of ledger.pending.values())
       if (submission.verdict === null && submission.at >= from) sealLater(ledger, submission);
-  } else if (liftedAt >= 0 && administration.freeze.type !== "off") {
+  } else if (!replays && liftedAt >= 0 && administration.freeze.type !== "off") {
     const began = hiddenFrom(ledger, now) ?? (starts.length === 0 ? liftedAt : Math.max(...starts));
     administration.freeze = { type: "off", from: began as Instant, at: liftedAt as Instant };
   }
+}
+
+/** The freeze that both sides' commands give in the order of their times. */
+function replayedFreeze(ledger: Ledger): Freeze {
+  const { manifest } = ledger.basis;
+  const state: FreezeState = { freeze: { type: "auto" }, timeline: plannedTimeline(ledger) };
+  for (const order of ledger.administration.orders.toSorted((a, b) => a.at - b.at)) {
+    const { action, at } = order;
+    const timeline = timelineAfter(state.timeline, order);
+    if (action.type === "extend") state.freeze = afterExtension(manifest, state, timeline, at);
+    else if (action.type === "unfreeze") state.freeze = afterUnfreeze(manifest, state, at);
+    else if (action.type === "freeze" && frozenSince(manifest, state, at) === null)
+      state.freeze = { type: "on", from: at };
+    state.timeline = timeline;
+  }
+  return state.freeze;
 }

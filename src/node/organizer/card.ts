@@ -8,11 +8,16 @@ import { tipOf } from "../../../sage/index.ts";
 import { stateFile } from "../../files/index.ts";
 import { fromHex, type Hash, type NodeId, toHex } from "../../model/index.ts";
 import { reachableFrom, withFixedPort } from "./addresses.ts";
-import { BEACON_LINKS } from "./bounds.ts";
+import { BEACON_LINKS, CARD_LINKS } from "./bounds.ts";
 import { OrganizerError } from "./errors.ts";
 
 export const savedSecret = v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/), v.transform(fromHex));
-const saved = v.object({ secret: savedSecret, listen: v.array(v.string()), addresses: v.array(v.string()) });
+const saved = v.object({
+  secret: savedSecret,
+  listen: v.array(v.string()),
+  addresses: v.array(v.string()),
+  links: v.optional(v.picklist([BEACON_LINKS, CARD_LINKS]), BEACON_LINKS),
+});
 const CARD_FILE = stateFile("sage-card.json", saved, {
   damaged: (file) =>
     new OrganizerError("DIKAST_CARD_FILE", `${file} is damaged; remove it and send the organizer a new card`),
@@ -40,13 +45,15 @@ export async function sageCard(options: CardOptions): Promise<SageCard> {
   const listen = await Promise.all(options.listen.map(withFixedPort));
   const addresses = (options.announce.length > 0 ? options.announce : listen.flatMap(reachableFrom)).slice(0, 8);
   const secret = new Uint8Array(randomBytes(32));
-  await CARD_FILE.write(options.dataDirectory, { secret: toHex(secret), listen, addresses });
-  return { id: options.id, addresses, beacon: tipOf(secret, BEACON_LINKS), secret, listen };
+  await CARD_FILE.write(options.dataDirectory, { secret: toHex(secret), listen, addresses, links: CARD_LINKS });
+  return { id: options.id, addresses, beacon: tipOf(secret, CARD_LINKS), secret, listen };
 }
 
 export async function loadCard(directory: string, id: NodeId): Promise<SageCard | undefined> {
   const card = CARD_FILE.read(directory);
-  return card && { ...card, id, beacon: tipOf(card.secret, BEACON_LINKS) };
+  if (card === undefined) return undefined;
+  const { links, ...rest } = card;
+  return { ...rest, id, beacon: tipOf(card.secret, links) };
 }
 
 /** For `sages:` of a contest.yaml. */

@@ -6,7 +6,7 @@ import { randomBytes } from "node:crypto";
 import path from "node:path";
 import * as v from "valibot";
 import { stateFile } from "../../files/index.ts";
-import { beaconChain, tipOf } from "../../../sage/index.ts";
+import { tipOf } from "../../../sage/index.ts";
 import type { JudgeProfile } from "../../../sandbox/index.ts";
 import {
   type ContestId,
@@ -23,6 +23,8 @@ import {
   parseHash,
   parseNodeId,
   type ProblemEntry,
+  nobleVerifier,
+  openManifest,
   PROTOCOL,
   type SignedMessage,
   type Signer,
@@ -37,7 +39,7 @@ import { reachableFrom, withFixedPort } from "./addresses.ts";
 import { keepAppearance } from "./appearance.ts";
 import { adoptBundles, type PackedContest } from "./contest-source.ts";
 import { fingerprintsOf } from "./changes.ts";
-import { BEACON_LINKS } from "./bounds.ts";
+import { committedChain, linksFor } from "./bounds.ts";
 import { OrganizerError } from "./errors.ts";
 import { manifestSettings } from "./manifest-settings.ts";
 import { addPacks } from "./packs.ts";
@@ -139,7 +141,7 @@ export async function organize(options: OrganizeOptions): Promise<OrganizedConte
       fillsClusters: true,
     },
     beacon: [
-      { sage: signer.id, tip: tipOf(secret, BEACON_LINKS) },
+      { sage: signer.id, tip: tipOf(secret, linksFor({ ...settings, ...options.overrides })) },
       ...others.flatMap(({ id, beacon }) => (beacon === null ? [] : [{ sage: id, tip: beacon }])),
     ].toSorted((a, b) => (a.sage < b.sage ? -1 : 1)),
     nonce: new Uint8Array(randomBytes(32)),
@@ -253,7 +255,9 @@ export async function keepOrganized(directory: string, organized: Organized): Pr
 
 function completed(organized: Organized): OrganizedContest {
   const { manifest, secret } = organized;
-  return { ...organized, contest: contestIdOf(manifest), chain: beaconChain(secret, BEACON_LINKS) };
+  const contest = contestIdOf(manifest);
+  const opened = openManifest(nobleVerifier, contest, manifest);
+  return { ...organized, contest, chain: opened === undefined ? [] : committedChain(secret, opened) };
 }
 
 async function save(directory: string, organized: Organized & Partial<OrganizedContest>): Promise<void> {

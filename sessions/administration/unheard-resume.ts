@@ -1,0 +1,52 @@
+/**
+ * A sage that is cut off during a pause can resume the contest on its own. The clock then runs while the other nodes
+ * still refuse submissions as paused (protocol.md §10).
+ */
+import { isOver } from "../../src/contest/index.ts";
+import { validateAdminCommand } from "../../src/ledger/administration/orders.ts";
+import type { LoggedAdminCommand } from "../../src/ledger/administration/state.ts";
+import { councilBackAt } from "../../src/ledger/forks.ts";
+import type { Instant } from "../../src/model/index.ts";
+import { nextMergePart } from "../log/merging.ts";
+import { cachingVerifierOf } from "../routing.ts";
+import type { Live, Machine } from "../state.ts";
+import type { UnheardResume } from "./commands.ts";
+import { isCommandWaiting, signAdminCommand, submitRequest } from "./requests.ts";
+
+/** After this long the sage is only catching up, and the organizer may have decided otherwise. */
+const NEWS_MS = 60_000;
+
+/** Undefined unless the last `resume` reached the other nodes late, and the end has not been moved since. */
+export function unheardResume(m: Machine, live: Live): UnheardResume | undefined {
+  const { orders, finalized, timeline } = live.ledger.administration;
+  const resume = orders.findLast(({ action }) => action.type === "resume");
+  if (resume === undefined || finalized !== null || isOver(timeline, resume.at)) return undefined;
+  if (orders.some(({ action, at }) => action.type === "extend" && at >= resume.at)) return undefined;
+  const pausedAt = timeline.pauses?.findLast(({ until }) => until === resume.at)?.from;
+  const heardAt = pausedAt === undefined ? undefined : heardAtOf(m, live, resume, pausedAt);
+  if (heardAt === undefined || heardAt <= resume.at) return undefined;
+  return { by: resume.by, resumedAt: resume.at, heardAt: heardAt as Instant };
+}
+
+/** If the other side kept the log going, it heard with the merge. Otherwise it heard when its council came back. */
+function heardAtOf(m: Machine, { ledger }: Live, resume: LoggedAdminCommand, pausedAt: number): number | undefined {
+  const { history, administration } = ledger;
+  const merge = administration.merges.find(({ commands }) => commands.some(({ id }) => id === resume.id));
+  if (merge !== undefined) return pausedAt <= merge.forkedAt ? merge.at : undefined;
+  const recovery = history.recoveries.findLast(({ at }) => at > pausedAt && at <= resume.at);
+  const check = { verifier: cachingVerifierOf(m), contest: m.contest };
+  return recovery && councilBackAt({ ...check, index: recovery.index, common: history }, history);
+}
+
+/** If some teams did compete meanwhile, more time would favor them, so that is left to the organizer. */
+export function giveTimeBack(m: Machine, live: Live): void {
+  const unheard = unheardResume(m, live);
+  if (unheard?.by !== m.self || m.now - unheard.heardAt > NEWS_MS) return;
+  if (nextMergePart(m) !== undefined || isCommandWaiting(m, "extend")) return;
+  const { resumedAt, heardAt } = unheard;
+  // Nodes learn of the command a moment before the log says that they are back.
+  const until = heardAt - m.timing.deadMs;
+  for (const { at } of live.ledger.submissions.values()) if (at >= resumedAt && at < until) return;
+  const action = { type: "extend", byMs: heardAt - resumedAt } as const;
+  if (validateAdminCommand(live.ledger, action, m.now) === undefined) submitRequest(m, signAdminCommand(m, action));
+}
