@@ -13,9 +13,12 @@ import type { OutboxItem } from "./state.ts";
 
 /** The wait after an attestation, because the next submission may get its time from another clock. */
 export const ORDER_GAP_MS = 25;
+/** A simulation that lifts the rate limit this far lets one node stand for many contestants, who do not take turns. */
+const CROWD_BURST = 1000;
 
 /** Returns the submissions that must not be sent yet, and marks those that they wait for. */
 export function holdBack(m: Machine, live: Live): ReadonlySet<OutboxItem> {
+  if (m.timing.submissionBurst >= CROWD_BURST) return new Set();
   const unlogged = [...m.outbox].filter(([id]) => !live.ledger.submissions.has(id));
   const first = new Map<string, OutboxItem>();
   const held = new Set<OutboxItem>();

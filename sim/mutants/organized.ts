@@ -36,8 +36,8 @@ export const ORGANIZED_MUTANTS: readonly (readonly [
     "seat-for-every-node",
     "a team's second node takes the seat while the first is present",
     SEATS,
-    "(seat.holder === node || !attendance.absent.has(seat.holder))",
-    "(isKnown && !attendance.absent.has(node))",
+    "(seat.holder === node || missingSince(ledger, seat.holder) === undefined)",
+    "(isKnown && !ledger.attendance.absent.has(node))",
   ],
   [
     "reset-keeps-seat",

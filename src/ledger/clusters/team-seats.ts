@@ -121,7 +121,7 @@ export function applySeatClaim(
   const isKnown = seat.nodes.includes(id);
   const nodes = isKnown ? seat.nodes : [...seat.nodes, id];
   attendance.teamSeats.set(team, { ...seat, holder: id, serial: seat.serial + 1, nodes, silentSince: undefined });
-  if (seat.holder !== null && !attendance.absent.has(seat.holder)) attendance.absent.set(seat.holder, index);
+  if (seat.holder !== null && seat.silentSince !== undefined) attendance.absent.set(seat.holder, index);
   if (attendance.absent.delete(id)) attendance.returned.set(id, index);
   const displayName = maps.guests.get(team)?.displayName ?? "";
   if (!isKnown) admitMember(maps, { id, displayName, role: "participant", capabilities, region, team });
