@@ -109,6 +109,7 @@ export const centralLeader: CheckerMaker = ({ contest, isHonest }) => {
 
   return {
     name: NAME,
+    survivesForks: true,
     checkpoint() {
       for (const host of world.hosts) {
         const state = isHonest(host.index) && host.status === "up" ? contest.stateOf(host) : undefined;

@@ -3,6 +3,7 @@ import type { Notice } from "../../sessions/index.ts";
 import type { Effect, Event, SignedMessage } from "../../src/model/index.ts";
 import type { ContestWorld } from "../contest/contest-world.ts";
 import type { Host } from "../world/host.ts";
+import type { CommittedLog } from "./committed-log.ts";
 import type { SeenMaps } from "./seen-maps.ts";
 import type { CommittedBlock, LogModel } from "./log-model.ts";
 
@@ -27,7 +28,10 @@ export interface Checker {
    * involve one nor emit a notice, because most steps are heartbeats.
    */
   readonly kinds?: readonly string[];
-  /** It does not assume a single log, so it continues after a fork. All others stop there. */
+  /**
+   * It does not assume a single log, so one instance sees the blocks and nodes of every branch, and must not use
+   * `model`. Every other checker is made once for each branch.
+   */
   readonly survivesForks?: boolean;
   /**
    * It assumes that a submission is judged once, against the first tests, by the nodes of the member list. Organized
@@ -50,8 +54,9 @@ export interface Checker {
 
 export interface CheckerContext {
   readonly contest: ContestWorld;
-  /** The model of the committed log. It sees each block before the checkers do. */
+  /** The model of this branch of the log. It sees each block before the checkers do. */
   readonly model: LogModel;
+  readonly log: CommittedLog;
   readonly maps: SeenMaps;
   /**
    * Whether a node runs unmodified code, only once, and has never lost its disk. The guarantees cover only these nodes.
@@ -59,8 +64,8 @@ export interface CheckerContext {
   readonly isHonest: (node: number) => boolean;
   /** Dishonest nodes that have signed two contradictory statements. */
   readonly contradicted: Set<number>;
-  /** The first index at which two honest nodes committed different blocks, if any. */
-  readonly fork: { index: number | null };
+  /** The first index at which honest nodes committed different blocks, and whether a council was replaced. */
+  readonly fork: { index: number | null; hasRecovery: boolean };
 }
 
 export type CheckerMaker = (context: CheckerContext) => Checker;

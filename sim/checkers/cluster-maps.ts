@@ -11,6 +11,7 @@ export const clusterMaps: CheckerMaker = ({ contest, isHonest }) => {
   const last = new Map<number, { readonly session: number; readonly map: string }>();
   return {
     name: NAME,
+    survivesForks: true,
     kinds: [],
     // Checked in the step, and not when the notice is delivered, which waits for the disk.
     stepped(host, _event, effects) {

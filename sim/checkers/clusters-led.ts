@@ -25,6 +25,7 @@ export const clustersLed: CheckerMaker = ({ contest, isHonest }) => {
   const waits = new Map<Host, Wait>();
   return {
     name: NAME,
+    survivesForks: true,
     checkpoint() {
       const central = world.hosts.find(
         (host) =>

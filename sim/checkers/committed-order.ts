@@ -2,6 +2,7 @@
  * Invariant 2: a committed entry is in every later committed log, at the same index. That all nodes agree on each index
  * is checked where the log is gathered; here, that no node goes back or leaves a gap, and that the chain is one.
  */
+import type { Block } from "../../src/model/index.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 
 const NAME = "2-committed-log";
@@ -9,11 +10,10 @@ const NAME = "2-committed-log";
 export const committedOrder: CheckerMaker = () => {
   /** The highest index that each node has reported since its last restart. */
   const reached = new Map<number, { readonly incarnation: number; readonly index: number }>();
-  let previous:
-    | { readonly index: number; readonly hash: string; readonly term: number; readonly at: number }
-    | undefined;
+  const blocks = new Map<string, Block>();
   return {
     name: NAME,
+    survivesForks: true,
     noticed(host, notice) {
       if (notice.type === "fork" && notice.switched) reached.delete(host.index);
       if (notice.type !== "block-committed") return;
@@ -25,13 +25,13 @@ export const committedOrder: CheckerMaker = () => {
     },
     committed({ index, hash, block }) {
       if (block.index !== index) throw new Violation(NAME, `block ${index} calls itself ${block.index}`);
+      const previous = blocks.get(block.previous);
       if (previous !== undefined) {
-        if (block.previous !== previous.hash)
-          throw new Violation(NAME, `block ${index} does not follow ${previous.index}`);
+        if (index !== previous.index + 1) throw new Violation(NAME, `block ${index} does not follow ${previous.index}`);
         if (block.term < previous.term) throw new Violation(NAME, `the term falls at block ${index}`);
         if (block.at < previous.at) throw new Violation(NAME, `time runs backwards at block ${index}`);
       }
-      previous = { index, hash, term: block.term, at: block.at };
+      blocks.set(hash, block);
     },
   };
 };

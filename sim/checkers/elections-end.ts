@@ -28,6 +28,7 @@ export const electionsEnd: CheckerMaker = ({ contest, isHonest }) => {
   const longestMs = longestWaitMs(timing);
   return {
     name: NAME,
+    survivesForks: true,
     checkpoint() {
       const nowMs = world.now / 1000;
       for (const host of world.hosts) {

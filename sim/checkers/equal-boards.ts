@@ -14,6 +14,7 @@ export const equalBoards: CheckerMaker = ({ contest }) => {
   const looked = new Map<number, string>();
   return {
     name: NAME,
+    survivesForks: true,
     checkpoint() {
       for (const host of contest.world.hosts) {
         const state = contest.stateOf(host);

@@ -33,6 +33,7 @@ export const finalTests: CheckerMaker = ({ contest, isHonest }) => {
   };
   return {
     name: NAME,
+    survivesForks: true,
     needsFixedRules: true,
     kinds: ["keys", ORDER_KIND],
     stepped(host, _event, effects) {

@@ -175,6 +175,7 @@ export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted }) 
   };
   return {
     name: NAME,
+    survivesForks: true,
     kinds: [VOTE_KIND, ACK_KIND, "leader", "committed", "log-range", "append"],
     // A lie's consequences may appear before the lie is sent.
     stepped(host, _event, effects) {

@@ -114,6 +114,8 @@ function unfinishedAt(state: ParticipantState): string | undefined {
   }
   const status = statusOf(state);
   if (status.pending > 0) return `${status.pending} submissions pending`;
+  const isKeptOut = ledger.attendance.absent.has(state.self) && isBehindAcknowledged(state.live);
+  if (isKeptOut && status.phase === "running" && !mayStayAbsent(state)) return "stays absent after a fork";
   return !status.frozen && ledger.secrecy.sealed.size > 0 ? "frozen verdicts are still encrypted" : undefined;
 }
 

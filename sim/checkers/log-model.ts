@@ -6,7 +6,6 @@
 import {
   type Block,
   codec,
-  decodeBody,
   type EntryOf,
   type Hash,
   DISPUTE_PANEL,
@@ -18,6 +17,7 @@ import {
   statement as statementShape,
   TRUSTED,
 } from "../../src/model/index.ts";
+import { commandsIn, mergedReceiptsIn } from "./logged-facts.ts";
 
 export interface ModelSubmission {
   readonly id: Hash;
@@ -78,7 +78,9 @@ export class LogModel {
   apply({ block, message }: CommittedBlock): readonly ModelChange[] {
     const changes: ModelChange[] = [];
     for (const entry of block.entries) {
-      this.#hasBan ||= entry.type === "order" && decodeBody("order", entry.message.body)?.action.type === "disqualify";
+      this.#hasBan ||= commandsIn(entry, block.at).some(({ action }) => action.type === "disqualify");
+      for (const fact of mergedReceiptsIn(entry))
+        changes.push(this.#receive({ ...fact, at: Math.min(fact.at, block.at) }));
       if (entry.type === "receipt") changes.push(this.#receive(entry));
       else if (entry.type === "assignment") this.#assign(entry, message.signer);
       else if (entry.type === "verdict") changes.push(this.#settle(entry));
@@ -90,7 +92,7 @@ export class LogModel {
     return changes;
   }
 
-  #receive(entry: EntryOf<"receipt">): ModelChange {
+  #receive(entry: Pick<EntryOf<"receipt">, "submission" | "submitter" | "problem" | "at">): ModelChange {
     if (this.submissions.has(entry.submission)) return { type: "void", entry: "receipt" };
     const submission: ModelSubmission = {
       id: entry.submission,
@@ -186,8 +188,7 @@ export class LogModel {
   }
 }
 
-/** A block of the one committed log, as soon as its contents are known; in order, each once. */
-
+/** A committed block. Checkers see each one once, after the block that it follows. */
 export interface CommittedBlock {
   readonly index: number;
   readonly hash: string;

@@ -15,6 +15,7 @@ import {
 import { beaconOf } from "../../src/ledger/clusters/history.ts";
 import { hasLots } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
+import { commandsIn } from "./logged-facts.ts";
 
 const NAME = "14-lots";
 
@@ -109,13 +110,13 @@ export const lots: CheckerMaker = ({ contest, isHonest, model }) => {
         else if (entry.type === "recovery") {
           for (const node of contest.nodeOf.keys())
             if (entry.recovery.statement.living?.includes(node) === false) excusable.add(node);
-        } else if (entry.type === "order") {
-          const action = decodeBody("order", entry.message.body)?.action;
-          if (action?.type !== "disqualify" || banned.has(action.node)) continue;
+        } else if (entry.type === "assignment" && entry.cluster < DISPUTE_PANEL && isFair) place(entry, block.at);
+        for (const { action } of commandsIn(entry, block.at)) {
+          if (action.type !== "disqualify" || banned.has(action.node)) continue;
           banned.set(action.node, index);
           excusable.add(action.node);
           isDisturbed = true;
-        } else if (entry.type === "assignment" && entry.cluster < DISPUTE_PANEL && isFair) place(entry, block.at);
+        }
       }
       if (block.entries.some(({ type }) => type === "absence" || type === "presence")) {
         homes.clear();

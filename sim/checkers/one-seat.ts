@@ -2,7 +2,6 @@
  * Invariant 16: a team has one seat, however many nodes it signs in on. No draw of clusters, council or dispute panel
  * has two of them, and none of them decides its own team's verdict. In the end one with the current login has the seat.
  */
-import { isBehindAcknowledged } from "../../sessions/index.ts";
 import type { NodeId } from "../../src/model/index.ts";
 import { GUEST_KEYS_FROM } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
@@ -27,9 +26,7 @@ export const oneSeat: CheckerMaker = ({ contest, isHonest }) => {
     const up = world.hosts.filter((host) => isHonest(host.index) && host.status === "up");
     const ledger = longest(contest, up)?.ledger;
     if (ledger === undefined) return undefined;
-    const { teams, disqualified, merges } = ledger.administration;
-    // After a finalization, a login that was reset on the other side of a fork is reported and not applied.
-    if (merges.some(({ failed }) => failed.some(({ order }) => order.action.type === "teams"))) return undefined;
+    const { teams, disqualified, finalized } = ledger.administration;
     for (const team of new Set(teamOf.values())) {
       const entry = teams.get(team);
       const hosts = up.filter(({ id }) => teamOf.get(id) === team);
@@ -37,14 +34,14 @@ export const oneSeat: CheckerMaker = ({ contest, isHonest }) => {
         const proof = contest.stateOf(host)?.joining.teamProof;
         return proof != null && proof.login?.key === entry?.login;
       };
-      const present = hosts.filter(({ id }) => ledger.maps.members.has(id) && !ledger.attendance.absent.has(id));
+      const nodes = [...teamOf.keys()].filter((node) => teamOf.get(node) === team);
+      const present = nodes.filter((node) => ledger.maps.members.has(node) && !ledger.attendance.absent.has(node));
       if (present.length > 1) return "a team has two seats";
-      if (!present.every(isSignedIn)) return "a node with an old login has its team's seat";
-      const isPenalized = disqualified.has(team) || hosts.some(({ id }) => ledger.excluded.has(id));
-      // After a fork, the holder stays absent until the log has passed what it signed, and an idle log never does.
-      const holder = hosts.find(({ id }) => id === ledger.attendance.teamSeats.get(team)?.holder);
-      const live = holder && contest.stateOf(holder)?.live;
-      if (live != null && isBehindAcknowledged(live)) continue;
+      // After a finalization, a login that was reset on the other side of a fork is reported and not applied.
+      const isResetTooLate = finalized !== null && contest.guests.logins.get(team)?.id !== entry?.login;
+      if (!isResetTooLate && hosts.some((host) => present.includes(host.id) && !isSignedIn(host)))
+        return "a node with an old login has its team's seat";
+      const isPenalized = disqualified.has(team) || nodes.some((node) => ledger.excluded.has(node));
       if (present.length === 0 && entry !== undefined && !isPenalized && hosts.some(isSignedIn))
         return "a team has signed in on a node, and has no seat";
     }

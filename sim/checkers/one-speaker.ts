@@ -13,6 +13,7 @@ export const oneSpeaker: CheckerMaker = ({ contest }) => {
   const holders = new Map<string, string>();
   return {
     name: NAME,
+    survivesForks: true,
     checkpoint() {
       for (const host of contest.world.hosts) {
         const state = contest.stateOf(host);

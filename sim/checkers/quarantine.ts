@@ -2,8 +2,9 @@
  * Invariant 9: while enough other nodes are present, no verdict rests on a node that was quarantined or excluded before
  * its task was assigned. If no node lies, none is quarantined.
  */
-import { type Block, decodeBody, DISPUTE_PANEL, type NodeId, type Statement } from "../../src/model/index.ts";
+import { type Block, DISPUTE_PANEL, type NodeId, type Statement } from "../../src/model/index.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
+import { commandsIn } from "./logged-facts.ts";
 
 const NAME = "9-quarantine";
 
@@ -39,8 +40,8 @@ export const quarantine: CheckerMaker = ({ contest, isHonest, maps, model }) => 
   const look = (index: number, block: Block): void => {
     for (const entry of block.entries) {
       if (entry.type === "assignment") assignedAt.set(`${entry.submission}/${entry.attempt}`, index);
-      const action = entry.type === "order" ? decodeBody("order", entry.message.body)?.action : undefined;
-      if (action?.type === "disqualify" && !bannedAt.has(action.node)) bannedAt.set(action.node, index);
+      for (const { action } of commandsIn(entry, block.at))
+        if (action.type === "disqualify" && !bannedAt.has(action.node)) bannedAt.set(action.node, index);
       if (entry.type !== "verdict" || entry.certificate.statement.cluster >= DISPUTE_PANEL) continue;
       const { statement, votes } = entry.certificate;
       const known = model.submissions.get(statement.submission);

@@ -10,7 +10,6 @@ import {
   hashOf,
   DISPUTE_PANEL,
   type NodeId,
-  ORDER_KIND,
   PANEL,
   type ProblemEntry,
   type SignedMessage,
@@ -22,6 +21,7 @@ import { nodesFrom } from "../contest/scenario.ts";
 import { keysIn, openedStatement, rootKeysOf, secretsOfProblem } from "../contest/secrets.ts";
 import type { Host } from "../world/host.ts";
 import { type Checker, type CheckerMaker, Violation } from "./checker.ts";
+import { commandsIn, type LoggedCommand, mergedReceiptsIn } from "./logged-facts.ts";
 import { kindOf, objectiveOf } from "../contest/kinds.ts";
 
 const NAME = "11-secrecy";
@@ -57,6 +57,8 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
   const removed = new Map<NodeId, number>();
   const frozen = new Set<Hash>();
   const unkeyedDigests = new Set<string>();
+  const commands = new Set<Hash>();
+  const lastSetAt = new Map<string, number>();
   let freezeFrom: number | null = null;
   let blocks = 0;
   let accesses: Access[] = [];
@@ -65,11 +67,15 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
     throw new Violation(NAME, what);
   };
 
-  const onOrder = ({ message }: EntryOf<"order">, index: number, at: number): void => {
-    const action = decodeBody(ORDER_KIND, message.body)?.action;
-    if (action?.type === "freeze") freezeFrom ??= at;
-    if (action?.type === "unfreeze") freezeFrom = null;
-    if (action?.type !== "judge") return;
+  const onOrder = ({ id, action, at }: LoggedCommand, index: number): void => {
+    // A merge can bring a command that the log has, or one that a later command has replaced.
+    const subject = action.type === "judge" ? action.node : action.type.replace("unfreeze", "freeze");
+    if (commands.has(id) || at < (lastSetAt.get(subject) ?? at)) return;
+    commands.add(id);
+    lastSetAt.set(subject, at);
+    if (action.type === "freeze") freezeFrom ??= at;
+    if (action.type === "unfreeze") freezeFrom = null;
+    if (action.type !== "judge") return;
     if (!action.trusted) {
       removed.set(action.node, removed.get(action.node) ?? index);
       return;
@@ -163,7 +169,8 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
     },
     committed({ index, block }) {
       for (const entry of block.entries) {
-        if (entry.type === "order") onOrder(entry, index, block.at);
+        for (const command of commandsIn(entry, block.at)) onOrder(command, index);
+        for (const { submission, sealed } of mergedReceiptsIn(entry)) if (sealed === true) frozen.add(submission);
         if (entry.type === "receipt" && freezeFrom !== null && entry.at >= freezeFrom) frozen.add(entry.submission);
         if (entry.type === "verdict") onVerdict(entry, index);
       }

@@ -3,7 +3,14 @@ import type { NodeId, Hash } from "../../src/model/ids.ts";
 
 /** All maps of a session that some node entered it with; usually one. */
 export class SeenMaps {
-  readonly #maps = new Map<number, Map<string, readonly (readonly NodeId[])[]>>();
+  #maps = new Map<number, Map<string, readonly (readonly NodeId[])[]>>();
+
+  /** Each branch of a fork draws its own panels. Nodes enter sessions by the clock, so the maps stay common. */
+  forBranch(): SeenMaps {
+    const seen = new SeenMaps();
+    seen.#maps = this.#maps;
+    return seen;
+  }
 
   see(session: number, clusters: readonly (readonly NodeId[])[]): void {
     let maps = this.#maps.get(session);

@@ -6,6 +6,7 @@
 import { decodeBody, type Hash } from "../../src/model/index.ts";
 import { hasLots } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
+import { mergedReceiptsIn } from "./logged-facts.ts";
 import { openedStatement } from "../contest/secrets.ts";
 
 const NAME = "3-settled-once";
@@ -16,7 +17,7 @@ export const settledOnce: CheckerMaker = ({ contest, isHonest, model }) => {
   const outcomes = new Map<Hash, string>();
   /** The outcomes that were reported in one incarnation of a node. */
   const byIncarnation = new Map<string, Set<Hash>>();
-  /** Dead letters that the log took up again, and submissions whose time an attestation may have moved. */
+  /** Dead letters that the log took up again, and submissions whose time an attestation or a merge may have moved. */
   const retried = new Set<Hash>();
   const attested = new Set<Hash>();
   const record = (incarnation: string, submission: Hash, outcome: string): void => {
@@ -40,14 +41,15 @@ export const settledOnce: CheckerMaker = ({ contest, isHonest, model }) => {
         const [first] = entry.type === "attested" ? entry.messages : [];
         const id = first && decodeBody("attestation", first.body)?.submission;
         if (id !== undefined) attested.add(id);
+        for (const { submission } of mergedReceiptsIn(entry)) attested.add(submission);
       }
     },
     noticed(host, notice) {
       if (!isHonest(host.index)) return;
-      const { type } = notice;
       if (notice.type === "dead-letter-retried") retried.add(notice.submission);
-      if (type !== "submission-accepted" && type !== "verdict-settled" && type !== "dead-letter") return;
       const incarnation = `${host.index} in incarnation ${host.incarnation}`;
+      // A node that switches to this branch reports some of the common blocks again.
+      if (notice.type === "log-replaced") byIncarnation.delete(incarnation);
       if (notice.type === "submission-accepted") {
         const before = receipts.get(notice.submission);
         if (before !== undefined && before !== notice.at && !hasLots(contest.scenario))

@@ -1,6 +1,5 @@
 /** "Sometimes" assertions: interesting states that a campaign must have reached, counted. */
 import type { Notice } from "../../sessions/index.ts";
-import type { Block } from "../../src/model/index.ts";
 import type { Checker } from "./checker.ts";
 
 /** Notices that each stand for an interesting state. */
@@ -67,10 +66,6 @@ export class Sometimes implements Checker {
 
   readonly committed: NonNullable<Checker["committed"]> = ({ block }) => {
     this.count("blocks committed");
-    this.countEntries(block);
+    for (const entry of block.entries) this.count(`${entry.type} committed`);
   };
-
-  countEntries({ entries }: Block): void {
-    for (const entry of entries) this.count(`${entry.type} committed`);
-  }
 }

@@ -18,7 +18,8 @@ import { type CheckerMaker, Violation } from "./checker.ts";
 const NAME = "3-sources-held";
 const BODY_KEY_PREFIX = STORED.body;
 
-export const sourcesHeld: CheckerMaker = ({ isHonest, model }) => {
+export const sourcesHeld: CheckerMaker = ({ isHonest }) => {
+  const logged = new Set<Hash>();
   /** The receipts in an append's blocks, by its body. */
   const named = new WeakMap<Uint8Array, readonly Hash[]>();
   /** Outgoing acknowledgements, with the receipts that they cover. */
@@ -30,14 +31,18 @@ export const sourcesHeld: CheckerMaker = ({ isHonest, model }) => {
   };
   const check = (host: Host, receipts: readonly Hash[]): void => {
     // Receipts that an earlier block already had are not promised again.
-    const missing = receipts.find((id) => !host.disk.has(BODY_KEY_PREFIX + id) && !model.submissions.has(id));
+    const missing = receipts.find((id) => !host.disk.has(BODY_KEY_PREFIX + id) && !logged.has(id));
     if (missing !== undefined) {
       throw new Violation(NAME, `node ${host.index} holds a receipt without its source ${missing.slice(0, 6)}`);
     }
   };
   return {
     name: NAME,
+    survivesForks: true,
     kinds: ["append", ACK_KIND],
+    committed({ block: { entries } }) {
+      for (const entry of entries) if (entry.type === "receipt") logged.add(entry.submission);
+    },
     stepped(host, event, effects) {
       if (event.type !== "message-received" || event.message.kind !== "append" || !isHonest(host.index)) return;
       for (const effect of effects) {

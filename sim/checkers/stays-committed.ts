@@ -14,6 +14,8 @@ import type { Ledger } from "../../src/ledger/state.ts";
 import { isSealed } from "../../src/ledger/submission.ts";
 import { type Action, unreachable } from "../../src/model/index.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
+import type { CommittedBlock } from "./log-model.ts";
+import { commandsIn } from "./logged-facts.ts";
 import { longest } from "./one-log.ts";
 import { rowsOf, Sightings } from "./sightings.ts";
 
@@ -24,14 +26,14 @@ const TOLERANCE_MS = 1000;
 /** Whether the final results had the chance to include the command, submission or team with this id. */
 type IsBinding = (id: string) => boolean;
 
-export const staysCommitted: CheckerMaker = ({ contest, isHonest }) => {
+export const staysCommitted: CheckerMaker = ({ contest, isHonest, log }) => {
   if (contest.scenario.agenda === undefined) return { name: NAME, kinds: [] };
   const seen = new Sightings();
   const heads = new Set<string>();
   const broken = (): string | undefined => {
     const watched = contest.world.hosts.filter((host) => isHonest(host.index) && host.status === "up");
-    const ledger = longest(contest, watched)?.ledger;
-    return ledger && brokenPromises(seen, ledger).next().value;
+    const live = longest(contest, watched);
+    return live && brokenPromises(seen, live.ledger, log.upTo(live.chain.committed.head.hash)).next().value;
   };
   return {
     name: NAME,
@@ -77,21 +79,43 @@ function leakedVerdict(seen: Sightings, { submissions, administration }: Ledger)
   return undefined;
 }
 
-function* brokenPromises(seen: Sightings, ledger: Ledger): Generator<string, undefined> {
+/**
+ * Whether each merged command came in time to take effect. Only the order of the log decides that, and never the
+ * reason that the merge gives for refusing it.
+ */
+function timelinessOf(blocks: readonly CommittedBlock[], { administration }: Ledger): ReadonlyMap<string, boolean> {
+  const effective = new Set(administration.orders.map(({ id }) => id));
+  const passed = new Set<Action["type"]>();
+  const inTime = new Map<string, boolean>();
+  for (const { block } of blocks) {
+    for (const entry of block.entries) {
+      for (const {
+        id,
+        action: { type },
+      } of commandsIn(entry, block.at)) {
+        const isTooLate =
+          (passed.has("finalize") && type !== "notice") ||
+          (passed.has("final-tests") && (type === "extend" || type === "extra-time"));
+        if (entry.type === "merge" && !inTime.has(id)) inTime.set(id, effective.has(id) || !isTooLate);
+        if (effective.has(id)) passed.add(type);
+      }
+    }
+  }
+  return inTime;
+}
+
+function* brokenPromises(
+  seen: Sightings,
+  ledger: Ledger,
+  blocks: readonly CommittedBlock[],
+): Generator<string, undefined> {
   const { finalized, questions, seats } = ledger.administration;
   const final = finalized === null ? undefined : seen.finalizations.get(finalized.board);
   if (seen.finalizations.size > 0 && final === undefined) yield "the contest was finalized, and no longer is";
   if (final?.rows !== undefined && final.rows !== rowsOf(ledger)) yield "the final scoreboard has changed";
   if (seen.hasPublishedKeys && ledger.secrecy.rootKeys.size === 0) yield "the keys were published, and no longer are";
-  // A freeze from the other side never hides final results, even if the finalization came before the fork.
-  const tooLate = ledger.administration.merges.flatMap(({ failed }) =>
-    failed.flatMap(({ order, fault }) =>
-      fault === "final-tests-begun" || (fault === "finalized" && order.action.type === "freeze")
-        ? [order.id as string]
-        : [],
-    ),
-  );
-  const isBinding: IsBinding = (id) => (final?.includes.has(id) ?? true) && !tooLate.includes(id);
+  const inTime = timelinessOf(blocks, ledger);
+  const isBinding: IsBinding = (id) => inTime.get(id) ?? final?.includes.has(id) ?? true;
   for (const id of seen.contestants)
     if (isBinding(id) && !takesPart(ledger.maps, id)) yield "a contestant was admitted, and no longer takes part";
   for (const [seat, serial] of seen.transfers) if (seats.nextSerial(seat) < serial) yield "a seat's transfer is undone";

@@ -18,6 +18,7 @@ export const steadyLeader: CheckerMaker = ({ contest, isHonest }) => {
   const asking = new Map<Host, { readonly body: Uint8Array; readonly sinceMs: number }>();
   return {
     name: NAME,
+    survivesForks: true,
     kinds: ["append", "append-refused"],
     stepped(host, event, effects) {
       if (!isHonest(host.index)) return;

@@ -183,6 +183,8 @@ export interface Scenario {
   readonly machines?: Readonly<Record<number, { readonly slots: number; readonly speed: number }>>;
   /** Nodes whose unmodified machines are wrapped in a liar, by node index. */
   readonly liars: Readonly<Record<number, LiarRole>>;
+  /** Replaces `liars`: the participant that is elected first has this role. */
+  readonly lyingLeader?: LiarRole | undefined;
   /** A node whose identity runs a second time, with unmodified code and its own disk, or null. */
   readonly twin: number | null;
   /** How often a machine takes a legal but rare path at one of its sites. 0 is never, as in production. */

@@ -33,6 +33,20 @@ export const ORGANIZED_MUTANTS: readonly (readonly [
     "return [];",
   ],
   [
+    "merge-wipes-scoreboard",
+    "a merge takes every judged submission off the scoreboard",
+    "src/ledger/merge/consequences.ts",
+    "const { at, submitter, practice } = submission;",
+    "const { at, submitter, practice } = submission; if (submission.verdict) forget(standings, judged(submission));",
+  ],
+  [
+    "merge-invents-reason",
+    "a merge refuses commands, and claims that the final tests have begun",
+    "src/ledger/merge/commands.ts",
+    "const fault = isTooLate ?",
+    'const fault = ["extend", "override", "disqualify"].includes(action.type) ? "final-tests-begun" : isTooLate ?',
+  ],
+  [
     "seat-for-every-node",
     "a team's second node takes the seat while the first is present",
     SEATS,

@@ -1,7 +1,24 @@
-/** Mutants that break the scores of output-only and optimization problems, or rankings by time. */
+/** Mutants that break the scoreboard. */
 
 /** Name, what is wrong, file, the text to find, and its replacement. */
 export const SCORE_MUTANTS: readonly (readonly [string, string, string, string, string])[] = [
+  [
+    "fold-differs",
+    "each node's fold gives a submission another time on the scoreboard",
+    "src/ledger/submission.ts",
+    "const entry = boardEntryOf(submission);",
+    `submission.noise ??= globalThis.noise = ((globalThis.noise ?? 0) + 70_001) % 600_000;
+     const entry = { ...boardEntryOf(submission), at: submission.at + submission.noise };`,
+  ],
+  ["penalty-forgotten", "wrong attempts cost no penalty", "src/contest/cell.ts", "penalized += 1;", "penalized += 0;"],
+  [
+    "penalty-unranked",
+    "the penalty does not affect the ranks",
+    "src/contest/ranking.ts",
+    "a.penaltyMinutes - b.penaltyMinutes ||",
+    "",
+  ],
+  ["last-score-counts", "a worse submission replaces a better one", "src/contest/cell.ts", "if (score > best) {", "{"],
   [
     "frozen-sets-best",
     "a submission that the freeze hides changes the other teams' relative points",

@@ -3,6 +3,7 @@
  * it happens while the sages are cut off for long enough to take over. Heartbeats are slow, to keep a seed cheap.
  */
 import { isSecretLevel } from "../../src/model/secrecy.ts";
+import { LIAR_ROLES, type LiarRole } from "../byzantine/liar.ts";
 import { plainScenario } from "../contest/plain.ts";
 import {
   GUEST_KEYS_FROM,
@@ -53,7 +54,22 @@ const SIDE_FAULTS: readonly FaultType[] = ["crash", "crash-all", "crash-leader",
 type Moment = (random: RandomStream) => number;
 
 export function drawOrganizedScenario(seed: number): Scenario {
-  return withTeamNodes(drawContest(seed));
+  return withLiar(withTeamNodes(drawContest(seed)));
+}
+
+const LIAR_SHARE = 0.3;
+/** These roles concern registration and the parsing of messages, which no command affects. */
+const NOISY_ROLES: ReadonlySet<LiarRole> = new Set(["mute", "flooding", "replaying", "garbling"]);
+
+function withLiar(scenario: Scenario): Scenario {
+  const random = new Randomness(scenario.seed).stream(-1, "organized/liar");
+  if (!random.chance(LIAR_SHARE)) return scenario;
+  // A leader that logs no verdicts is replaced after three minutes, and may be elected once more.
+  return {
+    ...scenario,
+    lyingLeader: random.pick(LIAR_ROLES.filter((role) => !NOISY_ROLES.has(role))),
+    livenessMs: 900_000,
+  };
 }
 
 /** In half of the contests with a roster, teams sign in on some of the nodes, often on several. */

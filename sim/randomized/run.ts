@@ -1,32 +1,16 @@
 /** One run: a safety phase under faults, then a liveness phase in which everything must settle. */
 import type { Notice } from "../../sessions/index.ts";
 import type { SageNotice } from "../../sage/index.ts";
-import {
-  append,
-  codec,
-  committed,
-  type Effect,
-  type Event,
-  InvariantError,
-  logRange,
-  MESSAGE_BYTES_MAX,
-  type NodeId,
-  type SignedMessage,
-  verifyMessage,
-} from "../../src/model/index.ts";
+import { InvariantError, type NodeId } from "../../src/model/index.ts";
 import { CHECKERS } from "../checkers/index.ts";
-import { type Checker, type CheckerContext, Violation } from "../checkers/checker.ts";
-import { validateCertificate } from "../checkers/certified-verdict.ts";
-import { SeenMaps } from "../checkers/seen-maps.ts";
-import { CommittedLog } from "../checkers/committed-log.ts";
-import { unsettled } from "../checkers/liveness.ts";
-import { LogModel } from "../checkers/log-model.ts";
-import { Sometimes } from "../checkers/sometimes.ts";
+import { Violation } from "../checkers/checker.ts";
+import { Referee } from "../checkers/referee.ts";
 import { ContestWorld } from "../contest/contest-world.ts";
-import { hasLots, isHonest, nodeCount, type Scenario } from "../contest/scenario.ts";
+import { hasLots, nodeCount, type Scenario } from "../contest/scenario.ts";
 import { type IdealKeys, idealKeys } from "../crypto/ideal.ts";
 import { withShortCuts } from "../crypto/short-cuts.ts";
 import { FaultInjector } from "../faults/injector.ts";
+import { castLyingLeader } from "./lying-leader.ts";
 import { type Narrator, SILENT } from "./transcript.ts";
 
 export interface RunResult {
@@ -49,19 +33,15 @@ export interface RunOptions {
   readonly keys?: IdealKeys;
   /** Every message is encoded, hashed and read as between real nodes; slower, and nothing else changes. */
   readonly isPlain?: boolean;
+  /** Whether nodes with the same log share one ledger. By default they do only in large contests. */
+  readonly sharesLedgers?: boolean;
 }
 
-/**
- * A voter that contradicts itself, or a sage that takes over from a living council, breaks these two. From protocol 3
- * on the run continues, and must end on one log. Before that a fork was for ever, so the run ends there.
- */
+/** A voter that contradicts itself breaks these two. Before protocol 3 a fork was for ever, so the run ends there. */
 const SPLIT: ReadonlySet<string> = new Set(["1-one-leader", "2-committed-log"]);
 
-function honesty(scenario: Scenario): (node: number) => boolean {
-  const honest = Array.from({ length: nodeCount(scenario) + 1 }, (_, node) => isHonest(scenario, node));
-  return (node) => honest[node] ?? false;
-}
-
+/** A shared ledger hides a fold that differs between nodes, so it is used only where separate ones cost too much. */
+const OWN_LEDGERS_NODES_MAX = 50;
 const SLICE_MICROS = 250_000;
 const CHECKPOINT_SLICES = 8;
 /** Everything must stay settled for this many slices before a run ends. */
@@ -71,48 +51,15 @@ export function runScenario(scenario: Scenario, options: RunOptions = {}): RunRe
   return withShortCuts(options, () => run(scenario, options));
 }
 
-function run(scenario: Scenario, options: RunOptions): RunResult {
+function run(drawn: Scenario, options: RunOptions): RunResult {
   const narrator = options.narrator ?? SILENT;
-  const contest = new ContestWorld(scenario, options.keys ?? idealKeys(scenario.seed), options.isPlain);
+  const keys = options.keys ?? idealKeys(drawn.seed);
+  const scenario = castLyingLeader(drawn, keys);
+  const { sharesLedgers = options.isPlain !== true && nodeCount(scenario) > OWN_LEDGERS_NODES_MAX } = options;
+  const contest = new ContestWorld(scenario, keys, !sharesLedgers);
   const { world } = contest;
-  const maps = new SeenMaps();
-  const model = new LogModel(
-    (entry, submission, wasRefilled) =>
-      validateCertificate(contest, maps, entry, submission, wasRefilled) === undefined,
-    (leader) => scenario.liars[contest.nodeOf.get(leader) ?? -1] === "favouring",
-  );
-  const context: CheckerContext = {
-    contest,
-    maps,
-    model,
-    isHonest: honesty(scenario),
-    contradicted: new Set(),
-    fork: { index: null },
-  };
-  const sometimes = new Sometimes();
-  const checkers: readonly Checker[] = [...CHECKERS.map((make) => make(context)), sometimes].filter(
-    (checker: Checker) => scenario.agenda === undefined || checker.needsFixedRules !== true,
-  );
-  let hasRecovery = false;
-  let isSplit = false;
-  /** Runs a check. Once the log may have split, only the checkers that expect that are asked. */
-  const check = (checker: Pick<Checker, "survivesForks">, act: () => void): void => {
-    if (isSplit && checker.survivesForks !== true) return;
-    try {
-      act();
-    } catch (error) {
-      const isExplained = hasLots(scenario) && (hasRecovery || context.contradicted.size > 0);
-      if (!(error instanceof Violation && SPLIT.has(error.invariant) && isExplained)) throw error;
-      isSplit = true;
-    }
-  };
-  const log = new CommittedLog((message) => verifyMessage(contest.keys.verifier, contest.contest, message));
-  log.listen((each) => {
-    // A liar's branch can be merged although no honest node followed it.
-    isSplit ||= each.block.entries.some(({ type }) => type === "merge");
-    for (const change of model.apply(each)) sometimes.count(`log: ${change.type}`);
-    for (const checker of checkers) check(checker, () => checker.committed?.(each));
-  });
+  const referee = new Referee(contest, CHECKERS);
+  const { context, sometimes } = referee;
   const leaders = new Leaders();
   const admitted = new Set<number | undefined>();
   const injector = new FaultInjector(
@@ -123,25 +70,14 @@ function run(scenario: Scenario, options: RunOptions): RunResult {
     },
     (seats, members) => contest.organizer.minoritySide(seats, members),
   );
-  /** Blocks of other branches whose entries have been counted. */
-  const strays = new Set<string>();
-  const steppers = checkers.filter((checker) => checker.stepped !== undefined);
-  const listeners = checkers.filter((checker) => checker.sent !== undefined);
-  const kinds = kindsOf([...steppers, ...listeners]);
-  const readers = checkers.filter((checker) => checker.noticed !== undefined);
   world.observers.push({
     stepped(host, event, effects, validity) {
       if (narrator !== SILENT) narrator.stepped(world.now / 1000, host, event, effects, validity);
-      if (!concerns(kinds, event, effects)) return;
-      for (const effect of effects) {
-        if (effect.type === "send" || effect.type === "publish") seeBlocks(log, effect.message);
-      }
-      for (const checker of steppers) check(checker, () => checker.stepped?.(host, event, effects));
+      referee.stepped(host, event, effects);
     },
     sent(host, message) {
       injector.sent(host, message);
-      if (kinds?.has(message.kind) === false) return;
-      for (const checker of listeners) check(checker, () => checker.sent?.(host, message));
+      referee.sent(host, message);
     },
     noticed(host, given) {
       const notice = given as Notice;
@@ -149,19 +85,7 @@ function run(scenario: Scenario, options: RunOptions): RunResult {
       leaders.noticed(host.id, notice);
       const ofSage = given as SageNotice;
       if (ofSage.type === "admitted") admitted.add(contest.nodeOf.get(ofSage.node));
-      if (notice.type === "session-started") maps.see(notice.session, notice.clusters);
-      // A dishonest node's commit binds no one else, because it may never have published it.
-      if (notice.type === "block-committed" && context.isHonest(host.index)) {
-        if ((log.hashes.get(notice.index) ?? notice.hash) !== notice.hash) {
-          context.fork.index ??= notice.index;
-          const block = strays.has(notice.hash) ? undefined : log.strayBlock(notice.hash);
-          if (block !== undefined) sometimes.countEntries(block);
-          strays.add(notice.hash);
-        }
-        check({ survivesForks: true }, () => log.commit(notice.index, notice.hash));
-      }
-      hasRecovery ||= notice.type === "recovery";
-      for (const checker of readers) check(checker, () => checker.noticed?.(host, notice));
+      referee.noticed(host, notice);
     },
     crashed: (host) => narrator.crashed(world.now / 1000, host),
   });
@@ -171,12 +95,7 @@ function run(scenario: Scenario, options: RunOptions): RunResult {
     injector.schedule(scenario.faults);
     // The contest opens when all have registered: a node that has not must come back.
     const maySleep = (node: number): boolean => scenario.joining === "given" || admitted.has(node);
-    play(
-      contest,
-      () => checkers.filter((checker) => !isSplit || checker.survivesForks === true),
-      () => injector.heal(scenario.leftDown.filter(maySleep)),
-      context,
-    );
+    play(referee, () => injector.heal(scenario.leftDown.filter(maySleep)));
   } catch (error) {
     failure = { ...explain(error), atMs: Math.round(world.now / 1000) };
     if (
@@ -203,20 +122,15 @@ function run(scenario: Scenario, options: RunOptions): RunResult {
   };
 }
 
-function play(
-  contest: ContestWorld,
-  checkers: () => readonly Checker[],
-  heal: () => void,
-  context: CheckerContext,
-): void {
-  const { world, scenario } = contest;
+function play(referee: Referee, heal: () => void): void {
+  const { world, scenario } = referee.context.contest;
   // A world with slow timers needs fewer looks.
   const sliceMicros = Math.max(SLICE_MICROS, (scenario.timing.heartbeatMs ?? 0) * 500);
   let slices = 0;
   const slice = (limitMicros: number): void => {
     world.runUntil(Math.min(limitMicros, world.now + sliceMicros));
     slices += 1;
-    if (slices % CHECKPOINT_SLICES === 0) for (const checker of checkers()) checker.checkpoint?.();
+    if (slices % CHECKPOINT_SLICES === 0) referee.checkpoint();
   };
   const safetyEnd = scenario.safetyMs * 1000;
   while (world.now < safetyEnd) slice(safetyEnd);
@@ -225,11 +139,9 @@ function play(
   // The last step's notices wait for the disk, and the log's model waits for those notices.
   for (let calm = 0; world.now < livenessEnd && calm < CALM_SLICES; ) {
     slice(livenessEnd);
-    const isSettled = unsettled(context) === undefined && checkers().every((each) => each.awaited?.() === undefined);
-    calm = isSettled ? calm + 1 : 0;
+    calm = referee.isSettled ? calm + 1 : 0;
   }
-  for (const checker of checkers()) checker.checkpoint?.();
-  for (const checker of checkers()) checker.settled?.();
+  referee.finish();
 }
 
 function explain(error: unknown): { invariant: string; what: string } {
@@ -237,47 +149,6 @@ function explain(error: unknown): { invariant: string; what: string } {
   if (error instanceof InvariantError) return { invariant: "machine", what: `${error.message}\n${error.stack ?? ""}` };
   if (error instanceof Error) return { invariant: "thrown", what: error.stack ?? error.message };
   return { invariant: "thrown", what: String(error) };
-}
-
-/** The kinds that the checkers need, plus blocks. Undefined if one of them needs everything. */
-function kindsOf(checkers: readonly Checker[]): ReadonlySet<string> | undefined {
-  const kinds = new Set(BLOCK_KINDS);
-  for (const checker of checkers) {
-    if (checker.kinds === undefined) return undefined;
-    for (const kind of checker.kinds) kinds.add(kind);
-  }
-  return kinds;
-}
-
-function concerns(kinds: ReadonlySet<string> | undefined, event: Event, effects: readonly Effect[]): boolean {
-  if (kinds === undefined || (event.type === "message-received" && kinds.has(event.message.kind))) return true;
-  for (let index = 0; index < effects.length; index += 1) {
-    const effect = effects[index] as Effect;
-    if (effect.type === "notify") return true;
-    if ((effect.type === "send" || effect.type === "publish") && kinds.has(effect.message.kind)) return true;
-  }
-  return false;
-}
-
-const BLOCK_KINDS: ReadonlySet<string> = new Set(["append", "committed", "log-range"]);
-const carriers = new WeakSet<Uint8Array>();
-
-function seeBlocks(log: CommittedLog, message: SignedMessage): void {
-  if (!BLOCK_KINDS.has(message.kind)) return;
-  if (carriers.has(message.body)) return;
-  carriers.add(message.body);
-  for (const block of blocksIn(message)) log.see(block);
-}
-
-function blocksIn(message: SignedMessage): readonly SignedMessage[] {
-  switch (message.kind) {
-    case "append":
-      return codec.decode(append, message.body, MESSAGE_BYTES_MAX)?.blocks ?? [];
-    case "committed":
-      return codec.decode(committed, message.body, MESSAGE_BYTES_MAX)?.blocks ?? [];
-    default:
-      return codec.decode(logRange, message.body, MESSAGE_BYTES_MAX)?.committed.flatMap((each) => each.blocks) ?? [];
-  }
 }
 
 /** Tracks the latest leaders, for faults that target them. */

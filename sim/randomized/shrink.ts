@@ -94,7 +94,7 @@ function simplifications(scenario: Scenario): readonly Partial<Scenario>[] {
     // An organized contest forks only with its short `recoveryMs`.
     ...(scenario.agenda === undefined ? [{ timing: {} }] : []),
     { leftDown: [] },
-    { liars: {} },
+    { liars: {}, lyingLeader: undefined },
     { twin: null },
     { maybe: 0 },
     { disputers: "none" },

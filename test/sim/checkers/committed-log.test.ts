@@ -2,26 +2,28 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { CommittedLog } from "../../../sim/checkers/committed-log.ts";
 import { ContestWorld, idealKeys, plainScenario } from "../../../sim/index.ts";
-import {
-  BLOCK_KIND,
-  block,
-  codec,
-  hashOf,
-  type Instant,
-  signMessage,
-  verifyMessage,
-} from "../../../src/model/index.ts";
+import { encodeBody, hashOf, signMessage, verifyMessage } from "../../../src/model/index.ts";
 
-test("simulator: a liar sends a leader's block under another name: the leader's own is what was committed", () => {
-  const { contest, keys } = new ContestWorld(plainScenario(), idealKeys(1));
-  const log = new CommittedLog((message) => verifyMessage(keys.verifier, contest, message));
-  const committed: string[] = [];
-  log.listen(({ message }) => committed.push(message.signer));
-  const content = { index: 0, term: 0, previous: hashOf(new Uint8Array()), at: 0 as Instant, entries: [] };
-  const genuine = signMessage(keys.signer(1), contest, BLOCK_KIND, codec.encode(block, content));
-  log.commit(0, hashOf(genuine.body));
-  log.see({ ...genuine, signer: keys.signer(2).id });
-  assert.deepEqual(committed, []);
-  log.see(genuine);
-  assert.deepEqual(committed, [genuine.signer]);
+const { contest, keys } = new ContestWorld(plainScenario(), idealKeys(1));
+const newLog = () => new CommittedLog((message) => verifyMessage(keys.verifier, contest, message));
+const blockAfter = (parent, index, at) => {
+  const content = { index, term: 0, previous: hashOf(parent?.body ?? new Uint8Array()), at, entries: [] };
+  return signMessage(keys.signer(1), contest, "block", encodeBody("block", content));
+};
+const acks = [{ member: keys.signer(1).id, signature: new Uint8Array(64) }];
+const diskWith = (...blocks) => ({ range: () => [{ value: encodeBody("committed", { blocks, acks }) }] });
+const messagesOf = (blocks) => blocks.map(({ message }) => message);
+
+test("simulator: a leader's block is stored under another name: only the leader's own counts as committed", () => {
+  const [log, genuine] = [newLog(), blockAfter(undefined, 0, 0)];
+  assert.equal(log.commit(diskWith({ ...genuine, signer: keys.signer(2).id }), 0, hashOf(genuine.body)), undefined);
+  assert.deepEqual(messagesOf(log.commit(diskWith(genuine), 0, hashOf(genuine.body))), [genuine]);
+});
+
+test("simulator: the log forks: each block is reported once, and both branches are kept", () => {
+  const [log, first] = [newLog(), blockAfter(undefined, 0, 0)];
+  const [left, right] = [blockAfter(first, 1, 1), blockAfter(first, 1, 2)];
+  assert.deepEqual(messagesOf(log.commit(diskWith(first, left), 1, hashOf(left.body))), [first, left]);
+  assert.deepEqual(messagesOf(log.commit(diskWith(first, right), 1, hashOf(right.body))), [right]);
+  for (const end of [left, right]) assert.deepEqual(messagesOf(log.upTo(hashOf(end.body))), [first, end]);
 });

@@ -187,6 +187,10 @@ const FAMILIES = {
     workload: work(3, 12).map((each) => ({ ...each, verdict: "WA" })),
   }),
   "first-time-counts": scored({ type: "icpc", rankBy: "time" }, "program"),
+  "fold-differs": scored({ type: "icpc" }, "program"),
+  "penalty-forgotten": scored({ type: "icpc" }, "program"),
+  "penalty-unranked": scored({ type: "icpc" }, "program"),
+  "last-score-counts": scored({ type: "ioi" }, "program"),
   "refusals-obeyed": lying("stirring", { workload: work(3, 3) }),
 };
 
@@ -210,13 +214,15 @@ const sharesSeat = ({ teamNodes = {} }) => {
   return new Set(teams).size < teams.length;
 };
 
-/** Which organized worlds suit each mutant of invariants 15 and 16. */
+/** Which organized worlds suit each mutant of invariants 15 to 17. */
 const ORGANIZED = {
   "merge-drops-commands": inOutage("notice"),
   "merge-drops-timeline": inOutage("extend"),
   "merge-drops-freeze": inOutage("freeze"),
   "merge-drops-overrides": inOutage("override"),
   "merge-drops-starts": (scenario) => forks(scenario) && scenario.manifest.windowMs !== undefined,
+  "merge-wipes-scoreboard": forks,
+  "merge-invents-reason": inOutage("extend"),
   "seat-for-every-node": sharesSeat,
   "reset-keeps-seat": ({ teamNodes = {}, agenda }) =>
     Object.values(teamNodes).some(({ isLockedOut }) => isLockedOut) &&

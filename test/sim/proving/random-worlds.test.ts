@@ -35,7 +35,7 @@ describe("simulator: random worlds", () => {
   it("every message encoded and read, or handed over as it is: equal trace hashes", () => {
     const scenario = drawScenario(9);
     const [plain, shared] = [true, false].map((isPlain) =>
-      runScenario(scenario, { keys: idealKeys(scenario.seed), isPlain }),
+      runScenario(scenario, { keys: idealKeys(scenario.seed), isPlain, sharesLedgers: !isPlain }),
     );
     assert.equal(plain?.traceHash, shared?.traceHash);
   });

@@ -1,0 +1,29 @@
+/** Reads receipts and admin commands from an entry, whether it logs them directly or merges them from another branch. */
+import { type Action, decodeBody, type Hash, type LogEntry, requestIdOf } from "../../src/model/index.ts";
+import type { Fact, ReceiptFact } from "../../src/model/messages/merge.ts";
+
+export interface LoggedCommand {
+  readonly id: Hash;
+  /** The time of its first block, on whichever branch. */
+  readonly at: number;
+  readonly action: Action;
+}
+
+function factsIn(entry: LogEntry): readonly Fact[] {
+  return entry.type === "merge" ? (decodeBody("merge", entry.message.body)?.facts ?? []) : [];
+}
+
+export function mergedReceiptsIn(entry: LogEntry): readonly ReceiptFact[] {
+  return factsIn(entry).filter((fact) => fact.type === "receipt");
+}
+
+export function commandsIn(entry: LogEntry, blockAt: number): readonly LoggedCommand[] {
+  const signed =
+    entry.type === "order"
+      ? [{ message: entry.message, at: blockAt }]
+      : factsIn(entry).filter((fact) => fact.type === "signed");
+  return signed.flatMap(({ message, at }) => {
+    const action = message.kind === "order" ? decodeBody("order", message.body)?.action : undefined;
+    return action === undefined ? [] : [{ id: requestIdOf(message), at: Math.min(at, blockAt), action }];
+  });
+}

@@ -1,0 +1,212 @@
+/**
+ * Runs the checkers of one contest. Most of them reason about a single log, so each branch of a fork gets its own set,
+ * which first replays the common past. What a node does is shown to the branches that contain its last block.
+ */
+import type { Notice } from "../../sessions/index.ts";
+import { type Effect, type Event, type SignedMessage, verifyMessage } from "../../src/model/index.ts";
+import type { ContestWorld } from "../contest/contest-world.ts";
+import { hasLots, isHonest, nodeCount, nodesFrom } from "../contest/scenario.ts";
+import type { Host } from "../world/host.ts";
+import { validateCertificate } from "./certified-verdict.ts";
+import { type Checker, type CheckerContext, type CheckerMaker, Violation } from "./checker.ts";
+import { CommittedLog } from "./committed-log.ts";
+import { unsettled } from "./liveness.ts";
+import { type CommittedBlock, LogModel } from "./log-model.ts";
+import { longest } from "./one-log.ts";
+import { SeenMaps } from "./seen-maps.ts";
+import { Sometimes } from "./sometimes.ts";
+
+const NAME = "2-committed-log";
+
+type Position = Pick<CommittedBlock, "index" | "hash">;
+const BEFORE_FIRST_BLOCK: Position = { index: -1, hash: "" };
+
+interface Branch {
+  readonly blocks: CommittedBlock[];
+  readonly model: LogModel;
+  readonly checkers: readonly Checker[];
+}
+
+/** Something that happened at a place in the log, and how to show it to a branch. */
+interface Observation {
+  readonly position: Position;
+  readonly show: (branch: Branch) => void;
+}
+
+export class Referee {
+  readonly context: CheckerContext;
+  readonly sometimes = new Sometimes();
+  /** The checkers that see every branch. */
+  readonly #shared: readonly Checker[];
+  readonly #branchMakers: readonly CheckerMaker[];
+  readonly #branches: Branch[];
+  readonly #past: Observation[] = [];
+  readonly #positions = new Map<Host, Position>();
+  /** The message kinds that the checkers need. Undefined if one of them needs everything. */
+  readonly #kinds: ReadonlySet<string> | undefined;
+  /** Whether each certificate held when it was logged. A replay could not tell, because the nodes have moved on. */
+  readonly #proofs = new WeakMap<object, boolean>();
+
+  constructor(contest: ContestWorld, makers: readonly CheckerMaker[]) {
+    const { scenario, keys } = contest;
+    const honest = nodesFrom(0, nodeCount(scenario)).map((node) => isHonest(scenario, node));
+    const maps = new SeenMaps();
+    this.context = {
+      contest,
+      maps,
+      model: this.#newModel(contest, maps),
+      log: new CommittedLog((message) => verifyMessage(keys.verifier, contest.contest, message)),
+      isHonest: (node) => honest[node] ?? false,
+      contradicted: new Set(),
+      fork: { index: null, hasRecovery: false },
+    };
+    const made = makers
+      .map((make) => ({ make, checker: make(this.context) }))
+      .filter(({ checker }) => scenario.agenda === undefined || checker.needsFixedRules !== true);
+    const ofBranch = made.filter(({ checker }) => checker.survivesForks !== true);
+    const all = made.map(({ checker }) => checker);
+    this.#shared = [...all.filter(({ survivesForks }) => survivesForks === true), this.sometimes];
+    this.#branchMakers = ofBranch.map(({ make }) => make);
+    this.#branches = [{ blocks: [], model: this.context.model, checkers: ofBranch.map(({ checker }) => checker) }];
+    const wanted = all.filter(({ stepped, sent }) => (stepped ?? sent) !== undefined).map(({ kinds }) => kinds);
+    this.#kinds = wanted.every((kinds) => kinds !== undefined) ? new Set(wanted.flat()) : undefined;
+  }
+
+  stepped(host: Host, event: Event, effects: readonly Effect[]): void {
+    if (event.type === "started")
+      this.#positions.set(host, this.context.contest.stateOf(host)?.live?.chain.committed.head ?? BEFORE_FIRST_BLOCK);
+    if (concerns(this.#kinds, event, effects)) this.#tell(host, (checker) => checker.stepped?.(host, event, effects));
+  }
+
+  sent(host: Host, message: SignedMessage): void {
+    if (this.#kinds?.has(message.kind) !== false) this.#tell(host, (checker) => checker.sent?.(host, message));
+  }
+
+  noticed(host: Host, notice: Notice): void {
+    const { maps, log, fork } = this.context;
+    if (notice.type === "session-started") maps.see(notice.session, notice.clusters);
+    fork.hasRecovery ||= notice.type === "recovery";
+    if (notice.type === "block-committed") {
+      this.#positions.set(host, notice);
+      // A dishonest node's commit binds no one else, because it may never have published it.
+      const added = this.context.isHonest(host.index) ? log.commit(host.disk, notice.index, notice.hash) : [];
+      if (added === undefined) throw new Violation(NAME, `node ${host.index} has not stored block ${notice.index}`);
+      for (const block of added) this.#append(block);
+    }
+    this.#tell(host, (checker) => checker.noticed?.(host, notice));
+    this.#past.push({
+      position: this.#positions.get(host) ?? BEFORE_FIRST_BLOCK,
+      show: ({ checkers }) => replay(checkers, (checker) => checker.noticed?.(host, notice)),
+    });
+  }
+
+  checkpoint(): void {
+    for (const checker of [...this.#branches.flatMap(({ checkers }) => checkers), ...this.#shared])
+      checker.checkpoint?.();
+  }
+
+  get isSettled(): boolean {
+    return unsettled(this.context) === undefined && this.#deciding().every((each) => each.awaited?.() === undefined);
+  }
+
+  /** Called when everything should have settled. */
+  finish(): void {
+    this.checkpoint();
+    for (const [position, branch] of this.#branches.entries())
+      for (const other of this.#branches.slice(0, position)) this.#assertExplained(branch, other);
+    for (const checker of this.#deciding()) checker.settled?.();
+  }
+
+  /** Work may stay unfinished on a branch that lost, so only the branch that the nodes follow has a say in the end. */
+  #deciding(): readonly Checker[] {
+    const { contest } = this.context;
+    const up = contest.world.hosts.filter((host) => this.context.isHonest(host.index) && host.status === "up");
+    const live = longest(contest, up);
+    const foremost = up.find((host) => contest.stateOf(host)?.live === live);
+    const position = (foremost && this.#positions.get(foremost)) ?? BEFORE_FIRST_BLOCK;
+    const branch = this.#branches.find(({ blocks }) => contains(blocks, position)) ?? this.#branches[0];
+    return [...(branch?.checkers ?? []), ...this.#shared];
+  }
+
+  #tell(host: Host, act: (checker: Checker) => void): void {
+    const position = this.#positions.get(host) ?? BEFORE_FIRST_BLOCK;
+    for (const checker of this.#shared) act(checker);
+    for (const { blocks, checkers } of this.#branches)
+      if (contains(blocks, position)) for (const checker of checkers) act(checker);
+  }
+
+  #append(committed: CommittedBlock): void {
+    const { index, block } = committed;
+    const parent = { index: index - 1, hash: block.previous };
+    const branch =
+      this.#branches.find(({ blocks }) => blocks.length === index && contains(blocks, parent)) ?? this.#fork(parent);
+    branch.blocks.push(committed);
+    for (const change of branch.model.apply(committed)) this.sometimes.count(`log: ${change.type}`);
+    for (const checker of [...this.#shared, ...branch.checkers]) checker.committed?.(committed);
+    this.#past.push({
+      position: committed,
+      show({ model, checkers }) {
+        model.apply(committed);
+        replay(checkers, (checker) => checker.committed?.(committed));
+      },
+    });
+  }
+
+  #fork(parent: Position): Branch {
+    const { contest, log, fork, contradicted } = this.context;
+    fork.index ??= parent.index + 1;
+    if (!hasLots(contest.scenario) || (!fork.hasRecovery && contradicted.size === 0))
+      throw new Violation(NAME, `two blocks are committed at index ${parent.index + 1}`);
+    const maps = this.context.maps.forBranch();
+    const context = { ...this.context, maps, model: this.#newModel(contest, maps) };
+    const checkers = this.#branchMakers.map((make) => make(context));
+    const branch = { blocks: [...log.upTo(parent.hash)], model: context.model, checkers };
+    for (const { position, show } of this.#past) if (contains(branch.blocks, position)) show(branch);
+    this.#branches.push(branch);
+    return branch;
+  }
+
+  /** Unless a node has contradicted itself, each fork needs a recovery of its own on one of its sides. */
+  #assertExplained(one: Branch, other: Branch): void {
+    const index = one.blocks.findIndex((block) => !contains(other.blocks, block));
+    const entries = [one, other].flatMap(({ blocks }) => blocks.slice(index)).flatMap(({ block }) => block.entries);
+    if (this.context.contradicted.size === 0 && !entries.some(({ type }) => type === "recovery"))
+      throw new Violation(NAME, `two blocks are committed at index ${index}, and neither branch has a recovery`);
+  }
+
+  #newModel(contest: ContestWorld, maps: SeenMaps): LogModel {
+    return new LogModel(
+      (entry, submission, wasRefilled) => {
+        const holds =
+          this.#proofs.get(entry) ?? validateCertificate(contest, maps, entry, submission, wasRefilled) === undefined;
+        this.#proofs.set(entry, holds);
+        return holds;
+      },
+      (leader) => contest.scenario.liars[contest.nodeOf.get(leader) ?? -1] === "favouring",
+    );
+  }
+}
+
+function contains(blocks: readonly Position[], { index, hash }: Position): boolean {
+  return index < 0 || blocks[index]?.hash === hash;
+}
+
+/** The past has passed these checks. They could fail now only because they also read the nodes' present state. */
+function replay(checkers: readonly Checker[], act: (checker: Checker) => void): void {
+  for (const checker of checkers) {
+    try {
+      act(checker);
+    } catch (error) {
+      if (!(error instanceof Violation)) throw error;
+    }
+  }
+}
+
+function concerns(kinds: ReadonlySet<string> | undefined, event: Event, effects: readonly Effect[]): boolean {
+  if (kinds === undefined || (event.type === "message-received" && kinds.has(event.message.kind))) return true;
+  for (const effect of effects) {
+    if (effect.type === "notify" || effect.type === "evaluate") return true;
+    if ((effect.type === "send" || effect.type === "publish") && kinds.has(effect.message.kind)) return true;
+  }
+  return false;
+}

@@ -1,0 +1,83 @@
+/**
+ * Which submissions count, and with what result. From a node it takes only what other invariants check: the receipts,
+ * the certified verdicts, the starts and the list of commands. What those commands mean is worked out here.
+ */
+import type { Ledger, LedgerSubmission } from "../../../src/ledger/state.ts";
+import type { NodeId } from "../../../src/model/index.ts";
+import type { Ruling } from "../../../src/model/messages/jury.ts";
+import { openRuling } from "../../../src/model/sealed-ruling.ts";
+import type { LoggedCommand } from "../logged-facts.ts";
+import { ContestClock } from "./clock.ts";
+import type { Attempt } from "./formulas.ts";
+
+export function commandsOf({ administration }: Ledger): readonly LoggedCommand[] {
+  return administration.orders.toSorted((a, b) => a.at - b.at);
+}
+
+/** Every contestant whose last `disqualify` command, if any, let it back in. */
+export function rankedTeams(ledger: Ledger): ReadonlySet<NodeId> {
+  const { members, guests } = ledger.maps;
+  const competing = [...members.values()].filter(({ role, team }) => role === "participant" && team === undefined);
+  const isOut = new Map<NodeId, boolean>();
+  for (const { action } of commandsOf(ledger)) if (action.type === "disqualify") isOut.set(action.node, action.out);
+  return new Set([...competing.map(({ id }) => id), ...guests.keys()].filter((team) => isOut.get(team) !== true));
+}
+
+/** Oldest first. */
+export function attemptsOf(ledger: Ledger): readonly Attempt[] {
+  const { manifest, startsAt } = ledger.basis;
+  const { timeline, merges, finalized } = ledger.administration;
+  const commands = commandsOf(ledger);
+  const clockAt = (time: number): ContestClock =>
+    new ContestClock(
+      manifest,
+      startsAt,
+      commands.filter(({ at }) => at < time),
+    );
+  const clock = clockAt(Number.POSITIVE_INFINITY);
+  const dismissed = new Set(commands.flatMap(({ action }) => (action.type === "dismiss" ? action.submission : [])));
+  const counts = ({ submitter, at, practice }: LedgerSubmission, start: number | undefined): boolean => {
+    // A command that is logged between a submission and its receipt may or may not apply to it.
+    const later = commands.filter((command) => command.at >= at).map((command) => clockAt(command.at));
+    const isLate = [...later, clock].map((each) => each.isOverFor(submitter, at, start));
+    // On the other side of a fork, other commands were in force. Invariant 15 checks that what counted there still does.
+    const wasSplit = merges.some((merge) => merge.at >= at);
+    if (!isLate.includes(false)) return wasSplit && !practice;
+    const mayBePractice = isLate.includes(true) || (wasSplit && finalized !== null);
+    return !(practice && mayBePractice);
+  };
+  return [...ledger.submissions.values()]
+    .sort((a, b) => a.at - b.at || a.index - b.index)
+    .flatMap((submission) => {
+      const { id, submitter: team, problem, at } = submission;
+      const start = timeline.laterStarts?.[team]?.findLast((time) => time <= at) ?? timeline.starts?.[team];
+      if (dismissed.has(id) || !counts(submission, start)) return [];
+      const minute = Math.max(0, Math.floor(clock.elapsedMs(at, start) / 60_000));
+      return [{ team, problem, at, minute, ...resultOf(ledger, submission, rulingOn(submission, commands)) }];
+    });
+}
+
+function rulingOn({ id, resultKey }: LedgerSubmission, commands: readonly LoggedCommand[]): Ruling | undefined {
+  const last = commands
+    .flatMap(({ action }) => (action.type === "override" && action.submission === id ? action.ruling : []))
+    .at(-1);
+  return last?.type === "sealed" ? resultKey && openRuling(last.box, resultKey) : last;
+}
+
+function resultOf(
+  { basis }: Ledger,
+  { verdict }: LedgerSubmission,
+  ruling: Ruling | undefined,
+): Pick<Attempt, "verdict" | "pointsMicros" | "values" | "measured"> {
+  const found = verdict?.statement;
+  // An encrypted verdict reads as a judge error.
+  if (found === undefined || found.verdict === "JE")
+    return { verdict: undefined, pointsMicros: 0, values: [], measured: undefined };
+  const { rankBy, tieBreak } = basis.manifest.rules;
+  const figure = (rankBy ?? tieBreak) === "time" ? found.costMax : found.memoryBytesMax;
+  const measured = found.verdict === "AC" ? figure : undefined;
+  if (ruling?.verdict != null)
+    return { verdict: ruling.verdict, pointsMicros: ruling.pointsMicros ?? 0, values: [], measured };
+  const values = found.testValues ?? [];
+  return { verdict: found.verdict, pointsMicros: values.length > 0 ? 0 : found.scoreMicros, values, measured };
+}

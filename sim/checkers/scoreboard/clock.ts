@@ -1,0 +1,43 @@
+/** The contest's clock and its freeze, worked out from the admin commands alone (protocol.md §10). */
+import type { Manifest, NodeId } from "../../../src/model/index.ts";
+import type { LoggedCommand } from "../logged-facts.ts";
+import { sum } from "./formulas.ts";
+
+export class ContestClock {
+  readonly #startsAt: number;
+  readonly #windowMs: number;
+  readonly #pauses: { readonly from: number; until: number }[] = [];
+  readonly #extraMs = new Map<NodeId, number>();
+  #durationMs: number;
+
+  /** @param commands those that took effect, oldest first */
+  constructor({ durationMs, windowMs }: Manifest, startsAt: number, commands: readonly LoggedCommand[]) {
+    this.#startsAt = startsAt;
+    this.#durationMs = durationMs;
+    this.#windowMs = windowMs ?? Number.POSITIVE_INFINITY;
+    for (const command of commands) this.#apply(command);
+  }
+
+  #apply({ action, at }: LoggedCommand): void {
+    const open = this.#pauses.find(({ until }) => until > at);
+    if (action.type === "pause" && open === undefined) this.#pauses.push({ from: at, until: Number.POSITIVE_INFINITY });
+    if (action.type === "resume" && open !== undefined) open.until = at;
+    if (action.type === "extra-time") this.#extraMs.set(action.node, action.extraMs);
+    // No command moves the end into its own past.
+    if (action.type === "extend")
+      this.#durationMs = Math.max(this.#durationMs + action.byMs, Math.min(this.#durationMs, this.elapsedMs(at)));
+  }
+
+  /** The time that has run between `since` and `at`. */
+  elapsedMs(at: number, since = this.#startsAt): number {
+    const pauses = this.#pauses.filter(({ from }) => from >= since && from < at);
+    return at - since - sum(pauses.map(({ from, until }) => Math.min(at, until) - from));
+  }
+
+  /** @param start when the team opened its window, if it has one */
+  isOverFor(team: NodeId, at: number, start: number | undefined): boolean {
+    const allowedMs =
+      start === undefined ? this.#durationMs : Math.min(this.#windowMs, this.#durationMs - this.elapsedMs(start));
+    return this.elapsedMs(at, start) >= allowedMs + (this.#extraMs.get(team) ?? 0);
+  }
+}
