@@ -1,4 +1,4 @@
-/** `dikast open`: an organizer starts a contest that has no start time. */
+/** `dikast contest start`, or `dikast open`: an organizer starts a contest that has no start time. */
 import type { Command } from "commander";
 import { isSecretLevel } from "../../src/model/secrecy.ts";
 import { ask } from "../support/api.ts";
@@ -11,10 +11,14 @@ import { counted, print, printJson, styled } from "../support/output.ts";
 const EVALUATORS_MIN = 3;
 
 export function registerOpen(program: Command): void {
-  withSharedOptions(program.command("open"))
+  defineStart(program.command("open"));
+}
+
+export function defineStart(command: Command): void {
+  withSharedOptions(command)
     .description("close registration and start the contest (organizers)")
     .option("--in <time>", "start after a delay, such as 60 or 2m30s", secondsOrDuration)
-    .addHelpText("after", "\nExample:\n  dikast open --in 60 --data-dir sage\n")
+    .addHelpText("after", "\nExample:\n  dikast contest start --in 60 --data-dir sage\n")
     .action(async (options: SharedOptions & { readonly in?: number }) => {
       const reply = await ask(options, { type: "open-contest", inMs: options.in ?? null });
       if (options.json === true) return printJson(reply);
@@ -22,8 +26,13 @@ export function registerOpen(program: Command): void {
       // Trusted judges do not need the contestants' machines.
       const { status } = await ask(options, { type: "status" });
       if (isSecretLevel({ evaluators: status.secrecy?.level })) return;
-      const taking = (await registrationsOf(options)).filter(({ removed }) => !removed).length;
-      if (taking < EVALUATORS_MIN)
+      const taking = (await registrationsOf(options)).filter(
+        ({ removed, role }) => !removed && role !== "guest",
+      ).length;
+      if (taking >= EVALUATORS_MIN) return;
+      if ((await ask(options, { type: "node" })).judge.isFallback === true)
+        print("this machine judges the submissions, so leave it running");
+      else
         print(
           styled(
             "yellow",

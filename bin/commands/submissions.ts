@@ -7,7 +7,7 @@ import { checked, withReading } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { byPrefix } from "../support/admin-commands.ts";
 import { print, printJson, table, verdictText } from "../support/output.ts";
-import { boundMark, namedTests, phaseText, pointsText, timeText, verdictLines } from "../support/submissions.ts";
+import { namedTests, phaseText, pointsText, timeText, verdictLines } from "../support/submissions.ts";
 
 const SHOWN_MAX = 10_000;
 
@@ -61,8 +61,7 @@ function isWaiting({ verdict, waits }: SubmissionView): boolean {
 function rowOf(view: SubmissionView, labels: Labels, info: NodeInfo, status: Status): string[] {
   const { submission, problem, language } = view;
   const label = labels.get(problem) ?? "";
-  const time = timeText(view, info);
-  const figures = [pointsText(view, info), time === "" ? "" : boundMark(status) + time];
+  const figures = [pointsText(view, info), timeText(view, info, status)];
   return [submission.slice(0, 8), timeOf(view), label, problem, language, outcomeOf(view), ...figures];
 }
 

@@ -77,7 +77,7 @@ function write(stream: "stdout" | "stderr", text: string): void {
 }
 
 export function isTerminal(stream: "stdout" | "stderr" = "stdout"): boolean {
-  return otherTerminal.getStore()?.isTerminal ?? process[stream].isTTY;
+  return otherTerminal.getStore()?.isTerminal ?? process[stream].isTTY === true;
 }
 
 export function print(line = ""): void {
@@ -86,7 +86,8 @@ export function print(line = ""): void {
 
 /** Writes to standard error, without adding a line break. */
 export function printNote(text: string): void {
-  write("stderr", text);
+  // `styled` goes by standard output, which may be a terminal while this stream is a file.
+  write("stderr", isTerminal("stderr") ? text : stripVTControlCharacters(text));
 }
 
 type Style = Parameters<typeof styleText>[0];

@@ -1,6 +1,6 @@
 /** Describes a submission's state and result. */
 import { setTimeout as delay } from "node:timers/promises";
-import { formatBytes, formatMs, formatPoints } from "../../src/model/format.ts";
+import { formatBytes, formatBytesBound, formatMs, formatMsBound, formatPoints } from "../../src/model/format.ts";
 import type { Status, SubmissionView } from "../../sessions/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import type { NodeInfo } from "../../src/api/operations/index.ts";
@@ -25,10 +25,10 @@ export async function withDetail(api: ApiClient, view: SubmissionView): Promise<
 }
 
 /** The time of the slowest test. Empty if nothing ran, or if the judges measured different times. */
-export function timeText({ verdict, costMax }: SubmissionView, { judge }: NodeInfo): string {
+export function timeText({ verdict, costMax }: SubmissionView, { judge }: NodeInfo, status: Status): string {
   return verdict === null || verdict === "CE" || costMax === null || costMax === 0
     ? ""
-    : formatMs(costMax / judge.costPerVirtualMs);
+    : (isRoundedUp(status) ? formatMsBound : formatMs)(costMax / judge.costPerVirtualMs);
 }
 
 /** The points as the scoreboard counts them. Empty if the contest has no points. */
@@ -59,8 +59,8 @@ export function phaseText(view: SubmissionView): string {
 }
 
 /** Where the tests are secret, the judges round time and memory up. */
-export function boundMark({ secrecy }: Status): string {
-  return secrecy?.level === "solvers" || secrecy?.level === "organizers" ? "≤ " : "";
+function isRoundedUp({ secrecy }: Status): boolean {
+  return secrecy?.level === "solvers" || secrecy?.level === "organizers";
 }
 
 /** A hidden test's name often gives the mistake away, so it is only a number until the results are final. */
@@ -107,9 +107,9 @@ export function verdictLines(view: SubmissionView, info: NodeInfo, status: Statu
     lines.push(`by test: ${view.testValues.map((value) => (value === null ? "-" : formatPoints(value))).join(" ")}`);
   if (isAnswers && view.verdict === "WA" && info.points !== null)
     lines.push("some answers are wrong or missing; the best answer to each test counts across your submissions");
-  const time = timeText(view, info);
-  const bound = boundMark(status);
-  if (time !== "") lines.push(`time ${bound}${time}, memory ${bound}${formatBytes(view.memoryBytesMax ?? 0)}`);
+  const time = timeText(view, info, status);
+  const memory = (isRoundedUp(status) ? formatBytesBound : formatBytes)(view.memoryBytesMax ?? 0);
+  if (time !== "") lines.push(`time ${time}, memory ${memory}`);
   if (view.verdict === "CE" && view.compileLog !== null) lines.push("", printable(view.compileLog).trimEnd());
   return lines;
 }

@@ -13,7 +13,8 @@ import { zipFiles, type ZipInput } from "../packages/archive/index.ts";
 import { type ArchiveParts, type ArchiveSource, contestIn, recordsOf, sourceOf } from "./collect.ts";
 import { writeArchive } from "./format.ts";
 import { replaceFile } from "../files/index.ts";
-import { teamDetailsOf } from "../contest/index.ts";
+import { isFull, pointsOf, teamDetailsOf } from "../contest/index.ts";
+import type { AuditedContest } from "../ledger/audit.ts";
 
 /** In bytes. @throws ArchiveError when the node lacks something that belongs in it; errors of the disk. */
 export async function exportArchive(source: ArchiveSource, file: string, parts: ArchiveParts): Promise<number> {
@@ -25,8 +26,8 @@ export async function exportSubmissions(source: ArchiveSource, file: string): Pr
   const { manifest, contents, open } = await contestIn(source);
   const details = new Map(contents.board.rows.map((row) => [row.team, teamDetailsOf(row)]));
   const exported = contents.submissions.map((submission): ExportedSubmission => {
-    const { id, submitter, problem, language, elapsedMs, statement, practice, override } = submission;
-    const verdict = override?.verdict ?? statement?.verdict;
+    const { id, submitter, problem, language, elapsedMs, practice } = submission;
+    const { verdict, ...points } = resultOf(manifest, submission);
     return {
       id,
       submitter,
@@ -38,6 +39,7 @@ export async function exportSubmissions(source: ArchiveSource, file: string): Pr
       filename: "source",
       minutes: Math.floor(elapsedMs / 60_000),
       verdict: practice ? `practice-${verdict ?? "pending"}` : verdict,
+      ...points,
     };
   });
   // File names are in the sources.
@@ -54,6 +56,24 @@ export async function exportSubmissions(source: ArchiveSource, file: string): Pr
     }),
   );
   return await writeStream(file, zipFiles(zipInputs(places, named)));
+}
+
+/** A package can accept a partial solution, and "AC" would read as full marks. */
+export function resultOf(
+  { rules, problems }: Pick<Manifest, "rules" | "problems">,
+  { problem: id, statement, override }: AuditedContest["submissions"][number],
+): Pick<ExportedSubmission, "verdict" | "pointsMicros"> {
+  const verdict = override?.verdict ?? statement?.verdict;
+  const problem = problems.find((each) => each.id === id);
+  if (verdict === undefined || rules.type !== "ioi" || problem === undefined || problem.optimization !== undefined)
+    return { verdict };
+  const score = {
+    verdict,
+    scoreMicros: statement?.scoreMicros ?? 0,
+    ...(override?.pointsMicros != null && { awardedMicros: override.pointsMicros }),
+  };
+  const isPartial = verdict === "AC" && !isFull(rules, problem, score);
+  return { verdict: isPartial ? "partial" : verdict, pointsMicros: pointsOf(problem, score) };
 }
 
 function labelOf(manifest: Manifest, problem: string): string {

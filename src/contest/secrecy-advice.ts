@@ -22,6 +22,8 @@ export interface JudgingLoad {
   readonly problems: readonly {
     readonly tests: number;
     readonly timeMs: number;
+    /** The slowest test of any accepted reference solution, if they were run. */
+    readonly measuredMs?: number | undefined;
     /** False if the problem has final tests or no fixed maximum score. Only trusted judges take it then. */
     readonly hasPanels: boolean;
   }[];
@@ -32,13 +34,21 @@ const PEAK_FACTOR = 4;
 const COMPILE_MS = 2000;
 /** Most runs stop early or finish well within the limit. */
 const SHARE_OF_TIME_LIMIT = 0.2;
+/** Starting a program and checking its output. */
+const TEST_OVERHEAD_MS = 5;
+/** Contestants' solutions are slower than the jury's. */
+const SLOWDOWN = 2;
 /** A pool has three solvers for each seat of a panel, and a solve takes about three submissions. */
 const SUBMISSIONS_PER_SEAT = 9;
 
 /** The cores that trusted judges need together so that no queue builds up at the peak. Zero if everyone judges. */
 export function coresNeeded({ level, teams, durationMs, sessionMs, clusterSize, problems }: JudgingLoad): number {
   if (level !== "organizers" && level !== "solvers") return 0;
-  const costs = problems.map(({ tests, timeMs }) => COMPILE_MS + tests * timeMs * SHARE_OF_TIME_LIMIT);
+  const costs = problems.map(({ tests, timeMs, measuredMs = Infinity }) => {
+    const guessedMs = timeMs * SHARE_OF_TIME_LIMIT;
+    // Even where the tests are tiny, some submissions run into the limit once.
+    return COMPILE_MS + Math.min(tests * guessedMs, guessedMs + tests * (TEST_OVERHEAD_MS + SLOWDOWN * measuredMs));
+  });
   const perMs = (submissions: (index: number) => number): number =>
     costs.reduce((sum, cost, index) => sum + cost * submissions(index), 0) / durationMs;
   const early = Math.min(teams, SUBMISSIONS_PER_SEAT * clusterSize + (teams * sessionMs) / durationMs);

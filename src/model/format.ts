@@ -32,6 +32,22 @@ export function formatMs(ms: number, locale?: string): string {
   return ms < 1000 ? `${formatNumber(ms, ms < 10 ? 1 : 0, locale)} ms` : `${formatNumber(ms / 1000, 2, locale)} s`;
 }
 
+/** `≤ 46 ms` for 45.2 ms: an upper bound, which rounding down would make false. */
+export function formatMsBound(ms: number, locale?: string): string {
+  return `≤ ${formatMs(roundedUp(ms, ms < 10 ? 0.1 : ms < 1000 ? 1 : 10), locale)}`;
+}
+
+/** `≤ 103 MiB` for 102.4 MiB */
+export function formatBytesBound(bytes: number, locale?: string): string {
+  const unit = [KIB ** 3, KIB ** 2, KIB].find((each) => bytes >= each) ?? 1;
+  return `≤ ${formatBytes(roundedUp(bytes, unit > 1 && bytes < 100 * unit ? unit / 10 : unit), locale)}`;
+}
+
+function roundedUp(value: number, step: number): number {
+  // 1.1 / 0.1 is slightly more than 11.
+  return Math.ceil(Number((value / step).toFixed(9))) * step;
+}
+
 /** The embedded sandbox's cost for one millisecond. Only its figures can rank teams. */
 export const EXACT_COST_PER_MS = 100_000_000;
 

@@ -1,10 +1,34 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { formatBytes, formatDuration, formatExactPoints, formatMs, formatPoints } from "../../src/model/format.ts";
+import {
+  formatBytes,
+  formatBytesBound,
+  formatDuration,
+  formatExactPoints,
+  formatMs,
+  formatMsBound,
+  formatPoints,
+} from "../../src/model/format.ts";
 
 test("format: points: rounded for screens, exact for exports, in the reader's language on request", () => {
   assert.deepEqual([formatPoints(33_333_333), formatExactPoints(33_333_333)], ["33.33", "33.333333"]);
   assert.deepEqual([formatPoints(1_200_000_000), formatPoints(99_500_000, "es")], ["1200", "99,5"]);
+});
+
+test("format: an upper bound is never below its value, and a round one stays as it is", () => {
+  assert.deepEqual(
+    [45.159, 1.1, 100].map((ms) => formatMsBound(ms)),
+    ["≤ 46 ms", "≤ 1.1 ms", "≤ 100 ms"],
+  );
+  const units = { ms: 1, s: 1000, B: 1, KiB: 2 ** 10, MiB: 2 ** 20, GiB: 2 ** 30 };
+  for (let value = 1; value < 2 ** 33; value = Math.ceil(value * 1.07))
+    for (const [given, text] of [
+      [value, formatBytesBound(value)],
+      [value / 1000, formatMsBound(value / 1000)],
+    ]) {
+      const [, number, unit] = text.split(" ");
+      assert.ok(number * units[unit] >= given && number * units[unit] <= given * 1.1 + 0.1, `${given}: ${text}`);
+    }
 });
 
 test("format: sizes: binary units under their own names", () => {

@@ -1,9 +1,10 @@
 /** A submission's time, running time and memory, none of which claims to be more exact than it is. */
 import type { SubmissionView } from "../../sessions/index.ts";
+import { formatBytesBound, formatMsBound } from "../../src/model/format.ts";
 import { bytes, milliseconds } from "../parts/quantity.ts";
 import { ContestTime, wallTime } from "../parts/time.tsx";
 import { status, virtualMs } from "../state/contest.ts";
-import { t } from "../texts/index.ts";
+import { locale, t } from "../texts/index.ts";
 
 /** The time that counts. Until someone has confirmed it, there is none. */
 export function SubmittedAt({ submission }: { readonly submission: SubmissionView }) {
@@ -17,6 +18,7 @@ export function SubmittedAt({ submission }: { readonly submission: SubmissionVie
 export function usageOf({ costMax, memoryBytesMax, local }: SubmissionView): readonly [string, string] | null {
   if (costMax === null || costMax === 0) return null;
   const level = status.value?.secrecy?.level;
-  const bound = local !== true && (level === "solvers" || level === "organizers") ? "≤ " : "";
-  return [bound + milliseconds(virtualMs(costMax)), bound + bytes(memoryBytesMax ?? 0)];
+  return local !== true && (level === "solvers" || level === "organizers")
+    ? [formatMsBound(virtualMs(costMax), locale()), formatBytesBound(memoryBytesMax ?? 0, locale())]
+    : [milliseconds(virtualMs(costMax)), bytes(memoryBytesMax ?? 0)];
 }

@@ -58,13 +58,15 @@ async function check(directory: string, options: Options): Promise<void> {
   const findings = [...ofContest, ...(await rosterFindings(directory))];
   for (const finding of findings) show(finding, options);
   const verified =
-    options.verify === true && packages.length > 0 ? await verify(await realpath(directory), packages, options) : [];
-  const all = [...findings, ...verified];
+    options.verify === true && packages.length > 0
+      ? await verify(await realpath(directory), packages, options)
+      : undefined;
+  const all = [...findings, ...(verified?.findings ?? [])];
   const errors = all.filter((finding) => finding.severity === "error").length;
   const warnings = all.length - errors;
   // A single package has no contest settings to speak of.
   const isContest = contest !== undefined && contest.problems[0]?.package.directory !== contest.directory;
-  const secrecy = isContest ? secrecyReport(contest, options.teams) : undefined;
+  const secrecy = isContest ? secrecyReport(contest, options.teams, verified?.measured ?? new Map()) : undefined;
   if (options.json === true)
     printJson({ type: "summary", contest: contest?.id ?? null, problems: packages.length, errors, warnings, secrecy });
   else {
@@ -81,7 +83,13 @@ function show(finding: Finding, { json }: Options): void {
   else print(styled(finding.severity === "error" ? "red" : "yellow", printable(formatFinding(finding))));
 }
 
-async function verify(root: string, packages: readonly ProblemPackage[], options: Options): Promise<Finding[]> {
+interface Verified {
+  readonly findings: readonly Finding[];
+  readonly measured: ReadonlyMap<string, number>;
+}
+
+async function verify(root: string, packages: readonly ProblemPackage[], options: Options): Promise<Verified> {
+  const measured = new Map<string, number>();
   const findings: Finding[] = [];
   const jobs = jobsFor(options);
   const verifyAll = async (sandbox: Sandbox, signal: AbortSignal): Promise<number> => {
@@ -91,12 +99,13 @@ async function verify(root: string, packages: readonly ProblemPackage[], options
         findings.push(finding);
         output(() => show(finding, options));
       };
-      await verifyPackage(read, { prefix, sandbox: judge, signal, onFinding, onProgress: () => {} });
+      const ms = await verifyPackage(read, { prefix, sandbox: judge, signal, onFinding, onProgress: () => {} });
+      if (ms !== undefined) measured.set(read.directory, ms);
     });
     return 0;
   };
   await withSandbox(options.sandbox, verifyAll, jobs);
-  return findings;
+  return { findings, measured };
 }
 
 function teamCount(text: string): number {

@@ -17,11 +17,17 @@ export interface SecrecyReport {
   readonly notes: readonly string[];
 }
 
-export function secrecyReport({ settings, problems }: Contest, teams: number): SecrecyReport {
+/** `measured` has the time of the slowest accepted reference solution, by package folder. */
+export function secrecyReport(
+  { settings, problems }: Contest,
+  teams: number,
+  measured: ReadonlyMap<string, number>,
+): SecrecyReport {
   const { evaluators: level, duration: durationMs, sessionLength: sessionMs, clusterSize } = settings;
   const loads = problems.map((each) => {
     const { root, limits } = each.package.problem;
-    return { tests: testsOf(root).length, timeMs: limits.timeMs, hasPanels: hasPanels(each, settings) };
+    const measuredMs = measured.get(each.package.directory);
+    return { tests: testsOf(root).length, timeMs: limits.timeMs, measuredMs, hasPanels: hasPanels(each, settings) };
   });
   const cores = coresNeeded({ level, teams, durationMs, sessionMs, clusterSize, problems: loads });
   const labels = (keep: (problem: ContestProblem) => boolean): string =>
@@ -33,6 +39,9 @@ export function secrecyReport({ settings, problems }: Contest, teams: number): S
     final === "" ? "" : `The final tests of ${final} stay encrypted until the end. A sage must be online then.`,
     trustedOnly === "" ? "" : `Only trusted judges take ${trustedOnly}, because a full score there is not final.`,
     cores === 0 ? "" : describeCores(cores, teams),
+    cores > 1 && measured.size === 0
+      ? "That is a guess from the time limits. With --verify, it comes from the accepted solutions."
+      : "",
   ];
   return { level, teams, cores, notes: notes.filter((note) => note !== "") };
 }

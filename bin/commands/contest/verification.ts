@@ -29,8 +29,11 @@ export interface VerificationOptions {
 const ACCEPTED = 42;
 const MESSAGE_CHARACTERS_MAX = 200;
 
-/** Checks that every submission gets its expected verdict, and that the validators accept every input. */
-export async function verifyPackage(read: ProblemPackage, options: VerificationOptions): Promise<void> {
+/**
+ * Checks that every submission gets its expected verdict, and that the validators accept every input. Returns the time
+ * of the slowest accepted submission, if there is one.
+ */
+export async function verifyPackage(read: ProblemPackage, options: VerificationOptions): Promise<number | undefined> {
   await verifyInputs(read, options);
   const { prefix, sandbox, signal, onFinding, onProgress } = options;
   const { id } = read.problem;
@@ -54,6 +57,8 @@ export async function verifyPackage(read: ProblemPackage, options: VerificationO
     onFinding({ severity: "warning", rule: "time-limit-multiplier", file: `${prefix}problem.yaml`, message });
   for (const message of await proposeTimeFactors(settled.package, outcomes, sandbox, signal))
     onFinding({ severity: "warning", rule: "time-factor", file: `${prefix}problem.yaml`, message });
+  const times = outcomes.flatMap(({ line }) => (line.verdict === "AC" ? (line.virtualMsMax ?? []) : []));
+  return times.length === 0 ? undefined : Math.max(...times);
 }
 
 async function verifyInputs(read: ProblemPackage, options: VerificationOptions): Promise<void> {

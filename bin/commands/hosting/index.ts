@@ -31,7 +31,8 @@ export async function hostContest(first: ContestCommand): Promise<void> {
         return await whileHosting(host, interrupted, async () => await runFirst(host, command, opensPage));
       const invite = command.name === "join" ? await command.invite : undefined;
       const sent = { ...command, invite, settings: portable(settings) };
-      const request = { type: "run", version: version(), command: sent, isTerminal: isTerminal() } as const;
+      const isShown = isTerminal("stdout") && isTerminal("stderr");
+      const request = { type: "run", version: version(), command: sent, isTerminal: isShown } as const;
       const reply = await askProcess(rootOf(settings.dataDirectory), request, {
         stop: interrupted,
         onReply: (update) => {

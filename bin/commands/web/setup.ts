@@ -30,8 +30,9 @@ function setupFor(
       );
       return slowestAcceptedMs === undefined ? undefined : { timeMs, slowestMs: slowestAcceptedMs };
     },
-    verify: async (read, sandbox, hooks) =>
-      await verifyPackage(read, { prefix: `${path.basename(read.directory)}/`, sandbox, ...hooks }),
+    verify: async (read, sandbox, hooks) => {
+      await verifyPackage(read, { prefix: `${path.basename(read.directory)}/`, sandbox, ...hooks });
+    },
     rehearse: async (folder, hooks) => await rehearse(folder, settings.sandbox, hooks),
     servedFrom: (folder) => {
       const served = contestsIn(root).find(({ role, source }) => role === "sage" && source === folder);

@@ -1,6 +1,7 @@
 /** Describes a node, and defines what handlers need from it. */
 import { teamSeatStatus } from "../../../sessions/index.ts";
 import { expiringToken } from "../../../sage/index.ts";
+import { hasFallback } from "../../ledger/clusters/attendance.ts";
 import { type Manifest, type NodeId, protocolOf } from "../../model/index.ts";
 import { formatInvite } from "../../node/config/index.ts";
 import type { RunningNode } from "../../node/runtime/index.ts";
@@ -42,7 +43,7 @@ export type ServiceNode = Pick<
   readonly withTests?: RunningNode["withTests"];
   readonly forBrowsers?: RunningNode["forBrowsers"];
   readonly practice?: RunningNode["practice"];
-  readonly settings?: Pick<RunningNode["settings"], "editorPorts">;
+  readonly settings?: Pick<RunningNode["settings"], "editorPorts" | "slots">;
   readonly subscribeUnfiltered?: RunningNode["subscribeUnfiltered"];
   readonly tracing?: Pick<RunningNode["tracing"], "stepsAt">;
 };
@@ -74,6 +75,9 @@ export interface TeamLogin {
 
 export function nodeInfo({ node, dataDirectory, version }: ServiceOptions): NodeInfo {
   const teamSeat = teamSeatStatus(node.state);
+  const manifest = node.manifest();
+  const isFallback =
+    node.organized !== undefined && manifest !== null && hasFallback(manifest) && node.settings?.slots !== 0;
   return {
     ...(teamSeat === null ? {} : { teamSeat }),
     type: "node",
@@ -92,6 +96,7 @@ export function nodeInfo({ node, dataDirectory, version }: ServiceOptions): Node
       profile: node.profile.hash,
       contestProfile: node.manifest()?.judgeProfile ?? null,
       costPerVirtualMs: node.profile.costPerVirtualMs,
+      ...(isFallback && { isFallback }),
     },
     problemsOpen: node.library.openCount,
     diskWarning: node.diskWarning(),

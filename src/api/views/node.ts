@@ -37,6 +37,8 @@ export interface NodeInfo {
     /** Null until the contest is known. */
     readonly contestProfile: string | null;
     readonly costPerVirtualMs: number;
+    /** Set at a sage that judges when too few other machines can. */
+    readonly isFallback?: true;
   };
   /** The number of problems that this node has decrypted. */
   readonly problemsOpen: number;

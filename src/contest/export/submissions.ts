@@ -1,4 +1,5 @@
 /** The layout of the archive with all submissions. */
+import { formatExactPoints } from "../../model/format.ts";
 import type { Hash, NodeId } from "../../model/index.ts";
 import { csvFile } from "./csv.ts";
 import { pathPartOf } from "./names.ts";
@@ -19,6 +20,8 @@ export interface ExportedSubmission extends TeamDetails {
   readonly minutes: number;
   /** Undefined while it is not settled. */
   readonly verdict: string | undefined;
+  /** What it earns alone. Absent if the contest has no points, or they depend on the other teams. */
+  readonly pointsMicros?: number;
   /** Its source could not be found, so it is listed without a file. */
   readonly missing?: boolean;
 }
@@ -39,8 +42,9 @@ export function submissionPlaces(submissions: readonly ExportedSubmission[]): re
 export function submissionsCsv(places: readonly SubmissionPlace[]): string {
   const head = ["path", "id", "team", "team id", "problem", "language", "minute", "verdict"];
   const extra = teamColumns(places.map(({ submission }) => submission));
+  const hasPoints = places.some(({ submission }) => submission.pointsMicros !== undefined);
   const rows = places.map(({ path, submission }) => {
-    const { id, displayName, submitter, problem, language, minutes, verdict } = submission;
+    const { id, displayName, submitter, problem, language, minutes, verdict, pointsMicros } = submission;
     return [
       submission.missing === true ? "(source missing)" : path,
       id,
@@ -51,9 +55,10 @@ export function submissionsCsv(places: readonly SubmissionPlace[]): string {
       minutes,
       verdict ?? "pending",
       ...extra.map((column) => column.of(submission)),
+      ...(hasPoints ? [pointsMicros === undefined ? "" : formatExactPoints(pointsMicros)] : []),
     ];
   });
-  return csvFile([[...head, ...extra.map(({ heading }) => heading)], ...rows]);
+  return csvFile([[...head, ...extra.map(({ heading }) => heading), ...(hasPoints ? ["points"] : [])], ...rows]);
 }
 
 function pathOf({ id, submitter, displayName, label, minutes, verdict, filename }: ExportedSubmission): string {
