@@ -4,7 +4,7 @@
  */
 import { writeFileSync } from "node:fs";
 import type { Argument, Command, Option } from "commander";
-import { createProgram, loadAllCommands } from "../bin/commands/index.ts";
+import { createProgram, loadAllCommands, preferredNameOf } from "../bin/commands/index.ts";
 
 export const REFERENCE_FILE = new URL("../docs/reference/cli.md", import.meta.url);
 
@@ -59,6 +59,9 @@ function sharedOptions(program: Command): Meanings {
 }
 
 function sectionsOf(command: Command, level: string, shared: Meanings): readonly string[] {
+  const preferred = preferredNameOf(command);
+  if (preferred !== undefined)
+    return [`${level} ${fullName(command)}`, `See [\`dikast ${preferred}\`](#dikast-${preferred.replace(" ", "-")}).`];
   const options = command.options.filter(({ hidden }) => !hidden);
   const common = options.filter((option) => shared.get(option.flags) === meaningOf(option));
   const rows = [

@@ -7,15 +7,19 @@ import { registerAdministration } from "./contest/administration.ts";
 import { registerNew } from "./contest/new.ts";
 import { registerPack } from "./contest/pack.ts";
 import { registerReplace } from "./contest/replace.ts";
+import { defineStart } from "./open.ts";
 import { registerKeys } from "./contest/secrecy.ts";
 
 export function registerContest(program: Command): void {
   const contest = program.command("contest").description("create, check and pack a contest, or manage the running one");
+  contest.commandsGroup("Preparing a folder:");
   registerNew(contest);
   registerCopy(contest);
   registerCheck(contest);
   registerPack(contest);
   registerImport(contest);
+  contest.commandsGroup("Running a contest:");
+  defineStart(contest.command("start"));
   registerAdministration(contest);
   registerReplace(contest);
   registerKeys(contest);
@@ -29,6 +33,7 @@ Examples:
   dikast contest new spring
   dikast contest import divisor.zip spring
   dikast contest check spring --verify
+  dikast contest start
   dikast contest extend 10m
   dikast contest finalize`,
   );

@@ -1,4 +1,4 @@
-/** `dikast begin`, `dikast contest extra-time` and `restart-window`: individual windows and extra time. */
+/** `dikast begin`, `dikast team extra-time` and `restart-window`: individual windows and extra time. */
 import type { Command } from "commander";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import { formatDuration } from "../../src/model/format.ts";
@@ -27,8 +27,8 @@ interface ExtraTimeOptions extends SharedOptions {
   readonly fromNow?: boolean;
 }
 
-export function registerExtraTime(contest: Command): void {
-  withSharedOptions(contest.command("extra-time"))
+export function registerExtraTime(parent: Command): void {
+  withSharedOptions(parent.command("extra-time"))
     .description("give one team extra time; without arguments, list when each team starts and ends")
     .argument("[team]", "its name, or a part of it")
     .argument("[duration]", "its total extra time, such as 30m; 0 takes it back")
@@ -54,8 +54,8 @@ export function registerExtraTime(contest: Command): void {
     });
 }
 
-export function registerRestartWindow(contest: Command): void {
-  withSharedOptions(contest.command("restart-window"))
+export function registerRestartWindow(parent: Command): void {
+  withSharedOptions(parent.command("restart-window"))
     .description("let a team press Start again, for a whole new window; its submissions keep counting")
     .argument("<team>", "its name, or a part of it")
     .option("--reason <text>", "for the audit log, which every machine has", "")
@@ -67,7 +67,7 @@ export function registerRestartWindow(contest: Command): void {
           extraMs === 0
             ? ""
             : `, and keeps ${formatDuration(extraMs)} of extra time\nto take that back, set it to 0 with ` +
-              "`dikast contest extra-time`";
+              "`dikast team extra-time`";
         await deliver(api, options, { type: "order", wish }, `${printable(displayName)} can start again${extra}`);
       });
     });

@@ -11,39 +11,37 @@ type Row = readonly [summary: string, load: () => Promise<Register>];
 /** By heading, in the order of the help text. */
 // biome-ignore format: one row per command
 const GROUPS: Readonly<Record<string, Readonly<Record<string, Row>>>> = {
-  "Getting started": {
+  "Common commands": {
+    web: ["create, join and open contests in your browser", async () => (await import("./web.ts")).registerWeb],
     demo: ["run a demo contest on this machine", async () => (await import("./demo.ts")).registerDemo],
-    web: ["open the contest in your browser", async () => (await import("./web.ts")).registerWeb],
     join: ["join a contest with an invite", async () => (await import("./join.ts")).registerJoin],
-    doctor: ["check that this machine is ready", async () => (await import("./doctor.ts")).registerDoctor],
-    languages: ["list languages, and add Java, Kotlin or Go", async () => (await import("./languages.ts")).registerLanguages],
-    completion: ["print a tab completion script", async () => (await import("./completion.ts")).registerCompletion],
+    problems: ["list the problems", async () => (await import("./problems.ts")).registerProblems],
+    test: ["run a solution on a problem's samples", async () => (await import("./test.ts")).registerTest],
+    submit: ["submit a solution", async () => (await import("./submit.ts")).registerSubmit],
+    board: ["show the scoreboard", async () => (await import("./board.ts")).registerBoard],
+    contest: ["create, start, control, list or leave contests", async () => (await import("./contest.ts")).registerContest],
+    sage: ["host a contest as its organizer (also: dikast host)", async () => (await import("./sage.ts")).registerSage],
+    team: ["manage teams, their logins and their time", async () => (await import("./team.ts")).registerTeam],
+    status: ["show the state of the node and the contest", async () => (await import("./status.ts")).registerStatus],
+    stop: ["stop the running node", async () => (await import("./stop.ts")).registerStop],
   },
-  Contestants: {
+  "More for contestants": {
     begin: ["start your individual window", async () => (await import("./homework.ts")).registerBegin],
     login: ["sign in as a team of the roster", async () => (await import("./login.ts")).registerLogin],
-    problems: ["list the problems", async () => (await import("./problems.ts")).registerProblems],
     statement: ["show a problem's statement", async () => (await import("./problems.ts")).registerStatement],
     run: ["compile and run a program in the sandbox", async () => (await import("./run.ts")).registerRun],
-    test: ["run a solution on a problem's samples", async () => (await import("./test.ts")).registerTest],
     stress: ["search for an input on which a solution is wrong", async () => (await import("./stress.ts")).registerStress],
-    submit: ["submit a solution", async () => (await import("./submit.ts")).registerSubmit],
     submissions: ["list your submissions", async () => (await import("./submissions.ts")).registerSubmissions],
-    board: ["show the scoreboard", async () => (await import("./board.ts")).registerBoard],
     clarify: ["ask, answer and read clarifications", async () => (await import("./clarify.ts")).registerClarify],
     dispute: ["dispute a verdict", async () => (await import("./dispute.ts")).registerDispute],
     hook: ["submit by committing to Git", async () => (await import("./hook.ts")).registerHook],
   },
-  Organizers: {
-    contest: ["create, check and control a contest", async () => (await import("./contest.ts")).registerContest],
+  "More for organizers": {
     verify: ["judge the jury solutions of problem packages", async () => (await import("./verify.ts")).registerVerify],
-    sage: ["host a contest as its organizer", async () => (await import("./sage.ts")).registerSage],
     invite: ["print an invite", async () => (await import("./invite.ts")).registerInvite],
     directory: ["publish contests in a directory, or list one", async () => (await import("./directory.ts")).registerDirectory],
     registration: ["list, ban or withdraw registrations", async () => (await import("./registration.ts")).registerRegistration],
-    roster: ["import teams and manage their logins", async () => (await import("./roster.ts")).registerRoster],
     judges: ["list, add or remove trusted judges", async () => (await import("./judges.ts")).registerJudges],
-    open: ["start the contest", async () => (await import("./open.ts")).registerOpen],
     notice: ["post an announcement", async () => (await import("./notice.ts")).registerNotice],
     jury: ["show all submissions with sources and tests", async () => (await import("./jury.ts")).registerJury],
     rejudge: ["rejudge submissions", async () => (await import("./rejudge.ts")).registerRejudge],
@@ -56,7 +54,9 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, Row>>>> = {
     similar: ["find copied solutions", async () => (await import("./similar.ts")).registerSimilar],
   },
   "Your node": {
-    status: ["show the state of the node and the contest", async () => (await import("./status.ts")).registerStatus],
+    doctor: ["check that this machine is ready", async () => (await import("./doctor.ts")).registerDoctor],
+    languages: ["list languages, and add Java, Kotlin or Go", async () => (await import("./languages.ts")).registerLanguages],
+    completion: ["print a tab completion script", async () => (await import("./completion.ts")).registerCompletion],
     peers: ["list the other nodes", async () => (await import("./peers.ts")).registerPeers],
     trace: ["show a submission's timeline", async () => (await import("./trace.ts")).registerTrace],
     log: ["show the node's log", async () => (await import("./log.ts")).registerLog],
@@ -65,12 +65,25 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, Row>>>> = {
     backup: ["save your key and contests to one file", async () => (await import("./backup.ts")).registerBackup],
     restore: ["bring a backup to this machine", async () => (await import("./backup.ts")).registerRestore],
     evaluator: ["list or stop the background compiler process", async () => (await import("./evaluator.ts")).registerEvaluator],
-    stop: ["stop the running node", async () => (await import("./stop.ts")).registerStop],
   },
   Research: {
     sim: ["simulate contest networks", async () => (await import("./sim.ts")).registerSim],
   },
+  "Other names": {
+    open: ["start the contest", async () => (await import("./open.ts")).registerOpen],
+    roster: ["import teams and manage their logins", async () => (await import("./roster.ts")).registerRoster],
+  },
 };
+
+/** Released commands that are also available under a name that is easier to guess. The help describes only that one. */
+export const PREFERRED_NAMES: ReadonlyMap<string, string> = new Map([
+  ["open", "contest start"],
+  ["roster", "team"],
+  ["registration ban", "team ban"],
+  ["contest disqualify", "team disqualify"],
+  ["contest extra-time", "team extra-time"],
+  ["contest restart-window", "team restart-window"],
+]);
 
 /** Commander's own width if there is no terminal. */
 const HELP_COLUMNS = 80;
@@ -110,12 +123,22 @@ export function createProgram(): Command {
     .configureHelp({
       sortOptions: false,
       subcommandTerm: commandTerm,
+      subcommandDescription: summaryOf,
       // Commander wraps each line separately, which leaves a short line after each long one.
       commandDescription: (command) => fitParagraphs(command.description(), helpColumns()),
     })
     .configureOutput({
       writeOut: (text) => void process.stdout.write(fitParagraphs(text, helpColumns())),
     });
+}
+
+export function preferredNameOf(command: Command): string | undefined {
+  return PREFERRED_NAMES.get(`${command.parent?.name()} ${command.name()}`.replace(/^dikast /, ""));
+}
+
+function summaryOf(command: Command): string {
+  const preferred = preferredNameOf(command);
+  return preferred === undefined ? command.summary() || command.description() : `see dikast ${preferred}`;
 }
 
 function helpColumns(): number {
@@ -135,7 +158,8 @@ function commandTerm(command: Command): string {
 /** Loads the command that `args` name. If they name none, empty commands stand in for the help and for suggestions. */
 export async function loadCommands(program: Command, args: readonly string[]): Promise<void> {
   const [first, second] = args.filter((arg) => !arg.startsWith("-"));
-  const named = first === "help" ? second : first;
+  const typed = first === "help" ? second : first;
+  const named = typed === "host" ? "sage" : typed;
   const isKnown = Object.values(GROUPS).some((rows) => Object.hasOwn(rows, named ?? ""));
   await addCommands(program, (name) => (name === named ? "load" : isKnown ? "skip" : "list"));
 }

@@ -27,26 +27,7 @@ export function registerRegistration(program: Command): void {
       print(table([header, ...rows]));
       print(`${registrations.filter(({ removed, team }) => !removed && team === undefined).length} registered`);
     });
-  withSharedOptions(registration.command("ban"))
-    .description("ban a participant before the contest starts (organizers)")
-    .argument("<node>", "the participant's name, node id, or the end of the id")
-    .option("--reason <sentence>", "the reason, which the participant sees", "")
-    .addHelpText(
-      "after",
-      `
-A ban applies to the node's key, on all organizers' nodes, and cannot be undone. It works only before the start. During
-the contest, a node that is proven to misbehave is excluded automatically.
-
-Example:
-  dikast registration ban Mallory --reason "not a student here"
-`,
-    )
-    .action(async (name: string, options: SharedOptions & { readonly reason: string }) => {
-      const { node, displayName } = await nodeNamed(options, name);
-      await ask(options, { type: "ban", node, reason: options.reason });
-      if (options.json === true) printJson({ type: "banned", node, displayName });
-      else print(`${printable(displayName)} (${node}) is banned`);
-    });
+  registerBan(registration);
   withSharedOptions(registration.command("withdraw"))
     .description("withdraw your registration; you can still watch the contest")
     .addHelpText(
@@ -63,5 +44,28 @@ Example:
       await ask(options, { type: "withdraw" });
       if (options.json === true) printJson({ type: "withdrawn" });
       else print("your registration has been withdrawn");
+    });
+}
+
+export function registerBan(parent: Command): void {
+  withSharedOptions(parent.command("ban"))
+    .description("ban a participant before the contest starts (organizers)")
+    .argument("<node>", "the participant's name, node id, or the end of the id")
+    .option("--reason <sentence>", "the reason, which the participant sees", "")
+    .addHelpText(
+      "after",
+      `
+A ban applies to the node's key, on all organizers' nodes, and cannot be undone. It works only before the start. During
+the contest, a node that is proven to misbehave is excluded automatically.
+
+Example:
+  dikast team ban Mallory --reason "not a student here"
+`,
+    )
+    .action(async (name: string, options: SharedOptions & { readonly reason: string }) => {
+      const { node, displayName } = await nodeNamed(options, name);
+      await ask(options, { type: "ban", node, reason: options.reason });
+      if (options.json === true) printJson({ type: "banned", node, displayName });
+      else print(`${printable(displayName)} (${node}) is banned`);
     });
 }

@@ -1,4 +1,4 @@
-/** `dikast roster …`: teams with logins, their members, categories and organizations. */
+/** `dikast roster …`, which `dikast team` includes: teams with logins, their members, categories and organizations. */
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { type Command, InvalidArgumentError, Option } from "commander";
@@ -42,8 +42,11 @@ type OutOptions = SharedOptions & { readonly out: string };
 const TEAM = "a team's name, username or id";
 
 export function registerRoster(program: Command): void {
-  const roster = program.command("roster").description("import teams, and manage their logins (organizers)");
-  const command = (name: string, isDefault = false): Command => withSharedOptions(roster.command(name, { isDefault }));
+  addRosterCommands(program.command("roster").description("import teams, and manage their logins (organizers)"));
+}
+
+export function addRosterCommands(parent: Command): void {
+  const command = (name: string, isDefault = false): Command => withSharedOptions(parent.command(name, { isDefault }));
   command("list", true).description("list all teams").option("--passwords", "show the passwords too").action(list);
   command("import")
     .description("import a class list (CSV, xlsx, ods) or DOMjudge's TSV and JSON files")
@@ -188,7 +191,7 @@ async function list(options: SharedOptions & { readonly passwords?: boolean }): 
   const reply = await withApi(options, async (api) => await api.call("roster", {}));
   const teams = reply.teams.map((team) => (options.passwords === true ? team : { ...team, password: null }));
   if (options.json === true) return printJson({ type: "roster", teams });
-  if (teams.length === 0) return print("There are no teams yet. Import a list with: dikast roster import FILE");
+  if (teams.length === 0) return print("There are no teams yet. Import a list with: dikast team import FILE");
   printTable(teams.map((team) => ({ ...cellsOf(team), "looks like": team.lookAlike ?? "" })));
 }
 
@@ -203,7 +206,7 @@ async function importFiles(names: readonly string[], options: ImportOptions): Pr
   printPreview(reply);
   const { added, updated } = reply;
   if (dryRun) print(`Nothing was changed. The import would add ${counted(added, "team")} and update ${updated}.`);
-  else print(`Added ${counted(added, "team")} and updated ${updated}. Print their logins with: dikast roster cards`);
+  else print(`Added ${counted(added, "team")} and updated ${updated}. Print their logins with: dikast team cards`);
 }
 
 async function filesOf(
@@ -264,7 +267,7 @@ async function writeCards(
 }
 
 function noLogins(): CommandError {
-  return new CommandError("DIKAST_NO_LOGIN", "no team has a login; import a list with dikast roster import");
+  return new CommandError("DIKAST_NO_LOGIN", "no team has a login; import a list with dikast team import");
 }
 
 async function writeSecret({ out, json }: OutOptions, text: string): Promise<void> {

@@ -12,7 +12,7 @@ import { registerTransfer } from "./sage/transfer.ts";
 
 export function registerSage(program: Command): void {
   // In `dikast sage transfer --data-dir D`, the option belongs to the subcommand.
-  const sage = program.command("sage").enablePositionalOptions();
+  const sage = program.command("sage").alias("host").enablePositionalOptions();
   withDaemonOptions(sage)
     .description("host a contest as its organizer: register participants and start it")
     .option("--join <invite>", "join as an additional organizer node that contest.yaml lists (see `dikast sage card`)")
@@ -41,7 +41,7 @@ report any changes in its folder. A different folder creates a different contest
 process if there is one. --contest also accepts the name of a
 contest that is already in the data directory.
 
-A contest with a start time starts automatically. Otherwise it starts when you run \`dikast open\`, or when --open-at nodes
+A contest with a start time starts automatically. Otherwise it starts when you run \`dikast contest start\`, or when --open-at nodes
 have registered. Once the contest is running, you can stop the sage: the participants' machines keep it going. The exception is a
 contest with secret tests, which needs a trusted judge online (dikast judges).
 

@@ -19,6 +19,6 @@ test("command reference: contestants' commands avoid the protocol's terms", () =
 });
 
 test("command reference: the main commands have examples", () => {
-  for (const name of ["demo", "init", "sage", "open", "join", "submit", "status", "board", "peers", "stop"])
+  for (const name of ["demo", "init", "sage", "team", "join", "submit", "status", "board", "peers", "stop"])
     assert.match(sectionOf(name), /Examples?:\n\n```\ndikast /, name);
 });

@@ -1,14 +1,14 @@
 /** The organizer's admin commands, such as `dikast contest pause`, and `dikast contest state`. */
 import type { Command } from "commander";
-import type { AdministrationView, PeerView } from "../../../sessions/index.ts";
+import type { AdministrationView } from "../../../sessions/index.ts";
 import { ask, withApi } from "../../support/api.ts";
 import { type Concealment, concealmentAt } from "../../support/hidden-board.ts";
-import { oneNamed } from "../../support/nodes.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
 import { signedDuration } from "../../support/durations.ts";
 import { byPrefix, FORCE_HELP, sendAdminCommand, sendIrreversibleCommand } from "../../support/admin-commands.ts";
 import { CommandError, counted, print, printable, printJson, shortId, styled, table } from "../../support/output.ts";
 import { registerExtraTime, registerRestartWindow } from "../homework.ts";
+import { registerDisqualify } from "../team/disqualify.ts";
 import { mergeText } from "./merges.ts";
 
 /** The end cannot be moved into the past, so the command needs some time to reach the log. */
@@ -59,17 +59,7 @@ export function registerAdministration(contest: Command): void {
     "reveal the scoreboard, after the end or after a manual freeze",
     "the scoreboard shows all results",
   );
-  withSharedOptions(contest.command("disqualify"))
-    .description("remove a participant or judge-only machine from the scoreboard, from judging and from leading")
-    .argument("<participant>", "their name on the scoreboard, or the beginning or end of their ID")
-    .option("--reason <text>", "the reason, for the audit log", "")
-    .option("--undo", "take it back")
-    .action(async (named: string, options: SharedOptions & { readonly reason: string; readonly undo?: true }) => {
-      const { id: node, name } = await participant(options, named);
-      const out = options.undo !== true;
-      const done = `${printable(name)} is ${out ? "disqualified" : "ranked again"}`;
-      await sendAdminCommand(options, { type: "disqualify", node, out, reason: options.reason }, done);
-    });
+  registerDisqualify(contest);
   withSharedOptions(contest.command("accept-time"))
     .description("count a delayed submission at the time that its submitter claims; without an id, list them")
     .argument("[submission]", "the beginning of its id")
@@ -112,23 +102,6 @@ function simple(contest: Command, type: "resume" | "freeze" | "unfreeze", what: 
     .action(async (options: SharedOptions) => {
       await sendAdminCommand(options, { type }, done);
     });
-}
-
-async function participant(options: SharedOptions, named: string): Promise<{ id: PeerView["peer"]; name: string }> {
-  return await withApi(options, async (api) => {
-    const { peers } = await api.request({ type: "peers" });
-    // Guests are not peers, but organizers' nodes know their names.
-    const { machines } = await api.call("machines", {}).catch(() => ({ machines: [] }));
-    // A team's node has the team's name, but it is the team that is meant.
-    const nodes = peers.filter(({ role, team }) => (role === "participant" || role === "juror") && team === undefined);
-    const teams = new Set(peers.map(({ team }) => team));
-    const guests = machines.filter(({ node, role }) => role === "guest" || teams.has(node));
-    const members = [
-      ...nodes.map(({ peer, displayName }) => ({ id: peer, name: displayName })),
-      ...guests.map(({ node, displayName }) => ({ id: node, name: displayName })),
-    ];
-    return oneNamed(members, named, "participant");
-  });
 }
 
 async function caveatLines(options: SharedOptions): Promise<readonly string[]> {

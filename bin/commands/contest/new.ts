@@ -8,7 +8,7 @@ import { print, printJson } from "../../support/output.ts";
 export function registerNew(contest: Command): void {
   contest
     .command("new")
-    .summary("start a contest: a commented contest.yaml and a sample problem")
+    .summary("create a folder with a commented contest.yaml and a sample problem")
     .description("Create a contest folder with a commented contest.yaml and a small problem.")
     .argument("<dir>", "a new or empty folder")
     .option(

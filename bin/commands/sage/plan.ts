@@ -241,7 +241,7 @@ function onReady(
   }
   print(styled("bold", manifest?.name ?? "contest"));
   for (const problem of manifest?.problems ?? []) print(`  ${problem.label}  ${problem.name}  (${problem.id})`);
-  if (manifest !== undefined) print(`\n${styled("yellow", describeLevel(manifest.evaluators))}`);
+  if (manifest !== undefined) print(`\n${describeLevel(manifest.evaluators)}`);
   if (invite !== null) {
     print("\nParticipants join with:\n");
     print(`  ${commandLine(["dikast", "join", invite])}\n`);
@@ -265,7 +265,7 @@ function onReady(
   });
   follow((notice) => output.onNotice(notice));
   if (manifest?.startsAt === null && node.status().phase !== "running" && node.status().phase !== "ended")
-    output.say("When everyone has joined, start the contest with: dikast open\n");
+    output.say("When everyone has joined, start the contest with: dikast contest start (or dikast open)\n");
 }
 
 /** Events that an organizer always sees. Votes, leaders and verdicts need --verbose. */
