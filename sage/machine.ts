@@ -239,7 +239,8 @@ function onTimer(s: Sage, timer: string): void {
       else open(s, null);
       return;
     case BALLOT_TIMER:
-      if (s.certificate === null && s.closed) propose(s);
+      if (s.isRepairing === true) setTimer(s, BALLOT_TIMER, s.timing.ballotMs);
+      else if (s.certificate === null && s.closed) propose(s);
       return;
     case SYNC_TIMER:
       for (const sage of othersOf(s)) if (!s.closed) sendAdmissions(s, sage);

@@ -86,6 +86,8 @@ export interface Sage {
   openInMs: number | null;
   /** Until this time the sage waits to learn of an existing member list, and does not propose one. */
   listenUntil: Instant;
+  /** True while its node may have forgotten a member list that it signed. The sage keeps listening until then. */
+  isRepairing?: boolean;
   /** When this sage began to wait for the other machines' promises. */
   proposingSince: Instant | null;
   ballots: Ballots;
@@ -152,7 +154,7 @@ export function everybodyOf(s: Sage): number {
 
 /** @see Sage.listenUntil */
 export function isListening(s: Sage): boolean {
-  return s.now < s.listenUntil;
+  return s.now < s.listenUntil || s.isRepairing === true;
 }
 
 export function othersOf(s: Sage): readonly NodeId[] {

@@ -12,8 +12,10 @@ import { submit } from "./submissions/outbox.ts";
 import { submissionView } from "./submissions/view.ts";
 import { reply, watch } from "./submissions/watches.ts";
 import { boardOf, peersOf, statusOf, submissionsOf } from "./view.ts";
+import { acceptLoss, REPAIRING } from "./repair/repair.ts";
 
 export function onCommand(m: Machine, request: string, command: ParticipantCommand): void {
+  if (m.repair !== null && command.type === "order") return reply(m, request, REPAIRING, true);
   switch (command.type) {
     case "submit": {
       const done = submit(m, command);
@@ -71,6 +73,10 @@ export function onCommand(m: Machine, request: string, command: ParticipantComma
       return;
     case "present":
       presentForGuest(m, request, command.message);
+      return;
+    case "accept-loss":
+      acceptLoss(m);
+      reply(m, request, { type: "status", status: statusOf(m) }, true);
       return;
     case "status":
       reply(m, request, { type: "status", status: statusOf(m) }, true);

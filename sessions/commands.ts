@@ -50,6 +50,8 @@ export type ParticipantCommand =
   | { readonly type: "present"; readonly message: SignedMessage }
   | AdministrationCommand
   | DisputeCommand
+  /** Continues without the lost data that no reachable node has. Reply: `status`. */
+  | { readonly type: "accept-loss" }
   | { readonly type: "status" }
   /** With `full`, sages get the unfrozen scoreboard. */
   | { readonly type: "board"; readonly full?: boolean }
@@ -58,6 +60,7 @@ export type ParticipantCommand =
 export type CommandFailure =
   | AdministrationFailure
   | DisputeFailure
+  | "repairing"
   | "not-joined"
   | "not-started"
   | "ended"

@@ -97,3 +97,5 @@ export { administrationView, noticesOf, questionsOf } from "./administration/vie
 export { disputesOf } from "./disputes/command.ts";
 export { notStartedMessage } from "./submissions/outbox.ts";
 export { restoreDetail } from "./submissions/details.ts";
+export { REPAIRING } from "./repair/repair.ts";
+export type { RepairView } from "./repair/state.ts";

@@ -36,6 +36,8 @@ import { announceRevisions } from "./joining/keys.ts";
 import { requestStatements } from "./administration/windows.ts";
 import { showDropped } from "./log/dropped.ts";
 import { onLedgerChange, logClusterLeader, logKnownLeaders } from "./ledger-changes.ts";
+import { noticeOwnVote } from "./repair/noticing.ts";
+import { onOwnSignatureFound } from "./repair/repair.ts";
 
 export function onInternalEvent(m: Machine, event: InternalEvent): void {
   const { live } = m;
@@ -53,6 +55,7 @@ export function onInternalEvent(m: Machine, event: InternalEvent): void {
       return;
     case "cluster-led":
       if (event.isLogged === true && isFromEarlierDraw(live, event.certificate)) return;
+      noticeOwnVote(m, live, event.certificate);
       onClusterLed(m, live, event.certificate, event.won);
       logClusterLeader(m, live, event.certificate);
       watchOrStand(m, live);
@@ -66,6 +69,7 @@ export function onInternalEvent(m: Machine, event: InternalEvent): void {
       }
       return;
     case "central-led":
+      noticeOwnVote(m, live, event.certificate);
       if (onCentralLed(m, live, event.certificate, event.won)) {
         onNewCentralLeader(m, live, event.certificate, event.won);
       }
@@ -99,6 +103,9 @@ export function onInternalEvent(m: Machine, event: InternalEvent): void {
     case "blocks-dropped":
       reviewBranch(m, live, event.rival);
       passRivalTerm(m, live, event.rival);
+      return;
+    case "own-signature-found":
+      onOwnSignatureFound(m, live);
       return;
     case "tail-adopted":
       tryWin(m, live);

@@ -16,7 +16,7 @@ import { peerOf } from "./effects.ts";
 import { newGuests } from "./guests/state.ts";
 import { onInternalEvent } from "./internal-events.ts";
 import { announceKeys } from "./joining/keys.ts";
-import { continueJoining, learnAuthorities, learnManifest, learnMemberList } from "./joining/joining.ts";
+import { continueJoining, learnAuthorities, learnManifest, learnMemberList, sagesOf } from "./joining/joining.ts";
 import { notifyFormerSage } from "./joining/reclaim.ts";
 import { newClock, readClock } from "./liveness/clock.ts";
 import { recordContact, onLeaderConnection } from "./liveness/heartbeats.ts";
@@ -36,6 +36,7 @@ import { onSecrecyEvent, onSecrecyTimer } from "./secrecy/duties.ts";
 import { newSecrets } from "./secrecy/state.ts";
 import { onReviewRead } from "./log/review.ts";
 import { newDetailUsage } from "./submissions/details.ts";
+import { noteAnswer, startRepair, SUSPENDED_KINDS } from "./repair/repair.ts";
 
 export type { ParticipantEffect, ParticipantEvent } from "./state.ts";
 /** Opaque to drivers: read it through the views. */
@@ -79,6 +80,8 @@ export function* participantRestoring(config: ParticipantConfig): Restoring<Part
     details: new Map(),
     detailUsage: newDetailUsage(),
     castVote: null,
+    repair: null,
+    fence: -1,
     guests: newGuests(),
     secrets: newSecrets(),
     live: null,
@@ -133,6 +136,9 @@ function dispatch(m: Machine, event: OtherEvent): void {
       peerOf(m, event.peer).connected = event.type === "peer-connected";
       if (m.live !== null) onLeaderConnection(m, m.live, event.peer, event.type === "peer-connected");
       if (event.type === "peer-connected") notifyFormerSage(m, event.peer);
+      // A sage may come back with an older store, so it is shown this node's admission again.
+      else if (m.live === null && m.admission !== null && sagesOf(m).includes(event.peer))
+        m.joining.resendTo ??= event.peer;
       return;
     case "evaluation-progressed":
       if (m.live !== null) onEvaluationProgressed(m, m.live, event);
@@ -160,6 +166,7 @@ function onStarted(m: Machine): void {
   learnAuthorities(m, m.config.authorities ?? []);
   if (m.live === null && memberList !== undefined) learnMemberList(m, memberList, true);
   else if (m.live !== null) m.pending.push({ type: "roster-known" });
+  startRepair(m);
   announceKeys(m);
   continueJoining(m);
   if (m.live === null) onSecrecyTimer(m);
@@ -173,6 +180,7 @@ function onMessageReceived(
   // Other nodes keep and repeat some messages long after their signer has gone.
   const isFresh = event.via === "gossip" || event.from === event.message.signer;
   if (validity.outcome === "accept" && isFresh) recordContact(m, event.message.signer, m.now);
+  if (validity.outcome === "accept" && isFresh && m.repair !== null) noteAnswer(m, m.repair, event.message);
   return validity;
 }
 
@@ -180,6 +188,7 @@ function receive(m: Machine, from: Machine["self"], message: Machine["local"][nu
   const route = ROUTES.get(message.kind);
   if (route === undefined) return ignore("unknown-kind");
   if (message.body.length > route.bytesMax) return reject("too-large");
+  if (m.repair !== null && SUSPENDED_KINDS.has(message.kind)) return ignore("repairing");
   return route.receive(m, from, message);
 }
 

@@ -153,6 +153,8 @@ export type Notice =
       readonly at: Instant;
     }
   | { readonly type: "dead-letter-retried"; readonly submission: Hash }
+  /** After a loss of data. `outdated`: the node has found that it runs from an old copy. */
+  | { readonly type: "repair"; readonly stage: "outdated" | "stuck" | "done" }
   | { readonly type: "contest-ended" }
   /** A contestant's individual window has opened. */
   | { readonly type: "window-opened"; readonly team: NodeId; readonly at: Instant }

@@ -25,6 +25,8 @@ import { restoreKey } from "./secrecy/key-exchange.ts";
 import { restoreJustification } from "./evidence/justification.ts";
 import { restoreAttested } from "./submissions/attesting.ts";
 import { restoreDropped } from "./log/dropped.ts";
+import { restoreFence } from "./repair/fence.ts";
+import { restoreRepair } from "./repair/repair.ts";
 
 const PREFIX = "session/";
 /** The records that grow with the contest, in key order. They are read in pieces. */
@@ -41,14 +43,22 @@ export function* restoring(m: Machine): Restoring<void> {
     if (key.startsWith(REQUEST_KEY_PREFIX)) restoreRequest(m, value);
   }
   const { live } = m;
-  if (live === null) return;
+  const stored = (wanted: string): Uint8Array | undefined => few.find(({ key }) => key === wanted)?.value;
+  const strays: string[] = [];
+  if (live === null) {
+    yield* recordsBelow(LOG_KEY_PREFIX, (records) => void strays.push(...records.map(({ key }) => key)), true);
+    return restoreRepair(m, stored(STORED.forgotten), strays);
+  }
   const voids = new Set(few.map(({ key }) => key).filter((key) => key.startsWith(VOID_KEY_PREFIX)));
   const hasVoids = (index: number): boolean => voids.has(VOID_KEY_PREFIX + String(index));
   yield* recordsBelow(LOG_KEY_PREFIX, (records) => {
     // The last piece's blocks are enough: older ones are read from the store.
     forgetRecent(live);
     if (resumeCommitted(m, live, records)) return;
-    for (const { value } of records) restoreCommitted(live, value, hasVoids);
+    for (const { key, value } of records) {
+      restoreCommitted(live, value, hasVoids);
+      if (Number(key.slice(LOG_KEY_PREFIX.length)) > live.chain.committed.head.index) strays.push(key);
+    }
   });
   yield* restoreBodies(m, live);
   for (const { key, value } of few) {
@@ -62,7 +72,9 @@ export function* restoring(m: Machine): Restoring<void> {
     restoreDropped(live, key, value);
     if (key.startsWith(STORED.fork)) live.forks.seen.push(Number(key.slice(STORED.fork.length)));
   }
-  restoreAcknowledged(live, few.find(({ key }) => key === STORED.acknowledged)?.value);
+  restoreAcknowledged(live, stored(STORED.acknowledged));
+  restoreFence(m, live, stored(STORED.fence));
+  restoreRepair(m, stored(STORED.forgotten), strays);
   // A verdict may have been committed while this node was away.
   for (const id of m.outbox.keys()) if (live.ledger.submissions.get(id)?.phase === "settled") m.outbox.delete(id);
 }

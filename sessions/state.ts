@@ -38,6 +38,7 @@ import type { Ledger, LedgerBasis, LedgerChange } from "../src/ledger/state.ts";
 import type { Guests } from "./guests/state.ts";
 import type { Folding } from "./log/folding.ts";
 import type { ElectionScope, Notice } from "./notices.ts";
+import type { Repair } from "./repair/state.ts";
 import type { Timing } from "./timing.ts";
 import type { Secrets } from "./secrecy/state.ts";
 
@@ -94,6 +95,10 @@ export interface Machine {
   readonly detailUsage: DetailUsage;
   /** election/cluster-scope: the last vote in this node's own cluster. */
   castVote: Vote | null;
+  /** repair/: set while this node catches up after losing data. */
+  repair: Repair | null;
+  /** repair/fence: −1 if it has never lost any. */
+  fence: number;
   /** guests/ */
   readonly guests: Guests;
   /** secrecy/ */
@@ -397,6 +402,8 @@ export type InternalEvent =
   /** Evidence was seen, and is not logged yet. */
   | { readonly type: "accused"; readonly accused: NodeId }
   | { readonly type: "tail-adopted" }
+  /** This node has signed something that its store does not have. */
+  | { readonly type: "own-signature-found" }
   | { readonly type: "panel-work-started" }
   /** The log has forked, and the other branch counts. */
   | { readonly type: "branch-lost"; readonly rival: Rival }

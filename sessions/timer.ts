@@ -30,6 +30,7 @@ import { deliver, OUTBOX_TIMER } from "./submissions/outbox.ts";
 import { onSecrecyTimer, SECRECY_TIMER } from "./secrecy/duties.ts";
 import { ATTESTED_TIMER, deliverAttested } from "./submissions/attesting.ts";
 import { requestStatements, STATEMENTS_TIMER } from "./administration/windows.ts";
+import { onRepairTimer, REPAIR_TIMER, SUSPENDED_TIMERS } from "./repair/repair.ts";
 
 type TimerHandler = (m: Machine, live: Live) => void;
 
@@ -82,6 +83,8 @@ export function onTimer(m: Machine, timer: string): void {
     onSecrecyTimer(m);
     return;
   }
+  if (timer === REPAIR_TIMER) return onRepairTimer(m);
+  if (m.repair !== null && SUSPENDED_TIMERS.has(timer)) return;
   const { live } = m;
   if (live === null) return;
   const handler = HANDLERS[timer];

@@ -27,6 +27,7 @@ import { readableLedger } from "./secrecy/readable.ts";
 import { secrecyStatus } from "./secrecy/view.ts";
 import { currentTests } from "./submissions/details.ts";
 import { isClosed, timelineUntilEnd, windowView } from "./administration/windows.ts";
+import { repairView } from "./repair/view.ts";
 
 const SUBMISSIONS_SHOWN_MAX = 10_000;
 
@@ -74,6 +75,7 @@ export function statusOf(m: Machine): Status {
     judged: live?.ledger.judged ?? 0,
     disputed: live?.ledger.disputes.open.size ?? 0,
     ...(live === null || live.forks.seen.length === 0 ? {} : { forks: [...live.forks.seen] }),
+    ...repairView(m),
     outbox: outbox.length,
     ...(waits === undefined ? {} : { waits }),
     undelivered: outbox.filter((id) => !live?.ledger.submissions.has(id)).length,

@@ -3,6 +3,7 @@ import type { Hash, Instant, Language, NodeId, TestResult, Verdict } from "../sr
 import type { NodeRole } from "./config.ts";
 import type { OverrideView } from "../src/contest/index.ts";
 import type { SecrecyStatus } from "./secrecy/status.ts";
+import type { RepairView } from "./repair/state.ts";
 
 /** joining: not admitted yet · waiting: admitted, no member list yet or not started · running · ended. */
 export type Phase = "joining" | "waiting" | "running" | "ended";
@@ -65,6 +66,8 @@ export interface Status {
   readonly disputed: number;
   /** Forks of the log that this node has seen since it started, by their first block. Absent if there were none. */
   readonly forks?: readonly number[];
+  /** Present while the node catches up after losing data. What it shows may be incomplete. */
+  readonly repair?: RepairView;
   /** Own submissions not yet settled, and of those the ones without a receipt. */
   readonly outbox: number;
   /** While one of this node's submissions waits for machines: a sentence that says why. */

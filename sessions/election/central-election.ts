@@ -3,6 +3,7 @@
  * of the log. A vote is also the `Sealed` promise of §5: it reports the voter's head, and the voter stops acknowledging
  * lower terms. The winner continues from the highest head among its votes, so any candidate may win.
  */
+import { isBehindFence } from "../repair/fence.ts";
 import {
   type appendRefused,
   type codec,
@@ -249,7 +250,7 @@ export function tryWin(m: Machine, live: Live): void {
   askVoters(m, live, false);
   if (live.forks.replay !== null) return;
   // After a fork, every candidate may have sat on the losing council. It then wins without its own vote.
-  const own = hasDropped(m, live) && !countsDropped(live, m.self) ? [] : [m.self];
+  const own = isBehindFence(m, live) || (hasDropped(m, live) && !countsDropped(live, m.self)) ? [] : [m.self];
   const end = endOf(live.chain);
   const given = [...election.role.votes].filter(
     ([voter, { head, dropped }]) =>

@@ -1,4 +1,5 @@
 /** What candidates and voters of the central election share (protocol.md §4, central scope; §5 `Sealed`). */
+import { isBehindFence } from "../repair/fence.ts";
 import {
   codec,
   ELECTION_BYTES_MAX,
@@ -46,6 +47,7 @@ export function standsAsSage(m: Machine, live: Live, view: SessionView, node: No
  * vote.
  */
 export function hasDropped(m: Machine, live: Live): boolean {
+  if (isBehindFence(m, live)) return true;
   if (!isBehindAcknowledged(live) || live.ledger.administration.seats.wasSage(m.self)) return false;
   // The transfer that made this node a sage may be missing from a log that has stopped. A node that accepts the
   // recovery knows of that transfer, but other leaders may not.

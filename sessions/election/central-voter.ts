@@ -1,4 +1,5 @@
 /** A council member casts at most one vote per term (protocol.md §4, central scope). */
+import { isBehindFence } from "../repair/fence.ts";
 import {
   later,
   type NodeId,
@@ -44,6 +45,7 @@ export function onCentralVoteRequest(m: Machine, live: Live, body: VoteRequest, 
     return ignore("leader-alive");
   }
   if (term <= live.promised) return voteAgain(m, live, term, signer);
+  if (isBehindFence(m, live)) return ignore("behind-fence");
   if (body.round > roundBound(m, live, view.session)) return ignore("unheard-of-round");
   const election = live.centralElection;
   if (election.role.type === "candidate" && !isOvertaken(m, live, term, signer)) return ignore("standing");

@@ -1,4 +1,5 @@
 /** Following the committed log: everybody does, by gossip and by range (protocol.md §5). */
+import { noticeOwnAck } from "../repair/noticing.ts";
 import {
   STORED,
   type Committed,
@@ -68,6 +69,7 @@ function follow(
   message: SignedMessage | null,
 ): Validity {
   if (live.forks.replay !== null) return ignore("switching-branches");
+  noticeOwnAck(m, live, body);
   const followed = followings.get(body)?.find((each) => isSamePlace(each, live));
   if (followed !== undefined) {
     moveCommitted(live.chain, followed.blocks);
@@ -210,6 +212,7 @@ function settle(
   if (end === undefined || first === undefined) return;
   const reports = blocks.map((block, position) => reportOf(block, changes[from + position] ?? []));
   const writes: StoreWrite[] = [{ key: (reports.at(-1) as BlockReport).key, value: encoded }];
+  m.repair?.strays.delete(logKey(end.block.index));
   for (const index of live.storedTail) {
     if (index <= end.block.index) {
       writes.push({ key: tailKey(index), value: undefined });

@@ -19,7 +19,7 @@ const STAGGER = 2;
 
 export function sendAutomaticCommand(m: Machine, live: Live): void {
   const rank = live.ledger.administration.seats.holders().indexOf(m.self);
-  if (rank < 0 || m.secrets.rootKeys.size === 0) return;
+  if (rank < 0 || m.repair !== null || m.secrets.rootKeys.size === 0) return;
   if (awaitsMerge(m, live) || [...m.requests.values()].some(({ message }) => message.kind === ORDER_KIND)) return;
   const action = dueActions(m, live).find((each) => validateAdminCommand(live.ledger, each, m.now) === undefined);
   m.secrets.orderDueSince = action === undefined ? null : (m.secrets.orderDueSince ?? m.now);

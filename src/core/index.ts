@@ -45,6 +45,7 @@ import {
   type StoredRecord,
   supports,
 } from "../model/index.ts";
+import { holdBackSage } from "./repairing-sage.ts";
 
 /** The command that starts a sage that was attached to a running node. */
 export const SAGE_STARTED = "sage-started";
@@ -207,6 +208,8 @@ function stepBoth(participant: ParticipantState, sage: SageState, event: Event):
     return { effects: isSameList ? routed : [...routed, ...listForOwnSage(participant, sage, event)], validity };
   };
   const toSage = (): StepResult => {
+    const held = holdBackSage(participant, sage, event);
+    if (held !== undefined) return held;
     const { effects, validity } = handleSageEvent(sage, event as SageEvent);
     return { effects: withOwnPublications(participant, event, effects), validity };
   };

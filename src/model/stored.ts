@@ -34,6 +34,10 @@ export const STORED = {
   clusterVote: "session/vote/cluster",
   recovery: "session/recovery",
   recoveryVote: "session/recovery-vote",
+  /** Present while the store may lack things that this node has signed (`forgotten.ts`). */
+  forgotten: "session/forgotten",
+  /** The highest term in which it may have signed them. */
+  fence: "session/fence",
   /** Forks that this node has seen, by their first block. */
   fork: "session/fork/",
   /** The blocks of a branch that this node has left, until it has shown them to the sages and the council. */

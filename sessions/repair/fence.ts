@@ -1,0 +1,45 @@
+/**
+ * The fence is the highest term in which a node may have signed something that it has forgotten. The node acts as if it
+ * had voted in that term, so it cannot vote, acknowledge or lead twice in any term (protocol.md §8, "Lost data").
+ */
+import { endOf } from "../../src/ledger/chain.ts";
+import { codec, roundOfTerm, sessionOfTerm, STORED, termOf } from "../../src/model/index.ts";
+import { store } from "../effects.ts";
+import type { Live, Machine } from "../state.ts";
+
+const storedFence = codec.integer(0, Number.MAX_SAFE_INTEGER);
+
+export function raiseFence(m: Machine, live: Live, term: number): void {
+  applyFence(m, live, Math.max(m.fence, term));
+  store(m, { key: STORED.fence, value: codec.encode(storedFence, m.fence) });
+}
+
+export function restoreFence(m: Machine, live: Live, value: Uint8Array | undefined): void {
+  const term = value && codec.decode(storedFence, value, 16);
+  if (term !== undefined) applyFence(m, live, term);
+}
+
+function applyFence(m: Machine, live: Live, term: number): void {
+  m.fence = term;
+  live.promised = Math.max(live.promised, term);
+  if (lastClusterVote(m) < term)
+    m.castVote = {
+      cluster: null,
+      session: sessionOfTerm(term),
+      round: roundOfTerm(term),
+      candidate: m.self,
+      head: null,
+    };
+}
+
+export function lastClusterVote({ castVote }: Machine): number {
+  return castVote === null ? -1 : termOf(castVote.session, castVote.round);
+}
+
+/**
+ * A central vote reports the voter's log, and hides any block that the voter acknowledged and forgot. A log that has
+ * passed the fence is above all those blocks. A sage does not wait for that, because it may be the whole council.
+ */
+export function isBehindFence(m: Machine, live: Live): boolean {
+  return m.fence >= 0 && endOf(live.chain).head.term <= m.fence && m.joining.seats?.wasSage(m.self) !== true;
+}

@@ -1,0 +1,185 @@
+/**
+ * A node that has lost data follows the log, but decides nothing until it has caught up (protocol.md §8, "Lost data").
+ * It then takes part again behind a fence.
+ */
+import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
+import { sessionAt } from "../../src/ledger/clusters/session-clock.ts";
+import { hashIn } from "../../src/ledger/forks.ts";
+import { forgottenMark, readForgotten } from "../../src/model/forgotten.ts";
+import {
+  decodeBody,
+  nextInteger,
+  type NodeId,
+  ROUNDS_MAX,
+  type SignedMessage,
+  STORED,
+  termOf,
+} from "../../src/model/index.ts";
+import { standDown } from "../council/leading.ts";
+import { notify, sendAll, setTimer, store } from "../effects.ts";
+import { beginCentralElection } from "../election/central-election.ts";
+import { CENTRAL_ELECTION_TIMER } from "../election/central-scope.ts";
+import { beginClusterElection } from "../election/cluster-election.ts";
+import { CLUSTER_ELECTION_TIMER } from "../election/cluster-scope.ts";
+import { roundBound } from "../election/intervals.ts";
+import { isSage, sagesOf } from "../joining/joining.ts";
+import { greet } from "../liveness/greeting.ts";
+import { councilsInForce } from "../recovery/councils.ts";
+import { RECOVERY_TIMER, startWatching } from "../recovery/recovery.ts";
+import type { Live, Machine } from "../state.ts";
+import { raiseFence } from "./fence.ts";
+import { newRepair, type Repair } from "./state.ts";
+import { blocksOf, LISTENING_CHECKS } from "./view.ts";
+
+export const REPAIR_TIMER = "repair";
+
+/** The messages and timers that would make the node decide something. */
+export const SUSPENDED_KINDS: ReadonlySet<string> = new Set([
+  "vote-request",
+  "vote",
+  "append",
+  "suspects",
+  "recovery-vote",
+  "dropped-blocks",
+  "key-request",
+  "judge-request",
+]);
+export const SUSPENDED_TIMERS: ReadonlySet<string> = new Set([
+  CLUSTER_ELECTION_TIMER,
+  CENTRAL_ELECTION_TIMER,
+  RECOVERY_TIMER,
+]);
+
+export const REPAIRING = {
+  type: "failed",
+  code: "repairing",
+  reason:
+    "this node may have lost data, and gives no commands until it has caught up; `dikast status` says what is missing",
+} as const;
+
+const CHECK_MS = 700;
+/** The fence is read from the clock, which needs this many checks to be corrected. */
+const CHECKS_MIN = 3;
+/** The number of nodes, besides the council and the sages, that each check asks. */
+const ASKED_MAX = 16;
+/** Only in a session of more than 50 minutes could the fence pass this round, and leave too few for later elections. */
+const FENCE_ROUND_MAX = Math.floor(ROUNDS_MAX / 2);
+
+/** Call this after the log is restored. A gap in it is proof of damage, with or without a mark. */
+export function restoreRepair(m: Machine, stored: Uint8Array | undefined, strays: readonly string[]): void {
+  const last = strays.at(-1);
+  if (stored === undefined && last === undefined) return;
+  const mark = readForgotten(stored ?? forgottenMark().value);
+  const isDamagedCopy = mark.isCopy && last !== undefined;
+  m.repair = newRepair(isDamagedCopy ? { ...mark, isCopy: false, isAccepted: false } : mark, blocksOf(m), strays);
+}
+
+export function startRepair(m: Machine): void {
+  if (m.repair === null) return;
+  store(m, forgottenMark(m.repair.mark));
+  onRepairTimer(m);
+}
+
+/** The node that showed the signature has the newer log, so there is nothing for the owner to decide. */
+export function onOwnSignatureFound(m: Machine, live: Live): void {
+  if (m.repair !== null) {
+    m.repair.mark = { ...m.repair.mark, isCopy: false };
+    return;
+  }
+  m.repair = newRepair({ isAccepted: true, isCopy: false, blocks: null }, blocksOf(m));
+  standDown(m, live);
+  live.centralElection.role = { type: "idle" };
+  notify(m, { type: "repair", stage: "outdated" });
+  startRepair(m);
+}
+
+export function acceptLoss(m: Machine): void {
+  if (m.repair === null) return;
+  m.repair.mark = { ...m.repair.mark, isAccepted: true };
+  startRepair(m);
+}
+
+/** Takes note of a valid message that came straight from its signer. */
+export function noteAnswer(m: Machine, repair: Repair, { kind, signer, body }: SignedMessage): void {
+  const head = kind === "bearings" ? decodeBody(kind, body)?.head : undefined;
+  if (head !== undefined && (isSage(m, signer) || m.live?.ledger.maps.members.has(signer) === true))
+    repair.heads.set(signer, head);
+}
+
+export function onRepairTimer(m: Machine): void {
+  const { repair, live } = m;
+  if (repair === null) return;
+  repair.checks += 1;
+  repair.idleChecks = blocksOf(m) === repair.blocksAtCheck ? repair.idleChecks + 1 : 0;
+  repair.blocksAtCheck = blocksOf(m);
+  if (live === null ? mayAwaitStart(m, repair) : hasCaughtUp(m, live, repair)) return finish(m, repair);
+  if (repair.idleChecks === LISTENING_CHECKS && !repair.mark.isAccepted) notify(m, { type: "repair", stage: "stuck" });
+  setTimer(m, REPAIR_TIMER, CHECK_MS);
+  const connected = some(
+    m,
+    [...m.peers].flatMap(([id, peer]) => (peer.connected ? [id] : [])),
+  );
+  if (live === null) return sendAll(m, connected, "contest-request", { nonce: m.config.secretBytes(16) });
+  const members = some(m, [...live.ledger.maps.members.keys()]);
+  greet(m, live, new Set([...councilsInForce(live).flat(), ...sagesOf(m), ...connected, ...members]));
+}
+
+function some(m: Machine, nodes: readonly NodeId[]): readonly NodeId[] {
+  if (nodes.length <= ASKED_MAX) return nodes;
+  return Array.from({ length: ASKED_MAX }, () => nodes[nextInteger(m.random, nodes.length)] as NodeId);
+}
+
+/** Without the member list, the question is whether there is one. A second one would be another contest. */
+function mayAwaitStart(m: Machine, { mark, idleChecks, isStartAwaited }: Repair): boolean {
+  if (!isSage(m, m.self)) return mark.blocks === -1;
+  // Meanwhile, the registered nodes show their admissions again.
+  if (idleChecks < LISTENING_CHECKS) return false;
+  return mark.isAccepted || mark.blocks === -1 || (mark.blocks === null && isStartAwaited);
+}
+
+function hasCaughtUp(m: Machine, live: Live, { mark, heads, checks, idleChecks }: Repair): boolean {
+  const others = new Set([...live.ledger.maps.members.keys(), ...sagesOf(m)].filter((node) => node !== m.self));
+  const isComplete = mark.blocks !== null && blocksOf(m) >= mark.blocks;
+  // An old copy does not know of late joiners and new sages, but a complete log does.
+  if (others.size === 0 && isComplete) return true;
+  if (checks <= CHECKS_MIN || live.forks.replay !== null) return false;
+  if (m.now < live.basis.startsAt && (mark.blocks ?? 0) <= 0 && !isSage(m, m.self)) return true;
+  const isCovered = (node: NodeId): boolean => {
+    const head = heads.get(node);
+    if (head === undefined) return false;
+    return head.index < 0 || hashIn(live.ledger.history, head.index, live.chain.committed.head) === head.hash;
+  };
+  // These members meet every majority that can have committed a block, without counting this node.
+  const isConfirmed = councilsInForce(live).every(
+    (council) => council.filter(isCovered).length > council.length - majorityOf(council.length),
+  );
+  if (isConfirmed) return true;
+  // The fence alone makes a member safe. It waits only so that it does not show old results as current.
+  if (!isSage(m, m.self) && sagesOf(m).some(isCovered)) return true;
+  const covered = [...others].filter(isCovered).length;
+  const haveAllAnswered = covered > 0 && covered === others.size;
+  if (!haveAllAnswered && idleChecks < LISTENING_CHECKS) return false;
+  if (isComplete || mark.isAccepted) return true;
+  return mark.blocks === null && (2 * covered > others.size || sagesOf(m).some(isCovered));
+}
+
+function finish(m: Machine, { mark, strays, blocksAtFirst }: Repair): void {
+  const { live } = m;
+  const session = live === null ? undefined : sessionAt(live.basis, m.now);
+  // If all machines were moved at once, fences would leave no one to vote.
+  const isCurrentCopy = mark.isCopy && blocksOf(m) === blocksAtFirst;
+  if (live !== null && session !== undefined && !isCurrentCopy) {
+    // No voter accepts a round above this bound, which grows with time.
+    const bound = termOf(session, Math.min(FENCE_ROUND_MAX, roundBound(m, live, session)));
+    raiseFence(m, live, Math.max(bound, live.ledger.term));
+  }
+  store(m, ...[...strays, STORED.forgotten].map((key) => ({ key, value: undefined })));
+  m.repair = null;
+  notify(m, { type: "repair", stage: "done" });
+  if (live === null) return;
+  startWatching(m, live);
+  const [view] = live.sessions;
+  if (view === undefined) return;
+  beginClusterElection(m, live, view, true);
+  beginCentralElection(m, live, view.session);
+}

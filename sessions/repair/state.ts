@@ -1,0 +1,42 @@
+import type { Forgotten } from "../../src/model/forgotten.ts";
+import type { LogHead, NodeId } from "../../src/model/index.ts";
+
+/** A node that may have forgotten what it signed, until it has caught up. */
+export interface Repair {
+  mark: Forgotten;
+  /** The number of blocks when the repair began, and at the last check. */
+  readonly blocksAtFirst: number;
+  blocksAtCheck: number;
+  checks: number;
+  /** Consecutive checks at which the log had not grown. */
+  idleChecks: number;
+  /** The ends of other nodes' logs, as they have reported them since the repair began. */
+  readonly heads: Map<NodeId, LogHead>;
+  /** At a sage without the member list: a registered node or another sage is waiting for it too. */
+  isStartAwaited: boolean;
+  /** The keys of stored blocks that lie behind a gap. A backup may still close it, so they are deleted last. */
+  readonly strays: Set<string>;
+}
+
+export interface RepairView {
+  /** The blocks that the node has, and those that it once had if that is known. */
+  readonly blocks: number;
+  readonly blocksBefore: number | null;
+  /** The time of its last block. */
+  readonly completeUntil: number | null;
+  /** True if no reachable node has what is missing, so that the owner has to act. */
+  readonly isStuck: boolean;
+}
+
+export function newRepair(mark: Forgotten, blocks: number, strays: readonly string[] = []): Repair {
+  return {
+    mark,
+    blocksAtFirst: blocks,
+    blocksAtCheck: blocks,
+    checks: 0,
+    idleChecks: 0,
+    heads: new Map(),
+    isStartAwaited: false,
+    strays: new Set(strays),
+  };
+}

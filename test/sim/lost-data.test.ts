@@ -1,0 +1,167 @@
+/** Nodes that start with less than they had stored. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { statusOf } from "../../sessions/index.ts";
+import { forgottenMark } from "../../src/model/forgotten.ts";
+import { decodeBody, STORED, termOf } from "../../src/model/index.ts";
+import { begin } from "./forks/script.ts";
+
+const copyOf = (s, node) => s.world.hosts[node].disk.read().map(([key, value]) => ({ key, value }));
+const repairOf = (s, node) => statusOf(s.state(node)).repair;
+
+function restartWith(s, node, records) {
+  s.world.crash(node, "wipe");
+  s.world.hosts[node].disk.write(records);
+  s.world.hosts[node].disk.sync(1);
+  s.world.start(node);
+}
+
+/** Collects the votes, acknowledgements and blocks that a node sends from now on. */
+function decisionsOf(s, node) {
+  const found = [];
+  s.world.observers.push({
+    stepped(host, _event, effects) {
+      for (const { message } of host.index === node ? effects : []) {
+        if (!["vote", "ack", "append", "leader"].includes(message?.kind)) continue;
+        const body = decodeBody(message.kind, message.body);
+        found.push({ kind: message.kind, term: termOf(body.session, body.round), ...body });
+      }
+    },
+  });
+  return found;
+}
+
+function assertHealthy(s, submissions) {
+  for (const { index } of s.world.hosts) {
+    assert.equal(repairOf(s, index), undefined, `node ${index}`);
+    for (const id of submissions) assert.match(s.describe(id, index), /^AC/, `node ${index}`);
+  }
+  assert.equal(s.ledger().excluded.size, 0);
+  assert.ok(!s.notices.some(({ type }) => type === "fork"), "no fork");
+}
+
+for (const protocol of [2, 4, 5])
+  test(`lost data: protocol ${protocol}: a council member: it signs nothing in its old terms, and returns in the next`, () => {
+    const s = begin({ protocol, participants: 5, sessionMs: 80_000 });
+    const node = s.far.find((each) => each !== s.leader());
+    const first = s.submit(1);
+    s.until(25);
+    const { term } = s.ledger();
+    restartWith(s, node, [forgottenMark()]);
+    const decisions = decisionsOf(s, node);
+    s.until(40);
+    assert.equal(repairOf(s, node), undefined);
+    restartWith(s, node, copyOf(s, node));
+    const second = s.submit(s.leader());
+    s.until(100);
+    assertHealthy(s, [first, second]);
+    assert.ok(decisions.some(({ kind }) => kind === "ack" || kind === "append"));
+    assert.deepEqual(
+      decisions.filter((each) => each.term <= term || each.head?.term <= term),
+      [],
+    );
+  });
+
+test("lost data: a member forgets a block that only the leader has too: it does not help to overwrite it", () => {
+  const s = begin({ participants: 3 });
+  const leader = s.leader();
+  const [node, other] = s.far.filter((each) => each !== leader);
+  const old = copyOf(s, node);
+  for (const each of [0, other]) s.world.crash(each);
+  const id = s.submit(leader);
+  s.until(22);
+  assert.ok(s.ledger(leader).submissions.has(id));
+  s.world.crash(leader);
+  restartWith(s, node, [...old, forgottenMark({ isAccepted: true })]);
+  for (const each of [0, other]) s.world.start(each);
+  s.until(45);
+  s.world.start(leader);
+  s.until(130);
+  assertHealthy(s, [id]);
+});
+
+/** The sage is the whole council, and has judged one submission. */
+function smallContest() {
+  const s = begin({ participants: 1 });
+  const old = copyOf(s, 0);
+  const id = s.submit(1);
+  s.until(30);
+  assert.match(s.describe(id), /^AC/);
+  return { s, old, id, blocks: statusOf(s.state()).blocks };
+}
+
+for (const [name, left] of Object.entries({
+  "its last blocks": ({ old, blocks }) => [...old, forgottenMark({ blocks })],
+  everything: () => [forgottenMark()],
+  "its first block, and is not told": ({ s }) => copyOf(s, 0).filter(({ key }) => key !== `${STORED.log}0000000000`),
+}))
+  test(`lost data: the only sage loses ${name}: it waits for a node that has the log`, () => {
+    const contest = smallContest();
+    const { s, id } = contest;
+    s.world.crash(1);
+    restartWith(s, 0, left(contest));
+    const decisions = decisionsOf(s, 0);
+    s.until(200);
+    const replies = [
+      { type: "order", wish: { type: "finalize" } },
+      { type: "open-contest", inMs: 0 },
+    ].map((command) => s.command(0, command));
+    s.until(201);
+    assert.deepEqual(
+      replies.flat().map(({ code }) => code),
+      ["repairing", "repairing"],
+    );
+    assert.deepEqual([repairOf(s, 0).isStuck, decisions], [true, []]);
+    s.world.start(1);
+    s.until(215);
+    const next = s.submit(1);
+    s.until(240);
+    assertHealthy(s, [id, next]);
+  });
+
+test("lost data: the organizer accepts a gap: the sage continues alone, also after a restart", () => {
+  const { s } = smallContest();
+  s.world.crash(1);
+  restartWith(
+    s,
+    0,
+    copyOf(s, 0).filter(({ key }) => key !== `${STORED.log}0000000000`),
+  );
+  s.until(50);
+  s.command(0, { type: "accept-loss" });
+  s.until(51);
+  restartWith(s, 0, copyOf(s, 0));
+  s.until(60);
+  s.order({ type: "pause", reason: "" });
+});
+
+test("lost data: the only sage starts from a copy: it catches up before it leads", () => {
+  const { s, old, id } = smallContest();
+  restartWith(s, 0, [...old, forgottenMark({ isCopy: true, isAccepted: true })]);
+  const next = s.submit(1);
+  s.until(60);
+  assertHealthy(s, [id, next]);
+});
+
+test("lost data: every machine is moved to a current copy: the contest continues", () => {
+  const s = begin({ participants: 3 });
+  for (const node of [0, 1, 2, 3])
+    restartWith(s, node, [...copyOf(s, node), forgottenMark({ isCopy: true, isAccepted: true })]);
+  s.until(25);
+  const id = s.submit(1);
+  s.until(45);
+  assertHealthy(s, [id]);
+});
+
+test("lost data: a member starts from an old copy and is not told: it notices its own signature", () => {
+  const s = begin({ participants: 3 });
+  const node = s.leader();
+  const old = copyOf(s, node);
+  const id = s.submit(node);
+  s.until(30);
+  restartWith(s, node, old);
+  s.until(60);
+  const stages = s.notices.flatMap(({ type, seenBy, stage }) => (type === "repair" ? [`${seenBy} ${stage}`] : []));
+  assert.deepEqual(stages, [`${node} outdated`, `${node} done`]);
+  assertHealthy(s, [id]);
+});
