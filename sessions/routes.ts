@@ -30,7 +30,7 @@ import { learnClusterLeader, onClusterVote } from "./election/cluster-election.t
 import { onClusterVoteRequest } from "./election/cluster-voter.ts";
 import { countAbstention } from "./evaluation/abstentions.ts";
 import { onAbstention, onAssignments, onCommitment, onResult, onTaskProgress } from "./evaluation/coordinator.ts";
-import { onVerdict } from "./evaluation/dispatch.ts";
+import { onStalled, onVerdict } from "./evaluation/dispatch.ts";
 import { onAsked } from "./evaluation/evaluator.ts";
 import { onCommitmentSet } from "./evaluation/revealing.ts";
 import { onShortage } from "./evaluation/shortage.ts";
@@ -324,6 +324,7 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
     },
   }),
   hindrance: members("hindrance", { handle: (m, live, body, signer) => onNoVerdictReason(m, live, body, signer) }),
+  stalled: members("stalled", { handle: onStalled }),
   progress: evaluators("progress", {
     handle(m, live, body, signer, from, message) {
       onTaskProgress(m, live, body, signer);

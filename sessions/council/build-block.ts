@@ -11,6 +11,7 @@ import {
   sourceBytesOf,
   type Statement,
   supports,
+  TRUSTED,
 } from "../../src/model/index.ts";
 import { chooseCluster, recordAssigned, recordDone } from "../../src/ledger/scheduling/scheduler.ts";
 import { isOverFor } from "../../src/contest/index.ts";
@@ -193,24 +194,30 @@ function addAssignment(
   m: Machine,
   live: Live,
   draft: Draft,
-  { id, after }: Extract<Proposal, { readonly type: "assign" }>,
+  { id, after, isStalled }: Extract<Proposal, { readonly type: "assign" }>,
 ): void {
   const submission = live.ledger.pending.get(id);
   if (submission === undefined || !live.bodies.has(id) || draft.assigned.has(id)) return;
   if (after !== undefined && after !== submission.assignments.length) return;
   const deadLetter = deadLetterFor(live, submission, mayFallBack(m, live, submission));
   draft.bytes += ENTRY_BYTES_GUESS * (1 + 2 * (deadLetter?.abstentions?.length ?? 0));
-  if (deadLetter === undefined) assign(m, live, draft, submission);
+  if (deadLetter === undefined) assign(m, live, draft, submission, isStalled);
   else draft.entries.push(deadLetter);
 }
 
-function assign(m: Machine, live: Live, draft: Draft, task: Placed & Pick<LedgerSubmission, "id" | "problem">): void {
+function assign(
+  m: Machine,
+  live: Live,
+  draft: Draft,
+  task: Placed & Pick<LedgerSubmission, "id" | "problem">,
+  isStalled = false,
+): void {
   const { id, problem, language, assignments = [] } = task;
   const { scheduler } = live.ledger;
   const tried = assignments.filter(({ session }) => session === scheduler.session).map(({ cluster }) => cluster);
   const abstentions = assignments.length === 0 ? undefined : proofOfDecline(live, id);
   const cluster =
-    reservedClusterFor(live.ledger) ??
+    (isStalled ? TRUSTED : reservedClusterFor(live.ledger)) ??
     (supports(live.basis.manifest, "homeClusters")
       ? clusterFor(m, live, task, draft.at, abstentions !== undefined)
       : chooseCluster(scheduler, id, language, tried));

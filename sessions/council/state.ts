@@ -101,7 +101,7 @@ export type Proposal =
       readonly at: Instant;
     }
   /** `after`: the attempts so far. The proposal is dropped if there has been another one since. */
-  | { readonly type: "assign"; readonly id: Hash; readonly after?: number }
+  | { readonly type: "assign"; readonly id: Hash; readonly after?: number; readonly isStalled?: true }
   | { readonly type: "attested"; readonly id: Hash }
   | { readonly type: "council"; readonly council: readonly NodeId[] }
   | { readonly type: "verdict"; readonly certificate: VerdictCertificate }

@@ -6,6 +6,7 @@ import {
   abstention,
   type Assignment,
   type assignments,
+  type BodyOf,
   codec,
   type commitment,
   COMMITMENT_SET_KIND,
@@ -38,6 +39,7 @@ import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import { largestAgreement } from "./agreement.ts";
 import { openAssignment } from "./evaluator.ts";
+import { isStalled, markHungMembers, noteWork } from "./hung-judges.ts";
 import { failureReason } from "./no-verdict-reason.ts";
 import { dropStandby, standbysOf } from "./standby.ts";
 import { askingOrder, canJudge, taskId } from "./task.ts";
@@ -118,10 +120,11 @@ function begin(
 
 function emptyProgress(): Pick<
   CoordinatedTask,
-  "asked" | "commitments" | "results" | "abstained" | "noVerdictReason" | "certificate" | "retries"
+  "asked" | "fastestMs" | "commitments" | "results" | "abstained" | "noVerdictReason" | "certificate" | "retries"
 > {
   return {
     asked: new Map(),
+    fastestMs: null,
     commitments: new Map(),
     results: new Map(),
     abstained: new Map(),
@@ -169,7 +172,7 @@ function askProbationers(m: Machine, live: Live, held: CoordinatedTask): void {
 }
 
 function ask(m: Machine, held: CoordinatedTask, members: readonly NodeId[]): void {
-  for (const member of members) held.asked.set(member, { heardAt: m.now });
+  for (const member of members) held.asked.set(member, { askedAt: m.now, heardAt: m.now });
   sendAll(m, members, "ask", { ...held.task, revision: held.revision, message: held.message });
 }
 
@@ -210,6 +213,8 @@ export function onCommitment(
   }
   held.commitments.set(signer, { commitment: body.commitment, signature, frozen: false });
   held.abstained.delete(signer);
+  held.fastestMs ??= m.now - asked.askedAt;
+  noteWork(m, live, signer);
   advance(m, live, held);
   return ACCEPT;
 }
@@ -258,9 +263,12 @@ export function onAbstention(
   return ACCEPT;
 }
 
-export function onTaskProgress(m: Machine, live: Live, task: Task, signer: NodeId): void {
-  const asked = live.tasks.get(taskId(task))?.asked.get(signer);
-  if (asked !== undefined) asked.heardAt = m.now;
+export function onTaskProgress(m: Machine, live: Live, body: BodyOf<"progress">, signer: NodeId): void {
+  const asked = live.tasks.get(taskId(body))?.asked.get(signer);
+  if (asked === undefined) return;
+  asked.heardAt = m.now;
+  // A panel member reports on a timer, whatever its sandbox does.
+  if (body.total > 0) noteWork(m, live, signer);
 }
 
 /**
@@ -281,7 +289,8 @@ function advance(m: Machine, live: Live, held: CoordinatedTask): void {
   for (const member of held.asked.keys()) {
     if (!electors.includes(member)) continue;
     const committed = held.commitments.get(member);
-    if (committed === undefined) working += held.abstained.has(member) || isOut(member) ? 0 : 1;
+    if (committed === undefined)
+      working += held.abstained.has(member) || isOut(member) || live.evaluator.hung.has(member) ? 0 : 1;
     else if (!committed.frozen) fresh += 1;
     else if (!held.results.has(member) && !isOut(member)) unrevealed += 1;
   }
@@ -364,7 +373,10 @@ export function onTaskTimer(m: Machine, live: Live, id: string): void {
     return;
   }
   remindLate(m, live, held);
+  markHungMembers(m, live, held);
   advance(m, live, held);
+  if (held.task.cluster < DISPUTE_PANEL && live.leader !== null && isStalled(m, live, held))
+    send(m, live.leader.leader, "stalled", held.task);
   reportNoVerdictReason(m, live, held);
   setTimer(m, TASK_TIMER_PREFIX + id, m.timing.evaluationSilentMs / CHECKS_PER_TIMEOUT);
 }

@@ -7,7 +7,9 @@ import {
   ASSIGNMENTS_MAX,
   type Hash,
   DISPUTE_PANEL,
+  type NodeId,
   requestIdOf,
+  type Task,
   sessionOfTerm,
   TRUSTED,
   type VerdictCertificate,
@@ -260,6 +262,25 @@ export function onAssignmentTimer(m: Machine, live: Live, id: Hash): void {
     supports(live.basis.manifest, "homeClusters") ? lookAgainMs(m) : m.timing.assignmentMs,
   );
   enqueue(m, live, { type: "assign", id, after: submission.assignments.length });
+}
+
+/** A cluster cannot complete its majority, so the organizer's machines judge too. The first verdict counts. */
+export function onStalled(m: Machine, live: Live, { submission: id, attempt }: Task, signer: NodeId): Validity {
+  const submission = live.ledger.pending.get(id);
+  const last = submission?.assignments.at(-1);
+  if (
+    live.leading === null ||
+    live.leading.settling.has(id) ||
+    submission?.assignments.length !== attempt ||
+    last === undefined
+  )
+    return ignore("not-pending");
+  const view = live.sessions.find(({ session }) => session === last.session);
+  if (view?.leaders.get(last.cluster)?.leader !== signer) return ignore("not-leading");
+  const isQueued = live.leading.queue.some((each) => each.type === "assign" && each.id === id);
+  if (!isQueued && mayFallBack(m, live, submission))
+    enqueue(m, live, { type: "assign", id, after: attempt, isStalled: true });
+  return ACCEPT;
 }
 
 /** From a cluster leader, or from anyone who holds the results. */

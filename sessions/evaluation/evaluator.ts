@@ -48,6 +48,7 @@ import type { UnsignedResult } from "./state.ts";
 import { keepsSecrets } from "../../src/ledger/secrecy/judges.ts";
 import { hashIn } from "../../src/ledger/forks.ts";
 import { contradictsDroppedResult } from "./dropped-results.ts";
+import { timeLeftMs } from "./hung-judges.ts";
 import { statementOf } from "./statement.ts";
 import { fairest } from "./task-order.ts";
 
@@ -172,7 +173,8 @@ function startNext(m: Machine, live: Live): void {
     running.set(id, job);
     if (job.task.cluster === PANEL && !m.secrets.isTicking) emit(m, { type: "panel-work-started" });
     m.effects.push({ type: "evaluate", request });
-    setTimer(m, EVALUATION_TIMER_PREFIX + id, m.timing.evaluationMaxMs);
+    job.run = { startedAt: m.now, restarts: 0, ...job.run, aliveAt: m.now };
+    setTimer(m, EVALUATION_TIMER_PREFIX + id, timeLeftMs(m, live, job));
     notify(m, { type: "evaluation-started", submission: job.task.submission, attempt: job.task.attempt });
   }
 }
@@ -183,6 +185,7 @@ export function onEvaluationProgressed(
   event: Extract<Event, { readonly type: "evaluation-progressed" }>,
 ): void {
   const job = live.evaluator.running.get(event.task);
+  if (job?.run !== undefined) job.run.aliveAt = m.now;
   if (job === undefined || m.now - job.progressAt < m.timing.progressMs) return;
   // A report after each hidden test would reveal its running time.
   if (keepsSecrets(live.ledger)) return;
@@ -212,9 +215,18 @@ function finish(m: Machine, live: Live, id: string, job: EvaluationJob, outcome:
 }
 
 export function onEvaluationTimer(m: Machine, live: Live, id: string): void {
-  if (!live.evaluator.running.has(id)) return;
+  const job = live.evaluator.running.get(id);
+  if (job?.run === undefined) return;
+  const leftMs = timeLeftMs(m, live, job);
+  if (leftMs > 0) return setTimer(m, EVALUATION_TIMER_PREFIX + id, leftMs);
   m.effects.push({ type: "cancel-evaluation", task: id });
-  onEvaluationFinished(m, live, id, { type: "abstained", reason: "it took far too long", busy: true });
+  if (m.now - job.run.startedAt >= m.timing.evaluationMaxMs)
+    return onEvaluationFinished(m, live, id, { type: "abstained", reason: "it took far too long", busy: true });
+  job.run.restarts += 1;
+  live.evaluator.running.delete(id);
+  live.evaluator.queue.set(id, job);
+  notifyFinished(m, job.task, "abstained", "the sandbox did not respond, so the evaluation starts over");
+  startNext(m, live);
 }
 
 function conclude(

@@ -26,7 +26,9 @@ export interface CoordinatedTask {
   readonly quorum: number;
   /** Members in the order in which they are asked. */
   readonly order: readonly NodeId[];
-  readonly asked: Map<NodeId, { heardAt: Instant }>;
+  readonly asked: Map<NodeId, { readonly askedAt: Instant; heardAt: Instant }>;
+  /** How long the first member to finish took. */
+  fastestMs: number | null;
   /** Commitments received; frozen once they were sent out in a set (§6.5). */
   readonly commitments: Map<NodeId, { readonly commitment: Hash; readonly signature: Uint8Array; frozen: boolean }>;
   /** Revealed results that match their commitments. */
@@ -69,6 +71,9 @@ export interface Evaluator {
   readonly summons: Map<string, { readonly signer: NodeId; readonly body: codec.ShapeOf<typeof assignment> }>;
   /** Results that are waiting for their assignment to appear in the log. The oldest are dropped when it is full. */
   readonly unsigned: Map<string, UnsignedResult>;
+  /** At a leader (hung-judges.ts): when each member last showed work, and those that are overdue. */
+  readonly workedAt: Map<NodeId, Instant>;
+  readonly hung: Set<NodeId>;
 }
 
 export interface UnsignedResult {
@@ -85,6 +90,8 @@ export interface EvaluationJob {
   /** The leader that asked most recently. */
   leader: NodeId;
   progressAt: Instant;
+  /** When the job first started, when the sandbox last showed life, and how often it was started over. */
+  run?: { readonly startedAt: Instant; aliveAt: Instant; restarts: number };
 }
 
 export interface EvaluationDone {

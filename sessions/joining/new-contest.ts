@@ -93,6 +93,8 @@ export function newLive(
       done: new Map(),
       unsigned: new Map(),
       summons: new Map(),
+      workedAt: new Map(),
+      hung: new Set(),
     },
     catchUp: {
       asked: null,

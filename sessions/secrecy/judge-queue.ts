@@ -9,8 +9,9 @@ import { isDecidedAlone, reservedClusterFor } from "../../src/ledger/secrecy/rou
 import type { LedgerSubmission } from "../../src/ledger/submission.ts";
 import { enqueue } from "../council/leading.ts";
 import { notify, send } from "../effects.ts";
+import { judgingTimeoutMs } from "../evaluation/hung-judges.ts";
 import { lookAgainMs } from "../evaluation/shortage.ts";
-import { taskId } from "../evaluation/task.ts";
+import { submissionIn, taskId } from "../evaluation/task.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
 import { canJudge, type Judge, onlineJudges } from "./online-judges.ts";
@@ -59,15 +60,37 @@ function canTake(judge: Judge, { submission, task }: Awaited): boolean {
   return isSeated && canJudge(judge, submission);
 }
 
+function isUntried({ tasks }: JudgeQueue, judge: Judge, awaited: Awaited): boolean {
+  const held = tasks.get(awaited.id);
+  return canTake(judge, awaited) && held?.declined.has(judge[0]) !== true && held?.overdue.has(judge[0]) !== true;
+}
+
+/** A task that takes too long is offered to the other judges too. Its judge is asked last until it finishes one. */
+function reofferOverdueTasks(m: Machine, live: Live, queue: JudgeQueue): void {
+  for (const [id, held] of queue.tasks) {
+    const submission = live.ledger.submissions.get(submissionIn(id));
+    if (held.judge === null || submission === undefined) continue;
+    if (m.now - held.askedAt < judgingTimeoutMs(m, live, submission)) continue;
+    live.evaluator.hung.add(held.judge);
+    held.overdue.add(held.judge);
+    held.judge = null;
+  }
+}
+
 /** Forgets finished tasks, takes tasks away from offline judges, and counts what each judge holds. */
 function loadsOf(live: Live, queue: JudgeQueue, judges: readonly Judge[]): Map<NodeId, number> {
   const loads = new Map(judges.map(([node]) => [node, 0]));
   for (const [id, held] of queue.tasks) {
-    const submission = live.ledger.submissions.get(id.slice(0, id.indexOf("/")) as LedgerSubmission["id"]);
+    const submission = live.ledger.submissions.get(submissionIn(id));
     const load = held.judge === null ? undefined : loads.get(held.judge);
-    if (submission === undefined || awaitedOf(live, submission)?.id !== id) queue.tasks.delete(id);
-    else if (held.judge === null || load === undefined) held.judge = null;
+    if (submission === undefined || awaitedOf(live, submission)?.id !== id) {
+      queue.tasks.delete(id);
+      if (held.judge !== null && held.overdue.size === 0) live.evaluator.hung.delete(held.judge);
+      continue;
+    }
+    if (held.judge === null || load === undefined) held.judge = null;
     else loads.set(held.judge, load + 1);
+    for (const node of held.overdue) if (loads.has(node)) loads.set(node, (loads.get(node) ?? 0) + 1);
   }
   return loads;
 }
@@ -78,11 +101,14 @@ export function feedJudges(m: Machine, live: Live): void {
   const judges = queue === null ? [] : onlineJudges(m, live);
   if (queue === null || judges.length === 0) return;
   const loads = loadsOf(live, queue, judges);
+  const { hung } = live.evaluator;
   const loadOf = ([node]: Judge): number => loads.get(node) ?? 0;
   const withRoom = (): Judge[] =>
     judges
       .filter((judge) => loadOf(judge) < Math.min(JUDGE_TASKS_MAX, judge[1].slots + 1))
-      .sort((a, b) => loadOf(a) / a[1].slots - loadOf(b) / b[1].slots);
+      .sort(
+        (a, b) => Number(hung.has(a[0])) - Number(hung.has(b[0])) || loadOf(a) / a[1].slots - loadOf(b) / b[1].slots,
+      );
   if (withRoom().length === 0) return;
   const waiting = awaitedTasks(live).filter(({ id }) => (queue.tasks.get(id)?.judge ?? null) === null);
   for (const awaited of inTurn(live, queue, waiting)) {
@@ -90,7 +116,7 @@ export function feedJudges(m: Machine, live: Live): void {
     if (free.length === 0) return;
     const { id, task, submission } = awaited;
     const message = live.bodies.get(submission.id);
-    const able = free.filter((judge) => canTake(judge, awaited) && !queue.tasks.get(id)?.declined.has(judge[0]));
+    const able = free.filter((judge) => isUntried(queue, judge, awaited));
     // A dispute goes to another machine than the one that judged, if there is one.
     const judge = able.find(([node]) => submission.verdict?.voters.includes(node) !== true) ?? able[0];
     if (message === undefined || judge === undefined) continue;
@@ -106,7 +132,7 @@ export function feedJudges(m: Machine, live: Live): void {
  * Live submissions come before rejudgings, practice and disputes. Submitters take turns, starting with the one that
  * was served longest ago, so that a flood from one contestant delays no other.
  */
-function inTurn({ ledger }: Live, { served }: JudgeQueue, waiting: readonly Awaited[]): readonly Awaited[] {
+function inTurn({ ledger }: Live, { served, tasks }: JudgeQueue, waiting: readonly Awaited[]): readonly Awaited[] {
   const counts = new Map<NodeId, number>();
   return waiting
     .map((awaited) => {
@@ -114,14 +140,23 @@ function inTurn({ ledger }: Live, { served }: JudgeQueue, waiting: readonly Awai
       const round = counts.get(submitter) ?? 0;
       const lane = awaited.task.cluster === DISPUTE_PANEL || ledger.administration.inWork.has(id) ? 1 : 0;
       if (lane === 0) counts.set(submitter, round + 1);
-      return { awaited, lane, round, last: served.get(submitter) ?? 0 };
+      // An overdue task has had its turn already.
+      const isOverdue = (tasks.get(awaited.id)?.overdue.size ?? 0) > 0;
+      return { awaited, lane, round: isOverdue ? -1 : round, last: served.get(submitter) ?? 0 };
     })
     .sort((a, b) => a.lane - b.lane || a.round - b.round || a.last - b.last)
     .map(({ awaited }) => awaited);
 }
 
 function hold({ tasks }: JudgeQueue, id: string, judge: NodeId | null, askedAt: Instant): QueuedTask {
-  const held = { declined: new Set<NodeId>(), isGivenUp: false, ...tasks.get(id), judge, askedAt };
+  const held = {
+    declined: new Set<NodeId>(),
+    overdue: new Set<NodeId>(),
+    isGivenUp: false,
+    ...tasks.get(id),
+    judge,
+    askedAt,
+  };
   tasks.set(id, held);
   return held;
 }
@@ -151,8 +186,11 @@ export function onJudgeStatus(
   if (queue === null) return ACCEPT;
   const inHand = new Set(tasks.map(({ submission, attempt }) => `${submission}/${attempt}`));
   // The request or the verdict was lost, or the judge has restarted.
-  for (const [id, held] of queue.tasks)
-    if (held.judge === signer && !inHand.has(id) && m.now - held.askedAt > m.timing.deadMs) held.judge = null;
+  for (const [id, held] of queue.tasks) {
+    if (inHand.has(id)) continue;
+    if (held.judge === signer && m.now - held.askedAt > m.timing.deadMs) held.judge = null;
+    held.overdue.delete(signer);
+  }
   // An earlier leader handed these out.
   for (const id of inHand) if (!queue.tasks.has(id)) hold(queue, id, signer, m.now);
   feedJudges(m, live);
@@ -162,8 +200,8 @@ export function onJudgeStatus(
 /** Returns whether the abstention was about a task of this queue. */
 export function onJudgeAbstained(m: Machine, live: Live, body: BodyOf<"abstention">, signer: NodeId): boolean {
   const held = queueOf(m, live)?.tasks.get(taskId(body));
-  if (held?.judge !== signer) return false;
-  held.judge = null;
+  if (held === undefined || (held.judge !== signer && !held.overdue.delete(signer))) return false;
+  if (held.judge === signer) held.judge = null;
   held.declined.add(signer);
   live.leading?.noVerdictReasons.set(body.submission, body.reason);
   if (body.busy === true) live.leading?.stillJudged.add(body.submission);
@@ -176,6 +214,7 @@ export function onJudgeAbstained(m: Machine, live: Live, body: BodyOf<"abstentio
 export function watchJudges(m: Machine, live: Live): boolean {
   const queue = queueOf(m, live);
   if (queue === null) return false;
+  reofferOverdueTasks(m, live, queue);
   feedJudges(m, live);
   const judges = onlineJudges(m, live);
   const awaited = awaitedTasks(live).filter(({ task }) => task.cluster === TRUSTED);

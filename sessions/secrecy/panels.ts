@@ -7,6 +7,7 @@ import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
 import type { LedgerSubmission } from "../../src/ledger/submission.ts";
 import { enqueue } from "../council/leading.ts";
 import { coordinateMembers } from "../evaluation/coordinator.ts";
+import { isStalled } from "../evaluation/hung-judges.ts";
 import { taskId } from "../evaluation/task.ts";
 import type { CoordinatedTask, Live, Machine } from "../state.ts";
 
@@ -37,7 +38,7 @@ export function watchPanels(m: Machine, live: Live): boolean {
     // A panel that keeps reporting progress is slow rather than stuck, but a liar must not hold the task for ever.
     const isStuck = !isWorking(m, held) || waitedMs > m.timing.evaluationMaxMs;
     const isOutvoted = held.members.length - held.abstained.size < held.quorum;
-    if (!isOutvoted && !(isStuck && waitedMs > m.timing.assignmentMs)) continue;
+    if (!isOutvoted && !isStalled(m, live, held) && !(isStuck && waitedMs > m.timing.assignmentMs)) continue;
     const queuedAt = leading.backgroundQueued.get(submission.id);
     if (queuedAt !== undefined && m.now - queuedAt < m.timing.evaluationSilentMs) continue;
     leading.backgroundQueued.set(submission.id, m.now);

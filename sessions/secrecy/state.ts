@@ -49,6 +49,8 @@ export interface QueuedTask {
   askedAt: Instant;
   /** Judges that could not decide it. */
   readonly declined: Set<NodeId>;
+  /** Judges that still have it, but have taken too long. */
+  readonly overdue: Set<NodeId>;
   /** Whether its next attempt has been proposed. */
   isGivenUp: boolean;
 }

@@ -26,6 +26,7 @@ import {
   submission,
   submissionBodies,
   submissionRequest,
+  taskName,
   verdictCertificate,
   RESULT_BYTES_MAX,
 } from "./evaluation.ts";
@@ -399,6 +400,14 @@ export const MESSAGES = {
     "cluster leader",
     "central leader",
     "this cluster has no majority, and why",
+  ),
+  stalled: row(
+    taskName,
+    256,
+    "normal",
+    "cluster leader",
+    "central leader",
+    "no member is left that could complete the majority",
   ),
   verdict: row(
     verdictCertificate,
