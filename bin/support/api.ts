@@ -1,7 +1,15 @@
 /** Requests to the running node. */
 import { spawnSync } from "node:child_process";
 import process from "node:process";
-import { type AnswerTo, type ApiClient, type ApiCommand, connectApi, type Failed } from "../../src/api/client/index.ts";
+import {
+  type AnswerTo,
+  type ApiClient,
+  type ApiCommand,
+  connectApi,
+  type Failed,
+  otherRelease,
+} from "../../src/api/client/index.ts";
+import { version } from "../../src/host/version.ts";
 import { contestsIn } from "../../src/node/config/index.ts";
 import { dataDirectory, rootDirectory, runningDirectory, settingsOf, type SharedOptions } from "./options.ts";
 import { CommandError } from "./output.ts";
@@ -35,6 +43,11 @@ async function withApiAt<T>(directory: string, use: Use<T>): Promise<T> {
   const api = await connectApi(directory);
   try {
     return await use(api);
+  } catch (error) {
+    // Every release words it in one of these ways when it does not know a request.
+    if (!/there is no (operation|command) "|not a valid admin command/.test(String(error))) throw error;
+    const running = (await api.request({ type: "node" })).version;
+    throw running === version() ? error : otherRelease(running, "dikast stop");
   } finally {
     api.close();
   }

@@ -1,24 +1,21 @@
 /** Talks to the process of a data directory. A connection carries one request, and its replies as JSON Lines. */
 import { connect } from "node:net";
 import path from "node:path";
-import { ANSWER_BYTES_MAX, LineSplitter } from "../api/client/index.ts";
+import { ANSWER_BYTES_MAX, errorBody, otherRelease, receiveLines } from "../api/client/index.ts";
+import type { HOME_OPERATIONS } from "../api/operations/home.ts";
+import type { TypesOf } from "../api/operations/operation.ts";
+import type { PROCESS_OPERATIONS, RunProgress } from "../api/operations/process.ts";
 import { socketIn } from "../platform/index.ts";
 
-export type ControlRequest =
-  /** Runs a contest until it ends or the connection closes. `command` is passed to the process's `plan`. */
-  | { readonly type: "run"; readonly version: string; readonly command: unknown; readonly isTerminal: boolean }
-  /** The page of this contest, or else the page that suits what is running. */
-  | { readonly type: "page"; readonly contest?: string; readonly isHome?: boolean }
-  | { readonly type: "backup"; readonly file: string; readonly passphrase: string | null }
-  | { readonly type: "stop" };
+type Offered = TypesOf<typeof PROCESS_OPERATIONS & Omit<typeof HOME_OPERATIONS, keyof typeof PROCESS_OPERATIONS>>;
 
-export type ControlReply =
-  | { readonly type: "output"; readonly stream: "stdout" | "stderr"; readonly text: string }
-  | { readonly type: "started"; readonly contest: string }
+export type ControlRequest = {
+  [Name in keyof Offered]: { readonly type: Name } & Offered[Name]["request"];
+}[keyof Offered];
+
+export type FinalReply =
   | { readonly type: "done"; readonly result: unknown }
   | { readonly type: "failed"; readonly code: string; readonly message: string; readonly exitCode?: number };
-
-export type FinalReply = Extract<ControlReply, { readonly type: "done" | "failed" }>;
 
 /** Holds the process's lock and socket. The data directory's own belong to its first contest. */
 export function processFolder(root: string): string {
@@ -30,7 +27,7 @@ export function controlSocket(root: string): string {
 }
 
 export interface ControlHooks {
-  readonly onReply?: (reply: Exclude<ControlReply, FinalReply>) => void;
+  readonly onReply?: (reply: RunProgress) => void;
   /** Asks the process to stop the work. The final reply still comes. */
   readonly stop?: Promise<unknown>;
 }
@@ -42,18 +39,16 @@ export async function askProcess(
   { onReply, stop }: ControlHooks = {},
 ): Promise<FinalReply | undefined> {
   const socket = connect(controlSocket(root));
-  const lines = new LineSplitter(ANSWER_BYTES_MAX);
   let last: FinalReply | undefined;
-  socket.on("error", () => socket.destroy());
-  socket.on("data", (chunk: Buffer) => {
-    for (const line of lines.push(chunk) ?? []) {
-      const reply = JSON.parse(line) as ControlReply;
-      if (reply.type === "done" || reply.type === "failed") last = reply;
-      else onReply?.(reply);
-    }
+  receiveLines(socket, ANSWER_BYTES_MAX, (value) => {
+    const reply = value as RunProgress | FinalReply;
+    if (reply.type === "done" || reply.type === "failed") last = reply;
+    else onReply?.(reply);
   });
   socket.write(`${JSON.stringify(request)}\n`);
   void stop?.then(() => socket.writable && socket.write('"stop"\n'));
   await new Promise((resolve) => socket.once("close", resolve));
-  return last;
+  // Version 0.4.0 answers a request that it does not know with `done`, but without a result.
+  if (last?.type !== "done" || last.result !== undefined) return last;
+  return { type: "failed", ...errorBody(otherRelease("0.4.0")) };
 }

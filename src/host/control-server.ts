@@ -1,11 +1,12 @@
 /** The socket through which commands add their contest to the running process. Only its owner can connect. */
-import { chmod, rm } from "node:fs/promises";
-import { createServer, type Socket } from "node:net";
-import process from "node:process";
-import { ApiError, errorBody, LINE_BYTES_MAX, LineSplitter } from "../api/client/index.ts";
+import { addAbortListener } from "node:events";
+import { errorBody, LINE_BYTES_MAX, otherRelease, receiveLines } from "../api/client/index.ts";
+import { PROCESS_OPERATIONS, type RunProgress } from "../api/operations/process.ts";
+import { implement, route, type Routes } from "../api/operations/router.ts";
 import { contestPath, HOME_PATH } from "../model/contest-path.ts";
+import { listenLocally, type LocalConnection } from "../platform/index.ts";
 import type { ContestPlan } from "./contest-run.ts";
-import { type ControlReply, type ControlRequest, controlSocket } from "./control-client.ts";
+import { type ControlRequest, controlSocket, type FinalReply } from "./control-client.ts";
 import type { Host } from "./host.ts";
 import { version } from "./version.ts";
 
@@ -27,47 +28,36 @@ const UNREAD_BYTES_MAX = 4 * 1024 * 1024;
 /** The caller holds the process's lock, so an existing socket is stale. Returns a function that closes the server. */
 export async function serveControl(host: Host, options: ControlOptions): Promise<() => void> {
   const address = controlSocket(host.options.root);
-  const isFile = process.platform !== "win32";
-  if (isFile) await rm(address, { force: true });
-  const server = createServer((socket) => accept(socket, host, options));
-  server.maxConnections = CONNECTIONS_MAX;
-  await new Promise<void>((resolve, reject) => server.once("error", reject).listen(address, resolve));
-  if (isFile) await chmod(address, 0o600);
-  return () => void server.close();
+  const listener = await listenLocally(address, CONNECTIONS_MAX, (connection) => serve(connection, host, options));
+  return () => void listener.close();
 }
 
-function accept(socket: Socket, host: Host, options: ControlOptions): void {
-  const lines = new LineSplitter(LINE_BYTES_MAX);
-  const left = Promise.withResolvers<void>();
-  const send = (reply: ControlReply): void => {
+/** A connection carries one request. A second line interrupts it, and the final reply still follows. */
+function serve({ socket, begin, cancel }: LocalConnection, host: Host, options: ControlOptions): void {
+  const send = (reply: RunProgress | FinalReply): void => {
     if (socket.writable && (reply.type !== "output" || socket.writableLength < UNREAD_BYTES_MAX))
       socket.write(`${JSON.stringify(reply)}\n`);
   };
-  const respond = async (line: string): Promise<void> => {
+  const respond = async (request: unknown, signal: AbortSignal): Promise<void> => {
     try {
-      const result = await answer(JSON.parse(line) as ControlRequest, { host, options, send, left: left.promise });
-      if (result !== LEFT_TO_COMMAND) send({ type: "done", result });
+      const name = String((request as ControlRequest | null)?.type);
+      const routes = Object.hasOwn(ROUTES, name) ? ROUTES : (await import("./home.ts")).HOME_ROUTES;
+      if (!Object.hasOwn(routes, name)) throw otherRelease(version());
+      const target = { host, ...options, hangUp: () => void socket.end() };
+      const onNews = (progress: unknown): void => send(progress as RunProgress);
+      const result = await route(routes, name, request, { roles: ["owner", "socket"], target, signal, onNews });
+      send({ type: "done", result });
     } catch (error) {
       const { exitCode } = error as { readonly exitCode?: number };
       send({ type: "failed", ...errorBody(error), ...(exitCode === undefined ? {} : { exitCode }) });
     }
     socket.end();
   };
-  let isFirst = true;
-  socket.on("error", () => socket.destroy()).on("close", () => left.resolve());
-  socket.on("data", (chunk: Buffer) => {
-    const complete = lines.push(chunk);
-    if (complete === undefined) return void socket.destroy();
-    for (const line of complete) {
-      if (isFirst) void respond(line);
-      else left.resolve();
-      isFirst = false;
-    }
-  });
+  let lines = 0;
+  receiveLines(socket, LINE_BYTES_MAX, (request) => (lines++ === 0 ? void respond(request, begin(0)) : cancel(0)));
 }
 
-/** The process's own terminal was closed. Without a final reply, the other command takes over its contest. */
-const LEFT_TO_COMMAND = Symbol("left to the command");
+/** These mean that the process's own terminal was closed. */
 const OWN_ENDS: ReadonlySet<unknown> = new Set([
   "SIGINT",
   "SIGTERM",
@@ -76,44 +66,24 @@ const OWN_ENDS: ReadonlySet<unknown> = new Set([
   "the process is stopping",
 ]);
 
-interface Call {
-  readonly host: Host;
-  readonly options: ControlOptions;
-  readonly send: (reply: ControlReply) => void;
-  /** Resolves when the command is interrupted or gone. */
-  readonly left: Promise<void>;
-}
-
-async function answer(request: ControlRequest, { host, options, send, left }: Call): Promise<unknown> {
-  switch (request.type) {
-    case "run": {
-      if (request.version !== version())
-        throw new ApiError(
-          "DIKAST_LOCKED",
-          `dikast ${version()} is running with this data directory; stop it with \`dikast stop --all\` first`,
-        );
-      const write: RemoteTerminal["write"] = (stream, text) => send({ type: "output", stream, text });
-      const run = await options.inTerminal({ isTerminal: request.isTerminal, write }, async () => {
-        return await host.runForCommand(await options.plan(request.command));
-      });
-      void left.then(() => run.end("its command was stopped"));
-      run.ready.then(
-        () => send({ type: "started", contest: run.node?.contest ?? "" }),
-        () => undefined,
-      );
-      return OWN_ENDS.has(await run.ended) ? LEFT_TO_COMMAND : null;
-    }
-    case "page": {
-      const pages = await host.pages();
-      if (request.contest !== undefined) return pages.address(contestPath(request.contest));
-      return pages.address(request.isHome === true || host.runs.length > 1 ? HOME_PATH : "");
-    }
-    case "backup": {
-      const { writeBackup } = await import("./backup/write.ts");
-      return await writeBackup(host.options.root, { file: request.file, passphrase: request.passphrase }, host);
-    }
-    case "stop":
-      setImmediate(() => host.end("asked to stop"));
-      return null;
-  }
-}
+const ROUTES: Routes<ControlOptions & { host: Host; hangUp: () => void }> = implement(PROCESS_OPERATIONS, {
+  run: async ({ host, plan, inTerminal, hangUp, signal, emit }, { command, isTerminal, ...caller }) => {
+    if (caller.version !== version()) throw otherRelease(version());
+    const write: RemoteTerminal["write"] = (stream, text) => emit({ type: "output", stream, text });
+    const run = await inTerminal({ isTerminal, write }, async () => await host.runForCommand(await plan(command)));
+    addAbortListener(signal, () => run.end("its command was stopped"));
+    run.ready.then(() => emit({ type: "started", contest: run.node?.contest ?? "" })).catch(() => undefined);
+    // Without a final reply, the other command takes over its contest.
+    if (OWN_ENDS.has(await run.ended)) hangUp();
+  },
+  page: async ({ host }, { contest, isHome }) => {
+    const pages = await host.pages();
+    if (contest !== undefined) return pages.address(contestPath(contest));
+    return pages.address(isHome || host.runs.length > 1 ? HOME_PATH : "");
+  },
+  backup: async ({ host }, request) => {
+    const { writeBackup } = await import("./backup/write.ts");
+    return await writeBackup(host.options.root, request, host);
+  },
+  stop: ({ host }) => void setImmediate(() => host.end("asked to stop")),
+});

@@ -11,7 +11,7 @@ import { isRestored } from "./restored.ts";
 import { historyIn } from "./summary.ts";
 import { version } from "./version.ts";
 
-const ROUTES: Routes<{ readonly host: PageHost }> = implement(HOME_OPERATIONS, {
+export const HOME_ROUTES: Routes<{ readonly host: PageHost }> = implement(HOME_OPERATIONS, {
   ...BACKUP_HANDLERS,
   history: async ({ host: { opener, runs } }) => {
     await Promise.all(runs.map(async (run) => await run.saveSummary()));
@@ -45,7 +45,7 @@ export class Home implements HomeBackend {
 
   async call(name: string, request: unknown): Promise<unknown> {
     if (!Object.hasOwn(HOME_OPERATIONS, name)) return await this.#page.call(name, request);
-    return await route(ROUTES, name, request, { roles: ["owner"], target: { host: this.#host } });
+    return await route(HOME_ROUTES, name, request, { roles: ["owner"], target: { host: this.#host } });
   }
 
   async download(file: string): Promise<string | undefined> {

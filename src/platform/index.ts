@@ -7,6 +7,7 @@ export { clockAdvice, deniedPortAdvice, localNetworkAdvice } from "./advice.ts";
 export { commandLine, quoted } from "./command-line.ts";
 export { type Confinement, confinedNodeArguments, confinement, type Visible } from "./confinement.ts";
 export { jsonable } from "./json.ts";
+export { listenLocally, type LocalConnection } from "./listener.ts";
 export { isMemoryShort } from "./memory.ts";
 export { isAlive } from "./processes.ts";
 export { expandHome, expandPatterns } from "./paths.ts";

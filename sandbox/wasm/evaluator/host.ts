@@ -1,11 +1,16 @@
-/** One evaluator for several processes of one owner: behind a Unix socket that only the owner can open. */
-import { chmod, rm } from "node:fs/promises";
-import { createConnection, createServer, type Server, type Socket } from "node:net";
+import { createConnection } from "node:net";
 import type { Language } from "../../../src/model/language.ts";
 import type { Problem } from "../../../src/model/problem.ts";
-import type { JudgeOptions, JudgeProgress, JudgeProfile, JudgeTask, RunTask, TestReport } from "../../sandbox.ts";
-import { SandboxError } from "../../sandbox.ts";
-import { isPipe, socketOf } from "../../../src/platform/index.ts";
+import { listenLocally, type LocalConnection, socketOf } from "../../../src/platform/index.ts";
+import {
+  type JudgeOptions,
+  type JudgeProfile,
+  type JudgeProgress,
+  type JudgeTask,
+  type RunTask,
+  SandboxError,
+  type TestReport,
+} from "../../sandbox.ts";
 import { createEvaluator } from "./create.ts";
 import type { Evaluator } from "./evaluator.ts";
 import { receiveFrames, sendFrame } from "./framing.ts";
@@ -33,6 +38,9 @@ export type HostReply =
   | { readonly type: "result"; readonly id: number; readonly result: unknown }
   | { readonly type: "error"; readonly id: number; readonly code: string; readonly message: string };
 
+/** Far more than the nodes that one machine can run. */
+const CLIENTS_MAX = 4_096;
+
 export interface HostOptions extends WasmSandboxOptions {
   /** Called for each new client. If it returns false, the connection is closed. */
   readonly admit?: () => boolean;
@@ -58,56 +66,30 @@ export async function serveEvaluator(file: string, options: HostOptions = {}): P
   if (await isServed(socketPath))
     throw new SandboxError("DIKAST_SANDBOX_SERVED", `another evaluator serves ${socketPath}`);
   const { evaluator, profile } = await createEvaluator(options);
-  const sockets = new Set<Socket>();
-  let nextClient = 0;
-  let hasWorked = false;
-  const server = createServer((socket) => {
-    sockets.add(socket);
+  let [nextClient, clients, hasWorked] = [0, 0, false];
+  const listener = await listenLocally(socketPath, CLIENTS_MAX, (connection) => {
+    const { socket } = connection;
+    clients += 1;
     socket.on("close", () => {
-      sockets.delete(socket);
       hasWorked ||= socket.bytesRead > 0;
-      if (sockets.size > 0) return;
+      if (--clients > 0) return;
       options.onIdle?.(hasWorked);
       hasWorked = false;
     });
     if (options.admit?.() === false) socket.destroy();
-    else serveClient(socket, evaluator, profile, `client-${nextClient++}`);
-  });
-  try {
-    await removeSocket(socketPath);
-    await listen(server, socketPath);
-  } catch (error) {
+    else serveClient(connection, evaluator, profile, `client-${nextClient++}`);
+  }).catch(async (cause: unknown) => {
     await evaluator.close();
-    throw new SandboxError("DIKAST_SANDBOX_SOCKET", `cannot listen on ${socketPath}`, { cause: error });
-  }
+    throw new SandboxError("DIKAST_SANDBOX_SOCKET", `cannot listen on ${socketPath}`, { cause });
+  });
   return {
     profile,
     warm: (languages) => evaluator.warm("host", languages),
     close: async () => {
-      server.close();
-      for (const socket of sockets) socket.destroy();
-      await evaluator.close();
-      await removeSocket(socketPath);
+      for (const socket of listener.sockets) socket.destroy();
+      await Promise.all([listener.close(), evaluator.close()]);
     },
   };
-}
-
-/** A Windows pipe is not a file: it disappears with its process. */
-async function removeSocket(socketPath: string): Promise<void> {
-  if (!isPipe(socketPath)) await rm(socketPath, { force: true });
-}
-
-function listen(server: Server, socketPath: string): Promise<void> {
-  return new Promise((resolve, reject) => {
-    server.once("error", reject);
-    // The file must never be open to others, not even before chmod.
-    const mask = process.umask(0o177);
-    server.listen(socketPath, () => {
-      if (isPipe(socketPath)) resolve();
-      else chmod(socketPath, 0o600).then(resolve, reject);
-    });
-    process.umask(mask);
-  });
 }
 
 function isServed(socketPath: string): Promise<boolean> {
@@ -121,18 +103,16 @@ function isServed(socketPath: string): Promise<boolean> {
   });
 }
 
-function serveClient(socket: Socket, evaluator: Evaluator, profile: JudgeProfile, client: string): void {
+function serveClient(connection: LocalConnection, evaluator: Evaluator, profile: JudgeProfile, client: string): void {
   const sandbox = new LocalSandbox(evaluator, profile, client, () => Promise.resolve());
-  const jobs = new Map<number, AbortController>();
+  const { socket, open, begin, cancel } = connection;
   const reply = (message: HostReply): void => {
     if (!socket.destroyed) sendFrame(socket, message);
   };
   const carryOut = async (
     request: Exclude<HostRequest, { readonly type: "cancel" }> & Pick<JudgeOptions, "packs">,
   ): Promise<unknown> => {
-    const controller = new AbortController();
-    jobs.set(request.id, controller);
-    const common = { signal: controller.signal, packs: request.packs };
+    const common = { signal: begin(request.id), packs: request.packs };
     const onProgress = (progress: JudgeProgress): void => reply({ type: "progress", id: request.id, progress });
     const onTest = (report: TestReport): void => reply({ type: "test", id: request.id, report });
     try {
@@ -152,15 +132,12 @@ function serveClient(socket: Socket, evaluator: Evaluator, profile: JudgeProfile
           return await sandbox.warm(request.languages, { packs: request.packs });
       }
     } finally {
-      jobs.delete(request.id);
+      open.delete(request.id);
     }
   };
   receiveFrames(socket, (value) => {
     const request = value as HostRequest;
-    if (request.type === "cancel") {
-      jobs.get(request.id)?.abort(new SandboxError("DIKAST_SANDBOX_CANCELLED", "cancelled"));
-      return;
-    }
+    if (request.type === "cancel") return cancel(request.id);
     carryOut(request).then(
       (result) => reply({ type: "result", id: request.id, result }),
       (error: unknown) =>
@@ -171,10 +148,6 @@ function serveClient(socket: Socket, evaluator: Evaluator, profile: JudgeProfile
           message: error instanceof Error ? error.message : "unknown failure",
         }),
     );
-  });
-  socket.on("error", () => undefined);
-  socket.on("close", () => {
-    for (const controller of jobs.values()) controller.abort(new SandboxError("DIKAST_SANDBOX_CLIENT", "client left"));
   });
   reply({ type: "hello", profile });
 }

@@ -8,8 +8,8 @@ import {
   type AnswerTo,
   type ApiCommand,
   type ApiResponse,
-  LineSplitter,
   type OperationHooks,
+  receiveLines,
 } from "./wire.ts";
 
 interface Answer {
@@ -34,13 +34,7 @@ export class ApiClient {
   /** Use `connectApi`. */
   constructor(socket: Socket) {
     this.#socket = socket;
-    const lines = new LineSplitter(ANSWER_BYTES_MAX);
-    socket.on("data", (chunk: Buffer) => {
-      const complete = lines.push(chunk);
-      if (complete === undefined) socket.destroy();
-      else for (const line of complete) this.#onResponse(JSON.parse(line) as ApiResponse);
-    });
-    socket.on("error", () => socket.destroy());
+    receiveLines(socket, ANSWER_BYTES_MAX, (response) => this.#onResponse(response as ApiResponse));
     socket.on("close", () => {
       const error = new ApiError(
         "DIKAST_API_CLOSED",

@@ -30,6 +30,12 @@ export function malformed(message: string): ApiError {
   return new ApiError("DIKAST_API_MALFORMED", message);
 }
 
+/** A command has met a running process of another release, which cannot do what it asks. */
+export function otherRelease(running: string, stopWith = "dikast stop --all"): ApiError {
+  const message = `dikast ${running} is running with this data directory and cannot do this for another version`;
+  return new ApiError("DIKAST_LOCKED", `${message}; stop it with \`${stopWith}\`, and start it with this version`);
+}
+
 /** How a state machine refuses a command. Socket commands receive it as their reply. */
 export interface Failed {
   readonly type: "failed";

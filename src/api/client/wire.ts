@@ -2,6 +2,7 @@
  * The socket's wire format: JSON Lines. Each request carries an id that its responses repeat; the last response is
  * `final`. Both directions are bounded.
  */
+import type { Socket } from "node:net";
 import type { SageNotice } from "../../../sage/index.ts";
 import type { Notice } from "../../../sessions/index.ts";
 import type { NodeNotice } from "../../node/runtime/index.ts";
@@ -80,6 +81,22 @@ export const CONNECTIONS_MAX = 64;
 export const REQUESTS_PER_CONNECTION_MAX = 64;
 /** A client is disconnected when this much output is waiting for it. */
 export const UNREAD_BYTES_MAX = 16 * 1024 * 1024;
+
+/** Calls `onValue` with each line's JSON. A line that is too long or invalid ends the connection. */
+export function receiveLines(socket: Socket, bytesMax: number, onValue: (value: unknown) => void): void {
+  const splitter = new LineSplitter(bytesMax);
+  socket.on("error", () => socket.destroy());
+  socket.on("data", (chunk: Buffer) => {
+    const lines = splitter.push(chunk);
+    if (lines === undefined) socket.destroy();
+    try {
+      for (const line of lines ?? []) onValue(JSON.parse(line));
+    } catch (error) {
+      if (!(error instanceof SyntaxError)) throw error;
+      socket.destroy();
+    }
+  });
+}
 
 /** Splits a byte stream into lines. */
 export class LineSplitter {
