@@ -8,7 +8,7 @@
  * ```
  */
 export { beaconChain, tipOf } from "./beacon-chain.ts";
-export { claimedExpiryOf, expiringToken } from "./expiring-token.ts";
+export { claimedExpiryOf, expiringToken, expiryOf } from "./expiring-token.ts";
 export type {
   RegistrationView,
   SageCommand,

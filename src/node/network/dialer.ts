@@ -36,7 +36,8 @@ export interface DialFailure {
 /** One step for each direct address, the most promising first. `onFailure` hears why an address did not work. */
 export function directSteps(
   host: Host,
-  peer: NodeId,
+  /** Undefined accepts whichever node answers there. */
+  peer: NodeId | undefined,
   addresses: readonly string[],
   onFailure: (failure: DialFailure) => void = () => undefined,
 ): DialStep[] {
@@ -46,7 +47,7 @@ export function directSteps(
     afterMs: isWebSocket(address) && !isWebSocket(ranked[at - 1] ?? "") ? WEBSOCKET_AFTER_MS : NEXT_ADDRESS_MS,
     dial: async (options) => {
       try {
-        return await dialAddress(host, `${address}/p2p/${peer}`, options);
+        return await dialAddress(host, peer === undefined ? address : `${address}/p2p/${peer}`, options);
       } catch (error) {
         onFailure({ address, reason: reasonOf(error, options.signal), message: (error as Error).message });
         throw error;

@@ -9,7 +9,7 @@ import type { Contest } from "../../packages/index.ts";
 import type { PackedContest } from "./contest-source.ts";
 
 const saved = v.custom<Appearance>((value) => v.is(v.object({ problems: v.object({}) }), value));
-const APPEARANCE_FILE = stateFile("appearance.json", saved);
+export const APPEARANCE_FILE = stateFile("appearance.json", saved);
 
 /** A packed contest has no appearance, so the stored one is kept. */
 export async function keepAppearance(directory: string, contest: Contest | PackedContest): Promise<void> {

@@ -22,9 +22,11 @@ export {
   loadOrganized,
   moveSage,
   organize,
+  type Organized,
   type OrganizedContest,
   type OrganizeOptions,
 } from "./organizer.ts";
-export { appearanceIn, keepAppearance } from "./appearance.ts";
+export { reachableFrom, withFixedPort } from "./addresses.ts";
+export { APPEARANCE_FILE, appearanceIn, keepAppearance } from "./appearance.ts";
 export { hostedProblems, unpackHostedProblem } from "./hosted-problems.ts";
 export { manifestSettings } from "./manifest-settings.ts";

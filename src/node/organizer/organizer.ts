@@ -13,6 +13,7 @@ import {
   contestIdOf,
   decodeMessage,
   encodeMessage,
+  fromHex,
   type Hash,
   hashOf,
   LANGUAGES,
@@ -31,6 +32,8 @@ import {
   signManifest,
   toHex,
 } from "../../model/index.ts";
+import { RECOVERY_SECRET_BYTES, recoveryKeyFor } from "../../model/recovery-key.ts";
+import { publicIdOf } from "../../model/secrecy.ts";
 import type { Medals } from "../../contest/index.ts";
 import type { Contest, ContestPlan } from "../../packages/index.ts";
 import type { BundleFiles } from "../bundles/index.ts";
@@ -45,12 +48,13 @@ import { manifestSettings } from "./manifest-settings.ts";
 import { addPacks } from "./packs.ts";
 import { savedSecret } from "./card.ts";
 
+const savedMessage = v.pipe(
+  v.string(),
+  v.transform((text): unknown => decodeMessage(new Uint8Array(Buffer.from(text, "base64")))),
+  v.custom<SignedMessage>((message) => message !== undefined),
+);
 const savedContest = v.object({
-  manifest: v.pipe(
-    v.string(),
-    v.transform((text): unknown => decodeMessage(new Uint8Array(Buffer.from(text, "base64")))),
-    v.custom<SignedMessage>((message) => message !== undefined),
-  ),
+  manifest: savedMessage,
   problemKeys: v.array(v.object({ problem: v.string(), key: savedSecret })),
   beaconSecret: savedSecret,
   seat: v.optional(v.string(), ""),
@@ -59,6 +63,9 @@ const savedContest = v.object({
   files: v.exactOptional(v.record(v.string(), v.string())),
   medals: v.exactOptional(v.object({ gold: v.number(), silver: v.number(), bronze: v.number() })),
   token: v.nullable(v.string()),
+  recoverySecret: v.exactOptional(v.pipe(v.string(), v.regex(/^[\da-f]{32}$/), v.transform(fromHex))),
+  nodeKeys: v.exactOptional(v.array(savedSecret)),
+  authorities: v.exactOptional(v.array(savedMessage)),
 });
 const CONTEST_FILE = stateFile("contest.json", savedContest, {
   damaged: (file) =>
@@ -89,6 +96,15 @@ export interface OrganizedContest {
   readonly medals?: Medals;
   /** For the policy `token`. */
   readonly token: string | null;
+  /** The recovery key. Only the organizer's own machines have it, and only since protocol 5. */
+  readonly recoverySecret?: Uint8Array;
+  /**
+   * A standby or a successor has a key of its own for this contest, so that it never signs as a machine that may still
+   * be running. The keys of the machines whose backups it continues follow.
+   */
+  readonly nodeKeys?: readonly Uint8Array[];
+  /** The messages that appointed it, after those that it knew then. */
+  readonly authorities?: readonly SignedMessage[];
 }
 
 export interface OrganizeOptions {
@@ -120,11 +136,13 @@ export async function organize(options: OrganizeOptions): Promise<OrganizedConte
   const packs = "packs" in options.profile ? await addPacks(contest, languages, options.profile, options.files) : [];
   const secret = new Uint8Array(randomBytes(32));
   const token = registration.policy === "token" ? toHex(new Uint8Array(randomBytes(12))) : null;
+  const recoverySecret = new Uint8Array(randomBytes(RECOVERY_SECRET_BYTES));
   const others = otherSages(contest, signer.id);
   const manifest: Manifest = {
     ...settings,
     protocol: PROTOCOL,
     organizer: signer.id,
+    recoveryKey: publicIdOf(recoveryKeyFor(recoverySecret, "sign")),
     problems: problems.map((problem) => narrowed(problem, languages)),
     judgeProfile: options.profile.hash as Hash,
     ...(packs.length > 0 ? { packs } : {}),
@@ -156,6 +174,7 @@ export async function organize(options: OrganizeOptions): Promise<OrganizedConte
     problemKeys,
     secret,
     seat: signer.id,
+    recoverySecret,
     listen,
     files: await fingerprintsOf(contest),
     ...("medals" in contest && contest.medals !== undefined ? { medals: contest.medals } : {}),
@@ -260,11 +279,28 @@ function completed(organized: Organized): OrganizedContest {
   return { ...organized, contest, chain: opened === undefined ? [] : committedChain(secret, opened) };
 }
 
+function messageText(message: SignedMessage): string {
+  return Buffer.from(encodeMessage(message)).toString("base64");
+}
+
 async function save(directory: string, organized: Organized & Partial<OrganizedContest>): Promise<void> {
-  const { manifest, problemKeys, secret, contest: _contest, chain: _chain, ...rest } = organized;
+  const {
+    manifest,
+    problemKeys,
+    secret,
+    recoverySecret,
+    nodeKeys,
+    authorities,
+    contest: _contest,
+    chain: _chain,
+    ...rest
+  } = organized;
   await CONTEST_FILE.write(directory, {
     ...rest,
-    manifest: Buffer.from(encodeMessage(manifest)).toString("base64"),
+    manifest: messageText(manifest),
+    ...(recoverySecret && { recoverySecret: toHex(recoverySecret) }),
+    ...(nodeKeys && { nodeKeys: nodeKeys.map(toHex) }),
+    ...(authorities && { authorities: authorities.map(messageText) }),
     problemKeys: problemKeys.map(({ problem, key }) => ({ problem, key: toHex(key) })),
     beaconSecret: toHex(secret),
   });

@@ -3,7 +3,7 @@
  * and secrets are sent through `src/node/sages`.
  */
 import { setTimeout as delay } from "node:timers/promises";
-import type { SageConfig, SageReply } from "../../../sage/index.ts";
+import { type SageConfig, type SageReply, signStandby, signTakeover } from "../../../sage/index.ts";
 import {
   AUTHORITIES_KIND,
   authorities,
@@ -27,6 +27,8 @@ import {
 import type { Logger } from "./logging.ts";
 import { type NodeMachine, SAGE_STARTED } from "../../core/index.ts";
 import { speaksFor } from "../../ledger/administration/authority.ts";
+import { recoveryKeyFor } from "../../model/recovery-key.ts";
+import { fastSigner } from "../identity/index.ts";
 import { isSecretLevel } from "../../model/secrecy.ts";
 
 export interface AuthorityOptions {
@@ -61,6 +63,8 @@ export type AuthorityReply =
 const HAND_OVER_MS_MAX = 20_000;
 /** A holder that is online answers within this time, which makes a forced reclaim unnecessary. */
 const ASKED_FIRST_MS = 5_000;
+/** A node that follows a busy log is always a few blocks behind. */
+const BLOCKS_BEHIND_MAX = 64;
 const PAUSE_MS = 100;
 
 /** Considers every transfer that this node knows of, even before the contest has a log. */
@@ -159,6 +163,25 @@ export class Authority implements SageSource {
     return reply.type === "transferred" ? { type: "taken-back", from, forced: true } : reply;
   }
 
+  /** Takes the organizer's seat away from one of its other machines. Returns false without the recovery key. */
+  remove(node: NodeId): boolean {
+    const { machine, contest, signer } = this.#options;
+    const { recoverySecret, seat } = this.#organized ?? {};
+    const seats = machine.seats();
+    if (recoverySecret === undefined || seat === undefined || seats?.heldBy(node).includes(seat) !== true) return false;
+    const key = fastSigner(recoveryKeyFor(recoverySecret, "sign"));
+    const appointment = { key, contest, seats, seat, addresses: [], now: Date.now() };
+    const takeover = seats.holderOf(seat) === node ? signTakeover({ ...appointment, to: signer.id }, null) : [];
+    // A holder that began as a standby would otherwise become one again.
+    this.#deliver([...takeover, signStandby({ ...appointment, to: node }, false)]);
+    return true;
+  }
+
+  /** Whether another sage answers, and has everything that it needs to continue alone. */
+  async isReady(sage: NodeId): Promise<boolean> {
+    return (await askForStatus(this.#options.host, this.#options.contest, sage))?.serves === true;
+  }
+
   /** Takes over any seats that were transferred to this node. Called at start-up and after each transfer. */
   async takeOver(): Promise<void> {
     const { machine, signer, host, contest, logger } = this.#options;
@@ -239,7 +262,9 @@ export class Authority implements SageSource {
   async status(): Promise<{ readonly serves: boolean; readonly registered: number }> {
     const { machine, hasBundles } = this.#options;
     const sage = machine.sage();
-    return { serves: sage?.holdsSeat === true && (await hasBundles()), registered: sage?.registered ?? 0 };
+    const { live } = machine.participant;
+    const isBehind = live !== null && live.catchUp.target > live.chain.committed.head.index + BLOCKS_BEHIND_MAX;
+    return { serves: sage?.holdsSeat === true && !isBehind && (await hasBundles()), registered: sage?.registered ?? 0 };
   }
 
   /** Delivers it as if it had arrived by gossip. */

@@ -38,6 +38,7 @@ import { StoredResults } from "./stored-results.ts";
 import { type StoredContest, storedContest } from "./stored-contest.ts";
 import { ProblemAccess, type TestsWanted, type TestsWork } from "./problem-access.ts";
 import type { Settings } from "../config/index.ts";
+import type { Escrow } from "../escrow/index.ts";
 import type { Tracing } from "../tracing/index.ts";
 
 export type { NodeCounters, NodeNotice, NodeOptions, NoticeListener };
@@ -55,6 +56,7 @@ export class RunningNode {
   /** Services for the contest's organizers. */
   readonly organizing: Organizing;
   readonly tracing: Tracing;
+  readonly escrow: Escrow;
   readonly practice: Practice;
   readonly #authority: Authority;
   readonly #disk: DiskWatch;
@@ -150,6 +152,7 @@ export class RunningNode {
     const services = organizerServices(options, { ...parts, driver: this.#driver, disk: this.#disk, emit });
     this.organizing = services.organizing;
     this.tracing = services.tracing;
+    this.escrow = services.escrow;
     this.#authority = services.authority;
     this.subscribe((notice) => this.organizing.roster.onNotice(notice));
   }
@@ -163,6 +166,7 @@ export class RunningNode {
     await this.#results.load(this.archived.store);
     if (this.isReadOnly) return await this.#startReading();
     await this.organizing.start();
+    await this.escrow.start();
     this.#driver.start();
     this.#disk.start();
     this.#networkWatch.start((notice) => this.emit(notice));
@@ -189,6 +193,7 @@ export class RunningNode {
     // Fetches everything, in case another sage fails.
     if (this.organized !== undefined) this.#problems.keepOpenBundles(0);
     void this.#authority.takeOver();
+    if (this.organized?.authorities !== undefined) await this.organizing.introduce();
     await this.practice.submissions.load();
     await this.organizing.roster.start();
   }
@@ -308,6 +313,11 @@ export class RunningNode {
     return this.#network.addresses();
   }
 
+  /** Dials a node that this one does not know yet, and keeps trying. */
+  connect(peer: NodeId, addresses: readonly string[]): void {
+    this.#network.remember(peer, addresses, true);
+  }
+
   peers(): readonly PeerStatus[] {
     return this.#network.peers();
   }
@@ -354,6 +364,7 @@ export class RunningNode {
     await this.#problems.stop();
     this.#authority.stop();
     this.organizing.stop();
+    this.escrow.stop();
     this.#disk.stop();
     this.#networkWatch.stop();
     this.library.close();
@@ -381,6 +392,7 @@ export class RunningNode {
       this.#rememberSages();
       // Deferred, because the machine is in the middle of a step.
       setImmediate(() => void this.#authority.takeOver());
+      setImmediate(() => void this.organizing.introduce());
     }
     if (notice.type === "keys-released" && "keys" in notice) {
       // Deferred until the rush of the start is over.

@@ -2,6 +2,8 @@
 import type { SageConfig } from "../../../sage/index.ts";
 import type { NodeMachine } from "../../core/index.ts";
 import type { Signer } from "../../model/index.ts";
+import { publicIdOf } from "../../model/secrecy.ts";
+import { Escrow } from "../escrow/index.ts";
 import type { Driver } from "../driver/index.ts";
 import type { Libp2pNetwork } from "../network/index.ts";
 import type { OrganizedContest } from "../organizer/index.ts";
@@ -28,9 +30,14 @@ interface NodeParts {
 }
 
 export function organizerServices(
-  { contest, settings: { dataDirectory, name }, store, logger, organized }: NodeOptions,
+  { contest, settings: { dataDirectory, name }, store, logger, organized, secretKey }: NodeOptions,
   { machine, network, driver, signer, slots, problems, files, disk, sageConfig, emit }: NodeParts,
-): { readonly organizing: Organizing; readonly tracing: Tracing; readonly authority: Authority } {
+): {
+  readonly organizing: Organizing;
+  readonly tracing: Tracing;
+  readonly authority: Authority;
+  readonly escrow: Escrow;
+} {
   /** Resolves with the final reply. */
   const command = async <Reply>(body: { readonly type: string }): Promise<Reply> => {
     const { promise, resolve, reject } = Promise.withResolvers<Reply>();
@@ -46,6 +53,7 @@ export function organizerServices(
     name,
     problems: () => problems.views(),
     files,
+    predecessors: organized?.nodeKeys === undefined ? [] : [...organized.nodeKeys.slice(1), secretKey].map(publicIdOf),
     onNotesChanged: () => emit({ type: "desk-changed" }),
     onError: (error) => logger.warn({ err: error }, "the roster could not be published"),
   });
@@ -75,5 +83,15 @@ export function organizerServices(
     },
     organized,
   );
-  return { organizing, tracing, authority };
+  const escrow = new Escrow({
+    ...shared,
+    network,
+    organized,
+    store: section(store, "escrow/"),
+    desk: organizing.desk,
+    // An archive needs these bundles too, and otherwise only the sages have them before the start.
+    onStored: () => problems.keepOpenBundles(0),
+    onError: (error) => logger.warn({ err: error }, "the escrow could not be updated"),
+  });
+  return { organizing, tracing, authority, escrow };
 }

@@ -25,6 +25,8 @@ export interface OrganizingOptions {
   readonly dataDirectory: string;
   readonly command: RosterNode["command"];
   readonly onError: (error: unknown) => void;
+  /** The machines whose backups this one continues. If they return, they may have newer notes. */
+  readonly predecessors?: readonly NodeId[];
 }
 
 /** The key under which an organizer's display name is stored. */
@@ -63,7 +65,10 @@ export class Organizing {
       desk: this.desk,
       host: network.host,
       contest,
-      others: () => (this.isOrganizer ? connected().filter((id) => this.organizers().includes(id)) : []),
+      others: () => {
+        const trusted = this.isOrganizer ? [...this.organizers(), ...(options.predecessors ?? [])] : [];
+        return trusted.length === 0 ? [] : connected().filter((id) => trusted.includes(id));
+      },
     });
     this.#machines = new OtherMachines({
       contest,
@@ -108,7 +113,7 @@ export class Organizing {
 
   /** Fetches other organizers' changes immediately, until the returned function is called. */
   watch(): () => void {
-    void this.#introduce();
+    void this.introduce();
     return this.#sharing.watch();
   }
 
@@ -118,7 +123,7 @@ export class Organizing {
   }
 
   /** An organizer's name defaults to the machine's name. */
-  async #introduce(): Promise<void> {
+  async introduce(): Promise<void> {
     const { name, network } = this.#options;
     const key = nameKeyOf(network.id);
     if (!this.isOrganizer || this.desk.get(key) !== undefined) return;

@@ -5,7 +5,7 @@ import path from "node:path";
 import type { SageConfig } from "../../../sage/index.ts";
 import { packLanguagesOf } from "../../../sandbox/packs/using/index.ts";
 import type { ParticipantConfig } from "../../../sessions/index.ts";
-import { type Capabilities, type Hash, LANGUAGES, type NodeId } from "../../model/index.ts";
+import { type Capabilities, type Hash, LANGUAGES, type NodeId, type SealingBox } from "../../model/index.ts";
 import { BundleFiles, serveBundles } from "../bundles/index.ts";
 import { fastSharedPoint, fastSigner, fastVerifier, sealedBox } from "../identity/index.ts";
 import { createLibp2pNetwork } from "../network/index.ts";
@@ -18,11 +18,14 @@ import { nodeRestoring } from "../../core/index.ts";
 import { type NodeOptions, RunningNode } from "./node.ts";
 import { restored } from "./restoring.ts";
 import { ProblemLibrary, type ProblemStatus } from "./problem-library.ts";
+import { recoveryKeyFor } from "../../model/recovery-key.ts";
 import { isJudgeToken, keyAgreement } from "../../model/secrecy.ts";
 
 /** Opens everything and starts it. @throws NetworkError, StoreError, SandboxError and others with a `DIKAST_*` code. */
 export async function startNode(options: NodeOptions): Promise<RunningNode> {
-  const { settings, secretKey, store, organized } = options;
+  const { settings, store, organized } = options;
+  const secretKey = organized?.nodeKeys?.[0] ?? options.secretKey;
+  const appointed = organized?.authorities === undefined ? {} : { authorities: organized.authorities };
   const [sandbox, remembered] = await Promise.all([options.sandbox(), rememberedPeers(store)]);
   if (options.isReadOnly !== true) await storeJudgeRecord(section(store, "machine/"), sandbox.profile);
   const peersKept = section(store, "peers/");
@@ -63,7 +66,8 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     contest: options.contest,
     signer,
     verifier: fastVerifier,
-    letterBox: sealedBox(secretKey),
+    letterBox: letterBoxOf(options),
+    ...appointed,
     seed: randomBytes(8).readBigUInt64BE(),
     secretBytes: (length) => new Uint8Array(randomBytes(length)),
     keyAgreement: keyAgreement(secretKey, fastSharedPoint),
@@ -87,6 +91,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     addresses: held.listen,
     chain: held.chain,
     seat: held.seat,
+    ...appointed,
     token: held.token,
     openAtRegistered: options.openAtRegistered ?? null,
     leadMs: options.leadMs ?? 3_000,
@@ -131,7 +136,15 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
   return node;
 }
 
-async function rememberedPeers(store: Store): Promise<readonly { id: NodeId; addresses: readonly string[] }[]> {
+/** A standby or a successor also reads what was encrypted for the machines before it. */
+function letterBoxOf({ secretKey, organized }: NodeOptions): SealingBox {
+  const { nodeKeys = [], recoverySecret } = organized ?? {};
+  const own = sealedBox(secretKey);
+  const others = [...nodeKeys, ...(recoverySecret ? [recoveryKeyFor(recoverySecret, "sign")] : [])].map(sealedBox);
+  return { ...own, open: (box) => others.reduce((plain, other) => plain ?? other.open(box), own.open(box)) };
+}
+
+export async function rememberedPeers(store: Store): Promise<readonly { id: NodeId; addresses: readonly string[] }[]> {
   const records = await section(store, "peers/").read({ from: "", to: KEY_END });
   return records.map(({ key, value }) => ({
     id: key as NodeId,

@@ -7,7 +7,7 @@
  * const credentials = await askForCredentials(host, contest, sage);
  * ```
  */
-export { askAsNewcomer } from "./newcomer.ts";
+export { askAround, askAsNewcomer, type Search } from "./newcomer.ts";
 export {
   askForCondition,
   askForCredentials,

@@ -1,10 +1,12 @@
-/** The first start of an additional sage, which has only its key and the invite, and requests the rest. */
+/** The first start of an additional sage, which has only its key and some addresses, and requests the rest. */
 import { setTimeout as delay } from "node:timers/promises";
+import type { Connection } from "@libp2p/interface";
 import type { ContestId, NodeId } from "../../model/index.ts";
 import { directSteps, race } from "../network/dialer.ts";
-import { createHost } from "../network/host.ts";
+import { createHost, type Host } from "../network/host.ts";
 import { libp2pPrivateKey } from "../network/private-key.ts";
 import { askForCredentials, type Credentials } from "./exchange.ts";
+import { nodeIdOf } from "../network/peer-ids.ts";
 
 export interface NewcomerOptions {
   readonly secretKey: Uint8Array;
@@ -16,31 +18,54 @@ export interface NewcomerOptions {
 /** `unreachable`: no sage could be dialled; `unknown`: one answered, and the manifest does not name this node. */
 export type NewcomerError = "unreachable" | "unknown";
 
-const DIAL_TIMEOUT_MS = 5_000;
-const PAUSE_MS = 500;
+export interface Search {
+  readonly secretKey: Uint8Array;
+  readonly peers: readonly { readonly id?: NodeId | undefined; readonly addresses: readonly string[] }[];
+  /** Nodes that cannot be dialled can connect here. */
+  readonly listen?: readonly string[];
+  readonly signal: AbortSignal;
+}
 
-/** Asks each sage in turn until one answers or the signal fires. The node itself must not run yet. */
+const DIAL_TIMEOUT_MS = 5_000;
+const PAUSE_MS = 250;
+
+/** Asks the sages until one answers or the signal fires. The node itself must not run yet. */
 export async function askAsNewcomer(options: NewcomerOptions): Promise<Credentials | NewcomerError> {
-  const { secretKey, contest, sages, signal } = options;
-  const host = await createHost({
-    privateKey: libp2pPrivateKey(secretKey),
-    listen: [],
-    topic: `/dikast/1/${contest}`,
+  const found = await askAround({ ...options, peers: options.sages }, async (_connection, sage, host) => {
+    // If a sage has nothing for this node now, it never will, because the manifest is already signed.
+    return (await askForCredentials(host, options.contest, sage)) ?? ("unknown" as const);
   });
+  return found ?? "unreachable";
+}
+
+/** Calls `ask` once for each connection, until it returns something. Undefined if the signal fires first. */
+export async function askAround<T>(
+  { secretKey, peers, listen = [], signal }: Search,
+  ask: (connection: Connection, peer: NodeId, host: Host) => Promise<T | undefined>,
+): Promise<T | undefined> {
+  const host = await createHost({ privateKey: libp2pPrivateKey(secretKey), listen, topic: "/dikast/1/newcomer" });
   await host.start();
+  let isOver = false;
+  for (const { id, addresses } of peers) {
+    const dial = async (): Promise<void> => {
+      if (isOver || (await race(host, directSteps(host, id, addresses), DIAL_TIMEOUT_MS)) !== undefined) return;
+      setTimeout(() => void dial(), 2 * PAUSE_MS).unref();
+    };
+    void dial();
+  }
+  const asked = new WeakSet<Connection>();
   try {
-    for (;;) {
-      for (const { id, addresses } of sages) {
-        const connection = await race(host, directSteps(host, id, addresses), DIAL_TIMEOUT_MS);
-        if (connection === undefined) continue;
-        const found = await askForCredentials(host, contest, id);
-        // If a sage has nothing for this node now, it never will, because the manifest is already signed.
-        return found ?? "unknown";
+    for (; !signal.aborted; await delay(PAUSE_MS)) {
+      for (const connection of host.getConnections().filter((each) => !asked.has(each))) {
+        asked.add(connection);
+        const peer = nodeIdOf(connection.remotePeer);
+        const found = peer && (await ask(connection, peer, host));
+        if (found !== undefined) return found;
       }
-      if (signal.aborted) return "unreachable";
-      await delay(PAUSE_MS);
     }
+    return undefined;
   } finally {
+    isOver = true;
     await Promise.resolve(host.stop()).catch(() => undefined);
   }
 }

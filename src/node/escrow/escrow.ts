@@ -1,0 +1,191 @@
+/** Stores a node's copy of the escrow. On the organizer's machines it also keeps the other nodes' copies current. */
+import type { Connection } from "@libp2p/interface";
+import { expiringToken, expiryOf } from "../../../sage/index.ts";
+import type { NodeMachine } from "../../core/index.ts";
+import { type Hash, hashOf, type NodeId, toHex } from "../../model/index.ts";
+import { recoveryKeyFor, standbyToken } from "../../model/recovery-key.ts";
+import type { LwwMap } from "../desk/index.ts";
+import type { Libp2pNetwork } from "../network/index.ts";
+import { bestConnection } from "../network/paths.ts";
+import { appearanceIn } from "../organizer/appearance.ts";
+import type { OrganizedContest } from "../organizer/index.ts";
+import { KEY_END, type Store } from "../store/index.ts";
+import { openEscrow, sealEscrow } from "./contents.ts";
+import { type EscrowCopy, type EscrowSource, fetchEscrow, requestDigest, serveEscrow } from "./exchange.ts";
+
+export interface EscrowOptions {
+  readonly machine: NodeMachine;
+  readonly network: Libp2pNetwork;
+  readonly store: Store;
+  readonly desk: LwwMap;
+  readonly dataDirectory: string;
+  readonly organized: OrganizedContest | undefined;
+  readonly onStored: () => void;
+  readonly onError: (error: unknown) => void;
+}
+
+/** A changed login reaches the other machines this soon. */
+const ROUND_MS = 500;
+const RETRY_MS_MAX = 60_000;
+/** The organizer's uplink also carries the contest. */
+const DELIVERIES_MAX = 8;
+const MERGED_MAX = 10_000;
+/** These change with every solved problem, and a contest can do without them. */
+const LEFT_OUT = /^(?:balloon|print)/;
+
+interface Delivery {
+  digest: Hash | null;
+  failures: number;
+  /** Infinite while a delivery is under way. */
+  notBeforeMs: number;
+  /** The peer has shown a copy that does not open, so no more are downloaded from it. */
+  isUnreliable: boolean;
+}
+
+export class Escrow implements EscrowSource {
+  readonly #options: EscrowOptions;
+  readonly #secret: Uint8Array | undefined;
+  readonly #deliveries = new Map<NodeId, Delivery>();
+  /** The copies whose notes this machine already has. */
+  readonly #merged = new Set<Hash>();
+  #held: { readonly box: Uint8Array; readonly digest: Hash } | undefined;
+  #sealedNotes: Hash | undefined;
+  #underWay = 0;
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(options: EscrowOptions) {
+    this.#options = options;
+    this.#secret = options.organized?.recoverySecret;
+  }
+
+  /** Call this after the shared notes are loaded. */
+  async start(): Promise<void> {
+    const { store, network, onError } = this.#options;
+    const [stored] = await store.read({ from: "", to: KEY_END });
+    if (stored !== undefined) this.#held = { box: stored.value, digest: hashOf(stored.value) };
+    await serveEscrow(network.host, this);
+    if (this.#secret === undefined) return;
+    await this.#seal();
+    this.#timer = setInterval(() => void this.#round().catch(onError), ROUND_MS).unref();
+  }
+
+  stop(): void {
+    clearInterval(this.#timer);
+  }
+
+  /** How many connected machines have the current copy. */
+  async copies(): Promise<number> {
+    await this.#seal();
+    return [...this.#deliveries.values()].filter(({ digest }) => digest === this.#held?.digest).length;
+  }
+
+  /** Undefined unless this machine has the recovery key. */
+  inviteToken(untilMs: number): string | undefined {
+    return this.#secret && standbyToken(expiringToken(toHex(recoveryKeyFor(this.#secret, "invite")), untilMs));
+  }
+
+  secretFor(proof: string): Uint8Array | null {
+    const secret = this.#secret;
+    if (secret === undefined || !this.#isHolder(this.#options.network.id)) return null;
+    return Date.now() < (expiryOf(toHex(recoveryKeyFor(secret, "invite")), proof) ?? 0) ? secret : null;
+  }
+
+  digest(): Hash | null {
+    return this.#held?.digest ?? null;
+  }
+
+  async copy(): Promise<EscrowCopy | undefined> {
+    const { machine } = this.#options;
+    const { manifestMessage: manifest } = machine.participant;
+    await this.#seal();
+    return manifest === null
+      ? undefined
+      : { manifest, chain: machine.seats()?.chain ?? [], box: this.#held?.box ?? null };
+  }
+
+  async pullFrom(client: NodeId): Promise<Hash | null> {
+    const { machine, network, store, onStored } = this.#options;
+    const seat = machine.manifest()?.organizer;
+    // A partner's sage must not be able to replace the organizer's copy.
+    const isEntitled = seat !== undefined && machine.seats()?.heldBy(client).includes(seat) === true;
+    const connection = isEntitled ? bestConnection(network.host, client) : undefined;
+    const box = connection && (await fetchEscrow(connection))?.box;
+    if (box == null) return null;
+    const digest = hashOf(box);
+    if (this.#secret !== undefined) return (await this.#merge(box)) ? digest : null;
+    await store.write([{ key: "box", value: box }]);
+    this.#held = { box, digest };
+    onStored();
+    return digest;
+  }
+
+  #isHolder(node: NodeId): boolean {
+    return this.#options.machine.seats()?.isHolder(node) === true;
+  }
+
+  async #seal(): Promise<void> {
+    const { organized, desk, dataDirectory } = this.#options;
+    if (organized?.recoverySecret === undefined || desk.digest() === this.#sealedNotes) return;
+    const { contest, problemKeys: keys, secret: beaconSecret, token, medals, recoverySecret } = organized;
+    const looks = JSON.stringify({ medals, appearance: await appearanceIn(dataDirectory) });
+    const notes = desk.entries().filter(({ key }) => !LEFT_OUT.test(key));
+    notes.sort((a, b) => (a.key < b.key ? -1 : 1));
+    const box = sealEscrow(recoverySecret, { contest, keys, beaconSecret, token, looks, notes });
+    this.#sealedNotes = desk.digest();
+    this.#held = { box, digest: hashOf(box) };
+    this.#remember(this.#held.digest);
+  }
+
+  #remember(digest: Hash): void {
+    if (this.#merged.size >= MERGED_MAX) this.#merged.clear();
+    this.#merged.add(digest);
+  }
+
+  async #merge(box: Uint8Array): Promise<boolean> {
+    const contents = this.#secret && openEscrow(this.#secret, box);
+    if (contents === undefined) return false;
+    await this.#options.desk.merge(contents.notes);
+    this.#remember(hashOf(box));
+    return true;
+  }
+
+  async #round(): Promise<void> {
+    const { network, onError } = this.#options;
+    await this.#seal();
+    if (!this.#isHolder(network.id)) return;
+    const peers = new Set(network.peers().flatMap(({ id, connected }) => (connected ? [id] : [])));
+    for (const peer of this.#deliveries.keys()) if (!peers.has(peer)) this.#deliveries.delete(peer);
+    for (const peer of peers) {
+      const delivery = this.#deliveries.get(peer) ?? { digest: null, failures: 0, notBeforeMs: 0, isUnreliable: false };
+      this.#deliveries.set(peer, delivery);
+      const hasRoom = this.#underWay < DELIVERIES_MAX || this.#isHolder(peer);
+      if (!hasRoom || delivery.digest === this.digest() || performance.now() < delivery.notBeforeMs) continue;
+      const connection = bestConnection(network.host, peer);
+      if (connection !== undefined) void this.#deliver(connection, delivery).catch(onError);
+    }
+  }
+
+  async #deliver(peer: Connection, delivery: Delivery): Promise<void> {
+    this.#underWay += 1;
+    delivery.notBeforeMs = Number.POSITIVE_INFINITY;
+    try {
+      delivery.digest = await this.#exchange(peer, delivery);
+    } finally {
+      this.#underWay -= 1;
+      delivery.failures = delivery.digest === this.digest() ? 0 : delivery.failures + 1;
+      delivery.notBeforeMs = performance.now() + Math.min(RETRY_MS_MAX, ROUND_MS * (2 ** delivery.failures - 1));
+    }
+  }
+
+  /** A peer's copy may be newer than a restored machine's, so it is merged before it is replaced. */
+  async #exchange(peer: Connection, delivery: Delivery): Promise<Hash | null> {
+    const theirs = await requestDigest(peer, "digest");
+    if (theirs === undefined || theirs === this.digest()) return theirs ?? null;
+    if (theirs !== null && !this.#merged.has(theirs) && !delivery.isUnreliable) {
+      const box = (await fetchEscrow(peer))?.box;
+      if (box == null) return null;
+      delivery.isUnreliable = !(await this.#merge(box));
+    }
+    return (await requestDigest(peer, "pull")) ?? null;
+  }
+}
