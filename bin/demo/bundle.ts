@@ -1,18 +1,8 @@
-/**
- * A node loads about 1,500 modules, which takes most of a second of processor time; ten nodes at once pay it ten times.
- * In a checkout the demo therefore starts its nodes and the evaluator from one bundle of the same sources, rebuilt when
- * they change. Worker threads and the evaluator's own processes still start from the sources: their paths are kept in
- * the bundle.
- */
-import { createHash } from "node:crypto";
-import { existsSync, globSync, mkdirSync, readdirSync, rmSync, statSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
-import process from "node:process";
 import { pathToFileURL } from "node:url";
-import { replaceFileSync } from "../../src/files/index.ts";
+import { cachedBuild } from "../../src/files/build-cache/index.ts";
 
-const SOURCE_FOLDERS = ["bin", "src", "sage", "sessions", "sandbox", "sim"];
 /** Native, WebAssembly, or CommonJS that looks for files beside itself. */
 const EXTERNAL = [
   "@swc/wasm-typescript",
@@ -45,40 +35,22 @@ export async function bundled(
   onFailure: (error: unknown) => void,
 ): Promise<readonly string[]> {
   if (!sources.every((source) => source.endsWith(".ts"))) return sources;
-  const folder = path.join(root, ".tools", "bundle");
-  const directory = path.join(folder, stampOf(root, sources));
-  const entries = sources.map((source) => path.join(directory, `${path.basename(source, ".ts")}.mjs`));
-  const isThere = (): boolean => entries.every((entry) => existsSync(entry));
-  if (isThere()) return entries;
-  const made = `${directory}.${process.pid}`;
+  const names = sources.map((source) => path.basename(source, ".ts"));
   try {
-    await make(sources, made);
-    replaceFileSync(made, directory);
-    removeOld(folder);
-    return entries;
+    const directory = await cachedBuild(root, `bundle/${names.join("+")}`, (outdir) => make(root, sources, outdir));
+    return names.map((name) => path.join(directory, `${name}.mjs`));
   } catch (error) {
-    rmSync(made, { recursive: true, force: true });
-    // Another demo may have built them first.
-    if (isThere()) return entries;
     // The disk is full, or the bundler does not run here. The sources are slower, but behave the same.
     onFailure(error);
     return sources;
   }
 }
 
-/** The newest bundles are kept, because a running demo may need its own to restart a node. */
-const KEPT = 4;
-
-function removeOld(folder: string): void {
-  const aged = readdirSync(folder).map((name) => ({ name, madeMs: statSync(path.join(folder, name)).mtimeMs }));
-  aged.sort((one, other) => other.madeMs - one.madeMs);
-  for (const { name } of aged.slice(KEPT)) rmSync(path.join(folder, name), { recursive: true, force: true });
-}
-
-async function make(sources: readonly string[], outdir: string): Promise<void> {
-  mkdirSync(outdir, { recursive: true });
+async function make(root: string, sources: readonly string[], outdir: string): Promise<readonly string[]> {
   const esbuild = await import("esbuild");
-  await esbuild.build({
+  const { metafile } = await esbuild.build({
+    absWorkingDir: root,
+    metafile: true,
     entryPoints: [...sources],
     entryNames: "[name]",
     outdir,
@@ -103,6 +75,7 @@ async function make(sources: readonly string[], outdir: string): Promise<void> {
       },
     ],
   });
+  return [...Object.keys(metafile.inputs), "bin/demo/bundle.ts"];
 }
 
 /** Keeps a source's own path, so that the bundle finds the files and threads next to it. */
@@ -110,15 +83,4 @@ function withItsPath(text: string, file: string): string {
   return text
     .replaceAll(`${META}.url`, JSON.stringify(pathToFileURL(file).href))
     .replaceAll(`${META}.dirname`, JSON.stringify(path.dirname(file)));
-}
-
-/** Changes with every source, every dependency, the checkout's path and the choice of programs. */
-function stampOf(root: string, entries: readonly string[]): string {
-  const hash = createHash("sha256").update([root, process.version, ...entries].join("\0"));
-  const sources = globSync(`{${SOURCE_FOLDERS.join(",")}}/**/*.{ts,cjs}`, { cwd: root }).sort();
-  for (const file of [...sources, "package-lock.json"]) {
-    const { mtimeMs, size } = statSync(path.join(root, file));
-    hash.update(`${file}\0${mtimeMs}\0${size}\n`);
-  }
-  return hash.digest("hex").slice(0, 16);
 }

@@ -2,11 +2,10 @@
  * Runs a short command from its own bundle, with V8's code cache. Loading the same code as modules takes several times
  * as long as the command itself. `checkout/make-bundle.ts` writes the bundles.
  *
- * A bundle's first line is a comment with JSON: its `id`, and in a checkout the `inputs` it was made from and their
- * `stamp`. The rest is one function expression.
+ * A bundle's first line is a comment with its id. The rest is one function expression.
  */
 "use strict";
-const { mkdirSync, readFileSync, renameSync, statSync, writeFileSync } = require("node:fs");
+const { mkdirSync, readFileSync, renameSync, writeFileSync } = require("node:fs");
 const path = require("node:path");
 const { cacheDirectory } = require("./runtime.cjs");
 
@@ -64,35 +63,25 @@ function withResolvers() {
   return resolvers;
 }
 
-/** Changes whenever one of the files does. Unlike the modification time, the change time cannot be set back. */
-function stampOf(root, files) {
-  return files
-    .map((file) => {
-      const found = statSync(`${root}/${file}`, { throwIfNoEntry: false });
-      return `${found?.size}:${found?.ctimeMs}`;
-    })
-    .join();
-}
-
-/** Starts the command. Returns false if the bundle is missing or out of date. */
+/** Starts the command. A checkout gives no `directory`. Returns false if the bundle is missing or out of date. */
 function runBundle(root, directory, name) {
+  directory ??= require("../../src/files/build-cache/current.cjs").currentBuild(root, `commands/${name}`);
+  if (directory === undefined) return false;
   const filename = path.join(directory, `${name}.cjs`);
   let source;
-  let header;
   try {
     // The bundle is ASCII, and Latin-1 is the fastest way to decode that.
     source = readFileSync(filename, "latin1");
-    header = JSON.parse(source.slice(2, source.indexOf("\n")));
   } catch {
     return false;
   }
-  if (stampOf(root, header.inputs) !== header.stamp) return false;
+  const id = source.slice(2, source.indexOf("\n"));
   const cacheFile = path.join(cacheDirectory(), "commands", `${name}-${process.versions.modules}.bin`);
-  const cachedData = readCodeCache(cacheFile, header.id);
+  const cachedData = readCodeCache(cacheFile, id);
   const script = new (require("node:vm").Script)(source, { filename, cachedData });
   // Written at exit, so that it also covers the functions that were compiled on first use.
   if (cachedData === undefined || script.cachedDataRejected)
-    process.once("exit", () => writeCodeCache(cacheFile, header.id, script));
+    process.once("exit", () => writeCodeCache(cacheFile, id, script));
   Promise.withResolvers ??= withResolvers;
   script.runInThisContext()(requireLazily, root);
   return true;
@@ -129,4 +118,4 @@ function writeCodeCache(file, id, script) {
   }
 }
 
-module.exports = { BUNDLED, bundleFor, isPortable, PORTABLE, runBundle, stampOf };
+module.exports = { BUNDLED, bundleFor, isPortable, PORTABLE, runBundle };

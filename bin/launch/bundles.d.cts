@@ -1,7 +1,6 @@
 /** Types of `bundles.cjs`. */
 export const BUNDLED: Readonly<Record<string, string>>;
 export function bundleFor(args: readonly string[]): string | undefined;
-export function runBundle(root: string, directory: string, name: string): boolean;
-export function stampOf(root: string, files: readonly string[]): string;
+export function runBundle(root: string, directory: string | undefined, name: string): boolean;
 export const PORTABLE: ReadonlySet<string>;
 export function isPortable(args: readonly string[], version?: string): boolean;

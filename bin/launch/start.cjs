@@ -20,7 +20,7 @@ function start(args) {
   }
   const { bundleFor, isPortable, runBundle } = require("./bundles.cjs");
   const name = bundleFor(args);
-  const bundles = isCheckout ? path.join(ROOT, ".tools", "commands") : path.join(ROOT, "bin", "bundles");
+  const bundles = isCheckout ? undefined : path.join(ROOT, "bin", "bundles");
   if (binary !== undefined && binary !== process.execPath) {
     if (isPortable(args) && runBundle(ROOT, bundles, name)) return;
     const isShort = name !== undefined && !args.some((arg) => /^(--watch$|-\w*w)/.test(arg));

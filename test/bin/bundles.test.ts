@@ -4,7 +4,7 @@ import path from "node:path";
 import process from "node:process";
 import { test } from "node:test";
 import { BUNDLED, bundleFor, isPortable, PORTABLE, runBundle } from "../../bin/launch/bundles.cjs";
-import { makeBundle } from "../../bin/launch/checkout/make-bundle.ts";
+import { cachedBundle, makeBundle } from "../../bin/launch/checkout/make-bundle.ts";
 import { start } from "../support/command.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { eventually } from "../support/eventually.ts";
@@ -46,20 +46,15 @@ test("bundles: an edited source never runs from the old bundle", async (t) => {
     "src/a.ts": 'export const word = "één";',
     "src/b.ts": 'export const word = "other";',
   });
-  const directory = path.join(root, "bundles");
   const rebuildAndRun = async (): Promise<string | undefined> => {
-    // A file that has just been written is refused, because it may change again within the same clock tick.
-    const make = () => makeBundle("help", { root, extension: "ts", directory });
-    await eventually("it is bundled", () =>
-      make().then(
-        () => true,
-        () => false,
-      ),
+    // A build of a file that has just been written is not kept, because it may change again within the same clock tick.
+    await eventually(
+      "it is bundled",
+      async () => (await cachedBundle(root, "help")) && runBundle(root, undefined, "help"),
     );
-    assert.equal(runBundle(root, directory, "help"), true);
     return process.env["WORD"];
   };
-  assert.equal(runBundle(root, directory, "help"), false);
+  assert.equal(runBundle(root, undefined, "help"), false);
   assert.equal(await rebuildAndRun(), "één");
 
   // The same size and the same modification time.
@@ -67,12 +62,12 @@ test("bundles: an edited source never runs from the old bundle", async (t) => {
   const { atime, mtime } = statSync(file);
   writeFileSync(file, 'export const word = "three";');
   utimesSync(file, atime, mtime);
-  assert.equal(runBundle(root, directory, "help"), false);
+  assert.equal(runBundle(root, undefined, "help"), false);
   assert.equal(await rebuildAndRun(), "three");
 
   // This file adds no code to the bundle.
   writeFileSync(path.join(root, "src/index.ts"), 'export { word } from "./b.ts";');
-  assert.equal(runBundle(root, directory, "help"), false);
+  assert.equal(runBundle(root, undefined, "help"), false);
   assert.equal(await rebuildAndRun(), "other");
 });
 
@@ -98,7 +93,7 @@ test("launcher: a bundled command behaves like its sources, with and without the
   };
   const expected = await outcomeOf();
   assert.match(expected.stdout, /DIKAST_NOT_RUNNING/);
-  await makeBundle("status", { root: ROOT, extension: "ts", directory: path.join(ROOT, ".tools", "commands") });
+  await cachedBundle(ROOT, "status");
   const launcher = path.join(ROOT, "bin", "dikast");
   assert.deepEqual(await outcomeOf(launcher), expected);
   assert.ok(statSync(path.join(directory, "dikast", "commands", `status-${process.versions.modules}.bin`)).size > 0);

@@ -7,7 +7,7 @@ import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
 import { isPortable } from "../../bin/launch/bundles.cjs";
 import { isNewEnough } from "../../bin/launch/runtime.cjs";
-import { makeBundle } from "../../bin/launch/checkout/make-bundle.ts";
+import { cachedBundle } from "../../bin/launch/checkout/make-bundle.ts";
 import { FakeSandbox } from "../../sandbox/index.ts";
 import type { NodeInfo } from "../../src/api/operations/index.ts";
 import { serveApi } from "../../src/servers/socket/index.ts";
@@ -438,7 +438,7 @@ test("status, board, submit: an older Node runs them in one process, with the sa
     return { code, stdout, stderr };
   };
   for (const args of [["status"], ["board"], ["submit", "sum.py", "--problem", "sum", "--watch"]]) {
-    await makeBundle(args[0], { root, extension: "ts", directory: path.join(root, ".tools", "commands") });
+    await cachedBundle(root, args[0]);
     const expected = await outcomeOf(process.execPath, args);
     assert.notEqual(expected.stdout, "", expected.stderr);
     assert.deepEqual(await outcomeOf(OLDER_NODE, args), expected);

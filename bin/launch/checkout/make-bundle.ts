@@ -1,10 +1,11 @@
 /** Writes the bundle of one command, in the format that `bin/launch/bundles.cjs` runs. */
 import { createHash } from "node:crypto";
-import { mkdirSync, readFileSync, statSync } from "node:fs";
+import { mkdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { build, type Plugin } from "esbuild";
-import { BUNDLED, PORTABLE, stampOf } from "../bundles.cjs";
+import { cachedBuild } from "../../../src/files/build-cache/index.ts";
 import { writeAtomic } from "../../../src/files/index.ts";
+import { BUNDLED, PORTABLE } from "../bundles.cjs";
 
 export interface BundleOptions {
   /** A checkout, or the built package. */
@@ -13,18 +14,19 @@ export interface BundleOptions {
   readonly directory: string;
 }
 
-/** Besides its sources, a checkout's bundle depends on these. The lock files stand for all of node_modules. */
-const OTHER_INPUTS = ["package-lock.json", "node_modules/.package-lock.json", "bin/launch/checkout/make-bundle.ts"];
-/** File systems keep change times with a coarse clock. */
-const CLOCK_STEP_MS = 20;
-
 const PROLOGUE = `(function (require, dikastRoot) { "use strict";
 const dikastPath = (file) => require("node:path").join(dikastRoot, file);
 const dikastUrl = (file) => require("node:url").pathToFileURL(dikastPath(file)).href;`;
 
-/** @throws if bundling fails, or if a source changed meanwhile. */
-export async function makeBundle(name: string, { root, extension, directory }: BundleOptions): Promise<void> {
-  const startedMs = Date.now();
+/** Brings a checkout's bundle up to date, and returns its folder. @throws if bundling fails */
+export async function cachedBundle(root: string, name: string): Promise<string> {
+  return await cachedBuild(root, `commands/${name}`, (directory) =>
+    makeBundle(name, { root, extension: "ts", directory }),
+  );
+}
+
+/** Returns only the inputs that shape the bundle, because every start checks them. @throws if bundling fails */
+export async function makeBundle(name: string, { root, extension, directory }: BundleOptions): Promise<string[]> {
   const reexporting = new Set<string>();
   const { outputFiles, metafile } = await build({
     stdin: { contents: `import { main } from "./bin/program.${extension}"; void main();`, resolveDir: root },
@@ -46,15 +48,12 @@ export async function makeBundle(name: string, { root, extension, directory }: B
   const code = `${PROLOGUE}\n${ascii(outputFiles[0]?.text ?? "")}})\n`;
   if (/\bimport_meta\d*\./.test(code)) throw new Error(`the bundle of ${name} uses an unsupported part of import.meta`);
   const used = Object.entries(Object.values(metafile.outputs)[0]?.inputs ?? {})
-    .filter(([file, { bytesInOutput }]) => bytesInOutput > 0 && file.endsWith(".ts"))
+    .filter(([file, { bytesInOutput }]) => bytesInOutput > 0 && file !== "<stdin>")
     .map(([file]) => file);
-  const inputs = extension === "js" ? [] : [...new Set([...used, ...reexporting, ...OTHER_INPUTS])];
-  const stamp = stampOf(root, inputs);
-  const changedMs = (file: string): number => statSync(path.join(root, file), { throwIfNoEntry: false })?.ctimeMs ?? 0;
-  if (inputs.some((file) => changedMs(file) > startedMs - CLOCK_STEP_MS)) throw new Error("a source has just changed");
   const id = createHash("sha256").update(code).digest("hex");
   mkdirSync(directory, { recursive: true });
-  await writeAtomic(path.join(directory, `${name}.cjs`), `//${ascii(JSON.stringify({ id, inputs, stamp }))}\n${code}`);
+  await writeAtomic(path.join(directory, `${name}.cjs`), `//${id}\n${code}`);
+  return [...new Set([...used, ...reexporting]), "bin/launch/checkout/make-bundle.ts"];
 }
 
 function relative(from: string, file: string): string {

@@ -4,12 +4,11 @@
  */
 import path from "node:path";
 import { bundleFor, runBundle } from "../bundles.cjs";
-import { makeBundle } from "./make-bundle.ts";
+import { cachedBundle } from "./make-bundle.ts";
 
 const root = path.resolve(import.meta.dirname, "..", "..", "..");
-const directory = path.join(root, ".tools", "commands");
 const name = bundleFor(process.argv.slice(2)) ?? "help";
 
 // If bundling fails, the sources either work or report the error better.
-await makeBundle(name, { root, extension: "ts", directory }).catch(() => undefined);
+const directory = await cachedBundle(root, name).catch(() => undefined);
 if (!runBundle(root, directory, name)) await import("../../main.ts");

@@ -1,15 +1,9 @@
-/**
- * Builds the page's client from `web/` with esbuild. The editor and other large parts are separate chunks. The
- * published package contains the result; a checkout builds it on first use, and again when a source has changed.
- */
-import { createHash } from "node:crypto";
-import { existsSync, globSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import process from "node:process";
 import type { Metafile, Plugin } from "esbuild";
-import { replaceFileSync } from "../../files/index.ts";
-import { copyPdfAssets } from "./pdf-assets.ts";
 import { browserHost } from "../../../sandbox/browser/bundling/index.ts";
+import { cachedBuild } from "../../files/build-cache/index.ts";
+import { copyPdfAssets } from "./pdf-assets.ts";
 
 export interface ClientFiles {
   readonly directory: string;
@@ -45,19 +39,17 @@ const WITHOUT_SITE: Plugin = {
 };
 
 const MANIFEST = "client.json";
-const SOURCES = [
-  "web/**/*",
-  "src/{model,contest,ledger}/**/*.ts",
-  "sandbox/{browser,judging}/**/*.ts",
-  "src/node/test-runs/*.ts",
-  "src/{api,archive/rerun,node/practice}/**/*.ts",
+/** These decide how the page is built, so esbuild does not list them. */
+const RECIPE = [
+  "web/tsconfig.json",
+  "sandbox/browser/bundling/index.ts",
   "src/servers/page/client-build.ts",
-  "package-lock.json",
+  "src/servers/page/pdf-assets.ts",
 ];
 const LOADERS = { ".svg": "file", ".png": "file", ".woff2": "file", ".ico": "file", ".webmanifest": "file" } as const;
 
-/** Builds the page in `ROOT/web` into `directory`. @throws esbuild's failure, which names file and line. */
-export async function buildClient(root: string, directory: string, kind: ClientKind = "node"): Promise<void> {
+/** Builds the page in `ROOT/web` into `directory`, and returns its inputs. @throws esbuild's failure */
+export async function buildClient(root: string, directory: string, kind: ClientKind = "node"): Promise<string[]> {
   // The published package does not have esbuild, and never gets here.
   const { build } = await import("esbuild");
   const { metafile } = await build({
@@ -100,16 +92,19 @@ export async function buildClient(root: string, directory: string, kind: ClientK
   const offline =
     kind === "site" ? [...styles, ...[...offlineFiles(metafile.outputs, entry?.[0] ?? "")].map(name)] : undefined;
   // A service worker keeps its name, and cannot be a module in every browser.
-  if (kind === "site")
-    await build({
+  const worker =
+    kind === "site" &&
+    (await build({
       absWorkingDir: root,
       entryPoints: ["web/site/service-worker.ts"],
       outdir: directory,
       bundle: true,
       minify: true,
+      metafile: true,
       logLevel: "silent",
-    });
+    }));
   writeFileSync(path.join(directory, MANIFEST), JSON.stringify({ script, imports, styles, views, files, offline }));
+  return [...Object.keys({ ...metafile.inputs, ...(worker && worker.metafile.inputs) }), ...RECIPE];
 }
 
 function offlineFiles(outputs: Metafile["outputs"], file: string, known = new Set<string>()): ReadonlySet<string> {
@@ -135,7 +130,8 @@ export class Client {
   readonly #root: string;
   readonly #kind: ClientKind;
   readonly #isCheckout: boolean;
-  #built: { readonly stamp: string; readonly files: Promise<ClientFiles> } | undefined;
+  /** Requests that arrive during a build share it. */
+  #building: Promise<string> | undefined;
 
   constructor(root: string, kind: ClientKind = "node") {
     this.#kind = kind;
@@ -145,55 +141,14 @@ export class Client {
 
   /** Builds again if a source has changed. */
   async files(): Promise<ClientFiles> {
-    const stamp = this.#isCheckout ? stampOf(this.#root) : "built";
-    if (this.#built?.stamp !== stamp) {
-      const built = path.join(this.#root, "web", this.#kind === "site" ? "static" : "");
-      const files = this.#isCheckout ? buildInto(this.#root, stamp, this.#kind) : readClient(built);
-      this.#built = { stamp, files };
-      // The next request retries.
-      files.catch(() => (this.#built = undefined));
-    }
-    return await this.#built.files;
+    const [root, isSite] = [this.#root, this.#kind === "site"];
+    if (!this.#isCheckout) return readClient(path.join(root, "web", isSite ? "static" : ""));
+    this.#building ??= cachedBuild(root, isSite ? "site" : "page", (into) => buildClient(root, into, this.#kind));
+    return readClient(await this.#building.finally(() => (this.#building = undefined)));
   }
 }
 
-const BUILDS_MAX = 3;
-
-async function buildInto(root: string, stamp: string, kind: ClientKind): Promise<ClientFiles> {
-  const folder = path.join(root, ".tools", kind === "site" ? "site" : "page");
-  const directory = path.join(folder, stamp);
-  if (!existsSync(path.join(directory, MANIFEST))) {
-    const made = `${directory}.${process.pid}`;
-    try {
-      await buildClient(root, made, kind);
-      replaceFileSync(made, directory);
-    } catch (error) {
-      rmSync(made, { recursive: true, force: true });
-      // Another process may have built it first.
-      if (!existsSync(path.join(directory, MANIFEST))) throw error;
-    }
-    removeOld(folder);
-  }
-  return await readClient(directory);
-}
-
-async function readClient(directory: string): Promise<ClientFiles> {
+function readClient(directory: string): ClientFiles {
   const text = readFileSync(path.join(directory, MANIFEST), "utf8");
   return { directory, ...(JSON.parse(text) as Omit<ClientFiles, "directory">) };
-}
-
-/** Keeps a few builds, because an open page may still load their chunks. */
-function removeOld(folder: string): void {
-  const aged = readdirSync(folder).map((name) => ({ name, madeMs: statSync(path.join(folder, name)).mtimeMs }));
-  aged.sort((one, other) => other.madeMs - one.madeMs);
-  for (const { name } of aged.slice(BUILDS_MAX)) rmSync(path.join(folder, name), { recursive: true, force: true });
-}
-
-function stampOf(root: string): string {
-  const hash = createHash("sha256");
-  for (const file of globSync(SOURCES, { cwd: root }).sort()) {
-    const { mtimeMs, size } = statSync(path.join(root, file));
-    hash.update(`${file}\0${mtimeMs}\0${size}\n`);
-  }
-  return hash.digest("hex").slice(0, 16);
 }

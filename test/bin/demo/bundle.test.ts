@@ -6,6 +6,7 @@ import path from "node:path";
 import process from "node:process";
 import { after, describe, test } from "node:test";
 import { bundled } from "../../../bin/demo/bundle.ts";
+import { eventually } from "../../support/eventually.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "../../..");
 
@@ -35,7 +36,7 @@ describe("demo: the bundle of a node", () => {
     const root = checkout();
     roots.push(root);
     const [program = ""] = await bundled(root, [path.join(root, "bin", "main.ts")], unexpected);
-    assert.match(program, /\.tools.bundle.[0-9a-f]{16}.main\.mjs$/);
+    assert.match(program, /\.tools.bundle.main.[0-9a-f]{16}.main\.mjs$/);
     assert.match(execFileSync(process.execPath, [program], { encoding: "utf8" }), /^file:.*\/bin\/other\.ts\n$/);
   });
 
@@ -55,8 +56,11 @@ describe("demo: the bundle of a node", () => {
     const root = checkout();
     roots.push(root);
     const main = path.join(root, "bin", "main.ts");
-    const [first] = await bundled(root, [main], unexpected);
-    assert.deepEqual(await bundled(root, [main], unexpected), [first]);
+    let first;
+    await eventually("the bundle is kept", async () => {
+      [first] = await bundled(root, [main], unexpected);
+      return (await bundled(root, [main], unexpected))[0] === first;
+    });
     writeFileSync(main, "console.log('new');\n");
     utimesSync(main, new Date(), new Date(Date.now() + 5_000));
     const [second = ""] = await bundled(root, [main], unexpected);

@@ -1,0 +1,2 @@
+export function stampOf(root: string, files: readonly string[]): string;
+export function currentBuild(root: string, name: string): string | undefined;
