@@ -277,11 +277,14 @@ export interface Presented {
 
 /** recovery/ */
 export interface RecoveryState {
-  /** The newest recovery that the sages signed. */
+  /** The newest recovery that the sages or the members signed. */
   known: Recovery | null;
   /** At a sage, its latest statement and the sages that agree. */
   signed: { readonly statement: RecoveryStatement; readonly at: Instant } | null;
   readonly votes: Map<NodeId, Uint8Array>;
+  /** recovery/by-members: each elector's last vote, and for how many rounds the council has not answered. */
+  readonly memberVotes: Map<NodeId, { readonly statement: RecoveryStatement; readonly signature: Uint8Array }>;
+  silentRounds: number;
   watchedSince: Instant;
   /** When a majority of each council last answered. */
   councilHeardAt: Instant;

@@ -24,6 +24,7 @@ import { onRollTimer, PRESENCE_TIMER, reportPresence, ROLL_TIMER } from "./liven
 import { endProbe, FORK_TIMER } from "./log/forks.ts";
 import { DROPPED_TIMER, showDropped } from "./log/dropped.ts";
 import type { Live, Machine } from "./state.ts";
+import { MEMBER_RECOVERY_TIMER, onMemberRound } from "./recovery/by-members.ts";
 import { onRecoveryTimer, RECOVERY_TIMER } from "./recovery/recovery.ts";
 import { END_TIMER, followClock, MAP_TIMER, onMapTimer, SESSION_TIMER } from "./session.ts";
 import { deliver, OUTBOX_TIMER } from "./submissions/outbox.ts";
@@ -49,6 +50,7 @@ const HANDLERS: Readonly<Record<string, TimerHandler>> = {
   [CATCH_UP_TIMER]: onCatchUpTimer,
   [OUTBOX_TIMER]: (m) => deliver(m),
   [RECOVERY_TIMER]: onRecoveryTimer,
+  [MEMBER_RECOVERY_TIMER]: onMemberRound,
   [CENSORSHIP_TIMER]: onCensorshipTimer,
   [REQUESTS_TIMER]: (m) => deliverRequests(m),
   [BACKGROUND_TIMER]: pumpBackground,

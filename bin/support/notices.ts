@@ -110,7 +110,7 @@ export function noticeLine(notice: Notice | SageNotice | DiskNotice, names: Noti
     case "recovery":
       return styled(
         "red",
-        `the council has stopped working; the sages take over\n  new council: ${list(notice.council)}`,
+        `the council has stopped working, and is being replaced\n  new council: ${list(notice.council)}`,
       );
     case "fork":
       return styled(
@@ -140,7 +140,7 @@ export function noticeLine(notice: Notice | SageNotice | DiskNotice, names: Noti
         `submission ${notice.submission.slice(0, 8)} of ${name(notice.submitter)} arrived ${formatDuration(notice.at - notice.claimedAt)} late\n  no one attested the time that it claims\n  an organizer can accept it with \`dikast contest accept-time\``,
       );
     case "council-recovered":
-      return styled("cyan", `the log continues with the council that the sages appointed:\n  ${list(notice.council)}`);
+      return styled("cyan", `the log continues with the new council:\n  ${list(notice.council)}`);
     case "returned":
       return `${name(notice.peer)} is back`;
     case "caught-up":

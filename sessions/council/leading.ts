@@ -44,6 +44,7 @@ import { buildBlock } from "./build-block.ts";
 import { BODY_KEY_PREFIX, receiptsIn, requestBodies, sendBodies } from "./bodies.ts";
 import { CLOCK_SKEW_MAX_MS } from "./validate-block.ts";
 import { acknowledge } from "./seat.ts";
+import { hasRecovery } from "../../src/ledger/forks.ts";
 
 export const APPEND_TIMER = "leading/append";
 export const PREPARE_TIMER = "leading/prepare";
@@ -359,7 +360,7 @@ export function passRivalTerm(m: Machine, live: Live, { chain, history, index }:
   // Without a merge, an election now would change the order of the requests that are being sent again.
   if (!supports(live.basis.manifest, "merge")) return;
   const { term } = chain.committed.head;
-  const isOutage = history.recoveries.length > 0 || ledger.history.recoveries.some((each) => each.index >= index);
+  const isOutage = hasRecovery(history) || hasRecovery(ledger.history, index);
   if (isOutage) passTerm(m, live, term);
 }
 

@@ -19,7 +19,7 @@ import { isDistrusted } from "../evidence/accusation.ts";
 import { endOf } from "../../src/ledger/chain.ts";
 import { isBehindAcknowledged } from "../council/validate-block.ts";
 import type { Election, Live, Machine, SessionView } from "../state.ts";
-import { councilsInForce, pendingRecovery } from "../recovery/councils.ts";
+import { councilsInForce, isInForce, pendingRecovery } from "../recovery/councils.ts";
 import type { Ballot } from "./intervals.ts";
 import { hearsLeader } from "./timeouts.ts";
 
@@ -33,7 +33,13 @@ export function standingOf(m: Machine, live: Live): LeaderCertificate | null | u
   if (view === undefined || view.session !== live.centralElection.session) return undefined;
   const certificate = view.cluster === null ? undefined : view.leaders.get(view.cluster);
   if (certificate?.leader === m.self) return certificate;
-  return standsAsSage(m, live, view, m.self) ? null : undefined;
+  return standsAsSage(m, live, view, m.self) || standsAfterRecovery(live, m.self) ? null : undefined;
+}
+
+/** The council that the members have just named may stand too, because no cluster may be left that has a leader. */
+export function standsAfterRecovery(live: Live, node: NodeId): boolean {
+  const { known } = live.recovery;
+  return known?.statement.byMembers === true && isInForce(live, known) && known.statement.council.includes(node);
 }
 
 /** From protocol 3 on a sage may stand while it sits on the council, and in a session without clusters. */
@@ -51,7 +57,8 @@ export function hasDropped(m: Machine, live: Live): boolean {
   if (!isBehindAcknowledged(live) || live.ledger.administration.seats.wasSage(m.self)) return false;
   // The transfer that made this node a sage may be missing from a log that has stopped. A node that accepts the
   // recovery knows of that transfer, but other leaders may not.
-  return pendingRecovery(live)?.statement.council.includes(m.self) !== true;
+  const recovered = pendingRecovery(live)?.statement;
+  return recovered?.byMembers === true || recovered?.council.includes(m.self) !== true;
 }
 
 export function ballotOf(election: Election): Ballot {

@@ -22,6 +22,7 @@ import {
   isAbandoned,
   isJustGivenUp,
   isLeaderHeard,
+  standsAfterRecovery,
   standsAsSage,
   votersOf,
 } from "./central-scope.ts";
@@ -34,7 +35,8 @@ export function onCentralVoteRequest(m: Machine, live: Live, body: VoteRequest, 
   const { standing } = body;
   if (isDistrusted(live, signer)) return ignore("excluded");
   if (isAbandoned(live, signer) || isJustGivenUp(m, live, signer)) return ignore("abandoned");
-  if (standing === null && !standsAsSage(m, live, view, signer)) return ignore("no-standing");
+  if (standing === null && !standsAsSage(m, live, view, signer) && !standsAfterRecovery(live, signer))
+    return ignore("no-standing");
   if (standing !== null && (standing.leader !== signer || standing.session !== body.session))
     return reject("no-standing");
   const cluster = standing === null ? [] : view.drawn.map.clusters[standing.cluster ?? -1];

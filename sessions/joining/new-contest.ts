@@ -67,6 +67,8 @@ export function newLive(
       known: null,
       signed: null,
       votes: new Map(),
+      memberVotes: new Map(),
+      silentRounds: 0,
       watchedSince: 0 as Instant,
       councilHeardAt: 0 as Instant,
       lookedAt: 0 as Instant,

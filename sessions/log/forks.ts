@@ -3,7 +3,15 @@
  * proves nothing: the peer must show committed blocks, starting from the last block that both logs share.
  */
 import { type Chain, commit, linkTail, newChain } from "../../src/ledger/chain.ts";
-import { branchOf, type Fork, hashIn, mustSwitch, newLogHistory, recordBlock } from "../../src/ledger/forks.ts";
+import {
+  branchOf,
+  type Fork,
+  hashIn,
+  hasRecovery,
+  mustSwitch,
+  newLogHistory,
+  recordBlock,
+} from "../../src/ledger/forks.ts";
 import { parseBlocks, type ParsedBlock } from "../../src/ledger/linked-block.ts";
 import {
   type BodyOf,
@@ -12,6 +20,7 @@ import {
   type Instant,
   type LogHead,
   type NodeId,
+  type Recovery,
   STORED,
   supports,
 } from "../../src/model/index.ts";
@@ -119,9 +128,10 @@ function readRival(
   groups: readonly Committed[],
 ): { readonly rival: Rival | null; readonly last: number } | "earlier" | "invalid" {
   // The lot and the late joiners of the other branch are checked after a switch, when there is a ledger for it.
-  const { verifier, contest, isRecovery, allowsDroppedVotes } = live.rules;
-  const rules = { verifier, contest, isRecovery, allowsDroppedVotes, isCouncil: () => true };
+  const { verifier, contest, allowsDroppedVotes } = live.rules;
   let rival = before;
+  const isRecovery = (found: Recovery): boolean => live.rules.isRecovery(found, (rival?.index ?? 0) - 1);
+  const rules = { verifier, contest, isRecovery, allowsDroppedVotes, isCouncil: () => true };
   let last = -1;
   for (const group of groups) {
     const blocks = parseBlocks(group.blocks);
@@ -137,6 +147,8 @@ function readRival(
     if (rival === null) continue;
     const tail = linkTail(rules, rival.chain, blocks);
     if (tail === "stale") continue;
+    // That branch may have had other electors by then. The blocks before their recovery must be enough to decide.
+    if (tail === "unexpected-recovery" && rival.groups.length > 0) return { rival, last: -1 };
     const done = typeof tail === "string" ? tail : commit(rules, rival.chain, tail, group.acks);
     if (typeof done === "string") return "invalid";
     for (const { block } of done) recordBlock(rival.history, block);
@@ -193,7 +205,6 @@ function report(m: Machine, live: Live, { index, history }: Rival, switched: boo
     forks.seen.push(index);
     store(m, { key: STORED.fork + String(index), value: new Uint8Array(1) });
   }
-  const hasRecovery =
-    history.recoveries.length > 0 || live.ledger.history.recoveries.some((each) => each.index >= index);
-  if (isNew || switched) notify(m, { type: "fork", index, switched, cause: hasRecovery ? "partition" : "lie" });
+  const isOutage = hasRecovery(history) || hasRecovery(live.ledger.history, index);
+  if (isNew || switched) notify(m, { type: "fork", index, switched, cause: isOutage ? "partition" : "lie" });
 }

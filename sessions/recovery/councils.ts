@@ -2,11 +2,13 @@
 import {
   STORED,
   codec,
+  equalBytes,
   type Instant,
   type NodeId,
   RECOVERY_BYTES_MAX,
   type Recovery,
   recovery as recoveryShape,
+  type RecoveryStatement,
   recoveryStatement,
 } from "../../src/model/index.ts";
 import { send } from "../effects.ts";
@@ -17,6 +19,18 @@ export const SIGNED_KEY = STORED.recoveryVote;
 
 export function isInForce(live: Live, found: Recovery): boolean {
   return found.statement.base.hash === live.chain.committed.head.hash;
+}
+
+export function sameStatement(one: RecoveryStatement, other: RecoveryStatement): boolean {
+  return equalBytes(codec.encode(recoveryStatement, one), codec.encode(recoveryStatement, other));
+}
+
+/** Sages and members number their attempts separately, so those compare only when they have the same base. */
+export function isNewRecovery(live: Live, found: Recovery): boolean {
+  const known = live.recovery.known?.statement;
+  const { attempt, base, byMembers } = found.statement;
+  if (known === undefined || attempt > known.attempt) return true;
+  return byMembers !== known.byMembers && base.hash !== known.base.hash && isInForce(live, found);
 }
 
 /** The recovery that the next term's first block has to carry, if any. */

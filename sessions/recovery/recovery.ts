@@ -10,7 +10,6 @@
  */
 import {
   codec,
-  equalBytes,
   later,
   nextInteger,
   type NodeId,
@@ -31,8 +30,8 @@ import { noteHead } from "../log/catch-up.ts";
 import type { Live, Machine } from "../state.ts";
 import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
-import { recoveryHolds } from "../../src/ledger/certificates/recovery.ts";
-import { councilsInForce, isInForce, RECOVERY_KEY, SIGNED_KEY } from "./councils.ts";
+import { countMemberVote, scheduleMemberRound } from "./by-members.ts";
+import { councilsInForce, isInForce, isNewRecovery, RECOVERY_KEY, sameStatement, SIGNED_KEY } from "./councils.ts";
 import { checkForTakeover, checkIntervalMs, takeoverCauseOf } from "./takeover.ts";
 
 export const RECOVERY_TIMER = "recovery";
@@ -46,6 +45,7 @@ const SIGN_AGAIN = 4;
 const COUNCIL_MIN = 3;
 
 export function startWatching(m: Machine, live: Live): void {
+  scheduleMemberRound(m, live);
   if (!isSage(m, m.self)) return;
   live.recovery.watchedSince = m.now;
   setTimer(m, RECOVERY_TIMER, intervalMs(m, live));
@@ -149,7 +149,7 @@ function sign(m: Machine, live: Live, statement: RecoveryStatement): void {
   conclude(m, live);
 }
 
-/** Another sage proposes, or agrees. */
+/** A member votes, or another sage proposes or agrees. */
 export function onRecoveryVote(
   m: Machine,
   live: Live,
@@ -157,6 +157,12 @@ export function onRecoveryVote(
   signer: NodeId,
   signature: Uint8Array,
 ): Validity {
+  if (body.byMembers === true) {
+    const found = countMemberVote(live, body, signer, signature);
+    if (found !== undefined && live.rules.isCouncil(body.council) && live.rules.isRecovery(found))
+      announce(m, live, found);
+    return ACCEPT;
+  }
   if (!isSage(m, m.self) || !sagesOf(m).includes(signer)) return reject("not-a-sage");
   const { signed: own, known } = live.recovery;
   if (own !== null && sameStatement(own.statement, body)) {
@@ -183,10 +189,6 @@ function agrees(m: Machine, live: Live, { overrules }: RecoveryStatement): boole
   return overrules === true ? cause === "failing" : cause !== undefined;
 }
 
-function sameStatement(one: RecoveryStatement, other: RecoveryStatement): boolean {
-  return equalBytes(codec.encode(recoveryStatement, one), codec.encode(recoveryStatement, other));
-}
-
 function conclude(m: Machine, live: Live): void {
   const { signed: own, votes } = live.recovery;
   const { seats } = m.joining;
@@ -195,6 +197,10 @@ function conclude(m: Machine, live: Live): void {
     statement: own.statement,
     votes: [...votes].map(([sage, signature]) => ({ sage, signature })),
   };
+  announce(m, live, found);
+}
+
+function announce(m: Machine, live: Live, found: Recovery): void {
   if (!accept(m, live, found)) return;
   publish(m, signed(m, "recovery", found));
   sendAll(m, found.statement.council, "recovery", found);
@@ -202,11 +208,12 @@ function conclude(m: Machine, live: Live): void {
 
 /** Arrives by gossip or from a sage. Its signatures authenticate it. */
 export function onRecovery(m: Machine, live: Live, body: Recovery, from: NodeId): Validity {
-  const { known } = live.recovery;
-  if (known !== null && body.statement.attempt <= known.statement.attempt) return ignore("known");
+  if (!isNewRecovery(live, body)) return ignore("known");
+  // Only the log up to its base says which members may vote.
+  if (body.statement.byMembers === true && !isInForce(live, body)) return ignore("other-head");
   const { seats } = m.joining;
   if (seats === null || !live.rules.isCouncil(body.statement.council)) return ignore("unknown-seats");
-  if (!recoveryHolds(m.config.verifier, m.contest, seats, body)) return reject("forged");
+  if (!live.rules.isRecovery(body)) return reject("forged");
   const { head } = live.chain.committed;
   // A node that knows a later committed block tells the sages, and needs no recovery.
   if (head.index > body.statement.base.index) {
@@ -219,10 +226,10 @@ export function onRecovery(m: Machine, live: Live, body: Recovery, from: NodeId)
 }
 
 function accept(m: Machine, live: Live, found: Recovery): boolean {
-  const { known } = live.recovery;
-  if (known !== null && found.statement.attempt <= known.statement.attempt) return false;
+  if (!isNewRecovery(live, found)) return false;
   live.recovery.known = found;
-  live.recovery.watchedSince = m.now;
+  // Members must not be able to put off a sage's takeover by signing one recovery after another.
+  if (found.statement.byMembers !== true || !isSage(m, m.self)) live.recovery.watchedSince = m.now;
   store(m, { key: RECOVERY_KEY, value: codec.encode(recoveryShape, found) });
   notify(m, { type: "recovery", attempt: found.statement.attempt, council: found.statement.council });
   // A leader that has outlived its council still sends heartbeats, but only a new term can log the recovery.

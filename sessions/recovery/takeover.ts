@@ -81,7 +81,7 @@ function sample(m: Machine, { ledger }: Live, count: number): readonly NodeId[] 
 }
 
 /** The last time by which a majority of every council in force had been heard. */
-function councilHeardAt(m: Machine, live: Live): number {
+export function councilHeardAt(m: Machine, live: Live): number {
   const times = councilsInForce(live).map((council) => {
     const heard = council.map((node) => (node === m.self ? m.now : (lastHeardAt(m, node) ?? 0))).sort((a, b) => b - a);
     return heard[majorityOf(council.length) - 1] as number;

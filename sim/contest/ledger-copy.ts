@@ -59,6 +59,8 @@ export function copyOfLedger(ledger: Ledger): LedgerCopy {
       times: [...history.times],
       councils: [...history.councils],
       recoveries: [...history.recoveries],
+      replacements: [...history.replacements],
+      electors: [...history.electors],
       returns: [...history.returns],
       finals: [...history.finals],
     },

@@ -39,6 +39,7 @@ import { applyMerge } from "./merge/fold.ts";
 import { applyReceipt } from "./receipts.ts";
 import { type LedgerSubmission, rescore, verdictOf } from "./submission.ts";
 
+import { recordElectors } from "./clusters/electors.ts";
 import { biasedAssignments } from "./scheduling/biased-assignments.ts";
 import { isDeclined } from "./scheduling/placement.ts";
 import { recordWork } from "./scheduling/work.ts";
@@ -59,6 +60,7 @@ export function applyBlock(ledger: Ledger, block: Block, verifier: Verifier): re
   if (supports(ledger.basis.manifest, "councilByLot")) {
     const { history, basis } = ledger;
     if (block.index === 0) history.councils.push({ index: -1, at: basis.startsAt, council: councilByLot(ledger) });
+    if (block.index === 0) recordElectors(ledger, { index: -1 });
     recordBlock(history, block);
     closeInputs(ledger, block.at);
   }
@@ -84,6 +86,7 @@ export function applyBlock(ledger: Ledger, block: Block, verifier: Verifier): re
   if (favours.length > 0) changes.push(...excludeLeader(ledger, block));
   if (changes.some(({ type }) => AFFECT_FITNESS.has(type))) refit(ledger);
   recordSolves(ledger, changes, block);
+  recordElectors(ledger, block, changes);
   ledger.blockAt = block.at;
   return changes;
 }

@@ -20,6 +20,7 @@ import {
   verifyMessage,
 } from "../model/index.ts";
 import { majorityOf } from "./certificates/quorum.ts";
+import type { Electors } from "./certificates/recovery.ts";
 import { compareHeads } from "./linked-block.ts";
 
 /** What the fold remembers about every block, in order to find where two logs part. Empty before protocol 3. */
@@ -29,7 +30,10 @@ export interface LogHistory {
   readonly times: number[];
   /** Every council, with the block that named it. The first one has index −1. */
   readonly councils: { readonly index: number; readonly at: number; readonly council: readonly NodeId[] }[];
+  /** The sages' recoveries. Those of the members carry no authority of the organizer, and are kept apart. */
   readonly recoveries: LoggedRecovery[];
+  readonly replacements: LoggedReplacement[];
+  readonly electors: Electors[];
   /** Members' reports that they are back, and the commands that name a head. They are verified when they are used. */
   readonly returns: LoggedMessage[];
   readonly finals: LoggedMessage[];
@@ -49,8 +53,22 @@ export interface LoggedRecovery {
   readonly living?: readonly NodeId[];
 }
 
+interface LoggedReplacement extends LoggedRecovery {
+  /** The hash of the block that the members continued from. */
+  readonly base: Hash;
+}
+
 export function newLogHistory(): LogHistory {
-  return { previous: [], times: [], councils: [], recoveries: [], returns: [], finals: [] };
+  return {
+    previous: [],
+    times: [],
+    councils: [],
+    recoveries: [],
+    replacements: [],
+    electors: [],
+    returns: [],
+    finals: [],
+  };
 }
 
 export function recordBlock(history: LogHistory, { index, previous, at, entries }: Block): void {
@@ -58,10 +76,13 @@ export function recordBlock(history: LogHistory, { index, previous, at, entries 
   history.times.push(at);
   for (const entry of entries) {
     if (entry.type === "recovery") {
-      const { attempt, overrules = false, living = [] } = entry.recovery.statement;
-      history.recoveries.push({ index, at, attempt, overrules, living });
+      const { attempt, overrules = false, living = [], base, byMembers } = entry.recovery.statement;
+      const voters = entry.recovery.votes.map(({ sage }) => sage);
+      if (byMembers === true)
+        history.replacements.push({ index, at, attempt, overrules, living: voters, base: base.hash });
+      else history.recoveries.push({ index, at, attempt, overrules, living });
     } else if (entry.type === "presence") {
-      if (history.recoveries.length > 0) history.returns.push({ index, at, message: entry.message });
+      if (hasRecovery(history)) history.returns.push({ index, at, message: entry.message });
     } else if (entry.type === "order") {
       if (headIn(entry.message) !== undefined) history.finals.push({ index, at, message: entry.message });
     } else if (entry.type === "term" || entry.type === "council") {
@@ -69,6 +90,11 @@ export function recordBlock(history: LogHistory, { index, previous, at, entries 
         history.councils.push({ index, at, council: entry.council });
     }
   }
+}
+
+/** Whether the sages or the members have replaced a council in this block or a later one. */
+export function hasRecovery({ recoveries, replacements }: LogHistory, from = 0): boolean {
+  return Math.max(recoveries.at(-1)?.index ?? -1, replacements.at(-1)?.index ?? -1) >= from;
 }
 
 function headIn({ kind, body }: SignedMessage): LogHead | undefined {
@@ -103,6 +129,12 @@ export interface Branch {
   readonly finality?: number;
   /** Since protocol 4: see {@link councilBackAt}. */
   readonly councilBackAt?: number | undefined;
+  /** Since protocol 5: the members' recovery with which this branch begins. */
+  readonly replacement?: Replacement | undefined;
+}
+
+interface Replacement extends LoggedRecovery {
+  readonly councilBackAt: number | undefined;
 }
 
 /** What both sides of a fork know. */
@@ -124,7 +156,18 @@ export function branchOf(fork: Fork, history: LogHistory, head: LogHead): Branch
   const branch = { head, times, recoveries: history.recoveries.filter(({ index }) => index >= fork.index) };
   if (!supports(fork.manifest, "merge")) return branch;
   const hashes = [...fork.common.previous.slice(0, fork.index), ...history.previous.slice(-length)];
-  return { ...branch, finality: finalityOf(fork, history, hashes), councilBackAt: councilBackAt(fork, history) };
+  return {
+    ...branch,
+    finality: finalityOf(fork, history, hashes),
+    councilBackAt: councilBackAt(fork, history),
+    replacement: replacementAt(fork, history),
+  };
+}
+
+function replacementAt(fork: Fork, history: LogHistory): Replacement | undefined {
+  const first = history.replacements.find(({ index }) => index >= fork.index);
+  if (first === undefined || !fork.common.previous.slice(0, fork.index + 1).includes(first.base)) return undefined;
+  return { ...first, councilBackAt: councilBackAt(fork, { ...history, recoveries: [first] }) };
 }
 
 /** A command counts only on the branch that it names, or a liar could copy it into any other. */
@@ -174,6 +217,8 @@ const TAKEOVER_LAG_MS = 15_000;
  * invent a branch just to get early times for new submissions.
  */
 export function isFresh(fork: Fork, winner: LogHistory, head: LogHead, now: number): boolean {
+  const replacement = replacementAt(fork, winner);
+  if (replacement !== undefined) return now - (replacement.councilBackAt ?? now) <= forkWindowMs(fork.manifest);
   const forkedAt = winner.times.at(fork.index - head.index - 1) ?? 0;
   const isTakeover = winner.recoveries.some(({ index, at }) => index >= fork.index && at - forkedAt <= TAKEOVER_LAG_MS);
   return now - (isTakeover ? (councilBackAt(fork, winner) ?? now) : forkedAt) <= forkWindowMs(fork.manifest);
@@ -200,11 +245,24 @@ export function mustSwitch(manifest: Manifest, ours: Branch, theirs: Branch): bo
   }
   if (ourLast !== undefined && theirLast === undefined) return outlives(theirs, ours, windowMs);
   if (ourLast === undefined && theirLast !== undefined) return !outlives(ours, theirs, windowMs);
+  const lead = (theirs.replacement?.attempt ?? 0) - (ours.replacement?.attempt ?? 0);
+  if (lead > 0) return !keptWorking(ours, theirs, windowMs);
+  if (lead < 0) {
+    const isSettled =
+      (ours.times.at(-1) as number) - (ours.replacement?.councilBackAt ?? Number.POSITIVE_INFINITY) > windowMs;
+    return !isSettled && keptWorking(theirs, ours, windowMs);
+  }
   // Someone lied. A branch that has grown for a while is never given up, or an old council could rewrite history.
   if ((ours.times.at(-1) as number) - (ours.times[0] as number) > windowMs) return false;
   if ((theirs.times.at(-1) as number) - (theirs.times[0] as number) > windowMs) return true;
   const order = compareHeads(theirs.head, ours.head);
   return order > 0 || (order === 0 && theirs.head.hash < ours.head.hash);
+}
+
+/** Members can replace only a council that has stopped. They cannot undo a long branch, whatever time they claim. */
+function keptWorking({ times }: Branch, { replacement }: Branch, windowMs: number): boolean {
+  const lastAt = times.at(-1) as number;
+  return lastAt > (replacement?.at ?? 0) || lastAt - (times[0] as number) > windowMs;
 }
 
 /** The peers kept committing after the sages had given up on them: it was the sages who were cut off. */

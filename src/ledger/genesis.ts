@@ -4,6 +4,7 @@ import { genesisCouncil } from "./clusters/history.ts";
 import { recoveryHolds, type SageSeats } from "./certificates/recovery.ts";
 import { type Chain, newChain } from "./chain.ts";
 import { councilByLot } from "./clusters/attendance.ts";
+import { electorsAfter } from "./clusters/electors.ts";
 import type { LogRules } from "./linked-block.ts";
 import { type Ledger, type LedgerBasis, newLedger } from "./state.ts";
 
@@ -33,9 +34,16 @@ export function genesisOf(
       (sage, index) => (index === 0 || (council[index - 1] as string) < sage) && known.wasSage(sage),
     );
   };
-  const isRecovery = (found: Recovery): boolean => {
+  const isRecovery = (found: Recovery, commonIndex = Number.POSITIVE_INFINITY): boolean => {
     const known = seats();
-    return known !== null && recoveryHolds(verifier, contest, known, found);
+    const { base } = found.statement;
+    const { previous } = current().history;
+    // The statement's own index is not believed, or the electors of any earlier block could vote.
+    const index = previous.includes(base.hash)
+      ? previous.indexOf(base.hash) - 1
+      : Math.min(previous.length, commonIndex);
+    const electors = electorsAfter(current(), index);
+    return known !== null && recoveryHolds(verifier, contest, known, found, electors);
   };
   return {
     ledger,

@@ -59,8 +59,8 @@ export interface LinkedBlock extends ParsedBlock {
 export interface LogRules extends CertificateCheck {
   /** Whether these nodes may form a council: distinct members, not excluded, few enough. */
   readonly isCouncil: (council: readonly NodeId[]) => boolean;
-  /** Whether a majority of the sages signed it. */
-  readonly isRecovery: (recovery: Recovery) => boolean;
+  /** Whether enough sages or members signed it. For another branch, `commonIndex` is the last block that both have. */
+  readonly isRecovery: (recovery: Recovery, commonIndex?: number) => boolean;
   /** True since protocol 3. */
   readonly allowsDroppedVotes: boolean;
   /** Since protocol 3: whether the lot gives this council, according to the ledger of the committed log. */

@@ -11,6 +11,7 @@ import { revive } from "./administration/rejudging.ts";
 import { validateClusterCertificate } from "./certificates/leader.ts";
 import { majorityOf } from "./certificates/quorum.ts";
 import { applyRollCall, presentCount } from "./clusters/attendance.ts";
+import { presentAfterReplacement } from "./clusters/electors.ts";
 import { mapOf, recordInputs, recordRefill, redraw } from "./clusters/history.ts";
 import { inputsNow, recordDraw } from "./clusters/next-draw.ts";
 import { sessionStart } from "./clusters/session-clock.ts";
@@ -97,7 +98,8 @@ export function applyRecovery(
   { recovery }: EntryOf<"recovery">,
   block: Block,
 ): readonly LedgerChange[] {
-  const { council, living } = recovery.statement;
+  const { council, base, byMembers } = recovery.statement;
+  const living = byMembers === true ? presentAfterReplacement(ledger, base.index, council) : recovery.statement.living;
   if (living === undefined || !supports(ledger.basis.manifest, "councilByLot")) return [{ type: "recovered", council }];
   applyRollCall(ledger, living, block.index);
   return [{ type: "recovered", council }, drawAgain(ledger, block)];

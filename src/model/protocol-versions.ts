@@ -67,6 +67,8 @@ export const CAPABILITIES = {
   settling: 5,
   /** A seat can have standby machines, any one of which is enough, and a recovery key can add one. */
   standbys: 5,
+  /** A majority of the members can replace a dead council without a sage. */
+  memberRecovery: 5,
 } as const;
 
 export type Capability = keyof typeof CAPABILITIES;

@@ -1,4 +1,4 @@
-/** Validates that the sages appointed a new council (protocol.md §5). */
+/** Validates that the sages or the members appointed a new council (protocol.md §5). */
 import {
   codec,
   type ContestId,
@@ -9,6 +9,8 @@ import {
   signingDigest,
   type Verifier,
 } from "../../model/index.ts";
+import { MEMBER_ATTEMPTS_MAX } from "../../model/messages/recovery.ts";
+import { majorityOf } from "./quorum.ts";
 
 /** The holders of the sages' seats, as in the contest's `Seats`. */
 export interface SageSeats {
@@ -16,15 +18,49 @@ export interface SageSeats {
   areMajority(nodes: Iterable<NodeId>): boolean;
 }
 
+/** The members that may vote after the block `index`. */
+export interface Electors {
+  readonly index: number;
+  /** Those that are present and then those that are absent, each in the order of the council's lot. */
+  readonly order: readonly NodeId[];
+  readonly present: number;
+}
+
+/** One or two members never run a contest alone. */
+const VOTERS_MIN = 3;
+
+/** Members that never came must not block a recovery, and those that have come back since the last block count too. */
+export function isElectorMajority({ order, present }: Electors, voters: ReadonlySet<NodeId>): boolean {
+  const isMajorityOf = (members: readonly NodeId[]): boolean =>
+    members.filter((member) => voters.has(member)).length >= Math.max(VOTERS_MIN, majorityOf(members.length));
+  return isMajorityOf(order) || isMajorityOf(order.slice(0, present));
+}
+
+function mayReplace(
+  electors: Electors | undefined,
+  statement: Recovery["statement"],
+  voters: ReadonlySet<NodeId>,
+): boolean {
+  const { attempt, council, living, overrules } = statement;
+  if (electors === undefined || living !== undefined || overrules === true || attempt > MEMBER_ATTEMPTS_MAX)
+    return false;
+  return [...voters, ...council].every((node) => electors.order.includes(node)) && isElectorMajority(electors, voters);
+}
+
+/** `electors` are those after the statement's base. Without them, only the sages' recoveries are valid. */
 export function recoveryHolds(
   verifier: Verifier,
   contest: ContestId,
   seats: SageSeats,
   { statement, votes }: Recovery,
+  electors?: Electors,
 ): boolean {
   const voters = new Set<NodeId>(votes.map((vote) => vote.sage));
-  if (voters.size !== votes.length || [...voters].some((voter) => !seats.wasSage(voter))) return false;
-  if (!seats.areMajority(voters)) return false;
+  const isEntitled =
+    statement.byMembers === true
+      ? mayReplace(electors, statement, voters)
+      : [...voters].every((voter) => seats.wasSage(voter)) && seats.areMajority(voters);
+  if (voters.size !== votes.length || !isEntitled) return false;
   const digest = signingDigest(RECOVERY_VOTE_KIND, contest, codec.encode(recoveryStatement, statement));
   return votes.every((vote) => verifier.verify(digest, vote.signature, vote.sage));
 }

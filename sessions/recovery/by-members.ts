@@ -1,0 +1,86 @@
+/**
+ * The members replace a dead council when no sage does (protocol.md §5, "Recovery"). No one proposes a council, because
+ * a proposer would pick its friends. In each round, every elector votes for the first members of the lot that answer it.
+ */
+import { isElectorMajority } from "../../src/ledger/certificates/recovery.ts";
+import { COUNCIL_MIN } from "../../src/ledger/clusters/attendance.ts";
+import { electorsAfter } from "../../src/ledger/clusters/electors.ts";
+import {
+  later,
+  type NodeId,
+  RECOVERY_VOTE_KIND,
+  type Recovery,
+  type RecoveryStatement,
+  supports,
+} from "../../src/model/index.ts";
+import { MEMBER_ATTEMPTS_MAX } from "../../src/model/messages/recovery.ts";
+import { sendAll, setTimerAt } from "../effects.ts";
+import { isHeardWithin } from "../liveness/dead-nodes.ts";
+import { greet } from "../liveness/greeting.ts";
+import type { Live, Machine } from "../state.ts";
+import { councilsInForce, sameStatement } from "./councils.ts";
+import { councilHeardAt } from "./takeover.ts";
+
+export const MEMBER_RECOVERY_TIMER = "recovery/members";
+const ROUNDS_PER_TIMEOUT = 4;
+/** One round more than a sage waits, so that a sage that is online acts first. */
+const SILENT_ROUNDS = ROUNDS_PER_TIMEOUT + 1;
+/** Each round greets this many more candidates, for as long as too few of them answer. */
+const CANDIDATES_PER_ROUND = 16;
+
+function roundMs({ timing }: Machine): number {
+  return Math.max(timing.recoveryMs / ROUNDS_PER_TIMEOUT, timing.deadMs);
+}
+
+/** Rounds follow the contest's clock, so that all electors number them alike. */
+function nearestRound(m: Machine, live: Live): number {
+  return Math.max(0, Math.round((m.now - live.basis.startsAt) / roundMs(m)));
+}
+
+export function scheduleMemberRound(m: Machine, live: Live): void {
+  if (supports(live.basis.manifest, "memberRecovery"))
+    setTimerAt(m, MEMBER_RECOVERY_TIMER, later(live.basis.startsAt, (nearestRound(m, live) + 1) * roundMs(m)));
+}
+
+export function onMemberRound(m: Machine, live: Live): void {
+  scheduleMemberRound(m, live);
+  const { recovery, chain, ledger, basis } = live;
+  const base = chain.committed.head;
+  const order = electorsAfter(ledger, base.index)?.order ?? [];
+  if (!order.includes(m.self)) return;
+  const answerMs = 1.5 * roundMs(m);
+  const quietMs = m.now - Math.max(councilHeardAt(m, live), chain.committed.at, recovery.watchedSince);
+  recovery.silentRounds = quietMs < answerMs ? 0 : recovery.silentRounds + 1;
+  if (quietMs < roundMs(m) / 2) return;
+
+  const size = Math.max(COUNCIL_MIN, basis.manifest.councilSize);
+  const council = order.filter((member) => isHeardWithin(m, member, answerMs)).slice(0, size);
+  const reach = council.length < size ? order.length : order.indexOf(council.at(-1) as NodeId) + size;
+  const candidates = order.slice(0, Math.min(reach, recovery.silentRounds * CANDIDATES_PER_ROUND));
+  // The answers also bring any block that this node has missed, so that all votes name the same base.
+  greet(m, live, new Set([...councilsInForce(live).flat(), ...candidates]));
+  const attempt = nearestRound(m, live);
+  if (recovery.silentRounds < SILENT_ROUNDS || council.length < COUNCIL_MIN || attempt > MEMBER_ATTEMPTS_MAX) return;
+  // The vote is not stored: after a restart, several rounds pass before the next one.
+  sendAll(m, council, RECOVERY_VOTE_KIND, { attempt, base, council: council.toSorted(), byMembers: true });
+}
+
+/** At a member of the council that the vote names. Returns the certificate once there is a majority. */
+export function countMemberVote(
+  live: Live,
+  statement: RecoveryStatement,
+  voter: NodeId,
+  signature: Uint8Array,
+): Recovery | undefined {
+  const { head } = live.chain.committed;
+  const { memberVotes } = live.recovery;
+  const electors = electorsAfter(live.ledger, head.index);
+  if (statement.base.hash !== head.hash || statement.living !== undefined || electors?.order.includes(voter) !== true)
+    return undefined;
+  memberVotes.set(voter, { statement, signature });
+  for (const [node, vote] of memberVotes) if (vote.statement.base.hash !== head.hash) memberVotes.delete(node);
+  const matching = [...memberVotes].filter(([, vote]) => sameStatement(vote.statement, statement));
+  if (!isElectorMajority(electors, new Set(matching.map(([node]) => node)))) return undefined;
+  memberVotes.clear();
+  return { statement, votes: matching.map(([sage, vote]) => ({ sage, signature: vote.signature })) };
+}
