@@ -4,9 +4,10 @@
  *
  * The engines know nothing of it, because `adaptWebAssembly` puts it into the constructors that they call.
  */
+import { Assembler, exportEntry, FUNCREF, functionType, importEntry, limits } from "../../wasm/binary/assembler.ts";
+import { I32 } from "../../wasm/binary/code.ts";
 import { HEADER_BYTES, SECTION, sectionsOf } from "../../wasm/binary/module.ts";
-import { Writer } from "../../wasm/binary/writer.ts";
-import { fromHex, nameInHex } from "./rewriting.ts";
+import { fromHex } from "./rewriting.ts";
 import { attachSecondMemory, HAS_MEMORIES, type SecondMemory, withoutSecondMemory } from "./second-memory.ts";
 import { ROOM, SLOT, SWITCH_TABLE, switchingModule } from "./switching-module.ts";
 
@@ -219,21 +220,22 @@ function createSwitcher(): WebAssembly.Exports {
  * ```
  */
 function switcherModule(): Uint8Array<ArrayBuffer> {
-  const code = new Writer();
-  code.u32(3);
-  code.block(fromHex("00 4100 2000 2600 0269 1f40 01 0300 4100 110100 0b 4101 2400 0f 0b 2401 4102 2400 0b"));
-  code.block(fromHex("01 017f 2000 1000 2300 2101 4100 2400 2001 45 0440 00 0b 2001 4102 46 0440 2301 0a 0b 0b"));
-  code.block(fromHex("00 2302 0b"));
-  const out = new Writer();
-  out.raw(fromHex("0061736d 01000000"));
-  out.section(SECTION.type, fromHex("03 60017000 600000 6000017f"));
-  out.section(SECTION.import, fromHex(`01 ${nameInHex("host")} ${nameInHex("enter")} 0000`));
-  out.section(SECTION.function, fromHex("03 00 00 02"));
-  out.section(SECTION.table, fromHex("01 700001"));
-  out.section(SECTION.global, fromHex("03 7f01 4100 0b 6901 d069 0b 7f01 4100 0b"));
-  const globals = `${nameInHex("state")} 0300 ${nameInHex("roomBytes")} 0302`;
-  const functions = `${nameInHex("run")} 0001 ${nameInHex("switch")} 0002 ${nameInHex("room")} 0003`;
-  out.section(SECTION.export, fromHex(`05 ${globals} ${functions}`));
-  out.section(SECTION.code, code.view());
-  return out.finish() as Uint8Array<ArrayBuffer>;
+  const assembler = new Assembler().set({
+    type: [functionType([FUNCREF], []), functionType([], []), functionType([], [I32])],
+    import: [importEntry("host", "enter", "function", 0)],
+    function: [0, 0, 2],
+    table: [[FUNCREF, limits(1)]],
+    global: ["7f01 4100 0b", "6901 d069 0b", "7f01 4100 0b"].map(fromHex),
+    export: [
+      exportEntry("state", "global", 0),
+      exportEntry("roomBytes", "global", 2),
+      ...["run", "switch", "room"].map((name, position) => exportEntry(name, "function", 1 + position)),
+    ],
+    code: [
+      fromHex("00 4100 2000 2600 0269 1f40 01 0300 4100 110100 0b 4101 2400 0f 0b 2401 4102 2400 0b"),
+      fromHex("01 017f 2000 1000 2300 2101 4100 2400 2001 45 0440 00 0b 2001 4102 46 0440 2301 0a 0b 0b"),
+      fromHex("00 2302 0b"),
+    ],
+  });
+  return assembler.finish();
 }

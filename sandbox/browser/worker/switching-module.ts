@@ -7,14 +7,24 @@
  * The added code is not metered, so costs stay the same. After an exception the room is too small, which only
  * makes the next switch come sooner.
  */
-import { EXTERNAL, HEADER_BYTES, SECTION, type Section, sectionsOf } from "../../wasm/binary/module.ts";
+import {
+  Assembler,
+  exportEntry,
+  FUNCREF,
+  FUNCTION_TYPE,
+  functionType,
+  limits,
+  vector,
+  withNames,
+} from "../../wasm/binary/assembler.ts";
+import { EXTERNAL, leb, SECTION, sectionsOf } from "../../wasm/binary/module.ts";
 import { Reader } from "../../wasm/binary/reader.ts";
 import { Writer } from "../../wasm/binary/writer.ts";
 import { ADDED_FUNCTION, movedFunction } from "../../wasm/explain/engine-stack.ts";
 import { type FunctionType, readValueType } from "../../wasm/meter/module-shape.ts";
 import { OP } from "../../wasm/meter/opcodes.ts";
 import { EMPTY_BLOCK, TYPE } from "../../wasm/meter/snippets.ts";
-import { constant, entriesOf, FUNCREF, FUNCTION_TYPE, put, readImport, SECTION_ORDER, Vector } from "./rewriting.ts";
+import { constant, put, readImport } from "./rewriting.ts";
 
 /** The exported table, whose first two slots the host fills, and the exported global with the room in bytes. */
 export const SWITCH_TABLE = "dikast.switch";
@@ -53,9 +63,10 @@ export function switchingModule(module: Uint8Array): Uint8Array {
 
 class Rewriter {
   readonly #module: Uint8Array;
-  readonly #sections: ReadonlyMap<number, Section>;
+  readonly #assembler: Assembler;
   readonly #signatures: readonly FunctionType[];
-  readonly #vectors: Readonly<Record<"type" | "function" | "table" | "global" | "export" | "element", Vector>>;
+  /** Imports come first among the indexes of their kind. */
+  readonly #imported: { readonly function: number; readonly global: number };
   readonly #table: number;
   readonly #room: number;
   readonly #types: { readonly plain: number; readonly host: number; readonly room: number };
@@ -67,63 +78,40 @@ class Rewriter {
 
   constructor(module: Uint8Array) {
     this.#module = module;
-    const sections = new Map(sectionsOf(module).map((section) => [section.id, section]));
-    this.#sections = sections;
-    const imported = importCounts(entriesOf(sections.get(SECTION.import), readImport));
-    this.#signatures = entriesOf(sections.get(SECTION.type), readSignature);
-    const vectors = {
-      type: new Vector(sections.get(SECTION.type)),
-      function: new Vector(sections.get(SECTION.function), imported(EXTERNAL.function)),
-      table: new Vector(sections.get(SECTION.table), imported(EXTERNAL.table)),
-      global: new Vector(sections.get(SECTION.global), imported(EXTERNAL.global)),
-      export: new Vector(sections.get(SECTION.export)),
-      element: new Vector(sections.get(SECTION.element)),
-    };
-    this.#vectors = vectors;
-    this.#table = vectors.table.add((out) => out.ops(FUNCREF, 0, 3));
+    const assembler = new Assembler(module);
+    this.#assembler = assembler;
+    const imports = assembler.read("import", readImport);
+    const imported = (kind: number): number => imports.filter(({ value }) => value === kind).length;
+    this.#imported = { function: imported(EXTERNAL.function), global: imported(EXTERNAL.global) };
+    this.#signatures = assembler.read("type", readSignature).map(({ value }) => value);
+    this.#table = imported(EXTERNAL.table) + assembler.add("table", [FUNCREF, limits(3)]);
     this.#room = this.#addGlobal(TYPE.i32);
     this.#types = {
-      plain: vectors.type.add((out) => out.ops(FUNCTION_TYPE, 0, 0)),
-      host: vectors.type.add((out) => out.ops(FUNCTION_TYPE, 1, FUNCREF, 0)),
-      room: vectors.type.add((out) => out.ops(FUNCTION_TYPE, 0, 1, TYPE.i32)),
+      plain: assembler.add("type", functionType([], [])),
+      host: assembler.add("type", functionType([FUNCREF], [])),
+      room: assembler.add("type", functionType([], [TYPE.i32])),
     };
-    vectors.export.add((out) => {
-      out.name(SWITCH_TABLE);
-      put(out, EXTERNAL.table, this.#table);
-    });
-    vectors.export.add((out) => {
-      out.name(ROOM);
-      put(out, EXTERNAL.global, this.#room);
-    });
+    assembler.add("export", exportEntry(SWITCH_TABLE, "table", this.#table));
+    assembler.add("export", exportEntry(ROOM, "global", this.#room));
   }
 
   rewritten(): Uint8Array {
-    const { function: functions, element } = this.#vectors;
-    const types = entriesOf(this.#sections.get(SECTION.function), (reader) => reader.u32());
-    const firstAdded = functions.first + functions.count;
-    const own = entriesOf(this.#sections.get(SECTION.code), (reader, position): Body => {
-      const bytes = reader.take(reader.u32());
-      const body = { origin: { index: functions.first + position, offset: reader.offset - bytes.length }, bytes };
-      return this.#wrapped(body, types[position]!);
-    });
+    const assembler = this.#assembler;
+    const first = this.#imported.function;
+    const types = assembler.read("function", (reader) => reader.u32());
+    const own = assembler
+      .bodies()
+      .map(({ bytes, offset }, i) => this.#wrapped({ origin: { index: first + i, offset }, bytes }, types[i]!.value));
     // A function must be declared before `ref.func` may name it.
-    element.add((out) => {
-      out.ops(3, 0);
-      out.u32(this.#added.length);
-      for (const position of this.#added.keys()) out.u32(firstAdded + position);
+    assembler.add("element", [3, 0, vector(this.#added.map((_, position) => leb(first + own.length + position)))]);
+    const bodies = [...own, ...this.#added];
+    const module = assembler.set({ code: bodies.map(({ bytes }) => bytes) }).finish();
+    // A stack trace's original offsets follow from these names.
+    const names = new Assembler(module).bodies().map(({ offset }, position) => {
+      const { origin } = bodies[position]!;
+      return origin === undefined ? ADDED_FUNCTION : movedFunction(origin.index, offset - origin.offset);
     });
-    const out = new Writer(2 * this.#module.length);
-    out.range(this.#module, 0, HEADER_BYTES);
-    let names: readonly string[] = [];
-    for (const name of SECTION_ORDER) {
-      const id = SECTION[name];
-      const vector = (this.#vectors as Partial<Record<string, Vector>>)[name];
-      if (name === "code") names = writeCode(out, [...own, ...this.#added]);
-      else if (vector !== undefined) out.section(id, vector.content());
-      else out.raw(this.#sections.get(id)?.whole ?? new Uint8Array(0));
-    }
-    out.section(SECTION.custom, nameSection(this.#module, functions.first, names));
-    return out.view();
+    return withNames(module, nameOf(this.#module), names, first);
   }
 
   /** What takes the function's place. Any byte that could be a call counts as one. */
@@ -201,12 +189,12 @@ class Rewriter {
   }
 
   #addGlobal(type: number): number {
-    return this.#vectors.global.add((out) => out.ops(type, 1, ...ZEROS[type]!, OP.end));
+    return this.#imported.global + this.#assembler.add("global", [type, 1, ZEROS[type]!, OP.end]);
   }
 
   #addFunction(type: number, body: Body): number {
     this.#added.push(body);
-    return this.#vectors.function.add((out) => out.u32(type));
+    return this.#imported.function + this.#assembler.add("function", leb(type));
   }
 }
 
@@ -214,10 +202,6 @@ function readSignature(reader: Reader): FunctionType {
   if (reader.byte() !== FUNCTION_TYPE) throw new Error("only modules with plain function types can switch stacks");
   const list = (): Uint8Array[] => Array.from({ length: reader.u32() }, () => readValueType(reader));
   return { params: list(), results: list() };
-}
-
-function importCounts(kinds: readonly number[]): (kind: number) => number {
-  return (kind) => kinds.filter((each) => each === kind).length;
 }
 
 function localBytes(body: Uint8Array): number {
@@ -228,34 +212,10 @@ function localBytes(body: Uint8Array): number {
   return bytes;
 }
 
-/** Returns a name for each function, from which a stack trace's original offsets follow. */
-function writeCode(out: Writer, bodies: readonly Body[]): readonly string[] {
-  const code = new Writer(bodies.reduce((sum, { bytes }) => sum + bytes.length + 5, 5));
-  code.u32(bodies.length);
-  const offsets = bodies.map(({ bytes }) => {
-    code.block(bytes);
-    return code.length - bytes.length;
-  });
-  out.section(SECTION.code, code.view());
-  const start = out.length - code.length;
-  return bodies.map(({ origin }, position) =>
-    origin === undefined ? ADDED_FUNCTION : movedFunction(origin.index, start + offsets[position]! - origin.offset),
-  );
-}
-
-/** It keeps the module's own name, by which Java's frames are told from the library's. */
-function nameSection(module: Uint8Array, firstFunction: number, names: readonly string[]): Uint8Array {
-  const out = new Writer();
-  out.name("name");
+/** The module's own name, by which Java's frames are told from the library's. */
+function nameOf(module: Uint8Array): string | undefined {
   for (const { id, reader } of sectionsOf(module))
     if (id === SECTION.custom && reader.name() === "name" && !reader.done && reader.byte() === 0)
-      out.section(0, reader.take(reader.u32()));
-  const functions = new Writer();
-  functions.u32(names.length);
-  for (const [position, name] of names.entries()) {
-    functions.u32(firstFunction + position);
-    functions.name(name);
-  }
-  out.section(1, functions.view());
-  return out.view();
+      return new Reader(reader.take(reader.u32())).name();
+  return undefined;
 }

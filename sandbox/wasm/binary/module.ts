@@ -17,6 +17,9 @@ export const SECTION = {
   dataCount: 12,
   tag: 13,
 } as const;
+/** Tags and the data count were added later, so their ids are out of order. */
+export const SECTION_ORDER: readonly number[] = [1, 2, 3, 4, 5, SECTION.tag, 6, 7, 8, 9, SECTION.dataCount, 10, 11];
+export const HEADER: Uint8Array = Uint8Array.of(0, 0x61, 0x73, 0x6d, 1, 0, 0, 0);
 export const HEADER_BYTES = 8;
 export const EXTERNAL = { function: 0, table: 1, memory: 2, global: 3, tag: 4 } as const;
 

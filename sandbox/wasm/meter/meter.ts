@@ -14,7 +14,7 @@ import { type ModuleShape, readModuleShape } from "./module-shape.ts";
 import { Origins } from "./origins.ts";
 import { type FunctionPlan, PlanBuffer } from "./plan.ts";
 import { type ProfileOptions, profilePages, ProfileWriter, RegionAccounts } from "./profile.ts";
-import { EXTERNAL, SECTION } from "../binary/module.ts";
+import { EXTERNAL, SECTION, SECTION_ORDER } from "../binary/module.ts";
 import { Reader } from "../binary/reader.ts";
 import {
   type AddedExport,
@@ -227,21 +227,6 @@ export function meterModule(original: Uint8Array, options: MeterOptions = {}): M
     ...(traces ? { origins: { starts: origins.starts, sourceOf } } : {}),
   };
 }
-
-const SECTION_ORDER = [
-  SECTION.type,
-  SECTION.import,
-  SECTION.function,
-  SECTION.table,
-  SECTION.memory,
-  SECTION.tag,
-  SECTION.global,
-  SECTION.export,
-  SECTION.element,
-  SECTION.dataCount,
-  SECTION.code,
-  SECTION.data,
-];
 
 /** Functions that may be called otherwise than by `call`; those that `return_call` names join them during analysis. */
 function findAddressTaken(shape: ModuleShape, sections: ReadonlyMap<number, Uint8Array>): Uint8Array {

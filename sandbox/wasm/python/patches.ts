@@ -2,6 +2,7 @@
  * Changes to CPython's module, made before it is metered. They name functions, locals and places of one build, so any
  * other build is refused.
  */
+import { Assembler, exportEntry } from "../binary/assembler.ts";
 import {
   call,
   callIndirect,
@@ -19,14 +20,13 @@ import {
   UNREACHABLE,
   when,
 } from "../binary/code.ts";
-import { EXTERNAL, HEADER_BYTES, leb, SECTION, sectionsOf } from "../binary/module.ts";
+import { leb, SECTION } from "../binary/module.ts";
 import { Reader } from "../binary/reader.ts";
 import { Writer } from "../binary/writer.ts";
 import { PYTHON_HINTS } from "../interpreter/metered.ts";
 import { skipInstruction } from "../meter/immediates.ts";
 import { type ModuleShape, readModuleShape } from "../meter/module-shape.ts";
 import { OP } from "../meter/opcodes.ts";
-import { appendToVector } from "../meter/sections.ts";
 import { sha256 } from "../sha256.ts";
 import { ALLOCATION } from "./allocator.ts";
 import { CODE, COUNTER, FRAME, HOOK, IMMORTAL, LIST, STATE, THREAD } from "./compiler/layout.ts";
@@ -52,34 +52,17 @@ const DEPTH = { dispatch: 7, error: 3 } as const;
 export function patchInterpreter(wasm: Uint8Array): Uint8Array {
   if (sha256(wasm) !== BUILD) throw new RangeError("the patches are for another build of CPython");
   const shape = readModuleShape(wasm);
-  const out = new Writer(wasm.length + 4_096);
-  out.raw(wasm.subarray(0, HEADER_BYTES));
-  for (const { id, reader, end, whole } of sectionsOf(wasm)) {
-    if (id !== SECTION.code) {
-      if (id === SECTION.export) out.section(id, withTrampoline(wasm.subarray(reader.offset, end)));
-      else out.raw(whole);
-      continue;
-    }
-    const bodies = new Writer(whole.length + 4_096);
-    bodies.u32(reader.u32());
-    for (let index = shape.importedFunctionCount; index < shape.functionTypes.length; index++) {
-      const body = reader.take(reader.u32());
-      const [prefix, { params }] = [PREFIXES[index], shape.types[shape.functionTypes[index]!]!];
-      if (index === FUNCTION.evaluate) bodies.block(patchEvaluation(body, shape));
-      else if (prefix !== undefined) bodies.block(withPrefix(body, params.length, prefix));
-      else bodies.block(index === FUNCTION.trampoline ? trampoline() : body);
-    }
-    out.section(id, bodies.view());
-  }
-  return out.finish();
-}
-
-const withTrampoline = (exports: Uint8Array): Uint8Array =>
-  appendToVector(exports, 1, (out) => {
-    out.name("callPointer");
-    out.byte(EXTERNAL.function);
-    out.u32(FUNCTION.trampoline);
+  const assembler = new Assembler(wasm);
+  assembler.add("export", exportEntry("callPointer", "function", FUNCTION.trampoline));
+  const code = assembler.bodies().map(({ bytes: body }, position) => {
+    const index = shape.importedFunctionCount + position;
+    const [prefix, { params }] = [PREFIXES[index], shape.types[shape.functionTypes[index]!]!];
+    if (index === FUNCTION.evaluate) return patchEvaluation(body, shape);
+    if (prefix !== undefined) return withPrefix(body, params.length, prefix);
+    return index === FUNCTION.trampoline ? trampoline() : body;
   });
+  return assembler.set({ code }).finish({ keepsCustom: true });
+}
 
 /** The number of parameters of each function in the table, for `trampoline`. */
 export function aritiesOf(wasm: Uint8Array): Uint8Array {

@@ -18,7 +18,10 @@ const own = (file: string): URL => new URL(`../../../wasm/${file}`, import.meta.
 export const GO_RECIPE: Recipe = {
   language: "go",
   version: `Go ${GO_VERSION}`,
-  inputs: [new URL("./", import.meta.url), ...["go/link/", "go/costs.ts", "go/pack-files.ts", "meter/"].map(own)],
+  inputs: [
+    new URL("./", import.meta.url),
+    ...["binary/", "go/link/", "go/costs.ts", "go/pack-files.ts", "meter/"].map(own),
+  ],
   sources: [`https://go.dev/dl/go${GO_VERSION}.src.tar.gz`],
   seconds: 60,
   async build(context) {

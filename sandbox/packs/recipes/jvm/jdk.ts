@@ -14,6 +14,7 @@ const JVM_FOLDER = new URL("../../../wasm/jvm/", import.meta.url);
 export const JVM_INPUTS: readonly URL[] = [
   new URL("./", import.meta.url),
   JVM_FOLDER,
+  new URL("../binary/", JVM_FOLDER),
   new URL("../meter/", JVM_FOLDER),
 ];
 

@@ -1,14 +1,20 @@
 /** Puts linked functions into a WebAssembly module. Its memory starts empty: the host copies the segments into it. */
-import { EXTERNAL, HEADER_BYTES, SECTION, sectionsOf } from "../../binary/module.ts";
-import { Writer } from "../../binary/writer.ts";
+import {
+  Assembler,
+  exportEntry,
+  FUNCREF,
+  functionType,
+  importEntry,
+  limits,
+  tableSegment,
+} from "../../binary/assembler.ts";
+import { leb } from "../../binary/module.ts";
 import { METER_EXPORT } from "../../meter/index.ts";
+import { readLimits } from "../../meter/module-shape.ts";
 import { OP } from "../../meter/opcodes.ts";
 import { TYPE } from "../../meter/snippets.ts";
 
 const { i32, i64, f64 } = TYPE;
-const FUNCTION_TYPE = 0x60;
-const FUNCTION_REFERENCE = 0x70;
-const MAGIC = Uint8Array.of(0, 0x61, 0x73, 0x6d, 1, 0, 0, 0);
 
 export type Signature = readonly [parameters: readonly number[], results: readonly number[]];
 
@@ -64,57 +70,24 @@ export interface ModuleContents {
 }
 
 export function encodeModule({ imports, functions, firstSlot, memoryPages, entry }: ModuleContents): Uint8Array {
-  const out = new Writer();
-  out.raw(MAGIC);
-  const section = <T>(id: number, items: readonly T[], write: (to: Writer, item: T, index: number) => void): void => {
-    const content = new Writer();
-    content.u32(items.length);
-    items.forEach((item, index) => write(content, item, index));
-    out.section(id, content.view());
-  };
   const signatures = [...SIGNATURES.map(([, signature]) => signature), ...imports.map(({ signature }) => signature)];
-  section(SECTION.type, signatures, (to, [parameters, results]) =>
-    to.ops(FUNCTION_TYPE, parameters.length, ...parameters, results.length, ...results),
-  );
-  section(SECTION.import, imports, (to, { module, name }, index) => {
-    to.name(module);
-    to.name(name);
-    to.byte(EXTERNAL.function);
-    to.u32(SIGNATURES.length + index);
+  const indexes = functions.map((_, position) => imports.length + position);
+  const assembler = new Assembler().set({
+    type: signatures.map((signature) => functionType(...signature)),
+    import: imports.map(({ module, name }, i) => importEntry(module, name, "function", leb(SIGNATURES.length + i))),
+    function: functions.map(({ signature }) => leb(signature)),
+    table: [[FUNCREF, limits(firstSlot + functions.length)]],
+    memory: [limits(memoryPages)],
+    global: Object.values(REGISTERS).map((type) => [type, 1, type === i32 ? OP.i32Const : OP.i64Const, 0, OP.end]),
+    export: [
+      exportEntry("table", "table", 0),
+      ...Object.keys(REGISTERS).map((name, i) => exportEntry(name, "global", i)),
+    ],
+    element: [tableSegment(firstSlot, indexes)],
+    code: functions.map(({ body }) => body),
   });
-  section(SECTION.function, functions, (to, { signature }) => to.u32(signature));
-  section(SECTION.table, [firstSlot + functions.length], (to, size) => {
-    to.ops(FUNCTION_REFERENCE, 0);
-    to.u32(size);
-  });
-  section(SECTION.memory, [memoryPages], (to, pages) => {
-    to.byte(0);
-    to.u32(pages);
-  });
-  section(SECTION.global, Object.values(REGISTERS), (to, type) =>
-    to.ops(type, 1, type === i32 ? OP.i32Const : OP.i64Const, 0, OP.end),
-  );
-  const exports = [
-    { name: "table", kind: EXTERNAL.table, index: 0 },
-    ...Object.keys(REGISTERS).map((name, index) => ({ name, kind: EXTERNAL.global, index })),
-    ...(entry === undefined
-      ? []
-      : [{ name: ENTRY, kind: EXTERNAL.function, index: imports.length + entry - firstSlot }]),
-  ];
-  section(SECTION.export, exports, (to, { name, kind, index }) => {
-    to.name(name);
-    to.byte(kind);
-    to.u32(index);
-  });
-  section(SECTION.element, [firstSlot], (to, slot) => {
-    to.ops(0, OP.i32Const);
-    to.signed(slot);
-    to.byte(OP.end);
-    to.u32(functions.length);
-    for (const index of functions.keys()) to.u32(imports.length + index);
-  });
-  section(SECTION.code, functions, (to, { body }) => to.block(body));
-  return out.finish();
+  if (entry !== undefined) assembler.add("export", exportEntry(ENTRY, "function", imports.length + entry - firstSlot));
+  return assembler.finish();
 }
 
 /**
@@ -122,31 +95,11 @@ export function encodeModule({ imports, functions, firstSlot, memoryPages, entry
  * them and the fuel. No index changes, because imports come first. The memory of the meter's cache model stays.
  */
 export function asLibrary(metered: Uint8Array): Uint8Array {
-  const out = new Writer(metered.length + 1024);
-  out.raw(metered.subarray(0, HEADER_BYTES));
-  for (const { id, reader, end, whole } of sectionsOf(metered)) {
-    if (id === SECTION.table || id === SECTION.global) continue;
-    const content = new Writer();
-    if (id === SECTION.import) {
-      const globals = Object.entries({ ...REGISTERS, ...METER_GLOBALS });
-      content.u32(reader.u32() + 2 + globals.length);
-      content.range(metered, reader.offset, end);
-      const add = (name: string, ...description: readonly number[]): void => {
-        content.name(PROGRAM_MODULE);
-        content.name(name);
-        content.ops(...description);
-      };
-      add("table", EXTERNAL.table, FUNCTION_REFERENCE, 0, 0);
-      add(METER_EXPORT.memory, EXTERNAL.memory, 0, 0);
-      for (const [name, type] of globals) add(name, EXTERNAL.global, type, 1);
-    } else if (id === SECTION.memory) {
-      content.u32(reader.u32() - 1);
-      reader.byte();
-      reader.u32();
-      content.range(metered, reader.offset, end);
-    }
-    if (content.length > 0) out.section(id, content.view());
-    else out.raw(whole);
-  }
-  return out.finish();
+  const assembler = new Assembler(metered);
+  assembler.add("import", importEntry(PROGRAM_MODULE, "table", "table", [FUNCREF, limits(0)]));
+  assembler.add("import", importEntry(PROGRAM_MODULE, METER_EXPORT.memory, "memory", limits(0)));
+  for (const [name, type] of Object.entries({ ...REGISTERS, ...METER_GLOBALS }))
+    assembler.add("import", importEntry(PROGRAM_MODULE, name, "global", [type, 1]));
+  const [, ...memory] = assembler.read("memory", readLimits).map(({ bytes }) => bytes);
+  return assembler.set({ table: null, global: null, memory }).finish({ keepsCustom: true });
 }

@@ -2,9 +2,17 @@
  * What compiled code can call, and the modules that hold it. CPython's functions and the host's are imported. The
  * runtime's helpers and all compiled code are entries of a table of their own, where calls pass the fuel in registers.
  */
-import { call, callIndirect, type Code, encode, END, F64, i32, I32, I64, type ValueType } from "../../binary/code.ts";
-import { EXTERNAL, leb, SECTION } from "../../binary/module.ts";
-import { Writer } from "../../binary/writer.ts";
+import {
+  Assembler,
+  exportEntry,
+  FUNCREF,
+  functionType,
+  importEntry,
+  limits,
+  tableSegment,
+  vector,
+} from "../../binary/assembler.ts";
+import { call, callIndirect, type Code, END, F64, i32, I32, I64, type ValueType } from "../../binary/code.ts";
 import { TABLE_ENTRIES } from "./layout.ts";
 
 /** A signature is the parameters, a colon and the result: `i` for i32, `l` for i64 and `d` for f64. */
@@ -147,41 +155,25 @@ export interface FunctionCode {
 /** All imports come from a module of this name. */
 export const IMPORT_MODULE = "python";
 
-const vector = (items: readonly Code[]): Code => [leb(items.length), items];
+const valueTypes = (letters: string): number[] => Array.from(letters, (letter) => VALUE_TYPES[letter]!);
 
 /** @param firstEntry where the functions go in the table. */
 export function writeModule(functions: readonly FunctionCode[], firstEntry: number): Uint8Array {
-  const out = new Writer();
-  const section = (id: number, items: readonly Code[]): void =>
-    out.section(id, encode([leb(items.length), items]).view());
-  const name = (text: string): Code => vector([...new TextEncoder().encode(text)]);
-  const types = (letters: string): Code => vector(Array.from(letters, (letter) => VALUE_TYPES[letter]!));
-  const indexed = functions.map((each, i) => ({ ...each, index: leb(IMPORTED_NAMES.length + i) }));
-  out.ops(0, 0x61, 0x73, 0x6d, 1, 0, 0, 0);
-  section(
-    SECTION.type,
-    SIGNATURES.map((signature) => [0x60, signature.split(":").map(types)]),
-  );
-  const from = name(IMPORT_MODULE);
-  section(SECTION.import, [
-    ...IMPORTED_NAMES.map((each) => [from, name(each), EXTERNAL.function, SIGNATURES.indexOf(IMPORTED[each]!)]),
-    [from, name("memory"), EXTERNAL.memory, 0, 1],
-    [from, name("table"), EXTERNAL.table, 0x70, 1, leb(TABLE_ENTRIES), leb(TABLE_ENTRIES)],
-  ]);
-  section(
-    SECTION.function,
-    functions.map(({ signature }) => SIGNATURES.indexOf(signature)),
-  );
-  section(
-    SECTION.export,
-    indexed.flatMap(({ exportedAs, index }) => (exportedAs ? [[name(exportedAs), EXTERNAL.function, index]] : [])),
-  );
+  const indexed = functions.map((each, i) => ({ ...each, index: IMPORTED_NAMES.length + i }));
   const entries = indexed.filter(({ exportedAs }) => exportedAs === undefined).map(({ index }) => index);
-  section(SECTION.element, [[0, i32.of(firstEntry), 0x0b, vector(entries)]]);
-  const code = new Writer();
-  code.u32(functions.length);
-  for (const { locals, body } of functions)
-    code.block(encode([vector(locals.map((type) => [1, type])), body, END]).view());
-  out.section(SECTION.code, code.view());
-  return out.finish();
+  const assembler = new Assembler().set({
+    type: SIGNATURES.map((signature) => functionType(...signature.split(":").map(valueTypes))),
+    import: [
+      ...IMPORTED_NAMES.map((name) =>
+        importEntry(IMPORT_MODULE, name, "function", SIGNATURES.indexOf(IMPORTED[name]!)),
+      ),
+      importEntry(IMPORT_MODULE, "memory", "memory", limits(1)),
+      importEntry(IMPORT_MODULE, "table", "table", [FUNCREF, limits(TABLE_ENTRIES, TABLE_ENTRIES)]),
+    ],
+    function: functions.map(({ signature }) => SIGNATURES.indexOf(signature)),
+    export: indexed.flatMap(({ exportedAs: name, index }) => (name ? [exportEntry(name, "function", index)] : [])),
+    element: [tableSegment(firstEntry, entries)],
+    code: functions.map(({ locals, body }) => [vector(locals.map((type) => [1, type])), body, END]),
+  });
+  return assembler.finish();
 }
