@@ -3,6 +3,9 @@ import { createDockerSandbox } from "../../../sandbox/docker/index.ts";
 
 /** `false`, or the reason. The image's name comes from `DIKAST_DOCKER_IMAGE`. */
 export async function reasonToSkip(): Promise<string | false> {
+  // Hostile programs run only on an engine that was chosen for them.
+  if (process.env["DOCKER_HOST"] === undefined && process.env["DIKAST_TEST_DOCKER"] !== "required")
+    return `needs a Docker engine: ${process.env["DIKAST_TEST_NO_ENGINE"] ?? "set DOCKER_HOST, or use scripts/with-engine"}`;
   try {
     await (await createDockerSandbox()).close();
     return false;
