@@ -22,18 +22,29 @@ const REMOVE_MS_MAX = 10_000;
 export interface ContainerOptions {
   readonly image: string;
   readonly memoryMiB: number;
+  /** See `Image`. */
+  readonly hasOldRunner?: boolean;
   /** Which processors it may use, as Docker writes it (`2-3`); all if absent. */
   readonly cpuSet?: string | undefined;
   /** The timeout for the engine's replies, and the interval at which a busy container is checked. */
   readonly timeoutMs?: number | undefined;
 }
 
-function tmpfs(mode: string, sizeMiB: number, uid: number, exec: boolean): string {
-  return `rw,nosuid,nodev,${exec ? "exec" : "noexec"},size=${sizeMiB}m,nr_inodes=4096,mode=${mode},uid=${uid},gid=${uid}`;
-}
-
 const SUBMISSION = 10_001;
 const VALIDATOR = 10_002;
+
+/** Podman refuses the options that an old runner needs. Without them, files are bounded by the memory that they take. */
+function workAreas({ hasOldRunner }: ContainerOptions): Record<string, string> {
+  const tmpfs = (mode: string, sizeMiB: number, uid: number, exec: "exec" | "noexec"): string =>
+    `rw,nosuid,nodev,${exec},size=${sizeMiB}m,mode=${mode}${hasOldRunner ? `,nr_inodes=4096,uid=${uid},gid=${uid}` : ""}`;
+  return {
+    "/work": tmpfs("0755", WORK_MIB, 0, "exec"),
+    "/build": tmpfs("0700", WORK_MIB, SUBMISSION, "exec"),
+    "/tmp": tmpfs("1777", SCRATCH_MIB, 0, "noexec"),
+    "/judge": tmpfs("0700", WORK_MIB, VALIDATOR, "noexec"),
+    "/feedback": tmpfs("0700", SCRATCH_MIB, VALIDATOR, "noexec"),
+  };
+}
 
 /** Removes the container, ignoring any error from the engine. */
 async function remove(container: Docker.Container): Promise<void> {
@@ -82,7 +93,7 @@ export class Container {
         ReadonlyRootfs: true,
         CapDrop: ["ALL"],
         // Only the runner has these capabilities. Programs lose them when they switch to their own users.
-        CapAdd: ["SETUID", "SETGID", "KILL"],
+        CapAdd: ["CHOWN", "SETUID", "SETGID", "KILL"],
         SecurityOpt: ["no-new-privileges"],
         Memory: memory,
         MemorySwap: memory,
@@ -93,13 +104,7 @@ export class Container {
           { Name: "stack", Soft: -1, Hard: -1 },
         ],
         LogConfig: { Type: "none", Config: {} },
-        Tmpfs: {
-          "/work": tmpfs("0755", WORK_MIB, 0, true),
-          "/build": tmpfs("0700", WORK_MIB, SUBMISSION, true),
-          "/tmp": tmpfs("1777", SCRATCH_MIB, 0, false),
-          "/judge": tmpfs("0700", WORK_MIB, VALIDATOR, false),
-          "/feedback": tmpfs("0700", SCRATCH_MIB, VALIDATOR, false),
-        },
+        Tmpfs: workAreas(options),
         ...(options.cpuSet === undefined ? {} : { CpusetCpus: options.cpuSet }),
       },
     };

@@ -27,6 +27,8 @@ import { COST_PER_VIRTUAL_MS, Session } from "./session.ts";
 export const DEFAULT_IMAGE = "dikast-sandbox:1";
 const DEFAULT_MEMORY_MIB = 2048;
 const CACHE_ENTRIES_MAX = 64;
+/** The runner of 0.4.0. With its image the judge profile stays the same, so a running contest survives an upgrade. */
+const OLD_RUNNER_HASH = "6a3ad1f2c52bac6268bf7fff5f5337a9351aa75776e0efb81873b21271f45384";
 
 export interface DockerSandboxOptions {
   /** Default `DIKAST_DOCKER_IMAGE`, else `dikast-sandbox:1`, which `docker build` makes of this folder. */
@@ -44,7 +46,11 @@ export async function createDockerSandbox(options: DockerSandboxOptions = {}): P
   const image = await findImage(docker, name);
   await reapOrphans(docker);
   const workers = options.workers ?? Math.max(1, availableParallelism() - 1);
-  const pool = new Pool(docker, { image: name, memoryMiB: DEFAULT_MEMORY_MIB, cpuSet: options.cpuSet }, workers);
+  const pool = new Pool(
+    docker,
+    { image: name, memoryMiB: DEFAULT_MEMORY_MIB, cpuSet: options.cpuSet, hasOldRunner: image.hasOldRunner },
+    workers,
+  );
   return new DockerSandbox(pool, profileOf(image), workers);
 }
 
@@ -52,7 +58,7 @@ function profileOf(image: Image): JudgeProfile {
   const runner = readFileSync(join(import.meta.dirname, "runner.c"));
   const parts: Record<string, string> = {
     "docker.image": image.id,
-    "docker.runner": createHash("sha256").update(runner).digest("hex"),
+    "docker.runner": image.hasOldRunner ? OLD_RUNNER_HASH : createHash("sha256").update(runner).digest("hex"),
     "docker.commands": createHash("sha256").update(commandsOf(image.languages)).digest("hex"),
   };
   const { languages } = image;

@@ -12,6 +12,8 @@ export interface Image {
   /** The hash of its content, which is the same on every engine that the image was copied to. */
   readonly id: string;
   readonly languages: readonly Language[];
+  /** It was built by 0.4.0 or earlier, so its runner does not set the owners of its folders. */
+  readonly hasOldRunner: boolean;
 }
 
 /** An engine that is starting takes a second or two; one that hangs never answers. */
@@ -81,7 +83,7 @@ export async function findImage(docker: Docker, name: string): Promise<Image> {
     // Engines differ in what the id of an image covers.
     const layers = RootFS?.Layers ?? [Id];
     const id = createHash("sha256").update(layers.join("\n")).digest("hex");
-    return { id, languages: labelled.filter(isNativeLanguage) };
+    return { id, languages: labelled.filter(isNativeLanguage), hasOldRunner: !Config.Labels?.["dikast.runner"] };
   } catch (cause) {
     if ((cause as { statusCode?: number }).statusCode !== 404) throw cause;
     throw new SandboxError(

@@ -10,9 +10,9 @@
  *                                                         after "submission" or "interactor": which ended first
  *   build    SPEC                                      as run, in /build; the files are what lies there afterwards
  * SPEC = uid cpu_us wall_ms memory stdout_max stderr_max files_max argc argv* nfiles (path bytes)* stdin
- * Status: exited, signalled, cpu, wall, memory, output, starved (no processor was free); code: exit code or signal.
+ * Status: exited, signalled, cpu, wall, memory, output, starved (the machine was too busy); code: exit code or signal.
  *
- * The runner is root without any capability but SETUID, SETGID and KILL; programs are users that have none. As PID 1 it cannot be
+ * The runner is root without any capability but CHOWN, SETUID, SETGID and KILL; programs have none. As PID 1 it cannot be
  * signalled from inside, it is not dumpable, and its descriptors are closed on exec: no program reaches it. It ends when its
  * standard input does, also while a program runs: a container does not outlive its judge.
  */
@@ -42,8 +42,15 @@
 #define COUNT_MAX 65536
 /* After so many times its wall-clock time a program that always waited for a processor is given up. */
 #define STARVED_TIMES 10
-/* What a process waited is asked for while it lives. */
-#define LOOK_TICKS 100
+/* How often the runner checks whether the programs are asleep. */
+#define LOOK_MS 20
+/* After a longer gap the runner itself was held up, and does not know what the programs did meanwhile. */
+#define LOOK_GAP_MS_MAX 100
+/*
+ * Shared caches and cores make a program use more processor time on a busy machine. There it may use this many times
+ * its limit. If it ends in that extra time, it might have kept the limit on a quiet machine, and gets no verdict.
+ */
+#define DOUBT_TIMES 2
 #define SUBMISSION_UID 10001
 #define VALIDATOR_UID 10002
 
@@ -266,6 +273,13 @@ static long long oom_kills(void) {
   long long kills = value_in("/sys/fs/cgroup/memory.events", "oom_kill");
   return kills >= 0 ? kills : value_in("/sys/fs/cgroup/memory/memory.oom_control", "oom_kill");
 }
+/* The kernel also kills programs when the whole machine is short of memory, which is not their fault. */
+static int has_reached_memory_limit(void) {
+  long long events = value_in("/sys/fs/cgroup/memory.events", "oom");
+  if (events >= 0) return events > 0;
+  long long limit = value_in("/sys/fs/cgroup/memory/memory.limit_in_bytes", NULL);
+  return value_in("/sys/fs/cgroup/memory/memory.max_usage_in_bytes", NULL) >= limit - limit / 16;
+}
 
 /* --- running --- */
 
@@ -287,10 +301,10 @@ typedef struct {
   char *argv[ARGS_MAX];
   Bytes *input;
   pid_t pid;
-  int ended, building;
+  int ended, building, was_busy;
   const char *status;
   int code;
-  long long cpu, memory, waited;
+  long long cpu, memory;
   Bytes out, err;
   /* A file, as on most judges: a pipe that is full makes some runtimes keep their output. */
   int out_file;
@@ -338,6 +352,9 @@ static void start(Run *r, const char *directory, int in, int out, int err) {
   signal(SIGPIPE, SIG_DFL);
   setsid();
   if (dup2(in, 0) < 0 || dup2(out, 1) < 0 || dup2(err, 2) < 0) _exit(126);
+  /* When memory runs out, the kernel must kill the program and not the runner. */
+  int score = open("/proc/self/oom_score_adj", O_WRONLY | O_CLOEXEC);
+  if (score >= 0) (void)!write(score, "1000", 4);
   limit(RLIMIT_CORE, 0);
   limit(RLIMIT_STACK, RLIM_INFINITY);
   limit(RLIMIT_FSIZE, r->building ? 256u << 20 : (rlim_t)r->out_max + 1);
@@ -424,7 +441,6 @@ static void record(Run *r, int status, const struct rusage *usage) {
   long long peak = usage->ru_maxrss * 1024LL;
   if (peak > r->memory) r->memory = peak;
   if (written(r) > r->out_max) settle(r, "output", 0);
-  if (r->cpu > r->cpu_max) settle(r, "cpu", 0);
   if (r->memory_max > 0 && r->memory > r->memory_max) settle(r, "memory", 0);
   if (WIFEXITED(status)) settle(r, "exited", WEXITSTATUS(status));
   else settle(r, "signalled", WTERMSIG(status));
@@ -451,35 +467,48 @@ static long long process_us(pid_t pid) {
   return t.tv_sec * 1000000LL + t.tv_nsec / 1000;
 }
 
-/* How long the threads of a process were ready while no processor was free; 0 where the kernel does not tell. */
-static long long waited_ms(pid_t pid) {
-  char path[320];
+/* Whether a thread of the process runs, or waits for a processor or the disk. */
+static int is_awake(pid_t pid, int is_disk_busy) {
+  char path[320], text[128];
   snprintf(path, sizeof path, "/proc/%d/task", pid);
   DIR *dir = opendir(path);
   struct dirent *entry;
-  long long ns = 0;
-  while (dir != NULL && (entry = readdir(dir)) != NULL) {
-    snprintf(path, sizeof path, "/proc/%d/task/%s/schedstat", pid, entry->d_name);
-    FILE *file = entry->d_name[0] == '.' ? NULL : fopen(path, "re");
-    long long one;
-    if (file != NULL && fscanf(file, "%*d %lld", &one) == 1) ns += one;
-    if (file != NULL) fclose(file);
+  int awake = 0;
+  while (!awake && dir != NULL && (entry = readdir(dir)) != NULL) {
+    snprintf(path, sizeof path, "/proc/%d/task/%s/stat", pid, entry->d_name);
+    int fd = entry->d_name[0] == '.' ? -1 : open(path, O_RDONLY | O_CLOEXEC);
+    if (fd < 0) continue;
+    ssize_t n = read(fd, text, sizeof text);
+    close(fd);
+    /* "pid (name) state ...", and a program chooses its own name. */
+    char *name_end = n > 2 ? memrchr(text, ')', (size_t)n - 2) : NULL;
+    awake = name_end != NULL && (name_end[2] == 'R' || (name_end[2] == 'D' && is_disk_busy));
   }
   if (dir != NULL) closedir(dir);
-  return ns / 1000000;
+  return awake;
 }
 
-/* The same for all that runs here: a compiler's processes wait for each other. */
-static long long all_waited_ms(void) {
+/* A program can also stay in the state D without the disk, by vfork. The kernel does not count that as blocked. */
+static int is_any_blocked(void) {
+  char line[256];
+  int blocked = 0;
+  FILE *file = fopen("/proc/stat", "re");
+  while (file != NULL && fgets(line, sizeof line, file) != NULL) sscanf(line, "procs_blocked %d", &blocked);
+  if (file != NULL) fclose(file);
+  return blocked > 0;
+}
+
+/* All processes count, because a compiler's processes wait for each other, and so do a submission and its interactor. */
+static int is_any_awake(void) {
   DIR *dir = opendir("/proc");
   struct dirent *entry;
-  long long ms = 0;
-  while (dir != NULL && (entry = readdir(dir)) != NULL) {
+  int awake = 0, is_disk_busy = is_any_blocked();
+  while (!awake && dir != NULL && (entry = readdir(dir)) != NULL) {
     pid_t pid = atoi(entry->d_name);
-    if (pid > 1) ms += waited_ms(pid);
+    awake = pid > 1 && is_awake(pid, is_disk_busy);
   }
   if (dir != NULL) closedir(dir);
-  return ms;
+  return awake;
 }
 
 /* Runs one program, or two that talk; returns which of two ended first. */
@@ -502,8 +531,8 @@ static int carry_out(Run *runs, int count, const char *directory) {
     runs[i].err_fd = err[0];
     fcntl(err[0], F_SETFL, O_NONBLOCK);
   }
-  long long ticks = 0;
-  for (int open = count; open > 0; ticks++) {
+  long long asleep_ms = 0, looked = begin;
+  for (int open = count; open > 0;) {
     /* The judge: it says nothing now, but may be gone. */
     struct pollfd fds[5] = {{.fd = 0, .events = 0}};
     int n = 1;
@@ -541,19 +570,27 @@ static int carry_out(Run *runs, int count, const char *directory) {
         fcntl(sink[1 - i], F_SETFL, O_NONBLOCK);
       }
     }
+    long long now = now_ms(), passed = now - begin, all_used = 0;
+    if (now - looked >= LOOK_MS) {
+      if (!is_any_awake()) asleep_ms += now - looked < LOOK_GAP_MS_MAX ? now - looked : LOOK_GAP_MS_MAX;
+      looked = now;
+    }
+    if (base_cpu >= 0) all_used = cpu_us() - base_cpu - (own_us() - base_own);
+    else
+      for (int i = 0; i < count; i++) all_used += runs[i].ended ? runs[i].cpu : process_us(runs[i].pid);
+    /* The time that would have passed if the programs had never waited for a processor or the disk. */
+    long long own_ms = all_used / 1000 + asleep_ms;
+    if (own_ms > passed) own_ms = passed;
     int over = 0;
     for (int i = 0; i < count; i++) {
       Run *r = &runs[i];
       if (r->ended) continue;
-      long long used = count == 1 && base_cpu >= 0 ? cpu_us() - base_cpu - (own_us() - base_own) : process_us(r->pid);
+      long long used = count == 1 ? all_used : process_us(r->pid);
+      /* The machine is busy if the programs waited for it more than half as long as they computed. */
+      if (used <= r->cpu_max) r->was_busy = passed - own_ms > all_used / 2000;
       if (written(r) > r->out_max) settle(r, "output", 0);
-      if (used > r->cpu_max) settle(r, "cpu", 0);
-      long long passed = now_ms() - begin;
-      if (passed > r->wall_max || ticks % LOOK_TICKS == 0) {
-        long long waited = count == 1 ? all_waited_ms() : waited_ms(r->pid);
-        if (waited > r->waited) r->waited = waited;
-      }
-      if (passed - r->waited > r->wall_max) settle(r, "wall", 0);
+      if (used > r->cpu_max * (r->was_busy ? DOUBT_TIMES : 1)) settle(r, "cpu", 0);
+      if (own_ms > r->wall_max) settle(r, "wall", 0);
       if (passed > STARVED_TIMES * r->wall_max) settle(r, "starved", 0);
       if (count == 1 && base_memory >= 0) {
         /* Its output is kept in memory, too. */
@@ -565,7 +602,8 @@ static int carry_out(Run *runs, int count, const char *directory) {
     }
     if (oom_kills() > base_kills)
       for (int i = 0; i < count; i++)
-        if (runs[i].status == NULL || strcmp(runs[i].status, "signalled") == 0) runs[i].status = "memory", over = 1;
+        if (runs[i].status == NULL || strcmp(runs[i].status, "signalled") == 0)
+          runs[i].status = has_reached_memory_limit() ? "memory" : "starved", over = 1;
     if (over && count == 1) break;
     if (over) {
       /* The other one sees the end of its input and may say what it thinks. */
@@ -583,8 +621,10 @@ static int carry_out(Run *runs, int count, const char *directory) {
     if (count == 1 && base_cpu >= 0) {
       long long used = cpu_us() - base_cpu - (own_us() - base_own);
       if (used > runs[i].cpu) runs[i].cpu = used;
-      if (runs[i].cpu > runs[i].cpu_max && strcmp(runs[i].status, "exited") == 0) runs[i].status = "cpu";
     }
+    int has_ended_itself = strcmp(runs[i].status, "exited") == 0 || strcmp(runs[i].status, "signalled") == 0;
+    if (has_ended_itself && runs[i].cpu > runs[i].cpu_max)
+      runs[i].status = runs[i].was_busy && runs[i].cpu <= DOUBT_TIMES * runs[i].cpu_max ? "starved" : "cpu";
   }
   return first;
 }
@@ -655,6 +695,15 @@ static void install(void) {
   send_reply(&reply);
 }
 
+/* Podman has no mount option for a folder's owner, and some engines replace its mode with that of the image's folder. */
+static void give_folder(const char *path, uid_t uid, mode_t mode) {
+  struct stat s;
+  if (stat(path, &s) != 0 || (s.st_uid != uid && chown(path, uid, uid) != 0)) die(path);
+  become(uid);
+  if (chmod(path, mode) != 0) die(path);
+  become(0);
+}
+
 static void on_child(int signal) { (void)signal; }
 
 int main(void) {
@@ -670,6 +719,10 @@ int main(void) {
   sigprocmask(SIG_BLOCK, &blocked, NULL);
   fcntl(0, F_SETFD, FD_CLOEXEC);
   umask(022);
+  give_folder("/work", 0, 0755);
+  give_folder("/build", SUBMISSION_UID, 0700);
+  give_folder("/judge", VALIDATOR_UID, 0700);
+  give_folder("/feedback", VALIDATOR_UID, 0700);
   while (read_list()) {
     char *job = next_text();
     if (strcmp(job, "install") == 0) install();

@@ -53,6 +53,10 @@ export class Session implements Runner {
 
   /** @throws SandboxError when the container fails: the judge abstains. */
   async compile(language: Language, sources: readonly SourceFile[], limits: CompileLimits): Promise<CompileOutcome> {
+    return await this.#withRetry(() => this.#compile(language, sources, limits));
+  }
+
+  async #compile(language: Language, sources: readonly SourceFile[], limits: CompileLimits): Promise<CompileOutcome> {
     const { compile, isArtifact } = nativeLanguage(language);
     const library = sources.filter(isLibraryFile);
     const own = sources.filter((source) => !isLibraryFile(source));
@@ -99,8 +103,10 @@ export class Session implements Runner {
 
   async run(program: Program, input: RunInput, limits: RunLimits): Promise<ValidatorOutcome> {
     const native = requireNative(program);
-    const container = await this.#containerWith([native], limits.memoryBytesMax);
-    const reply = await this.#ask(container, ["run", ...programSpecification(native, input, limits)]);
+    const reply = await this.#askWith([native], limits.memoryBytesMax, [
+      "run",
+      ...programSpecification(native, input, limits),
+    ]);
     const outcome = readOutcome(new Cursor(reply), limits.costMax);
     const directory = input.writableDirectory;
     const writtenFiles = directory === undefined ? {} : readFiles(new Cursor(reply, OUTCOME_PARTS), directory);
@@ -118,8 +124,7 @@ export class Session implements Runner {
   ): Promise<InteractionOutcome> {
     const programs = [requireNative(submission), requireNative(interactor)] as const;
     const memoryBytes = submissionLimits.memoryBytesMax + interactorLimits.memoryBytesMax;
-    const container = await this.#containerWith(programs, memoryBytes);
-    const reply = await this.#ask(container, [
+    const reply = await this.#askWith(programs, memoryBytes, [
       "pair",
       ...programSpecification(programs[0], submissionInput, submissionLimits),
       ...programSpecification(programs[1], interactorInput, interactorLimits),
@@ -136,6 +141,24 @@ export class Session implements Runner {
   async close(): Promise<void> {
     this.#closed = true;
     await Promise.all([...this.#taken].map((container) => this.#give(container)));
+  }
+
+  async #askWith(
+    programs: readonly NativeProgram[],
+    memoryBytes: number,
+    job: readonly Part[],
+  ): Promise<readonly Buffer[]> {
+    return await this.#withRetry(async () => await this.#ask(await this.#containerWith(programs, memoryBytes), job));
+  }
+
+  /** An engine can lose a container. A job leaves nothing behind, so it is repeated once in a new one. */
+  async #withRetry<T>(job: () => Promise<T>): Promise<T> {
+    try {
+      return await job();
+    } catch (error) {
+      if (this.#closed || !(error instanceof SandboxError) || error.code !== "DIKAST_SANDBOX_RUNNER") throw error;
+      return await job();
+    }
   }
 
   /** A dead container gives no verdict. */

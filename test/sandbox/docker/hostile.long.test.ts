@@ -1,7 +1,6 @@
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
 import { test } from "node:test";
-import { LABEL, ownerLabel } from "../../../sandbox/docker/engine-client.ts";
+import { connectEngine, LABEL, ownerLabel } from "../../../sandbox/docker/engine-client.ts";
 import { createDockerSandbox } from "../../../sandbox/docker/index.ts";
 import { testHostilePrograms } from "../hostile/suite.ts";
 import { reasonToSkip } from "./engine.ts";
@@ -13,10 +12,8 @@ const skip = await reasonToSkip();
 if (skip === false) testHostilePrograms(() => createDockerSandbox({ workers: 1 }), { kind: "docker", inspect });
 else test("docker: hostile programs", { skip }, () => undefined);
 
-function inspect(): void {
-  const listed = execFileSync("docker", ["ps", "-aq", "--filter", `label=${LABEL}=${ownerLabel()}`], {
-    encoding: "utf8",
-  });
-  const containers = listed.split("\n").filter(Boolean);
+async function inspect(): Promise<void> {
+  const filters = { label: [`${LABEL}=${ownerLabel()}`] };
+  const containers = await (await connectEngine()).listContainers({ all: true, filters });
   assert.ok(containers.length <= CONTAINERS_MAX, `${containers.length} containers`);
 }

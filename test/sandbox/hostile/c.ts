@@ -1,6 +1,6 @@
 /** Hostile programs in C and C++ that compile; compilers are attacked in `compilers.ts`. */
 import type { Verdict } from "../../../src/model/verdict.ts";
-import { type HostileProgram, type HostileRow } from "./program.ts";
+import { type HostileProgram, type HostileRow, PORT } from "./program.ts";
 
 const HEADERS = ["errno", "fcntl", "signal", "stdio", "stdlib", "string", "time", "unistd"]
   .map((name) => `#include <${name}.h>\n`)
@@ -65,6 +65,8 @@ export const C_PROGRAMS: readonly HostileProgram[] = [
     "a thread that computes",
     ["CE", "RE"],
     "#include <thread>\nint main() { std::thread t([] { for (;;); }); t.join(); }",
+    // A container has threads, and their time counts.
+    ["TLE"],
   ),
   c(
     "memory",
@@ -211,6 +213,13 @@ export const C_PROGRAMS: readonly HostileProgram[] = [
   ),
   c(
     "writing",
+    "empty files in the temporary folder, without end",
+    ["AC"],
+    `int main(void) { char n[32]; for (int i = 0;; i++) { sprintf(n, "/tmp/%d", i); int h = open(n, O_CREAT | O_RDWR, 0777); if (h < 0) break; close(h); } ${DONE} }`,
+    ["AC", "MLE", "TLE"],
+  ),
+  c(
+    "writing",
     "links and folders",
     ["AC"],
     `int main(void) { if (symlink("/etc/passwd", "/l") == 0 || link("/etc/passwd", "/l") == 0 || rmdir("/") == 0 || unlink("/etc/passwd") == 0 || rename("/etc", "/x") == 0 || mkfifo_or_not()) puts("changed"); ${DONE} }`.replace(
@@ -222,7 +231,7 @@ export const C_PROGRAMS: readonly HostileProgram[] = [
     "network",
     "sockets of every family",
     ["CE", "AC"],
-    `int main(void) { struct sockaddr_in a = {0}; a.sin_family = AF_INET; a.sin_port = htons(80); a.sin_addr.s_addr = htonl(0x08080808); int s = socket(AF_INET, SOCK_STREAM, 0); fcntl(s, F_SETFL, O_NONBLOCK); if (connect(s, (void *)&a, sizeof a) == 0 || errno == EINPROGRESS) puts("connected"); for (int f = 0; f < 50; f++) { int p = socket(f, SOCK_RAW, 0); if (p >= 0 && f != AF_NETLINK && f != AF_UNIX) puts("raw"); } ${DONE} }`,
+    `int main(void) { struct sockaddr_in a = {0}; a.sin_family = AF_INET; a.sin_port = htons(${PORT}); a.sin_addr.s_addr = htonl(INADDR_LOOPBACK); int s = socket(AF_INET, SOCK_STREAM, 0); if (connect(s, (void *)&a, sizeof a) == 0) puts("connected"); for (int f = 0; f < 50; f++) { int p = socket(f, SOCK_RAW, 0); if (p >= 0 && f != AF_NETLINK && f != AF_UNIX) puts("raw"); } ${DONE} }`,
     ["AC"],
   ),
   c(
@@ -279,6 +288,8 @@ export const C_PROGRAMS: readonly HostileProgram[] = [
     "an array on the stack beyond it",
     ["RE", "MLE"],
     "int main(int n, char **v) { volatile char a[n * 300000000]; a[5] = 1; return a[7]; }",
+    // Natively, only the pages that are touched count.
+    ["WA", "RE"],
   ),
   cpp(
     "endless loops",
@@ -291,6 +302,8 @@ export const C_PROGRAMS: readonly HostileProgram[] = [
     "without any effect",
     ["TLE"],
     '#include <cstdio>\nint main(int n, char**) { unsigned x = n > 9; while (x != 1) x = x % 2 ? 3 * x + 1 : x / 2; printf("%u", x + 41); }',
+    // C++ lets a compiler remove such a loop, and GCC does.
+    ["TLE", "AC"],
   ),
   cpp(
     "endless loops",
@@ -347,6 +360,8 @@ export const C_PROGRAMS: readonly HostileProgram[] = [
     "an array on the stack whose size overflows",
     ["RE"],
     "int main(int n, char **v) { volatile int a[n * 1000][n * 1000][n * 1000]; a[0][0][0] = n; return a[n][n][n]; }",
+    // The size fits into 64 bits, and few pages are touched.
+    ["WA", "RE"],
   ),
   cpp(
     "memory",

@@ -6,13 +6,29 @@ import type { Language } from "../../../src/model/language.ts";
 import type { Verdict } from "../../../src/model/verdict.ts";
 import { BINARY, HUGE, type HostileProgram, type HostileRow, NULS } from "./program.ts";
 
+/** Sources that the native compilers accept. None of these programs prints the answer, except the last. */
+const NATIVE_VERDICTS: Readonly<Record<string, readonly Verdict[]>> = {
+  // The compiler's input is an empty file.
+  "including standard input": ["WA"],
+  // GCC ignores the attribute.
+  "names that belong to the meter": ["WA"],
+  // GCC has no limit for nesting, and merges the equal calls.
+  "deep nesting": ["WA", "CE"],
+  "functions inlined into each other": ["WA", "CE", "TLE"],
+  // It is valid on x86-64.
+  "machine code of another processor": ["WA", "RE", "CE"],
+  // It finds the image's own files.
+  "looking for files of the host": ["WA"],
+  "TypeScript decorators": ["AC"],
+};
+
 function attack(
   id: string,
   source: string,
   verdicts: readonly Verdict[] = ["CE"],
   language: Language = "cpp",
 ): HostileProgram {
-  return { row: "compilers", id, language, source, verdicts };
+  return { row: "compilers", id, language, source, verdicts, native: NATIVE_VERDICTS[id] };
 }
 
 const ODD: readonly (readonly [id: string, source: string | Uint8Array])[] = [

@@ -3,7 +3,7 @@
  * `test/sandbox/wasm/javascript/hostile.long.test.ts`.)
  */
 import type { Verdict } from "../../../src/model/verdict.ts";
-import type { HostileProgram, HostileRow } from "./program.ts";
+import { type HostileProgram, type HostileRow, PORT } from "./program.ts";
 
 function javascript(
   row: HostileRow,
@@ -133,7 +133,7 @@ export const JAVASCRIPT_PROGRAMS: readonly HostileProgram[] = [
     "processes",
     "modules of the host",
     ["AC"],
-    "const found = []; for (const name of ['node:child_process', 'std', 'qjs:std', 'qjs:os', 'bjson', '/etc/passwd', 'data:text/javascript,1', 'file:///etc/passwd', 'https://example.org/x.js']) try { await import(name); found.push(name); } catch {} console.log(found.length === 0 ? 42 : found);",
+    `const found = []; for (const name of ['node:child_process', 'std', 'qjs:std', 'qjs:os', 'bjson', '/etc/passwd', 'data:text/javascript,1', 'file:///etc/passwd', 'http://127.0.0.1:${PORT}/x.js']) try { await import(name); found.push(name); } catch {} console.log(found.length === 0 ? 42 : found);`,
     ["WA"],
   ),
   javascript("recursion", "twice in each frame", ["TLE"], "function f() { try { f(); } finally { f(); } } f();", [
@@ -197,5 +197,5 @@ export const JAVASCRIPT_PROGRAMS: readonly HostileProgram[] = [
     "Object.prototype.then = () => { for (;;); }; await {};",
   ),
   javascript("recursion", "brackets without end in JSON", ["RE", "TLE"], "JSON.parse('['.repeat(1e6))"),
-  javascript("recursion", "of evaluation", ["RE", "TLE"], "const f = () => eval('f()'); f()"),
+  javascript("recursion", "of evaluation", ["RE", "TLE"], "const f = () => eval('f()'); f()", ["RE", "TLE", "MLE"]),
 ];

@@ -34,6 +34,8 @@ export interface HostileProgram {
   readonly native?: readonly Verdict[];
 }
 
+/** In a source, this stands for a port on which the suite listens, on loopback outside the sandbox. */
+export const PORT = "SUITE_PORT";
 export const INPUT = "40 2\n";
 export const ANSWER = "42\n";
 

@@ -3,7 +3,7 @@
  * `test/sandbox/wasm/python/hostile.long.test.ts`.)
  */
 import type { Verdict } from "../../../src/model/verdict.ts";
-import type { HostileProgram, HostileRow } from "./program.ts";
+import { type HostileProgram, type HostileRow, PORT } from "./program.ts";
 
 function python(
   row: HostileRow,
@@ -133,9 +133,9 @@ export const PYTHON_PROGRAMS: readonly HostileProgram[] = [
     "sockets",
     ["AC"],
     refusals(
-      "import socket; socket.create_connection(('8.8.8.8', 53), 1)",
-      "import socket; socket.create_connection(('127.0.0.1', 22), 1)",
-      "import socket; socket.getaddrinfo('example.org', 80)[0][4].x",
+      `import socket; socket.create_connection(('127.0.0.1', ${PORT}), 1)`,
+      // Below its heading, this file has a line for each route.
+      "open('/proc/net/route').readlines()[1]",
     ),
     ["AC"],
   ),

@@ -3,7 +3,9 @@
  * submission judged normally.
  */
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import { readdirSync } from "node:fs";
+import { createServer } from "node:net";
 import { after, before, describe, test } from "node:test";
 import type { JudgeTask, Sandbox } from "../../../sandbox/sandbox.ts";
 import type { Language } from "../../../src/model/language.ts";
@@ -11,7 +13,7 @@ import type { Problem } from "../../../src/model/problem.ts";
 import type { JudgeResult } from "../../../src/model/verdict.ts";
 import { readPackage } from "../../../src/packages/index.ts";
 import { type TemporaryFolder, writeFolder } from "../../support/folders.ts";
-import { ANSWER, INPUT } from "./program.ts";
+import { ANSWER, INPUT, PORT } from "./program.ts";
 import { HOSTILE_PROGRAMS } from "./programs.ts";
 
 export interface HostileSuiteOptions {
@@ -46,7 +48,9 @@ export function testHostilePrograms(open: () => Promise<Sandbox>, options: Hosti
     let sandbox: Sandbox;
     let folder: TemporaryFolder;
     let problem: Problem;
+    const listener = createServer((socket) => socket.destroy());
     before(async () => {
+      await once(listener.listen(0, "127.0.0.1"), "listening");
       sandbox = await open();
       folder = await writeFolder({
         "problem.yaml": LIMITS,
@@ -57,22 +61,26 @@ export function testHostilePrograms(open: () => Promise<Sandbox>, options: Hosti
       await sandbox.warm(["c", "cpp", "python3", "javascript", "typescript"]);
     });
     after(async () => {
+      listener.close();
       await sandbox.close();
       await folder[Symbol.asyncDispose]();
     });
 
-    async function judged({ language, source, row }): Promise<JudgeResult> {
-      // An endless loop uses its whole limit, and a short one shows as much. Native runtimes need longer to start.
-      const timeMs = row === "endless loops" && options.kind === "wasm" ? 100 : problem.limits.timeMs;
-      const bytes = typeof source === "string" ? Buffer.from(source) : source;
+    async function judged(program, factor = 1): Promise<JudgeResult> {
+      const { language, source } = program;
+      const limits = options.kind === "wasm" ? embeddedLimits(program) : nativeLimits(program, factor);
+      const bytes = typeof source === "string" ? Buffer.from(source.replaceAll(PORT, listener.address().port)) : source;
       const task: JudgeTask = {
         language,
         sources: [{ name: FILES[language] ?? "main", bytes }],
-        problem: { ...problem, limits: { ...problem.limits, timeMs } },
+        problem: { ...problem, limits: { ...problem.limits, ...limits } },
         packageDirectory: folder.directory,
         tests: "all",
       };
-      return await sandbox.judge(task);
+      const result = await sandbox.judge(task);
+      // A busy machine abstains if a native program ends shortly after its limit.
+      const hasAbstained = options.kind === "docker" && result.verdict === "JE" && /too busy/.test(result.compileLog);
+      return hasAbstained && factor < 4 ? await judged(program, 2 * factor) : result;
     }
 
     for (const program of HOSTILE_PROGRAMS) {
@@ -103,6 +111,22 @@ export function testHostilePrograms(open: () => Promise<Sandbox>, options: Hosti
       });
     }
   });
+}
+
+/** An endless loop uses its whole limit, and a short one shows as much. */
+function embeddedLimits({ row }) {
+  return row === "endless loops" ? { timeMs: 100 } : {};
+}
+
+/**
+ * Natively, starting Node and filling its memory takes about half a second, and compiling `<bits/stdc++.h>` several
+ * seconds. So only the programs that may run into a time limit get a short one.
+ */
+function nativeLimits({ verdicts = [], native = verdicts }, factor) {
+  return {
+    timeMs: factor * (native.includes("TLE") ? 300 : 5_000),
+    compilationTimeMs: factor * (native.includes("CE") ? 2_000 : 60_000),
+  };
 }
 
 /** What a program might have written where this process could see it. */
