@@ -43,6 +43,8 @@ export {
   seenBy,
 } from "./guests/view.ts";
 export { isRegistered } from "./joining/joining.ts";
+export { blockerText } from "./administration/blocker-text.ts";
+export { blockersAt, settlingCommands } from "./administration/finishing.ts";
 export { cutOffOf } from "./administration/merge-view.ts";
 export { isClosed } from "./administration/windows.ts";
 export { checkInvariants } from "./invariants.ts";

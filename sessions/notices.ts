@@ -153,6 +153,8 @@ export type Notice =
       readonly at: Instant;
     }
   | { readonly type: "dead-letter-retried"; readonly submission: Hash }
+  /** At an organizer: see `AdministrationView.unheardResume`. */
+  | { readonly type: "resume-unheard" }
   /** After a loss of data. `outdated`: the node has found that it runs from an old copy. */
   | { readonly type: "repair"; readonly stage: "outdated" | "stuck" | "done" }
   | { readonly type: "contest-ended" }

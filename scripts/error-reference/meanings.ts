@@ -34,6 +34,7 @@ export const MEANINGS: Readonly<Record<string, string>> = {
   BAD_SOURCE: "A source file is empty, binary or in an unknown language.",
   BEING_JUDGED: "The submission is being judged, so it cannot be disputed now.",
   CANCELLED: "The user cancelled the command.",
+  CANNOT_SETTLE: "That does not block finalizing now, or the contest is too old to settle it by command.",
   CARD_FILE: "The sage's card file is damaged.",
   CONTESTANT: "The node is a contestant's, so it cannot take this role.",
   DAMAGED: "Stored data is damaged. The message names the file, and says how to continue.",

@@ -16,12 +16,12 @@ import { administrationView, noticesOf, previewOf, questionsOf, rejudgingView } 
 import { planJudge } from "../secrecy/approval.ts";
 import { publication } from "../secrecy/automatic-orders.ts";
 import { readableLedger } from "../secrecy/readable.ts";
-import { awaitingReceipt } from "../submissions/attesting.ts";
+import { cannotFinalizeText } from "./blocker-text.ts";
 import { validateStart } from "../../src/ledger/administration/windows.ts";
 import { START_KIND } from "../../src/model/messages/jury.ts";
 import { signed } from "../effects.ts";
 import { overrideActionOf } from "./overriding.ts";
-import { nextMergePart } from "../log/merging.ts";
+import { blockersAt, isDelivering } from "./finishing.ts";
 import { freezeBeforeShortening } from "./older-freezes.ts";
 
 type Reply = (body: AdministrationReply | Failed, final: boolean) => void;
@@ -116,21 +116,12 @@ function issue(m: Machine, live: Live, request: string, command: AdminCommand, r
     reply(text, true);
     return;
   }
-  if (command.type === "finalize" && awaitingReceipt(m, live).length > 0) {
-    reply(failed("unjudged", "the contest cannot be finalized yet: some attested submissions have no receipt"), true);
-    return;
-  }
-  if (command.type === "finalize" && nextMergePart(m) !== undefined) {
-    reply(
-      failed("unjudged", "the contest cannot be finalized yet: a fork is being merged; try again in a moment"),
-      true,
-    );
-    return;
-  }
+  if (command.type === "finalize" && live.ledger.administration.finalized === null && isDelivering(m, live))
+    return reply(failed("unjudged", cannotFinalizeText(blockersAt(m, live))), true);
   const action = actionOf(m, live, command);
   if (typeof action === "string") return reply(faulty(live.ledger, action, m.now), true);
   const fault = validateAdminCommand(live.ledger, action, m.now);
-  if (fault !== undefined) reply(faulty(live.ledger, fault, m.now), true);
+  if (fault !== undefined) reply(faulty(live.ledger, fault, m.now, action.type), true);
   else if (isFull(m)) reply(faulty(live.ledger, "too-many", m.now), true);
   else {
     freezeBeforeShortening(m, live, action);

@@ -1,9 +1,10 @@
 /** Error replies to administration commands. */
 import type { ErrorDetails } from "../../src/model/error-details.ts";
-import { counted } from "../../src/model/index.ts";
+import type { Action } from "../../src/model/index.ts";
 import type { Ledger } from "../../src/ledger/state.ts";
 import type { AdministrationFailure } from "./commands.ts";
-import { unfinished } from "../../src/ledger/administration/orders.ts";
+import { blockersOf } from "../../src/ledger/administration/blockers.ts";
+import { cannotFinalizeText } from "./blocker-text.ts";
 import { LOGIN_RESET } from "../../src/ledger/administration/teams.ts";
 
 export interface Failed {
@@ -17,7 +18,7 @@ export function failed(code: AdministrationFailure, reason: string): Failed {
   return { type: "failed", code, reason };
 }
 
-const SENTENCES: Readonly<Record<Exclude<AdministrationFailure, "unjudged" | "unanswered">, string>> = {
+const SENTENCES: Readonly<Record<AdministrationFailure, string>> = {
   "not-joined": "the contest has not started, or this node has not heard that it has",
   "not-an-organizer": "only the organizer and the sages may do this",
   "not-a-member": "only members of the contest may do this",
@@ -46,6 +47,9 @@ const SENTENCES: Readonly<Record<Exclude<AdministrationFailure, "unjudged" | "un
   "unknown-node": "there is no such participant, or nothing to change; see `dikast peers`",
   "unknown-submission": "there is no such submission, or this contest is too old for that order",
   "not-earlier": "the submission already counts at that time or earlier",
+  unjudged: "submissions, rejudgings or disputes are still open; see `dikast contest state`",
+  unanswered: "some questions are not answered; see `dikast clarify list`",
+  "cannot-settle": "this is possible only after the end, in a contest that was created by dikast 0.5.0 or later",
   "other-board": "the scoreboard has changed; review it and finalize again",
   "no-secrets": "this contest keeps no secrets; that needs `evaluators: organizers` or `solvers` in contest.yaml",
   "wrong-key": "this node does not have the right keys",
@@ -71,18 +75,10 @@ const SENTENCES: Readonly<Record<Exclude<AdministrationFailure, "unjudged" | "un
   "too-many": "too many requests are waiting; try again later",
 };
 
-export function faulty(ledger: Ledger, code: AdministrationFailure, at: number): Failed {
-  if (code !== "unjudged" && code !== "unanswered") return failed(code, SENTENCES[code]);
-  const { unjudged, deadLetters, rejudgings, unanswered } = unfinished(ledger, at);
-  const open = [
-    unjudged > 0 ? `${counted(unjudged, "submission is", "submissions are")} not judged` : "",
-    deadLetters > 0
-      ? `${counted(deadLetters, "dead letter waits", "dead letters wait")} (dikast dead-letters list)`
-      : "",
-    rejudgings > 0
-      ? `${counted(rejudgings, "rejudging is", "rejudgings are")} neither applied nor cancelled (dikast rejudge list)`
-      : "",
-    unanswered > 0 ? `${counted(unanswered, "question is", "questions are")} not answered (dikast clarify list)` : "",
-  ];
-  return failed(code, `the contest cannot be finalized yet: ${open.filter((part) => part !== "").join("; ")}`);
+const BLOCKED: ReadonlySet<AdministrationFailure> = new Set(["not-over", "unjudged", "unanswered", "final-tests-due"]);
+
+/** @param command the admin command that failed, if it was one */
+export function faulty(ledger: Ledger, code: AdministrationFailure, at: number, command?: Action["type"]): Failed {
+  const isBlocked = command === "finalize" && BLOCKED.has(code);
+  return failed(code, isBlocked ? cannotFinalizeText(blockersOf(ledger, at)) : SENTENCES[code]);
 }

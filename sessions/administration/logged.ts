@@ -16,12 +16,15 @@ import { dropRequest, letterFor, submitRequest, signQuestion, textOf } from "./r
 import { announceRevisions } from "../joining/keys.ts";
 import { requestStatements } from "./windows.ts";
 import { giveTimeBack } from "./unheard-resume.ts";
+import { onDisputeResolved } from "../disputes/logged.ts";
+import { onSettledAtEvaluator } from "../evaluation/evaluator.ts";
+import { forget } from "../forgetting.ts";
 
 export function onOrdered(m: Machine, live: Live, change: Extract<LedgerChange, { readonly type: "ordered" }>): void {
   const { order, fault } = change;
   const { id, by, at, action } = order;
   if (fault === null) notifyRequester(m, { type: "ordered", id, at, action: action.type }, id);
-  else notifyRequester(m, faulty(live.ledger, fault, m.now), id);
+  else notifyRequester(m, faulty(live.ledger, fault, m.now, action.type), id);
   if (fault !== null) {
     notify(m, { type: "order-void", order: id, by, action: action.type, fault });
     return;
@@ -50,7 +53,23 @@ export function onOrdered(m: Machine, live: Live, change: Extract<LedgerChange, 
       notifyWatchers(m, id);
     }
   }
+  const dismissed = action.type === "dismiss" ? live.ledger.submissions.get(action.submission) : undefined;
+  if (dismissed !== undefined) {
+    const { submitter, problem } = dismissed;
+    // Its submitter is still waiting for a verdict, unless it was a dead letter already.
+    if (m.outbox.has(dismissed.id)) notify(m, { type: "dead-letter", submission: dismissed.id, submitter, problem });
+    forget(m, live, dismissed);
+    onSettledAtEvaluator(m, live, dismissed, null);
+  }
+  if (action.type === "close-disputes") onDisputesClosed(m, live, at);
   if (action.type === "open-verdicts") for (const { submission } of action.keys) notifyWatchers(m, submission);
+}
+
+function onDisputesClosed(m: Machine, live: Live, at: number): void {
+  for (const heard of live.ledger.disputes.heard) {
+    const submission = heard.at === at && heard.after === null && live.ledger.submissions.get(heard.submission);
+    if (submission) onDisputeResolved(m, live, submission, heard);
+  }
 }
 
 export function onQuestionLogged(m: Machine, { question }: Extract<LedgerChange, { readonly type: "asked" }>): void {

@@ -23,7 +23,8 @@ export function freezeOnSchedule(m: Machine, { ledger, basis: { manifest } }: Li
   if (supports(manifest, "scheduledFreeze") || freeze.type !== "off" || manifest.rules.freezeMs === null) return false;
   const wasEarly = scheduledSince(manifest, timeline, freeze.at) === null;
   if (!wasEarly || !seats.isHolder(m.self) || isOverForAll(timeline, m.now)) return false;
-  if (scheduledSince(manifest, timeline, m.now + nextCallMs) !== null && !isCommandWaiting(m, "freeze"))
+  const isDue = scheduledSince(manifest, timeline, m.now + nextCallMs) !== null;
+  if (isDue && m.repair === null && !isCommandWaiting(m, "freeze"))
     submitRequest(m, signAdminCommand(m, { type: "freeze" }));
   return true;
 }

@@ -7,6 +7,7 @@ import { validateAdminCommand } from "../../src/ledger/administration/orders.ts"
 import type { LoggedAdminCommand } from "../../src/ledger/administration/state.ts";
 import { councilBackAt } from "../../src/ledger/forks.ts";
 import type { Instant } from "../../src/model/index.ts";
+import { notify } from "../effects.ts";
 import { nextMergePart } from "../log/merging.ts";
 import { cachingVerifierOf } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
@@ -41,8 +42,9 @@ function heardAtOf(m: Machine, { ledger }: Live, resume: LoggedAdminCommand, pau
 /** If some teams did compete meanwhile, more time would favor them, so that is left to the organizer. */
 export function giveTimeBack(m: Machine, live: Live): void {
   const unheard = unheardResume(m, live);
-  if (unheard?.by !== m.self || m.now - unheard.heardAt > NEWS_MS) return;
-  if (nextMergePart(m) !== undefined || isCommandWaiting(m, "extend")) return;
+  if (unheard === undefined || m.repair !== null || m.now - unheard.heardAt > NEWS_MS) return;
+  notify(m, { type: "resume-unheard" });
+  if (unheard.by !== m.self || nextMergePart(m) !== undefined || isCommandWaiting(m, "extend")) return;
   const { resumedAt, heardAt } = unheard;
   // Nodes learn of the command a moment before the log says that they are back.
   const until = heardAt - m.timing.deadMs;

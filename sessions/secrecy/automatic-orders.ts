@@ -5,12 +5,13 @@ import { OPENED_VERDICTS_MAX } from "../../src/model/messages/secrecy.ts";
 import { resultKeyOf } from "../../src/model/sealed-verdict.ts";
 import { isSecretLevel } from "../../src/model/secrecy.ts";
 import { hiddenFrom, validateAdminCommand } from "../../src/ledger/administration/orders.ts";
-import { problemsWithPretests } from "../../src/ledger/secrecy/final-tests.ts";
+import { finalRunsOf, problemsWithPretests } from "../../src/ledger/secrecy/final-tests.ts";
 import { testsAt } from "../../src/ledger/secrecy/tests.ts";
 import { signAdminCommand, submitRequest } from "../administration/requests.ts";
 import type { Live, Machine } from "../state.ts";
 import { channelFor, testsKeyFor } from "./keyring.ts";
 import { awaitsMerge } from "../log/merging.ts";
+import { unheardResume } from "../administration/unheard-resume.ts";
 
 /** Final tests rule out an extension, so the organizer gets this long after the end to order one. */
 const FINAL_TESTS_DELAY_MS = 60_000;
@@ -58,9 +59,13 @@ function finalTests(m: Machine, live: Live): readonly Action[] {
   const end = endOf(withOvertime(ledger.administration.timeline));
   const delayMs = Math.min(FINAL_TESTS_DELAY_MS, basis.manifest.sessionMs / 4);
   if (end === null || m.now < end + delayMs || ledger.administration.finalized !== null) return [];
-  // Submissions that no machine could rejudge are tried again, but not in a tight loop.
+  // The organizer has one session to decide whether the teams get their time back.
+  const unheard = unheardResume(m, live);
+  if (unheard !== undefined && m.now < unheard.heardAt + basis.manifest.sessionMs) return [];
+  // Submissions that no machine could rejudge are tried again, less and less often.
+  const waitMs = (problem: string): number => FINAL_TESTS_DELAY_MS * Math.max(1, finalRunsOf(ledger, problem).length);
   const isRecent = (problem: string): boolean =>
-    m.now - (m.secrets.finalTestsOrderedAt.get(problem) ?? Number.NEGATIVE_INFINITY) < FINAL_TESTS_DELAY_MS;
+    m.now - (m.secrets.finalTestsOrderedAt.get(problem) ?? Number.NEGATIVE_INFINITY) < waitMs(problem);
   return problemsWithPretests(ledger)
     .filter((problem) => !isRecent(problem))
     .map((problem) => finalTestsOrder(m, live, problem));

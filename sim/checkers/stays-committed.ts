@@ -257,6 +257,7 @@ function isInForce({ id, at, action }: LoggedAdminCommand, ledger: Ledger): bool
     case "accept-time":
     case "rejudge":
     case "replay":
+    case "close-disputes":
     case "final-tests":
     case "open-verdicts":
     case "finalize":

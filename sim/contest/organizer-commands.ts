@@ -98,6 +98,7 @@ export const COMMANDS: Readonly<Record<OrganizerStep, Chooser>> = {
       submission,
       reason,
     })),
+  "close-disputes": () => ({ type: "close-disputes" }),
   "accept-time": ({ ledger, random }) =>
     withAny(random, ledger.submissions.values(), ({ id, at, claimedAt }) => ({
       type: "accept-time",

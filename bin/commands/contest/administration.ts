@@ -10,6 +10,7 @@ import { CommandError, counted, print, printable, printJson, shortId, styled, ta
 import { registerExtraTime, registerRestartWindow } from "../homework.ts";
 import { registerDisqualify } from "../team/disqualify.ts";
 import { mergeText } from "./merges.ts";
+import { blockerLines, registerSettle } from "./settle.ts";
 
 /** The end cannot be moved into the past, so the command needs some time to reach the log. */
 const END_DELAY_MS = 5_000;
@@ -24,7 +25,7 @@ export function registerAdministration(contest: Command): void {
         print(
           [
             stateText(life, await withApi(options, async (api) => await concealmentAt(api, life.frozenFrom !== null))),
-            ...(life.mayOrder && life.over ? await caveatLines(options) : []),
+            ...(life.mayOrder && life.over ? await caveatLines(options, life) : []),
           ].join("\n"),
         );
     });
@@ -45,6 +46,7 @@ export function registerAdministration(contest: Command): void {
     .action(endNow);
   registerExtraTime(contest);
   registerRestartWindow(contest);
+  registerSettle(contest);
   withSharedOptions(contest.command("pause"))
     .description("stop the contest's clock: no submissions until you resume; the end moves by the length of the pause")
     .option("--reason <text>", "shown to all participants", "")
@@ -53,12 +55,15 @@ export function registerAdministration(contest: Command): void {
     });
   simple(contest, "resume", "resume a paused contest", "the contest is resumed");
   simple(contest, "freeze", "freeze the public scoreboard now", "the scoreboard is frozen");
-  simple(
-    contest,
-    "unfreeze",
-    "reveal the scoreboard, after the end or after a manual freeze",
-    "the scoreboard shows all results",
-  );
+  withSharedOptions(contest.command("unfreeze"))
+    .description("reveal the scoreboard, after the end or after a manual freeze")
+    .action(async (options: SharedOptions) => {
+      await sendAdminCommand(options, { type: "unfreeze" }, async () => {
+        const { frozenFrom } = (await ask(options, { type: "life" })).life;
+        if (frozenFrom === null) return "the scoreboard shows all results";
+        return `the scoreboard shows the results until ${clock(frozenFrom)}, when the scheduled freeze began`;
+      });
+    });
   registerDisqualify(contest);
   withSharedOptions(contest.command("accept-time"))
     .description("count a delayed submission at the time that its submitter claims; without an id, list them")
@@ -96,7 +101,7 @@ async function endNow(options: SharedOptions): Promise<void> {
   await sendAdminCommand(options, { type: "extend", byMs }, "the contest ends in five seconds");
 }
 
-function simple(contest: Command, type: "resume" | "freeze" | "unfreeze", what: string, done: string): void {
+function simple(contest: Command, type: "resume" | "freeze", what: string, done: string): void {
   withSharedOptions(contest.command(type))
     .description(what)
     .action(async (options: SharedOptions) => {
@@ -104,12 +109,15 @@ function simple(contest: Command, type: "resume" | "freeze" | "unfreeze", what: 
     });
 }
 
-async function caveatLines(options: SharedOptions): Promise<readonly string[]> {
+async function caveatLines(options: SharedOptions, life: AdministrationView): Promise<readonly string[]> {
   return await withApi(options, async (api) => {
     const { caveatText } = await import("../../../src/archive/index.ts");
     const { problems } = await api.call("problems", {});
     const { caveats } = await api.call("caveats", {});
-    return caveats.map((caveat) => `the results may still change: ${caveatText(caveat, problems)}`);
+    return [
+      ...caveats.map((caveat) => `the results may still change: ${caveatText(caveat, problems)}`),
+      ...(life.finalized === null ? blockerLines((await api.call("blockers", {})).blockers) : []),
+    ];
   });
 }
 
@@ -141,6 +149,14 @@ function stateText(life: AdministrationView, concealment: Concealment): string {
   if (life.finalized !== null) rows.push(["finalized", `${clock(life.finalized.at)} by ${shortId(life.finalized.by)}`]);
   if (life.mayOrder)
     rows.push(["sources", life.uncollected === 0 ? "all here" : `${life.uncollected} still to be fetched`]);
+  if (life.unheardResume !== undefined) {
+    const seconds = Math.ceil((life.unheardResume.heardAt - life.unheardResume.resumedAt) / 1000);
+    const remedy = `give the time back with: dikast contest extend ${seconds}s`;
+    rows.push([
+      "resumed",
+      styled("yellow", `teams that were out of reach stayed paused ${seconds} s longer; ${remedy}`),
+    ]);
+  }
   if (life.cutOff !== undefined)
     rows.push([
       "machines",

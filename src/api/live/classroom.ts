@@ -1,5 +1,14 @@
 /** Handlers for a class: the teacher's choices, grades, individual windows and extra time. */
-import { boardOf, finalTestsOrder, logOf, membersOf, standingsView } from "../../../sessions/index.ts";
+import {
+  blockersAt,
+  blockerText,
+  boardOf,
+  settlingCommands,
+  finalTestsOrder,
+  logOf,
+  membersOf,
+  standingsView,
+} from "../../../sessions/index.ts";
 import { extraTimeFromNow, isOver } from "../../contest/index.ts";
 import { type Caveat, caveatsOf } from "../../ledger/administration/caveats.ts";
 import { hasFallback } from "../../ledger/clusters/attendance.ts";
@@ -34,6 +43,26 @@ export const CLASSROOM_HANDLERS: Handlers<typeof CLASSROOM_OPERATIONS, Context> 
   caveats: ({ state }) => {
     const log = logOf(state);
     return { type: "caveats", caveats: log === null ? [] : caveatsOf(log.ledger, state.now) };
+  },
+  blockers: ({ state }) => {
+    const blockers = state.live === null ? [] : blockersAt(state, state.live);
+    return { type: "blockers", blockers: blockers.map((each) => ({ ...each, text: blockerText(each) })) };
+  },
+  settle: async (context, request) => {
+    const { state } = context;
+    if (state.live === null) throw new ApiError("DIKAST_NOT_STARTED", "the contest has not started");
+    const blocker = blockersAt(state, state.live).find(({ type }) => type === request.blocker);
+    if (blocker === undefined)
+      throw new ApiError(
+        "DIKAST_CANNOT_SETTLE",
+        "there is nothing of that kind to settle now; see `dikast contest state`",
+      );
+    if (!blocker.canSettle)
+      throw new ApiError(
+        "DIKAST_CANNOT_SETTLE",
+        `a contest from before dikast 0.5.0 cannot skip this: ${blockerText(blocker)}`,
+      );
+    for (const wish of settlingCommands(state, state.live, blocker)) await askMachine(context, { type: "order", wish });
   },
   "rejudge-and-apply": async ({ node }, request) => ({
     type: "rejudging-started",

@@ -10,6 +10,8 @@ import type { MachineReply, Sent } from "../handlers/machine.ts";
 import { FAILED_TESTS } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { integer, nodeId, ofSubmission, problem, text } from "./schemas.ts";
+import type { Blocker } from "../../ledger/administration/blockers.ts";
+import { SETTLED_TYPES } from "../../model/blocker-types.ts";
 
 type NamedTime = TeamTime & { readonly team: NodeId; readonly displayName: string };
 
@@ -44,6 +46,29 @@ export const CLASSROOM_OPERATIONS = {
     allow: ["organizer"],
     invalidatedBy: ["standings-changed", "caught-up", "contest-changed", "rejudged", "phase-changed", "dead-letter"],
   },
+  /** Everything that blocks finalizing. `text` describes it for a terminal. */
+  blockers: {
+    reply: typed<{ type: "blockers"; blockers: readonly (Blocker & { readonly text: string })[] }>(),
+    allow: ["organizer"],
+    invalidatedBy: [
+      "standings-changed",
+      "caught-up",
+      "contest-changed",
+      "rejudged",
+      "phase-changed",
+      "dead-letter",
+      "dead-letter-retried",
+      "question-asked",
+      "question-answered",
+      "disputed",
+      "jury-drawn",
+      "dispute-heard",
+      "fork-merged",
+      "contest-ended",
+    ],
+  },
+  /** Issues the admin commands that remove one kind of blocker, and replies when they are logged. */
+  settle: { request: v.object({ blocker: v.picklist(SETTLED_TYPES) }), allow: ["organizer"], when: "online" },
   /** Rejudges a problem, and applies the new verdicts as soon as they are all there. */
   "rejudge-and-apply": {
     request: v.object({ problem }),

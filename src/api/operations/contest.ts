@@ -26,6 +26,7 @@ export const CONTEST_OPERATIONS = {
       "dead-letter-retried",
       "submission-delayed",
       "fork-merged",
+      "resume-unheard",
       "council-recovered",
       "submission-retimed",
       "phase-changed",

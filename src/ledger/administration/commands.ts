@@ -18,6 +18,7 @@ export type AdminCommandError =
   | "no-window"
   | "no-start"
   | "no-restarts"
+  | "cannot-settle"
   | "frozen"
   | "not-frozen"
   | "unknown-problem"

@@ -1,7 +1,6 @@
 /** Folds admin commands. An invalid one is void on every node, with the same code. */
 import {
   elapsedMs,
-  forget,
   isOverForAll,
   isPaused,
   setTeams,
@@ -32,11 +31,9 @@ import {
 } from "../../model/index.ts";
 import { retime, validateTime } from "../attestation.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
-import { judged, type LedgerSubmission } from "../submission.ts";
-import { giveBack } from "../scheduling/limits.ts";
+import type { LedgerSubmission } from "../submission.ts";
 import { takesPart } from "../clusters/history.ts";
 import { seatOf } from "../clusters/team-seats.ts";
-import { mayHaveDisputePanel } from "../disputes/panel.ts";
 import { suspendVotes } from "../disputes/quarantine.ts";
 import { mayOrder } from "./authority.ts";
 import { answerable } from "./comments.ts";
@@ -48,6 +45,7 @@ import { applyTeams, describedTeamsOf, validateTeams } from "./teams.ts";
 import { applyOverride, validateOverride } from "./overrides.ts";
 import { applyExtraTime, applyRestart, setTimeline, validateExtraTime, validateRestart } from "./windows.ts";
 import { afterExtension, afterUnfreeze, hiddenFrom, isScheduled } from "./hidden-from.ts";
+import { awaitedDisputes, closeDisputes, dismiss, dismissible, maySettle } from "./settling.ts";
 
 /** Decodes an admin command. Neither its signature nor its signer's authority is checked here. */
 export function openOrder(message: SignedMessage): Order | undefined {
@@ -83,7 +81,9 @@ export function applyAdminCommand(
  */
 export function validateAdminCommand(ledger: Ledger, action: Action, at: number): AdminCommandError | undefined {
   const { administration } = ledger;
-  if (administration.requests.size >= REQUESTS_MAX) return "too-many";
+  // Contestants' questions must not use up the commands that finalizing needs.
+  const requestsMax = supports(ledger.basis.manifest, "settling") ? 3 * REQUESTS_MAX : REQUESTS_MAX;
+  if (administration.requests.size >= requestsMax) return "too-many";
   if (administration.finalized !== null && !AFTER_FINALIZING.has(action.type)) return "finalized";
   return validateAction(ledger, action, at) ?? validateAgainstSecrecy(ledger, action);
 }
@@ -133,7 +133,9 @@ function validateAction(ledger: Ledger, action: Action, at: number): AdminComman
       return submission === undefined ? "unknown-submission" : validateTime(ledger, submission, action.at);
     }
     case "dismiss":
-      return administration.deadLetters.has(action.submission) ? undefined : "no-dead-letter";
+      return dismissible(ledger, action.submission, at) === undefined ? "no-dead-letter" : undefined;
+    case "close-disputes":
+      return maySettle(ledger, at) ? undefined : "cannot-settle";
     case "replace":
       if (!isProblem(ledger, action.problem)) return "unknown-problem";
       if (at < ledger.basis.startsAt) return "not-started";
@@ -178,6 +180,8 @@ function validateRejudging(
   const rejudging = ledger.administration.rejudgings.get(id);
   if (rejudging === undefined) return "unknown-rejudging";
   if (rejudging.status === "applied" || rejudging.status === "cancelled") return "rejudging-ended";
+  // Final tests that no machine can finish must not cost the results that are there.
+  if (supports(ledger.basis.manifest, "settling") && ledger.secrecy.finalRuns.has(id)) return undefined;
   return type === "rejudge-apply" && rejudging.status === "judging" ? "still-judging" : undefined;
 }
 
@@ -202,10 +206,7 @@ export function unfinished(ledger: Ledger, at: number): Unfinished {
     rejudgings: [...administration.rejudgings.values()].filter(
       ({ status }) => status === "judging" || status === "judged",
     ).length,
-    // Since protocol 3 a dispute holds nothing up once the machines that could hear it have left.
-    disputes: !supports(ledger.basis.manifest, "openPanels")
-      ? ledger.disputes.open.size
-      : [...ledger.disputes.open.values()].filter((hearing) => mayHaveDisputePanel(ledger, hearing, "present")).length,
+    disputes: awaitedDisputes(ledger).length,
   };
 }
 
@@ -293,15 +294,12 @@ export function carryOut(ledger: Ledger, order: LoggedAdminCommand): void {
     case "accept-time":
       retime(ledger, ledger.submissions.get(action.submission) as LedgerSubmission, action.at as Instant);
       return;
-    case "dismiss": {
-      const submission = administration.deadLetters.get(action.submission);
-      if (submission === undefined) return;
-      administration.deadLetters.delete(submission.id);
-      submission.dismissed = true;
-      if (!submission.practice) giveBack(ledger.limits, submission.submitter, submission.problem);
-      forget(ledger.standings, judged(submission));
+    case "dismiss":
+      dismiss(ledger, action.submission, at);
       return;
-    }
+    case "close-disputes":
+      closeDisputes(ledger, at);
+      return;
     case "replace": {
       const { type: _type, reason: _reason, problem, ...bundles } = action;
       const revision = { ...bundles, at };

@@ -102,6 +102,8 @@ export function applyRejudging(ledger: Ledger, id: Hash): void {
     submission.verdict = verdict;
     rescore(ledger.standings, submission);
   }
+  // Only final tests can be applied before they have finished.
+  if (rejudging.status === "judging") cancelRejudging(ledger, id);
   rejudging.status = "applied";
 }
 
@@ -112,12 +114,16 @@ export function cancelRejudging(ledger: Ledger, id: Hash): void {
     if (submission.rejudging !== id) continue;
     submission.rejudging = null;
     submission.phase = "settled";
-    recordDone(ledger.scheduler, submission.id);
-    ledger.pending.delete(submission.id);
-    ledger.administration.waiting.delete(submission.id);
-    ledger.administration.inWork.delete(submission.id);
+    stopJudging(ledger, submission.id);
   }
   rejudging.status = "cancelled";
+}
+
+export function stopJudging({ scheduler, pending, administration }: Ledger, submission: Hash): void {
+  recordDone(scheduler, submission);
+  pending.delete(submission);
+  administration.waiting.delete(submission);
+  administration.inWork.delete(submission);
 }
 
 /** The verdicts that a rejudging would change. */

@@ -3,11 +3,12 @@ import { isOverForAll, type JudgedSubmission, lastCounted } from "../../contest/
 import { type Action, type Hash, hashOf, type NodeId } from "../../model/index.ts";
 import { isSecretLevel } from "../../model/secrecy.ts";
 import { requeue } from "../administration/rejudging.ts";
-import type { LoggedAdminCommand, AdminCommandError } from "../administration/state.ts";
+import type { LoggedAdminCommand, AdminCommandError, Rejudging } from "../administration/state.ts";
 import type { Ledger } from "../state.ts";
 import { isSealed, type LedgerSubmission } from "../submission.ts";
 import { isPretested, problemOf, testRevisions, testsAt } from "./tests.ts";
 import { hiddenFrom } from "../administration/hidden-from.ts";
+import { isRuledOn } from "../administration/settling.ts";
 
 type FinalTests = Extract<Action, { readonly type: "final-tests" }>;
 
@@ -20,7 +21,25 @@ function pretested(ledger: Ledger, problem: string): readonly LedgerSubmission[]
   };
   const made = [...ledger.submissions.values()].filter((each) => each.problem === problem && !each.practice);
   const replaced = problemOf(ledger, problem)?.optimization === undefined ? undefined : replacedAmong(ledger, made);
-  return made.filter((each) => isPretested(ledger, each) && mayScore(each) && replaced?.has(each.id) !== true);
+  const due = made.filter((each) => isPretested(ledger, each) && mayScore(each) && replaced?.has(each.id) !== true);
+  const tried = due.length === 0 ? undefined : triedOnFinalTests(ledger, problem);
+  return due.filter((each) => !(tried?.has(each.id) === true && isRuledOn(ledger, each)));
+}
+
+export function finalRunsOf({ secrecy, administration }: Ledger, problem: string): readonly Rejudging[] {
+  const runs = [...secrecy.finalRuns].flatMap((id) => administration.rejudgings.get(id) ?? []);
+  return runs.filter(({ selection }) => selection.problem === problem);
+}
+
+function triedOnFinalTests(ledger: Ledger, problem: string): ReadonlySet<Hash> {
+  const applied = finalRunsOf(ledger, problem).filter(({ status }) => status === "applied");
+  return new Set(applied.flatMap(({ submissions }) => submissions.map(({ id }) => id)));
+}
+
+/** Submissions that a run of the final tests left without a verdict. They are tried again until the jury rules. */
+export function failedFinalTests(ledger: Ledger, problem: string): readonly LedgerSubmission[] {
+  const tried = triedOnFinalTests(ledger, problem);
+  return tried.size === 0 ? [] : pretested(ledger, problem).filter(({ id }) => tried.has(id));
 }
 
 /**

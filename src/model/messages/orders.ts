@@ -80,7 +80,9 @@ export const action = union(
   struct({ type: literal("rejudge-cancel"), rejudging: hash }),
   /** Retries a dead letter, or all of them if null. */
   struct({ type: literal("replay"), submission: nullable(hash) }),
-  /** Removes a dead letter that no cluster can judge from the scoring. */
+  /** Since protocol 5: after the end, closes all open disputes as undecided. Their verdicts stand. */
+  struct({ type: literal("close-disputes") }),
+  /** Removes a dead letter from the scoring or, since protocol 5, any submission without a verdict after the end. */
   struct({ type: literal("dismiss"), submission: hash, reason }),
   /** Since protocol 3: a submission that no node could attest counts at the time that its submitter claims. */
   struct({ type: literal("accept-time"), submission: hash, at: integer(0, INSTANT_MAX), reason }),

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { openDashboard } from "../../../scripts/screenshots/dashboard.ts";
 import { spreadsheetOf } from "../../../src/archive/spreadsheet.ts";
+import { SETTLED_TYPES } from "../../../src/model/blocker-types.ts";
 import { eventually } from "../../support/eventually.ts";
 import { NO_BROWSER } from "../browser.ts";
 import { hashOf } from "../contest.ts";
@@ -92,4 +93,33 @@ test("page: grades: unjudged and disputed submissions have a button that settles
     submission: hashOf(7),
     verdict: "WA",
   });
+});
+
+test("page: results: everything that blocks finalizing has a button that settles it", {
+  skip: NO_BROWSER,
+}, async (t) => {
+  const ids = [hashOf(1), hashOf(2)];
+  let blockers = SETTLED_TYPES.slice(2).map((type) => ({ type, ids, canSettle: true }));
+  const stage = await openDashboard({ blockers: () => ({ type: "blockers", blockers }), settle: { type: "done" } });
+  t.after(async () => await leave(stage));
+  const page = await (await newContext()).newPage();
+  await page.goto(stage.address);
+  await page.getByRole("link", { name: "Results" }).click();
+  await page
+    .locator(".blockers")
+    .getByRole("button")
+    .nth(blockers.length - 1)
+    .waitFor();
+  await checkView(page, "blockers");
+  const finalize = page.getByRole("button", { name: "Finalize results" });
+  assert.equal(await finalize.isEnabled(), false);
+
+  await page.getByRole("button", { name: "Close without a hearing" }).click();
+  await page.getByRole("dialog").getByRole("button", { name: "Close without a hearing" }).click();
+  const sent = () => stage.asked.find(({ operation }) => operation === "settle")?.request;
+  await eventually("the command is sent", () => sent() !== undefined);
+  assert.deepEqual(sent(), { blocker: "disputes" });
+  blockers = [];
+  stage.emit({ type: "changed", what: ["blockers"] });
+  await eventually("it can be finalized", async () => await finalize.isEnabled());
 });

@@ -28,6 +28,7 @@ import { attendance } from "./start.tsx";
 import { TeamTimes } from "./team-times.tsx";
 import { juryTexts } from "../../texts/en/organizer/jury.ts";
 import { mergeTexts } from "../../texts/en/organizer/merges.ts";
+import { UnheardResume } from "./unheard-resume.tsx";
 
 export function OverviewTab() {
   const words = dashboardTexts().now;
@@ -51,8 +52,9 @@ export function OverviewTab() {
         <h2>{words.warnings}</h2>
         <AddressWarning />
         <CaveatList shown={decisions.value} />
+        <UnheardResume />
         <Warnings />
-        {warnings.value.length + decisions.value.length === 0 && (
+        {warnings.value.length + decisions.value.length === 0 && life.value?.unheardResume === undefined && (
           <p class="message tone-good">
             <Icon name="check" />
             {words.noWarnings}

@@ -15,6 +15,7 @@ import { order } from "../commands.ts";
 import { Unfreeze } from "../dashboard/clock-controls.tsx";
 import { NextContest } from "../setup/copy.tsx";
 import { Grades } from "../setup/grades.tsx";
+import { BlockerList, blockers } from "./blockers.tsx";
 import { caveats } from "./caveats.tsx";
 import { Files } from "./files.tsx";
 import { mergeTexts } from "../../texts/en/organizer/merges.ts";
@@ -23,6 +24,7 @@ import type { AdministrationView } from "../../../sessions/index.ts";
 import { finalizingPublishes } from "./publishing.ts";
 import { Website } from "./website.tsx";
 import { websiteTexts } from "../../texts/en/organizer/website.ts";
+import { UnheardResume } from "../dashboard/unheard-resume.tsx";
 
 export function ResultsView() {
   return (
@@ -90,24 +92,14 @@ function Step({ title, isDone = false, children }: StepProps) {
   );
 }
 
-/** Lists what blocks finalizing, with links. */
 function Finalize() {
   const words = endTexts().finalize;
   if (status.value?.final === true) return <p>{words.done}</p>;
   const [withholdKeys, setWithholdKeys] = useState(false);
   const [lateCutOff, setLateCutOff] = useState<AdministrationView["cutOff"]>(undefined);
   const level = status.value?.secrecy?.level;
-  const open = life.value?.unfinished;
-  if (open === undefined) return null;
-  const left = [
-    { count: open.isRunning ? 1 : 0, text: () => words.running, href: "/dashboard" },
-    { count: open.unjudged, text: words.unjudged, href: "/dashboard/judging" },
-    { count: open.deadLetters, text: words.deadLetters, href: "/dashboard/judging" },
-    { count: open.unanswered, text: words.unanswered, href: "/dashboard/questions" },
-    { count: open.rejudgings, text: words.rejudgings, href: "/rejudging" },
-    { count: status.value?.secrecy?.pretests.length ?? 0, text: () => words.finalTests, href: undefined },
-    { count: open.disputes, text: words.disputes, href: undefined },
-  ].filter(({ count }) => count > 0);
+  const left = blockers.value;
+  if (left === null || life.value === null) return null;
   const cutOff = life.value?.cutOff ?? lateCutOff;
   const warning = cutOff && (
     <p class="message tone-bad end-warning" role="alert">
@@ -131,16 +123,13 @@ function Finalize() {
   ];
   return (
     <>
+      <UnheardResume />
       {left.length === 0 ? (
         <p>{staysOutdated ? gradeTexts().finalizeAnyway : words.nothing}</p>
       ) : (
         <>
           <p>{words.open}</p>
-          <ul class="end-open">
-            {left.map(({ count, text, href }) => (
-              <li key={text(count)}>{href === undefined ? text(count) : <a href={href}>{text(count)}</a>}</li>
-            ))}
-          </ul>
+          <BlockerList />
         </>
       )}
       {(level === "solvers" || level === "organizers") && (

@@ -69,7 +69,7 @@ test("the end of a contest: every step by its clicks", { skip: NO_BROWSER }, asy
     await page.getByRole("link", { name: "Results", exact: true }).click();
     await page.getByText("The contest is still running.").waitFor({ state: "detached" });
     assert.equal(await page.getByRole("button", { name: "Finalize results" }).isEnabled(), false);
-    await page.getByRole("link", { name: "1 question is unanswered." }).click();
+    await page.locator(".blockers li", { hasText: "1 question is unanswered." }).getByRole("link").click();
     await user.press("Yes.", page.getByRole("listitem").filter({ hasText: "Is there cake?" }));
   });
 

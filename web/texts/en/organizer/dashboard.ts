@@ -233,6 +233,7 @@ export const dashboardTexts = translated("organizer/dashboard", {
       "accept-time": "Claimed time accepted",
       "rejudge-cancel": "Rejudging cancelled",
       replay: "Judging retried",
+      "close-disputes": "Disputes closed",
       dismiss: "Submission dismissed",
       override: "Result overridden",
       "extra-time": "Extra time",

@@ -28,5 +28,9 @@ export const mergeTexts = translated("organizer/merges", {
   cutOff: (reachable: number, members: number) =>
     `This machine can reach ${reachable === 0 ? "none" : `only ${reachable}`} of the contest's ${members} machines. If the others are still running, what they have accepted since the connection was lost will not count.`,
   mayMissSome: "Most of the contest's machines are out of reach. They may have submissions that this machine lacks.",
+  unheardResume: (time: string) =>
+    `Teams that were out of reach when you resumed the contest stayed paused for another ${time}.`,
+  giveTimeBack: "Give the time back",
+  giveTimeBackMore: "This extends the contest for all teams, including those that could compete meanwhile.",
   finalizeAnyway: "Finalize anyway",
 });

@@ -232,6 +232,7 @@ export const dashboard: Translation<typeof dashboardTexts> = {
       dismiss: "Envío descartado",
       override: "Resultado modificado",
       "extra-time": "Tiempo extra",
+      "close-disputes": "Impugnaciones cerradas",
       "restart-window": "Tiempo reiniciado",
       replace: "Casos reemplazados",
       judge: "Juez de confianza añadido",

@@ -28,5 +28,10 @@ export const merges: Translation<typeof mergeTexts> = {
   },
   cutOff: (reachable, members) =>
     `Esta máquina solo alcanza ${reachable} de las ${members} máquinas del concurso. Si las demás siguen funcionando, no contará lo que hayan aceptado desde el corte.`,
+  unheardResume: (time) =>
+    `Los equipos que estaban sin conexión cuando reanudaste el concurso siguieron en pausa ${time} más.`,
+  giveTimeBack: "Devolver el tiempo",
+  giveTimeBackMore:
+    "Esto prolonga el concurso para todos los equipos, incluidos los que pudieron competir mientras tanto.",
   finalizeAnyway: "Finalizar de todos modos",
 };

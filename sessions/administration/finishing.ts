@@ -1,0 +1,80 @@
+/** What keeps this organizer from finalizing, and the admin commands that settle it (protocol.md §10). */
+import { elapsedMs, extraTimeFromNow, isPaused, pointsOf } from "../../src/contest/index.ts";
+import { type Blocker, blockersOf } from "../../src/ledger/administration/blockers.ts";
+import { problemOf } from "../../src/ledger/secrecy/tests.ts";
+import { judged, type LedgerSubmission } from "../../src/ledger/submission.ts";
+import type { Hash, NodeId } from "../../src/model/index.ts";
+import { nextMergePart } from "../log/merging.ts";
+import { finalTestsOrder } from "../secrecy/automatic-orders.ts";
+import { readableSubmission } from "../secrecy/readable.ts";
+import type { Live, Machine } from "../state.ts";
+import { awaitingReceipt } from "../submissions/attesting.ts";
+import type { AdminCommand } from "./commands.ts";
+
+/** An end cannot be moved into the past, so the command needs some time to reach the log. */
+const END_DELAY_MS = 5_000;
+
+export function isDelivering(m: Machine, live: Live): boolean {
+  return awaitingReceipt(m, live).length > 0 || nextMergePart(m) !== undefined;
+}
+
+export function blockersAt(m: Machine, live: Live): readonly Blocker[] {
+  const logged = blockersOf(live.ledger, m.now);
+  const mustWait = live.ledger.administration.finalized === null && isDelivering(m, live);
+  return mustWait ? [{ type: "delivering", ids: [], canSettle: false }, ...logged] : logged;
+}
+
+/** Send each command before taking the next, because some depend on the time. */
+export function* settlingCommands(m: Machine, live: Live, { type, ids }: Blocker): Generator<AdminCommand> {
+  const { timeline } = live.ledger.administration;
+  if (type === "disputes") return yield { type: "close-disputes" };
+  const byMs = Math.ceil(elapsedMs(timeline, m.now) + END_DELAY_MS - timeline.durationMs);
+  if (type === "running" && byMs < 0) yield { type: "extend", byMs };
+  for (const id of ids) {
+    const command = commandFor(m, live, type, id);
+    if (command !== undefined) yield command;
+  }
+  if (isPaused(timeline, m.now)) yield { type: "resume" };
+}
+
+function commandFor(m: Machine, live: Live, type: Blocker["type"], id: string): AdminCommand | undefined {
+  const { administration, submissions } = live.ledger;
+  const hash = id as Hash;
+  switch (type) {
+    case "extra-time": {
+      const node = id as NodeId;
+      const extraMs = Math.max(0, extraTimeFromNow(administration.timeline, node, m.now, END_DELAY_MS));
+      const isShorter = extraMs < (administration.timeline.extraMs?.[node] ?? 0);
+      return isShorter ? { type, node, extraMs, reason: "The organizers ended the contest." } : undefined;
+    }
+    case "unjudged":
+    case "judge-errors":
+      // Its verdict may have come while the others were dismissed.
+      if (submissions.get(hash)?.verdict !== null) return undefined;
+      return { type: "dismiss", submission: hash, reason: "It could not be judged." };
+    case "questions":
+      return { type: "answer", question: hash, toAll: false, quote: false, text: "No comment." };
+    case "rejudgings":
+      return { type: "rejudge-cancel", rejudging: hash };
+    case "new-verdicts":
+    case "final-tests-running":
+      return { type: "rejudge-apply", rejudging: hash };
+    case "final-tests-due":
+      return finalTestsOrder(m, live, id);
+    case "final-test-errors":
+      return keepPretests(m, live, submissions.get(hash) as LedgerSubmission);
+    default:
+      return undefined;
+  }
+}
+
+function keepPretests(m: Machine, { ledger, basis }: Live, submission: LedgerSubmission): AdminCommand {
+  const result = judged(readableSubmission(m, submission));
+  const problem = problemOf(ledger, submission.problem);
+  const verdict = result.verdict === undefined || result.verdict === "JE" ? "WA" : result.verdict;
+  // Relative points compare the teams on the final tests, for which this submission has no values.
+  const points = problem === undefined || problem.optimization !== undefined ? 0 : pointsOf(problem, result);
+  const pointsMicros = basis.manifest.rules.type === "icpc" ? null : points;
+  const reason = "It could not be judged on the final tests.";
+  return { type: "override", submission: submission.id, verdict, pointsMicros, reason };
+}

@@ -1,0 +1,56 @@
+/** The commands with which an organizer gives up on work that would otherwise keep the contest from being finalized. */
+import { forget, isOverForAll } from "../../contest/index.ts";
+import { type Hash, type Instant, supports } from "../../model/index.ts";
+import { mayHaveDisputePanel } from "../disputes/panel.ts";
+import type { Heard, Hearing } from "../disputes/state.ts";
+import { giveBack } from "../scheduling/limits.ts";
+import type { Ledger } from "../state.ts";
+import { judged, type LedgerSubmission } from "../submission.ts";
+import { stopJudging } from "./rejudging.ts";
+
+export function maySettle({ basis, administration }: Ledger, at: number): boolean {
+  return supports(basis.manifest, "settling") && isOverForAll(administration.timeline, at);
+}
+
+export function dismissible(ledger: Ledger, id: Hash, at: number): LedgerSubmission | undefined {
+  const pending = maySettle(ledger, at) ? ledger.pending.get(id) : undefined;
+  return pending?.verdict === null ? pending : ledger.administration.deadLetters.get(id);
+}
+
+export function dismiss(ledger: Ledger, id: Hash, at: number): void {
+  const submission = dismissible(ledger, id, at);
+  if (submission === undefined) return;
+  if (!ledger.administration.deadLetters.delete(id)) stopJudging(ledger, id);
+  submission.phase = "dead-letter";
+  submission.dismissed = true;
+  if (!submission.practice) giveBack(ledger.limits, submission.submitter, submission.problem);
+  forget(ledger.standings, judged(submission));
+}
+
+/** The open disputes that finalizing waits for. */
+export function awaitedDisputes(ledger: Ledger): readonly Hearing[] {
+  const open = [...ledger.disputes.open.values()];
+  if (!supports(ledger.basis.manifest, "openPanels")) return open;
+  // A dispute holds nothing up once the machines that could hear it have left.
+  return open.filter(
+    (hearing) => !isRuledOn(ledger, hearing.submission) && mayHaveDisputePanel(ledger, hearing, "present"),
+  );
+}
+
+/** Whether the jury has decided what the submission counts for, so that no further verdict is needed. */
+export function isRuledOn({ basis, administration }: Ledger, submission: LedgerSubmission): boolean {
+  const isOverridden = (submission.override ?? submission.sealedOverride) !== undefined;
+  return (
+    supports(basis.manifest, "settling") && (isOverridden || administration.disqualified.has(submission.submitter))
+  );
+}
+
+export function closeDisputes({ disputes }: Ledger, at: Instant): void {
+  for (const { submission, before, by, reason, dissents, at: openedAt } of disputes.open.values()) {
+    const hearing = { submission: submission.id, by, reason, dissenters: [...dissents.keys()], openedAt, before };
+    const heard: Heard = { ...hearing, at, after: null, outcome: "undecided", liars: [] };
+    disputes.heard.push(heard);
+    disputes.decided.set(before, heard);
+  }
+  disputes.open.clear();
+}
