@@ -26,9 +26,9 @@ function viewOf(bytes: Uint8Array): DataView {
 }
 
 /** The files of an archive, or why it cannot be read, as the end of a sentence that begins with its name. */
-export function zipEntries(zip: Uint8Array): readonly ZipEntry[] | string {
+export function zipEntries(zip: Uint8Array, decompress = inflate): readonly ZipEntry[] | string {
   try {
-    return entriesOf(zip);
+    return entriesOf(zip, decompress);
   } catch (error) {
     if (error instanceof RangeError) return DAMAGED;
     throw error;
@@ -36,7 +36,7 @@ export function zipEntries(zip: Uint8Array): readonly ZipEntry[] | string {
 }
 
 /** @throws RangeError if an offset points outside the archive. */
-function entriesOf(zip: Uint8Array): readonly ZipEntry[] | string {
+function entriesOf(zip: Uint8Array, decompress: typeof inflate): readonly ZipEntry[] | string {
   const view = viewOf(zip);
   const [u16, u32] = [(at: number) => view.getUint16(at, true), (at: number) => view.getUint32(at, true)];
   let end = zip.length - END_BYTES;
@@ -61,7 +61,7 @@ function entriesOf(zip: Uint8Array): readonly ZipEntry[] | string {
     const from = local + LOCAL_BYTES + u16(local + 26) + u16(local + 28);
     const packed = zip.subarray(from, from + packedSize);
     const read = (): Uint8Array | undefined => {
-      const bytes = method === STORED ? packed : inflate(packed, size);
+      const bytes = method === STORED ? packed : decompress(packed, size);
       return bytes?.length === size && crc32(bytes) === checksum ? bytes : undefined;
     };
     if (!name.endsWith("/")) entries.push({ name, size, read });

@@ -4,13 +4,12 @@ import { createRequire } from "node:module";
 import path from "node:path";
 import { createContext, Script } from "node:vm";
 import { brotliDecompressSync, inflateRawSync } from "node:zlib";
-import type { Host, PackedFile } from "../host.ts";
+import { zipEntries } from "../../../../src/model/zip.ts";
+import type { Host } from "../host.ts";
 import { isRecording, recorded } from "./recording.ts";
 
 const IN_PACKAGE = /^npm:((?:@[^/]+\/)?[^/]+)(?:\/(.+))?$/;
 const UNPACKED_BYTES_MAX = 8 * 1024 * 1024;
-const END_RECORD_BYTES = 22;
-const STORED = 0;
 
 /** `npm:PACKAGE` alone is the package's main file. */
 export function installedPath(name: string): string {
@@ -38,25 +37,13 @@ export const installedFolder: Host["installedFolder"] = (folder) => {
   return new Map(names.sort().map((name) => [name, installedFile(`${folder}/${name}`)]));
 };
 
-/** The format is that of APPNOTE 6.3.10 §4.3.6–4.3.16, without comments, encryption and zip64. */
 export const installedArchive: Host["installedArchive"] = (archive) => {
-  const zip = readFileSync(installedPath(archive));
-  const files = new Map<string, PackedFile>();
-  const end = zip.length - END_RECORD_BYTES;
-  let at = zip.readUInt32LE(end + 16);
-  for (let left = zip.readUInt16LE(end + 10); left > 0; left -= 1) {
-    const method = zip.readUInt16LE(at + 10);
-    const compressedBytes = zip.readUInt32LE(at + 20);
-    const size = zip.readUInt32LE(at + 24);
-    const nameBytes = zip.readUInt16LE(at + 28);
-    const name = zip.toString("utf8", at + 46, at + 46 + nameBytes);
-    const local = zip.readUInt32LE(at + 42);
-    const start = local + 30 + zip.readUInt16LE(local + 26) + zip.readUInt16LE(local + 28);
-    const content = zip.subarray(start, start + compressedBytes);
-    if (!name.endsWith("/"))
-      files.set(name, { size, unpack: () => (method === STORED ? content : inflateRawSync(content)) });
-    at += 46 + nameBytes + zip.readUInt16LE(at + 30) + zip.readUInt16LE(at + 32);
-  }
+  const damaged = (): never => {
+    throw new Error(`the installation's ${archive} is damaged; install dikast again`);
+  };
+  const entries = zipEntries(readFileSync(installedPath(archive)), (packed) => inflateRawSync(packed));
+  if (typeof entries === "string") return damaged();
+  const files = new Map(entries.map(({ name, size, read }) => [name, { size, unpack: () => read() ?? damaged() }]));
   if (isRecording()) for (const [name, file] of files) recorded(`${archive}/${name}`, file.unpack());
   return files;
 };
