@@ -119,11 +119,11 @@ export interface SubmissionView {
   readonly scoreMicros: number | null;
   /** Present if the jury has overridden the result. `verdict` and `scoreMicros` then follow its ruling. */
   readonly override?: OverrideView;
-  /** Highest of all tests. */
   /** The score of each subtask, if the problem has any. */
   readonly groupScoresMicros?: readonly number[];
   /** Output-only and optimization problems: each hidden test's points or value, or null if it was not accepted. */
   readonly testValues?: readonly (number | null)[];
+  /** The highest cost and memory of all tests. */
   readonly costMax: number | null;
   readonly memoryBytesMax: number | null;
   readonly testsDone: number | null;

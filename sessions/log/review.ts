@@ -54,13 +54,26 @@ export function onReviewRead(m: Machine, live: Live, read: string, records: read
   return true;
 }
 
+/**
+ * Decides whether the times on the losing branch are believed. A former council or sage could otherwise invent a branch
+ * that gives new submissions early times. The first row that applies decides.
+ *
+ * | the branch           | this node                              | believed | why                                    |
+ * |----------------------|----------------------------------------|----------|----------------------------------------|
+ * | is recent, `isFresh` | any                                    | yes      | A false time could gain only a little. |
+ * | has no takeover      | any                                    | no       | Only a former council vouches for it.  |
+ * | has a takeover       | a sage that voted for the takeover     | yes      | It saw the branch being written.       |
+ * | has a takeover       | an organizer there, after a hand-over  | yes      | It continues that sage's work.         |
+ * | has a takeover       | a council member that is no organizer  | yes      | See below.                             |
+ * | has a takeover       | any other sage                         | no       | Its merge would make the times final.  |
+ *
+ * A council member can only attest a time. That counts only if most of a recent council attests it too.
+ */
 function finishReview(m: Machine, live: Live, review: Replay): void {
   const { rival, own, fresh } = review;
   accuseForkers(m, live, [own, rival.groups], []);
   const blocks = foldRival(m, review);
   const isRecent = isFresh(forkAt(m, live, rival.index), live.ledger.history, live.chain.committed.head, m.now);
-  // The sages that took over vouch for their own branch, unless one has passed its seat to this node there. A council
-  // member may believe it too, because its word cannot reach back beyond its time in office.
   const isHeir =
     mayOrder(fresh.ledger, m.self) && blocks.some(({ entries }) => entries.some(({ type }) => type === "authority"));
   const tookOver = blocks.some(({ entries }) =>

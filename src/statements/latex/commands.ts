@@ -2,10 +2,10 @@
 import { BREAK, element, formatted, type Html, lineOf, paragraphs, plainText } from "../html.ts";
 import { linkTo } from "../links.ts";
 import { textOf } from "../text.ts";
-import type { LatexParser, SourcePosition } from "./parser.ts";
+import type { LatexParser, Terminators } from "./parser.ts";
 import { imageAttributes, share, widthAttributes } from "./sizes.ts";
 
-type Command = (latex: LatexParser, place: SourcePosition) => Html[];
+type Command = (latex: LatexParser, until: Terminators) => Html[];
 
 /** Commands of layout only, with the number of their arguments; an option before those is dropped too. */
 export const IGNORED: Readonly<Record<string, number>> = {
@@ -37,7 +37,7 @@ function around(tag: string, attributes: Readonly<Record<string, string>> = {}):
 
 /** The rest of the group in another font. */
 function declaration(tag: string, attributes: Readonly<Record<string, string>> = {}): Command {
-  return (latex, place) => formatted(latex.content(place), tag, attributes);
+  return (latex, until) => formatted(latex.content(until), tag, attributes);
 }
 
 function heading(tag: string): Command {
@@ -53,9 +53,9 @@ function section(word: (latex: LatexParser) => string): Command {
 }
 
 /** The rest of the group, in a typewriter font. */
-const typewriter: Command = (latex, place) =>
+const typewriter: Command = (latex, until) =>
   formatted(
-    latex.typewriter(() => latex.content(place)),
+    latex.typewriter(() => latex.content(until)),
     "code",
   );
 
@@ -67,7 +67,7 @@ const texttt: Command = (latex) =>
 
 /** TeX's own form: `\t` applies to its braced argument, or else to the rest of the group. */
 function either(command: Command, rest: Command): Command {
-  return (latex, place) => (latex.reader.peek() === "{" ? command(latex, place) : rest(latex, place));
+  return (latex, until) => (latex.reader.peek() === "{" ? command(latex, until) : rest(latex, until));
 }
 
 const fonts: Readonly<Record<string, Command>> = {
@@ -112,19 +112,19 @@ const fonts: Readonly<Record<string, Command>> = {
   scshape: declaration("span", { class: "small-caps" }),
   sf: declaration("span", { class: "sans" }),
   sffamily: declaration("span", { class: "sans" }),
-  rm: (latex, place) => latex.content(place),
-  normalsize: (latex, place) => latex.content(place),
-  centering: (latex, place) => [element("div", paragraphs(latex.content(place)), { class: "centered" })],
+  rm: (latex, until) => latex.content(until),
+  normalsize: (latex, until) => latex.content(until),
+  centering: (latex, until) => [element("div", paragraphs(latex.content(until)), { class: "centered" })],
   ...Object.fromEntries(
     SIZES.map((size) => [
       size,
       either(around("span", { class: `size-${size}` }), declaration("span", { class: `size-${size}` })),
     ]),
   ),
-  color: (latex, place) => {
+  color: (latex, until) => {
     latex.reader.option();
     const colour = latex.reader.argument();
-    return formatted(latex.content(place), "span", colourClass(colour));
+    return formatted(latex.content(until), "span", colourClass(colour));
   },
   textcolor: (latex) => {
     latex.reader.option();

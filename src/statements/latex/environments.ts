@@ -1,10 +1,10 @@
 /** `\begin{…}`: each reads its options, its text and its end. */
 import { element, type Html, type HtmlElement, paragraphs, plainText } from "../html.ts";
-import type { LatexParser, SourcePosition } from "./parser.ts";
+import type { LatexParser, Terminators } from "./parser.ts";
 import { share, widthAttributes } from "./sizes.ts";
 import { columnsOf, tabular } from "./tabular.ts";
 
-type Environment = (latex: LatexParser, name: string, place: SourcePosition) => Html[];
+type Environment = (latex: LatexParser, name: string, until: Terminators) => Html[];
 
 function block(tag: string, attributes: Readonly<Record<string, string>> = {}): Environment {
   return (latex, name) => {

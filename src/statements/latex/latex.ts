@@ -12,7 +12,7 @@ import type { Words } from "../words.ts";
 import { commands, IGNORED } from "./commands.ts";
 import { environments } from "./environments.ts";
 import { Macros } from "./macros.ts";
-import type { LatexParser, SourcePosition } from "./parser.ts";
+import type { LatexParser, Terminators } from "./parser.ts";
 import { Reader } from "./reader.ts";
 import { ACCENTS, accented, SYMBOLS } from "./symbols.ts";
 
@@ -88,9 +88,9 @@ export class Latex implements LatexParser {
     return [...nodes, element("section", [element("ol", notes)], { class: "notes" })];
   }
 
-  /** Everything up to what ends `place`, which stays unread. */
-  content(place: SourcePosition): Html[] {
-    return this.budget.nested(() => this.#content(place), []);
+  /** Everything up to the first of these terminators, which stays unread. */
+  content(until: Terminators): Html[] {
+    return this.budget.nested(() => this.#content(until), []);
   }
 
   /** `{…}` or one character or command, as text with its commands. */
@@ -121,8 +121,8 @@ export class Latex implements LatexParser {
   }
 
   /** Text up to `\end{…}`, which is read. */
-  body(place: SourcePosition = {}): Html[] {
-    const nodes = this.content({ ...place, environment: true });
+  body(until: Terminators = {}): Html[] {
+    const nodes = this.content({ ...until, environment: true });
     if (this.takeHeld() === "end") this.reader.argument();
     return nodes;
   }
@@ -136,7 +136,7 @@ export class Latex implements LatexParser {
     return this.equations.formula(this.macros.inFormula(source), display);
   }
 
-  #content(place: SourcePosition): Html[] {
+  #content(until: Terminators): Html[] {
     const nodes: Html[] = [];
     let text = "";
     const flush = (): void => {
@@ -149,19 +149,19 @@ export class Latex implements LatexParser {
         const name = this.#held ?? (this.reader.next(), this.reader.commandName());
         this.#held = undefined;
         if (name === "end" && this.#endsOwnEnvironment()) continue;
-        if (this.#ends(place, name)) {
+        if (this.#ends(until, name)) {
           this.#held = name;
           break;
         }
         flush();
-        for (const node of this.#command(name, place)) nodes.push(node);
+        for (const node of this.#command(name, until)) nodes.push(node);
       } else if (character === "") break;
-      else if (character === "}" && place.group === true) break;
-      else if (character === "&" && place.row === true) break;
+      else if (character === "}" && until.group === true) break;
+      else if (character === "&" && until.row === true) break;
       else if (character === "%") this.reader.comment();
       else if (character === "{") {
         flush();
-        for (const node of this.#group(place)) nodes.push(node);
+        for (const node of this.#group(until)) nodes.push(node);
       } else if (character === "$") {
         flush();
         nodes.push(this.#dollars());
@@ -185,15 +185,15 @@ export class Latex implements LatexParser {
     return isOwn;
   }
 
-  #ends(place: SourcePosition, name: string): boolean {
-    if (name === "end") return place.environment === true;
-    if (name === "item") return place.list === true;
-    return place.row === true && ROW_COMMANDS.has(name);
+  #ends(until: Terminators, name: string): boolean {
+    if (name === "end") return until.environment === true;
+    if (name === "item") return until.list === true;
+    return until.row === true && ROW_COMMANDS.has(name);
   }
 
-  #group(place: SourcePosition): Html[] {
+  #group(until: Terminators): Html[] {
     this.reader.next();
-    const nodes = this.content({ group: true, environment: place.environment ?? false });
+    const nodes = this.content({ group: true, environment: until.environment ?? false });
     if (this.reader.peek() === "}") this.reader.next();
     return nodes;
   }
@@ -240,7 +240,7 @@ export class Latex implements LatexParser {
     return this.formula(parts.join(""), display);
   }
 
-  #command(name: string, place: SourcePosition): Html[] {
+  #command(name: string, until: Terminators): Html[] {
     if (this.macros.has(name)) {
       this.reader.spaces();
       this.macros.expand(name, this.reader);
@@ -254,7 +254,7 @@ export class Latex implements LatexParser {
     }
     if (Object.hasOwn(ACCENTS, name)) return [accented(name, this.reader)];
     if (this.macros.define(name, this.reader)) return [];
-    if (name === "begin") return this.#environment(this.reader.argument().trim(), place);
+    if (name === "begin") return this.#environment(this.reader.argument().trim(), until);
     if (name === "end") {
       this.reader.argument();
       return [];
@@ -268,15 +268,15 @@ export class Latex implements LatexParser {
       return [];
     }
     const command = Object.hasOwn(commands, name) ? commands[name] : undefined;
-    if (command !== undefined) return command(this, place);
+    if (command !== undefined) return command(this, until);
     this.budget.warn(`\\${name} is not supported; only its text is shown`);
     return [];
   }
 
-  #environment(name: string, place: SourcePosition): Html[] {
+  #environment(name: string, until: Terminators): Html[] {
     const bare = name.replace(/\*$/, "");
     const read = Object.hasOwn(environments, bare) ? environments[bare] : undefined;
-    if (read !== undefined) return read(this, name, place);
+    if (read !== undefined) return read(this, name, until);
     if (this.macros.has(`begin ${name}`)) {
       this.macros.expand(`begin ${name}`, this.reader);
       // The group keeps a font that the environment selects inside it.

@@ -9,7 +9,7 @@ import type { Macros } from "./macros.ts";
 import type { Reader } from "./reader.ts";
 
 /** What ends the text that is being read. */
-export interface SourcePosition {
+export interface Terminators {
   readonly group?: boolean;
   readonly environment?: boolean;
   readonly list?: boolean;
@@ -36,8 +36,8 @@ export interface LatexParser {
   labels: string[];
   /** What `\multicolumn` and `\multirow` say about the cell that is being read. */
   cell: { columns?: number; rows?: number; align?: string };
-  /** Reads up to, but not including, whatever ends `place`. */
-  content(place: SourcePosition): Html[];
+  /** Reads up to, but not including, the first of these terminators. */
+  content(until: Terminators): Html[];
   /** `{…}` or one character or command, as text with its commands. */
   argument(): Html[];
   /** Quotes and dashes stay as they are typed while `read` runs. */
@@ -47,7 +47,7 @@ export interface LatexParser {
   /** Leaves a command for whatever is read next. */
   hold(command: string): void;
   /** Text up to `\end{…}`, which is read. */
-  body(place?: SourcePosition): Html[];
+  body(until?: Terminators): Html[];
   figureNumber(kind: "figure" | "table"): string;
   formula(source: string, display: boolean): Html;
 }
