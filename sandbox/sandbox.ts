@@ -102,7 +102,9 @@ export interface JudgeOptions {
   readonly onProgress?: (progress: JudgeProgress) => void;
   /** With `tests: "samples"`, and where a package is verified: each test as it ends. */
   readonly onTest?: (report: TestReport) => void;
-  /** Somebody tries a program: the contest's evaluations do not wait for it. */
+  /** A run that is not a submission. The contest's evaluations do not wait for it. */
+  readonly isTestRun?: boolean;
+  /** @deprecated Use `isTestRun`. */
   readonly isTrial?: boolean;
 }
 

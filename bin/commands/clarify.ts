@@ -6,6 +6,7 @@ import { checked, withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { byPrefix, deliver, textFrom } from "../support/admin-commands.ts";
 import { print, printable, printJson, styled } from "../support/output.ts";
+import { orderOf } from "../../src/model/order-request.ts";
 
 type Clarifications = Extract<AdministrationReply, { readonly type: "clarifications" }>;
 
@@ -65,13 +66,8 @@ function registerAnswer(clarify: Command): void {
       await withApi(options, async (api) => {
         const { questions } = await clarificationsOf(api);
         const question = byPrefix(questions, ({ id }) => id, prefix, "question").id;
-        const wish = { type: "answer", question, toAll: options.all === true, quote: options.quote, text } as const;
-        await deliver(
-          api,
-          options,
-          { type: "order", wish },
-          options.all === true ? "answer sent to everyone" : "answered",
-        );
+        const command = { type: "answer", question, toAll: options.all === true, quote: options.quote, text } as const;
+        await deliver(api, options, orderOf(command), options.all === true ? "answer sent to everyone" : "answered");
       });
     });
 }

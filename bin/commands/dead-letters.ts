@@ -5,6 +5,7 @@ import { ask, checked, withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { byPrefix, deliver } from "../support/admin-commands.ts";
 import { CommandError, counted, EXIT_USAGE, print, printable, printJson, table } from "../support/output.ts";
+import { orderOf } from "../../src/model/order-request.ts";
 
 export function registerDeadLetters(program: Command): void {
   const letters = program.command("dead-letters").description("manage submissions that could not be judged (JE)");
@@ -31,12 +32,7 @@ export function registerDeadLetters(program: Command): void {
       await withApi(options, async (api) => {
         const { life } = checked(await api.request({ type: "life" }));
         const submission = prefix === undefined ? null : one(life, prefix);
-        await deliver(
-          api,
-          options,
-          { type: "order", wish: { type: "replay", submission } },
-          "queued for judging again",
-        );
+        await deliver(api, options, orderOf({ type: "replay", submission }), "queued for judging again");
       });
     });
   withSharedOptions(letters.command("dismiss"))
@@ -46,8 +42,8 @@ export function registerDeadLetters(program: Command): void {
     .action(async (prefix: string, options: SharedOptions & { readonly reason: string }) => {
       await withApi(options, async (api) => {
         const { life } = checked(await api.request({ type: "life" }));
-        const wish = { type: "dismiss", submission: one(life, prefix), reason: options.reason } as const;
-        await deliver(api, options, { type: "order", wish }, "dismissed; the submission does not count");
+        const command = { type: "dismiss", submission: one(life, prefix), reason: options.reason } as const;
+        await deliver(api, options, orderOf(command), "dismissed; the submission does not count");
       });
     });
   letters.addHelpText(

@@ -2,6 +2,7 @@
 import type { Command } from "commander";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import { formatDuration } from "../../src/model/format.ts";
+import { orderOf } from "../../src/model/order-request.ts";
 import { deliver } from "../support/admin-commands.ts";
 import { withApi } from "../support/api.ts";
 import { positiveDuration } from "../support/durations.ts";
@@ -47,9 +48,9 @@ export function registerExtraTime(parent: Command): void {
           return print(`${printable(displayName)} has ${formatDuration(extraMs)} from now`);
         }
         await refuseTimeInThePast(api, node, extraMs);
-        const wish = { type: "extra-time", node, extraMs, reason: options.reason } as const;
+        const command = { type: "extra-time", node, extraMs, reason: options.reason } as const;
         const done = `${printable(displayName)} has ${extraMs === 0 ? "no" : `${formatDuration(extraMs)} of`} extra time`;
-        await deliver(api, options, { type: "order", wish }, done);
+        await deliver(api, options, orderOf(command), done);
       });
     });
 }
@@ -62,13 +63,13 @@ export function registerRestartWindow(parent: Command): void {
     .action(async (named: string, options: ExtraTimeOptions) => {
       await withApi(options, async (api) => {
         const { team: node, displayName, extraMs } = await api.call("jury-team", { team: named });
-        const wish = { type: "restart-window", node, reason: options.reason } as const;
+        const command = { type: "restart-window", node, reason: options.reason } as const;
         const extra =
           extraMs === 0
             ? ""
             : `, and keeps ${formatDuration(extraMs)} of extra time\nto take that back, set it to 0 with ` +
               "`dikast team extra-time`";
-        await deliver(api, options, { type: "order", wish }, `${printable(displayName)} can start again${extra}`);
+        await deliver(api, options, orderOf(command), `${printable(displayName)} can start again${extra}`);
       });
     });
 }

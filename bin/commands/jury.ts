@@ -5,6 +5,7 @@ import type { ApiClient } from "../../src/api/client/index.ts";
 import type { NodeInfo, ReplyOf, RequestOf } from "../../src/api/operations/index.ts";
 import { formatBytes, formatMs } from "../../src/model/format.ts";
 import { OVERRIDE_VERDICTS } from "../../src/model/messages/jury.ts";
+import { orderOf } from "../../src/model/order-request.ts";
 import { withReading } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { byPrefix, deliver } from "../support/admin-commands.ts";
@@ -188,14 +189,14 @@ async function change(api: ApiClient, submission: Listed["submission"], options:
   if (!isOverriding(options)) {
     const selection = { submission, problem: null, language: null, verdict: null };
     const done = "rejudging; `dikast rejudge show` has the result, and `dikast rejudge apply` makes it count";
-    await deliver(api, options, { type: "order", wish: { type: "rejudge", selection, reason } }, done);
+    await deliver(api, options, orderOf({ type: "rejudge", selection, reason }), done);
     return;
   }
   if (reason.trim() === "") throw usage("an override needs --reason; the contestant and the audit will show it");
   const pointsMicros = points === undefined ? null : Math.round(points * 1_000_000);
-  const wish = { type: "override", submission, verdict, pointsMicros, reason } as const;
+  const command = { type: "override", submission, verdict, pointsMicros, reason } as const;
   const done = options.removeOverride === true ? "the judges' result counts again" : "the result is overridden";
-  await deliver(api, options, { type: "order", wish }, done);
+  await deliver(api, options, orderOf(command), done);
 }
 
 async function showTests(api: ApiClient, submission: string, { json, test: named }: Options): Promise<void> {

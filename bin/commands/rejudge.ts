@@ -5,6 +5,7 @@ import { formatPoints } from "../../src/model/format.ts";
 import type { RejudgingPreview, RejudgingView } from "../../sessions/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import { isLanguage, LANGUAGES, parseHash, type Selection, VERDICTS, type Verdict } from "../../src/model/index.ts";
+import { orderOf } from "../../src/model/order-request.ts";
 import { checked, withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { byPrefix, deliver } from "../support/admin-commands.ts";
@@ -93,15 +94,15 @@ function end(rejudge: Command, type: "apply" | "cancel", what: string, done: str
       const options = command.optsWithGlobals<SharedOptions>();
       await withApi(options, async (api) => {
         const { id } = byPrefix(await rejudgingsOf(api), (each) => each.id, prefix, "rejudging");
-        await deliver(api, options, { type: "order", wish: { type: `rejudge-${type}`, rejudging: id } }, done);
+        await deliver(api, options, orderOf({ type: `rejudge-${type}`, rejudging: id }), done);
       });
     });
 }
 
 async function start(api: ApiClient, options: RejudgeOptions): Promise<void> {
   const selection = await selectionOf(api, options);
-  const wish = { type: "rejudge", selection, reason: options.reason } as const;
-  const id = await deliver(api, options, { type: "order", wish }, "rejudging started; waiting for the new verdicts");
+  const command = { type: "rejudge", selection, reason: options.reason } as const;
+  const id = await deliver(api, options, orderOf(command), "rejudging started; waiting for the new verdicts");
   const progress = new Progress();
   let preview = await previewOf(api, id);
   while (preview.status === "judging") {
@@ -113,7 +114,7 @@ async function start(api: ApiClient, options: RejudgeOptions): Promise<void> {
   show(preview, options);
   if (options.apply === true) {
     const apply = { type: "rejudge-apply", rejudging: id } as const;
-    await deliver(api, options, { type: "order", wish: apply }, "applied");
+    await deliver(api, options, orderOf(apply), "applied");
   } else if (options.json !== true && preview.status === "judged") {
     print(`\nnot applied yet; run dikast rejudge apply ${id.slice(0, 8)}, or dikast rejudge cancel ${id.slice(0, 8)}`);
   }

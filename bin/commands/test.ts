@@ -3,7 +3,7 @@ import process from "node:process";
 import type { Command } from "commander";
 import { expandPatterns } from "../../src/platform/index.ts";
 import { runOnEverySave } from "./judging/watch.ts";
-import type { TryResult } from "../../src/api/views/index.ts";
+import type { TestRunResult } from "../../src/api/views/index.ts";
 import type { Language } from "../../src/model/language.ts";
 import { withFolderOptions } from "../support/problem-folder.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
@@ -124,7 +124,7 @@ async function testSamples(program: Program, options: SampleOptions, signal: Abo
   }
 }
 
-async function report(tried: TryResult, options: TestOptions, tester: Tester): Promise<void> {
+async function report(tried: TestRunResult, options: TestOptions, tester: Tester): Promise<void> {
   if (tried.runs.length === 0 && tried.verdict !== "CE" && tried.verdict !== "JE") {
     const way = (await tester.isInteractive())
       ? "; it is interactive, so play the interactor yourself with --jury"

@@ -2,6 +2,7 @@
 import process from "node:process";
 import type { ApiClient, ApiCommand } from "../../src/api/client/index.ts";
 import type { Hash } from "../../src/model/index.ts";
+import { orderOf } from "../../src/model/order-request.ts";
 import type { AdminCommand } from "../../sessions/index.ts";
 import { checked, withApi } from "./api.ts";
 import type { SharedOptions } from "./options.ts";
@@ -20,8 +21,8 @@ interface Delivered {
 type Done = string | (() => Promise<string>);
 
 /** Sends an organizer command and reports the result. @throws CommandError with the node's reason if it is invalid. */
-export async function sendAdminCommand(options: SharedOptions, wish: AdminCommand, done: Done): Promise<Hash> {
-  return await withApi(options, async (api) => await deliver(api, options, { type: "order", wish }, done));
+export async function sendAdminCommand(options: SharedOptions, command: AdminCommand, done: Done): Promise<Hash> {
+  return await withApi(options, async (api) => await deliver(api, options, orderOf(command), done));
 }
 
 export const FORCE_HELP = "do it even if most of the contest's machines are out of reach";
@@ -29,11 +30,11 @@ export const FORCE_HELP = "do it even if most of the contest's machines are out 
 /** For a command that cannot be undone. If most machines are out of reach, it needs a yes or `--force`. */
 export async function sendIrreversibleCommand(
   options: SharedOptions & { readonly force?: true },
-  wish: AdminCommand,
+  command: AdminCommand,
   done: Done,
 ): Promise<void> {
   const send = async (force: boolean): Promise<Hash> =>
-    await withApi(options, async (api) => await deliver(api, options, { type: "order", wish, force }, done));
+    await withApi(options, async (api) => await deliver(api, options, { ...orderOf(command), force }, done));
   try {
     await send(options.force === true);
   } catch (error) {

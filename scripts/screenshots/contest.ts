@@ -6,6 +6,7 @@ import process from "node:process";
 import { createInterface } from "node:readline";
 import { type ApiClient, connectApi } from "../../src/api/client/index.ts";
 import { type Language, languageOfFile } from "../../src/model/index.ts";
+import { orderOf } from "../../src/model/order-request.ts";
 
 export const ROOT = path.resolve(import.meta.dirname, "../..");
 const EXAMPLES = path.join(ROOT, "examples", "demo");
@@ -95,8 +96,8 @@ export function solutionOf(problem: string, isRight: boolean, count = 0): string
 async function talk(reader: ApiClient, organizer: ApiClient): Promise<void> {
   const { id } = await reader.call("ask", { problem: "tides", text: "May the ferry wait until the next day?" });
   const answer = { question: id, toAll: true, quote: true, text: "No. Print −1 then." } as const;
-  await organizer.request({ type: "order", wish: { type: "answer", ...answer } });
+  await organizer.request(orderOf({ type: "answer", ...answer }));
   const text = "You can run the examples before you submit: Ctrl+Enter.";
-  await organizer.request({ type: "order", wish: { type: "notice", problem: null, text } });
+  await organizer.request(orderOf({ type: "notice", problem: null, text }));
   await reader.call("ask", { problem: null, text: "Until when can we submit?" });
 }

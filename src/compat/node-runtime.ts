@@ -1,10 +1,17 @@
 /** Released names of src/node/runtime/index.ts. */
 import { RunningNode } from "../node/runtime/node.ts";
 import { Organizing } from "../node/runtime/organizing.ts";
+import { testRun, type TestRunContext, type TestRunHooks, type TestRunRequest } from "../node/test-runs/test-runs.ts";
 import { Tracing } from "../node/tracing/index.ts";
 import { aliasMembers } from "./members.ts";
 
-export type { TestRunHooks as TrialHooks } from "../node/test-runs/test-runs.ts";
+export type TrialHooks = { readonly signal: AbortSignal; readonly onNews: TestRunHooks["onProgress"] };
+
+export const tryProgram = <T>(place: TestRunContext<T>, request: TestRunRequest, { signal, onNews }: TrialHooks) =>
+  testRun(place, request, { signal, onProgress: onNews });
+RunningNode.prototype.tryProgram = function (request, { signal, onNews }) {
+  return this.testRun(request, { signal, onProgress: onNews });
+};
 
 aliasMembers(RunningNode, { hearAll: "subscribeUnfiltered", tell: "emit" });
 aliasMembers(Organizing, { isEntitled: "isOrganizer" });
@@ -13,6 +20,7 @@ aliasMembers(Tracing, { hear: "record" });
 declare module "../node/runtime/node.ts" {
   interface RunningNode {
     hearAll: RunningNode["subscribeUnfiltered"];
+    tryProgram(request: TestRunRequest, hooks: TrialHooks): ReturnType<typeof testRun>;
     tell: RunningNode["emit"];
   }
 }

@@ -44,8 +44,8 @@ function serve({ socket, begin, cancel }: LocalConnection, host: Host, options: 
       const routes = Object.hasOwn(ROUTES, name) ? ROUTES : (await import("./home.ts")).HOME_ROUTES;
       if (!Object.hasOwn(routes, name)) throw otherRelease(version());
       const target = { host, ...options, hangUp: () => void socket.end() };
-      const onNews = (progress: unknown): void => send(progress as RunProgress);
-      const result = await route(routes, name, request, { roles: ["owner", "socket"], target, signal, onNews });
+      const onProgress = (progress: unknown): void => send(progress as RunProgress);
+      const result = await route(routes, name, request, { roles: ["owner", "socket"], target, signal, onProgress });
       send({ type: "done", result });
     } catch (error) {
       const { exitCode } = error as { readonly exitCode?: number };

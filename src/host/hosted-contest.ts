@@ -30,7 +30,7 @@ export class HostedContestPage extends OrganizerBackend {
     super(node);
     const source = (): string | null => membershipIn(directory)?.source ?? null;
     // A replacement continues even if the page is closed, because the folder has changed by then.
-    const hooks = { signal: new AbortController().signal, onNews: () => {} };
+    const hooks = { signal: new AbortController().signal };
     const load = async (): Promise<HostedContest> =>
       new (await import("../setup/index.ts")).HostedContest({
         home: rootOf(directory),

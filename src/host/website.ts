@@ -45,7 +45,7 @@ async function withPlan<T>(
   use: (plan: SitePlan, work: string, downloads: string) => Promise<T>,
 ): Promise<T> {
   const solutionsFrom = hasSolutions ? await contestIn(source) : undefined;
-  const hooks = { signal: new AbortController().signal, onNews: () => {} };
+  const hooks = { signal: new AbortController().signal };
   const { file } = (await node.call("download", { what: "archive" }, hooks)) as ReplyOf<"download">;
   const archive = (await node.download?.(file)) ?? "";
   const { directory, cleanUp } = await auditDirectory();

@@ -73,7 +73,8 @@ export class RehearsalRun {
       await cp(folder, copy, { recursive: true, filter: isWanted });
       await editSettings(copy, (text) => LEFT_OUT.reduce((rest, keys) => withValue(rest, keys, null), text));
       signal.throwIfAborted();
-      const isGood = await this.#tools.rehearse(copy, { participants, signal, onNews: (news) => this.#record(news) });
+      const onProgress = this.#record.bind(this);
+      const isGood = await this.#tools.rehearse(copy, { participants, signal, onProgress, onNews: onProgress });
       return isGood ? "good" : "bad";
     } catch (error) {
       if (signal.aborted) return "stopped";

@@ -24,7 +24,9 @@ export interface JudgingHooks {
 export interface RehearsalHooks {
   readonly participants: number;
   readonly signal: AbortSignal;
-  readonly onNews: (news: RehearsalEvent) => void;
+  readonly onProgress: (update: RehearsalEvent) => void;
+  /** @deprecated Use `onProgress`. */
+  readonly onNews: (update: RehearsalEvent) => void;
 }
 
 export type RehearsalEvent =

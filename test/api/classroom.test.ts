@@ -15,7 +15,7 @@ describe("a running contest", () => {
   const judge = sandbox.judge.bind(sandbox);
   // Stands for slow judges. The jury's own runs are trials.
   sandbox.judge = async (task, options) => {
-    if (options?.isTrial !== true) await hold;
+    if (options?.isTestRun !== true) await hold;
     return await judge(task, options);
   };
   const serviceOf = (name: string) =>

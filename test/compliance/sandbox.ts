@@ -168,7 +168,7 @@ export function testSandbox(name: string, open: () => Promise<Sandbox>, options:
       await eachLanguage("sum", async (source, language) => {
         const task = await taskFor(source, language);
         const reports: TestReport[] = [];
-        const options = { isTrial: true, onTest: (report: TestReport) => void reports.push(report) };
+        const options = { isTestRun: true, onTest: (report: TestReport) => void reports.push(report) };
         assert.equal((await sandbox.judge({ ...task, tests: "samples" }, options)).verdict, "AC");
         const ownInput = Buffer.from("5 6\n");
         assert.equal((await sandbox.judge({ ...task, tests: "samples", ownInput }, options)).verdict, "AC");

@@ -4,8 +4,8 @@ import path from "node:path";
 import { test } from "node:test";
 import { createWasmSandbox } from "../../sandbox/index.ts";
 import { parseRequest } from "../../src/api/operations/schemas.ts";
-import { tryRequest } from "../../src/api/operations/requests.ts";
-import { tryProgram } from "../../src/node/test-runs/index.ts";
+import { testRunRequest } from "../../src/api/operations/requests.ts";
+import { testRun } from "../../src/node/test-runs/index.ts";
 import { readPackage } from "../../src/packages/index.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { writeTree } from "../support/trees.ts";
@@ -44,7 +44,7 @@ test("page: explanations", { skip: NO_BROWSER }, async (t) => {
   const { page } = await openProblem(t, {
     try: async (request) => {
       if (request.explain) await mayExplain;
-      return await tryProgram(place, parseRequest(tryRequest, request), { signal: t.signal, onNews: () => {} });
+      return await testRun(place, parseRequest(testRunRequest, request), { signal: t.signal, onProgress: () => {} });
     },
   });
   page.setDefaultTimeout(120_000);

@@ -10,10 +10,14 @@ const LOGGED_MS = 4_000;
  * `onSent` receives the id of the signed command. `force` confirms it although most machines are out of reach.
  * Returns `kept` if it is still queued. @throws NodeError if invalid
  */
-export async function order(wish: AdminCommand, onSent?: (id: Hash) => void, force = false): Promise<"done" | "kept"> {
+export async function order(
+  command: AdminCommand,
+  onSent?: (id: Hash) => void,
+  force = false,
+): Promise<"done" | "kept"> {
   return await new Promise((resolve, reject) => {
     let timer: ReturnType<typeof setTimeout> | undefined;
-    stream("order", { wish, force }, ({ id }) => {
+    stream("order", { wish: command, force }, ({ id }) => {
       onSent?.(id);
       timer = setTimeout(() => resolve("kept"), LOGGED_MS);
     })

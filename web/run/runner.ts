@@ -42,11 +42,14 @@ export function encoded(files: readonly SourceFile[]) {
 }
 
 /** Carries out the operation `try`. A guest's page sets another one, which uses the browser's own sandbox. */
-export let trial = (request: RequestOf<"try">, onProgress: (progress: ProgressOf<"try">) => void, stop: AbortSignal) =>
-  stream("try", request, onProgress, stop);
+export let testRun = (
+  request: RequestOf<"try">,
+  onProgress: (progress: ProgressOf<"try">) => void,
+  stop: AbortSignal,
+) => stream("try", request, onProgress, stop);
 
-export function setTrial(other: typeof trial): void {
-  trial = other;
+export function setTestRun(other: typeof testRun): void {
+  testRun = other;
 }
 
 export class Runner {
@@ -90,7 +93,7 @@ export class Runner {
             running.signal,
           );
         const request = { problem, language, files: sources, input: test?.input ?? null };
-        const reply = await trial(request, onProgress, running.signal);
+        const reply = await testRun(request, onProgress, running.signal);
         if (running.signal.aborted) return;
         runs.push(...reply.runs.map(checked));
         if (reply.runs.length > 0 && index + 1 < (tests?.length ?? 0)) continue;
@@ -114,7 +117,7 @@ export class Runner {
     const known = { run, explanation: run.explanation };
     this.explained.value = { ...known, search: "searching" };
     const explain = { verdict: run.verdict, ...(run.sample !== null && { sample: run.sample }) };
-    const reply = await trial(
+    const reply = await testRun(
       { problem, language, files: encoded(files), input: input ?? null, explain },
       () => {},
       stopped,

@@ -14,7 +14,7 @@ import { t } from "../texts/index.ts";
 import { TESTS_MAX } from "./custom-tests.tsx";
 import { Explained } from "./explained.tsx";
 import { Output, Run } from "./results.tsx";
-import { type CustomTest, encoded, Runner, trial } from "./runner.ts";
+import { type CustomTest, encoded, Runner, testRun } from "./runner.ts";
 
 export interface StressProps {
   readonly bench: Workbench;
@@ -63,7 +63,7 @@ export function Stress({ bench, tests }: StressProps) {
       while (found.nextSeed <= CASES_MAX && found.failure === undefined && found.fault === undefined) {
         setSearch({ ...found, isRunning: true });
         const stress = { ...helpers, firstSeed: found.nextSeed, casesMax: CASES_MAX + 1 - found.nextSeed };
-        const reply = await trial(
+        const reply = await testRun(
           { problem: bench.problem, language, files: encoded(files), stress },
           () => {},
           signal,

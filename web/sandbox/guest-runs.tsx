@@ -10,14 +10,14 @@ import { fromBase64 } from "../../src/model/base64.ts";
 import type { Language } from "../../src/model/language.ts";
 import { withBase } from "../base.ts";
 import { call, isUnreachable, NodeError, type ProgressOf, type ReplyOf, type RequestOf, stream } from "../node.ts";
-import { setTrial } from "../run/runner.ts";
+import { setTestRun } from "../run/runner.ts";
 import { guest } from "../state/guest.ts";
 import { sandboxTexts } from "../texts/en/sandbox.ts";
 import { BrowserSandbox } from "./browser-sandbox.ts";
 import { isTooSmallFor, watchingForCrash } from "./device.ts";
 import { canFindLines } from "./features.ts";
 import { DownloadProgress } from "./progress.tsx";
-import { type LocalProblem, tryInBrowser } from "./try.ts";
+import { type LocalProblem, testRunInBrowser } from "./try.ts";
 
 /** Time to choose a language before its download begins. */
 const START_MS = 3_000;
@@ -41,7 +41,7 @@ const sandbox = new BrowserSandbox({
   readFile: async (problem, name) => await kits.get(problem)!.read(name),
 });
 
-setTrial(tryAnywhere);
+setTestRun(testRunAnywhere);
 
 /** Gets ready for this problem and language, and says where programs run. */
 export function GuestRuns({ page, language }: { readonly page: ProblemPage; readonly language: Language }) {
@@ -117,7 +117,7 @@ async function fetchKit(page: ProblemPage, left: AbortSignal): Promise<Kit | und
 const isUnavailable = (error: unknown): boolean =>
   isUnreachable(error) || (error instanceof NodeError && error.code === "DIKAST_UNTRUSTED_HOST");
 
-async function tryAnywhere(
+async function testRunAnywhere(
   request: RequestOf<"try">,
   onProgress: (progress: ProgressOf<"try">) => void,
   stop: AbortSignal,
@@ -146,7 +146,7 @@ async function tryAnywhere(
     onProgress(progress);
   };
   const watched = noticingAbstentions((reason) => (abstention = reason));
-  const reply = await tryInBrowser(watched, kit, request, count, stop);
+  const reply = await testRunInBrowser(watched, kit, request, count, stop);
   if (abstention === undefined) return reply;
   // The host repeats the runs that are already shown, with the same results.
   const late = await atHost((progress) => (progress.type === "try-run" && shownRuns-- > 0) || onProgress(progress));

@@ -2,7 +2,7 @@
 import type { Sandbox } from "../../sandbox/browser/index.ts";
 import { fromBase64 } from "../../src/model/base64.ts";
 import type { Problem } from "../../src/model/problem.ts";
-import { type TestRunRequest, tryProgram } from "../../src/node/test-runs/index.ts";
+import { type TestRunRequest, testRun } from "../../src/node/test-runs/index.ts";
 import type { ProgressOf, ReplyOf, RequestOf } from "../node.ts";
 
 export interface LocalProblem {
@@ -16,11 +16,11 @@ function programOf({ language, files }: Pick<RequestOf<"try">, "language" | "fil
   return { language, sources: files.map(({ filename, source }) => ({ name: filename, bytes: fromBase64(source) })) };
 }
 
-export async function tryInBrowser(
+export async function testRunInBrowser(
   sandbox: Sandbox,
   local: LocalProblem,
   asked: RequestOf<"try">,
-  onNews: (progress: ProgressOf<"try">) => void,
+  onProgress: (progress: ProgressOf<"try">) => void,
   signal: AbortSignal,
 ): Promise<ReplyOf<"try">> {
   const { input, explain, stress } = asked;
@@ -32,7 +32,7 @@ export async function tryInBrowser(
     stress: stress && { ...stress, brute: programOf(stress.brute), generator: programOf(stress.generator) },
   };
   const library = { latest: (id: string) => id, use: async () => ({ ...local, release: () => undefined }) };
-  onNews({ type: "try-progress", phase: "compiling", done: 0, total: 0 });
+  onProgress({ type: "try-progress", phase: "compiling", done: 0, total: 0 });
   const context = { library, sandbox: async () => sandbox, checksAreOff: local.checksAreOff };
-  return await tryProgram(context, request, { signal, onNews });
+  return await testRun(context, request, { signal, onProgress });
 }

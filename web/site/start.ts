@@ -25,7 +25,10 @@ useTransport({
   ) {
     try {
       if (opened === undefined) throw new NodeError("DIKAST_NO_CONTEST", "choose a contest");
-      const hooks = { onNews: (progress: unknown) => onProgress(progress as ProgressOf<N>), ...(signal && { signal }) };
+      const hooks = {
+        onProgress: (progress: unknown) => onProgress(progress as ProgressOf<N>),
+        ...(signal && { signal }),
+      };
       return (await (await opened).service.call(name, request, hooks)) as ReplyOf<N>;
     } catch (error) {
       if (signal?.aborted === true || !(error instanceof Error)) throw error;

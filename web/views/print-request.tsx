@@ -81,7 +81,7 @@ export function PrintRequest() {
           {words.send}
         </button>
         {requests.value.length > 0 && (
-          <ul class="wishes">
+          <ul class="print-requests">
             {requests.value.map(({ id, at, title, isPrinted }) => (
               <li key={id}>
                 <span class={`verdict tone-${isPrinted ? "good" : "pending"}`}>

@@ -27,7 +27,7 @@ Example:
         import("../../../src/node/organizer/index.ts"),
       ]);
       const files = new BundleFiles(path.join(dataDirectory(options), "bundles"));
-      const { wish, label } = await replacementOf(
+      const { wish: command, label } = await replacementOf(
         directory,
         named,
         options.reason,
@@ -38,7 +38,7 @@ Example:
         throw new CommandError(error.code, error.message, MISTAKES.has(error.code) ? EXIT_USAGE : undefined);
       });
       const done = `${label} is judged with the new tests from now on; to rejudge earlier submissions, run dikast rejudge --problem ${label}`;
-      await sendAdminCommand(options, wish, done);
+      await sendAdminCommand(options, command, done);
     });
 }
 

@@ -4,7 +4,7 @@ import path from "node:path";
 import { isFolder } from "../../../src/files/index.ts";
 import type { SourceFile } from "../../../sandbox/index.ts";
 import { type ApiClient, ApiError, connectApi } from "../../../src/api/client/index.ts";
-import type { ExplainRequest, TryProgress, TryResult } from "../../../src/api/views/index.ts";
+import type { ExplainRequest, TestRunProgress, TestRunResult } from "../../../src/api/views/index.ts";
 import type { Language } from "../../../src/model/index.ts";
 import type { TestRunRequest } from "../../../src/node/test-runs/index.ts";
 import { runningDirectory, type SharedOptions } from "../../support/options.ts";
@@ -26,12 +26,12 @@ export interface TestRequest {
 /** Runs one program, for one problem or for none. */
 export interface Tester {
   /** @throws ApiError with the node's message */
-  run(request: TestRequest, onProgress?: (text: string) => void): Promise<TryResult>;
+  run(request: TestRequest, onProgress?: (text: string) => void): Promise<TestRunResult>;
   costPerVirtualMs(): Promise<number>;
   isInteractive(): Promise<boolean>;
 }
 
-export type Findings = Pick<TryResult, "explanation" | "checksAreOff">;
+export type Findings = Pick<TestRunResult, "explanation" | "checksAreOff">;
 
 /** The result has been shown already, so a node that is too busy for the reruns only leaves it unexplained. */
 export async function findCause(tester: Tester, input: string | null, explain: ExplainRequest): Promise<Findings> {
@@ -98,8 +98,11 @@ export function nodeTester(api: ApiClient, program: Program, problem: string | n
       const helpers = stress && {
         stress: { ...stress, brute: encoded(stress.brute), generator: encoded(stress.generator) },
       };
-      const onNews = (news: TryProgress): void => showProgress(news, onProgress);
-      return await api.call("try", { problem, ...encoded(program), ...request, ...helpers }, { signal, onNews });
+      return await api.call(
+        "try",
+        { problem, ...encoded(program), ...request, ...helpers },
+        { signal, onProgress: (update) => showProgress(update, onProgress) },
+      );
     },
     costPerVirtualMs: async () => (await api.request({ type: "node" })).judge.costPerVirtualMs,
     isInteractive: async () => problem !== null && (await api.call("problem-page", { problem })).page.interactive,
@@ -122,7 +125,7 @@ async function withOwnTester<T>(
     folder === undefined
       ? undefined
       : await (await import("../../../src/packages/index.ts")).readPackage(path.resolve(folder));
-  const { tryProgram } = await import("../../../src/node/test-runs/index.ts");
+  const { testRun } = await import("../../../src/node/test-runs/index.ts");
   return await withWarmSandbox(kind, program.language, (sandbox) => {
     const library = { latest: (id: string) => id, use: async () => ({ ...found!, release: () => undefined }) };
     return use({
@@ -133,8 +136,10 @@ async function withOwnTester<T>(
           problem: folder ?? null,
           input: input === null ? null : Buffer.from(input),
         };
-        const onNews = (news: TryProgress): void => showProgress(news, onProgress);
-        return tryProgram({ library, sandbox: async () => sandbox }, asked, { signal, onNews });
+        return testRun({ library, sandbox: async () => sandbox }, asked, {
+          signal,
+          onProgress: (update) => showProgress(update, onProgress),
+        });
       },
       costPerVirtualMs: async () => sandbox.profile.costPerVirtualMs,
       isInteractive: async () => found?.problem.validator.type === "interactive",
@@ -142,8 +147,8 @@ async function withOwnTester<T>(
   });
 }
 
-function showProgress(news: TryProgress, show: ((text: string) => void) | undefined): void {
-  if (news.type !== "try-progress") return;
-  if (news.phase === "running") show?.(`sample ${news.done} of ${news.total}`);
-  else show?.(news.phase === "waiting" ? "waiting for the node's sandbox …" : "compiling …");
+function showProgress(update: TestRunProgress, show: ((text: string) => void) | undefined): void {
+  if (update.type !== "try-progress") return;
+  if (update.phase === "running") show?.(`sample ${update.done} of ${update.total}`);
+  else show?.(update.phase === "waiting" ? "waiting for the node's sandbox …" : "compiling …");
 }

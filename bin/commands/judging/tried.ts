@@ -2,14 +2,14 @@
 import process from "node:process";
 import { formatBytes, formatExactPoints, formatMs } from "../../../src/model/format.ts";
 import type { TestRun } from "../../../src/api/operations/index.ts";
-import type { TryResult } from "../../../src/api/views/index.ts";
+import type { TestRunResult } from "../../../src/api/views/index.ts";
 import { type Column, formatHeader, formatRow } from "../../support/figures.ts";
 import { print, printable, printJson, styled } from "../../support/output.ts";
 
 const LINES_SHOWN_MAX = 20;
 const TURNS_SHOWN_MAX = 40;
 
-export function printTestRunJson({ verdict, compileLog, runs }: TryResult, costPerVirtualMs: number): void {
+export function printTestRunJson({ verdict, compileLog, runs }: TestRunResult, costPerVirtualMs: number): void {
   for (const { sample, verdict: found, virtualMs, memoryBytes, valueMicros } of runs) {
     const cost = Math.round(virtualMs * costPerVirtualMs);
     printJson({ type: "test", id: idOf(sample), verdict: found, cost, virtualMs, memoryBytes, valueMicros });
@@ -18,7 +18,7 @@ export function printTestRunJson({ verdict, compileLog, runs }: TryResult, costP
   printJson({ type: "summary", verdict, tests: runs.length, right, compileLog });
 }
 
-export function printTestRun({ verdict, compileLog, runs }: TryResult): void {
+export function printTestRun({ verdict, compileLog, runs }: TestRunResult): void {
   if (compileLog !== "") process.stderr.write(`${printable(compileLog).trimEnd()}\n`);
   if (runs.length === 0) return print(verdict);
   const columns: readonly Column[] = [

@@ -18,7 +18,7 @@ type Line = Readonly<Record<string, unknown>>;
 export async function rehearse(
   folder: string,
   sandbox: string,
-  { participants, signal, onNews }: RehearsalHooks,
+  { participants, signal, onProgress }: RehearsalHooks,
 ): Promise<boolean> {
   signal.throwIfAborted();
   const args = ["demo", "--once", "--json", "--no-open", "--nodes", `${participants}`, "--contest", folder];
@@ -51,8 +51,8 @@ export async function rehearse(
   createInterface({ input: child.stdout }).on("line", (text) => {
     const line = text.startsWith("{") ? (JSON.parse(text) as Line) : {};
     if (line["type"] === "summary") summary = line;
-    const news = eventOf(line);
-    if (news !== undefined) onNews(news);
+    const update = eventOf(line);
+    if (update !== undefined) onProgress(update);
   });
   try {
     const code = await ended;

@@ -51,6 +51,8 @@ export async function connectEvaluator(socketPath: string, timeoutMs = 0): Promi
   });
 }
 
+const isTestRun = (options: JudgeOptions): boolean => (options.isTestRun ?? options.isTrial) === true;
+
 class RemoteSandbox implements Sandbox {
   readonly profile: JudgeProfile;
   readonly #socket: Socket;
@@ -65,13 +67,13 @@ class RemoteSandbox implements Sandbox {
 
   async judge(task: JudgeTask, options: JudgeOptions = {}): Promise<JudgeResult> {
     return (await this.#ask(
-      { type: "judge", task, reports: options.onTest !== undefined, isTrial: options.isTrial === true },
+      { type: "judge", task, reports: options.onTest !== undefined, isTrial: isTestRun(options) },
       options,
     )) as JudgeResult;
   }
 
   async run(task: RunTask, options: JudgeOptions = {}): Promise<RunResult> {
-    return (await this.#ask({ type: "run", task, isTrial: options.isTrial === true }, options)) as RunResult;
+    return (await this.#ask({ type: "run", task, isTrial: isTestRun(options) }, options)) as RunResult;
   }
 
   async prepare(problem: Problem, packageDirectory: string, options: JudgeOptions = {}): Promise<void> {

@@ -14,9 +14,9 @@ import { COMPILE_PROCESS_FLAGS, RUN_PROCESS_FLAGS } from "./process-flags.ts";
 
 /** The maximum number of one client's waiting jobs. A node's scheduler queues far fewer. */
 const QUEUE_MAX = 256;
-const TRIALS_WAITING_MAX = 4;
+const TEST_RUNS_WAITING_MAX = 4;
 /** Test runs yield to evaluations for this long. After that, one of them runs alongside the evaluations. */
-const TRIAL_WAIT_MS_MAX = 1_500;
+const TEST_RUN_WAIT_MS_MAX = 1_500;
 /** A run process that holds more after a job is replaced before the next one. */
 const RECYCLE_BYTES = 768 * 1024 * 1024;
 /** How long the evaluator must be idle before it considers giving memory back, and how often it looks again. */
@@ -62,12 +62,12 @@ export class Evaluator {
   readonly #compiler: CompileService;
   readonly #queue = new FairQueue<Waiting>(QUEUE_MAX);
   /** Test runs, which use only free processes and never one that an evaluation needs. */
-  readonly #trials = new FairQueue<Waiting>(TRIALS_WAITING_MAX);
-  readonly #trialsMax: number;
+  readonly #testRuns = new FairQueue<Waiting>(TEST_RUNS_WAITING_MAX);
+  readonly #testRunsMax: number;
   #trying = 0;
   /** Since when a test run has been waiting without any being started. */
-  #trialWaitsFromMs: number | undefined;
-  #trialTimer: NodeJS.Timeout | undefined;
+  #testRunWaitsFromMs: number | undefined;
+  #testRunTimer: NodeJS.Timeout | undefined;
   readonly #idle: RunChild[] = [];
   readonly #children = new Set<RunChild>();
   /** Processes that will be idle in a moment. */
@@ -78,7 +78,7 @@ export class Evaluator {
 
   constructor(options: EvaluatorOptions) {
     this.#options = options;
-    this.#trialsMax = Math.max(1, Math.floor(options.workers / 2));
+    this.#testRunsMax = Math.max(1, Math.floor(options.workers / 2));
     this.#compiler = new CompileService({
       processes: options.compileWorkers,
       cacheDirectory: options.cacheDirectory,
@@ -109,9 +109,9 @@ export class Evaluator {
     try {
       return await new Promise<JobResult>((resolve, reject) => {
         const waiting: Waiting = { job, options, child, resolve, reject, stop: undefined, reported: 0 };
-        const isTrial = options.isTrial === true;
-        if (!(isTrial ? this.#trials : this.#queue).push(client, waiting)) {
-          const message = `more than ${isTrial ? TRIALS_WAITING_MAX : QUEUE_MAX} submissions are already waiting`;
+        const isTestRun = (options.isTestRun ?? options.isTrial) === true;
+        if (!(isTestRun ? this.#testRuns : this.#queue).push(client, waiting)) {
+          const message = `more than ${isTestRun ? TEST_RUNS_WAITING_MAX : QUEUE_MAX} submissions are already waiting`;
           throw new SandboxError("DIKAST_SANDBOX_BUSY", message);
         }
         onAbort = () => this.#cancel(waiting, options.signal?.reason);
@@ -145,15 +145,15 @@ export class Evaluator {
   async close(): Promise<void> {
     this.#closed = true;
     const closed = new SandboxError("DIKAST_SANDBOX_CLOSED", "the sandbox is closed");
-    clearTimeout(this.#trialTimer);
+    clearTimeout(this.#testRunTimer);
     clearTimeout(this.#releaseTimer);
-    for (const queue of [this.#queue, this.#trials])
+    for (const queue of [this.#queue, this.#testRuns])
       for (const waiting of queue.remove(() => true)) waiting.reject(closed);
     await Promise.all([this.#compiler.close(), ...[...this.#children].map((child) => this.#discard(child))]);
   }
 
   #cancel(waiting: Waiting, reason: unknown): void {
-    for (const queue of [this.#queue, this.#trials]) queue.remove((other) => other === waiting);
+    for (const queue of [this.#queue, this.#testRuns]) queue.remove((other) => other === waiting);
     if (waiting.stop === undefined) waiting.reject(reason);
     else waiting.stop(reason);
   }
@@ -170,10 +170,10 @@ export class Evaluator {
         this.#next();
       });
     }
-    while (this.#trying < this.#trialsMax && this.#mayTry()) {
-      const waiting = this.#trials.shift();
+    while (this.#trying < this.#testRunsMax && this.#mayTry()) {
+      const waiting = this.#testRuns.shift();
       if (waiting === undefined) break;
-      this.#trialWaitsFromMs = undefined;
+      this.#testRunWaitsFromMs = undefined;
       this.#trying++;
       void this.#carryOut(waiting).finally(() => {
         this.#trying--;
@@ -210,14 +210,14 @@ export class Evaluator {
 
   /** True if a core is free, or if a test run has waited long enough to share one with the evaluations. */
   #mayTry(): boolean {
-    if (this.#trials.isEmpty) return false;
+    if (this.#testRuns.isEmpty) return false;
     if (this.#working + this.#trying < Math.max(this.#options.workers, availableParallelism())) return true;
     const nowMs = performance.now();
-    this.#trialWaitsFromMs ??= nowMs;
-    const leftMs = this.#trialWaitsFromMs + TRIAL_WAIT_MS_MAX - nowMs;
+    this.#testRunWaitsFromMs ??= nowMs;
+    const leftMs = this.#testRunWaitsFromMs + TEST_RUN_WAIT_MS_MAX - nowMs;
     if (leftMs <= 0) return true;
-    clearTimeout(this.#trialTimer);
-    this.#trialTimer = setTimeout(() => this.#dispatch(), leftMs);
+    clearTimeout(this.#testRunTimer);
+    this.#testRunTimer = setTimeout(() => this.#dispatch(), leftMs);
     return false;
   }
 
@@ -248,7 +248,7 @@ export class Evaluator {
     try {
       child = this.#takeIdle(waiting.child) ?? (await this.#spawn());
       const { result, residentBytes } = await this.#converse(child, waiting);
-      const isOneTooMany = this.#children.size > this.#options.workers + this.#trialsMax;
+      const isOneTooMany = this.#children.size > this.#options.workers + this.#testRunsMax;
       if (residentBytes > RECYCLE_BYTES || isOneTooMany) void this.#discard(child);
       else this.#idle.push(child);
       child = undefined;

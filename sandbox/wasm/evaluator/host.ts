@@ -17,6 +17,7 @@ import { receiveFrames, sendFrame } from "./framing.ts";
 import { LocalSandbox } from "./local-sandbox.ts";
 import type { WasmSandboxOptions } from "./options.ts";
 
+/** Clients of other releases connect too, so a test run is still marked `isTrial`. */
 export type HostRequest =
   | {
       readonly id: number;
@@ -121,11 +122,11 @@ function serveClient(connection: LocalConnection, evaluator: Evaluator, profile:
           return await sandbox.judge(request.task, {
             ...common,
             onProgress,
-            isTrial: request.isTrial,
+            isTestRun: request.isTrial,
             ...(request.reports ? { onTest } : {}),
           });
         case "run":
-          return await sandbox.run(request.task, { ...common, onProgress, isTrial: request.isTrial });
+          return await sandbox.run(request.task, { ...common, onProgress, isTestRun: request.isTrial });
         case "prepare":
           return await sandbox.prepare(request.problem, request.packageDirectory, common);
         case "warm":

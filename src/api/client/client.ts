@@ -22,9 +22,6 @@ interface Pending {
   readonly onError: (error: ApiError) => void;
 }
 
-/** `onNews` is the released name of `onProgress`. */
-type CallOptions<Progress> = OperationHooks<Progress> & { readonly onProgress?: (progress: Progress) => void };
-
 export class ApiClient {
   readonly #socket: Socket;
   readonly #pending = new Map<number, Pending>();
@@ -61,7 +58,7 @@ export class ApiClient {
   async call<Name extends OperationName>(
     operation: Name,
     request: RequestOf<Name>,
-    { signal, onNews, onProgress = onNews }: CallOptions<ProgressOf<Name>> = {},
+    { signal, onNews, onProgress = onNews }: OperationHooks<ProgressOf<Name>> = {},
   ): Promise<ReplyOf<Name>> {
     for await (const { body, final } of this.#answers({ type: "call", operation, request }, signal)) {
       if (final) return body as ReplyOf<Name>;

@@ -20,13 +20,10 @@ export class RemoteService {
   }
 
   /** @throws ApiError with the node's own code */
-  async call(name: string, request: unknown, { signal, onNews }: OperationHooks = {}): Promise<unknown> {
+  async call(name: string, request: unknown, hooks: OperationHooks = {}): Promise<unknown> {
     const api = await this.#connected();
     // The node checks the name and the request.
-    return await api.call(name as OperationName, request as never, {
-      ...(signal === undefined ? {} : { signal }),
-      ...(onNews === undefined ? {} : { onNews }),
-    });
+    return await api.call(name as OperationName, request as never, hooks);
   }
 
   async file(

@@ -66,6 +66,8 @@ export interface OperationHooks<Progress = unknown> {
   /** Aborted when the caller no longer wants the result. */
   readonly signal?: AbortSignal;
   /** Receives progress updates before the reply. */
+  readonly onProgress?: (progress: Progress) => void;
+  /** @deprecated Use `onProgress`. */
   readonly onNews?: (progress: Progress) => void;
 }
 

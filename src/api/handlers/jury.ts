@@ -133,7 +133,7 @@ export interface Rerun {
 export async function rerun(node: ServiceNode, id: Hash, signal: AbortSignal): Promise<Rerun> {
   return await withProgram(node, id, signal, async (sandbox, { problem, directory }, program) => {
     const task = { ...program, problem, packageDirectory: directory, tests: "all" } as const;
-    const { verdict, compileLog, tests } = await sandbox.judge(task, { signal, isTrial: true });
+    const { verdict, compileLog, tests } = await sandbox.judge(task, { signal, isTestRun: true });
     const { costPerVirtualMs } = sandbox.profile;
     const run = new Set(tests.map((each) => each.id));
     return {
@@ -163,7 +163,7 @@ export async function judgeHere(node: ServiceNode, id: Hash, signal: AbortSignal
     async (sandbox, { problem, directory }, program) =>
       await sandbox.judge(
         { ...program, problem, packageDirectory: directory, tests: "all" },
-        { signal, isTrial: true },
+        { signal, isTestRun: true },
       ),
   );
 }

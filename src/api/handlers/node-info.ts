@@ -4,7 +4,7 @@ import { expiringToken } from "../../../sage/index.ts";
 import { hasFallback } from "../../ledger/clusters/attendance.ts";
 import { type Manifest, type NodeId, protocolOf } from "../../model/index.ts";
 import { formatInvite } from "../../node/config/index.ts";
-import type { RunningNode } from "../../node/runtime/index.ts";
+import type { RunningNode, TestRunHooks, TestRunRequest } from "../../node/runtime/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { NodeInfo } from "../views/index.ts";
 
@@ -36,6 +36,7 @@ export type ServiceNode = Pick<
   readonly archived?: Omit<RunningNode["archived"], "appearance" | "rootKeys" | "open"> &
     Partial<RunningNode["archived"]>;
   readonly isReadOnly?: boolean;
+  readonly testRun?: RunningNode["testRun"];
   readonly stateNow?: RunningNode["stateNow"];
   readonly explain?: RunningNode["explain"];
   readonly connectivity?: RunningNode["connectivity"];
@@ -72,6 +73,10 @@ export interface TeamLogin {
   /** Calls the listener whenever `team` changes. */
   subscribe(listener: () => void): () => void;
 }
+
+/** A node that another program has put together may have the method only under its released name. */
+export const testRunAt = (node: ServiceNode, request: TestRunRequest, { signal, onProgress }: TestRunHooks) =>
+  node.testRun?.(request, { signal, onProgress }) ?? node.tryProgram(request, { signal, onNews: onProgress });
 
 export function nodeInfo({ node, dataDirectory, version }: ServiceOptions): NodeInfo {
   const teamSeat = teamSeatStatus(node.state);

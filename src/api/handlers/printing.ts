@@ -2,6 +2,7 @@
 import { readableQuestionsOf } from "../../../sessions/index.ts";
 import { decodePrintRequest, encodePrintRequest, PRINTED_CHARACTERS_MAX } from "../../contest/index.ts";
 import type { Hash } from "../../model/index.ts";
+import { orderOf } from "../../model/order-request.ts";
 import { ApiError, malformed } from "../client/errors.ts";
 import type { PrintView } from "../views/index.ts";
 import { sendToLog } from "./machine.ts";
@@ -52,5 +53,5 @@ export async function pagesOf(
 
 export async function markPrinted(node: ServiceNode, id: Hash, by: string): Promise<void> {
   const text = by === "" ? "Printed." : `Printed (${by}).`;
-  await sendToLog(node, { type: "order", wish: { type: "answer", question: id, toAll: false, quote: false, text } });
+  await sendToLog(node, orderOf({ type: "answer", question: id, toAll: false, quote: false, text }));
 }

@@ -5,9 +5,10 @@ import { ApiError } from "../client/errors.ts";
 import { closedReason, hostOf, logFrom, otherHosts, register, signedBy, toBase64, unseal } from "../handlers/guests.ts";
 import { hasLoginsAt, unlock } from "../handlers/logins.ts";
 import { askMachine } from "../handlers/machine.ts";
+import { testRunAt } from "../handlers/node-info.ts";
 import { sourceOf } from "../handlers/source.ts";
 import { type GUEST_OPERATIONS, loginAttempt } from "../operations/guests.ts";
-import { tryRequest } from "../operations/requests.ts";
+import { testRunRequest } from "../operations/requests.ts";
 import type { Handlers } from "../operations/router.ts";
 import { parseRequest } from "../operations/schemas.ts";
 import type { Context, Hosting } from "./context.ts";
@@ -59,11 +60,11 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
     });
   },
   "sealed-try": async ({ node, caller, signal, emit, queueRun }, { sealed }) => {
-    const request = parseRequest(tryRequest, JSON.parse(new TextDecoder().decode(unseal(node, sealed))));
+    const request = parseRequest(testRunRequest, JSON.parse(new TextDecoder().decode(unseal(node, sealed))));
     if (guestNameOf(node.state, caller) === undefined)
       throw new ApiError("DIKAST_NOT_REGISTERED", "register for the contest before you run programs");
     emit({ type: "try-progress", phase: "waiting", done: 0, total: 0 });
-    return await queueRun(async () => await node.tryProgram(request, { signal, onNews: emit }));
+    return await queueRun(async () => await testRunAt(node, request, { signal, onProgress: emit }));
   },
   "run-kit": async ({ node, caller, signal }, request) => {
     if (guestNameOf(node.state, caller) === undefined)

@@ -11,6 +11,7 @@ import {
 import { rejudgeable } from "../../ledger/administration/rejudging.ts";
 import { type NodeId, protocolOf, toHex } from "../../model/index.ts";
 import { isIrreversible } from "../../model/messages/orders.ts";
+import { orderOf } from "../../model/order-request.ts";
 import { BundleFiles } from "../../node/bundles/index.ts";
 import { formatInvite, membershipIn } from "../../node/config/index.ts";
 import { ApiError, refused } from "../client/errors.ts";
@@ -69,9 +70,9 @@ export const ORGANIZER_HANDLERS: Handlers<typeof ORGANIZER_OPERATIONS, Context> 
       node,
       reason: reason.slice(0, REASON_LENGTH_MAX).toWellFormed(),
     }),
-  order: async (context, { wish, force }) => {
-    if (!force) refuseIfCutOff(context.state, wish);
-    return await askMachine<"ordered">(context, { type: "order", wish: withProblemIds(context.node, wish) });
+  order: async (context, { wish: command, force }) => {
+    if (!force) refuseIfCutOff(context.state, command);
+    return await askMachine<"ordered">(context, orderOf(withProblemIds(context.node, command)));
   },
   orders: ({ state }) => ({ type: "orders", orders: ordersOf(state) }),
   rejudgings: async (context) => await askMachine<"rejudgings">(context, { type: "rejudgings" }),
@@ -84,14 +85,14 @@ export const ORGANIZER_HANDLERS: Handlers<typeof ORGANIZER_OPERATIONS, Context> 
     // The package readers load on first use.
     const { replacementOf } = await import("../../node/organizer/index.ts");
     const files = new BundleFiles(path.join(dataDirectory, "bundles"));
-    const { wish } = await replacementOf(
+    const { wish: command } = await replacementOf(
       request.folder,
       problemId(node, request.problem),
       request.reason,
       files,
       dataDirectory,
     );
-    await sendToLog(node, { type: "order", wish });
+    await sendToLog(node, orderOf(command));
   },
   "contest-folder": ({ dataDirectory }) => ({
     type: "contest-folder",

@@ -4,6 +4,7 @@ import { validateChallenge } from "../../ledger/disputes/challenges.ts";
 import { refused } from "../client/errors.ts";
 import { sendToEditors } from "../handlers/editor.ts";
 import { askMachine, assertOnline, problemId, startedContest } from "../handlers/machine.ts";
+import { testRunAt } from "../handlers/node-info.ts";
 import { requestPrint } from "../handlers/printing.ts";
 import { renderPage } from "../handlers/problem-page.ts";
 import { proofOf } from "../handlers/proof.ts";
@@ -37,7 +38,7 @@ export const SUBMISSION_HANDLERS: Handlers<typeof SUBMISSION_OPERATIONS, Context
   try: async ({ node, signal, emit }, request) => {
     const { evaluating, queued } = node.status();
     emit({ type: "try-progress", phase: evaluating + queued > 0 ? "waiting" : "compiling", done: 0, total: 0 });
-    return await node.tryProgram(request, { signal, onNews: emit });
+    return await testRunAt(node, request, { signal, onProgress: emit });
   },
   submissions: ({ node, state, guest, explain }, request) => {
     const of = guest ?? request.of;

@@ -8,7 +8,7 @@ import type { Hash, Instant, Problem } from "../../model/index.ts";
 import { LOGIN_BYTES_MAX } from "../../model/login.ts";
 import type { LogReply } from "../handlers/guests.ts";
 import type { MachineReply, Sent } from "../handlers/machine.ts";
-import type { GuestHost, TryProgress, TryResult } from "../views/index.ts";
+import type { GuestHost, TestRunProgress, TestRunResult } from "../views/index.ts";
 import { type Contracts, typed, type TypesOf } from "./operation.ts";
 import { base64, hash, integer, ofSubmission, problem } from "./schemas.ts";
 
@@ -86,8 +86,8 @@ export const GUEST_OPERATIONS = {
   /** `try`, with its request as sealed JSON. */
   "sealed-try": {
     request: sealedRequest,
-    reply: typed<TryResult>(),
-    progress: typed<TryProgress>(),
+    reply: typed<TestRunResult>(),
+    progress: typed<TestRunProgress>(),
     allow: ["guest"],
     when: "window-open",
     isLarge: true,

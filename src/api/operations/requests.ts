@@ -41,7 +41,7 @@ const helper = v.pipe(
   v.transform(({ files, ...rest }) => ({ ...rest, sources: files })),
 );
 
-export const tryRequest = v.pipe(
+export const testRunRequest = v.pipe(
   v.object({
     /** Null runs the program without a problem, under the limits of `dikast run`. */
     problem: v.nullish(problem, null),

@@ -50,7 +50,7 @@ export async function route<Target>(
   routes: Routes<Target>,
   name: string,
   request: unknown,
-  { roles, target, around, signal = new AbortController().signal, onNews }: Dispatch<NoInfer<Target>>,
+  { roles, target, around, signal = new AbortController().signal, ...hooks }: Dispatch<NoInfer<Target>>,
 ): Promise<unknown> {
   const found = routeNamed(routes, name);
   if (found?.allow.some((role) => roles.includes(role)) !== true) {
@@ -59,7 +59,7 @@ export async function route<Target>(
     throw malformed(`there is no operation ${JSON.stringify(name.slice(0, 100))}`);
   }
   const parsed = parseRequest(found.request ?? nothing, request);
-  const context = { ...target, signal, emit: (progress: unknown) => onNews?.(progress) };
+  const context = { ...target, signal, emit: (progress: unknown) => (hooks.onProgress ?? hooks.onNews)?.(progress) };
   const run = async (): Promise<unknown> => (await found.run(context, parsed as never)) ?? { type: "done" };
   return await (around?.(run, found, parsed) ?? run());
 }

@@ -4,9 +4,9 @@ import type { Hash } from "../../model/index.ts";
 import type { MachineReply, Sent } from "../handlers/machine.ts";
 import type { SourceReply } from "../handlers/source-reply.ts";
 import type { TestDetailReply } from "../handlers/test-detail.ts";
-import type { Proof, Trace, TryProgress, TryResult, VirtualParticipation } from "../views/index.ts";
+import type { Proof, Trace, TestRunProgress, TestRunResult, VirtualParticipation } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
-import { submissionsRequest, submitRequest, testDetailRequest, tryRequest } from "./requests.ts";
+import { submissionsRequest, submitRequest, testDetailRequest, testRunRequest } from "./requests.ts";
 import { anyText, hash, ofSubmission, problem, text } from "./schemas.ts";
 
 export interface PracticeReply {
@@ -21,9 +21,9 @@ export const SUBMISSION_OPERATIONS = {
   submit: { request: submitRequest, reply: typed<MachineReply<"submitted">>(), allow: ["owner"], team: "signs" },
   /** Runs a program in this node's sandbox without submitting it. */
   try: {
-    request: tryRequest,
-    reply: typed<TryResult>(),
-    progress: typed<TryProgress>(),
+    request: testRunRequest,
+    reply: typed<TestRunResult>(),
+    progress: typed<TestRunProgress>(),
     allow: ["owner"],
     team: "if-sealed",
   },

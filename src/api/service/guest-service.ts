@@ -28,7 +28,8 @@ import { GuestRuns } from "./guest-runs.ts";
 import { GuestSessions } from "./guest-sessions.ts";
 import { contextOf, type ProblemFile, problemFile } from "./service.ts";
 
-export interface GuestCall extends Required<OperationHooks> {
+export interface GuestCall extends OperationHooks {
+  readonly signal: AbortSignal;
   /** The value of the header `x-dikast`, if any. */
   readonly session: string | null;
 }

@@ -34,7 +34,7 @@ export interface TestRun {
   readonly trap?: string;
 }
 
-export type TryProgress =
+export type TestRunProgress =
   | {
       readonly type: "try-progress";
       readonly phase: "waiting" | "compiling" | "running";
@@ -43,7 +43,7 @@ export type TryProgress =
     }
   | { readonly type: "try-run"; readonly run: TestRun };
 
-export interface TryResult {
+export interface TestRunResult {
   readonly type: "tried";
   readonly verdict: Verdict;
   readonly compileLog: string;

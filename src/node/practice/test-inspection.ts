@@ -57,10 +57,10 @@ export async function inspectTest(
   if (test === undefined) return undefined;
   const task = taskOfTest({ ...program, problem, packageDirectory: directory }, test);
   let report: TestReport | undefined;
-  await sandbox.judge(task, { signal, isTrial: true, onTest: (each) => (report = each) });
+  await sandbox.judge(task, { signal, isTestRun: true, onTest: (each) => (report = each) });
   if (report === undefined) return undefined;
   const question = questionOf(program.language, report, checksAreOff);
-  const found = explains ? await explainRun(sandbox, task, question, { signal, isTrial: true }) : undefined;
+  const found = explains ? await explainRun(sandbox, task, question, { signal, isTestRun: true }) : undefined;
   const explanation = found ?? report.explanation;
   const input = await beginningOf(opened, test.inputFile);
   const expected = await beginningOf(opened, test.answerFile);

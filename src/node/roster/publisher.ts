@@ -9,6 +9,7 @@ import type { Appearance } from "../../contest/index.ts";
 import type { NodeMachine } from "../../core/index.ts";
 import { rankedOf, takesPart } from "../../ledger/clusters/history.ts";
 import { codec, ORDER_BYTES_MAX, type TeamEntry, teamEntry, TEAMS_IN_COMMAND_MAX } from "../../model/index.ts";
+import { orderOf } from "../../model/order-request.ts";
 import { defaultDetails, entryOf, TeamError, vaultOf } from "./records.ts";
 import type { StoredTeam, TeamStore } from "./store.ts";
 
@@ -86,6 +87,6 @@ export async function publishToLog(node: RosterNode, store: TeamStore): Promise<
 }
 
 async function send({ command }: RosterNode, teams: readonly TeamEntry[]): Promise<void> {
-  const reply = await command({ type: "order", wish: { type: "teams", teams } });
+  const reply = await command(orderOf({ type: "teams", teams }));
   if (reply.type === "failed") throw new TeamError("DIKAST_FAILURE", reply.reason);
 }

@@ -19,7 +19,7 @@ export {
 export { rememberedPeers, startNode } from "./start.ts";
 export { type ProblemText, problemTextOf, type ProblemView, StatementError } from "./problem-text.ts";
 export type { ProblemStatus } from "./problem-library.ts";
-export { type TestRunRequest, type TestRunHooks, tryProgram } from "../test-runs/index.ts";
+export { type TestRunRequest, type TestRunHooks } from "../test-runs/index.ts";
 export type { AuthorityReply } from "./authority.ts";
 export { openSandbox } from "./sandboxes.ts";
 export type { NetworkChanged } from "./network-watch.ts";

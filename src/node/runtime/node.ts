@@ -288,8 +288,8 @@ export class RunningNode {
     return await this.#access.withTests(tests, signal, work);
   }
 
-  async tryProgram(...run: Parameters<ProblemAccess["tryProgram"]>): ReturnType<ProblemAccess["tryProgram"]> {
-    return await this.#access.tryProgram(...run);
+  async testRun(...run: Parameters<ProblemAccess["testRun"]>): ReturnType<ProblemAccess["testRun"]> {
+    return await this.#access.testRun(...run);
   }
 
   /** What guests' browsers need to run programs, unless this node is to run them all. */

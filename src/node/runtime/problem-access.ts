@@ -1,6 +1,6 @@
 /** Reads a contest's open problems, and runs programs on them outside the judging queue. */
 import type { Sandbox, ToolchainFiles } from "../../../sandbox/index.ts";
-import type { TryResult } from "../../api/views/index.ts";
+import type { TestRunResult } from "../../api/views/index.ts";
 import type { Hash, Language } from "../../model/index.ts";
 import { testsOf } from "../../model/problem.ts";
 import { type RunKit, runKitOf, toolchainFor } from "./browser-runs.ts";
@@ -8,7 +8,7 @@ import type { ContestProblems } from "./contest-problems.ts";
 import { lockedName, revisionName } from "./judging.ts";
 import type { ProblemInUse, ProblemLibrary } from "./problem-library.ts";
 import { openProblem, type ProblemText, readProblemText } from "./problem-text.ts";
-import { type TestRunHooks, type TestRunRequest, tryProgram } from "../test-runs/index.ts";
+import { type TestRunHooks, type TestRunRequest, testRun } from "../test-runs/index.ts";
 
 const COUNT_MS_MAX = 5_000;
 
@@ -72,7 +72,7 @@ export class ProblemAccess {
     }
   }
 
-  /** What a browser needs to run a problem's samples. Undefined if it cannot. @throws as `tryProgram` does */
+  /** What a browser needs to run a problem's samples. Undefined if it cannot. @throws as `testRun` does */
   async runKit(text: string, signal: AbortSignal): Promise<BrowserKit | undefined> {
     const { id } = openProblem(this.#problems.views(), this.#problems.named(text) ?? text);
     const { profile } = await this.#sandbox();
@@ -87,10 +87,10 @@ export class ProblemAccess {
   }
 
   /** Runs a program without submitting it. @throws StatementError, SandboxError, or the signal's reason */
-  async tryProgram(request: TestRunRequest, hooks: TestRunHooks): Promise<TryResult> {
+  async testRun(request: TestRunRequest, hooks: TestRunHooks): Promise<TestRunResult> {
     const place = { library: this.#library, sandbox: this.#sandbox, checksAreOff: !this.#allowsChecks() };
-    if (request.problem === null) return await tryProgram(place, request, hooks);
+    if (request.problem === null) return await testRun(place, request, hooks);
     const { id } = openProblem(this.#problems.views(), this.#problems.named(request.problem) ?? request.problem);
-    return await tryProgram(place, { ...request, problem: id }, hooks);
+    return await testRun(place, { ...request, problem: id }, hooks);
   }
 }

@@ -1,7 +1,7 @@
 /** Runs the user's program in the judge's sandbox without submitting it, on the samples or on custom input. */
 import type { JudgeTask, RunTask, Sandbox, SourceFile, StressTask, TestReport } from "../../../sandbox/index.ts";
 import { explainRun, questionOf, readPackageFile, taskOfTest } from "../../../sandbox/judging/index.ts";
-import type { ExplainRequest, TestRun, TryProgress, TryResult } from "../../api/views/index.ts";
+import type { ExplainRequest, TestRun, TestRunProgress, TestRunResult } from "../../api/views/index.ts";
 import { describeCause } from "../../model/explanation.ts";
 import type { Language, Problem } from "../../model/index.ts";
 import { testsOf } from "../../model/problem.ts";
@@ -21,7 +21,7 @@ export interface TestRunRequest {
 
 export interface TestRunHooks {
   readonly signal: AbortSignal;
-  readonly onNews: (news: TryProgress) => void;
+  readonly onProgress: (update: TestRunProgress) => void;
 }
 
 export interface TestRunContext<Reference> {
@@ -46,11 +46,11 @@ const LIMITS = { timeLimitMs: 10_000, memoryLimitMiB: 2_048, outputLimitMiB: 8 }
 const EXPECTED_BYTES_MAX = 64 * 1024;
 
 /** @throws the signal's reason, SandboxError when too many wait already */
-export async function tryProgram<Reference>(
+export async function testRun<Reference>(
   place: TestRunContext<Reference>,
   request: TestRunRequest,
   hooks: TestRunHooks,
-): Promise<TryResult> {
+): Promise<TestRunResult> {
   const sandbox = await place.sandbox();
   const opened =
     request.problem === null ? undefined : await place.library.use(place.library.latest(request.problem), hooks.signal);
@@ -62,7 +62,7 @@ export async function tryProgram<Reference>(
       const { verdict, sample } = request.explain;
       const task = usable === undefined ? freeTask(request) : oneTestTask(usable, request, sample);
       const { isWithheld, ...question } = questionOf(request.language, request.explain, place.checksAreOff === true);
-      const explanation = await explainRun(sandbox, task, question, { signal: hooks.signal, isTrial: true });
+      const explanation = await explainRun(sandbox, task, question, { signal: hooks.signal, isTestRun: true });
       const found = { ...(explanation && { explanation }), ...(isWithheld && { checksAreOff: true as const }) };
       return { type: "tried", verdict, compileLog: "", runs: [], ...found };
     }
@@ -104,13 +104,13 @@ async function stressTest(
   request: TestRunRequest,
   batch: Omit<StressTask, "judged">,
   { signal }: TestRunHooks,
-): Promise<TryResult> {
+): Promise<TestRunResult> {
   if (sandbox.profile.sandbox !== "wasm") throw refuse("stress tests need the embedded sandbox");
   if (opened?.problem.validator.type === "interactive" || opened?.problem.passesMax !== undefined)
     throw refuse("an interactive or multi-pass problem cannot be stress tested, because it has no single answer");
   const judged = opened && { judged: { problem: opened.problem, packageDirectory: opened.directory } };
   const task = { ...freeTask(request), stress: { ...batch, ...judged } };
-  const { verdict, compileLog, stress } = await sandbox.run(task, { signal, isTrial: true });
+  const { verdict, compileLog, stress } = await sandbox.run(task, { signal, isTestRun: true });
   const tried = { type: "tried", verdict, compileLog, runs: [] } as const;
   if (stress === undefined) return tried;
   const { nextSeed, failure, fault } = stress;
@@ -138,21 +138,21 @@ async function runOn(
   sandbox: Sandbox,
   opened: Opened,
   request: TestRunRequest,
-  { signal, onNews }: TestRunHooks,
-): Promise<TryResult> {
+  { signal, onProgress }: TestRunHooks,
+): Promise<TestRunResult> {
   const runs: TestRun[] = [];
   const isSample = request.input === null;
   const expected = isSample ? await answersOf(opened) : new Map<string, string>();
   const result = await sandbox.judge(samplesTask(opened, request), {
     signal,
-    isTrial: true,
-    onProgress: ({ done, total }) => onNews({ type: "try-progress", phase: "running", done, total }),
+    isTestRun: true,
+    onProgress: ({ done, total }) => onProgress({ type: "try-progress", phase: "running", done, total }),
     onTest: (report) => {
       const valueMicros = opened.problem.optimization && report.scoreMicros;
       const value = valueMicros === undefined ? {} : { valueMicros };
       const run = withCheckerNote({ ...testRunOf(report, sandbox, isSample, expected), ...value }, opened.problem);
       runs.push(run);
-      onNews({ type: "try-run", run });
+      onProgress({ type: "try-run", run });
     },
   });
   return { type: "tried", verdict: result.verdict, compileLog: result.compileLog, runs };
@@ -200,9 +200,9 @@ async function answersOf({
 async function runFreely(
   sandbox: Sandbox,
   request: TestRunRequest,
-  { signal, onNews }: TestRunHooks,
-): Promise<TryResult> {
-  const result = await sandbox.run(freeTask(request), { signal, isTrial: true });
+  { signal, onProgress }: TestRunHooks,
+): Promise<TestRunResult> {
+  const result = await sandbox.run(freeTask(request), { signal, isTestRun: true });
   const { verdict, virtualMs, memoryBytes, exitCode, stdout, stderr, compileLog, trap, explanation } = result;
   if (verdict === "CE" || verdict === "JE") return { type: "tried", verdict, compileLog, runs: [] };
   const shown = (bytes: Uint8Array): string => textOf(bytes.subarray(0, FREE_BYTES_MAX));
@@ -221,7 +221,7 @@ async function runFreely(
     ...(explanation && { explanation }),
     ...(trap !== undefined && { trap }),
   };
-  onNews({ type: "try-run", run });
+  onProgress({ type: "try-run", run });
   return { type: "tried", verdict, compileLog, runs: [run] };
 }
 

@@ -8,7 +8,7 @@ import { parseJson, readBody } from "./request-body.ts";
 import { sendJson } from "./responses.ts";
 import { jsonLine, openStream, type Write } from "./stream.ts";
 
-export type CallHooks = Required<OperationHooks>;
+export type CallHooks = OperationHooks & { readonly signal: AbortSignal };
 
 /** @throws whatever fails before the first progress update */
 export async function answerOperation(
@@ -22,7 +22,8 @@ export async function answerOperation(
   let write: Write | undefined;
   const writeLine = (value: unknown): void => (write ??= openStream(response, { format: "ndjson" }))(jsonLine(value));
   try {
-    const reply = await run(parseJson(await readBody(request, bytesMax)), { signal: closed.signal, onNews: writeLine });
+    const hooks = { signal: closed.signal, onProgress: writeLine, onNews: writeLine };
+    const reply = await run(parseJson(await readBody(request, bytesMax)), hooks);
     if (write === undefined) return sendJson(response, 200, reply);
     writeLine(reply);
   } catch (error) {

@@ -48,6 +48,6 @@ export interface ToolsBackend {
   listen(listener: (notice: NodeNotice) => void): () => void;
   /** The node's current state, for metrics and health. */
   readings(): Promise<NodeReadings>;
-  /** The operation table, with the rights of the node's owner. */
+  /** The operations, with the rights of the node's owner. */
   readonly service: Pick<NodeService, "ask">;
 }

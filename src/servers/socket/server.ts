@@ -56,8 +56,8 @@ function serve(
 
   const call = async (id: number, operation: string, request: unknown, role?: "socket"): Promise<void> => {
     const signal = begin(id);
-    const onNews = (body: unknown): void => send({ id, final: false, body });
-    const result = await service.call(operation, request, { signal, onNews }, role).then(
+    const onProgress = (body: unknown): void => send({ id, final: false, body });
+    const result = await service.call(operation, request, { signal, onProgress }, role).then(
       (body) => ({ body }),
       (error: unknown) => {
         // A command gets a machine's refusal as its reply, and `call` gets it as an error.

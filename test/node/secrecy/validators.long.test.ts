@@ -35,8 +35,8 @@ async function samplesAt(contest, name, problem, source) {
       .problems()
       .every(({ state }) => state === "open"),
   );
-  const hooks = { signal: AbortSignal.timeout(60_000), onNews: () => {} };
-  return await contest.network.node(name).tryProgram({ problem, language: "python3", sources, input: null }, hooks);
+  const hooks = { signal: AbortSignal.timeout(60_000), onProgress: () => {} };
+  return await contest.network.node(name).testRun({ problem, language: "python3", sources, input: null }, hooks);
 }
 
 const secretsIn = (text) =>

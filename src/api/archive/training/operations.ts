@@ -2,7 +2,7 @@
 import type { SubmissionView } from "../../../../sessions/index.ts";
 import { packed } from "../../../contest/index.ts";
 import type { Hash, SourceFile } from "../../../model/index.ts";
-import { tryProgram } from "../../../node/test-runs/index.ts";
+import { testRun } from "../../../node/test-runs/index.ts";
 import { ApiError } from "../../client/errors.ts";
 import type { EditorRequest } from "../../handlers/editor.ts";
 import { rulesOf } from "../../handlers/rules.ts";
@@ -82,9 +82,9 @@ const SHARED_HANDLERS: Partial<LiveHandlers> = {
       release: () => undefined,
       ...(await training.published.open(training.problem(id).id, "samples")),
     });
-    return await tryProgram({ library: { use, latest: (id) => id }, sandbox: training.judge.sandbox }, request, {
+    return await testRun({ library: { use, latest: (id) => id }, sandbox: training.judge.sandbox }, request, {
       signal,
-      onNews: emit,
+      onProgress: emit,
     });
   },
   submit: async ({ training }, { problem: wanted, language, filename, source, companions }) => {

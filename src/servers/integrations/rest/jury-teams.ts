@@ -6,6 +6,7 @@ import { OPERATIONS } from "../../../api/operations/table.ts";
 import { type Route, route } from "./route.ts";
 import { bool, count, described, list, Made, object, text } from "./schemas.ts";
 import { timeOf } from "./submissions.ts";
+import { orderOf } from "../../../model/order-request.ts";
 
 const team = {
   id: text,
@@ -101,8 +102,8 @@ export const JURY_TEAM_ROUTES: readonly Route[] = [
     errors: [400, 404],
     answer: async ({ ask, signal }, { team: named, seconds, reason }) => {
       const { team: node } = await ask("jury-team", { team: named });
-      const wish = { type: "extra-time", node, extraMs: seconds * 1000, reason } as const;
-      return { id: (await ask("order", { wish }, { signal })).id };
+      const command = { type: "extra-time", node, extraMs: seconds * 1000, reason } as const;
+      return { id: (await ask("order", orderOf(command), { signal })).id };
     },
   }),
   route({

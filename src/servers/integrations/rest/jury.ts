@@ -3,6 +3,7 @@ import * as v from "valibot";
 import { ofSubmission, text as shortText } from "../../../api/operations/schemas.ts";
 import { OPERATIONS } from "../../../api/operations/table.ts";
 import { OVERRIDE_VERDICTS, REASON_CHARACTERS_MAX } from "../../../model/messages/jury.ts";
+import { orderOf } from "../../../model/order-request.ts";
 import { JURY_TEAM_ROUTES } from "./jury-teams.ts";
 import { type Route, route } from "./route.ts";
 import { bool, count, described, list, Made, object, Submission, text } from "./schemas.ts";
@@ -134,7 +135,7 @@ export const JURY_ROUTES: readonly Route[] = [
     errors: [400],
     answer: async ({ ask, signal }, { submission, reason }) => {
       const selection = { submission, problem: null, language: null, verdict: null };
-      return { id: (await ask("order", { wish: { type: "rejudge", selection, reason } }, { signal })).id };
+      return { id: (await ask("order", orderOf({ type: "rejudge", selection, reason }), { signal })).id };
     },
   }),
   route({
@@ -153,8 +154,8 @@ export const JURY_ROUTES: readonly Route[] = [
     errors: [400, 404],
     answer: async ({ ask, signal }, { submission, verdict = null, points, reason }) => {
       const pointsMicros = points === undefined ? null : Math.round(points * 1_000_000);
-      const wish = { type: "override", submission, verdict, pointsMicros, reason } as const;
-      return { id: (await ask("order", { wish }, { signal })).id };
+      const command = { type: "override", submission, verdict, pointsMicros, reason } as const;
+      return { id: (await ask("order", orderOf(command), { signal })).id };
     },
   }),
   ...JURY_TEAM_ROUTES,

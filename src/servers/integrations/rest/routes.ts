@@ -197,7 +197,7 @@ export const ROUTES: readonly Route[] = [
     // Replies once the question is stored. The node then delivers it, however long that takes.
     answer: async ({ ask }, request) => {
       const { promise, resolve, reject } = Promise.withResolvers<{ readonly id: string }>();
-      ask("ask", request, { onNews: resolve }).then(resolve, (error: ApiError) =>
+      ask("ask", request, { onProgress: resolve }).then(resolve, (error: ApiError) =>
         // Waiting helps here. For submissions, the same code means a fixed limit of the contest.
         reject(error.code === "DIKAST_TOO_MANY" ? tooManyRequests(error.message, 60) : error),
       );

@@ -18,7 +18,7 @@ test("rehearsal: the reference solutions are judged by a network, and one in the
   const isGood = await rehearse(folder.directory, "fake", {
     participants: 3,
     signal: new AbortController().signal,
-    onNews: (news) => news.type === "judged" && judged.push(news),
+    onProgress: (news) => news.type === "judged" && judged.push(news),
   });
   assert.equal(isGood, false);
   assert.deepEqual(judged.map(({ text }) => text).toSorted(), [
