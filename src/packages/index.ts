@@ -10,6 +10,7 @@
  * Everything read is bounded (`bounds.ts`), names cannot lead out of the folder, and every complaint names file and
  * line.
  */
+export { dockerRefusal } from "./docker-support.ts";
 export { CONTEST_PROBLEMS_MAX } from "./bounds.ts";
 export { labelAt, listedProblems, readContest } from "./contest.ts";
 export { readContestFile } from "./contest-files.ts";

@@ -77,6 +77,7 @@ const ADVICE: Readonly<Record<string, string>> = {
   "input-refused": "correct the test, or the validator that refuses it",
   "time-limit-multiplier": "use the proposed time limit",
   "validator-language": "every participant needs Docker, or the validator must be rewritten in C++ or Python",
+  "docker-unsupported": "remove it from the contest, or start dikast without --sandbox docker and do not offer Rust",
   "validator-missing": "put the validator's source into output_validators/, or use the default one",
   "submission-language": "no action needed; this solution is skipped",
   "language-unsolved": "allow another language, or add a solution in one of these",

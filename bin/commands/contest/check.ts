@@ -41,7 +41,11 @@ errors, and 0 if there are only warnings. Missing or outdated tests from generat
     .addOption(sandboxOption())
     .addOption(jobsOption())
     .option("--json", "print JSON Lines: one object per finding, then a summary")
-    .action(async (directory: string, options: Options) => {
+    .action(async (directory: string, given: Options, command: Command) => {
+      // `dikast sage` would obey the variable.
+      const isDocker =
+        command.getOptionValueSource("sandbox") === "default" && process.env["DIKAST_SANDBOX"] === "docker";
+      const options: Options = isDocker ? { ...given, sandbox: "docker" } : given;
       await withPackageFolder(directory, async (folder) => await check(folder, options));
     });
 }
@@ -53,7 +57,7 @@ async function check(directory: string, options: Options): Promise<void> {
     packages,
   } = await withGeneration(
     options,
-    async (generation) => await checkContest(directory, { ...checkRules(), generation }),
+    async (generation) => await checkContest(directory, { ...checkRules(), sandbox: options.sandbox, generation }),
   );
   const findings = [...ofContest, ...(await rosterFindings(directory))];
   for (const finding of findings) show(finding, options);

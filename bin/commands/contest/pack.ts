@@ -58,7 +58,7 @@ who has it can read the problems. Packing again with the same keys gives the sam
 }
 
 async function checked(directory: string, options: Options): Promise<Contest> {
-  const { findings, contest } = await checkContest(directory);
+  const { findings, contest } = await checkContest(directory, { sandbox: options.sandbox });
   const errors = findings.filter((finding) => finding.severity === "error");
   for (const finding of errors) process.stderr.write(`${formatFinding(finding)}\n`);
   if (errors.length > 0 && options.force !== true) {

@@ -155,13 +155,20 @@ async function verifyOutput(
     return warn("is not allowed in interactive and multi-pass problems");
   const name = outputFile.slice(outputFile.lastIndexOf("/") + 1);
   const { includes: _includes, fileIo: _fileIo, languages: _languages, ...rest } = problem;
-  const printed = { ...test, args: [name], extraFiles: [outputFile] };
+  // In a container a submission gets no files from a test, but it can read its own sources.
+  const asSource = sandbox.profile.sandbox === "docker" && {
+    name: "output",
+    bytes: await readInput(directory, outputFile),
+  };
+  const { extraFiles: _extraFiles, ...plain } = test;
+  const printed = asSource ? { ...plain, args: [asSource.name] } : { ...plain, args: [name], extraFiles: [outputFile] };
+  const limits = asSource ? { ...problem.limits, codeKiB: Number.MAX_SAFE_INTEGER } : problem.limits;
   const root = { id: "", scoring: PASS_FAIL_SCORING, children: [{ type: "test", test: printed }] } as const;
   const result = await sandbox.judge(
     {
       language: "javascript",
-      sources: [{ name: "print.js", bytes: new TextEncoder().encode(PRINTER) }],
-      problem: { ...rest, type: "pass-fail", root },
+      sources: [{ name: "print.js", bytes: new TextEncoder().encode(PRINTER) }, ...(asSource ? [asSource] : [])],
+      problem: { ...rest, limits, type: "pass-fail", root },
       packageDirectory: directory,
       tests: "all",
     },

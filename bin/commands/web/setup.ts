@@ -19,7 +19,7 @@ function setupFor(
 ): ContestSetup {
   return new ContestSetup({
     home: path.resolve(root),
-    rules: checkRules,
+    rules: () => ({ ...checkRules(), sandbox: settings.sandbox }),
     languages: languageTools(settings.sandbox),
     openSandbox: async () => await openSandbox(settings),
     measure: async (read, sandbox, signal) => {

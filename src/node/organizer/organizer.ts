@@ -43,6 +43,7 @@ import { keepAppearance } from "./appearance.ts";
 import { adoptBundles, type PackedContest } from "./contest-source.ts";
 import { fingerprintsOf } from "./changes.ts";
 import { committedChain, linksFor } from "./bounds.ts";
+import { requireDockerContest } from "./docker-problems.ts";
 import { OrganizerError } from "./errors.ts";
 import { manifestSettings } from "./manifest-settings.ts";
 import { addPacks } from "./packs.ts";
@@ -130,6 +131,7 @@ export async function organize(options: OrganizeOptions): Promise<OrganizedConte
   if (languages.length === 0) {
     throw new OrganizerError("DIKAST_CONTEST_LANGUAGES", "this sandbox has none of the languages of the contest");
   }
+  if (!options.deterministic) await requireDockerContest(contest, options.dataDirectory);
   const listen = await Promise.all(options.listen.map(withFixedPort));
   const addresses = options.announce.length > 0 ? options.announce : listen.flatMap(reachableFrom);
   const { problems, problemKeys } = await packed(options, settings.evaluators);

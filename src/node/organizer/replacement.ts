@@ -6,6 +6,7 @@ import { codec, fromHex, type Hash, manifest, MANIFEST_BYTES_MAX, toHex } from "
 import { type ContestProblem, readContest } from "../../packages/index.ts";
 import type { BundleFiles } from "../bundles/index.ts";
 import { packContestProblem } from "../packing/index.ts";
+import { requireDockerProblem } from "./docker-problems.ts";
 import { OrganizerError } from "./errors.ts";
 import type { LockedBundle } from "../../model/messages/manifest.ts";
 import { loadOrganized } from "./organizer.ts";
@@ -40,6 +41,7 @@ export async function replacementOf(
   const key = toHex(new Uint8Array(randomBytes(32)));
   const organized = dataDirectory === undefined ? undefined : await loadOrganized(dataDirectory);
   const running = organized && codec.decode(manifest, organized.manifest.body, MANIFEST_BYTES_MAX);
+  if (running?.deterministic === false) requireDockerProblem(found.package.problem);
   const problem = withTimeLimit(found, running?.problems.find(({ id }) => id === found.id)?.expectedCostMs);
   const entry = running?.problems.find(({ id }) => id === problem.id) ?? { rootKeyHash: undefined };
   const hasSecrets = entry.rootKeyHash !== undefined;

@@ -13,6 +13,7 @@ import { compareNames, scanPackage } from "../tree.ts";
 import { type Finding, Findings, type Report, sortedFindings } from "./finding.ts";
 import { checkContestRules } from "./rules/contest.ts";
 import { checkDecimals } from "./rules/decimals.ts";
+import { checkForDocker } from "./rules/docker.ts";
 import { checkLimits, checkSubmissions, checkValidators } from "./rules/judging.ts";
 import { checkLayout } from "./rules/layout.ts";
 import { checkMetadata } from "./rules/metadata.ts";
@@ -80,6 +81,7 @@ export async function checkContest(
     const lines = keyLines(await readFile(join(read.directory, "contest.yaml"), "utf8").catch(ifMissing("")));
     const lineOf = (...keys: readonly string[]): number | undefined => keys.map((key) => lines.get(key)).find(Boolean);
     checkContestRules(read, lineOf, options, whole.report);
+    checkForDocker(read, lineOf, options, whole.report);
     const ofPackages = new Set(read.problems.map((problem) => problem.id));
     const own = read.warnings.filter((warning) => !ofPackages.has(warning.file.split("/")[0] ?? ""));
     if (folders[0] !== root) reportWarnings(own, whole.report);

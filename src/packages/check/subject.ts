@@ -23,6 +23,8 @@ export interface CheckOptions {
   readonly acceptsValidatorArgs?: (args: readonly string[]) => boolean;
   /** Languages that the embedded sandbox builds; the others need a Docker sandbox. */
   readonly embeddedLanguages?: readonly string[];
+  /** The sandbox that will judge the contest. The default is the embedded one. */
+  readonly sandbox?: "wasm" | "docker" | "fake";
   /** The current time, to warn about a contest that would already be over. */
   readonly nowMs?: number;
 }

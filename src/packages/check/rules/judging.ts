@@ -78,7 +78,7 @@ export function checkValidators(subject: PackageSubject, report: Report): void {
     case "custom":
     case "interactive": {
       const { language, files } = validator.program;
-      if (options.embeddedLanguages?.includes(language) === false)
+      if (options.sandbox !== "docker" && options.embeddedLanguages?.includes(language) === false)
         report(
           "warning",
           "validator-language",
