@@ -18,13 +18,6 @@ let input: Uint8Array = EMPTY;
 let position = 0;
 
 /**
- * The value of which `encoded` is the deterministic encoding; undefined when there is none. Byte strings are copies.
- */
-export function decodePlain(encoded: Uint8Array): unknown {
-  return decodeBy(readPlain, encoded);
-}
-
-/**
  * Decodes all the bytes with a reader composed of the functions below. Returns undefined if it refuses them. Not
  * reentrant.
  */

@@ -3,7 +3,7 @@ import { describe, it } from "node:test";
 import { decode as decodeCborg, encode as encodeCborg, rfc8949EncodeOptions } from "cborg";
 import { fc } from "../support/properties.ts";
 import { encodePlain } from "../../src/model/cbor.ts";
-import { decodePlain } from "../../src/model/cbor-reading.ts";
+import { decodeBy, readPlain } from "../../src/model/cbor-reading.ts";
 import { equalBytes, fromHex } from "../../src/model/index.ts";
 
 const integer = fc.oneof(
@@ -67,7 +67,7 @@ describe("model: deterministic CBOR", () => {
       fc.property(plain, (value) => {
         const encoded = encodePlain(value);
         assert.deepEqual(encoded, new Uint8Array(encodeCborg(value, rfc8949EncodeOptions)));
-        assert.deepEqual(decodePlain(encoded), value);
+        assert.deepEqual(decodeBy(readPlain, encoded), value);
       }),
       { numRuns: 2000 },
     );
@@ -86,7 +86,7 @@ describe("model: deterministic CBOR", () => {
         else bytes.length = place;
         const changed = Uint8Array.from(bytes);
         const wanted = oracle(changed);
-        assert.deepEqual(decodePlain(changed), wanted?.value);
+        assert.deepEqual(decodeBy(readPlain, changed), wanted?.value);
       }),
       { numRuns: 5000 },
     );
@@ -114,11 +114,11 @@ describe("model: deterministic CBOR", () => {
     ["33 lists inside each other", `${"81".repeat(34)}00`],
   ];
   for (const [what, hex] of refused) {
-    it(`${what}: refused`, () => assert.equal(decodePlain(fromHex(hex)), undefined));
+    it(`${what}: refused`, () => assert.equal(decodeBy(readPlain, fromHex(hex)), undefined));
   }
 
   it("text with a byte order mark: kept", () => {
-    assert.equal(decodePlain(encodePlain("\uFEFFtext")), "\uFEFFtext");
+    assert.equal(decodeBy(readPlain, encodePlain("\uFEFFtext")), "\uFEFFtext");
   });
 
   it("values that are no plain data: a TypeError", () => {

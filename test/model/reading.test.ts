@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ContestWorld, drawScenario, idealKeys, Randomness } from "../../sim/index.ts";
-import { decodePlain } from "../../src/model/cbor-reading.ts";
+import { decodeBy, readPlain } from "../../src/model/cbor-reading.ts";
 import {
   boolean,
   bytes,
@@ -27,7 +27,7 @@ const OF_A_KIND = 4;
 const CHANGES = 60;
 
 function readAsPlain(of: Shape<unknown>, encoded: Uint8Array): unknown {
-  const value = decodePlain(encoded);
+  const value = decodeBy(readPlain, encoded);
   return of.accepts(value) ? value : undefined;
 }
 

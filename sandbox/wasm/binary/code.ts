@@ -67,7 +67,6 @@ function signed32(value: number): number[] {
 export const openBlock = (label?: Label, type: number = NO_RESULT): Code => [{ opcode: BLOCK, label }, type];
 export const openLoop = (label: Label): Code => [{ opcode: LOOP, label }, NO_RESULT];
 export const openIf = (test: Code, type: number = NO_RESULT): Code => [test, { opcode: IF }, type];
-export const OTHERWISE: Code = ELSE;
 export const br = (label: Label): Code => ({ opcode: BR, label });
 export const brIf = (label: Label, test: Code): Code => [test, { opcode: BR_IF, label }];
 export const when = (test: Code, ...body: readonly Code[]): Code => [openIf(test), body, END];

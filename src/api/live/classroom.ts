@@ -3,10 +3,10 @@ import {
   blockersAt,
   blockerText,
   boardOf,
-  settlingCommands,
   finalTestsOrder,
   logOf,
   membersOf,
+  settlingCommands,
   standingsView,
 } from "../../../sessions/index.ts";
 import { extraTimeFromNow, isOver } from "../../contest/index.ts";
@@ -14,6 +14,7 @@ import { type Caveat, caveatsOf } from "../../ledger/administration/caveats.ts";
 import { hasFallback } from "../../ledger/clusters/attendance.ts";
 import { rankedOf } from "../../ledger/clusters/history.ts";
 import { DURATION_MS_MAX } from "../../model/messages/manifest.ts";
+import { orderOf } from "../../model/order-request.ts";
 import { ApiError } from "../client/errors.ts";
 import { classroomOf, failedTestOf, setFailedTests } from "../handlers/classroom.ts";
 import { boardWith, judgeWaiting } from "../handlers/grades.ts";
@@ -62,7 +63,7 @@ export const CLASSROOM_HANDLERS: Handlers<typeof CLASSROOM_OPERATIONS, Context> 
         "DIKAST_CANNOT_SETTLE",
         `a contest from before dikast 0.5.0 cannot skip this: ${blockerText(blocker)}`,
       );
-    for (const wish of settlingCommands(state, state.live, blocker)) await askMachine(context, { type: "order", wish });
+    for (const command of settlingCommands(state, state.live, blocker)) await askMachine(context, orderOf(command));
   },
   "rejudge-and-apply": async ({ node }, request) => ({
     type: "rejudging-started",
@@ -70,8 +71,8 @@ export const CLASSROOM_HANDLERS: Handlers<typeof CLASSROOM_OPERATIONS, Context> 
   }),
   "run-final-tests": async ({ node, state }, request) => {
     if (state.live === null) throw new ApiError("DIKAST_NO_BOARD", "the contest has not started");
-    const wish = finalTestsOrder(state, state.live, problemId(node, request.problem));
-    await sendToLog(node, { type: "order", wish });
+    const command = finalTestsOrder(state, state.live, problemId(node, request.problem));
+    await sendToLog(node, orderOf(command));
   },
   grades: async ({ node, signal }, { judgeHere }) => {
     const local = judgeHere ? await judgeWaiting(node, signal) : undefined;
@@ -105,7 +106,7 @@ export const CLASSROOM_HANDLERS: Handlers<typeof CLASSROOM_OPERATIONS, Context> 
       throw new ApiError("DIKAST_TOO_SHORT", "this contestant already has more time left than that");
     if (extraMs > DURATION_MS_MAX)
       throw new ApiError("DIKAST_OVER", "this contestant's time ended too long ago to be reopened");
-    await sendToLog(node, { type: "order", wish: { type: "extra-time", node: team, extraMs, reason } });
+    await sendToLog(node, orderOf({ type: "extra-time", node: team, extraMs, reason }));
   },
   "team-times": ({ node, state: { live, manifest } }) => {
     const windowMs = manifest?.windowMs ?? null;
