@@ -42,7 +42,7 @@ function bundleFor(args) {
 
 /**
  * These commands only talk to a running node, and a second Node process would double their time. Their bundles may use
- * nothing newer than Node 20.12 and `Promise.withResolvers`; test/bin/bundles.test.ts checks that.
+ * nothing newer than Node 20.12 and `Promise.withResolvers`; test/bin/bundles.long.test.ts checks that.
  */
 const PORTABLE = new Set(["help", "board", "status", "submit"]);
 

@@ -1,4 +1,4 @@
-/** More view tests on fake contests. Each opens a fresh browser context, which is too slow for `npm test`. */
-const SUITES = ["languages", "organizer", "submitting", "workspace"];
+/** Runs the view tests on fake contests. They share one process and one browser. */
+const SUITES = ["accessible", "board", "editor", "first-page", "network", "notifications"];
 
 for (const name of SUITES) await import(`./views/${name}.ts`);
