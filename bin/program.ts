@@ -26,6 +26,11 @@ export async function main(): Promise<void> {
 
   const args = process.argv.slice(2);
   if (SERVERS.has(args[0])) unblockTerminal();
+  await runCommand(args);
+}
+
+/** Prints the command's error, if there is one, and sets the exit code. */
+export async function runCommand(args: readonly string[]): Promise<void> {
   const program = createProgram();
   await loadCommands(program, args);
   try {

@@ -4,7 +4,6 @@
  */
 import { globSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { EXCLUDED } from "../.ci/exceptions.ts";
 import { aliasProblems } from "./tidy/aliases.ts";
 import { dependencyProblems, type PackageManifest } from "./tidy/dependencies.ts";
 import { textProblems } from "./tidy/text-rules.ts";
@@ -35,9 +34,6 @@ const problems = (
         ...inText,
         ...[...sources].flatMap(([file, text]) => fileErrorProblems(file, text)),
         ...aliasProblems(sources),
-        ...Object.keys(EXCLUDED).flatMap((file) =>
-          texts.has(file) ? [] : [`.ci/exceptions.ts: it excludes ${file}, which does not exist`],
-        ),
         ...dependencyProblems(JSON.parse(read("package.json")) as PackageManifest, sources),
       ]
 ).filter((problem) => wanted.length === 0 || wanted.some((prefix) => problem.startsWith(prefix)));

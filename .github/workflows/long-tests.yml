@@ -1,4 +1,4 @@
-# Runs every test, including those that .ci/run leaves out.
+# Runs all three tiers of tests. Nothing is retried, so a flaky test fails here.
 name: Long tests
 
 on:
@@ -16,7 +16,7 @@ jobs:
     container:
       image: node:24-bookworm
       options: --privileged --init --shm-size 2g
-    timeout-minutes: 180
+    timeout-minutes: 240
     steps:
       - uses: actions/checkout@v4
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
@@ -35,6 +35,6 @@ jobs:
         with:
           node-version: 24
       - run: docker build -t dikast-sandbox:1 sandbox/docker
-      - run: npm run test:long -- test/sandbox/docker --again
+      - run: npm run test:long -- test/sandbox/docker
         env:
           DIKAST_TEST_DOCKER: required

@@ -12,7 +12,7 @@ import type { ParticipantCommand } from "../../sessions/index.ts";
 import { AdministeredContest } from "../sessions/administration/network.ts";
 import { STARTS_AT } from "../sessions/support/contest.ts";
 import { answerReads, serviceNode } from "../support/service-node.ts";
-import { dikast } from "../support/dikast.ts";
+import { dikast } from "../support/in-process.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { writeTree } from "../support/trees.ts";
 

@@ -7,7 +7,7 @@ import { loadKeys, openSealed } from "../../src/node/packing/index.ts";
 import { createReadStream } from "node:fs";
 import { unpackBundle } from "../../src/packages/bundle/index.ts";
 import type { Hash } from "../../src/model/index.ts";
-import { dikast } from "../support/dikast.ts";
+import { dikast } from "../support/in-process.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { readTree, writeTree } from "../support/trees.ts";
 import { zipOf } from "../support/zips.ts";

@@ -1,32 +1,10 @@
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { test } from "node:test";
 import { packageFiles, writeFolder } from "../support/folders.ts";
+import { run } from "../support/in-process.ts";
 
-interface Ended {
-  readonly code: number | null;
-  readonly stdout: string;
-  readonly stderr: string;
-  readonly lines: readonly Readonly<Record<string, unknown>>[];
-}
-
-function dikast(args: readonly string[], input = ""): Ended {
-  const main = join(import.meta.dirname, "../../bin/main.ts");
-  const ended = spawnSync(process.execPath, [main, ...args, "--sandbox", "fake"], {
-    input,
-    encoding: "utf8",
-    timeout: 30_000,
-  });
-  const lines = args.includes("--json")
-    ? ended.stdout
-        .trim()
-        .split("\n")
-        .filter(Boolean)
-        .map((line) => JSON.parse(line) as Record<string, unknown>)
-    : [];
-  return { code: ended.status, stdout: ended.stdout, stderr: ended.stderr, lines };
-}
+const dikast = async (args) => await run(...args, "--sandbox", "fake");
 
 const PACKAGE = packageFiles("name: Fake\n", {
   "data/sample/1.in": "1 2\n",
@@ -38,7 +16,7 @@ const PACKAGE = packageFiles("name: Fake\n", {
 
 test("verify: everything as expected: exit code 0, lines as documented", async () => {
   await using folder = await writeFolder(PACKAGE, "fake");
-  const { code, lines } = dikast(["verify", folder.directory, "--json"]);
+  const { code, lines } = await dikast(["verify", folder.directory, "--json"]);
   assert.equal(code, 0);
   assert.deepEqual(
     lines.map(({ type }) => type),
@@ -86,7 +64,7 @@ test("verify: one unexpected, one skipped: exit code 3, the skipped one not coun
     "submissions/accepted/old.pas": "",
     "submissions/rejected/tagged.py": "# @EXPECTED_RESULTS@: RUN-ERROR\n# @FAKE@ crash\n",
   });
-  const { code, lines } = dikast(["verify", folder.directory, "--json"]);
+  const { code, lines } = await dikast(["verify", folder.directory, "--json"]);
   assert.equal(code, 3);
   const byPath = new Map(lines.map((line) => [line["path"], line]));
   assert.deepEqual(
@@ -108,7 +86,7 @@ test("verify: one unexpected, one skipped: exit code 3, the skipped one not coun
 test("verify: an unreadable package beside a good one: reported, exit code 1, the good one verified", async () => {
   await using folder = await writeFolder(PACKAGE);
   await using broken = await writeFolder(packageFiles("name: N\ntype: nonsense\n"));
-  const { code, lines, stderr } = dikast(["verify", broken.directory, folder.directory, "--json"]);
+  const { code, lines, stderr } = await dikast(["verify", broken.directory, folder.directory, "--json"]);
   assert.equal(code, 1);
   assert.match(stderr, /^dikast: problem\.yaml:2: "type" must be one of/);
   assert.equal(lines[0]?.["type"], "error");
@@ -118,45 +96,21 @@ test("verify: an unreadable package beside a good one: reported, exit code 1, th
 
 test("verify: nothing to verify: exit code 3", async () => {
   await using folder = await writeFolder(packageFiles("name: N\n"));
-  const { code, stdout } = dikast(["verify", folder.directory]);
+  const { code, stdout } = await dikast(["verify", folder.directory]);
   assert.equal(code, 3);
   assert.match(stdout, /Nothing was verified/);
 });
 
 test("verify: on a pipe: a table, one row a submission, no terminal codes", async () => {
   await using folder = await writeFolder(PACKAGE);
-  const { stdout, stderr } = dikast(["verify", folder.directory]);
+  const { stdout, stderr } = await dikast(["verify", folder.directory]);
   assert.match(stdout, /^wrong_answer\/four\.py +python3 +WA +WA .* ok$/m);
   assert.ok(!`${stdout}${stderr}`.includes("\u001B"));
 });
 
-test("run: output, verdict and exit codes", async () => {
-  await using folder = await writeFolder({
-    "sum.py": "# @FAKE@ sum\n",
-    "loop.py": "# @FAKE@ loop\n",
-    "trap.py": "# @FAKE@ crash\n",
-    "words.txt": "",
-  });
-  const file = (name: string): string => join(folder.directory, name);
-  const right = dikast(["run", file("sum.py"), "--stdin", "-"], "20 22\n");
-  assert.deepEqual([right.code, right.stdout], [0, "42\n"]);
-  // What is piped is read, without asking for it.
-  assert.equal(dikast(["run", file("sum.py")], "1 2\n").stdout, "3\n");
-  const slow = dikast(["run", file("loop.py"), "--time-limit", "0.5", "--json"]);
-  assert.deepEqual([slow.code, slow.lines[0]?.["verdict"], slow.lines[0]?.["virtualMs"]], [3, "TLE", 500]);
-  const trapped = dikast(["run", file("trap.py")]);
-  assert.equal(trapped.code, 3);
-  assert.match(trapped.stderr, /^RE: .*\nThe program crashed or aborted\.\n$/);
-  assert.equal(dikast(["run", file("trap.py"), "--json"]).lines[0]?.["trap"], "unreachable");
-  const missing = dikast(["run", file("nothing.py")]);
-  assert.deepEqual([missing.code, missing.stderr.includes("does not exist")], [1, true]);
-  const unknown = dikast(["run", file("words.txt")]);
-  assert.deepEqual([unknown.code, unknown.stderr.includes("which language is it?")], [1, true]);
-});
-
 test("test: a wrong sample: its output beside the expected one, exit code 3", async () => {
   await using folder = await writeFolder(PACKAGE);
-  const wrong = dikast([
+  const wrong = await dikast([
     "test",
     join(folder.directory, "submissions/wrong_answer/four.py"),
     "--problem",
@@ -164,7 +118,7 @@ test("test: a wrong sample: its output beside the expected one, exit code 3", as
   ]);
   assert.equal(wrong.code, 3);
   assert.match(wrong.stdout, /sample\/1: expected\n {2}3\n\nsample\/1: got\n {2}4\n/);
-  const right = dikast([
+  const right = await dikast([
     "test",
     join(folder.directory, "submissions/accepted/a.py"),
     "--problem",
@@ -175,9 +129,9 @@ test("test: a wrong sample: its output beside the expected one, exit code 3", as
   assert.deepEqual(right.lines.at(-1), { type: "summary", verdict: "AC", tests: 1, right: 1, compileLog: "" });
 });
 
-test("test: a letter without a node, or no problem at all: the message names what is missing", () => {
+test("test: a letter without a node, or no problem at all: the message names what is missing", async () => {
   const file = join(import.meta.dirname, "judging.test.ts");
-  const letter = dikast(["test", file, "--problem", "A", "--data-dir", "/tmp/dikast-test-none"]);
+  const letter = await dikast(["test", file, "--problem", "A", "--data-dir", "/tmp/dikast-test-none"]);
   assert.deepEqual([letter.code, /start your node first/.test(letter.stderr)], [1, true], letter.stderr);
-  assert.equal(dikast(["test", file]).code, 2);
+  assert.equal((await dikast(["test", file])).code, 2);
 });

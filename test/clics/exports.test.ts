@@ -9,7 +9,7 @@ import type { NodeId, ListedMember } from "../../src/model/index.ts";
 import { readZip, SUBMISSION_ZIP } from "../../src/packages/archive/index.ts";
 import { BundleFiles } from "../../src/node/bundles/index.ts";
 import { nameOf, schemaChecker } from "../support/clics.ts";
-import { dikast } from "../support/dikast.ts";
+import { dikast } from "../support/in-process.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { eventful } from "../support/eventful-contest.ts";
 import { MemoryStore } from "../support/memory-store.ts";

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { FakeSandbox } from "../../sandbox/index.ts";
 import { isHiddenFreeze } from "../../src/model/hidden-scoreboard.ts";
 import { readContest } from "../../src/packages/index.ts";
-import { run } from "../support/command.ts";
+import { run } from "../support/in-process.ts";
 import { setupRig } from "./rig.ts";
 
 const TESTS = {

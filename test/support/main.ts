@@ -5,6 +5,9 @@ import { bundled } from "../../bin/demo/bundle.ts";
 const ROOT = path.resolve(import.meta.dirname, "../..");
 const SOURCE = path.join(ROOT, "bin", "main.ts");
 
-export const [MAIN = SOURCE] = await bundled(ROOT, [SOURCE], (error) => {
-  throw error;
-});
+// Coverage is counted for the sources only.
+export const [MAIN = SOURCE] = process.env["NODE_V8_COVERAGE"]
+  ? []
+  : await bundled(ROOT, [SOURCE], (error) => {
+      throw error;
+    });

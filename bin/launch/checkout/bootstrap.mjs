@@ -96,8 +96,9 @@ export async function bootstrap(entry, args, { nodeDirectory = NODE_DIRECTORY, i
     nodeBinary(nodeDirectory),
   ]);
   const [isNew, binary] = steps.map((step) => (step.status === "fulfilled" ? step.value : fail(step.reason)));
-  // The demo prepares the compiler while its network starts, and building a package needs no compiler cache.
-  if (isNew && nodeDirectory === NODE_DIRECTORY && args[0] !== "demo") prepareCompiler(binary);
+  // The demo prepares the compiler while its network starts. The quick tests and a package's build do not need it.
+  const canWait = args[0] === "demo" || entry === "scripts/test.ts" || nodeDirectory !== NODE_DIRECTORY;
+  if (isNew && !canWait) prepareCompiler(binary);
   const script = path.join(ROOT, entry);
   if (binary !== process.execPath)
     return runUnder(binary, script, args, { environment: { NODE_COMPILE_CACHE: COMPILE_CACHE } });

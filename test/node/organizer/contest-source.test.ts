@@ -9,7 +9,7 @@ import { openSealed } from "../../../src/node/packing/index.ts";
 import { hashOf, type Manifest, openManifest } from "../../../src/model/index.ts";
 import { zipFiles } from "../../../src/packages/archive/index.ts";
 import { readContest } from "../../../src/packages/index.ts";
-import { dikast } from "../../support/dikast.ts";
+import { dikast } from "../../support/in-process.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { secretKeyFor } from "../../support/keys.ts";
 import { PACKAGE, readTree, writeTree } from "../../support/trees.ts";

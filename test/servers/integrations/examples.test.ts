@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
 import { parse } from "yaml";
-import { dikast } from "../../support/dikast.ts";
+import { dikast } from "../../support/in-process.ts";
 
 const SAGE = path.resolve(import.meta.dirname, "../../../examples", "sage");
 

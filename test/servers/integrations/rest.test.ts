@@ -8,7 +8,7 @@ import type { SubmissionView } from "../../../sessions/index.ts";
 import { OPENAPI_FILE, ROUTES } from "../../../src/servers/integrations/index.ts";
 import { newToken, revokeToken } from "../../../src/servers/integrations/tokens/index.ts";
 import { openApiDocument } from "../../../scripts/openapi.ts";
-import { dikast } from "../../support/dikast.ts";
+import { dikast } from "../../support/in-process.ts";
 import { eventful } from "../../support/eventful-contest.ts";
 import { eventually } from "../../support/eventually.ts";
 import { served } from "./rig.ts";
@@ -107,7 +107,7 @@ test("rest: the OpenAPI file and the server agree on every request, answer and f
     Object.entries(methods).map(([method, { security }]) => `${method.toUpperCase()} ${path} ${security[0]?.token[0]}`),
   );
   assert.deepEqual(served_.toSorted(), described.toSorted());
-  // The jury's routes need a real node: test/api/jury.test.ts.
+  // The jury's routes need a real node: test/api/jury.long.test.ts.
   for (const { method, path } of ROUTES.filter(({ scope }) => scope !== "jury")) {
     const operation = `${method} ${path}`;
     const seen = new Set<string>();

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import path from "node:path";
 import { test } from "node:test";
 import { NO_EXTENSION, perform, pointOf, readStudy } from "../../../sim/laboratory/index.ts";
-import { run } from "../../support/command.ts";
+import { run } from "../../support/in-process.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { writeTree } from "../../support/trees.ts";
 

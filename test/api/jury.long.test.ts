@@ -9,7 +9,7 @@ import { newToken } from "../../src/servers/integrations/tokens/index.ts";
 import { type ApiServer, serveApi } from "../../src/servers/socket/index.ts";
 import { get, onFailure } from "../servers/integrations/rig.ts";
 import { start } from "../support/command.ts";
-import { dikast } from "../support/dikast.ts";
+import { dikast } from "../support/in-process.ts";
 import { eventually } from "../support/eventually.ts";
 import { type TemporaryFolder, writeFolder } from "../support/folders.ts";
 import { LiveNetwork } from "../support/live-network.ts";

@@ -6,7 +6,7 @@ import { pino } from "pino";
 import { loadSettings } from "../../src/node/config/index.ts";
 import { settingsOf } from "../../bin/support/options.ts";
 import { start } from "../support/command.ts";
-import { dikast } from "../support/dikast.ts";
+import { dikast } from "../support/in-process.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { eventually } from "../support/eventually.ts";
 

@@ -6,7 +6,7 @@ import path from "node:path";
 import { test } from "node:test";
 import { writeSamples, writeStatement } from "../../bin/support/sample-files.ts";
 import { plainStatement } from "../../bin/support/statement-text.ts";
-import { dikast } from "../support/dikast.ts";
+import { dikast } from "../support/in-process.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { writeTree } from "../support/trees.ts";
 

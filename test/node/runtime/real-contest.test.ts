@@ -1,3 +1,4 @@
+/** The one real contest of `npm test`. It uses JavaScript, which needs the least preparation on a new machine. */
 import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
@@ -7,9 +8,10 @@ import { temporaryDirectory } from "../../support/directories.ts";
 import { eventually } from "../../support/eventually.ts";
 import { LiveNetwork } from "../../support/live-network.ts";
 
-const RIGHT = "#include <iostream>\nint main() { long a, b; std::cin >> a >> b; std::cout << a + b << '\\n'; }\n";
-const WRONG = "a, b = map(int, input().split())\nprint(a - b)\n";
-const SLOW = "while True:\n    pass\n";
+const READ = 'const [a, b] = require("fs").readFileSync(0, "utf8").split(" ").map(Number);';
+const RIGHT = `${READ} console.log(a + b);`;
+const WRONG = `${READ} console.log(a - b);`;
+const SLOW = "for (;;);";
 
 async function contestIn(directory: string): Promise<string> {
   const files: Readonly<Record<string, string>> = {
@@ -36,16 +38,16 @@ test("a real network: libp2p, Level and the embedded sandbox: judges, survives a
     await sandbox.close();
   });
 
-  const right = await network.verdict("p1", await network.submit("p1", "sum", "cpp", RIGHT));
+  const right = await network.verdict("p1", await network.submit("p1", "sum", "javascript", RIGHT));
   assert.equal(right.verdict, "AC");
   assert.ok(right.voters.length >= 2);
   // The submitter's own result does not count towards its own verdict.
   assert.ok(!right.voters.includes(network.node("p1").id));
-  const wrong = await network.verdict("p2", await network.submit("p2", "sum", "python3", WRONG));
+  const wrong = await network.verdict("p2", await network.submit("p2", "sum", "javascript", WRONG));
   assert.equal(wrong.verdict, "WA");
 
   // One node stops with a stored, unjudged submission, and restarts from its store.
-  const submission = await network.submit("p3", "sum", "python3", SLOW);
+  const submission = await network.submit("p3", "sum", "javascript", SLOW);
   await network.stop("p3");
   await network.startParticipant("p3");
   const slow = await network.verdict("p3", submission);

@@ -1,0 +1,50 @@
+/** When each `*.long.test.ts` file runs. Every file that these rules leave over is in one of CI's rotating shares. */
+import { existsSync } from "node:fs";
+
+/** These run for every commit: hostile programs, secrecy, fail-over, released data, and each way into the product. */
+export const CORE: readonly string[] = [
+  "test/bin/node-commands.long.test.ts",
+  "test/host/many-contests.long.test.ts",
+  "test/install/install.long.test.ts",
+  "test/node/failures/failures.long.test.ts",
+  "test/node/secrecy/leaks.long.test.ts",
+  "test/released/upgrade.long.test.ts",
+  "test/sandbox/hostile/wasm.long.test.ts",
+  "test/sandbox/wasm/compliance.long.test.ts",
+  "test/web/guests/guests.long.test.ts",
+  "test/web/organizer/setup/classroom.long.test.ts",
+];
+
+/** A file that adds at most this much to a run on two cores also belongs to the core. */
+export const CHEAP_SECONDS = 5;
+
+/** Installers, emulators and soak tests, which `npm run test:release` runs. There may be at most twelve. */
+export const BEFORE_RELEASE: readonly string[] = [
+  "test/internet/bundles.long.test.ts",
+  "test/node/days.long.test.ts",
+  "test/sim/contest/long-contest.long.test.ts",
+  "test/sim/proving/large-contests.long.test.ts",
+  "test/sim/proving/random-worlds.long.test.ts",
+  "test/systems/classroom.long.test.ts",
+  "test/systems/installer.long.test.ts",
+  "test/systems/linux.long.test.ts",
+  "test/systems/page.long.test.ts",
+  "test/systems/quick-tests.long.test.ts",
+];
+
+/** The time for the core and one share on two cores. The checks, builds and quick tests need about ten minutes more. */
+export const INTEGRATION_SECONDS = 20 * 60;
+
+const hasOutsideData = existsSync(new URL("../../shared", import.meta.url));
+
+/** A test may be skipped if the reason that it gives matches one of these. */
+export const EXPECTED_SKIPS: readonly RegExp[] = [
+  // No registry has DOMjudge's client.
+  /^set DOMJUDGE_SUBMIT /,
+  // The launcher replaces such a Node, but only some machines have one.
+  /^there is no Node between /,
+  /^the npm registry cannot be reached/,
+  /^needs a Docker engine/,
+  // Other people's problems and schemas are not part of the repository.
+  ...(hasOutsideData ? [] : [/\.\.\/shared\b/]),
+];

@@ -1,0 +1,123 @@
+/** What a run prints: failures as they happen, a line for each area or long file, the skips and a summary. */
+import { type Cost, costLine, type Costs } from "./costs.ts";
+import type { Message } from "./reporter.ts";
+import { isLong } from "./schedule.ts";
+
+interface Result {
+  readonly file: string;
+  passed: number;
+  readonly failed: string[];
+  readonly skipped: string[];
+  /** Output that has not been printed yet. */
+  readonly notes: string[];
+  cost?: Cost;
+}
+
+export interface ReportOptions {
+  /** Prints a line for every file, and the output of tests that pass. */
+  readonly isVerbose: boolean;
+  /** Any other skip counts as a failure. */
+  readonly isExpectedSkip: (reason: string) => boolean;
+}
+
+const NOTES_MAX = 500;
+
+const areaOf = (file: string): string => file.split("/")[1] ?? file;
+const indented = (text: string): string => text.replace(/^(?=.)/gm, "    ");
+const statusOf = (results: readonly Result[]): string =>
+  results.some(({ failed }) => failed.length > 0) ? "FAIL" : "ok  ";
+
+function countsOf(results: readonly Result[]): string {
+  const passed = results.reduce((sum, result) => sum + result.passed, 0);
+  const count = (kind: "failed" | "skipped"): number => results.flatMap((result) => result[kind]).length;
+  return `${passed} passed, ${count("failed")} failed, ${count("skipped")} skipped`;
+}
+
+export class Report {
+  readonly #results = new Map<string, Result>();
+  readonly #options: ReportOptions;
+
+  constructor(options: ReportOptions) {
+    this.#options = options;
+  }
+
+  /** Announces files that will run, and forgets their earlier results. */
+  expect(files: readonly string[]): void {
+    for (const file of files) this.#results.set(file, { file, passed: 0, failed: [], skipped: [], notes: [] });
+  }
+
+  get failedFiles(): readonly string[] {
+    return [...this.#results.values()].filter(({ failed }) => failed.length > 0).map(({ file }) => file);
+  }
+
+  get costs(): Costs {
+    return new Map(
+      [...this.#results.values()].flatMap((result) =>
+        isMeasured(result) ? [[result.file, result.cost] as const] : [],
+      ),
+    );
+  }
+
+  add(file: string, message: Message): void {
+    const result = this.#resultOf(file);
+    if (message.type === "passed") result.passed += 1;
+    else if (message.type === "failed") fail(result, message.name, message.details);
+    else if (message.type === "note") {
+      if (result.notes.push(message.text) > NOTES_MAX) result.notes.shift();
+    } else if (message.type === "skipped") {
+      const reason = message.reason || "it gives no reason";
+      const advice = "Install what the test needs, or list the reason in .ci/tiers.ts.";
+      if (this.#options.isExpectedSkip(reason)) result.skipped.push(reason);
+      else fail(result, message.name, `Unexpected skip: ${reason}\n${advice}`);
+    }
+  }
+
+  endFile(file: string, cost: Cost): void {
+    const result = this.#resultOf(file);
+    result.cost = cost;
+    if (isLong(file) || this.#options.isVerbose) {
+      console.log(`${statusOf([result])} ${isMeasured(result) ? costLine(file, cost) : file}; ${countsOf([result])}`);
+      printNotes(result);
+      return;
+    }
+    if (result.failed.length > 0) printNotes(result);
+    const area = [...this.#results.values()].filter((each) => !isLong(each.file) && areaOf(each.file) === areaOf(file));
+    if (area.every((each) => each.cost !== undefined))
+      console.log(`${statusOf(area)} ${areaOf(file).padEnd(12)} ${countsOf(area)}`);
+  }
+
+  printSummary(): void {
+    const results = [...this.#results.values()].filter(({ cost }) => cost !== undefined);
+    const skips = results.flatMap(({ file, skipped }) => skipped.map((reason) => ({ file, reason })));
+    console.log();
+    for (const [reason, group] of Map.groupBy(skips, (skip) => skip.reason))
+      console.log(`Skipped ${group.length} in ${[...new Set(group.map(({ file }) => file))].join(", ")}: ${reason}`);
+    for (const { file, failed } of results) for (const name of failed) console.log(`Failed in ${file}: ${name}`);
+    const processor = Math.round(results.reduce((sum, { cost }) => sum + (cost?.processor ?? 0), 0));
+    const used = processor > 0 ? `, and its files used ${processor} s of processor time` : "";
+    console.log(`The run took ${Math.round(process.uptime())} s${used}.`);
+    console.log(countsOf(results));
+  }
+
+  #resultOf(file: string): Result {
+    const result = this.#results.get(file);
+    if (result === undefined) throw new RangeError(`${file} is not part of this run`);
+    return result;
+  }
+}
+
+/** A file that failed or was mostly skipped says nothing about its usual cost. */
+function isMeasured(result: Result): result is Result & { readonly cost: Cost } {
+  return result.cost !== undefined && result.failed.length === 0 && result.passed > result.skipped.length;
+}
+
+function fail(result: Result, name: string, details: string): void {
+  result.failed.push(name);
+  console.log(`\nFAIL ${result.file}: ${name}\n${indented(details)}`);
+  printNotes(result);
+  console.log();
+}
+
+function printNotes({ notes }: Result): void {
+  for (const note of notes.splice(0)) console.log(indented(note));
+}

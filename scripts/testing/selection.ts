@@ -1,0 +1,122 @@
+/** The runner's command line, and the files that it selects. */
+import { globSync } from "node:fs";
+import path from "node:path";
+import { parseArgs } from "node:util";
+import { BEFORE_RELEASE, CHEAP_SECONDS, CORE, INTEGRATION_SECONDS } from "../../.ci/tiers.ts";
+import type { Costs } from "./costs.ts";
+import { divide, isLong, secondsFor, shareOfCommit, slowestFirst } from "./schedule.ts";
+
+export const USAGE = `Usage: npm test -- [OPTION …] [PART …]
+
+Runs the test files whose path contains a PART, or all files of the chosen tiers.
+
+  --quick           the quick tests (the default)
+  --long            the integration tests
+  --release         the tests before a release
+  --ci              the quick tests, the core of the integration tests, and this commit's share of the others
+  --share=N         with --ci or --long: the core and share N
+  --start-within=S  with a share: leave out its files that have not started after S seconds
+  --not=PART        leave out the files whose path contains PART
+  --list            print the files, and run nothing
+  --isolate         share no process, evaluator or browser between files
+  --jobs=N          run N files at once
+  --strict          fail on a skip whose reason is not in .ci/tiers.ts
+  --again           retry a few failed files once, and report those that pass as flaky
+  --coverage        report the product code that the tests did not run
+  --verbose         print a line for every file, and the output of tests that pass`;
+
+const FLAGS = [
+  "quick",
+  "long",
+  "release",
+  "ci",
+  "list",
+  "isolate",
+  "strict",
+  "again",
+  "coverage",
+  "verbose",
+  "help",
+] as const;
+const NUMBERS = ["share", "start-within", "jobs"] as const;
+
+export type Options = Readonly<
+  Partial<Record<(typeof FLAGS)[number], true> & Record<(typeof NUMBERS)[number], number>> &
+    Record<"parts" | "not", readonly string[]>
+>;
+
+export interface Selection {
+  /** In the order in which they start. */
+  readonly files: readonly string[];
+  /** The files of the rotating share. */
+  readonly share: readonly string[];
+  /** Says which share runs, and what is left out. */
+  readonly notes: readonly string[];
+}
+
+export function parseOptions(args: readonly string[]): Options {
+  const options = {
+    ...Object.fromEntries(FLAGS.map((name) => [name, { type: "boolean" } as const])),
+    ...Object.fromEntries(NUMBERS.map((name) => [name, { type: "string" } as const])),
+    not: { type: "string", multiple: true } as const,
+  };
+  const { values, positionals } = parseArgs({ args, options, allowPositionals: true });
+  const numbers: Record<string, number> = {};
+  for (const [name, value] of Object.entries<unknown>(values)) {
+    if (typeof value !== "string") continue;
+    if (!/^[1-9]\d*$/.test(value)) throw new RangeError(`--${name} must be a positive whole number, not "${value}".`);
+    numbers[name] = Number(value);
+  }
+  return { not: [], ...values, ...numbers, parts: positionals.map((part) => part.replaceAll(path.sep, "/")) };
+}
+
+export function select(options: Options, costs: Costs): Selection {
+  const all = globSync("test/**/*.test.ts")
+    .map((file) => file.replaceAll(path.sep, "/"))
+    .sort();
+  const integration = all.filter((file) => isLong(file) && !BEFORE_RELEASE.includes(file));
+  const hasLong = options.long ?? options.ci ?? false;
+  const hasQuick = options.quick ?? options.ci ?? !(hasLong || options.release);
+  if (options.share !== undefined && !hasLong) throw new RangeError("--share needs --ci or --long.");
+  const rotation = options.ci || options.share !== undefined ? rotate(integration, costs, options.share) : undefined;
+  const long = [...(hasLong ? (rotation?.files ?? integration) : []), ...(options.release ? BEFORE_RELEASE : [])];
+
+  // The areas run one after another, so that their lines appear while the run goes on.
+  const quick = slowestFirst(hasQuick ? all.filter((file) => !isLong(file)) : [], costs);
+  const ordered = [...Map.groupBy(quick, (file) => file.split("/")[1]).values(), slowestFirst(long, costs)].flat();
+  for (const part of options.parts) {
+    if (ordered.some((file) => file.includes(part))) continue;
+    const other = all.find((file) => file.includes(part));
+    const hint = other === undefined ? "" : ` Run ${other} with \`${commandFor(other)}\`.`;
+    throw new RangeError(`No test file of this run matches ${part}.${hint}`);
+  }
+  const files = ordered
+    .filter((file) => options.parts.length === 0 || options.parts.some((part) => file.includes(part)))
+    .filter((file) => !options.not.some((part) => file.includes(part)));
+  if (files.length === 0) throw new RangeError("There is no test file to run.");
+  return { share: [], notes: [], ...rotation, files };
+}
+
+function commandFor(file: string): string {
+  if (BEFORE_RELEASE.includes(file)) return "npm run test:release";
+  return isLong(file) ? "npm run test:long" : "npm test";
+}
+
+function rotate(integration: readonly string[], costs: Costs, wanted: number | undefined): Selection {
+  const core = integration.filter((file) => CORE.includes(file) || secondsFor([file], costs) <= CHEAP_SECONDS);
+  const others = integration.filter((file) => !core.includes(file));
+  const shares = divide(others, costs, INTEGRATION_SECONDS - secondsFor(core, costs));
+  const number = wanted ?? shareOfCommit(shares.length);
+  const share = shares[number - 1];
+  if (share === undefined) throw new RangeError(`--share must be between 1 and ${shares.length}.`);
+  const files = [...core, ...share];
+  const minutes = Math.round(secondsFor(files, costs) / 60);
+  const notes = [
+    ...shares.flatMap((each, index) =>
+      each === share ? [] : each.toSorted().map((file) => `Left out, in share ${index + 1}: ${file}`),
+    ),
+    ...BEFORE_RELEASE.map((file) => `Left out, runs before a release: ${file}`),
+    `The core and share ${number} of ${shares.length} have ${files.length} files, for about ${minutes} min on two cores.`,
+  ];
+  return { files, share, notes };
+}

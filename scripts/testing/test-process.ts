@@ -1,0 +1,111 @@
+/** A process that runs test files, one after another. */
+import { type ChildProcessWithoutNullStreams, spawn } from "node:child_process";
+import path from "node:path";
+import { createInterface } from "node:readline";
+import type { Cost } from "./costs.ts";
+import { ProcessorMeter } from "./processor-time.ts";
+import { MARK, type Message } from "./reporter.ts";
+
+export type Listener = (file: string, message: Message) => void;
+
+const REPORTER = `--test-reporter=${new URL("reporter.ts", import.meta.url).href}`;
+const WORKER = path.join(import.meta.dirname, "worker.ts");
+const SAMPLE_MS = 500;
+const EXIT_MS = 60_000;
+/** A child that survives the process may keep its output open for ever. */
+const DRAIN_MS = 2_000;
+
+export class TestProcess {
+  readonly #child: ChildProcessWithoutNullStreams;
+  readonly #meter: ProcessorMeter;
+  readonly #listener: Listener;
+  readonly #files: string[] = [];
+  #onEnd = (): void => undefined;
+  #state: "running" | "idle" | "ended" = "idle";
+  #hasFailed = false;
+  #killedBecause: string | undefined;
+
+  constructor(listener: Listener, nodeFlags: readonly string[]) {
+    this.#listener = listener;
+    const child = spawn(process.execPath, [...nodeFlags, REPORTER, WORKER]);
+    this.#child = child;
+    this.#meter = new ProcessorMeter(child.pid ?? -1);
+    const sampling = setInterval(() => this.#meter.read(), SAMPLE_MS);
+    const kill = (): boolean => child.kill();
+    process.on("exit", kill);
+    // If the process has died, "close" reports it.
+    child.stdin.on("error", () => undefined);
+    for (const input of [child.stdout, child.stderr]) {
+      createInterface({ input }).on("line", (line) => this.#onLine(line));
+      child.on("exit", () => setTimeout(() => input.destroy(), DRAIN_MS).unref());
+    }
+    child.on("close", (code, signal) => {
+      clearInterval(sampling);
+      process.off("exit", kill);
+      this.#onClose(code, signal);
+    });
+  }
+
+  /** A failed test may have left anything behind, so its process gets no further file. */
+  get isReusable(): boolean {
+    return this.#state === "idle" && !this.#hasFailed;
+  }
+
+  async run(file: string, timeoutMs: number): Promise<Cost> {
+    const [startedMs, before] = [performance.now(), this.#meter.read()];
+    this.#files.push(file);
+    this.#state = "running";
+    this.#child.stdin.write(`${file}\n`);
+    await this.#wait(timeoutMs, `The file did not finish within ${timeoutMs / 1000} s.`);
+    return { processor: this.#meter.read() - before, elapsed: (performance.now() - startedMs) / 1000 };
+  }
+
+  async close(): Promise<void> {
+    if (this.#state === "ended") return;
+    this.#child.stdin.end();
+    await this.#wait(EXIT_MS, "The process did not exit after its last test.");
+  }
+
+  async #wait(timeoutMs: number, reason: string): Promise<void> {
+    const timer = setTimeout(() => {
+      this.#killedBecause = reason;
+      this.#child.kill("SIGKILL");
+    }, timeoutMs);
+    await new Promise<void>((resolve) => (this.#onEnd = resolve));
+    clearTimeout(timer);
+  }
+
+  #onLine(line: string): void {
+    const [text = "", json] = line.split(MARK);
+    if (text !== "") this.#emit({ type: "note", text });
+    if (json === undefined) return;
+    const message = parseMessage(json);
+    if (message.type !== "file-ended") return this.#emit(message);
+    this.#state = "idle";
+    this.#onEnd();
+  }
+
+  #onClose(code: number | null, signal: string | null): void {
+    if (this.#state === "running" || (code !== 0 && !this.#hasFailed)) {
+      const cause = this.#killedBecause ?? `The process ended with ${signal ?? `exit code ${code}`}.`;
+      const earlier = this.#files.slice(0, -1).join(" ");
+      const details = earlier === "" ? cause : `${cause}\nThe cause may be in a file that it ran earlier: ${earlier}`;
+      this.#emit({ type: "failed", name: "its process", details });
+    }
+    this.#state = "ended";
+    this.#onEnd();
+  }
+
+  #emit(message: Message): void {
+    this.#hasFailed ||= message.type === "failed";
+    this.#listener(this.#files.at(-1) ?? WORKER, message);
+  }
+}
+
+function parseMessage(json: string): Message {
+  try {
+    return JSON.parse(json) as Message;
+  } catch {
+    return { type: "failed", name: "a result that was cut off", details: json };
+  }
+}

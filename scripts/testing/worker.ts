@@ -1,0 +1,34 @@
+/**
+ * Runs the test files that are named on standard input, one after another, so that the product's modules are loaded
+ * and optimized only once. Each file becomes a suite, which keeps its top-level hooks away from the other files.
+ */
+import { createInterface } from "node:readline";
+import { describe } from "node:test";
+import { pathToFileURL } from "node:url";
+import { FILE_SUITE } from "./reporter.ts";
+
+const EXIT_MS = 2_000;
+const FLUSH_MS = 500;
+
+const environment = { ...process.env };
+const directory = process.cwd();
+
+const input = createInterface({ input: process.stdin });
+input.on("line", (file) => {
+  for (const name of Object.keys(process.env)) if (!(name in environment)) delete process.env[name];
+  Object.assign(process.env, environment);
+  process.chdir(directory);
+  void describe(FILE_SUITE, async () => {
+    await import(pathToFileURL(file).href);
+  });
+});
+
+// A failed clean-up can leave a browser open, which would hold the run up. Node's --test-force-exit is no remedy,
+// because it silently drops the tests that a file defines after a top-level await.
+input.on("close", () => setTimeout(exit, EXIT_MS).unref());
+
+function exit(): void {
+  // This makes Node report the errors that were thrown outside any test.
+  process.emit("beforeExit", 0);
+  setTimeout(() => process.exit(), FLUSH_MS);
+}

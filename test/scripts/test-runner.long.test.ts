@@ -1,0 +1,151 @@
+/** The test runner's output and exit code, on small trees of tests. */
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { cpSync, readFileSync } from "node:fs";
+import path from "node:path";
+import { test } from "node:test";
+import { temporaryDirectory } from "../support/directories.ts";
+import { writeTree } from "../support/trees.ts";
+
+const IMPORT = 'import assert from "node:assert"; import { after, beforeEach, test } from "node:test";';
+const PASSES = `${IMPORT} test("passes", () => {});`;
+
+async function project(t, files) {
+  const cwd = await writeTree(await temporaryDirectory(t), {
+    ".ci/tiers.ts": `export const CORE = ["test/core.long.test.ts"], BEFORE_RELEASE = ["test/soak.long.test.ts"],
+      CHEAP_SECONDS = 5, INTEGRATION_SECONDS = 100, EXPECTED_SKIPS = [/^expected/];`,
+    ".ci/costs.txt": "",
+    "package.json": '{ "type": "module" }',
+    ...files,
+  });
+  for (const name of ["test.ts", "test-costs.ts", "testing"])
+    cpSync(path.join(import.meta.dirname, "../../scripts", name), path.join(cwd, "scripts", name), { recursive: true });
+  // With this variable, the inner tests would report to an outer `node --test`.
+  const { NODE_TEST_CONTEXT: _, ...env } = process.env;
+  const start = (program, ...args) => spawnSync(program, args, { cwd, env, encoding: "utf8" });
+  const read = (file) => readFileSync(path.join(cwd, file), "utf8");
+  return { start, read, run: (...args) => start(process.execPath, "scripts/test.ts", ...args) };
+}
+
+const run = async (t, files, ...args) => (await project(t, files)).run(...args);
+
+test("test runner: a failing long file and an expected skip: the quick run passes, and says what it skipped", async (t) => {
+  const tests = { "test/x/a.test.ts": `${PASSES} test("a", { skip: "expected" });`, "test/b.long.test.ts": "throw 1;" };
+  const { status, stdout } = await run(t, tests, "--strict");
+  assert.equal(status, 0, stdout);
+  assert.match(stdout, /^ok +x +1 passed, 0 failed, 1 skipped$/m);
+  assert.match(stdout, /Skipped 1 in test\/x\/a.test.ts: expected\n.*\n1 passed, 0 failed, 1 skipped\n$/);
+});
+
+test("test runner: any other skip: a strict run fails and names it", async (t) => {
+  const tests = { "test/a.test.ts": `${IMPORT} test("a", { skip: "no browser" }); test("b", (t) => t.skip());` };
+  const { status, stdout } = await run(t, tests, "--strict", "--again");
+  assert.equal(status, 1);
+  assert.match(stdout, /a.test.ts: a\n +Unexpected skip: no browser\n.*: b\n +Unexpected skip: it gives no reason/s);
+});
+
+test("test runner: quick files share a process, but not their hooks or environment", async (t) => {
+  const tests = {
+    "test/a.test.ts": `${PASSES} globalThis.seen = []; process.env.LEFT = "1";
+      beforeEach(() => seen.push("each")); after(() => seen.push("after"));`,
+    "test/b.test.ts": `${IMPORT} await new Promise((resolve) => setTimeout(resolve));
+      test("b", () => assert.deepEqual([seen, process.env.LEFT], [["each", "after"], undefined]));`,
+  };
+  assert.match((await run(t, tests, "--jobs=1")).stdout, /\n2 passed, 0 failed, 0 skipped\n$/);
+  assert.match((await run(t, tests, "--jobs=1", "--isolate")).stdout, /seen is not defined/);
+});
+
+for (const [what, source, message] of [
+  ["a failed subtest", 'test("a", (t) => t.test("b", () => assert.equal(1, 2)));', /1 == 2/],
+  ["a syntax error", "test(;", /SyntaxError/],
+  ["a missing import", 'import "./missing.ts";', /missing\.ts/],
+  ["a failed hook", 'test("a", () => {}); after(() => assert.fail("in the hook"));', /in the hook/],
+  ["an error after its test", 'test("a", () => void setInterval(() => assert.fail("late"), 900));', /late/],
+  ["an early exit", 'test("a", () => process.exit(0));', /ended with exit code 0/],
+  ["a crash", 'process.kill(process.pid, "SIGKILL");', /The process ended with/],
+])
+  test(`test runner: ${what} fails the run, and the next file still runs`, async (t) => {
+    const tests = { "test/a.test.ts": IMPORT + source, "test/b.test.ts": PASSES };
+    const { status, stdout } = await run(t, tests, "--jobs=1");
+    assert.equal(status, 1, stdout);
+    assert.match(stdout, message);
+    assert.match(stdout, /\n[12] passed, 1 failed, 0 skipped\n$/);
+  });
+
+test("test runner: a failure in a shared suite: the file that uses it is retried, and fails again", async (t) => {
+  const tests = {
+    "test/suite.ts": `${IMPORT} export const suite = () => test("a", () => Promise.reject(new Error()));`,
+    "test/a.test.ts": 'import { suite } from "./suite.ts"; suite();',
+  };
+  const { status, stdout } = await run(t, tests, "--again");
+  assert.equal(status, 1);
+  assert.match(stdout, /Retrying, one at a time: test\/a.test.ts\n/);
+});
+
+test("test runner: a file that passes on retry is called flaky", async (t) => {
+  const flaky = 'import fs from "node:fs"; if (!fs.existsSync("seen")) { fs.mkdirSync("seen"); process.exit(3); }';
+  const { status, stdout } = await run(t, { "test/a.test.ts": PASSES + flaky }, "--again");
+  assert.equal(status, 0);
+  assert.match(stdout, /FLAKY test\/a.test.ts/);
+});
+
+test("test runner: a long file reports all its tests, even after a pause at its top level", async (t) => {
+  const source = `${PASSES} setInterval(() => {}, 1000); await new Promise((resolve) => setTimeout(resolve, 300));
+    test("late", () => assert.fail());`;
+  assert.match(
+    (await run(t, { "test/a.long.test.ts": source }, "--long")).stdout,
+    /\n1 passed, 1 failed, 0 skipped\n$/,
+  );
+});
+
+test("test runner: consecutive commits run the core and every other file, and name what they leave out", async (t) => {
+  const [core, soak, ...others] = ["core", "soak", "a", "b", "c", "new"].map((name) => `test/${name}.long.test.ts`);
+  const { run, start } = await project(t, {
+    ...Object.fromEntries([core, soak, ...others].map((file) => [file, PASSES])),
+    ".ci/costs.txt": others
+      .slice(0, 3)
+      .map((file) => `${file}: 150 s processor, 150 s elapsed\n`)
+      .join(""),
+  });
+  start("git", "init");
+  const ran = [1, 2, 3].flatMap(() => {
+    start("git", "-c", "user.name=a", "-c", "user.email=a@example.org", "commit", "--allow-empty", "-m", "a");
+    const { stdout } = run("--ci", "--list");
+    for (const file of [soak, ...others]) assert.ok(stdout.includes(file), stdout);
+    return stdout.match(/^test\/.*/gm);
+  });
+  assert.equal(ran.sort().join(), [core, core, core, ...others].sort().join());
+  assert.match(run("--ci", "--share=4").stderr, /between 1 and 3/);
+  assert.match(run("soak").stderr, /npm run test:release/);
+  assert.equal(run("--lnog").status, 2);
+});
+
+test("test runner: a file's cost includes its child processes, and refreshes the table", {
+  skip: process.platform !== "linux" && "processor time is read from /proc",
+}, async (t) => {
+  const busy = "while (process.cpuUsage().user + process.cpuUsage().system < 1e6);";
+  const { run, start, read } = await project(t, {
+    "test/a.long.test.ts": `${PASSES} import { spawnSync } from "node:child_process";
+      spawnSync(process.execPath, ["-e", "${busy}"]);`,
+  });
+  run("--long");
+  start(process.execPath, "scripts/test-costs.ts");
+  assert.match(read(".ci/costs.txt"), /^test\/a.long.test.ts: [1-9]\.\d s processor/);
+});
+
+const calling = (name) => `${PASSES} import { ${name} } from "../src/x/a.ts"; ${name}();`;
+
+test("test runner: coverage merges all processes, and names what none of them ran", async (t) => {
+  const names = ["one", "two", "unused"];
+  const { run, read } = await project(t, {
+    "src/x/a.ts": names.map((name) => `export function ${name}(): string {\n  return "é";\n}\n`).join(""),
+    "src/x/b.ts": "export const b = 1;\n",
+    "test/a.test.ts": calling("one"),
+    "test/b.test.ts": calling("two"),
+  });
+  assert.match(run("--coverage", "--isolate").stdout, /total +71\.4 % of 7/);
+  assert.equal(
+    read("results/coverage.txt"),
+    "src/x/a.ts: 83.3 % of 6 lines\n  src/x/a.ts:7 unused\nsrc/x/b.ts: never loaded\n",
+  );
+});
