@@ -69,9 +69,7 @@ export function submissionOf(
   if (bad !== undefined)
     throw new NodeError("DIKAST_BAD_FILENAME", `${bad.filename} is not a valid file name`, { filename: bad.filename });
   const plain: Submission = {
-    problem:
-      manifest.problems.find(({ id, label }) => id === program.problem || label === program.problem)?.id ??
-      program.problem,
+    problem: problemId(manifest, program.problem),
     language,
     filename,
     source: fromBase64(program.source),
@@ -86,16 +84,23 @@ export function submissionOf(
   };
 }
 
+/** People name a problem by its short name, or by its letter in either case. The host refuses any other name. */
+function problemId({ problems }: Manifest, name: string): string {
+  if (problems.some(({ id }) => id === name)) return name;
+  return problems.find(({ label }) => label.toLowerCase() === name.toLowerCase())?.id ?? name;
+}
+
 /** The question is encrypted for the organizers and the guest. */
 export function questionOf(
-  { key, contest, at }: SigningContext,
+  { key, contest, at, manifest }: SigningContext,
   readers: readonly NodeId[],
   {
-    problem,
+    problem: about,
     text,
     again = null,
   }: { readonly problem: string | null; readonly text: string; readonly again?: Hash | null },
 ): SignedMessage {
+  const problem = about === null ? null : problemId(manifest, about);
   const box = key.box.seal([...new Set([...readers, key.signer.id])].sort(), new TextEncoder().encode(text));
   const body = { nonce: secretBytes(NONCE_BYTES), at, problem, content: { type: "sealed", box }, again } as const;
   return signMessage(key.signer, contest, QUESTION_KIND, countersigned({ key, contest }, question, body));

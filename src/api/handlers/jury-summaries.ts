@@ -33,11 +33,14 @@ export interface TeamSummary extends TeamTime {
   readonly submissions: number;
 }
 
-/** `named` is a node id, a team's name, or a part of only one team's name. @throws ApiError */
-export function teamSummary(node: ServiceNode, named: string): TeamSummary {
+/** `named` is a node id, a team's name or username, or a part of only one team's name. @throws ApiError */
+export async function teamSummary(node: ServiceNode, named: string): Promise<TeamSummary> {
+  // Only a sage has the logins.
+  const roster = await node.organizing.roster.teams().catch(() => []);
+  const usernames = new Map(roster.map(({ id, login }) => [id, login?.username]));
   const ledger = node.state.live?.ledger;
   if (ledger === undefined) throw new ApiError("DIKAST_NOT_FOUND", "the contest has not started");
-  const teams = rankedOf(ledger.maps).map(({ id }) => ({ id, name: nameOf(node, id) }));
+  const teams = rankedOf(ledger.maps).map(({ id }) => ({ id, name: nameOf(node, id), username: usernames.get(id) }));
   const found = findNamed(teams, named, { noun: "team", allowsPart: true, refuse: (...why) => new ApiError(...why) });
   const { timeline, disqualified } = ledger.administration;
   return {

@@ -1,6 +1,7 @@
 /** Builds a submission's timeline from the log and from what the nodes involved remember. */
 import { logOf } from "../../../sessions/index.ts";
 import { displayNameOf } from "../../ledger/clusters/history.ts";
+import { nodeOf } from "../../ledger/clusters/team-seats.ts";
 import type { Hash, NodeId } from "../../model/index.ts";
 import type { Step } from "../../node/tracing/index.ts";
 import type { ServiceNode } from "./node-info.ts";
@@ -15,14 +16,16 @@ export async function traceOf(node: ServiceNode, id: Hash): Promise<Trace> {
   const proof = await proofOf(node, node.state, id);
   const { submission } = proof;
   const { submitter } = submission;
-  // Other nodes answer only the submitter and the organizers.
-  const mayAsk = submitter === node.id || node.organizing.isOrganizer;
+  const ledger = logOf(node.state)?.ledger;
+  // Other nodes answer only the submitter's node and the organizers.
+  const mayAsk =
+    (ledger === undefined ? submitter : nodeOf(ledger, submitter)) === node.id || node.organizing.isOrganizer;
   const involved = [
     node.id,
     submitter,
     ...proof.attempts.toReversed().flatMap(({ leader, members }) => [...(leader === null ? [] : [leader]), ...members]),
   ];
-  const maps = logOf(node.state)?.ledger.maps;
+  const maps = ledger?.maps;
   // A guest has no node to ask.
   const asked = [...new Set(involved)]
     .filter((each) => maps?.guests.has(each) !== true)

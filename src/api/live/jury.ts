@@ -24,7 +24,7 @@ export const JURY_HANDLERS: Handlers<typeof JURY_OPERATIONS, Context> = {
     const { problem: id } = problemSummary(node, problemId(node, request.problem));
     return { type, ...(await similarIn(node, id, signal)) };
   },
-  "jury-team": ({ node }, { team }) => ({ type: "jury-team", ...teamSummary(node, team) }),
+  "jury-team": async ({ node }, { team }) => ({ type: "jury-team", ...(await teamSummary(node, team)) }),
   "jury-problem": ({ node }, request) => ({
     type: "jury-problem",
     ...problemSummary(node, problemId(node, request.problem)),

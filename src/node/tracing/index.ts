@@ -8,6 +8,7 @@
  */
 import { type Notice, submissionOf } from "../../../sessions/index.ts";
 import type { NodeMachine } from "../../core/index.ts";
+import { contestantOf } from "../../ledger/clusters/team-seats.ts";
 import type { ContestId, Hash, NodeId } from "../../model/index.ts";
 import type { Host } from "../network/host.ts";
 import { askForSteps, serveSteps } from "./exchange.ts";
@@ -42,7 +43,9 @@ export class Tracing {
     const { network, contest, machine, isOrganizer } = this.#options;
     await serveSteps(network.host, contest, (client, id) => {
       const submitter = submissionOf(machine.participant, id)?.submitter;
-      return client === submitter || isOrganizer(client) ? this.#own(id) : undefined;
+      const ledger = machine.participant.live?.ledger;
+      const contestant = ledger === undefined ? client : contestantOf(ledger, client);
+      return contestant === submitter || isOrganizer(client) ? this.#own(id) : undefined;
     });
   }
 
