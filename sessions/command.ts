@@ -53,7 +53,7 @@ export function onCommand(m: Machine, request: string, command: ParticipantComma
             reason:
               m.live === null
                 ? "this node is not registered"
-                : "the registration is closed: stop the node instead (dikast stop), and the others continue without it",
+                : "the registration is closed: leave the contest instead (dikast contest leave), and the others continue without you",
           },
           true,
         );

@@ -7,11 +7,14 @@ import { registerAdministration } from "./contest/administration.ts";
 import { registerNew } from "./contest/new.ts";
 import { registerPack } from "./contest/pack.ts";
 import { registerReplace } from "./contest/replace.ts";
+import { registerStored } from "./contest/stored.ts";
 import { defineStart } from "./open.ts";
 import { registerKeys } from "./contest/secrecy.ts";
 
 export function registerContest(program: Command): void {
   const contest = program.command("contest").description("create, check and pack a contest, or manage the running one");
+  contest.commandsGroup("Your contests:");
+  registerStored(contest);
   contest.commandsGroup("Preparing a folder:");
   registerNew(contest);
   registerCopy(contest);

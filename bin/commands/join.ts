@@ -4,7 +4,7 @@ import { createInterface } from "node:readline";
 import type { Command } from "commander";
 import type { Membership } from "../../src/node/config/index.ts";
 import { inviteText } from "../support/invites.ts";
-import { settingsOf, withDaemonOptions } from "../support/options.ts";
+import { RESET_OPTIONS, settingsOf, withDaemonOptions } from "../support/options.ts";
 import { CommandError, EXIT_USAGE } from "../support/output.ts";
 import { hostContest } from "./hosting/index.ts";
 import type { JoinOptions } from "./join/plan.ts";
@@ -14,10 +14,11 @@ export function registerJoin(program: Command): void {
     .description("join a contest with an invite, and run until stopped")
     .argument(
       "[invite]",
-      "the invite (dikast://…), a file that contains it, or - for standard input (default: resume the last contest)",
+      "the invite (dikast://…), a file that contains it, or - for standard input (default: resume your contests)",
     )
     .option("--role <role>", "participant, juror (only judges) or observer (only watches)", "participant")
     .option("--contest <name>", "without an invite: the contest to resume, by name or id")
+    .option(...RESET_OPTIONS)
     .option("--verbose", "also print network events and other people's submissions")
     .option("--stop-with-input", "stop when standard input ends")
     .addHelpText(

@@ -34,7 +34,7 @@ export function registerRegistration(program: Command): void {
       "after",
       `
 You can withdraw until registration closes. This is final for your key: to take part after all, join with a new data
-directory. To leave a running contest, just stop your node.
+directory. To leave a running contest, use \`dikast contest leave\`.
 
 Example:
   dikast registration withdraw

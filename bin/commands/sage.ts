@@ -4,7 +4,7 @@ import path from "node:path";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { secondsOrDuration } from "../support/durations.ts";
 import { inviteText } from "../support/invites.ts";
-import { settingsOf, withDaemonOptions } from "../support/options.ts";
+import { RESET_OPTIONS, settingsOf, withDaemonOptions } from "../support/options.ts";
 import { hostContest } from "./hosting/index.ts";
 import { registerCard } from "./sage/card.ts";
 import { LEAD_MS, type SageOptions } from "./sage/plan.ts";
@@ -30,14 +30,15 @@ export function registerSage(program: Command): void {
     .option("--session-length <seconds>", "override the contest's session length", secondsOrDuration)
     .option("--cluster-size <n>", "override the contest's cluster size", wholeNumber)
     .option("--new", "create a new contest, even if this data directory already has one from the same folder")
+    .option(...RESET_OPTIONS)
     .option("--verbose", "also print elections and verdicts")
     .option("--stop-with-input", "stop when standard input ends")
     .addHelpText(
       "after",
       `
 A sage is an organizer's node. On its first start it reads the contest, encrypts the problems and prints the invite, which
-is all that participants need. Later starts with the same data directory resume the contest, even without --contest, and
-report any changes in its folder. A different folder creates a different contest, which joins the running
+is all that participants need. Later starts resume the contest with the options that it had, and report any changes in
+its folder. Without --contest, every contest that is not over is resumed. A different folder creates a different contest, which joins the running
 process if there is one. --contest also accepts the name of a
 contest that is already in the data directory.
 

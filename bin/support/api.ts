@@ -11,6 +11,7 @@ import {
 } from "../../src/api/client/index.ts";
 import { version } from "../../src/host/version.ts";
 import { contestsIn } from "../../src/node/config/index.ts";
+import { notRunningText } from "./contests.ts";
 import { dataDirectory, rootDirectory, runningDirectory, settingsOf, type SharedOptions } from "./options.ts";
 import { CommandError } from "./output.ts";
 
@@ -19,7 +20,23 @@ const NODE_MAJOR_MIN = 24;
 type Use<T> = (api: ApiClient) => Promise<T>;
 
 export async function withApi<T>(options: SharedOptions, use: Use<T>): Promise<T> {
-  return await withApiAt(runningDirectory(options), use);
+  const directory = runningDirectory(options);
+  return await withApiAt(directory, use).catch((error: unknown) => {
+    const text =
+      (error as { code?: string }).code === "DIKAST_NOT_RUNNING" ? whyNotRunning(options, directory) : undefined;
+    throw text === undefined ? error : new CommandError("DIKAST_NOT_RUNNING", text);
+  });
+}
+
+/** Undefined if the data directory has no contests. */
+function whyNotRunning(options: SharedOptions, directory: string): string | undefined {
+  const root = rootDirectory(options);
+  const all = contestsIn(root);
+  const known = all.find((each) => each.directory === directory);
+  if (known?.isRunning === true) return "the contest's node is starting or stopping; try again in a moment";
+  if (known !== undefined && options.contest !== undefined) return notRunningText(known);
+  if (all.length === 0) return undefined;
+  return `no node is running with the data directory ${root}; \`dikast web\` resumes its contests, and \`dikast contest list\` shows them`;
 }
 
 /** For commands that only read. A contest that is not running is opened from its store, without a network. */

@@ -1,5 +1,14 @@
 /** Finds a contest in a data directory by what the user typed. */
-import { contestsIn, contestsNamed, type KnownContest, likelyContests } from "../../src/node/config/index.ts";
+import {
+  contestsIn,
+  contestsNamed,
+  hasLeft,
+  isFinished,
+  type KnownContest,
+  likelyContests,
+  rootOf,
+} from "../../src/node/config/index.ts";
+import { commandLine } from "../../src/platform/index.ts";
 import { CommandError, EXIT_USAGE, printable } from "./output.ts";
 
 /** Matches the name or a prefix of the id. @throws CommandError that lists the available contests. */
@@ -21,6 +30,36 @@ export function onlyContest(root: string): KnownContest | undefined {
     : "this data directory has several contests";
   const listed = candidates.map(described).join("");
   throw new CommandError("DIKAST_WHICH_CONTEST", `${what}; choose one with --contest:${listed}`, EXIT_USAGE);
+}
+
+/** The contest that a plain restart shows in its terminal. @throws CommandError if the user has left them all */
+export function contestToResume(candidates: readonly KnownContest[]): KnownContest | undefined {
+  const joined = candidates.filter(({ directory }) => !hasLeft(directory));
+  const [last] = candidates;
+  if (last !== undefined && joined.length === 0)
+    throw new CommandError("DIKAST_NO_CONTEST", notRunningText(last), EXIT_USAGE);
+  const unfinished = joined.filter(({ directory }) => !isFinished(directory));
+  return unfinished.find(({ isRunning }) => !isRunning) ?? unfinished[0] ?? joined[0];
+}
+
+export function notRunningText(known: KnownContest): string {
+  return hasLeft(known.directory)
+    ? `you have left ${titleOf(known)}; to come back, run: ${resumeCommand(known)}`
+    : `${titleOf(known)} is not running on this machine; resume it with: ${resumeCommand(known)}`;
+}
+
+export function titleOf({ name, contest }: KnownContest): string {
+  return name == null ? `contest ${(contest as string).slice(0, 8)}` : `"${printable(name)}"`;
+}
+
+function resumeCommand({ role, name, contest, directory }: KnownContest): string {
+  const isPlain = name != null && /^\w[\w ]*$/.test(name) && contestsNamed(rootOf(directory), name).length === 1;
+  return commandLine([
+    "dikast",
+    role === "sage" ? "sage" : "join",
+    "--contest",
+    isPlain ? name : (contest as string).slice(0, 8),
+  ]);
 }
 
 function described({ name, contest, usedAt }: KnownContest): string {

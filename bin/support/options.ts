@@ -45,6 +45,7 @@ export interface DaemonOptions extends SharedOptions {
   readonly tlsKey?: string;
   readonly keepAwake?: string;
   readonly directoryUrl?: string;
+  readonly resetOptions?: true;
   /** False with `--no-open`. */
   readonly open?: boolean;
 }
@@ -105,6 +106,8 @@ export function withDaemonOptions(command: Command): Command {
     .option("--sandbox <kind>", "wasm (default), docker for more languages, or fake for network tests")
     .option("--log-level <level>", "trace, debug, info, warn, error or silent (default: info)");
 }
+
+export const RESET_OPTIONS = ["--reset-options", "forget the options that the contest last ran with"] as const;
 
 /** @throws SettingsError */
 export async function settingsOf(options: DaemonOptions): Promise<Settings> {

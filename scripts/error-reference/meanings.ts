@@ -22,6 +22,7 @@ export const MEANINGS: Readonly<Record<string, string>> = {
   ADDRESS: "The public address is not of the form HOST:PORT.",
   ADDRESS_IN_USE: "Another program uses the address that the node should listen on.",
   ALREADY_OPEN: "The contest has already been started.",
+  NOT_CONFIRMED: "The command asks first, and got no yes. In a script, add `--yes`.",
   AMBIGUOUS: "Several ids or names match. Give more characters.",
   API_BUSY: "The node has too many requests. Try again shortly.",
   API_CLOSED: "The node stopped before it answered.",

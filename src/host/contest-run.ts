@@ -4,14 +4,22 @@ import path from "node:path";
 import process from "node:process";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Sandbox } from "../../sandbox/index.ts";
+import type { NodeService, TeamLogin } from "../api/service/index.ts";
 import { type ApiServer, serveApi } from "../servers/socket/index.ts";
 import type { Signer } from "../model/index.ts";
-import { markForGuests, type Membership, membershipIn, saveMembership, type Settings } from "../node/config/index.ts";
+import {
+  markForGuests,
+  markLeft,
+  type Membership,
+  membershipIn,
+  saveMembership,
+  type Settings,
+} from "../node/config/index.ts";
 import { fastSigner } from "../node/identity/index.ts";
 import type { MdnsResponder } from "../node/nearby/index.ts";
 import type { OrganizedContest } from "../node/organizer/index.ts";
 import { type Log, openLog, openSandbox, type RunningNode, startNode } from "../node/runtime/index.ts";
-import { type Lock, LockError, lockDirectory, openStore, type Store } from "../node/store/index.ts";
+import { type Lock, lockSoon, openStore, type Store } from "../node/store/index.ts";
 import type { Guests, GuestServers } from "../servers/guests/index.ts";
 import type { Helpers } from "../servers/helpers/index.ts";
 import type { PageBackend } from "../servers/page/index.ts";
@@ -21,8 +29,9 @@ import { startMdnsResponder } from "./nearby.ts";
 import type { ServedTools, ToolsOptions } from "./tools.ts";
 import { StartupFiles } from "./startup-files.ts";
 import { keyOf } from "./key.ts";
+import { guardIfDeleted } from "./removal.ts";
 import { isRestored, RESTORED } from "./restored.ts";
-import { droppedOptionsWarning, savedSettings, saveSettings } from "./saved-settings.ts";
+import { saveSettings } from "./saved-settings.ts";
 import type { SharedSandboxes } from "./shared-sandboxes.ts";
 import { SummaryKeeper } from "./summary.ts";
 import { version } from "./version.ts";
@@ -47,8 +56,12 @@ export interface DaemonContext {
   readonly sandbox: () => Promise<Sandbox>;
 }
 
-/** The addresses that the node serves. Null if a server is off. */
+/** What the node serves. An address is null if its server is off. */
 export interface Served {
+  readonly service: NodeService;
+  readonly teamLogin: TeamLogin;
+  /** Aborts when the contest begins to stop. */
+  readonly stopped: AbortSignal;
   /** Includes the browser's access token. */
   readonly page: string | null;
   /** The HTTP API. */
@@ -64,6 +77,8 @@ export interface ContestPlan {
   readonly prepare: (context: DaemonContext) => Promise<Prepared>;
   /** `end` stops the contest: with an error it becomes the command's failure. */
   readonly onReady?: (node: RunningNode, end: (reason: unknown) => void, served: Served, follow: Follow) => void;
+  /** Plans the same command again, because another contest may have taken its folder meanwhile. */
+  readonly again?: () => Promise<ContestPlan>;
   readonly onWarning?: (text: string) => void;
   /** Opens the stored contest without a network, and signs nothing. */
   readonly isReadOnly?: boolean;
@@ -98,7 +113,7 @@ export class ContestRun {
   readonly ended: Promise<unknown>;
   readonly #ending = Promise.withResolvers<unknown>();
   readonly #parts: Parts;
-  #isEnding = false;
+  readonly #stopping = new AbortController();
 
   constructor(plan: ContestPlan, shared: Shared) {
     this.plan = plan;
@@ -116,7 +131,11 @@ export class ContestRun {
   }
 
   get isEnding(): boolean {
-    return this.#isEnding;
+    return this.stopped.aborted;
+  }
+
+  get stopped(): AbortSignal {
+    return this.#stopping.signal;
   }
 
   /** Undefined while it starts. */
@@ -139,7 +158,7 @@ export class ContestRun {
 
   /** With an error, the contest has failed. */
   readonly end = (reason: unknown): void => {
-    this.#isEnding = true;
+    this.#stopping.abort();
     this.#ending.resolve(reason);
   };
 
@@ -161,7 +180,7 @@ export class ContestRun {
       parts.log?.logger.fatal({ err: error }, "the node is stopping");
       throw error;
     } finally {
-      this.#isEnding = true;
+      this.#stopping.abort();
       await stop(parts);
       // The process lives on, so whatever the start still opens must be closed too.
       const stopRest = async (): Promise<void> => await stop(parts);
@@ -196,7 +215,7 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
   const { root } = shared;
   const isReadOnly = plan.isReadOnly === true || isRestored(directory);
   parts.startupFiles = await StartupFiles.in(directory);
-  parts.lock = await lockSoon(directory);
+  parts.lock = await lockSoon(directory, LOCK_WAIT_MS);
   await markForGuests(directory, plan.isForGuests === true);
   const secretKey = await keyOf(root);
   const signer = fastSigner(secretKey);
@@ -211,6 +230,7 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
   parts.store = store;
   const prepared = await plan.prepare({ settings, root, signer, secretKey, sandbox });
   if (run.isEnding) return;
+  if (!parts.isKept) await guardIfDeleted(root, prepared.contest, store);
   const onFatal = (error: unknown): void => end(error instanceof Error ? error : new Error(String(error)));
   const node = await startNode({ ...prepared, settings, secretKey, store, logger, sandbox, isReadOnly, onFatal });
   parts.node = node;
@@ -221,11 +241,10 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
   const options = { node, dataDirectory: directory, version: version() };
   parts.api = await serveApi({ ...options, teamLogin, pageAddress: () => page, onStop });
   const { service } = parts.api;
-  let dropped: string | undefined;
   if (!isReadOnly) {
     await keepMembership(parts, node, settings, prepared, follow);
-    dropped = droppedOptionsWarning(await savedSettings(directory), settings);
     await saveSettings(settings);
+    await markLeft(directory, false);
   }
   parts.summary = new SummaryKeeper(node, service);
   const guestSettings = isReadOnly ? { ...settings, guests: "off" as const, guestsUrl: "" } : settings;
@@ -246,21 +265,11 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
   page = await shared.showPage(run);
   logger.info({ cpuMs: cpuMs() }, "the node is up");
   if (run.isEnding) return;
-  plan.onReady?.(node, end, { page, api: parts.tools?.url ?? null, guests: parts.guests?.addresses ?? [] }, follow);
-  if (dropped !== undefined) plan.onWarning?.(dropped);
+  const addresses = { page, api: parts.tools?.url ?? null, guests: parts.guests?.addresses ?? [] };
+  plan.onReady?.(node, end, { ...addresses, service, teamLogin, stopped: run.stopped }, follow);
   forget();
   // Otherwise Node keeps the compile cache in memory until the process exits.
   flushCompileCache();
-}
-
-async function lockSoon(directory: string): Promise<Lock> {
-  for (const untilMs = Date.now() + LOCK_WAIT_MS; ; await delay(100)) {
-    try {
-      return await lockDirectory(directory);
-    } catch (error) {
-      if (!(error instanceof LockError) || Date.now() > untilMs) throw error;
-    }
-  }
 }
 
 /** Adds the organizer's operations that only the page has. */

@@ -1,13 +1,15 @@
 /** The home page's backend: the data directory's contests, and what spans them. */
-import { type EarlierContest, HOME_OPERATIONS } from "../api/operations/home.ts";
+import { ApiError } from "../api/client/index.ts";
+import { HOME_OPERATIONS } from "../api/operations/home.ts";
 import type { PageEvent } from "../api/operations/index.ts";
 import { implement, route, type Routes } from "../api/operations/router.ts";
 import { HOME_PATH } from "../model/contest-path.ts";
-import { type KnownContest, scheduleIn, stageOf } from "../node/config/index.ts";
+import { type KnownContest, markLeft } from "../node/config/index.ts";
 import { FirstPage, type FirstPageOptions, type PageFile } from "../servers/page/index.ts";
 import { BACKUP_HANDLERS, backupNamed } from "./backup/operations.ts";
 import type { HomeBackend, PageHost } from "./pages.ts";
-import { isRestored } from "./restored.ts";
+import { listed } from "./listing.ts";
+import { deleteContest, lossesOf } from "./removal.ts";
 import { historyIn } from "./summary.ts";
 import { version } from "./version.ts";
 
@@ -28,6 +30,27 @@ export const HOME_ROUTES: Routes<{ readonly host: PageHost }> = implement(HOME_O
     const run = runs.find(({ node }) => (node?.contest as string | undefined) === contest);
     run?.end("asked to stop");
     await run?.ended;
+  },
+  "leave-contest": async ({ host }, { contest }) => {
+    const { directory } = knownAt(host, contest);
+    host.keep();
+    await host.opener.stop(directory);
+    await markLeft(directory, true);
+  },
+  "rejoin-contest": async ({ host }, { contest }) => {
+    const known = knownAt(host, contest);
+    await host.opener.takeBack(known.directory);
+    await host.opener.open(known);
+  },
+  "contest-losses": async ({ host }, { contest }) => {
+    const known = knownAt(host, contest);
+    await host.runIn(known.directory)?.saveSummary();
+    return { type: "contest-losses", ...(await lossesOf(known)) };
+  },
+  "delete-contest": async ({ host }, { contest }) => {
+    const known = knownAt(host, contest);
+    host.keep();
+    await deleteContest(known, async () => await host.opener.stop(known.directory));
   },
 });
 
@@ -61,28 +84,8 @@ export class Home implements HomeBackend {
   }
 }
 
-function listed({
-  contest,
-  name,
-  role,
-  displayName,
-  usedAt,
-  directory,
-  isRunning,
-  source,
-}: KnownContest): EarlierContest {
-  const schedule = scheduleIn(directory);
-  return {
-    contest,
-    name: name ?? null,
-    organizes: role === "sage",
-    displayName: displayName ?? null,
-    lastUsedAt: usedAt ?? null,
-    stage: schedule === undefined ? null : stageOf(schedule, Date.now()),
-    startsAt: schedule?.startsAt ?? null,
-    endsAt: schedule?.endsAt ?? null,
-    isOnline: isRunning,
-    isReadOnly: isRestored(directory),
-    source: source ?? null,
-  };
+function knownAt({ opener }: PageHost, contest: string): KnownContest {
+  const known = opener.contests().find((each) => each.contest === contest);
+  if (known === undefined) throw new ApiError("DIKAST_NO_CONTEST", "this contest is no longer on this machine");
+  return known;
 }

@@ -4,7 +4,7 @@ import { mkdir, rm, rmdir } from "node:fs/promises";
 import path from "node:path";
 import process from "node:process";
 import { InvariantError } from "../model/index.ts";
-import { isFinished, type Settings } from "../node/config/index.ts";
+import { hasLeft, isFinished, type Settings } from "../node/config/index.ts";
 import { type Lock, LockError, lockDirectory } from "../node/store/index.ts";
 import type { GuestServers } from "../servers/guests/index.ts";
 import { type ContestPlan, ContestRun, type Shared } from "./contest-run.ts";
@@ -47,9 +47,11 @@ export class Host {
   #pages: Promise<Pages> | undefined;
   #guestServers: Promise<GuestServers> | undefined;
   #isEnding = false;
+  #isKept: boolean;
 
   private constructor(options: HostOptions, lock: Lock, startupFiles: StartupFiles) {
     this.options = options;
+    this.#isKept = options.isKept;
     this.#lock = lock;
     this.#startupFiles = startupFiles;
     const { promise, resolve } = Promise.withResolvers<unknown>();
@@ -69,7 +71,10 @@ export class Host {
         return null;
       },
       isOfCommand: (run) => this.#owned.has(run),
-      onStop: (run) => (this.#othersMatter(run) ? run.end("asked to stop") : this.end("asked to stop")),
+      onStop: (run) => {
+        const isProcessNeeded = this.#othersMatter(run) || (this.#isKept && hasLeft(run.directory));
+        (isProcessNeeded ? run : this).end("asked to stop");
+      },
     };
     // An unhandled rejection in a library must not stop a contest. Our own bugs are `InvariantError`s, and do.
     process.on("unhandledRejection", (error) => {
@@ -100,6 +105,11 @@ export class Host {
     return [...this.#runs.values()];
   }
 
+  /** Keeps the process alive without a contest, for someone who is using its home page. */
+  keep(): void {
+    this.#isKept = true;
+  }
+
   runIn(directory: string): ContestRun | undefined {
     return this.#runs.get(directory);
   }
@@ -111,8 +121,13 @@ export class Host {
   }
 
   /** Runs a contest for a command. If the page had opened it, it restarts with the command's settings. */
-  async runForCommand(plan: ContestPlan): Promise<ContestRun> {
+  async runForCommand(plan: ContestPlan, awaited?: ContestRun): Promise<ContestRun> {
     const before = this.#runs.get(plan.settings.dataDirectory);
+    // A new contest's folder looks free until it has started, so two commands can pick the same one.
+    if (before !== undefined && before !== awaited && plan.again !== undefined) {
+      await before.ready.catch(() => undefined);
+      return await this.runForCommand(await plan.again(), before);
+    }
     if (before !== undefined && (!this.#owned.has(before) || before.isEnding)) {
       this.#runs.delete(before.directory);
       before.end("restarted");
@@ -134,15 +149,17 @@ export class Host {
     const forget = (): void => {
       if (this.#runs.get(run.directory) !== run) return;
       this.#runs.delete(run.directory);
-      if (!this.options.isKept && this.#owned.has(run) && !this.#othersMatter(run)) this.end("no contest is left");
+      if (!this.#isKept && this.#owned.has(run) && !this.#othersMatter(run)) this.end("no contest is left");
     };
     run.ended.then(forget, forget);
     return run;
   }
 
-  /** A finished contest that was opened only to be looked at does not keep the process alive. */
+  /** A contest that was opened only to be looked at does not keep the process alive. */
   #othersMatter(run: ContestRun): boolean {
-    return this.runs.some((other) => other !== run && (this.#owned.has(other) || !isFinished(other.directory)));
+    const isLive = (other: ContestRun): boolean =>
+      this.#owned.has(other) || !(isFinished(other.directory) || hasLeft(other.directory));
+    return this.runs.some((other) => other !== run && isLive(other));
   }
 
   async #openGuestServers(): Promise<GuestServers> {

@@ -1,11 +1,20 @@
 /** Opens a data directory's stored contests when the process starts, or when a page or a guest asks for one. */
 import { contestPath } from "../model/contest-path.ts";
-import { contestsIn, isFinished, type KnownContest, scheduleIn, type Settings, stageOf } from "../node/config/index.ts";
+import {
+  contestsIn,
+  hasLeft,
+  isFinished,
+  type KnownContest,
+  markLeft,
+  scheduleIn,
+  type Settings,
+  stageOf,
+} from "../node/config/index.ts";
 import type { StoredContests } from "../servers/guests/index.ts";
 import type { ContestPlan, ContestRun } from "./contest-run.ts";
 import { onFreePorts, storedPlan, whileReading } from "./reading.ts";
 import { isRestored } from "./restored.ts";
-import { besideOthers, chosenSettings, savedSettings } from "./saved-settings.ts";
+import { besideOthers, keptSettings, savedSettings } from "./saved-settings.ts";
 
 /** What the opener needs of the process. */
 export interface OpeningHost {
@@ -24,6 +33,7 @@ export interface OpeningHost {
 const DAY_MS = 86_400_000;
 /** A contest that has not started or been opened for this long was given up. An ended one expects no guests. */
 const ABANDONED_MS = 30 * DAY_MS;
+const NO_ACCESS = { guests: "off", guestsUrl: "", internet: "off" } as const;
 
 export class Opener {
   readonly #host: OpeningHost;
@@ -63,6 +73,21 @@ export class Opener {
     return await opening;
   }
 
+  /** Takes a contest offline, even while it starts. */
+  async stop(directory: string): Promise<void> {
+    await this.#opening.get(directory)?.catch(() => undefined);
+    const run = this.#host.runIn(directory);
+    run?.end("asked to stop");
+    await run?.ended;
+  }
+
+  /** Lets a contest that was left run again. If it is open for reading, it is closed. */
+  async takeBack(directory: string): Promise<void> {
+    if (!hasLeft(directory)) return;
+    await this.stop(directory);
+    await markLeft(directory, false);
+  }
+
   /** Starts a contest that no command waits for. */
   async start(plan: ContestPlan): Promise<ContestRun> {
     const run = this.#host.run(plan);
@@ -94,7 +119,7 @@ export class Opener {
       const { directory, isRunning } = known;
       const { port, isRefused } = await loadGuests(directory);
       const isRecent = isFinished(directory) && Date.now() - (scheduleIn(directory)?.endsAt ?? 0) < ABANDONED_MS;
-      if (served.has(port) || isRefused || isRestored(directory) || !(isRunning || isRecent)) continue;
+      if (served.has(port) || isRefused || staysOffline(directory) || !(isRunning || isRecent)) continue;
       served.add(port);
       await this.open(known, true);
     }
@@ -110,7 +135,7 @@ export class Opener {
     return {
       list: () =>
         this.contests()
-          .filter(({ directory }) => isFinished(directory) && !isRestored(directory))
+          .filter(({ directory }) => isFinished(directory) && !staysOffline(directory))
           .map(({ contest, name, directory }) => ({ contest, name: name ?? "", directory })),
       open: async (contest) => {
         const known = this.at(contestPath(contest));
@@ -140,8 +165,14 @@ export class Opener {
     const hasRivals = this.contests().some((other) => other.contest !== known.contest && isStillOn(other, Date.now()));
     const given = hasRivals ? this.#besideOthers() : this.settings();
     // The options of `dikast web` are meant for every contest, but those of `dikast sage` only for its own.
-    const settings = { ...given, ...(await savedSettings(known.directory)), ...(isKept ? chosenSettings(given) : {}) };
-    if (!isFinished(known.directory)) return await this.start(await resume(known.contest, settings));
+    const saved = await (isKept ? keptSettings(known.directory, given) : savedSettings(known.directory));
+    const settings = { ...given, ...saved };
+    if (hasLeft(known.directory)) return await this.start(await storedPlan(known, settings, true));
+    if (!isFinished(known.directory)) {
+      // Otherwise `dikast sage --guests` would let guests into every contest that it resumes.
+      const own = isKept ? settings : { ...settings, ...NO_ACCESS, explicit: [] };
+      return await this.start(await resume(known.contest, own));
+    }
     try {
       const plan = await storedPlan(known, { ...settings, api: isKept ? given.api : "off" }, false);
       // Its port may belong to a later contest by now. Guests can do without it, but not with a read-only contest.
@@ -156,9 +187,13 @@ export class Opener {
 }
 
 /** A contest stays online for a day after its end, for late deliveries and the finalization. */
-function isStillOn({ directory, usedAt }: KnownContest, nowMs: number): boolean {
+export function isStillOn({ directory, usedAt }: KnownContest, nowMs: number): boolean {
   const schedule = scheduleIn(directory);
-  if (schedule === undefined || schedule.isFinal || isRestored(directory)) return false;
+  if (schedule === undefined || schedule.isFinal || staysOffline(directory)) return false;
   if (schedule.startsAt === null) return nowMs - (usedAt ?? 0) < ABANDONED_MS;
   return stageOf(schedule, nowMs - DAY_MS) !== "finished";
+}
+
+function staysOffline(directory: string): boolean {
+  return isRestored(directory) || hasLeft(directory);
 }

@@ -1,6 +1,6 @@
 /** The owner's one address: the home page, and a page for each contest below it. */
 import { contestPath, HOME_PATH } from "../model/contest-path.ts";
-import { isFinished } from "../node/config/index.ts";
+import { isFinished, membershipIn } from "../node/config/index.ts";
 import { loadAccess, type PageBackend, type PageServer, type Site } from "../servers/page/index.ts";
 import { ContestPage } from "./contest-page.ts";
 import type { ContestRun } from "./contest-run.ts";
@@ -11,6 +11,7 @@ import { startPage } from "./page.ts";
 export interface PageHost extends OpeningHost {
   readonly opener: Opener;
   readonly end: (reason: unknown) => void;
+  keep(): void;
 }
 
 export interface HomeBackend extends PageBackend {
@@ -100,7 +101,10 @@ export class Pages {
 
   /** Addresses without a contest in their path, such as old bookmarks, mean the first contest or the only one. */
   #front(): ContestPage | undefined {
-    if (this.#first !== undefined) return this.#pageIn(this.#first);
+    const first = this.#first;
+    // It may have been deleted.
+    if (first !== undefined && (this.#host.runIn(first) ?? membershipIn(first)) !== undefined)
+      return this.#pageIn(first);
     const { runs } = this.#host;
     const unfinished = runs.filter(({ directory }) => !isFinished(directory));
     const [only, second] = unfinished.length > 0 ? unfinished : runs;

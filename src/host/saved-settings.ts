@@ -1,9 +1,9 @@
-/** The settings that a contest last ran with, so that the page can resume it as it was. */
+/** The settings that a contest last ran with, so that it resumes as it was. */
+import path from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import * as v from "valibot";
 import { stateFile } from "../files/index.ts";
 import { dashed, GUESTS_PORT, SETTINGS, type Settings } from "../node/config/index.ts";
-import { commandLine } from "../platform/index.ts";
 
 const FILE = stateFile("resume.json", v.record(v.string(), v.unknown()));
 /** The other settings belong to the process or the machine. */
@@ -36,7 +36,12 @@ export function chosenSettings(settings: Partial<Settings>): Partial<Settings> {
 /** The settings for JSON. The default `listen` is left out, because to a sage it means "keep my address". */
 export function portable({ listen, relayLimit, ...rest }: Settings): Partial<Settings> {
   const limit = relayLimit === null ? null : Math.min(relayLimit, Number.MAX_SAFE_INTEGER);
-  return { ...rest, relayLimit: limit, ...(listen === SETTINGS.listen.fallback ? {} : { listen }) };
+  // The next start may have another working directory.
+  const files = {
+    tlsCert: rest.tlsCert && path.resolve(rest.tlsCert),
+    tlsKey: rest.tlsKey && path.resolve(rest.tlsKey),
+  };
+  return { ...rest, ...files, relayLimit: limit, ...(listen === SETTINGS.listen.fallback ? {} : { listen }) };
 }
 
 export async function saveSettings(settings: Settings): Promise<void> {
@@ -47,19 +52,34 @@ export async function savedSettings(directory: string): Promise<Partial<Settings
   return chosenSettings(FILE.read(directory) ?? {});
 }
 
-/** Without these, someone who could reach the contest no longer can. A sage keeps its own addresses anyway. */
-const WAYS_IN = ["internet", "websocket", "websocketUrl", "api", "guests", "guestsUrl", "tlsCert", "tlsKey"] as const;
+/** The saved settings that `given` neither replaces nor makes pointless. */
+export async function keptSettings(directory: string, given: Settings): Promise<Partial<Settings>> {
+  const saved = await savedSettings(directory);
+  const dropped = new Set([...(given.explicit ?? []), ...Object.keys(chosenSettings(given))]);
+  if (dropped.has("tlsCert")) dropped.add("tlsKey");
+  if (dropped.has("websocket") && given.websocket === "off") dropped.add("websocketUrl");
+  const hadGuests = saved.guests !== undefined || saved.guestsUrl !== undefined;
+  if (dropped.has("guests") ? given.guests === "off" : hadGuests && (await areGuestsSwitchedOff(directory)))
+    dropped.add("guests").add("guestsUrl");
+  return Object.fromEntries(Object.entries(saved).filter(([key]) => !dropped.has(key)));
+}
 
-/** A warning with the options that the last run had and this one lacks. Undefined if there are none. */
-export function droppedOptionsWarning(before: Partial<Settings>, now: Settings): string | undefined {
-  const kept = chosenSettings(now);
-  const options = WAYS_IN.flatMap((key) => {
-    const value = before[key];
-    if (value === undefined || key in kept) return [];
-    return [`--${dashed(key)}`, ...(value === "on" ? [] : typeof value === "string" ? [value] : addressWords(value))];
+async function areGuestsSwitchedOff(directory: string): Promise<boolean> {
+  const { loadGuests } = await import("../servers/guests/index.ts");
+  return (await loadGuests(directory)).isRefused;
+}
+
+/** The command-line options that give these settings. */
+export function optionsFor(settings: Partial<Settings>): readonly string[] {
+  return OF_CONTEST.flatMap((key) => {
+    const value = settings[key];
+    if (value == null) return [];
+    const flag = `--${dashed(key)}`;
+    if (key === "internet") return [flag];
+    if (typeof value !== "object") return [flag, value === Number.MAX_SAFE_INTEGER ? "none" : `${value}`];
+    if ("port" in value) return [flag, ...addressWords(value)];
+    return [flag, value.flatMap((each) => (typeof each === "string" ? each : addressWords(each))).join(",") || "none"];
   });
-  if (options.length === 0) return undefined;
-  return `this contest last ran with the options below. If anyone still connects that way, restart with them:\n  ${commandLine(options)}`;
 }
 
 function addressWords(place: Exclude<Settings["api" | "guests" | "websocket"], "off">): readonly string[] {
@@ -76,5 +96,6 @@ export function withFreePorts(addresses: readonly string[]): readonly string[] {
 export function besideOthers(settings: Settings): Settings {
   const anyPort = withFreePorts(settings.listen);
   const listen = isDeepStrictEqual(anyPort, SETTINGS.listen.fallback) ? SETTINGS.listen.fallback : anyPort;
-  return { ...settings, listen, announce: [], websocket: "off", websocketUrl: "" };
+  const free = { listen, announce: [], websocket: "off", websocketUrl: "" } as const;
+  return { ...settings, ...free, explicit: settings.explicit?.filter((key) => !(key in free)) ?? [] };
 }

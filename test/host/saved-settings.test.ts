@@ -1,22 +1,39 @@
 import assert from "node:assert/strict";
+import path from "node:path";
 import { test } from "node:test";
-import { chosenSettings, droppedOptionsWarning } from "../../src/host/saved-settings.ts";
+import { keptSettings, optionsFor, saveSettings } from "../../src/host/saved-settings.ts";
 import { loadSettings } from "../../src/node/config/index.ts";
+import { NOTHING_SAVED, saveGuests } from "../../src/servers/guests/saved.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 
-test("a restart names the options that others connected through, if it lacks them", async (t) => {
+test("a restart keeps the options of the last run, except those that it replaces or turns off", async (t) => {
   const dataDirectory = await temporaryDirectory(t);
   const settingsOf = async (flags) =>
     await loadSettings({ flags: { ...flags, dataDirectory }, environment: {}, workingDirectory: dataDirectory });
-  const dropped = async (before, now = {}) =>
-    droppedOptionsWarning(chosenSettings(await settingsOf(before)), await settingsOf(now))?.split("\n  ")[1];
+  const kept = async (before, now = {}) => {
+    await saveSettings(await settingsOf(before));
+    return optionsFor(await keptSettings(dataDirectory, await settingsOf(now))).join(" ");
+  };
 
-  assert.equal(await dropped({ guests: "on", slots: "4" }), "--guests");
-  assert.equal(await dropped({ guests: "8081", internet: "on" }), "--internet --guests 8081");
-  assert.equal(
-    await dropped({ websocket: "127.0.0.1:9443", api: "on", guestsUrl: "https://example.org/a" }),
-    "--websocket 127.0.0.1:9443 --api 127.0.0.1:9080 --guests-url https://example.org/a",
-  );
-  assert.equal(await dropped({ guests: "on" }, { guests: "8081" }), undefined);
-  assert.equal(await dropped({}), undefined);
+  for (const [before, now, expected] of [
+    [{}, {}, ""],
+    [{ guests: "on", slots: "4" }, {}, "--slots 4 --guests"],
+    [{ guests: "on", slots: "4" }, { slots: "1" }, "--guests"],
+    [{ guests: "8081", internet: "on" }, {}, "--internet --guests 8081"],
+    [{ websocket: "127.0.0.1:9443", api: "on" }, {}, "--websocket 127.0.0.1:9443 --api 127.0.0.1:9080"],
+    [
+      { listen: "none", relayLimit: "none", stun: "127.0.0.1:3478" },
+      {},
+      "--listen none --relay-limit none --stun 127.0.0.1:3478",
+    ],
+    [{ tlsCert: "a.pem" }, {}, `--tls-cert ${path.resolve("a.pem")}`],
+    [{ tlsCert: "a.pem", tlsKey: "a.key" }, { tlsCert: "b.pem" }, ""],
+    [{ guests: "on" }, { guests: "8081" }, ""],
+    [{ guestsUrl: "https://example.org/a" }, { guests: "off" }, ""],
+    [{ websocket: "9443", websocketUrl: "wss://example.org" }, { websocket: "off" }, ""],
+  ])
+    assert.equal(await kept(before, now), expected);
+
+  await saveGuests(dataDirectory, { ...NOTHING_SAVED, isRefused: true });
+  assert.equal(await kept({ guests: "on" }), "", "guests were switched off in the page");
 });

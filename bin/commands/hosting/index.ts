@@ -4,12 +4,22 @@ import { setTimeout as delay } from "node:timers/promises";
 import { askProcess, type FinalReply } from "../../../src/host/control-client.ts";
 import { serveControl } from "../../../src/host/control-server.ts";
 import { Host } from "../../../src/host/host.ts";
+import { isStillOn } from "../../../src/host/opener.ts";
 import { version } from "../../../src/host/version.ts";
 import { portable } from "../../../src/host/saved-settings.ts";
-import { rootOf, SETTINGS, type Settings } from "../../../src/node/config/index.ts";
+import { contestsIn, rootOf, SETTINGS, type Settings } from "../../../src/node/config/index.ts";
+import { notRunningText, titleOf } from "../../support/contests.ts";
 import type { DaemonOptions } from "../../support/options.ts";
-import { CommandError, isTerminal, otherTerminal, printNote, reportError } from "../../support/output.ts";
-import { type ContestCommand, planOf, resuming } from "./plans.ts";
+import {
+  CommandError,
+  isTerminal,
+  otherTerminal,
+  print,
+  printJson,
+  printNote,
+  reportError,
+} from "../../support/output.ts";
+import { type ContestCommand, isPlainRestart, planOf, resuming } from "./plans.ts";
 
 /** A process takes its lock a moment before it answers, and answers a moment longer than it takes contests. */
 export const RETRY_MS = 100;
@@ -72,7 +82,16 @@ export async function openHost(settings: Settings, options: DaemonOptions, isKep
     root: rootOf(settings.dataDirectory),
     settings,
     isKept,
-    resume: async (contest, given) => await planOf(resuming(contest, { ...given, name: "" }, output)),
+    resume: async (contest, given) => {
+      const plan = await planOf(resuming(contest, { ...given, name: "" }, output));
+      const known = contestsIn(rootOf(settings.dataDirectory)).find((each) => each.contest === contest);
+      if (isKept || known === undefined) return plan;
+      // A script takes every event for one of its own contest.
+      if (options.json === true)
+        return { ...plan, onReady: () => printJson({ type: "resumed", contest, name: known.name }) };
+      print(`\nalso resuming ${titleOf(known)}`);
+      return plan;
+    },
     home: async (host) => (await import("../web/home.ts")).homeOf(host, output),
     onFailure: (error) => printNote(`dikast: a contest has stopped: ${(error as Error).message}\n`),
   });
@@ -114,6 +133,7 @@ async function runFirst(host: Host, command: ContestCommand, opensPage: boolean)
   const pages = plan.settings.web === "off" ? undefined : await host.pages();
   const run = await host.runForCommand(plan);
   pages?.setFirst(run);
+  run.ready.then(async () => await attendToOthers(host, command)).catch(() => undefined);
   if (pages !== undefined && opensPage)
     void import("../../../src/host/page.ts").then(
       async ({ showPage }) => await showPage(pages.server, host.options.root),
@@ -125,7 +145,13 @@ async function runFirst(host: Host, command: ContestCommand, opensPage: boolean)
     reportError(error, command.options.json === true);
     process.exitCode ||= 1;
   }
-  if (!host.isEnding) printNote("this contest has stopped; the others keep running until you press Ctrl-C\n");
+  if (!host.isEnding) printNote("this contest has stopped; dikast keeps running until you press Ctrl-C\n");
+}
+
+async function attendToOthers({ opener }: Host, command: ContestCommand): Promise<void> {
+  if (isPlainRestart(command)) return await opener.resumeAll();
+  for (const known of opener.contests())
+    if (!known.isRunning && isStillOn(known, Date.now())) printNote(`note: ${notRunningText(known)}\n`);
 }
 
 async function openInBrowser({ dataDirectory }: Settings, contest: string): Promise<void> {

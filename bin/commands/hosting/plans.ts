@@ -1,6 +1,8 @@
 /** `dikast sage` and `dikast join` as data, so that the running process can carry them out. */
 import type { ContestPlan } from "../../../src/host/contest-run.ts";
+import { keptSettings, optionsFor } from "../../../src/host/saved-settings.ts";
 import { contestsIn, rootOf, type Settings } from "../../../src/node/config/index.ts";
+import { commandLine } from "../../../src/platform/index.ts";
 import { printNote } from "../../support/output.ts";
 import type { JoinOptions } from "../join/plan.ts";
 import type { SageOptions } from "../sage/plan.ts";
@@ -15,7 +17,24 @@ export async function planOf(command: ContestCommand): Promise<ContestPlan> {
     command.name === "sage"
       ? await (await import("../sage/plan.ts")).planSage(command.options, command.settings)
       : await (await import("../join/plan.ts")).planJoin(command.invite, command.options, command.settings);
-  return { ...plan, onWarning: (text) => printNote(`warning: ${text}\n`) };
+  const { settings } = plan;
+  const kept = command.options.resetOptions === true ? {} : await keptSettings(settings.dataDirectory, settings);
+  return {
+    ...plan,
+    settings: { ...settings, ...kept },
+    prepare: async (context) => {
+      const words = commandLine(optionsFor(kept));
+      if (words !== "") printNote(`resuming with ${words}, as before (--reset-options starts without)\n`);
+      return await plan.prepare(context);
+    },
+    again: async () => await planOf(command),
+    onWarning: (text) => printNote(`warning: ${text}\n`),
+  };
+}
+
+/** True if the command names no contest, and so means all that are not over. */
+export function isPlainRestart(command: ContestCommand): boolean {
+  return (command.options.contest ?? (command.name === "sage" ? command.options.join : command.invite)) === undefined;
 }
 
 /** The command that resumes a stored contest. */

@@ -5,8 +5,8 @@ import { claimedExpiryOf } from "../../../sage/index.ts";
 import type { ProblemStatus, RunningNode } from "../../../src/node/runtime/index.ts";
 import { setTimeout as delay } from "node:timers/promises";
 import { printReadiness } from "../../support/readiness.ts";
-import { contestsIn, placeOfContest, rootOf, type Settings } from "../../../src/node/config/index.ts";
-import { contestNamed } from "../../support/contests.ts";
+import { contestsIn, freePlace, placeOfContest, rootOf, type Settings } from "../../../src/node/config/index.ts";
+import { contestNamed, contestToResume } from "../../support/contests.ts";
 import type { ContestPlan, Membership, Prepared, Served } from "../../../src/host/contest-run.ts";
 import type { Follow } from "../../../src/host/follow.ts";
 import { openInvite } from "../../support/invites.ts";
@@ -33,7 +33,7 @@ export async function planJoin(
 ): Promise<ContestPlan> {
   const root = rootOf(given.dataDirectory);
   const { role = "participant" } = options;
-  const isFirst = invite instanceof Promise && contestsIn(root).length === 0;
+  const isFirst = invite instanceof Promise && contestsIn(root).length === 0 && freePlace(root, "") === root;
   const known = isFirst ? undefined : chosen(root, await invite, options.contest, role);
   const dataDirectory = known?.directory ?? root;
   let sages: Membership["sages"] = [];
@@ -54,13 +54,14 @@ interface Chosen extends Membership {
 }
 
 /**
- * Picks the invite's contest, else the named one, else the last one used. This runs before the node starts, so that a
+ * Picks the invite's contest, else the named one, else one to resume. This runs before the node starts, so that a
  * mistake is reported at once.
  */
 function chosen(root: string, text: string | undefined, named: string | undefined, role: Membership["role"]): Chosen {
   const all = contestsIn(root);
   if (text === undefined) {
-    const last = named === undefined ? (all.find((each) => each.role !== "sage") ?? all[0]) : contestNamed(root, named);
+    const joined = all.filter((each) => each.role !== "sage");
+    const last = named === undefined ? contestToResume(joined.length > 0 ? joined : all) : contestNamed(root, named);
     if (last !== undefined) return last;
     throw new CommandError(
       "DIKAST_NO_INVITE",
@@ -111,9 +112,10 @@ function onReady(
   end: (reason: unknown) => void,
   options: JoinOptions,
   sages: Membership["sages"],
-  { page, api, guests }: Served,
+  served: Served,
   follow: Follow,
 ): void {
+  const { page, api, guests } = served;
   follow((notice) => endIfRejected(notice, end));
   if (options.json === true) {
     printJson({ type: "ready", node: node.id, contest: node.contest, addresses: node.addresses(), page, api, guests });
@@ -129,6 +131,7 @@ function onReady(
   printGuests(guests, node.addresses());
   const output: NodeConsole = new NodeConsole({
     node,
+    served,
     verbose: options.verbose === true,
     // A final rejection is printed when the command exits.
     isSilent: isFinalRejection,

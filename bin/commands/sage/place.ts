@@ -6,6 +6,7 @@ import { contestsIn, contestsNamed, freePlace, type Invite, placeOfContest } fro
 import { fastVerifier } from "../../../src/node/identity/index.ts";
 import { loadOrganized } from "../../../src/node/organizer/index.ts";
 import { readContest } from "../../../src/packages/index.ts";
+import { contestNamed, contestToResume } from "../../support/contests.ts";
 
 export interface SageFolder {
   readonly directory: string;
@@ -24,11 +25,13 @@ export interface SageChoice {
 export async function sageFolder(root: string, { contest, joined, isNew }: SageChoice): Promise<SageFolder> {
   if (joined !== undefined) return { directory: placeOfContest(root, joined.contest), source: null };
   const served = contestsIn(root).filter(({ role }) => role === "sage");
-  if (contest === undefined) return { directory: served[0]?.directory ?? root, source: null };
+  if (contest === undefined) return { directory: contestToResume(served)?.directory ?? root, source: null };
   const source = path.resolve(contest);
   const found = await statOf(source);
   if (found === undefined) {
-    const [named] = contestsNamed(root, contest).filter(({ role }) => role === "sage");
+    const [named, other] = contestsNamed(root, contest).filter(({ role }) => role === "sage");
+    // This throws, and lists the contests that have the name.
+    if (other !== undefined) contestNamed(root, contest);
     if (named !== undefined) return { directory: named.directory, source: null };
   }
   const fresh = { directory: freePlace(root, path.parse(source).name), source };

@@ -213,13 +213,8 @@ function overridesOf({
   };
 }
 
-function onReady(
-  node: RunningNode,
-  json: boolean,
-  verbose: boolean,
-  { page, api, guests }: Served,
-  follow: Follow,
-): void {
+function onReady(node: RunningNode, json: boolean, verbose: boolean, served: Served, follow: Follow): void {
+  const { page, api, guests } = served;
   const manifest = node.organized && openManifest(fastVerifier, node.contest, node.organized.manifest);
   const invite = inviteOf(node);
   const reachability = node.reachability();
@@ -257,6 +252,7 @@ function onReady(
   const names = new NodeNames(node);
   const output = new NodeConsole({
     node,
+    served,
     verbose,
     line: (notice) => {
       names.onNotice(notice);

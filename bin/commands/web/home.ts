@@ -22,7 +22,8 @@ export function homeOf(host: PageHost, output: Pick<SharedOptions, "json">): Hom
       return contestPath(choice.contest);
     }
     const plan = await planOf(commandFor(choice, host, output));
-    // An invite or a folder may belong to a contest that is already running.
+    // An invite or a folder may belong to a contest that was left, or is already running.
+    await opener.takeBack(plan.settings.dataDirectory);
     const running = host.runIn(plan.settings.dataDirectory);
     await running?.ready;
     return contestPath((running ?? (await opener.start(plan))).node?.contest ?? "");

@@ -8,6 +8,7 @@ import { print, printable, Progress, styled } from "../output.ts";
 import { type ClockReading, milestones } from "./milestones.ts";
 import { NodeNames, type ConsoleNode } from "./names.ts";
 import { personalLine } from "./people.ts";
+import { TeamConsole, type TeamSource } from "./team.ts";
 
 export type { ConsoleNode } from "./names.ts";
 
@@ -19,6 +20,7 @@ const TROUBLE_DELAY_MS = 6_000;
 
 export interface NodeConsoleOptions {
   readonly node: ConsoleNode;
+  readonly served?: TeamSource;
   /** Everything that happens in the contest. */
   readonly verbose: boolean;
   /** Lets the command supply its own line for a notice. If it returns undefined, the default line is used. */
@@ -31,6 +33,7 @@ export class NodeConsole {
   readonly progress = new Progress();
   readonly #options: NodeConsoleOptions;
   readonly #names: NodeNames;
+  readonly #team: TeamConsole | undefined;
   #network: NetworkChanged | undefined;
   #troubleTimer: NodeJS.Timeout | undefined;
   readonly #offline = new Set<unknown>();
@@ -41,8 +44,17 @@ export class NodeConsole {
   constructor(options: NodeConsoleOptions) {
     this.#options = options;
     this.#names = new NodeNames(options.node);
+    const { node, served } = options;
+    const now = (): number => Date.now() + node.status().clock.offsetMs;
+    this.#team = served && new TeamConsole(served, this.#names, now, (text) => this.say(text));
     this.#checkClock();
-    setInterval(() => this.#checkClock(), POLL_INTERVAL_MS).unref();
+    const timer = setInterval(() => this.#checkClock(), POLL_INTERVAL_MS).unref();
+    // The process may live on for its other contests.
+    served?.stopped.addEventListener("abort", () => {
+      clearInterval(timer);
+      clearTimeout(this.#troubleTimer);
+      this.progress.clear();
+    });
   }
 
   say(text: string): void {
@@ -56,6 +68,7 @@ export class NodeConsole {
     if (isSilent?.(notice) === true) return;
     if (notice.type === "network-changed") return this.#onNetworkChanged(notice as NetworkChanged);
     if (this.#isFalseAlarm(notice)) return;
+    if (this.#team?.isSignedIn === true && notice.type.startsWith("question-")) return;
     const own = line?.(notice);
     if (own !== undefined) return this.say(own);
     this.#queue = this.#queue.then(async () => {
@@ -85,7 +98,7 @@ export class NodeConsole {
   }
 
   #checkClock(): void {
-    const status = this.#options.node.status();
+    const status = this.#team?.status ?? this.#options.node.status();
     const now = Date.now();
     const reading = { status, atMs: now, concealment: concealmentOf(this.#options.node.manifest()?.rules) };
     for (const line of milestones(this.#last, reading)) this.say(line);

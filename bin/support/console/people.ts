@@ -33,15 +33,13 @@ const LINES: Lines = {
   registered: (_node, _names, { name, registered }) =>
     `registered for ${printable(name)} (${registered} registered so far)`,
   "submission-accepted": (node, names, { submitter, problem }) =>
-    submitter === node.id ? `${names.problem(problem)}: in queue` : undefined,
+    submitter === node.id ? queuedLine(names, problem) : undefined,
   "submission-waits": (_node, names, notice) => noticeLine(notice, names),
   "submission-refused": (_node, names, notice) => noticeLine(notice, names),
   "verdict-settled": (node, names, { submitter, problem, verdict, submission }) =>
-    submitter === node.id ? `${names.problem(problem)}: ${verdictText(verdict)}${more(submission)}` : undefined,
+    submitter === node.id ? verdictLine(names, { submission, problem, verdict }) : undefined,
   "dead-letter": (node, names, { submitter, problem }) =>
-    submitter === node.id
-      ? styled("magenta", `${names.problem(problem)}: could not be judged yet; the organizers have been notified`)
-      : undefined,
+    submitter === node.id ? deadLetterLine(names, problem) : undefined,
   rejudged: async (node, names, notice) =>
     (await isOwn(node, notice.submission)) ? noticeLine(notice, names) : undefined,
   "notice-posted": (_node, names, { problem, text }) =>
@@ -63,8 +61,20 @@ export async function personalLine(
   return await line?.(node, names, notice);
 }
 
-function more(submission: Hash): string {
-  return styled("dim", `  (dikast submissions ${submission.slice(0, 8)})`);
+export function queuedLine(names: NodeNames, problem: string): string {
+  return `${names.problem(problem)}: in queue`;
+}
+
+export function verdictLine(
+  names: NodeNames,
+  { submission, problem, verdict }: Pick<NoticeOf<"verdict-settled">, "submission" | "problem" | "verdict">,
+): string {
+  const more = styled("dim", `  (dikast submissions ${submission.slice(0, 8)})`);
+  return `${names.problem(problem)}: ${verdictText(verdict)}${more}`;
+}
+
+export function deadLetterLine(names: NodeNames, problem: string): string {
+  return styled("magenta", `${names.problem(problem)}: could not be judged yet; the organizers have been notified`);
 }
 
 async function isOwn(node: ConsoleNode, submission: Hash): Promise<boolean> {
@@ -84,20 +94,31 @@ async function questionLines(
   const reply = await askNode<Clarifications>(node, { type: "clarifications" });
   const question = reply?.questions?.find(({ id }) => id === notice.question);
   if (question === undefined) return undefined;
-  const asked = questionText(question, names, node);
-  if (notice.type === "question-asked")
-    return question.asker === node.id
-      ? `${asked} (sent to the organizers)`
-      : `${asked}\n  dikast clarify answer ${question.id.slice(0, 8)} "…"`;
-  const answer = question.answers.at(-1);
+  if (notice.type === "question-answered") return answerLine(question, question.answers.at(-1), names, node.id);
+  if (question.asker === node.id) return sentLine(question, names);
+  return `${questionText(question, names, node.id)}\n  dikast clarify answer ${question.id.slice(0, 8)} "…"`;
+}
+
+export function sentLine(question: QuestionView, names: NodeNames): string {
+  return `${questionText(question, names, question.asker)} (sent to the organizers)`;
+}
+
+/** Undefined if `reader` cannot decrypt the answer. */
+export function answerLine(
+  question: QuestionView,
+  answer: QuestionView["answers"][number] | undefined,
+  names: NodeNames,
+  reader: string,
+): string | undefined {
   if (answer?.text == null) return undefined;
+  const asked = questionText(question, names, reader);
   return `${asked}\n  ${styled("bold", `answer${answer.toAll ? " to all" : ""}: ${printable(answer.text)}`)}`;
 }
 
-function questionText(question: QuestionView, names: NodeNames, node: ConsoleNode): string {
+function questionText(question: QuestionView, names: NodeNames, reader: string): string {
   const text = question.text ?? question.answers.findLast(({ asked }) => asked !== null)?.asked ?? null;
   const about = question.problem === null ? "" : ` about ${names.problem(question.problem)}`;
-  const who = question.asker === node.id ? "you asked" : `${printable(question.displayName)} asks`;
+  const who = question.asker === reader ? "you asked" : `${printable(question.displayName)} asks`;
   // A public answer need not reveal the question or its author.
   return text === null ? `a question${about}` : `${who}${about}: ${printable(text)}`;
 }

@@ -26,10 +26,25 @@ export interface EarlierContest {
   readonly endsAt?: number | null;
   /** True if its node is running. */
   readonly isOnline?: boolean;
+  /** True if its user has left it, so that it is not resumed. */
+  readonly hasLeft?: boolean;
   /** True if it was restored from a backup, or moved away. */
   readonly isReadOnly?: boolean;
   /** The folder that it was created from. */
   readonly source?: string | null;
+}
+
+/** What deleting a contest takes from this machine. */
+export interface ContestLosses {
+  readonly organizes: boolean;
+  readonly isOver: boolean;
+  /** The owner's submissions. */
+  readonly submissions: number;
+  /** Those of them without a verdict. They may exist nowhere else. */
+  readonly unjudged: number;
+  readonly hasDrafts: boolean;
+  /** The folder that it was created from, which is not deleted. */
+  readonly keptSource: string | null;
 }
 
 interface ContestsReply {
@@ -45,6 +60,7 @@ export interface Joined {
   readonly path?: string;
 }
 
+const ofContest = v.object({ contest: hash });
 const invite = text(16_384);
 const passphrase = v.nullable(v.pipe(text(1_000), v.minLength(1)));
 
@@ -91,5 +107,14 @@ export const HOME_OPERATIONS = {
     allow: ["owner"],
   },
   /** Takes one contest offline. The others keep running. */
-  "stop-contest": { request: v.object({ contest: hash }), allow: ["owner"] },
+  "stop-contest": { request: ofContest, allow: ["owner"] },
+  /** Stops a contest, and keeps it offline at later starts until `rejoin-contest`. */
+  "leave-contest": { request: ofContest, allow: ["owner"] },
+  "rejoin-contest": { request: ofContest, allow: ["owner"] },
+  "contest-losses": {
+    request: ofContest,
+    reply: typed<{ type: "contest-losses" } & ContestLosses>(),
+    allow: ["owner"],
+  },
+  "delete-contest": { request: ofContest, allow: ["owner"] },
 } satisfies Contracts;

@@ -12,6 +12,7 @@ import { holderIn } from "../store/lock.ts";
 import { isFinished } from "./schedule.ts";
 
 const FOR_GUESTS_FILE = "for-guests";
+const LEFT_FILE = "left";
 const CONTESTS_FOLDER = "contests";
 /** Enough digits of an id to distinguish a data directory's contests. */
 const FOLDER_DIGITS = 12;
@@ -28,6 +29,7 @@ const saved = v.object({
   usedAt: v.nullish(v.number(), null),
 });
 const MEMBERSHIP_FILE = stateFile("membership.json", saved);
+const DELETED_FILE = stateFile("deleted.json", v.array(v.string()));
 
 /** The contest that a node takes part in. It is saved so that the node can restart without the invite. */
 export interface Membership {
@@ -88,6 +90,25 @@ export function isOpenForGuests(directory: string): boolean {
   return existsSync(path.join(directory, FOR_GUESTS_FILE));
 }
 
+/** A contest that its user has left is not resumed, and opens only for reading, until they join it again. */
+export async function markLeft(directory: string, isSo: boolean): Promise<void> {
+  const file = path.join(directory, LEFT_FILE);
+  await (isSo ? writeFile(file, "", { flush: true }) : rm(file, { force: true }));
+}
+
+export function hasLeft(directory: string): boolean {
+  return existsSync(path.join(directory, LEFT_FILE));
+}
+
+/** The key outlives a deleted contest. If it joins that contest again, it no longer knows what it has signed there. */
+export function deletedIn(root: string): readonly string[] {
+  return DELETED_FILE.read(root) ?? [];
+}
+
+export async function noteDeleted(root: string, contest: ContestId): Promise<void> {
+  await DELETED_FILE.write(root, [...new Set([...deletedIn(root), contest])]);
+}
+
 /** The contests that match a name or an id prefix. */
 export function contestsNamed(root: string, text: string): readonly KnownContest[] {
   const all = contestsIn(root);
@@ -106,9 +127,10 @@ export function contestsNamed(root: string, text: string): readonly KnownContest
  */
 export function likelyContests(root: string): readonly KnownContest[] {
   const all = contestsIn(root);
-  const running = all.filter(({ isRunning, directory }) => isRunning && !isOpenForGuests(directory));
+  const joined = all.filter(({ directory }) => !hasLeft(directory));
+  const running = joined.filter(({ isRunning, directory }) => isRunning && !isOpenForGuests(directory));
   const unfinished = running.filter(({ directory }) => !isFinished(directory));
-  return [unfinished, running, all].find((each) => each.length > 0) ?? [];
+  return [unfinished, running, joined, all].find((each) => each.length > 0) ?? [];
 }
 
 /** The folder in which this contest is or will be stored. */
@@ -119,9 +141,10 @@ export function placeOfContest(root: string, contest: string): string {
   );
 }
 
-/** Chooses the directory for a new contest: the root itself if it holds none yet. */
+/** Chooses the directory for a new contest: the root itself if it has never held one. */
 export function freePlace(root: string, name: string): string {
-  if (membershipIn(root) === undefined && !existsSync(path.join(root, "contest.json"))) return root;
+  const isTaken = membershipIn(root) !== undefined || existsSync(path.join(root, "contest.json"));
+  if (!isTaken && deletedIn(root).length === 0) return root;
   const folder =
     name
       .toLowerCase()

@@ -9,6 +9,10 @@
 export {
   contestsIn,
   contestsNamed,
+  deletedIn,
+  hasLeft,
+  markLeft,
+  noteDeleted,
   isOpenForGuests,
   markForGuests,
   freePlace,

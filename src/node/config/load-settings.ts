@@ -30,7 +30,8 @@ export async function loadSettings(sources: SettingsSources): Promise<Settings> 
   const file =
     (await readSettingsFile(path.join(dataDirectory, SETTINGS_FILE))) ??
     (await readSettingsFile(path.join(sources.workingDirectory, SETTINGS_FILE)));
-  const chosen: Record<string, unknown> = { dataDirectory };
+  const explicit: string[] = [];
+  const chosen: Record<string, unknown> = { dataDirectory, explicit };
   for (const [key, setting] of Object.entries(SETTINGS) as [keyof Table, Setting<unknown>][]) {
     const [text, where] =
       sources.flags[key] !== undefined
@@ -45,6 +46,7 @@ export async function loadSettings(sources: SettingsSources): Promise<Settings> 
     const value = setting.read(text);
     if (value === undefined) throw new SettingsError(`${where} is "${text}"; expected ${setting.expected}`);
     chosen[key] = value;
+    explicit.push(key);
   }
   const settings = chosen as unknown as Settings;
   if (settings.websocketUrl !== "" && settings.websocket === "off")

@@ -41,6 +41,8 @@ export interface Settings {
   readonly editorPorts: readonly number[];
   readonly nearby: "auto" | "on" | "off";
   readonly evaluator: string;
+  /** The settings that the user gave, even if with their default values. These replace a contest's saved ones. */
+  readonly explicit?: readonly string[];
 }
 
 interface HostAndPort {
@@ -166,7 +168,7 @@ function guestsPlace(text: string): GuestsAddress | "off" | undefined {
   return place === undefined || place === "off" || !isPort(text) ? place : { address: null, port: place.port };
 }
 
-export type Table = { readonly [K in Exclude<keyof Settings, "dataDirectory">]: Setting<Settings[K]> };
+export type Table = { readonly [K in Exclude<keyof Settings, "dataDirectory" | "explicit">]: Setting<Settings[K]> };
 
 /** Every setting except the data directory, which says where the settings file is. */
 export const SETTINGS: Table = {

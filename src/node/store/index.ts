@@ -8,5 +8,5 @@
  * ```
  */
 export { openStore } from "./level-store.ts";
-export { holderOf, type Lock, LockError, lockDirectory, type LockSystem } from "./lock.ts";
+export { holderOf, type Lock, LockError, lockDirectory, lockSoon, type LockSystem } from "./lock.ts";
 export { KEY_END, type RecordRange, section, type Store, StoreError } from "./store.ts";

@@ -94,6 +94,17 @@ export async function lockDirectory(directory: string, system: LockSystem = SYST
   }
 }
 
+/** Waits for the holder to release the lock. @throws LockError if it has not done so after `waitMs` */
+export async function lockSoon(directory: string, waitMs: number): Promise<Lock> {
+  for (const untilMs = Date.now() + waitMs; ; await setTimeout(100)) {
+    try {
+      return await lockDirectory(directory);
+    } catch (error) {
+      if (!(error instanceof LockError) || Date.now() > untilMs) throw error;
+    }
+  }
+}
+
 /** The living holder's process id, or undefined. */
 export async function holderOf(directory: string, system: LockSystem = SYSTEM): Promise<number | undefined> {
   const text = await readFile(path.join(directory, LOCK_FILE), "utf8").catch(ifMissing(undefined));

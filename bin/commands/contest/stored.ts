@@ -1,0 +1,137 @@
+/** `dikast contest list`, `leave` and `delete`: the contests that a data directory holds. */
+import type { Command } from "commander";
+import { connectApi } from "../../../src/api/client/index.ts";
+import type { ContestLosses, EarlierContest } from "../../../src/api/operations/home.ts";
+import { listed } from "../../../src/host/listing.ts";
+import { deleteContest, lossesOf } from "../../../src/host/removal.ts";
+import { contestsIn, type KnownContest, markLeft } from "../../../src/node/config/index.ts";
+import { confirm } from "../../support/confirm.ts";
+import { contestNamed, notRunningText, onlyContest, titleOf } from "../../support/contests.ts";
+import { rootDirectory, type SharedOptions, withDirectoryOptions, withSharedOptions } from "../../support/options.ts";
+import {
+  CommandError,
+  counted,
+  EXIT_USAGE,
+  print,
+  printable,
+  printJson,
+  printNote,
+  styled,
+  table,
+} from "../../support/output.ts";
+
+type Options = SharedOptions & { readonly yes?: true };
+
+export function registerStored(contest: Command): void {
+  withDirectoryOptions(contest.command("list")).description("list the contests on this machine").action(list);
+  withSharedOptions(contest.command("leave"))
+    .description("stop a contest on this machine, and do not resume it at later starts")
+    .argument("[contest]", "its name or id (needed if there are several)")
+    .option("-y, --yes", "do not ask, even if something still depends on this machine")
+    .addHelpText(
+      "after",
+      `
+Nothing is deleted, and your results stay on the scoreboard. To come back, give the contest's name to \`dikast join --contest\`,
+or to \`dikast sage --contest\` if you organize it. Before the start, \`dikast registration withdraw\` takes your name off the list.
+`,
+    )
+    .action(leave);
+  withSharedOptions(contest.command("delete"))
+    .description("delete a contest from this machine; says what will be lost, and asks first")
+    .argument("[contest]", "its name or id")
+    .option("-y, --yes", "do not ask")
+    .addHelpText("after", '\nExample:\n  dikast contest delete "Week 3"\n')
+    .action(remove);
+}
+
+function list(options: SharedOptions): void {
+  const known = contestsIn(rootDirectory(options));
+  const contests = known.map((each) => ({ ...listed(each), role: each.role }));
+  if (options.json === true) return printJson({ type: "contests", contests });
+  if (contests.length === 0) return print("there are no contests yet; create or join one with: dikast web");
+  const header = ["name", "role", "stage", "on this machine", "start", "id"].map((text) => styled("bold", text));
+  const rows = contests.map((each) => [
+    printable(each.name ?? "unnamed"),
+    each.organizes ? "organizer" : each.role,
+    each.stage ?? "unknown",
+    stateOf(each),
+    each.startsAt == null ? "" : new Date(each.startsAt).toLocaleDateString(),
+    each.contest.slice(0, 8),
+  ]);
+  print(table([header, ...rows]));
+}
+
+function stateOf({ hasLeft, isReadOnly, isOnline }: EarlierContest): string {
+  if (hasLeft === true) return "left";
+  return isReadOnly === true ? "read-only" : isOnline === true ? "online" : "offline";
+}
+
+async function leave(named: string | undefined, options: Options): Promise<void> {
+  const known = chosen(named, options) ?? onlyContest(rootDirectory(options));
+  if (known === undefined) throw new CommandError("DIKAST_NO_CONTEST", "there is no contest to leave", EXIT_USAGE);
+  const warnings = warningsOf(await lossesOf(known));
+  if (warnings.length > 0) await askFirst(warnings, `Leave ${titleOf(known)} anyway?`, options);
+  await markLeft(known.directory, true);
+  await stop(known);
+  if (options.json === true) printJson({ type: "contest-left", contest: known.contest });
+  else print(notRunningText(known));
+}
+
+async function remove(named: string | undefined, options: Options): Promise<void> {
+  const known = chosen(named, options);
+  if (known === undefined)
+    throw new CommandError("DIKAST_USAGE", "name the contest to delete; see dikast contest list", EXIT_USAGE);
+  const losses = await lossesOf(known);
+  await askFirst([...lossLines(known, losses), ...warningsOf(losses)], "Delete it?", options);
+  await deleteContest(known, async () => await stop(known));
+  if (options.json === true) printJson({ type: "contest-deleted", contest: known.contest, ...losses });
+  else print(`deleted ${titleOf(known)}`);
+}
+
+function chosen(named: string | undefined, options: Options): KnownContest | undefined {
+  if (named !== undefined && options.contest !== undefined)
+    throw new CommandError("DIKAST_USAGE", "name the contest only once", EXIT_USAGE);
+  const text = named ?? options.contest;
+  return text === undefined ? undefined : contestNamed(rootDirectory(options), text);
+}
+
+function lossLines(known: KnownContest, { organizes, submissions, hasDrafts, keptSource }: ContestLosses): string[] {
+  return [
+    `Deleting ${titleOf(known)} (${(known.contest as string).slice(0, 8)}) cannot be undone. This machine loses:`,
+    "  - the contest's problems, scoreboard and clarifications",
+    ...(organizes ? ["  - all teams' submissions, grades and logins, and the organizer's keys"] : []),
+    ...(submissions > 0 ? [`  - your ${counted(submissions, "submission")}, with the source code`] : []),
+    ...(hasDrafts ? ["  - your drafts in the page's editor"] : []),
+    ...(keptSource === null ? [] : [`${printable(keptSource)}, which it was created from, is kept.`]),
+    "To keep a copy, run `dikast backup` first.",
+  ];
+}
+
+function warningsOf({ organizes, isOver, unjudged }: ContestLosses): string[] {
+  return [
+    ...(organizes && !isOver
+      ? ["You organize this contest, and it is not over. It may be unable to continue without this machine."]
+      : []),
+    ...(unjudged > 0
+      ? [`${counted(unjudged, "submission has", "submissions have")} no verdict yet, and may not have been delivered.`]
+      : []),
+  ];
+}
+
+/** @throws CommandError unless the user agrees */
+async function askFirst(lines: readonly string[], question: string, { yes, json }: Options): Promise<void> {
+  if (yes === true) return;
+  printNote(`${lines.join("\n")}\n`);
+  const answer = json === true ? undefined : await confirm(question);
+  if (answer !== true)
+    throw new CommandError(
+      "DIKAST_NOT_CONFIRMED",
+      `nothing was changed${answer === false ? "" : "; to continue, add --yes"}`,
+    );
+}
+
+async function stop({ directory }: KnownContest): Promise<void> {
+  const api = await connectApi(directory).catch(() => undefined);
+  await api?.request({ type: "stop" });
+  await api?.closed;
+}

@@ -1,0 +1,79 @@
+/** Deletes one contest from a data directory. The key, the other contests and the contest's source folder stay. */
+import { readdir, rm } from "node:fs/promises";
+import path from "node:path";
+import type { ContestLosses } from "../api/operations/home.ts";
+import { ROSTER_FILE } from "../contest/roster/index.ts";
+import { exists, ifMissing } from "../files/index.ts";
+import { forgottenMark } from "../model/forgotten.ts";
+import { deletedIn, isFinished, type KnownContest, markLeft, noteDeleted, rootOf } from "../node/config/index.ts";
+import { lockSoon, section, type Store } from "../node/store/index.ts";
+import { historyIn } from "./summary.ts";
+
+/** A node needs at most a few seconds to stop. */
+const STOP_MS_MAX = 15_000;
+
+/**
+ * The first contest shares its folder with the data directory's own files, and perhaps with the user's. These are the
+ * names that belong to the contest, by subfolder.
+ */
+const OF_FIRST_CONTEST: Readonly<Record<string, RegExp>> = {
+  "": /^(?:store|bundles|editor|upsolving|contest-source|for-guests|read-only|api\.sock|(?:contest|resume|schedule|history|guests|helpers|login|classroom|appearance|initial-roster|hooks)\.json(?:\..*)?)$/,
+  problems: /^[0-9a-f]{64}/,
+  log: /^dikast.*\.log/,
+};
+/** These go last, so that an interrupted deletion leaves a contest that is listed, stays off and can be deleted again. */
+const LAST = ["membership.json.spare", "membership.json", "left"];
+
+/** Reads only the small files beside the store, so it also works for a contest that can no longer be opened. */
+export async function lossesOf({ directory, role, source }: KnownContest): Promise<ContestLosses> {
+  const history = await historyIn(directory);
+  return {
+    // A node that a sage has transferred its authority to has this file too.
+    organizes: role === "sage" || (await exists(path.join(directory, "contest.json"))),
+    isOver: isFinished(directory),
+    submissions: history.length,
+    unjudged: history.filter(({ verdict }) => verdict === null).length,
+    hasDrafts: await exists(path.join(directory, "editor")),
+    keptSource: source != null && (await exists(source)) ? source : null,
+  };
+}
+
+/** `stop` asks the contest's node to stop, if it is running. @throws LockError if it does not */
+export async function deleteContest(known: KnownContest, stop: () => Promise<void>): Promise<void> {
+  const { contest, directory } = known;
+  const root = rootOf(directory);
+  await markLeft(directory, true);
+  await stop();
+  const lock = await lockSoon(directory, STOP_MS_MAX);
+  try {
+    await noteDeleted(root, contest);
+    const files =
+      directory === root ? await filesOfFirst(known) : await filesIn(directory, /^(?!lock|left|membership)/);
+    for (const file of [...files, ...LAST.map((name) => path.join(directory, name))]) await remove(file);
+  } finally {
+    await lock.release();
+  }
+  if (directory !== root) await remove(directory);
+}
+
+/** A node that joins a contest again after deleting it must catch up first, or it could contradict its own signatures. */
+export async function guardIfDeleted(root: string, contest: string, newStore: Store): Promise<void> {
+  if (deletedIn(root).includes(contest)) await section(newStore, "machine/").write([forgottenMark()]);
+}
+
+async function filesOfFirst({ directory, role, source }: KnownContest): Promise<readonly string[]> {
+  const files = role === "sage" && source !== directory ? [path.join(directory, ROSTER_FILE)] : [];
+  for (const [folder, pattern] of Object.entries(OF_FIRST_CONTEST))
+    files.push(...(await filesIn(path.join(directory, folder), pattern)));
+  return files;
+}
+
+async function filesIn(folder: string, pattern: RegExp): Promise<readonly string[]> {
+  const names = await readdir(folder).catch(ifMissing<string[]>([]));
+  return names.filter((name) => pattern.test(name)).map((name) => path.join(folder, name));
+}
+
+/** On Windows, a virus scanner may have a file open for a moment. */
+async function remove(file: string): Promise<void> {
+  await rm(file, { recursive: true, force: true, maxRetries: 5 });
+}
