@@ -11,7 +11,7 @@ import {
 import { BODY_KEY_PREFIX } from "./council/bodies.ts";
 import { restorePromise } from "./election/central-scope.ts";
 import { restoreClusterVote } from "./election/cluster-scope.ts";
-import { restoreJoining } from "./joining/joining.ts";
+import { learnManifest, restoreJoining } from "./joining/joining.ts";
 import { forgetRecent, LOG_KEY_PREFIX } from "./log/catch-up.ts";
 import { TAIL_KEY_PREFIX, VOID_KEY_PREFIX } from "./log/following.ts";
 import { restoreCommitted, restoreTail, resumeCommitted } from "./log/restoring.ts";
@@ -34,6 +34,8 @@ const LARGE = [BODY_KEY_PREFIX, LOG_KEY_PREFIX] as const;
 
 export function* restoring(m: Machine): Restoring<void> {
   const few = yield* besideLarge();
+  const stored = (wanted: string): Uint8Array | undefined => few.find(({ key }) => key === wanted)?.value;
+  if (stored(STORED.forgotten) !== undefined) yield* restoreFromSage(m, stored);
   // The manifest comes before the member list, and both before everything else.
   for (const { key, value } of few) restoreJoining(m, key, value);
   for (const { key, value } of few) {
@@ -43,7 +45,6 @@ export function* restoring(m: Machine): Restoring<void> {
     if (key.startsWith(REQUEST_KEY_PREFIX)) restoreRequest(m, value);
   }
   const { live } = m;
-  const stored = (wanted: string): Uint8Array | undefined => few.find(({ key }) => key === wanted)?.value;
   const strays: string[] = [];
   if (live === null) {
     yield* recordsBelow(LOG_KEY_PREFIX, (records) => void strays.push(...records.map(({ key }) => key)), true);
@@ -77,6 +78,14 @@ export function* restoring(m: Machine): Restoring<void> {
   restoreRepair(m, stored(STORED.forgotten), strays);
   // A verdict may have been committed while this node was away.
   for (const id of m.outbox.keys()) if (live.ledger.submissions.get(id)?.phase === "settled") m.outbox.delete(id);
+}
+
+/** A sage has second copies of the manifest and the member list, without which its log could not be read. */
+function* restoreFromSage(m: Machine, stored: (key: string) => Uint8Array | undefined): Restoring<void> {
+  if (m.config.manifest === undefined) return;
+  learnManifest(m, m.config.manifest);
+  const [record] = yield { from: STORED.sageRoster, to: `${STORED.sageRoster}\u0000` };
+  if (record !== undefined && stored(STORED.roster) === undefined) restoreJoining(m, STORED.roster, record.value);
 }
 
 function* besideLarge(): Restoring<readonly StoredRecord[]> {

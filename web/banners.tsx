@@ -2,10 +2,11 @@
 import { connection } from "./events.ts";
 import { outageTexts } from "./texts/en/outages.ts";
 import { lazy } from "./parts/lazy.tsx";
-import { ended, hello, isRestarting, life, status } from "./state/contest.ts";
+import { ended, hello, isRestarting, life, nodeInfo, status } from "./state/contest.ts";
 import { stored } from "./state/settings.ts";
 import { t } from "./texts/index.ts";
 
+const DamageBanner = lazy(async () => (await import("./damage-banner.tsx")).DamageBanner);
 const HandedOver = lazy(async () => (await import("./organizer/handed-over.tsx")).HandedOver);
 
 export function Banners() {
@@ -18,6 +19,7 @@ export function Banners() {
           <strong>{t().clock.pausedMore}</strong> {life.value?.pausedFor}
         </div>
       )}
+      {(status.value?.repair !== undefined || nodeInfo.value?.damage !== undefined) && <DamageBanner />}
       {forks !== undefined && <Fork />}
       {hello.value?.state === "contest" && hello.value.organizes !== true && role === "sage" && <HandedOver />}
     </>

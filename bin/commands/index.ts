@@ -64,6 +64,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, Row>>>> = {
     init: ["create a data directory with a new key", async () => (await import("./init.ts")).registerInit],
     backup: ["save your key and contests to one file", async () => (await import("./backup.ts")).registerBackup],
     restore: ["bring a backup to this machine", async () => (await import("./backup.ts")).registerRestore],
+    repair: ["check stored data, and repair what is damaged", async () => (await import("./repair.ts")).registerRepair],
     evaluator: ["list or stop the background compiler process", async () => (await import("./evaluator.ts")).registerEvaluator],
   },
   Research: {

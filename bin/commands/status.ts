@@ -140,6 +140,9 @@ function statusText(
   if (status.waits !== undefined) rows.push(["waiting", styled("yellow", status.waits)]);
   if (status.forks !== undefined)
     rows.push(["forks", styled("yellow", `the log forked at block ${status.forks.join(", ")}`)]);
+  for (const line of [...(info.damage?.findings ?? []), info.damage?.missing, info.damage?.advice])
+    if (line != null) rows.push(["damage", styled("yellow", printable(line))]);
+  if (status.repair?.isIncomplete === false) rows.push(["repair", "asking the other machines for newer data"]);
   if (info.diskWarning !== null) rows.push(["disk", styled("yellow", printable(info.diskWarning))]);
   if (info.invite !== null) rows.push(["invite", info.invite]);
   return table(rows);

@@ -13,7 +13,7 @@ import { version } from "../../src/host/version.ts";
 import { contestsIn } from "../../src/node/config/index.ts";
 import { notRunningText } from "./contests.ts";
 import { dataDirectory, rootDirectory, runningDirectory, settingsOf, type SharedOptions } from "./options.ts";
-import { CommandError } from "./output.ts";
+import { CommandError, printNote } from "./output.ts";
 
 const NODE_MAJOR_MIN = 24;
 
@@ -40,14 +40,18 @@ function whyNotRunning(options: SharedOptions, directory: string): string | unde
 }
 
 /** For commands that only read. A contest that is not running is opened from its store, without a network. */
-export async function withReading<T>(options: SharedOptions, use: Use<T>): Promise<T> {
+export async function withReading<T>(
+  options: SharedOptions,
+  use: Use<T>,
+  onDamage = (text: string): void => printNote(`warning: ${text}\n`),
+): Promise<T> {
   const directory = dataDirectory(options);
   const known = contestsIn(rootDirectory(options)).find((each) => each.directory === directory);
   if (known === undefined || known.isRunning) return await withApiAt(directory, use);
   if (Number(process.versions.node.split(".")[0]) < NODE_MAJOR_MIN) rerunOnOwnNode();
   const { whileReading } = await import("../../src/host/reading.ts");
   const settings = await settingsOf({ dataDir: rootDirectory(options) });
-  return await whileReading(known, settings, async () => await withApiAt(directory, use));
+  return await whileReading(known, settings, async () => await withApiAt(directory, use), onDamage);
 }
 
 /** Some commands run on the system's older Node, which can talk to a node but cannot open a store. */

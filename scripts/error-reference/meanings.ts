@@ -44,6 +44,7 @@ export const MEANINGS: Readonly<Record<string, string>> = {
   LOGIN_RESET: "The organizers have reset the team's login. Sign in with the new password.",
   LOGIN_LOCKED: "Too many wrong passwords were tried for this login. Wait, or ask the organizers to reset it.",
   NEWER_FILE: "A newer version of dikast wrote a file in the data directory.",
+  REPAIRING: "The node may have lost data, and takes no admin commands until it has caught up.",
   WRONG_LOGIN: "The username or the password is wrong.",
   NO_LOGIN: "The team registered itself, so it has no login.",
   NAME_TAKEN: "Another team has this username, this name, or a name that looks the same.",

@@ -245,6 +245,13 @@ function storeMemberList(m: Machine, certificate: MemberListCertificate): void {
   store(m, { key: MEMBER_LIST_KEY, value: encodeCertificate(certificate) });
 }
 
+/** For a store that may have lost these records. */
+export function storeContestAgain(m: Machine): void {
+  if (m.manifestMessage !== null)
+    store(m, { key: MANIFEST_KEY, value: codec.encode(signedManifest, m.manifestMessage) });
+  if (m.rosterCertificate !== null) storeMemberList(m, m.rosterCertificate);
+}
+
 /** Restores what {@link learnManifest} and the others stored. */
 export function restoreJoining(m: Machine, key: string, value: Uint8Array): void {
   switch (key) {

@@ -22,14 +22,14 @@ import { CENTRAL_ELECTION_TIMER } from "../election/central-scope.ts";
 import { beginClusterElection } from "../election/cluster-election.ts";
 import { CLUSTER_ELECTION_TIMER } from "../election/cluster-scope.ts";
 import { roundBound } from "../election/intervals.ts";
-import { isSage, sagesOf } from "../joining/joining.ts";
+import { isSage, sagesOf, storeContestAgain } from "../joining/joining.ts";
 import { greet } from "../liveness/greeting.ts";
 import { councilsInForce } from "../recovery/councils.ts";
 import { RECOVERY_TIMER, startWatching } from "../recovery/recovery.ts";
 import type { Live, Machine } from "../state.ts";
 import { raiseFence } from "./fence.ts";
 import { newRepair, type Repair } from "./state.ts";
-import { blocksOf, LISTENING_CHECKS } from "./view.ts";
+import { blocksOf, LISTENING_CHECKS, repairView } from "./view.ts";
 
 export const REPAIR_TIMER = "repair";
 
@@ -54,7 +54,7 @@ export const REPAIRING = {
   type: "failed",
   code: "repairing",
   reason:
-    "this node may have lost data, and gives no commands until it has caught up; `dikast status` says what is missing",
+    "this node may have lost data, and takes no admin commands until it has caught up; `dikast status` says what is missing",
 } as const;
 
 const CHECK_MS = 700;
@@ -77,6 +77,7 @@ export function restoreRepair(m: Machine, stored: Uint8Array | undefined, strays
 export function startRepair(m: Machine): void {
   if (m.repair === null) return;
   store(m, forgottenMark(m.repair.mark));
+  storeContestAgain(m);
   onRepairTimer(m);
 }
 
@@ -113,7 +114,8 @@ export function onRepairTimer(m: Machine): void {
   repair.idleChecks = blocksOf(m) === repair.blocksAtCheck ? repair.idleChecks + 1 : 0;
   repair.blocksAtCheck = blocksOf(m);
   if (live === null ? mayAwaitStart(m, repair) : hasCaughtUp(m, live, repair)) return finish(m, repair);
-  if (repair.idleChecks === LISTENING_CHECKS && !repair.mark.isAccepted) notify(m, { type: "repair", stage: "stuck" });
+  if (repair.idleChecks === LISTENING_CHECKS && repairView(m).repair?.isIncomplete === true)
+    notify(m, { type: "repair", stage: "stuck" });
   setTimer(m, REPAIR_TIMER, CHECK_MS);
   const connected = some(
     m,

@@ -24,6 +24,8 @@ export interface RepairView {
   readonly blocksBefore: number | null;
   /** The time of its last block. */
   readonly completeUntil: number | null;
+  /** False once it has as many blocks as before, or the owner has accepted the loss. */
+  readonly isIncomplete: boolean;
   /** True if no reachable node has what is missing, so that the owner has to act. */
   readonly isStuck: boolean;
 }

@@ -1,5 +1,5 @@
 import type { Machine } from "../state.ts";
-import type { RepairView } from "./state.ts";
+import type { Repair, RepairView } from "./state.ts";
 
 /** Other nodes get this many checks to connect and answer, about ten seconds. */
 export const LISTENING_CHECKS = 14;
@@ -9,16 +9,22 @@ export function blocksOf({ live }: Machine): number {
   return live === null ? -1 : live.chain.committed.head.index + 1;
 }
 
+/** A sage would have sent the member list if there were one, so this member lacks nothing that its owner could see. */
+function awaitsStart({ live, config, peers }: Machine, { mark }: Repair): boolean {
+  if (live !== null || config.role === "sage") return false;
+  return mark.isCopy || (mark.blocks === null && config.sages.some((sage) => peers.get(sage)?.connected === true));
+}
+
 export function repairView(m: Machine): { readonly repair?: RepairView } {
   const { repair, live } = m;
-  // Before the start, an intact copy of a member has nothing to wait for.
-  if (repair === null || (live === null && repair.mark.isCopy && m.config.role !== "sage")) return {};
+  if (repair === null || awaitsStart(m, repair)) return {};
   const blocks = Math.max(0, blocksOf(m));
   return {
     repair: {
       blocks,
       blocksBefore: repair.mark.blocks === null ? null : Math.max(0, repair.mark.blocks),
       completeUntil: live === null || blocks === 0 ? null : live.chain.committed.at,
+      isIncomplete: !repair.mark.isAccepted && blocksOf(m) < (repair.mark.blocks ?? Number.POSITIVE_INFINITY),
       isStuck: repair.idleChecks >= LISTENING_CHECKS,
     },
   };

@@ -1,6 +1,5 @@
 /** One contest in a process: locks its folder, starts its node and servers, and cleans up however it ends. */
 import { flushCompileCache } from "node:module";
-import path from "node:path";
 import process from "node:process";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Sandbox } from "../../sandbox/index.ts";
@@ -15,11 +14,11 @@ import {
   saveMembership,
   type Settings,
 } from "../node/config/index.ts";
-import { fastSigner } from "../node/identity/index.ts";
+import { fastSigner, keepSpareKey } from "../node/identity/index.ts";
 import type { MdnsResponder } from "../node/nearby/index.ts";
 import type { OrganizedContest } from "../node/organizer/index.ts";
 import { type Log, openLog, openSandbox, type RunningNode, startNode } from "../node/runtime/index.ts";
-import { type Lock, lockSoon, openStore, type Store } from "../node/store/index.ts";
+import { type Lock, lockSoon, type Store } from "../node/store/index.ts";
 import type { Guests, GuestServers } from "../servers/guests/index.ts";
 import type { Helpers } from "../servers/helpers/index.ts";
 import type { PageBackend } from "../servers/page/index.ts";
@@ -36,6 +35,7 @@ import type { SharedSandboxes } from "./shared-sandboxes.ts";
 import { SummaryKeeper } from "./summary.ts";
 import { version } from "./version.ts";
 import { openTeamLogin } from "./team-login.ts";
+import { openCheckedStore, untilCopyIsChecked, warnOfDamage } from "./damage/index.ts";
 
 export type { Membership };
 
@@ -80,6 +80,8 @@ export interface ContestPlan {
   /** Plans the same command again, because another contest may have taken its folder meanwhile. */
   readonly again?: () => Promise<ContestPlan>;
   readonly onWarning?: (text: string) => void;
+  /** Gets the warnings about damaged data, instead of `onWarning`. */
+  readonly onDamage?: ((text: string) => void) | undefined;
   /** Opens the stored contest without a network, and signs nothing. */
   readonly isReadOnly?: boolean;
   /** True if it is opened for its guests, and the owner has not asked for it. */
@@ -226,7 +228,7 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
   opened.catch(() => undefined); // The first evaluation that needs the sandbox reports the error.
   parts.sandbox = opened;
   const sandbox = async (): Promise<Sandbox> => await opened;
-  const store = await openStore(path.join(directory, "store"));
+  const store = await openCheckedStore(root, directory, { isReadOnly });
   parts.store = store;
   const prepared = await plan.prepare({ settings, root, signer, secretKey, sandbox });
   if (run.isEnding) return;
@@ -242,6 +244,7 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
   parts.api = await serveApi({ ...options, teamLogin, pageAddress: () => page, onStop });
   const { service } = parts.api;
   if (!isReadOnly) {
+    await keepSpareKey(root);
     await keepMembership(parts, node, settings, prepared, follow);
     await saveSettings(settings);
     await markLeft(directory, false);
@@ -261,6 +264,8 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
   const isOfCommand = (): boolean => shared.isOfCommand(run);
   if (!isReadOnly) await startIntegrations(parts, { node, service, root, logger, isOfCommand }, settings);
   else if (isRestored(directory)) plan.onWarning?.(RESTORED);
+  warnOfDamage(node, follow, plan.onDamage ?? plan.onWarning ?? ((text) => logger.warn(text)));
+  await untilCopyIsChecked(node);
   await parts.summary.save();
   page = await shared.showPage(run);
   logger.info({ cpuMs: cpuMs() }, "the node is up");

@@ -32,7 +32,12 @@ export function onFreePorts(plan: ContestPlan): ContestPlan {
 }
 
 /** The contest's socket answers while `use` runs. */
-export async function whileReading<T>(known: KnownContest, given: Settings, use: () => Promise<T>): Promise<T> {
+export async function whileReading<T>(
+  known: KnownContest,
+  given: Settings,
+  use: () => Promise<T>,
+  onDamage?: ContestPlan["onDamage"],
+): Promise<T> {
   const settings: Settings = { ...given, ...(await savedSettings(known.directory)), web: "off", evaluator: "" };
   const shared: Shared = {
     root: rootOf(known.directory),
@@ -42,7 +47,7 @@ export async function whileReading<T>(known: KnownContest, given: Settings, use:
     isOfCommand: () => true,
     onStop: (stopped) => stopped.end("asked to stop"),
   };
-  const run = new ContestRun(await storedPlan(known, settings, true), shared);
+  const run = new ContestRun({ ...(await storedPlan(known, settings, true)), onDamage }, shared);
   try {
     await run.ready;
     return await use();

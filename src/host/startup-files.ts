@@ -7,7 +7,7 @@ import { ifMissing } from "../files/index.ts";
 
 /** The node's files. Anything else in a data directory belongs to the user. */
 const OURS =
-  /^(?:key|store|bundles|problems|log|contest-source|api\.sock|page\.json|dikast-page-.*\.html|(?:membership|contest|resume|schedule|history|guests)\.json(?:\..*)?)$/;
+  /^(?:key(?:\.spare)?|store|bundles|problems|log|contest-source|api\.sock|page\.json|dikast-page-.*\.html|(?:membership|contest|resume|schedule|history|guests)\.json(?:\..*)?)$/;
 
 export class StartupFiles {
   readonly #directory: string;
@@ -35,7 +35,7 @@ export class StartupFiles {
     // Other contests of this directory have the same key.
     const isShared = now.includes("contests");
     for (const name of now) {
-      if (this.#before.has(name) || !OURS.test(name) || (name === "key" && isShared)) continue;
+      if (this.#before.has(name) || !OURS.test(name) || (name.startsWith("key") && isShared)) continue;
       await rm(path.join(this.#directory, name), { recursive: true, force: true });
     }
   }

@@ -226,6 +226,7 @@ test("a term on one laptop", async (t) => {
 
   await t.test("a missing key is reported", async () => {
     await rename(at("student/key"), at("lost"));
+    await rename(at("student/key.spare"), at("lost.spare"));
     assert.match((await student.command(["join", "--contest", "Round"])).stderr, /the key .* is missing/);
   });
 });

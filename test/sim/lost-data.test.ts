@@ -92,6 +92,7 @@ function smallContest() {
 
 for (const [name, left] of Object.entries({
   "its last blocks": ({ old, blocks }) => [...old, forgottenMark({ blocks })],
+  "all but the sage's own records": ({ old }) => [...old.filter(({ key }) => key.startsWith("sage/")), forgottenMark()],
   everything: () => [forgottenMark()],
   "its first block, and is not told": ({ s }) => copyOf(s, 0).filter(({ key }) => key !== `${STORED.log}0000000000`),
 }))
@@ -164,4 +165,16 @@ test("lost data: a member starts from an old copy and is not told: it notices it
   const stages = s.notices.flatMap(({ type, seenBy, stage }) => (type === "repair" ? [`${seenBy} ${stage}`] : []));
   assert.deepEqual(stages, [`${node} outdated`, `${node} done`]);
   assertHealthy(s, [id]);
+});
+
+test("lost data: a node returns with blocks that the organizer had given up: they are merged", () => {
+  const { s, old, id, blocks } = smallContest();
+  s.world.crash(1);
+  restartWith(s, 0, [...old, forgottenMark({ blocks, isAccepted: true })]);
+  s.until(60);
+  s.order({ type: "extend", byMs: 60_000 });
+  s.world.start(1);
+  s.until(160);
+  s.assertRepaired();
+  assert.deepEqual([s.describe(id), s.ledger().excluded.size], ["AC at 20 s", 0]);
 });

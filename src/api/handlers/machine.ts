@@ -76,6 +76,11 @@ export function assertOnline(node: Pick<ServiceNode, "isReadOnly">): void {
   throw new ApiError("DIKAST_READ_ONLY", "this contest is open only for reading, so nothing can be sent or changed");
 }
 
+export function assertComplete(node: Pick<ServiceNode, "damage">): void {
+  const missing = node.damage?.view()?.missing;
+  if (missing != null) throw new ApiError("DIKAST_DAMAGED", `${missing}; see \`dikast repair\``);
+}
+
 /** The part of the state that exists from the start of the contest. @throws ApiError before that */
 export function startedContest(state: ParticipantState): NonNullable<ParticipantState["live"]> {
   if (state.live === null) throw refused({ type: "failed", code: "not-joined", reason: notStartedMessage(state) });

@@ -35,6 +35,7 @@ export type ServiceNode = Pick<
   readonly library: Pick<RunningNode["library"], "openCount">;
   readonly archived?: Omit<RunningNode["archived"], "appearance" | "rootKeys" | "open"> &
     Partial<RunningNode["archived"]>;
+  readonly damage?: RunningNode["damage"];
   readonly isReadOnly?: boolean;
   readonly testRun?: RunningNode["testRun"];
   readonly stateNow?: RunningNode["stateNow"];
@@ -83,6 +84,7 @@ export function nodeInfo({ node, dataDirectory, version }: ServiceOptions): Node
   const manifest = node.manifest();
   const isFallback =
     node.organized !== undefined && manifest !== null && hasFallback(manifest) && node.settings?.slots !== 0;
+  const damage = node.damage?.view();
   return {
     ...(teamSeat === null ? {} : { teamSeat }),
     type: "node",
@@ -105,6 +107,7 @@ export function nodeInfo({ node, dataDirectory, version }: ServiceOptions): Node
     },
     problemsOpen: node.library.openCount,
     diskWarning: node.diskWarning(),
+    ...(damage == null ? {} : { damage }),
     counters: node.counters(),
   };
 }

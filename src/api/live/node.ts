@@ -20,6 +20,10 @@ export const NODE_HANDLERS: Handlers<typeof NODE_OPERATIONS, Context> = {
   },
   connections: ({ node }) => ({ type: "connections", peers: node.peers(), network: node.connectivity?.() ?? null }),
   readiness: async ({ node }) => ({ type: "readiness", readiness: await node.readiness() }),
+  "accept-loss": async (context) => {
+    await askMachine<"status">(context, { type: "accept-loss" });
+    context.node.damage?.dismiss();
+  },
   withdraw: async (context) => await askMachine<"withdrawn">(context, { type: "withdraw" }),
   download: async (context, { what, full }) => {
     const { writeDownload } = await import("../handlers/downloads.ts");

@@ -86,6 +86,7 @@ export const CLASSROOM_OPERATIONS = {
     request: v.object({ judgeHere: v.optional(v.boolean(), false) }),
     reply: typed<Spreadsheet>(),
     allow: ["organizer"],
+    when: "complete",
   },
   /** Opens the caller's individual window, and replies when the log has it. A guest's browser signs this itself. */
   "start-window": {

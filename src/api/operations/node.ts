@@ -18,7 +18,7 @@ export const NODE_OPERATIONS = {
     reply: typed<NodeInfo>(),
     allow: ["owner", "guest"],
     team: "local",
-    invalidatedBy: ["contest-known", "disk-changed"],
+    invalidatedBy: ["contest-known", "disk-changed", "damage-changed", "repair"],
   },
   /** The path to each peer, and what depends on this node. */
   connections: {
@@ -29,6 +29,8 @@ export const NODE_OPERATIONS = {
   },
   /** Checks whether this node is ready to take part. */
   readiness: { reply: typed<{ type: "readiness"; readiness: Readiness }>(), allow: ["socket"], when: "online" },
+  /** Continues without the lost data that no reachable machine has, and clears the report of damage. */
+  "accept-loss": { allow: ["owner"], when: "online" },
   /** Leaves the contest. This is possible only before the start. */
   withdraw: { reply: typed<MachineReply<"withdrawn">>(), allow: ["socket"], when: "online" },
   /** Writes a file under `downloads/` in the data directory. The page fetches it with `GET /downloads/FILE`. */
@@ -37,6 +39,7 @@ export const NODE_OPERATIONS = {
     request: v.object({ what: v.picklist(DOWNLOAD_KINDS), full: flag }),
     reply: typed<{ type: "download"; file: string } & Written>(),
     allow: ["owner"],
+    when: "complete",
   },
   /** Writes the contest's archive or, if `archive` is null, a zip of the submissions. */
   export: {
@@ -46,18 +49,21 @@ export const NODE_OPERATIONS = {
     }),
     reply: typed<{ type: "exported"; file: string } & Omit<Written, "isFrozen">>(),
     allow: ["socket"],
+    when: "complete",
   },
   /** Writes the Contest API's event feed. */
   "export-feed": {
     request: v.object({ file: absolutePath, version }),
     reply: typed<{ type: "exported-feed"; file: string } & ExportedFeed>(),
     allow: ["socket"],
+    when: "complete",
   },
   /** Writes a CLICS contest package into a new folder. */
   "export-contest-package": {
     request: v.object({ directory: absolutePath, version }),
     reply: typed<{ type: "exported-contest-package"; directory: string } & ExportedPackage>(),
     allow: ["socket"],
+    when: "complete",
   },
   "page-storage": { reply: typed<{ type: "page-storage"; entries: readonly StoredEntry[] }>(), allow: ["owner"] },
   /** The size of a request bounds the text. */

@@ -26,6 +26,7 @@ export type Trigger =
   | Notice["type"]
   | SageNotice["type"]
   | "problem-changed"
+  | "damage-changed"
   | "disk-changed"
   | "network-changed"
   | "desk-changed"
@@ -47,9 +48,10 @@ export interface Contract {
   readonly invalidatedBy?: readonly Trigger[];
   /**
    * - `online`: it signs something or needs other machines, so the contest must be running.
+   * - `complete`: it hands out results, so no part of the log may be missing after damage.
    * - `window-open`: it gives the problems or the scoreboard away, so a guest's individual window must have opened.
    */
-  readonly when?: "online" | "window-open";
+  readonly when?: "online" | "window-open" | "complete";
   /**
    * A node that has signed in as a team sends the rows that allow guests to the team's client. `signs` adds a row that
    * the client signs or decrypts itself, and `local` keeps one that describes this machine. With individual windows

@@ -21,6 +21,7 @@ const INTERNAL: ReadonlySet<string> = new Set<Trigger>([
   "board-changed",
   "refused",
   "problem-changed",
+  "damage-changed",
   "disk-changed",
   "network-changed",
   "desk-changed",

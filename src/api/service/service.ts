@@ -2,7 +2,7 @@
 import { seenBy } from "../../../sessions/index.ts";
 import type { NodeId } from "../../model/index.ts";
 import type { OperationHooks } from "../client/wire.ts";
-import { assertOnline } from "../handlers/machine.ts";
+import { assertComplete, assertOnline } from "../handlers/machine.ts";
 import type { ServiceNode, ServiceOptions } from "../handlers/node-info.ts";
 import type { Context } from "../live/context.ts";
 import { LIVE_ROUTES } from "../live/index.ts";
@@ -46,7 +46,9 @@ export class NodeService {
   /** `name` and `request` are untrusted. @throws ApiError, or the signal's reason */
   async call(name: string, request: unknown, hooks: OperationHooks = {}, extraRole?: Role): Promise<unknown> {
     const { node, teamLogin } = this.#options;
-    if (routeNamed(LIVE_ROUTES, name)?.when === "online") assertOnline(node);
+    const when = routeNamed(LIVE_ROUTES, name)?.when;
+    if (when === "online") assertOnline(node);
+    if (when === "complete") assertComplete(node);
     const team = teamLogin?.team ?? null;
     return await route(LIVE_ROUTES, name, request, {
       ...hooks,

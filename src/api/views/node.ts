@@ -44,6 +44,8 @@ export interface NodeInfo {
   readonly problemsOpen: number;
   /** Null unless disk space is low. */
   readonly diskWarning: string | null;
+  /** Absent unless stored data was found damaged. */
+  readonly damage?: DamageView;
   readonly counters: unknown;
 }
 
@@ -53,4 +55,16 @@ export interface GuestHost {
   readonly name: string;
   /** URLs such as `http://192.168.1.7:8080`, best first. */
   readonly addresses: readonly string[];
+}
+
+export interface DamageView {
+  /** True while a part of the log or a bundle is missing. */
+  readonly isRepairing: boolean;
+  /** One sentence for each damaged file. */
+  readonly findings: readonly string[];
+  /** What the log lacks, and what to do if no reachable machine has it. */
+  readonly missing: string | null;
+  readonly advice: string | null;
+  /** The folder with the damaged files. */
+  readonly keptIn: string;
 }

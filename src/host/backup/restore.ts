@@ -30,14 +30,7 @@ export async function restoreBackup(
   await mkdir(root, { recursive: true, mode: 0o700 });
   const work = await mkdtemp(path.join(root, ".restoring-"));
   try {
-    const about = await pipeline(
-      createReadStream(file, { start }),
-      (source: AsyncIterable<Buffer>) => (key === undefined ? source : decrypted(source, key)),
-      createGunzip(),
-      async (source: AsyncIterable<Buffer>) => await unpack(source, work),
-    ).catch((error: unknown) => {
-      throw String((error as NodeJS.ErrnoException).code).startsWith("Z_") ? damaged() : error;
-    });
+    const about = await unpackFrom(file, start, key, work);
     await adjust(work, root, { ...about, isMove: about.isMove && !isUsed });
     const isKept = (name: string): boolean => SETTINGS_FILES.has(name) && existsSync(path.join(root, name));
     const names = (await readdir(work)).filter((name) => !isKept(name));
@@ -52,6 +45,23 @@ export async function restoreBackup(
     await rm(work, { recursive: true, force: true });
   }
   return contestsIn(root);
+}
+
+/** Writes a backup's contents to a folder exactly as they were saved. @throws ApiError, or errors of the disk */
+export async function unpackBackup(file: string, folder: string, passphrase: () => Promise<string>): Promise<void> {
+  const { salt, start } = await headerOf(file);
+  await unpackFrom(file, start, salt === null ? undefined : await keyFrom(await passphrase(), salt), folder);
+}
+
+async function unpackFrom(file: string, start: number, key: Buffer | undefined, folder: string): Promise<About> {
+  return await pipeline(
+    createReadStream(file, { start }),
+    (source: AsyncIterable<Buffer>) => (key === undefined ? source : decrypted(source, key)),
+    createGunzip(),
+    async (source: AsyncIterable<Buffer>) => await unpack(source, folder),
+  ).catch((error: unknown) => {
+    throw String((error as NodeJS.ErrnoException).code).startsWith("Z_") ? damaged() : error;
+  });
 }
 
 async function markUsed(file: string, at: number): Promise<void> {

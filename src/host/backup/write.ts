@@ -37,7 +37,7 @@ interface OpenContests {
 
 /** In the data directory and in a contest's folder, these are caches, or belong to this machine or process. */
 const LEFT_OUT =
-  /^(?:store|problems|log|downloads|languages|process|for-guests|contest-source|page\.json|dikast-page-.*|lock(?:\..*)?|.*\.sock|.*\.dikast-backup)$/;
+  /^(?:store(?:\.partial|\.rebuilt)?|damaged|damage\.json.*|problems|log|downloads|languages|process|for-guests|contest-source|page\.json|dikast-page-.*|lock(?:\..*)?|.*\.sock|.*\.dikast-backup)$/;
 /** In a contest folder, these are no part of the contest. */
 const NOT_OF_CONTEST = /^(?:\.git|node_modules|.*\.dikast-backup)$/;
 

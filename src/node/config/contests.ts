@@ -161,6 +161,7 @@ export function freePlace(root: string, name: string): string {
 export function rootOf(directory: string): string {
   const above = path.dirname(directory);
   const root = path.dirname(above);
-  const isPlace = path.basename(above) === CONTESTS_FOLDER && existsSync(path.join(root, "key"));
+  const isPlace =
+    path.basename(above) === CONTESTS_FOLDER && ["key", "key.spare"].some((name) => existsSync(path.join(root, name)));
   return isPlace && !existsSync(path.join(directory, "key")) ? root : directory;
 }

@@ -8,5 +8,5 @@
 export { fastSigner, fastVerifier, hasNativeCrypto, nativeVerify, fastSharedPoint } from "./fast-crypto.ts";
 export { sealedBox } from "./sealed-box.ts";
 export { systemHash } from "./system-hash.ts";
-export { KeyError, loadKey, loadOrCreateKey } from "./key-file.ts";
+export { keepSpareKey, KeyError, loadKey, loadOrCreateKey } from "./key-file.ts";
 export * from "../../compat/node-identity.ts";

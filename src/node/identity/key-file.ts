@@ -2,11 +2,17 @@
 import { randomBytes } from "node:crypto";
 import { chmod, readFile, stat } from "node:fs/promises";
 import path from "node:path";
-import { writeAtomic } from "../../files/index.ts";
+import * as v from "valibot";
+import { stateFile, writeAtomic } from "../../files/index.ts";
 import { fromHex, toHex } from "../../model/index.ts";
 import { fastSigner } from "./fast-crypto.ts";
 
 export const KEY_FILE = "key";
+
+/** The key file has no room for a checksum, so a data directory with contests keeps this copy, which has one. */
+const SPARE_KEY_FILE = stateFile("key.spare", v.object({ key: v.string() }), { hasSpare: false });
+/** A key that agrees with the spare copy in more digits is that key with damage. Any other was put there on purpose. */
+const CHANCE_DIGITS_MAX = 24;
 
 export class KeyError extends Error {
   override readonly name = "KeyError";
@@ -18,7 +24,26 @@ export async function loadOrCreateKey(directory: string): Promise<Uint8Array> {
   return (await loadKey(directory)) ?? (await createKey(directory));
 }
 
+/** Uses the spare copy if the file is damaged or missing. */
 export async function loadKey(directory: string): Promise<Uint8Array | undefined> {
+  const spare = SPARE_KEY_FILE.read(directory)?.key;
+  if (spare === undefined) return await readKey(directory);
+  const key = await readKey(directory).catch(() => undefined);
+  const isOther =
+    key !== undefined &&
+    toHex(key)
+      .split("")
+      .filter((digit, at) => digit === spare[at]).length <= CHANCE_DIGITS_MAX;
+  return isOther ? key : fromHex(spare);
+}
+
+export async function keepSpareKey(directory: string): Promise<void> {
+  const key = await loadKey(directory);
+  if (key !== undefined && SPARE_KEY_FILE.read(directory)?.key !== toHex(key))
+    await SPARE_KEY_FILE.write(directory, { key: toHex(key) });
+}
+
+async function readKey(directory: string): Promise<Uint8Array | undefined> {
   const file = path.join(directory, KEY_FILE);
   let text: string;
   try {

@@ -72,7 +72,7 @@ const CONTEST_FILE = stateFile("contest.json", savedContest, {
   damaged: (file) =>
     new OrganizerError(
       "DIKAST_CONTEST_FILE",
-      `${file} is damaged, and it holds the keys of the problems; continue from a backup with \`dikast restore --continue\``,
+      `${file} is damaged, and it holds the keys of the problems; run \`dikast repair --from BACKUP\`, or \`dikast recover\` in an empty data directory`,
     ),
 });
 /** How often a submission is assigned before it counts as a judging error. */

@@ -1,7 +1,7 @@
 /** Practice submissions in a folder, one file each. */
-import { mkdir, readdir, readFile } from "node:fs/promises";
-import path from "node:path";
-import { ifMissing, writeAtomic } from "../../files/index.ts";
+import { mkdir, readdir } from "node:fs/promises";
+import * as v from "valibot";
+import { ifMissing, type StateFile, stateFile } from "../../files/index.ts";
 import type { NodeId } from "../../model/index.ts";
 import { type LocalJudge, SubmissionQueue, type TextStore } from "./queue/index.ts";
 
@@ -15,14 +15,20 @@ export interface Practice {
   readonly judgesAlone?: () => boolean;
 }
 
+type Fields = Record<string, unknown>;
+
+function fileNamed(name: string): StateFile<Fields, Fields> {
+  return stateFile(name, v.record(v.string(), v.unknown()), { damaged: (file) => new Error(`${file} is damaged`) });
+}
+
 export function folderStore(directory: string): TextStore {
   return {
     place: directory,
     names: async () => await readdir(directory).catch(ifMissing([])),
-    read: async (name) => await readFile(path.join(directory, name), "utf8"),
+    read: async (name) => JSON.stringify(fileNamed(name).read(directory)),
     write: async (name, text) => {
       await mkdir(directory, { recursive: true, mode: 0o700 });
-      await writeAtomic(path.join(directory, name), text);
+      await fileNamed(name).write(directory, JSON.parse(text) as Fields);
     },
   };
 }

@@ -38,7 +38,13 @@ const LOGGED_MS = 3_000;
 /** Changes that arrive within this time are published together. */
 const GATHER_MS = 200;
 const RETRY_MS = 10_000;
-const PUBLISH_AFTER: ReadonlySet<string> = new Set(["desk-changed", "roster", "latecomer", "authority-passed"]);
+const PUBLISH_AFTER: ReadonlySet<string> = new Set([
+  "repair",
+  "desk-changed",
+  "roster",
+  "latecomer",
+  "authority-passed",
+]);
 
 export class Roster {
   readonly #options: RosterOptions;

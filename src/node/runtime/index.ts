@@ -24,3 +24,4 @@ export type { AuthorityReply } from "./authority.ts";
 export { openSandbox } from "./sandboxes.ts";
 export type { NetworkChanged } from "./network-watch.ts";
 export * from "../../compat/node-runtime.ts";
+export { DAMAGED_FOLDER, type Finding, FINDINGS_FILE, REPAIR_ADVICE } from "./damage.ts";

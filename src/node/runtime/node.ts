@@ -40,6 +40,7 @@ import { ProblemAccess, type TestsWanted, type TestsWork } from "./problem-acces
 import type { Settings } from "../config/index.ts";
 import type { Escrow } from "../escrow/index.ts";
 import type { Tracing } from "../tracing/index.ts";
+import { DamageReport } from "./damage.ts";
 
 export type { NodeCounters, NodeNotice, NodeOptions, NoticeListener };
 
@@ -58,6 +59,7 @@ export class RunningNode {
   readonly tracing: Tracing;
   readonly escrow: Escrow;
   readonly practice: Practice;
+  readonly damage: DamageReport;
   readonly #authority: Authority;
   readonly #disk: DiskWatch;
   readonly #networkWatch = new NetworkWatch(() => this.connectivity());
@@ -106,6 +108,11 @@ export class RunningNode {
     const { sandbox } = this.#packs;
     this.#sandbox = sandbox;
     const { dataDirectory } = options.settings;
+    this.damage = new DamageReport(
+      dataDirectory,
+      () => machine.status().repair,
+      () => this.emit({ type: "damage-changed" }),
+    );
     this.practice = practiceOn({ id: this.id, dataDirectory, machine, library, sandbox });
     this.#logger = options.logger;
     this.#onArrival = options.onMessage;
@@ -190,6 +197,10 @@ export class RunningNode {
     this.#rememberSages();
     this.#problems.expect();
     this.#packs.expect();
+    void this.damage.fetchBundles(async (bundle) => {
+      await this.library.keep([bundle], 0);
+      return await this.archived.files.isComplete(bundle);
+    });
     // Fetches everything, in case another sage fails.
     if (this.organized !== undefined) this.#problems.keepOpenBundles(0);
     void this.#authority.takeOver();

@@ -12,6 +12,7 @@ import { type BundleFiles, fetchBundle, type FetchOptions } from "../bundles/ind
 import type { Host } from "../network/host.ts";
 import { openSealed, PROBLEM_FILE } from "../packing/index.ts";
 import type { Logger } from "./logging.ts";
+import { isUnchanged, noteChecksum } from "./unpacked-checksum.ts";
 
 /** The delay before retrying a fetch that no peer could serve, or that did not fit on the disk. */
 const RETRY_FIRST_MS = 100;
@@ -211,11 +212,14 @@ export class ProblemLibrary {
       this.#abort.signal.throwIfAborted();
       try {
         let bytes: number | undefined;
+        if (existsSync(target) && !(await isUnchanged(target))) await rm(target, { recursive: true, force: true });
         if (!existsSync(target)) {
           await this.#fetch(entry);
           const key = await this.#keyOf(entry);
           const { files } = await openSealed(this.#options.files.chunks(bundle), key, target, content ?? undefined);
           bytes = files.reduce((sum, { size }) => sum + size, 0);
+          // Without its checksum, the problem is only unpacked again at the next start.
+          noteChecksum(target, this.#abort.signal).catch(() => undefined);
         }
         const read = readProblem(target, problem);
         entry.unpacked = { problem: read, directory: target, bytes: bytes ?? (await bytesBelow(target)) };

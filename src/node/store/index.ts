@@ -7,6 +7,8 @@
  * await store.write([{ key: "a/1", value }]); // durable now
  * ```
  */
+export { salvageStore } from "./inspect.ts";
+export { blocksWith, LOG_KEYS, MACHINE, PROGRESS_FILE } from "./progress.ts";
 export { openStore } from "./level-store.ts";
 export { holderOf, type Lock, LockError, lockDirectory, lockSoon, type LockSystem } from "./lock.ts";
 export { KEY_END, type RecordRange, section, type Store, StoreError } from "./store.ts";

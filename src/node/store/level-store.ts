@@ -2,9 +2,12 @@
  * The node's one database: LevelDB in the data directory; every write is synced, writes that come together share one
  * sync.
  */
+import path from "node:path";
 import { Level } from "level";
-import type { StoredRecord, StoreWrite } from "../../model/index.ts";
-import { type RecordRange, type Store, StoreError } from "./store.ts";
+import { STORED, type StoredRecord, type StoreWrite } from "../../model/index.ts";
+import { KEY_END, type RecordRange, type Store, StoreError } from "./store.ts";
+import { inspectStore } from "./inspect.ts";
+import { blocksWith, LOG_KEYS, MACHINE, Progress } from "./progress.ts";
 
 /** One batch; more waits for the next sync. */
 const BATCH_BYTES_MAX = 16 * 1024 * 1024;
@@ -21,6 +24,7 @@ interface WaitingWrite {
 
 export class LevelStore implements Store {
   readonly #level: Level<string, Uint8Array>;
+  readonly #progress: Progress | undefined;
   #waiting: WaitingWrite[] = [];
   #flushing: Promise<void> | undefined;
   /**
@@ -30,8 +34,9 @@ export class LevelStore implements Store {
   #failure: StoreError | undefined;
 
   /** Use `openStore`. */
-  constructor(level: Level<string, Uint8Array>) {
+  constructor(level: Level<string, Uint8Array>, progress?: Progress) {
     this.#level = level;
+    this.#progress = progress;
   }
 
   async write(writes: readonly StoreWrite[]): Promise<void> {
@@ -87,6 +92,7 @@ export class LevelStore implements Store {
 
   async close(): Promise<void> {
     await this.#flushing;
+    this.#progress?.close();
     await this.#level.close();
   }
 
@@ -103,6 +109,7 @@ export class LevelStore implements Store {
           ),
           { sync: true },
         );
+        this.#progress?.add(batch.flatMap(({ writes }) => writes));
         for (const { resolve } of batch) resolve();
       } catch (error) {
         this.#failure ??= new StoreError(
@@ -130,16 +137,31 @@ export class LevelStore implements Store {
   }
 }
 
-/** @throws StoreError `DIKAST_STORE_LOCKED` when another process has it open, `DIKAST_STORE_OPEN` otherwise. */
+/**
+ * @throws StoreError `DIKAST_STORE_DAMAGED`, which leaves the files as they are, `DIKAST_STORE_LOCKED` when another
+ * process has it open, or `DIKAST_STORE_OPEN`
+ */
 export async function openStore(directory: string): Promise<Store> {
+  const { faults, sequence } = await inspectStore(directory).catch((cause: Error) => {
+    throw new StoreError("DIKAST_STORE_OPEN", `cannot open the store ${directory}: ${cause.message}`, { cause });
+  });
+  const [fault] = faults;
+  if (fault !== undefined)
+    throw new StoreError(
+      "DIKAST_STORE_DAMAGED",
+      `${path.join(directory, fault.file)} ${fault.problem}; run \`dikast repair\``,
+    );
   const level = new Level<string, Uint8Array>(directory, { keyEncoding: "utf8", valueEncoding: "view" });
   try {
     await level.open();
+    const [last = ""] = await level.keys({ gte: LOG_KEYS, lt: LOG_KEYS + KEY_END, reverse: true, limit: 1 }).all();
+    const blocks = blocksWith((await level.has(MACHINE + STORED.roster)) ? 0 : -1, last);
+    return new LevelStore(level, new Progress(directory, sequence, blocks));
   } catch (error) {
+    await level.close();
     const locked = (error as { cause?: { code?: string } }).cause?.code === "LEVEL_LOCKED";
     if (locked)
       throw new StoreError("DIKAST_STORE_LOCKED", `another process has the store ${directory} open`, { cause: error });
     throw new StoreError("DIKAST_STORE_OPEN", `cannot open the store ${directory}`, { cause: error });
   }
-  return new LevelStore(level);
 }

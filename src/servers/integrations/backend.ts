@@ -30,6 +30,7 @@ export interface NodeReadings {
   readonly diskFreeBytes: number | null;
   /** Null unless disk space is low. */
   readonly diskWarning: string | null;
+  readonly isDamaged?: boolean;
   readonly counters: NodeCounters;
 }
 

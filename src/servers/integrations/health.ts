@@ -10,7 +10,7 @@ export interface Health {
   readonly faults: readonly string[];
 }
 
-export function healthOf({ status, peers, diskWarning }: NodeReadings): Health {
+export function healthOf({ status, peers, diskWarning, isDamaged }: NodeReadings): Health {
   const faults: string[] = [];
   if (status.phase === "running") {
     if (peers.connected === 0) faults.push("no other node is connected");
@@ -18,6 +18,8 @@ export function healthOf({ status, peers, diskWarning }: NodeReadings): Health {
   }
   // This response is public, so it names no paths.
   if (diskWarning !== null) faults.push("disk space is low");
+  if (isDamaged === true)
+    faults.push("stored data is damaged and not repaired yet; `dikast repair` says what is missing");
   return { status: faults.length === 0 ? "ok" : "degraded", phase: status.phase, faults };
 }
 

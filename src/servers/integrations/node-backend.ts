@@ -31,7 +31,8 @@ export type ToolsNode = Pick<
   | "counters"
   | "diskWarning"
   | "settings"
->;
+> &
+  Partial<Pick<RunningNode, "damage">>;
 
 export interface NodeBackendOptions {
   readonly node: ToolsNode;
@@ -130,6 +131,7 @@ export class NodeBackend implements ToolsBackend {
       problems,
       diskFreeBytes: disk === null ? null : disk.bavail * disk.bsize,
       diskWarning: node.diskWarning(),
+      isDamaged: node.damage?.view()?.isRepairing === true,
       counters: node.counters(),
     };
   }

@@ -2,6 +2,12 @@ import type { outageTexts } from "../en/outages.ts";
 import type { Translation } from "../translated.ts";
 
 export const outages: Translation<typeof outageTexts> = {
+  damaged: "Einige Daten auf diesem Rechner waren beschädigt.",
+  repairing: "Dieser Rechner stellt verlorene Daten wieder her. Bis dahin können Einreichungen und Ergebnisse fehlen.",
+  damagedKept: (folder) => `Die beschädigten Dateien liegen in ${folder}.`,
+  acceptLoss: "Ohne die fehlenden Daten fortfahren",
+  acceptLossMore:
+    "Einreichungen und Ergebnisse, die kein laufender Rechner hat, zählen dann nicht. Wenn möglich, zuerst die anderen Rechner starten oder eine Sicherung verwenden.",
   fork: "Das Protokoll des Wettbewerbs hat sich in zwei Versionen geteilt.",
   forkMore:
     "Die Rechner wechseln automatisch zu einer davon. Einsendungen behalten ihre Zeit, manche werden aber neu bewertet.",

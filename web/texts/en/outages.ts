@@ -2,6 +2,12 @@
 import { translated } from "../translated.ts";
 
 export const outageTexts = translated("outages", {
+  damaged: "Some data on this machine was damaged.",
+  repairing: "This machine is recovering lost data. Submissions and results may be missing until it has finished.",
+  damagedKept: (folder: string) => `The damaged files are kept in ${folder}.`,
+  acceptLoss: "Continue without the missing data",
+  acceptLossMore:
+    "Submissions and results that no running machine has will not count. Start the other machines or use a backup first, if you can.",
   fork: "The contest's log split into two versions.",
   forkMore:
     "The machines move to one of them automatically. Submissions keep their times, but some may be judged again.",

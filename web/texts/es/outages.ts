@@ -2,6 +2,12 @@ import type { outageTexts } from "../en/outages.ts";
 import type { Translation } from "../translated.ts";
 
 export const outages: Translation<typeof outageTexts> = {
+  damaged: "Algunos datos de esta máquina estaban dañados.",
+  repairing: "Esta máquina está recuperando datos perdidos. Hasta que termine, pueden faltar envíos y resultados.",
+  damagedKept: (folder) => `Los archivos dañados se guardan en ${folder}.`,
+  acceptLoss: "Continuar sin los datos que faltan",
+  acceptLossMore:
+    "No contarán los envíos y resultados que no tenga ninguna máquina en marcha. Si puedes, inicia antes las otras máquinas o usa una copia de seguridad.",
   fork: "El registro del concurso se dividió en dos versiones.",
   forkMore:
     "Las máquinas pasan a una de ellas automáticamente. Los envíos conservan su hora, pero algunos pueden evaluarse de nuevo.",

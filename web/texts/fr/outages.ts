@@ -2,6 +2,13 @@ import type { outageTexts } from "../en/outages.ts";
 import type { Translation } from "../translated.ts";
 
 export const outages: Translation<typeof outageTexts> = {
+  damaged: "Certaines données de cette machine étaient endommagées.",
+  repairing:
+    "Cette machine récupère des données perdues. En attendant, des soumissions et des résultats peuvent manquer.",
+  damagedKept: (folder) => `Les fichiers endommagés sont conservés dans ${folder}.`,
+  acceptLoss: "Continuer sans les données manquantes",
+  acceptLossMore:
+    "Les soumissions et résultats qu’aucune machine en marche ne possède ne compteront pas. Si possible, démarrez d’abord les autres machines ou utilisez une sauvegarde.",
   fork: "Le journal du concours s’est divisé en deux versions.",
   forkMore:
     "Les machines en rejoignent une automatiquement. Les soumissions gardent leur heure, mais certaines peuvent être réévaluées.",

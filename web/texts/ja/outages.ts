@@ -2,6 +2,12 @@ import type { outageTexts } from "../en/outages.ts";
 import type { Translation } from "../translated.ts";
 
 export const outages: Translation<typeof outageTexts> = {
+  damaged: "このマシンのデータの一部が破損していました。",
+  repairing: "このマシンは失われたデータを復旧中です。完了するまで、提出や結果の一部が表示されないことがあります。",
+  damagedKept: (folder) => `破損したファイルは ${folder} に保管されています。`,
+  acceptLoss: "失われたデータなしで続行",
+  acceptLossMore:
+    "稼働中のどのマシンにもない提出と結果は無効になります。可能なら、先に他のマシンを起動するかバックアップを使ってください。",
   fork: "コンテストのログが 2 つに分かれました。",
   forkMore: "マシンは自動的に一方へ移ります。提出時刻は変わりませんが、一部はリジャッジされることがあります。",
   close: "了解",

@@ -2,6 +2,12 @@ import type { outageTexts } from "../en/outages.ts";
 import type { Translation } from "../translated.ts";
 
 export const outages: Translation<typeof outageTexts> = {
+  damaged: "Alguns dados desta máquina estavam danificados.",
+  repairing: "Esta máquina está recuperando dados perdidos. Até terminar, podem faltar submissões e resultados.",
+  damagedKept: (folder) => `Os arquivos danificados ficam em ${folder}.`,
+  acceptLoss: "Continuar sem os dados que faltam",
+  acceptLossMore:
+    "Submissões e resultados que nenhuma máquina ligada tiver não contarão. Se puder, inicie antes as outras máquinas ou use um backup.",
   fork: "O registro da competição se dividiu em duas versões.",
   forkMore:
     "As máquinas passam para uma delas automaticamente. As submissões mantêm o horário, mas algumas podem ser rejulgadas.",

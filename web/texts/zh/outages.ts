@@ -2,6 +2,11 @@ import type { outageTexts } from "../en/outages.ts";
 import type { Translation } from "../translated.ts";
 
 export const outages: Translation<typeof outageTexts> = {
+  damaged: "这台机器上的部分数据曾损坏。",
+  repairing: "这台机器正在恢复丢失的数据。完成之前，部分提交和结果可能缺失。",
+  damagedKept: (folder) => `损坏的文件保存在 ${folder}。`,
+  acceptLoss: "放弃缺失的数据并继续",
+  acceptLossMore: "所有运行中的机器都没有的提交和结果将不计入。如有可能，请先启动其他机器或使用备份。",
   fork: "比赛日志分成了两个版本。",
   forkMore: "各机器会自动切换到其中一个。提交时间不变，但部分提交可能会被重测。",
   close: "知道了",

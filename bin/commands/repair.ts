@@ -1,0 +1,76 @@
+/** `dikast repair`: checks a contest's stored data, repairs it, and lets the owner accept what is lost. */
+import path from "node:path";
+import process from "node:process";
+import type { Command } from "commander";
+import { repairStopped } from "../../src/host/damage/index.ts";
+import { contestsIn } from "../../src/node/config/index.ts";
+import { REPAIR_ADVICE } from "../../src/node/runtime/index.ts";
+import { ask, withReading } from "../support/api.ts";
+import { confirm } from "../support/confirm.ts";
+import { dataDirectory, rootDirectory, type SharedOptions, withSharedOptions } from "../support/options.ts";
+import { CommandError, print, printable, printJson } from "../support/output.ts";
+import { readSecret } from "../support/secret.ts";
+
+interface RepairOptions extends SharedOptions {
+  readonly from?: string;
+  readonly acceptLoss?: true;
+}
+
+export function registerRepair(program: Command): void {
+  withSharedOptions(program.command("repair"))
+    .description("check a contest's stored data, and repair what is damaged")
+    .option("--from <backup>", "take what is missing from this backup; the node must be stopped")
+    .option("--accept-loss", "continue without what no machine has, and clear the report")
+    .addHelpText(
+      "after",
+      `
+Every start makes the same checks, and fetches what is missing from other nodes or the backup folder. You need this
+command only if that is not enough. It exits with 1 while something is missing.
+
+Examples:
+  dikast repair
+  dikast repair --from term.dikast-backup
+  dikast repair --accept-loss
+`,
+    )
+    .action(repair);
+}
+
+async function repair(options: RepairOptions): Promise<void> {
+  const [root, directory] = [rootDirectory(options), dataDirectory(options)];
+  const known = contestsIn(root).find((each) => each.directory === directory);
+  if (known === undefined) throw new CommandError("DIKAST_NO_CONTEST", `there is no contest in ${directory}`);
+  if (known.isRunning && options.from !== undefined)
+    throw new CommandError("DIKAST_LOCKED", "a running node cannot take data from a backup; run `dikast stop` first");
+  const backup =
+    options.from === undefined
+      ? undefined
+      : { file: path.resolve(options.from), passphrase: async () => await readSecret("Passphrase") };
+  if (!known.isRunning) await repairStopped(root, directory, { backup });
+  const { damage = null } = await withReading(
+    options,
+    async (api) => await api.call("node", {}),
+    () => undefined,
+  );
+  const say = (line: string): void => (options.json === true ? undefined : print(printable(line)));
+  const { findings = [], missing = null, isRepairing = false } = damage ?? {};
+  for (const line of damage === null ? ["no damage was found"] : findings) say(line);
+  if (findings.length > 0) say(`damaged files are kept in ${damage?.keptIn}`);
+  if (missing !== null) say(missing);
+  const isAccepted =
+    options.acceptLoss === true &&
+    damage !== null &&
+    (missing === null || options.json === true || ((await confirm("Continue without what is missing?")) ?? true));
+  if (isAccepted) {
+    await (known.isRunning
+      ? ask(options, { type: "accept-loss" })
+      : repairStopped(root, directory, { acceptsLoss: true }));
+    say(missing === null ? "the report is cleared" : "the contest continues with what this node and the others have");
+  } else if (missing !== null)
+    say(
+      known.isRunning ? REPAIR_ADVICE : `start this node, which asks the others; if none is running, ${REPAIR_ADVICE}`,
+    );
+  else if (damage !== null && !isRepairing) say("to clear this report, run `dikast repair --accept-loss`");
+  if (options.json === true) printJson({ type: "repair", damage, isAccepted });
+  if (isRepairing && !isAccepted) process.exitCode = 1;
+}

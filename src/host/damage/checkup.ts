@@ -1,0 +1,84 @@
+/** What the checks of one contest folder share: the findings, the place for damaged files, and the backup. */
+import { mkdir, rm } from "node:fs/promises";
+import path from "node:path";
+import { exists, move } from "../../files/index.ts";
+import { membershipIn } from "../../node/config/index.ts";
+import { loadKey } from "../../node/identity/index.ts";
+import { DAMAGED_FOLDER, type Finding, FINDINGS_FILE } from "../../node/runtime/index.ts";
+
+export interface BackupSource {
+  readonly file: string;
+  readonly passphrase: () => Promise<string>;
+}
+
+/** A failing disk would otherwise fill the status with them. */
+const FINDINGS_MAX = 100;
+
+export class Checkup {
+  readonly root: string;
+  readonly directory: string;
+  readonly #kept: string;
+  readonly #unpacked: string;
+  #backup: Promise<string | undefined> | undefined;
+
+  constructor(root: string, directory: string) {
+    this.root = root;
+    this.directory = directory;
+    this.#kept = path.join(directory, DAMAGED_FOLDER, new Date().toISOString().replaceAll(":", "-"));
+    this.#unpacked = path.join(directory, DAMAGED_FOLDER, "backup.partial");
+  }
+
+  get findings(): readonly Finding[] {
+    return FINDINGS_FILE.read(this.directory) ?? [];
+  }
+
+  /** `found.file` is a path. It replaces an earlier finding about the same file or bundle. */
+  async report(found: Finding): Promise<void> {
+    const file = this.#nameOf(found.file);
+    const others = this.findings.filter(
+      (each) => (each.bundle ?? each.file) !== (found.bundle ?? file) || each.outcome === "records-lost",
+    );
+    await FINDINGS_FILE.write(this.directory, [...others, { ...found, file }].slice(-FINDINGS_MAX));
+  }
+
+  /** Moves a damaged file or folder out of the way, and returns its new path. Undefined if it does not exist. */
+  async keep(file: string): Promise<string | undefined> {
+    if (!(await exists(file))) return undefined;
+    const target = path.join(this.#kept, path.basename(file));
+    await mkdir(this.#kept, { recursive: true, mode: 0o700 });
+    await move(file, target);
+    return target;
+  }
+
+  /** The backup's copy of a file or folder of this contest. The backup is unpacked when it is first needed. */
+  async inBackup(file: string): Promise<string | undefined> {
+    const folder = await this.#backup;
+    const name = path.relative(this.directory, file);
+    if (folder === undefined || name.startsWith("..")) return undefined;
+    return (await exists(path.join(folder, name))) ? path.join(folder, name) : undefined;
+  }
+
+  /** Returns false if it is not this machine's backup of this contest. @throws ApiError if it cannot be read */
+  async useBackup(source: BackupSource): Promise<boolean> {
+    return (await (this.#backup = this.#unpack(source))) !== undefined;
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    if (this.#backup !== undefined) await rm(this.#unpacked, { recursive: true, force: true });
+  }
+
+  #nameOf(file: string): string {
+    return path.relative(this.root, file).replaceAll(path.sep, "/");
+  }
+
+  async #unpack({ file, passphrase }: BackupSource): Promise<string | undefined> {
+    const { unpackBackup } = await import("../backup/restore.ts");
+    await rm(this.#unpacked, { recursive: true, force: true });
+    await unpackBackup(file, this.#unpacked, passphrase);
+    // Another machine's backup has that machine's votes and keys.
+    if (String(await loadKey(this.#unpacked)) !== String(await loadKey(this.root))) return undefined;
+    const folder = path.join(this.#unpacked, this.#nameOf(this.directory));
+    const [own, theirs] = [membershipIn(this.directory), membershipIn(folder)];
+    return theirs !== undefined && theirs.contest === (own ?? theirs).contest ? folder : undefined;
+  }
+}

@@ -1,0 +1,88 @@
+/** Checks everything that a contest has stored before its node starts, and repairs what needs no other node. */
+import { ApiError } from "../../api/client/index.ts";
+import { FINDINGS_FILE, REPAIR_ADVICE, type RunningNode } from "../../node/runtime/index.ts";
+import { lockDirectory, type Store } from "../../node/store/index.ts";
+import type { Follow } from "../follow.ts";
+import { checkBundles } from "./bundles.ts";
+import { type BackupSource, Checkup } from "./checkup.ts";
+import { checkKey, checkStateFiles } from "./state-files.ts";
+import { fillFromBackup, markIfCopied, markIn, openRepairedStore, setMark } from "./store.ts";
+
+export { markIn } from "./store.ts";
+
+interface CheckOptions {
+  /** A contest that is only read signs and judges nothing, so it is spared the slow check of its bundles. */
+  readonly isReadOnly: boolean;
+  /** Used instead of the backup folder. */
+  readonly backup?: BackupSource | undefined;
+}
+
+/** The caller holds the lock of `directory`. The findings are left there, for the node to show. */
+export async function openCheckedStore(
+  root: string,
+  directory: string,
+  { isReadOnly, backup }: CheckOptions,
+): Promise<Store> {
+  await using checkup = new Checkup(root, directory);
+  if (backup !== undefined && !(await checkup.useBackup(backup)))
+    throw new ApiError("DIKAST_BACKUP", `${backup.file} is not this machine's backup of this contest`);
+  await checkKey(checkup);
+  await checkStateFiles(checkup);
+  if (!isReadOnly) await checkBundles(checkup);
+  const store = await openRepairedStore(checkup);
+  try {
+    await fillFromBackup(checkup, store);
+    if (!isReadOnly) await markIfCopied(directory, store);
+    return store;
+  } catch (error) {
+    await store.close();
+    throw error;
+  }
+}
+
+/** For `dikast repair`. @throws LockError if the contest is running */
+export async function repairStopped(
+  root: string,
+  directory: string,
+  { backup, acceptsLoss = false }: Pick<CheckOptions, "backup"> & { readonly acceptsLoss?: boolean },
+): Promise<void> {
+  await using held = new AsyncDisposableStack();
+  held.adopt(await lockDirectory(directory), async (lock) => await lock.release());
+  const store = await openCheckedStore(root, directory, { isReadOnly: false, backup });
+  held.defer(async () => await store.close());
+  if (!acceptsLoss) return;
+  const mark = await markIn(store);
+  if (mark !== undefined) await setMark(store, { ...mark, isAccepted: true });
+  await FINDINGS_FILE.write(
+    directory,
+    (FINDINGS_FILE.read(directory) ?? []).filter(({ outcome }) => outcome === "fetching"),
+  );
+}
+
+/** Tells the terminal what was found, and later how the repair went. */
+export function warnOfDamage(node: RunningNode, follow: Follow, warn: (text: string) => void): void {
+  const { findings = [], missing = null, keptIn } = node.damage.view() ?? {};
+  for (const finding of findings) warn(finding);
+  if (findings.length > 0) warn(`damaged files are kept in ${keptIn}; see \`dikast repair\``);
+  if (missing !== null) warn(node.isReadOnly ? missing : `${missing}; it signs no results until it has caught up`);
+  follow((notice) => {
+    const stage = notice.type === "repair" && "stage" in notice ? notice.stage : undefined;
+    if (stage === "outdated") warn("this node was started from an old copy of its data, and is catching up");
+    if (stage === "stuck") warn(`no running machine has the missing data; ${REPAIR_ADVICE}`);
+    if (stage === "done" && missing !== null) warn("the repair is over, and this node takes part again");
+  });
+}
+
+/** A copy that has a lot to catch up on is announced as ready after this time anyway. */
+const COPY_WAIT_MS = 15_000;
+
+/** A copied sage refuses commands for its first seconds. Scripts expect it to take them once it is ready. */
+export async function untilCopyIsChecked(node: RunningNode): Promise<void> {
+  if (node.isReadOnly || node.organized === undefined || node.state.repair?.mark.isCopy !== true) return;
+  const { promise, resolve } = Promise.withResolvers<void>();
+  const timer = setTimeout(resolve, COPY_WAIT_MS).unref();
+  const unsubscribe = node.subscribe(() => node.state.repair === null && resolve());
+  await promise;
+  clearTimeout(timer);
+  unsubscribe();
+}

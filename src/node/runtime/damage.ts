@@ -1,0 +1,95 @@
+/** What was found damaged in a contest's folder, and how far its repair has got. */
+import path from "node:path";
+import * as v from "valibot";
+import type { RepairView } from "../../../sessions/index.ts";
+import type { DamageView } from "../../api/views/index.ts";
+import { stateFile } from "../../files/index.ts";
+import type { Hash } from "../../model/index.ts";
+
+/** Damaged files are moved here, and stay until the contest is deleted. */
+export const DAMAGED_FOLDER = "damaged";
+
+const finding = v.object({
+  file: v.string(),
+  /** Continues a sentence that begins with the file's name. */
+  problem: v.string(),
+  outcome: v.picklist(["repaired", "from-backup", "fetching", "records-lost", "lost"]),
+  /** The bundle that is being fetched. */
+  bundle: v.exactOptional(v.custom<Hash>((id) => typeof id === "string")),
+});
+export type Finding = v.InferOutput<typeof finding>;
+
+/** Findings are shown until the owner dismisses them, so that an unattended restart hides nothing. */
+export const FINDINGS_FILE = stateFile("damage.json", v.array(finding));
+
+const OUTCOMES: Readonly<Record<Finding["outcome"], string>> = {
+  repaired: "it was repaired, and nothing is lost",
+  "from-backup": "it was restored from the backup",
+  fetching:
+    "it holds a problem or a language, which this node cannot judge with until another node or a backup supplies it",
+  "records-lost": "recent submissions, registrations or roster changes that no other machine had may be lost",
+  lost: "there is no other copy, so what it held must be entered again",
+};
+
+function findingText({ file, problem, outcome }: Finding): string {
+  return `${file} ${problem}; ${OUTCOMES[outcome]}`;
+}
+
+function missingText({ blocks, blocksBefore, completeUntil }: RepairView): string {
+  const since = completeUntil === null ? "" : ` after ${new Date(completeUntil).toLocaleString("sv")}`;
+  return blocksBefore !== null && blocksBefore > blocks
+    ? `this node has only ${blocks} of the ${blocksBefore} blocks of the contest log, so submissions and results${since} are missing`
+    : `this node may lack what happened${since || " so far"}`;
+}
+
+export const REPAIR_ADVICE =
+  "start another machine of this contest, or stop this node and run `dikast repair --from BACKUP`; to continue without what is missing, run `dikast repair --accept-loss`";
+
+export class DamageReport {
+  readonly #directory: string;
+  readonly #repair: () => RepairView | undefined;
+  readonly #onChange: () => void;
+  #findings: readonly Finding[];
+
+  constructor(directory: string, repair: () => RepairView | undefined, onChange: () => void) {
+    this.#directory = directory;
+    this.#repair = repair;
+    this.#onChange = onChange;
+    this.#findings = FINDINGS_FILE.read(directory) ?? [];
+  }
+
+  /** `fetch` resolves with whether the bundle is complete. */
+  async fetchBundles(fetch: (bundle: Hash) => Promise<boolean>): Promise<void> {
+    await Promise.all(
+      this.#findings.map(async (found) => {
+        if (found.outcome !== "fetching" || found.bundle === undefined || !(await fetch(found.bundle))) return;
+        this.#set(this.#findings.map((each) => (each === found ? { ...each, outcome: "repaired" } : each)));
+      }),
+    );
+  }
+
+  /** Forgets the findings, except those that are still being repaired. */
+  dismiss(): void {
+    this.#set(this.#findings.filter(({ outcome }) => outcome === "fetching"));
+  }
+
+  /** Null if there is nothing to report. */
+  view(): DamageView | null {
+    const repair = this.#repair();
+    const isIncomplete = repair?.isIncomplete === true;
+    if (!isIncomplete && this.#findings.length === 0) return null;
+    return {
+      isRepairing: isIncomplete || this.#findings.some(({ outcome }) => outcome === "fetching"),
+      findings: this.#findings.map(findingText),
+      missing: isIncomplete ? missingText(repair) : null,
+      advice: isIncomplete && repair.isStuck ? REPAIR_ADVICE : null,
+      keptIn: path.join(this.#directory, DAMAGED_FOLDER),
+    };
+  }
+
+  #set(findings: readonly Finding[]): void {
+    FINDINGS_FILE.writeSync(this.#directory, findings);
+    this.#findings = findings;
+    this.#onChange();
+  }
+}

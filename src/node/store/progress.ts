@@ -1,0 +1,51 @@
+/**
+ * A note of how far the store has got, kept beside LevelDB's files. Without it, a log that has lost its end would look
+ * like one that a crash interrupted. It is written after each sync and is not synced itself, so it is never ahead.
+ */
+import { closeSync, constants, openSync, writeSync } from "node:fs";
+import path from "node:path";
+import * as v from "valibot";
+import { encodeState, stateFile } from "../../files/index.ts";
+import { STORED, type StoreWrite } from "../../model/index.ts";
+
+/** The part of the store that belongs to the state machines. */
+export const MACHINE = "machine/";
+export const LOG_KEYS = MACHINE + STORED.log;
+
+/** `sequence` counts all writes, as LevelDB does. `blocks` is as in `Forgotten`. */
+export const PROGRESS_FILE = stateFile("PROGRESS", v.object({ sequence: v.number(), blocks: v.number() }), {
+  hasSpare: false,
+});
+/** Each note overwrites the whole of the last one. */
+const NOTE_BYTES = 192;
+
+/** The number of committed blocks once this key is stored. */
+export function blocksWith(blocks: number, key: string): number {
+  if (key.startsWith(LOG_KEYS)) return Number(key.slice(LOG_KEYS.length)) + 1;
+  return key === MACHINE + STORED.roster || key === MACHINE + STORED.sageRoster ? Math.max(0, blocks) : blocks;
+}
+
+export class Progress {
+  #file: number | undefined;
+  #sequence: number;
+  #blocks: number;
+
+  constructor(directory: string, sequence: number, blocks: number) {
+    this.#file = openSync(path.join(directory, PROGRESS_FILE.name), constants.O_WRONLY | constants.O_CREAT, 0o600);
+    this.#sequence = sequence;
+    this.#blocks = blocks;
+    this.add([]);
+  }
+
+  add(writes: readonly StoreWrite[]): void {
+    this.#sequence += writes.length;
+    for (const { key, value } of writes) if (value !== undefined) this.#blocks = blocksWith(this.#blocks, key);
+    const note = encodeState({ sequence: this.#sequence, blocks: this.#blocks });
+    if (this.#file !== undefined) writeSync(this.#file, note.padEnd(NOTE_BYTES), 0);
+  }
+
+  close(): void {
+    if (this.#file !== undefined) closeSync(this.#file);
+    this.#file = undefined;
+  }
+}
