@@ -196,6 +196,14 @@ function listForOwnSage(participant: ParticipantState, sage: SageState, { at }: 
   return effects.filter(({ type }) => type !== "reply");
 }
 
+/** After damage, only the sage may still have the member list. It would not pass on a list that it knows. */
+function listFromOwnSage(participant: ParticipantState, { certificate }: SageState, cause: Event): readonly Effect[] {
+  if (participant.live !== null || certificate === null) return [];
+  const { signer } = participant.config;
+  const message = signMessage(signer, participant.contest, "roster", codec.encode(memberListCertificate, certificate));
+  return withOwnPublications(participant, cause, [{ type: "send", to: signer.id, message }]);
+}
+
 function stepBoth(participant: ParticipantState, sage: SageState, event: Event): StepResult {
   const toParticipant = (): StepResult => {
     const known = event.type === "started" ? sage.seats.chain.length : participant.joining.seats?.chain.length;
@@ -215,6 +223,7 @@ function stepBoth(participant: ParticipantState, sage: SageState, event: Event):
   };
   switch (event.type) {
     case "started":
+      return answered([...toSage().effects, ...toParticipant().effects, ...listFromOwnSage(participant, sage, event)]);
     case "peer-connected":
     case "peer-disconnected":
       return answered([...toSage().effects, ...toParticipant().effects]);
