@@ -9,7 +9,7 @@ import { CLUSTER_SIZE_MIN } from "../../src/ledger/clusters/cluster-map.ts";
 import { nodeCount } from "../contest/scenario.ts";
 import type { Host } from "../world/host.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
-import { longestWaitMs, reserveMs, roundsMs } from "./rounds.ts";
+import { isVoting, longestWaitMs, reserveMs, roundsMs } from "./rounds.ts";
 
 const NAME = "7-central-leader";
 
@@ -35,7 +35,7 @@ export const centralLeader: CheckerMaker = ({ contest, isHonest }) => {
   const sides = (): readonly (readonly Host[])[] => {
     const found: Host[][] = [];
     for (const host of world.hosts) {
-      if (host.status !== "up" || !isHonest(host.index)) continue;
+      if (!isVoting(contest, host) || !isHonest(host.index)) continue;
       const side = found.find(([first]) => first !== undefined && !world.network.severed(first.index, host.index));
       if (side === undefined) found.push([host]);
       else side.push(host);
@@ -112,7 +112,7 @@ export const centralLeader: CheckerMaker = ({ contest, isHonest }) => {
     survivesForks: true,
     checkpoint() {
       for (const host of world.hosts) {
-        const state = isHonest(host.index) && host.status === "up" ? contest.stateOf(host) : undefined;
+        const state = isHonest(host.index) && isVoting(contest, host) ? contest.stateOf(host) : undefined;
         if (state === undefined || !mayStand(state)) continue;
         const inMicros = host.timerIn(CENTRAL_ELECTION_TIMER);
         if (inMicros === undefined || inMicros > longestMs * 1000) {

@@ -6,7 +6,7 @@
 import { CLUSTER_ELECTION_TIMER, DEFAULT_TIMING, isElecting, statusOf } from "../../sessions/index.ts";
 import type { Host } from "../world/host.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
-import { longestWaitMs, roundsMs } from "./rounds.ts";
+import { isVoting, longestWaitMs, roundsMs } from "./rounds.ts";
 
 const NAME = "7-elections-end";
 
@@ -32,7 +32,7 @@ export const electionsEnd: CheckerMaker = ({ contest, isHonest }) => {
     checkpoint() {
       const nowMs = world.now / 1000;
       for (const host of world.hosts) {
-        const state = isHonest(host.index) && host.status === "up" ? contest.stateOf(host) : undefined;
+        const state = isHonest(host.index) && isVoting(contest, host) ? contest.stateOf(host) : undefined;
         const view = state?.live?.sessions[0];
         if (state !== undefined && view !== undefined && view.cluster !== null && isElecting(state.live)) {
           const inMicros = host.timerIn(CLUSTER_ELECTION_TIMER);

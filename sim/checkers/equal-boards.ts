@@ -1,5 +1,6 @@
 /** Invariant 5: boards of nodes with equal logs are equal. */
 import { boardOf } from "../../sessions/index.ts";
+import { hiddenFrom } from "../../src/ledger/administration/orders.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 
 const NAME = "5-equal-boards";
@@ -10,7 +11,7 @@ export const equalBoards: CheckerMaker = ({ contest }) => {
   const boards = new Map<string, string>();
   /** Nodes that share a ledger show one board. */
   const texts = new WeakMap<object, string>();
-  /** The head at which each node's scoreboard was last checked. The scoreboard depends only on the log. */
+  /** The head at which each node's scoreboard was last checked. It depends only on the log and the freeze. */
   const looked = new Map<number, string>();
   return {
     name: NAME,
@@ -18,9 +19,9 @@ export const equalBoards: CheckerMaker = ({ contest }) => {
     checkpoint() {
       for (const host of contest.world.hosts) {
         const state = contest.stateOf(host);
-        if (state === undefined) continue;
-        const head = state.live?.chain.committed.head.hash;
-        if (head === undefined || looked.get(host.index) === `${host.incarnation}/${head}`) continue;
+        if (state?.live == null) continue;
+        const head = `${state.live.chain.committed.head.hash}/${hiddenFrom(state.live.ledger, state.now)}`;
+        if (looked.get(host.index) === `${host.incarnation}/${head}`) continue;
         looked.set(host.index, `${host.incarnation}/${head}`);
         const board = boardOf(state);
         if (board === null) continue;

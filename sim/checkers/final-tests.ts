@@ -3,12 +3,15 @@
  * every submission that passed the pretests.
  */
 import { decodeBody, type Hash, hashOf, type NodeId, ORDER_KIND, type SignedMessage } from "../../src/model/index.ts";
-import { nodesFrom } from "../contest/scenario.ts";
+import { clockSpreadMs, nodesFrom } from "../contest/scenario.ts";
 import { keysIn, secretsOfProblem } from "../contest/secrets.ts";
 import type { Host } from "../world/host.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 import type { LedgerSubmission } from "../../src/ledger/submission.ts";
 import { kindOf, objectiveOf } from "../contest/kinds.ts";
+import { contestTime } from "../world/clock.ts";
+import { commandsOf } from "./scoreboard/attempts.ts";
+import { ContestClock } from "./scoreboard/clock.ts";
 
 const NAME = "11-final-tests";
 /** The end is logged by the leader's clock, and the node's own may be behind. */
@@ -20,11 +23,15 @@ export const finalTests: CheckerMaker = ({ contest, isHonest }) => {
   const locked = nodesFrom(0, scenario.problems).flatMap((index) => secretsOfProblem(scenario, index).finalTests ?? []);
   const keyHashes = new Set<Hash>(locked.map(({ keyHash }) => keyHash));
   const bundles = new Set<Hash | undefined>(locked.map(({ bundle }) => bundle));
+  /** The key cannot be taken back, even if the organizer reopens the contest. */
+  let hasEnded = false;
+  /** Goes by the true time, because the node's own clock may be the fault. */
   const assertOver = (host: Host, what: string): void => {
-    const state = contest.stateOf(host);
-    const end = (state?.live?.basis.startsAt ?? Number.POSITIVE_INFINITY) + scenario.durationMs;
-    if ((state?.now ?? 0) < end - CLOCK_ERROR_MS - 2 * scenario.clockOffsetMsMax)
-      throw new Violation(NAME, `node ${host.index} ${what} before the end`);
+    const ledger = contest.stateOf(host)?.live?.ledger;
+    const clock = ledger && new ContestClock(ledger.basis.manifest, ledger.basis.startsAt, commandsOf(ledger));
+    hasEnded ||=
+      clock !== undefined && clock.leftMs(contestTime(contest.world.now)) <= CLOCK_ERROR_MS + clockSpreadMs(scenario);
+    if (!hasEnded) throw new Violation(NAME, `node ${host.index} ${what} before the end`);
   };
   const keysOf = (from: NodeId, to: NodeId, message: SignedMessage): readonly Uint8Array[] => {
     if (message.kind === "keys") return keysIn(contest.contest, from, to, message);
@@ -34,7 +41,6 @@ export const finalTests: CheckerMaker = ({ contest, isHonest }) => {
   return {
     name: NAME,
     survivesForks: true,
-    needsFixedRules: true,
     kinds: ["keys", ORDER_KIND],
     stepped(host, _event, effects) {
       if (!isHonest(host.index)) return;
@@ -48,6 +54,8 @@ export const finalTests: CheckerMaker = ({ contest, isHonest }) => {
       }
     },
     settled() {
+      // An organized contest may still be running, and its tests may have been replaced.
+      if (scenario.agenda !== undefined) return;
       for (const host of contest.world.hosts) {
         const ledger = host.status === "up" && isHonest(host.index) ? contest.stateOf(host)?.live?.ledger : undefined;
         // Final tests wait for open disputes, whose next session does not begin in a run with only one.

@@ -1,4 +1,5 @@
 /** All checkers: one file per invariant of protocol.md. */
+import { anyOneMachine } from "./any-one-machine.ts";
 import { assignments } from "./assignments.ts";
 import { centralLeader } from "./central-leader.ts";
 import { certifiedVerdict } from "./certified-verdict.ts";
@@ -30,6 +31,7 @@ import { steadyLeader } from "./steady-leader.ts";
 import { secrecyAcrossForks } from "./secrecy-across-forks.ts";
 import { secrecy } from "./secrecy.ts";
 import { scores } from "./scores.ts";
+import { submissionOrder } from "./submission-order.ts";
 
 export const CHECKERS: readonly CheckerMaker[] = [
   oneLeader,
@@ -61,5 +63,7 @@ export const CHECKERS: readonly CheckerMaker[] = [
   staysCommitted,
   oneLog,
   scores,
+  submissionOrder,
   liveness,
+  anyOneMachine,
 ];

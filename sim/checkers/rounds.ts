@@ -1,5 +1,7 @@
 /** How long elections may take (`sessions/election/intervals.ts`), for checkers of their end. */
 import type { Timing } from "../../sessions/index.ts";
+import type { ContestWorld } from "../contest/contest-world.ts";
+import type { Host } from "../world/host.ts";
 
 /** The maximum factor by which timeouts grow after lost rounds. */
 const WIDEST = 16;
@@ -29,4 +31,9 @@ export function roundsMs(timing: Timing, rounds: number): number {
   const { electionSpreadMaxMs, electionTimeoutMaxMs, electionTimeoutMinMs } = timing;
   const timerMs = Math.min(electionTimeoutMaxMs, WIDEST * Math.max(electionTimeoutMinMs, TRIPS_MS));
   return silenceMs(timing) + rounds * (electionSpreadMaxMs + timerMs);
+}
+
+/** A node that has lost data stays out of elections until it has caught up. */
+export function isVoting(contest: ContestWorld, host: Host): boolean {
+  return host.status === "up" && contest.stateOf(host)?.repair === null;
 }

@@ -11,6 +11,7 @@ import type { Scenario } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 import { attemptsOf, rankedTeams } from "./scoreboard/attempts.ts";
 import { type Attempt, bestOf, expectedCell, rankingKey, sum, valuesOf } from "./scoreboard/formulas.ts";
+import { wrongFreeze } from "./scoreboard/freeze.ts";
 
 const NAME = "17-scores";
 /** The fold rounds down in each test. */
@@ -49,15 +50,16 @@ export const scores: CheckerMaker = ({ contest, isHonest }) => {
         const name = `${state.live.chain.committed.head.hash}/${from}`;
         if (checked.has(name)) continue;
         checked.add(name);
-        for (const what of differences(scenario, state.live.ledger, from))
+        for (const what of differences(scenario, state.live.ledger, from, state.now))
           throw new Violation(NAME, `node ${host.index}: ${what}`);
       }
     },
   };
 };
 
-function* differences(scenario: Scenario, ledger: Ledger, from: number | null): Generator<string> {
+function* differences(scenario: Scenario, ledger: Ledger, from: number | null, now: number): Generator<string> {
   const { rules } = ledger.basis.manifest;
+  yield* wrongFreeze(ledger, from, now);
   const teams = rankedTeams(ledger);
   const attempts = attemptsOf(ledger).filter(({ team }) => teams.has(team));
   const board = boardOf(ledger.standings, from);

@@ -6,7 +6,7 @@
  * started on both sides gets its first window. No one gets more time once the final tests are out. And a finalization
  * prevails over whatever the other side did without knowing of it: those submissions are kept, but as practice.
  */
-import { isOverFor, isPaused } from "../../src/contest/index.ts";
+import { isOverFor, isOverForAll, isPaused } from "../../src/contest/index.ts";
 import { hiddenFrom } from "../../src/ledger/administration/orders.ts";
 import type { LoggedAdminCommand } from "../../src/ledger/administration/state.ts";
 import { takesPart } from "../../src/ledger/clusters/history.ts";
@@ -220,7 +220,10 @@ function isInForce({ id, at, action }: LoggedAdminCommand, ledger: Ledger): bool
     case "freeze":
       return (hiddenFrom(ledger, ledger.blockAt) ?? Number.POSITIVE_INFINITY) <= at;
     case "unfreeze":
-      return hiddenFrom(ledger, ledger.blockAt) === null;
+      // Before the end it leaves the scheduled freeze in place. Invariant 17 checks where that begins.
+      return ledger.basis.manifest.rules.freezeMs !== null && !isOverForAll(administration.timeline, at)
+        ? administration.orders.some((each) => each.id === id)
+        : hiddenFrom(ledger, ledger.blockAt) === null;
     case "override": {
       const { override, sealedOverride } = submissions.get(action.submission) ?? {};
       if (action.ruling.type === "open") return (override?.verdict ?? null) === action.ruling.verdict;

@@ -5,6 +5,7 @@ import { contestIdOf, STORED } from "../../src/model/index.ts";
 import { liar } from "../byzantine/liar.ts";
 import type { IdealKeys } from "../crypto/ideal.ts";
 import { Randomness } from "../engine/random.ts";
+import { MishapInjector } from "../faults/mishap.ts";
 import type { Host } from "../world/host.ts";
 import { World } from "../world/world.ts";
 import { GuestCrowd } from "./guests.ts";
@@ -58,6 +59,7 @@ export class ContestWorld {
   readonly guests: GuestCrowd;
   readonly secrets: SecretsScript;
   readonly organizer: Organizer;
+  readonly mishap: MishapInjector;
   /** Refusals by the submitter's own node, counted by code. */
   readonly failed = new Map<string, number>();
   #planned = 0;
@@ -135,6 +137,7 @@ export class ContestWorld {
     this.guests = new GuestCrowd(this);
     this.secrets = new SecretsScript(this);
     this.organizer = new Organizer(this);
+    this.mishap = new MishapInjector(this.world);
     this.world.observers.push({
       stepped: (_host, event, effects) => {
         if (event.type !== "command-received") return;
@@ -179,6 +182,8 @@ export class ContestWorld {
     this.secrets.begin();
     this.organizer.begin();
     signInTeamNodes(this);
+    const leader = (): Host | undefined => this.world.hosts.find((host) => this.stateOf(host)?.live?.leading != null);
+    if (this.scenario.mishap !== undefined) this.mishap.schedule(this.scenario.mishap, leader);
     for (const planned of this.scenario.agenda?.requests ?? [])
       if (planned.contestant < GUEST_KEYS_FROM) this.world.at(planned.atMs * 1000, () => this.#request(planned));
     for (const planned of this.scenario.workload) {

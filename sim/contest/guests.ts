@@ -76,7 +76,7 @@ export class GuestCrowd {
     // A dishonest host can keep a guest's messages out of the log, and the guest can only switch hosts.
     this.#hosts = nodesFrom(0, nodeCount(scenario))
       .filter((node) => isHonest(scenario, node) && (isSage(scenario, node) || isParticipant(scenario, node)))
-      .filter((node) => scenario.lateJoiners?.[node] === undefined)
+      .filter((node) => isSage(scenario, node) || scenario.lateJoiners?.[node] === undefined)
       // An organized contest needs hosts on both sides of a partition.
       .slice(0, scenario.agenda === undefined ? HOSTS_MAX : undefined);
   }

@@ -174,7 +174,7 @@ function sageConfig(parts: NodeParts, boot: Boot, chain: readonly Hash[]): SageC
     addresses: [],
     chain,
     ...(parts.authorities === undefined ? {} : { authorities: parts.authorities, seat: parts.manifest.signer }),
-    openAtRegistered: parts.scenario.teamNodes === undefined ? parts.openAtRegistered : null,
+    openAtRegistered: (parts.scenario.teamNodes ?? parts.scenario.mishap) === undefined ? parts.openAtRegistered : null,
     leadMs: LEAD_MS,
     problemKeys: rootKeysOf(parts.scenario),
   };

@@ -40,7 +40,7 @@ const OPEN_MICROS = 2_000_000;
 /** A step that does not apply, or is refused, is tried this many times. */
 const TRIES_MAX = 16;
 const LOGIN_KEYS_FROM = 2 * GUEST_KEYS_FROM;
-const SEAT_STEPS: ReadonlySet<string> = new Set(["transfer", "give-back", "reclaim"]);
+export const SEAT_STEPS: ReadonlySet<string> = new Set(["transfer", "give-back", "reclaim"]);
 
 export class Organizer {
   readonly #at: OrganizedWorld;
@@ -87,10 +87,20 @@ export class Organizer {
 
   /** The node that holds a seat, as far as the seat's own sage knows. */
   #deskOf(seat: number): Desk | undefined {
-    const { world, keys, nodeOf } = this.#at;
-    const sage = world.hosts[seat];
+    const { world, keys, nodeOf, scenario } = this.#at;
+    if (scenario.mishap !== undefined) return this.#deskAt(this.#workingSage(seat));
+    const sage = scenario.appointed?.[seat] === undefined ? world.hosts[seat] : undefined;
     const holder = sage && this.#at.stateOf(sage)?.joining.seats?.holderOf(keys.signer(seat).id);
     return this.#deskAt(holder === undefined ? seat : (nodeOf.get(holder) ?? seat));
+  }
+
+  /** After a mishap, the organizer walks over to another machine if the usual one is dead or says that it is damaged. */
+  #workingSage(usual: number): number {
+    const { world, scenario } = this.#at;
+    const working = world.hosts
+      .slice(0, scenario.mishap === undefined ? 0 : scenario.sages)
+      .filter((host) => host.status === "up" && this.#at.stateOf(host)?.repair === null);
+    return (working.find(({ index }) => index === usual) ?? working[0])?.index ?? usual;
   }
 
   #deskAt(node: number): Desk | undefined {
@@ -156,13 +166,11 @@ export class Organizer {
     this.#at.world.after(LOOK_MICROS, () => this.#look(random));
     const desk = this.#deskOf(0);
     const { scenario, world } = this.#at;
-    if (
-      desk === undefined &&
-      scenario.teamNodes !== undefined &&
-      world.now >= OPEN_MICROS &&
-      world.hosts[0]?.status === "up"
-    )
-      world.command(0, { type: "open-contest", inMs: null } as SageCommand);
+    const opener = this.#workingSage(0);
+    // These contests cannot wait for every node to register.
+    const isOpenedByHand = scenario.teamNodes !== undefined || scenario.mishap !== undefined;
+    if (desk === undefined && isOpenedByHand && world.now >= OPEN_MICROS && world.hosts[opener]?.status === "up")
+      world.command(opener, { type: "open-contest", inMs: null } as SageCommand);
     this.#isBusy = (desk?.state.requests.size ?? 0) > 0;
     if (desk === undefined || this.#isBusy) return;
     const { teams: logged, finalized } = desk.ledger.administration;
@@ -191,6 +199,7 @@ export class Organizer {
     if (open.unanswered > 0) return "answer";
     if (open.isRunning) return "end-early";
     if (open.deadLetters > 0) return "dismiss";
+    if (open.disputes > 0) return "close-disputes";
     return open.rejudgings > 0 ? "rejudge-apply" : "finalize";
   }
 }

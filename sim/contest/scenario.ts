@@ -3,6 +3,7 @@ import type { Timing } from "../../sessions/index.ts";
 import type { Action, Manifest, Verdict } from "../../src/model/index.ts";
 import type { LiarRole } from "../byzantine/liar.ts";
 import type { Fault } from "../faults/fault.ts";
+import type { Mishap } from "../faults/mishap.ts";
 import type { LatencyModel } from "../world/latency.ts";
 
 /** How an evaluator behaves. */
@@ -139,6 +140,8 @@ export interface Scenario {
   /** Whether every problem has final tests. */
   readonly finalTests?: boolean;
   readonly scoring?: Scoring;
+  /** The scoreboard freezes this long before the end. */
+  readonly freezeMs?: number;
   /** Given by the first sage, in this order. */
   readonly orders?: readonly PlannedAdminCommand[];
   /** Present in organized contests, where `orders` is not used. */
@@ -197,6 +200,8 @@ export interface Scenario {
   /** Which nodes emit notices for every block and submission; the default is all. It does not affect the run. */
   readonly attended?: "all" | "sages";
   readonly faults: readonly Fault[];
+  /** It needs an agenda that closes the contest. */
+  readonly mishap?: Mishap;
   /** Faults stop here; the network heals and everything must settle within `livenessMs`. */
   readonly safetyMs: number;
   readonly livenessMs: number;
@@ -237,4 +242,12 @@ export function isParticipant(scenario: Scenario, node: number): boolean {
 /** Whether the run follows the rules of protocol 3 or later. */
 export function hasLots({ protocol = 3 }: Scenario): boolean {
   return protocol >= 3;
+}
+
+/** How far two clocks can be apart. A mishap does not count, because the contest must ignore that clock. */
+export function clockSpreadMs({ clockOffsetMsMax, faults }: Scenario): number {
+  return faults.reduce(
+    (sum, each) => sum + (each.type === "clock-jump" ? Math.abs(each.byMs) : 0),
+    2 * clockOffsetMsMax,
+  );
 }

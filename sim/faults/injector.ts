@@ -69,12 +69,13 @@ export class FaultInjector {
     }
   }
 
-  /** Ends all faults: the network heals, and every node not in `leftDown` resumes. */
-  heal(leftDown: readonly number[]): void {
+  /** Ends all faults: the network heals, and every node not in `leftDown` resumes. `untouched` stays as it is. */
+  heal(leftDown: readonly number[], untouched?: Host): void {
     this.#over = true;
     this.#world.network.healAll();
     for (const host of this.#world.hosts) {
       host.disk.slowdownMicros = 0;
+      if (host === untouched) continue;
       if (host.status === "paused") this.#world.resume(host.index);
       if (leftDown.includes(host.index)) this.#world.crash(host.index);
       else if (host.status === "down") this.#world.start(host.index);

@@ -1,6 +1,7 @@
 /** Which world a seed of `dikast sim test` stands for. */
 import type { Scenario } from "../contest/scenario.ts";
 import { Randomness } from "../engine/random.ts";
+import { drawMishapScenario } from "./generate-mishap.ts";
 import { drawOrganizedScenario } from "./generate-organized.ts";
 import { drawScenario } from "./generate.ts";
 import { withDrawnScoring } from "./generate-scoring.ts";
@@ -8,9 +9,10 @@ import { withDrawnScoring } from "./generate-scoring.ts";
 /**
  * - faults: short contests with many faults and liars.
  * - organized: contests with admin commands, logins, windows and outages that fork the log.
- * - mixed: either, depending on the seed.
+ * - one-machine: organized contests in which one machine fails, and which must be finalized all the same.
+ * - mixed: any of these, depending on the seed.
  */
-export type WorldKind = "mixed" | "faults" | "organized";
+export type WorldKind = "mixed" | "faults" | "organized" | "one-machine";
 
 /** Most organized contests fork, so this keeps forks well above a fifth of a mixed campaign. */
 const ORGANIZED_SHARE = 0.4;
@@ -23,6 +25,7 @@ export function campaignScenario(seed: number, worlds: WorldKind): Scenario {
 
 function drawWorld(seed: number, worlds: WorldKind): Scenario {
   if (worlds === "faults") return drawScenario(seed);
+  if (worlds === "one-machine") return drawMishapScenario(seed);
   const random = new Randomness(seed).stream(-1, "draw/kind");
   if (worlds === "organized" || random.chance(ORGANIZED_SHARE)) return drawOrganizedScenario(seed);
   return { ...(random.chance(PROTOCOL_3_SHARE) ? { protocol: 3 } : {}), ...drawScenario(seed) };

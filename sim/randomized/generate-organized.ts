@@ -4,6 +4,7 @@
  */
 import { isSecretLevel } from "../../src/model/secrecy.ts";
 import { LIAR_ROLES, type LiarRole } from "../byzantine/liar.ts";
+import { SEAT_STEPS } from "../contest/organizer.ts";
 import { plainScenario } from "../contest/plain.ts";
 import {
   GUEST_KEYS_FROM,
@@ -21,7 +22,7 @@ import { drawLatencyModel } from "./generate.ts";
 import { drawFault } from "./generate-faults.ts";
 
 /** The contest has started by then. */
-const STARTED_MS = 4000;
+export const STARTED_MS = 4000;
 /** A planned end that no run reaches. */
 const HOUR_MS = 3_600_000;
 
@@ -54,7 +55,21 @@ const SIDE_FAULTS: readonly FaultType[] = ["crash", "crash-all", "crash-leader",
 type Moment = (random: RandomStream) => number;
 
 export function drawOrganizedScenario(seed: number): Scenario {
-  return withLiar(withTeamNodes(drawContest(seed)));
+  return withLiar(withSecondSage(withTeamNodes(drawContest(seed))));
+}
+
+/** Several sages are partners who need a majority, or machines of one organizer that an outage can separate. */
+function withSecondSage(scenario: Scenario): Scenario {
+  const random = new Randomness(scenario.seed).stream(-1, "organized/second-sage");
+  const { sages, agenda, manifest } = scenario;
+  if (sages === 1 || agenda === undefined) return scenario;
+  if (random.chance(0.3)) return { ...scenario, manifest: { ...manifest, sageMajority: true } };
+  if (sages > 2) return scenario;
+  const faults = scenario.faults.map((fault) =>
+    fault.type === "isolate-sages" && random.chance(0.7) ? { ...fault, seats: 1 } : fault,
+  );
+  const steps = agenda.steps.filter(({ seat, type }) => seat === 0 || !SEAT_STEPS.has(type));
+  return { ...scenario, appointed: { 1: "standby" }, faults, agenda: { ...agenda, steps } };
 }
 
 const LIAR_SHARE = 0.3;
@@ -93,13 +108,22 @@ function withTeamNodes(scenario: Scenario): Scenario {
   };
 }
 
-function drawContest(seed: number): Scenario {
+/** What the caller decides instead of the seed. */
+interface Outline {
+  readonly sages?: number;
+  readonly participants?: number;
+  /** The contest has no faults, and no seat is transferred. */
+  readonly isCalm?: boolean;
+}
+
+export function drawContest(seed: number, { isCalm = false, ...sizes }: Outline = {}): Scenario {
   const randomness = new Randomness(seed);
   const stream = (purpose: string): RandomStream => randomness.stream(-1, `organized/${purpose}`);
   const [size, rules, network] = [stream("size"), stream("rules"), stream("network")];
-  const [sages, participants, jurors] = [size.pick([1, 1, 2, 3]), size.between(4, 8), size.pick([0, 1, 1, 3])];
+  const { sages = size.pick([1, 1, 2, 3]), participants = size.between(4, 8) } = sizes;
+  const jurors = participants === 0 ? 0 : size.pick([0, 1, 1, 3]);
   const recoveryMs = size.pick([6000, 8000]);
-  const outages = drawOutages(stream("outages"), sages, participants + jurors, recoveryMs);
+  const outages = isCalm ? [] : drawOutages(stream("outages"), sages, participants + jurors, recoveryMs);
   const safetyMs = Math.max(30_000, ...outages.map(({ atMs, forMs }) => atMs + forMs)) + size.between(1000, 10_000);
   const moment: Moment = (random) => {
     const outage = outages.length > 0 && random.chance(0.6) ? random.pick(outages) : undefined;
@@ -117,10 +141,10 @@ function drawContest(seed: number): Scenario {
   const isSecret = isSecretLevel({ evaluators });
   const hasWindows = isSecret && rules.chance(0.5);
   const closesMs = rules.chance(0.35) ? moment(rules) : null;
-  const guests = drawGuests(stream("guests"), moment);
+  const guests = drawGuests(stream("guests"), moment, participants === 0 ? [3, 4] : [0, 1, 2, 3]);
   const contestants = [...nodesFrom(sages, participants), ...nodesFrom(GUEST_KEYS_FROM, guests.length)];
   // A trusted judge keeps trying, so only clusters can produce a dead letter.
-  const hasDeadLetters = !isSecret && rules.chance(0.3);
+  const hasDeadLetters = !isSecret && !isCalm && rules.chance(0.3);
   const heartbeatMs = network.pick([400, 600]);
   return {
     ...plainScenario(),
@@ -132,11 +156,13 @@ function drawContest(seed: number): Scenario {
     clusterSize: evaluators === "solvers" ? 1 : 3,
     councilSize: size.pick([3, 3, 5]),
     attemptsMax: 2,
+    checksPercent: stream("checks").pick([0, 0, 60]),
     evaluators,
     finalTests: rules.chance(0.2),
     // Finalizing waits for disputes, which are heard in a later session.
     sessionMs: rules.pick(closesMs === null ? [20_000, 60_000, 600_000] : [20_000, 40_000]),
     durationMs: rules.chance(0.35) ? moment(rules) + 5000 : HOUR_MS,
+    ...(stream("freeze").chance(0.3) ? { freezeMs: stream("freeze/length").between(2000, 25_000) } : {}),
     manifest: hasWindows ? { windowMs: rules.between(10_000, 40_000) } : {},
     timing: { heartbeatMs, suspectMs: 3 * heartbeatMs, deadMs: 6 * heartbeatMs, recoveryMs, retryMaxMs: 3000 },
     latency: drawLatencyModel(network),
@@ -148,13 +174,15 @@ function drawContest(seed: number): Scenario {
     guests,
     agenda: {
       steps: [
-        ...drawSteps(stream("steps"), sages, moment, hasDeadLetters),
+        ...drawSteps(stream("steps"), sages, moment, hasDeadLetters).filter(
+          ({ type }) => !isCalm || !SEAT_STEPS.has(type),
+        ),
         ...(hasWindows ? drawRestarts(stream("restarts"), sages, moment) : []),
       ],
       requests: drawRequests(stream("requests"), contestants, moment, hasWindows),
       closesMs,
     },
-    faults: [...outages, ...drawSideFaults(stream("faults"), sages + participants + jurors, safetyMs)],
+    faults: isCalm ? [] : [...outages, ...drawSideFaults(stream("faults"), sages + participants + jurors, safetyMs)],
     safetyMs,
     livenessMs: 240_000,
   };
@@ -187,7 +215,7 @@ function drawWorkload(
   moment: Moment,
   hasDeadLetters: boolean,
 ): PlannedSubmission[] {
-  return Array.from({ length: random.between(8, 16) }, () => ({
+  return Array.from({ length: nodes.length === 0 ? 0 : random.between(8, 16) }, () => ({
     atMs: moment(random),
     node: random.pick(nodes),
     problem: 0,
@@ -196,8 +224,8 @@ function drawWorkload(
   })).sort((a, b) => a.atMs - b.atMs);
 }
 
-function drawGuests(random: RandomStream, moment: Moment): PlannedGuest[] {
-  return Array.from({ length: random.pick([0, 1, 2, 3]) }, () => {
+function drawGuests(random: RandomStream, moment: Moment, counts: readonly number[]): PlannedGuest[] {
+  return Array.from({ length: random.pick(counts) }, () => {
     const enrolled = random.chance(0.7);
     return {
       comesMs: random.chance(0.6) ? 0 : moment(random),

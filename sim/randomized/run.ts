@@ -95,7 +95,7 @@ function run(drawn: Scenario, options: RunOptions): RunResult {
     injector.schedule(scenario.faults);
     // The contest opens when all have registered: a node that has not must come back.
     const maySleep = (node: number): boolean => scenario.joining === "given" || admitted.has(node);
-    play(referee, () => injector.heal(scenario.leftDown.filter(maySleep)));
+    play(referee, () => injector.heal(scenario.leftDown.filter(maySleep), contest.mishap.victim));
   } catch (error) {
     failure = { ...explain(error), atMs: Math.round(world.now / 1000) };
     if (
@@ -117,7 +117,7 @@ function run(drawn: Scenario, options: RunOptions): RunResult {
     virtualMs: world.now / 1000,
     events: world.counters.events,
     steps: world.counters.steps,
-    faults: injector.counts,
+    faults: { ...injector.counts, ...(scenario.mishap && { [scenario.mishap.type]: 1 }) },
     sometimes: sometimes.counts,
   };
 }

@@ -29,8 +29,11 @@ interface ReplayOptions {
 const DEFAULT_WORLDS: WorldKind = "mixed";
 
 function worldsOption(): Option {
-  return new Option("--worlds <kind>", "faults: faults and liars; organized: admin commands and long outages")
-    .choices(["mixed", "faults", "organized"] satisfies WorldKind[])
+  return new Option(
+    "--worlds <kind>",
+    "faults: faults and liars; organized: admin commands and long outages; one-machine: any one machine fails",
+  )
+    .choices(["mixed", "faults", "organized", "one-machine"] satisfies WorldKind[])
     .default(DEFAULT_WORLDS);
 }
 

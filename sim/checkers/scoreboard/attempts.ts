@@ -37,6 +37,8 @@ export function attemptsOf(ledger: Ledger): readonly Attempt[] {
   const clock = clockAt(Number.POSITIVE_INFINITY);
   const dismissed = new Set(commands.flatMap(({ action }) => (action.type === "dismiss" ? action.submission : [])));
   const counts = ({ submitter, at, practice }: LedgerSubmission, start: number | undefined): boolean => {
+    // A team that never opened its window can still practice after the end.
+    if (practice && manifest.windowMs !== undefined && at < (start ?? Number.POSITIVE_INFINITY)) return false;
     // A command that is logged between a submission and its receipt may or may not apply to it.
     const later = commands.filter((command) => command.at >= at).map((command) => clockAt(command.at));
     const isLate = [...later, clock].map((each) => each.isOverFor(submitter, at, start));

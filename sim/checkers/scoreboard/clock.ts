@@ -34,6 +34,11 @@ export class ContestClock {
     return at - since - sum(pauses.map(({ from, until }) => Math.min(at, until) - from));
   }
 
+  /** Without any team's extra time. */
+  leftMs(at: number): number {
+    return this.#durationMs - this.elapsedMs(at);
+  }
+
   /** @param start when the team opened its window, if it has one */
   isOverFor(team: NodeId, at: number, start: number | undefined): boolean {
     const allowedMs =

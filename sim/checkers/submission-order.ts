@@ -1,0 +1,53 @@
+/** Invariant 19: a node's submissions to one problem count in the order in which they were made. */
+import type { LedgerSubmission } from "../../src/ledger/state.ts";
+import type { Hash } from "../../src/model/index.ts";
+import { clockSpreadMs } from "../contest/scenario.ts";
+import { type CheckerMaker, Violation } from "./checker.ts";
+import { LASTING_REFUSALS } from "./liveness.ts";
+import { longest } from "./one-log.ts";
+
+const NAME = "19-submission-order";
+/** See `sessions/submissions/ordering.ts`. */
+const CROWD_BURST = 1000;
+
+export const submissionOrder: CheckerMaker = ({ contest, isHonest }) => {
+  const { scenario, world } = contest;
+  /** Submissions that the organizer held up or moved. */
+  const exempt = new Set<Hash>();
+  const attested = new Set<Hash>();
+  // Two submissions can get their times from different clocks.
+  const clockErrorMs = clockSpreadMs(scenario);
+  return {
+    name: NAME,
+    survivesForks: true,
+    noticed(_host, notice) {
+      if (notice.type === "submission-attested") attested.add(notice.submission);
+      if (notice.type === "submission-refused" && LASTING_REFUSALS.has(notice.code)) exempt.add(notice.submission);
+    },
+    settled() {
+      const ledger = longest(
+        contest,
+        world.hosts.filter((host) => isHonest(host.index) && host.status === "up"),
+      )?.ledger;
+      // With such a limit, one node stands for many contestants.
+      if (ledger === undefined || (scenario.timing.submissionBurst ?? 0) >= CROWD_BURST) return;
+      for (const { action } of ledger.administration.orders)
+        if (action.type === "accept-time") exempt.add(action.submission);
+      // A sage's attestation lapses with its seat, or a former holder could backdate submissions for ever.
+      if (ledger.administration.seats.formerHolders().length > 0) for (const id of attested) exempt.add(id);
+      const last = new Map<string, LedgerSubmission>();
+      for (const { submission, planned } of contest.taken) {
+        const logged = ledger.submissions.get(submission);
+        if (logged === undefined || logged.practice || exempt.has(submission) || !isHonest(planned.node)) continue;
+        const queue = `${planned.node}/${planned.problem}`;
+        const before = last.get(queue) ?? logged;
+        if ((before.at - logged.at || before.index - logged.index) > clockErrorMs)
+          throw new Violation(
+            NAME,
+            `${submission.slice(0, 6)} of node ${planned.node} counts ${before.at - logged.at} ms before the older ${before.id.slice(0, 6)}`,
+          );
+        last.set(queue, logged);
+      }
+    },
+  };
+};

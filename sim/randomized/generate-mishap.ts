@@ -1,0 +1,85 @@
+/**
+ * Generates organized contests in which one machine fails, at any moment from registration to finalization. Nothing else
+ * goes wrong, and the sages wait as long as real ones do before they take over.
+ */
+import { nodeCount, nodesFrom, type Scenario } from "../contest/scenario.ts";
+import { Randomness, type RandomStream } from "../engine/random.ts";
+import type { Mishap } from "../faults/mishap.ts";
+import { DEFAULT_TIMING } from "../../sessions/index.ts";
+import { drawContest, STARTED_MS } from "./generate-organized.ts";
+
+const TYPES: readonly Mishap["type"][] = [
+  "destroyed",
+  "destroyed",
+  "hung",
+  "sandbox-hung",
+  "damaged",
+  "damaged",
+  "rolled-back",
+  "replaced",
+  "wrong-clock",
+  "wrong-clock",
+];
+const CLOCK_ERRORS_MS = [20_000, 900_000, 3_600_000, 86_400_000];
+/** The organizer's other machine. */
+const SPARE = 1;
+/** Every node is switched on by then. */
+const REGISTERING_MS = 320;
+/** A new standby has caught up after this long. */
+const CATCH_UP_MS = 5000;
+/** From the decision to end the contest until the keys are published, if there are no final tests. */
+const CLOSING_MS = 9000;
+
+export function drawMishapScenario(seed: number): Scenario {
+  const random = new Randomness(seed).stream(-1, "mishap");
+  const type = random.pick(TYPES);
+  // Without a standby, only the members' council keeps the log, and a council needs three.
+  const participants = random.pick(type === "replaced" ? [3, 4, 6] : [0, 1, 2, 3, 3, 4, 6, 9]);
+  const contest = drawContest(seed, { sages: 2, participants, isCalm: true });
+  const closesMs = contest.safetyMs;
+  const atMs = random.pick([
+    random.between(REGISTERING_MS, STARTED_MS),
+    ...nodesFrom(0, 3).map(() => random.between(STARTED_MS, closesMs)),
+    closesMs + random.integer(CLOSING_MS),
+  ]);
+  const victim = random.pick([0, 0, 0, SPARE, "leader", "leader", random.integer(nodeCount(contest))] as const);
+  const spareMs =
+    type === "replaced" ? atMs + random.between(1000, 15_000) : random.pick([0, random.integer(atMs) - CATCH_UP_MS]);
+  const isAppointed = spareMs > 0 || random.chance(0.7);
+  const { steps = [], requests = [] } = contest.agenda ?? {};
+  return {
+    ...contest,
+    ...(isAppointed ? { appointed: { [SPARE]: type === "replaced" ? "successor" : "standby" } } : {}),
+    lateJoiners: spareMs > 0 ? { [SPARE]: spareMs } : {},
+    loss: 0,
+    timing: { ...contest.timing, recoveryMs: DEFAULT_TIMING.recoveryMs },
+    agenda: { steps, requests, closesMs },
+    mishap: drawMishap(type, { atMs, victim }, random),
+    safetyMs: Math.max(closesMs, atMs, spareMs) + 1000,
+  };
+}
+
+function drawMishap(type: Mishap["type"], hit: Pick<Mishap, "atMs" | "victim">, random: RandomStream): Mishap {
+  const downMs = random.pick([200, 3000, 20_000]);
+  const copiedMs = random.integer(hit.atMs);
+  switch (type) {
+    case "destroyed":
+    case "sandbox-hung":
+      return { type, ...hit };
+    case "hung":
+      return { type, ...hit, forMs: random.pick([null, 10_000, 40_000]) };
+    case "damaged":
+      return { type, ...hit, lostShare: random.pick([0.05, 0.3, 1]), knowsLength: random.chance(0.7), downMs };
+    case "rolled-back":
+      return { type, ...hit, copiedMs, downMs };
+    case "replaced":
+      return { type, ...hit, victim: 0, by: SPARE, copiedMs: random.pick([null, copiedMs]) };
+    case "wrong-clock":
+      return {
+        type,
+        ...hit,
+        byMs: random.pick([-1, 1]) * random.pick(CLOCK_ERRORS_MS),
+        downMs: random.pick([null, downMs]),
+      };
+  }
+}
