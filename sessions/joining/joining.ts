@@ -90,7 +90,8 @@ export function continueJoining(m: Machine): void {
   const peers = [...m.peers].flatMap(([id, { connected }]) => (connected && !sages.includes(id) ? [id] : []));
   const peer = peers[m.joining.attempt % Math.max(1, peers.length)];
   const isCutOff = !sages.some((each) => m.peers.get(each)?.connected === true);
-  if (peer !== undefined && isCutOff && m.manifest !== null) requestContest(m, peer);
+  if (peer !== undefined && isCutOff && (m.manifest !== null || m.joining.attempt > sages.length + 1))
+    requestContest(m, peer);
   // A node that is waiting for the start polls often, because it may have missed the member list's gossip.
   const wait = backOff(m, m.joining.attempt);
   const waitsForStart = m.admission !== null || (isSilent(m) && m.manifest !== null);

@@ -197,11 +197,22 @@ function listForOwnSage(participant: ParticipantState, sage: SageState, { at }: 
 }
 
 /** After damage, only the sage may still have the member list. It would not pass on a list that it knows. */
-function listFromOwnSage(participant: ParticipantState, { certificate }: SageState, cause: Event): readonly Effect[] {
+function listFromOwnSage(
+  participant: ParticipantState,
+  { certificate, seats }: SageState,
+  cause: Event,
+): readonly Effect[] {
   if (participant.live !== null || certificate === null) return [];
   const { signer } = participant.config;
-  const message = signMessage(signer, participant.contest, "roster", codec.encode(memberListCertificate, certificate));
-  return withOwnPublications(participant, cause, [{ type: "send", to: signer.id, message }]);
+  const messages = [
+    signMessage(signer, participant.contest, AUTHORITIES_KIND, codec.encode(authorities, { messages: seats.chain })),
+    signMessage(signer, participant.contest, "roster", codec.encode(memberListCertificate, certificate)),
+  ];
+  return withOwnPublications(
+    participant,
+    cause,
+    messages.map((message) => ({ type: "send", to: signer.id, message })),
+  );
 }
 
 function stepBoth(participant: ParticipantState, sage: SageState, event: Event): StepResult {
@@ -219,7 +230,9 @@ function stepBoth(participant: ParticipantState, sage: SageState, event: Event):
     const held = holdBackSage(participant, sage, event);
     if (held !== undefined) return held;
     const { effects, validity } = handleSageEvent(sage, event as SageEvent);
-    return { effects: withOwnPublications(participant, event, effects), validity };
+    const routed = withOwnPublications(participant, event, effects);
+    const isList = event.type === "message-received" && event.message.kind === "roster";
+    return { effects: isList ? [...routed, ...listFromOwnSage(participant, sage, event)] : routed, validity };
   };
   switch (event.type) {
     case "started":
