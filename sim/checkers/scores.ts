@@ -62,8 +62,11 @@ function* differences(scenario: Scenario, ledger: Ledger, from: number | null, n
   yield* wrongFreeze(ledger, from, now);
   const teams = rankedTeams(ledger);
   const attempts = attemptsOf(ledger).filter(({ team }) => teams.has(team));
+  const { finalized, merges } = ledger.administration;
+  // A team that a merge admits after the finalization gets no row. Invariant 15 checks that the rows stay the same.
+  const unlisted = sum(merges.map(({ at, admissions }) => (finalized !== null && at >= finalized.at ? admissions : 0)));
   const board = boardOf(ledger.standings, from);
-  if (board.rows.length !== teams.size || board.rows.some(({ team }) => !teams.has(team)))
+  if (board.rows.length < teams.size - unlisted || board.rows.some(({ team }) => !teams.has(team)))
     yield "the scoreboard lists the wrong teams";
   const visible = attempts.map((each) => (from !== null && each.at >= from ? { ...each, verdict: undefined } : each));
   yield* wrongCells(scenario, rules, board, visible);
