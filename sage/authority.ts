@@ -110,7 +110,7 @@ export function beginListening(s: Sage): void {
 /** Whether this sage may have missed a transfer of its seats, or the opening of the contest. */
 export function mayHaveMissed(s: Sage): boolean {
   const held = s.seats.heldBy(s.self);
-  if (held.some((seat) => s.seats.wasReclaimed(seat))) return true;
+  if (s.config.authorities !== undefined || held.some((seat) => s.seats.wasReclaimed(seat))) return true;
   // A sage that has just taken over does not have the admissions yet.
   return held.some((seat) => seat !== s.self && s.admitted.size > 0);
 }

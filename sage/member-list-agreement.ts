@@ -277,9 +277,9 @@ export function learnMemberList(s: Sage, certificate: MemberListCertificate): bo
     adoptMemberList(s, certificate);
     return true;
   }
-  // After that, a former holder's signature no longer counts.
-  if (!isListening(s) || !isSage(s) || !isGenuine(s, certificate, (voters) => s.seats.areMajority(voters)))
-    return false;
+  // After that, a former holder's signature no longer counts, unless this machine continues that holder's backup.
+  const isExpected = isListening(s) || s.config.authorities !== undefined;
+  if (!isExpected || !isSage(s) || !isGenuine(s, certificate, (voters) => s.seats.areMajority(voters))) return false;
   const { ballot } = certificate;
   s.ballots.accepted = { ballot, roster: certificate.roster };
   s.ballots.promised = Math.max(s.ballots.promised, ballot);

@@ -5,7 +5,7 @@ import { restoreBackup } from "../../src/host/backup/restore.ts";
 import { type BackupResult, writeBackup } from "../../src/host/backup/write.ts";
 import { askProcess } from "../../src/host/control-client.ts";
 import { isRestored } from "../../src/host/restored.ts";
-import { contestsIn } from "../../src/node/config/index.ts";
+import { contestsIn, type KnownContest } from "../../src/node/config/index.ts";
 import { rootDirectory, type SharedOptions, withDirectoryOptions } from "../support/options.ts";
 import { CommandError, counted, EXIT_USAGE, print, printable, printJson, printNote } from "../support/output.ts";
 import { readSecret } from "../support/secret.ts";
@@ -65,20 +65,33 @@ async function newPassphrase(): Promise<string> {
 export function registerRestore(program: Command): void {
   withDirectoryOptions(program.command("restore"))
     .description("bring a backup into an empty data directory")
-    .argument("<file>", "a file written by `dikast backup`")
+    .argument("[file]", "a file written by `dikast backup`")
+    .option(
+      "--continue",
+      "run the contests on this machine from now on; without a file, those that were restored earlier",
+    )
     .addHelpText(
       "after",
       `
-Restored contests are read-only: you can read, export and copy them. The original may have signed more after the backup,
-and a second signature would count as cheating. To continue a contest on another machine, use \`dikast backup --move\`.
+Restored contests are read-only: you can read, export and copy them while the original keeps running.
 
-Example:
+With --continue, this machine replaces the original. A backup of any age will do: the contests catch up from their nodes and
+from the guests' browsers. If the original returns, it contributes what it has and steps down.
+
+Examples:
   dikast restore term.dikast-backup
+  dikast restore term.dikast-backup --continue
 `,
     )
-    .action(async (file: string, options: SharedOptions) => {
+    .action(async (file: string | undefined, options: SharedOptions & { readonly continue?: true }) => {
       const root = rootDirectory(options);
-      const restored = await restoreBackup(path.resolve(file), root, async () => await readSecret("Passphrase"));
+      const restored =
+        file === undefined
+          ? contestsIn(root).filter(({ directory }) => isRestored(directory))
+          : await restoreBackup(path.resolve(file), root, async () => await readSecret("Passphrase"));
+      if (file === undefined && (options.continue !== true || restored.length === 0))
+        throw new CommandError("DIKAST_USAGE", "name the backup file to restore", EXIT_USAGE);
+      if (options.continue === true) await continueHere(root, restored);
       const contests = restored.map(({ contest, name, directory }) => ({
         contest,
         name,
@@ -89,6 +102,18 @@ Example:
       for (const { name, isReadOnly } of contests)
         print(`  ${printable(name ?? "unnamed")}${isReadOnly ? " (read-only)" : ""}`);
       if (contests.some(({ isReadOnly }) => isReadOnly))
-        print("a read-only contest can be read, exported and copied; a copy has the same logins");
+        print("a read-only contest can be read, exported and copied; to run it here, use `dikast restore --continue`");
+      if (options.continue === true && restored.some(({ role }) => role === "sage"))
+        print(
+          "if the contestants' nodes do not find this machine, one of them runs `dikast peers --connect` with the address that `dikast status` shows here",
+        );
     });
+}
+
+/** A process that is running may have the contests open for reading, so it does the work itself. */
+async function continueHere(root: string, contests: readonly KnownContest[]): Promise<void> {
+  const reply = await askProcess(root, { type: "continue-restored", contest: null });
+  if (reply?.type === "failed") throw new CommandError(reply.code as `DIKAST_${string}`, reply.message);
+  const { continueRestored } = await import("../../src/host/takeover/from-backup.ts");
+  for (const known of contests) await continueRestored(known);
 }

@@ -234,8 +234,8 @@ async function withStored<T>(directory: string, work: (source: ArchiveSource) =>
           "DIKAST_DAMAGED",
           "this node has lost data; start it so that it can catch up, or run `dikast repair`",
         );
-      const key = await loadKey(rootOf(directory));
-      const problemKeys = (await loadOrganized(directory))?.problemKeys ?? [];
+      const { problemKeys = [], nodeKeys } = (await loadOrganized(directory)) ?? {};
+      const key = nodeKeys?.[0] ?? (await loadKey(rootOf(directory)));
       return await work({
         rootKeys: () => new Map(problemKeys.map(({ problem, key }) => [problem, key])),
         store: section(store, "machine/"),

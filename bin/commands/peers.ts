@@ -11,8 +11,14 @@ import { print, printable, printJson, shortId, styled, table } from "../support/
 export function registerPeers(program: Command): void {
   withSharedOptions(program.command("peers"))
     .description("list the participants, their leaders, and whether your node reaches each directly or through a relay")
+    .option(
+      "--connect <address>",
+      "first connect to the machine that has replaced the organizer's, such as 192.0.2.7:9000",
+    )
     .addHelpText("after", "\nExample:\n  dikast peers --json\n")
-    .action(async (options: SharedOptions) => {
+    .action(async (options: SharedOptions & { readonly connect?: string }) => {
+      const { connect: address } = options;
+      if (address !== undefined) await withApi(options, async (api) => await api.call("connect", { address }));
       const [{ peers }, { peers: connections, network }] = await withApi(
         options,
         async (api) => await Promise.all([api.request({ type: "peers" }), api.call("connections", {})]),

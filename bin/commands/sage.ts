@@ -43,8 +43,8 @@ process if there is one. --contest also accepts the name of a
 contest that is already in the data directory.
 
 A contest with a start time starts automatically. Otherwise it starts when you run \`dikast contest start\`, or when --open-at nodes
-have registered. Once the contest is running, you can stop the sage: the participants' machines keep it going. The exception is a
-contest with secret tests, which needs a trusted judge online (dikast judges).
+have registered. A contest with secret tests needs a trusted judge online, and only a sage can finalize. \`dikast standby\` adds
+a machine that takes over if this one fails.
 
 Examples:
   dikast sage --contest spring/ --port 9000

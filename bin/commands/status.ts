@@ -11,6 +11,8 @@ import { type Concealment, concealmentAt } from "../support/hidden-board.ts";
 import { dependentsWarning } from "../support/network.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { counted, print, printable, printJson, shortId, styled, table, widthOf } from "../support/output.ts";
+import { shortAddress } from "../../src/model/short-address.ts";
+import { survivalText } from "../support/survival.ts";
 import { TEAM_SEAT_TEXTS } from "../support/team-seat.ts";
 
 export function registerStatus(program: Command): void {
@@ -22,11 +24,15 @@ export function registerStatus(program: Command): void {
         const info = await api.request({ type: "node" });
         const { status } = await api.request({ type: "status" });
         const { network } = await api.request({ type: "connections" });
-        if (options.json === true) return printJson({ type: "status", status, node: info, network });
+        // Only an organizer's machine of this release answers.
+        const standbys = status.final ? undefined : await api.call("standbys", {}).catch(() => undefined);
+        if (options.json === true)
+          return printJson({ type: "status", status, node: info, network, risk: standbys?.risk });
         const reply = status.paused ? await api.request({ type: "life" }) : undefined;
         const pausedFor = reply?.type === "life" ? reply.life.pausedFor : "";
         const concealment = await concealmentAt(api, status.frozen);
         print(statusText(info, status, await peopleOf(api, status, pausedFor), network, concealment));
+        if (standbys !== undefined) print(`\n${survivalText(standbys.risk)}`);
       });
     });
 }
@@ -136,6 +142,8 @@ function statusText(
   rows.push(["judge profile", profileText(info)], ["clock", clockText(status)]);
   if (info.teamSeat !== undefined) rows.push(["team", TEAM_SEAT_TEXTS[info.teamSeat]]);
   if (status.secrecy !== undefined) rows.push(["secrecy", secrecyText(status.secrecy)]);
+  const direct = info.addresses.filter((each) => shortAddress(each) !== each);
+  if (direct.length > 0) rows.push(["address", direct.map(shortAddress).join(", ")]);
   if (network != null) rows.push(["network", networkText(network)]);
   if (status.waits !== undefined) rows.push(["waiting", styled("yellow", status.waits)]);
   if (status.forks !== undefined)

@@ -1,12 +1,11 @@
 /** `dikast stop`: shuts down the running node. */
-import process from "node:process";
 import type { Command } from "commander";
 import { askProcess } from "../../src/host/control-client.ts";
 import { contestsIn } from "../../src/node/config/index.ts";
-import { ask } from "../support/api.ts";
+import { ask, withApi } from "../support/api.ts";
 import { dependentsWarning } from "../support/network.ts";
 import { rootDirectory, type SharedOptions, withSharedOptions } from "../support/options.ts";
-import { print, printJson } from "../support/output.ts";
+import { print, printable, printJson, printNote } from "../support/output.ts";
 import { confirm } from "../support/confirm.ts";
 
 export function registerStop(program: Command): void {
@@ -17,20 +16,31 @@ export function registerStop(program: Command): void {
     .action(async (options: SharedOptions & { readonly all?: true }) => {
       const root = rootDirectory(options);
       const isIdle = options.contest === undefined && !contestsIn(root).some(({ isRunning }) => isRunning);
+      const running = contestsIn(root).filter(({ isRunning }) => isRunning);
+      const stopped =
+        options.all === true || isIdle ? running.map(({ contest }) => ({ ...options, contest })) : [options];
+      const warnings = (await Promise.all(stopped.map(warningsAbout))).flat();
+      for (const warning of warnings) printNote(`${warning}\n`);
+      // Only a person at a terminal is asked. A script gets the warnings and goes ahead.
+      if (warnings.length > 0 && options.json !== true && (await confirm("Stop it anyway?")) === false)
+        return print("the node keeps running");
       if ((options.all === true || isIdle) && (await askProcess(root, { type: "stop" })) !== undefined)
         return options.json === true ? printJson({ type: "stopping" }) : print("dikast is stopping");
-      const { network } = await ask(options, { type: "connections" });
-      const warning = network == null ? null : dependentsWarning(network);
-      if (warning !== null && options.json !== true && !(await confirmStop(warning)))
-        return print("the node keeps running");
       const reply = await ask(options, { type: "stop" });
       if (options.json === true) printJson(reply);
       else print("the node is stopping");
     });
 }
 
-/** Only a person at a terminal is asked. A script gets the warning and goes ahead. */
-async function confirmStop(warning: string): Promise<boolean> {
-  process.stderr.write(`${warning}\n`);
-  return (await confirm("Stop it anyway?")) ?? true;
+/** A node that cannot answer, such as one that is still starting, must not be impossible to stop. */
+async function warningsAbout(options: SharedOptions): Promise<readonly string[]> {
+  const warnings: (string | null)[] = [];
+  await withApi(options, async (api) => {
+    const { network } = await api.call("connections", {});
+    warnings.push(network && dependentsWarning(network));
+    if (!(await api.call("is-last-judge", {})).isLast) return;
+    const name = printable((await api.call("status", {})).status.name ?? "this contest");
+    warnings.push(`this is the last trusted judge of ${name}; its submissions will wait until one is online again`);
+  }).catch(() => undefined);
+  return warnings.filter((warning) => warning !== null);
 }

@@ -35,6 +35,6 @@ export function fetchBody(m: Machine, live: Live, submission: LedgerSubmission):
 export function sourcesOf(m: Machine, live: Live, submission: LedgerSubmission): readonly NodeId[] {
   // Former holders of a seat may have collected it too.
   const { seats } = live.ledger.administration;
-  const sources = [...submission.council, ...seats.holders(), ...seats.seats, submission.submitter];
+  const sources = [...submission.council, ...seats.holders(), ...seats.formerHolders(), submission.submitter];
   return [...new Set(sources)].filter((node) => node !== m.self);
 }

@@ -11,10 +11,12 @@ import type { HomeBackend, PageHost } from "./pages.ts";
 import { listed } from "./listing.ts";
 import { deleteContest, lossesOf } from "./removal.ts";
 import { historyIn } from "./summary.ts";
+import { TAKEOVER_HANDLERS } from "./takeover/operations.ts";
 import { version } from "./version.ts";
 
 export const HOME_ROUTES: Routes<{ readonly host: PageHost }> = implement(HOME_OPERATIONS, {
   ...BACKUP_HANDLERS,
+  ...TAKEOVER_HANDLERS,
   history: async ({ host: { opener, runs } }) => {
     await Promise.all(runs.map(async (run) => await run.saveSummary()));
     const all = await Promise.all(

@@ -8,7 +8,7 @@ import path from "node:path";
 export const READ_ONLY_FILE = "read-only";
 
 export const RESTORED =
-  "this contest is open only for reading, because it was restored from a backup or moved to another machine";
+  "this contest is open only for reading, because it was restored from a backup or moved to another machine; to run it here, use `dikast restore --continue`";
 
 export function isRestored(directory: string): boolean {
   return existsSync(path.join(directory, READ_ONLY_FILE));

@@ -48,6 +48,12 @@ export async function saveSettings(settings: Settings): Promise<void> {
   await FILE.write(settings.dataDirectory, chosenSettings(portable(settings)));
 }
 
+/** For a contest that has come from another machine, whose addresses may not exist here. */
+export async function forgetListen(directory: string): Promise<void> {
+  const { listen: _listen, ...rest } = FILE.read(directory) ?? {};
+  await FILE.write(directory, rest);
+}
+
 export async function savedSettings(directory: string): Promise<Partial<Settings>> {
   return chosenSettings(FILE.read(directory) ?? {});
 }

@@ -52,6 +52,9 @@ export function Contests() {
   const stop = async ({ contest, name }: Contest): Promise<void> => {
     if (confirm(words.stopQuestion(name ?? ""))) await call("stop-contest", { contest }).then(load);
   };
+  const continueHere = async ({ contest, name }: Contest): Promise<void> => {
+    if (confirm(words.continueHereQuestion(name ?? ""))) await call("continue-restored", { contest }).then(load);
+  };
   const button = (key: string, label: string, work: () => Promise<void>) => (
     <button type="button" class="button" disabled={busy.value !== null} onClick={() => void attempt(key, work)}>
       {busy.value === key && key !== "" ? words.opening : label}
@@ -81,6 +84,7 @@ export function Contests() {
                 <small class="muted">{detailsOf(each).join(" · ")}</small>
               </span>
               {each.isOnline === true && stage !== "finished" && button("", words.stop, async () => await stop(each))}
+              {each.isReadOnly === true && button("", words.continueHere, async () => await continueHere(each))}
               {button(each.contest, words.continue, async () => await openContest(each.contest))}
             </li>
           ));

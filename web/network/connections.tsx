@@ -1,8 +1,9 @@
 /** The path from this machine to each connected one. */
 import { useEffect } from "preact/hooks";
+import { shortAddress } from "../../src/model/short-address.ts";
 import { milliseconds } from "../parts/quantity.ts";
 import { resource } from "../resource.ts";
-import { status } from "../state/contest.ts";
+import { nodeInfo, status } from "../state/contest.ts";
 import { outageTexts } from "../texts/en/outages.ts";
 import { withoutCommands } from "../without-commands.ts";
 import { nameOf } from "./state.ts";
@@ -31,10 +32,12 @@ export function Connections() {
   const paths = peers.flatMap(({ id, path }) => (path === undefined ? [] : [{ id, path }]));
   // Relayed peers come first, because they are the ones that can be lost.
   const shown = paths.toSorted((a, b) => b.path.type.localeCompare(a.path.type)).slice(0, SHOWN_MAX);
+  const own = (nodeInfo.value?.addresses ?? []).filter((each) => shortAddress(each) !== each).map(shortAddress);
   return (
     <section>
       <h2>{words.title}</h2>
       <p class="muted">{words.summary(network.directPeers, network.relayedPeers)}</p>
+      {own.length > 0 && <p class="muted">{`${words.ownAddress}: ${own.join(", ")}`}</p>}
       {network.dependents.length > 0 && <p>{words.dependents(network.dependents.length)}</p>}
       {network.trouble !== null && <p role="status">{words.trouble(withoutCommands(network.trouble))}</p>}
       <OwnWork />

@@ -6,6 +6,7 @@ import { Contests } from "../first-page/contests.tsx";
 import { OwnHistory } from "../first-page/history.tsx";
 import { Directory } from "../first-page/directory.tsx";
 import { Join, messageOf, text } from "../first-page/join.tsx";
+import { Recover } from "../first-page/recover.tsx";
 import { Restore } from "../first-page/restore.tsx";
 import { call, type ReplyOf } from "../node.ts";
 import { Mark } from "../parts/icon.tsx";
@@ -90,6 +91,7 @@ export function FirstPageView() {
             </a>
           </section>
           {contests.value !== null && (earlier.length > 0 ? <Backup /> : <Restore />)}
+          <Recover />
         </div>
       </div>
     </div>

@@ -14,6 +14,7 @@ import { printGuests } from "../../support/guests-address.ts";
 import { NodeConsole } from "../../support/console/index.ts";
 import type { DaemonOptions } from "../../support/options.ts";
 import { CommandError, EXIT_USAGE, print, printable, printJson, Progress, styled } from "../../support/output.ts";
+import { standbyProofIn } from "../../../src/model/recovery-key.ts";
 import { isJudgeToken } from "../../../src/model/secrecy.ts";
 
 export interface JoinOptions extends DaemonOptions {
@@ -70,6 +71,8 @@ function chosen(root: string, text: string | undefined, named: string | undefine
     );
   }
   const invite = openInvite(text);
+  if (standbyProofIn(invite.token) !== undefined)
+    throw new CommandError("DIKAST_BAD_INVITE", "give a standby's invite as an argument or in a file", EXIT_USAGE);
   const earlier = all.find(({ contest }) => contest === invite.contest);
   const expiredMs = claimedExpiryOf(invite.token);
   if (earlier === undefined && expiredMs !== undefined && expiredMs <= Date.now()) {

@@ -237,6 +237,8 @@ function onReady(node: RunningNode, json: boolean, verbose: boolean, served: Ser
   print(styled("bold", manifest?.name ?? "contest"));
   for (const problem of manifest?.problems ?? []) print(`  ${problem.label}  ${problem.name}  (${problem.id})`);
   if (manifest !== undefined) print(`\n${describeLevel(manifest.evaluators)}`);
+  if (node.state.joining.seats?.standbys().includes(node.id) === true)
+    print("\nThis machine is a standby. It judges, and takes over automatically if the others fail.");
   if (invite !== null) {
     print("\nParticipants join with:\n");
     print(`  ${commandLine(["dikast", "join", invite])}\n`);

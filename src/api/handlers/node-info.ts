@@ -38,6 +38,9 @@ export type ServiceNode = Pick<
   readonly damage?: RunningNode["damage"];
   readonly isReadOnly?: boolean;
   readonly testRun?: RunningNode["testRun"];
+  readonly escrow?: RunningNode["escrow"];
+  readonly sageSource?: RunningNode["sageSource"];
+  readonly successors?: RunningNode["successors"];
   readonly stateNow?: RunningNode["stateNow"];
   readonly explain?: RunningNode["explain"];
   readonly connectivity?: RunningNode["connectivity"];

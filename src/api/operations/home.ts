@@ -106,6 +106,14 @@ export const HOME_OPERATIONS = {
     }>(),
     allow: ["owner"],
   },
+  /** Lets a read-only contest continue on this machine, or all of them if `contest` is null. */
+  "continue-restored": { request: v.object({ contest: v.nullable(hash) }), allow: ["owner"] },
+  /** Takes a contest over with its recovery key. `from` is the address of one of its nodes. */
+  recover: {
+    request: v.object({ key: text(1_000), from: text(1_000) }),
+    reply: typed<{ type: "recovered"; contest: string }>(),
+    allow: ["owner"],
+  },
   /** Takes one contest offline. The others keep running. */
   "stop-contest": { request: ofContest, allow: ["owner"] },
   /** Stops a contest, and keeps it offline at later starts until `rejoin-contest`. */

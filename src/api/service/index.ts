@@ -11,3 +11,4 @@ export { NodeService, type ProblemFile } from "./service.ts";
 export { readFolderRoster } from "../../node/roster/index.ts";
 export { previewOf, readUpload, type RosterUpload, rowsToImport } from "../handlers/roster.ts";
 export { askMachine } from "../handlers/machine.ts";
+export { nodeAddresses } from "../handlers/addresses.ts";

@@ -16,6 +16,7 @@ const contents = codec.struct({
   keys: codec.list(codec.struct({ problem: codec.text(60, SHORT_NAME), key: codec.bytes(32, 32) }), PROBLEMS_MAX),
   beaconSecret: codec.bytes(32, 32),
   token: codec.nullable(codec.text(200)),
+  hasGuests: codec.boolean,
   /** The medals and the appearance from contest.yaml, as JSON. */
   looks: codec.text(LOOKS_CHARACTERS_MAX),
   /** The roster with its logins, and the organizers' other shared notes. */

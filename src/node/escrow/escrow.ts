@@ -49,7 +49,8 @@ export class Escrow implements EscrowSource {
   /** The copies whose notes this machine already has. */
   readonly #merged = new Set<Hash>();
   #held: { readonly box: Uint8Array; readonly digest: Hash } | undefined;
-  #sealedNotes: Hash | undefined;
+  /** What the held copy was made from. */
+  #sealedFrom = "";
   #underWay = 0;
   #timer: NodeJS.Timeout | undefined;
 
@@ -124,14 +125,15 @@ export class Escrow implements EscrowSource {
   }
 
   async #seal(): Promise<void> {
-    const { organized, desk, dataDirectory } = this.#options;
-    if (organized?.recoverySecret === undefined || desk.digest() === this.#sealedNotes) return;
+    const { organized, desk, dataDirectory, machine } = this.#options;
+    const hasGuests = machine.participant.guests.pages.length > 0;
+    if (organized?.recoverySecret === undefined || `${desk.digest()} ${hasGuests}` === this.#sealedFrom) return;
     const { contest, problemKeys: keys, secret: beaconSecret, token, medals, recoverySecret } = organized;
     const looks = JSON.stringify({ medals, appearance: await appearanceIn(dataDirectory) });
     const notes = desk.entries().filter(({ key }) => !LEFT_OUT.test(key));
     notes.sort((a, b) => (a.key < b.key ? -1 : 1));
-    const box = sealEscrow(recoverySecret, { contest, keys, beaconSecret, token, looks, notes });
-    this.#sealedNotes = desk.digest();
+    const box = sealEscrow(recoverySecret, { contest, keys, beaconSecret, token, hasGuests, looks, notes });
+    this.#sealedFrom = `${desk.digest()} ${hasGuests}`;
     this.#held = { box, digest: hashOf(box) };
     this.#remember(this.#held.digest);
   }

@@ -23,6 +23,7 @@ import {
   type Credentials,
   type MachineCondition,
   type SageSource,
+  type SageStatus,
 } from "../sages/index.ts";
 import type { Logger } from "./logging.ts";
 import { type NodeMachine, SAGE_STARTED } from "../../core/index.ts";
@@ -164,7 +165,7 @@ export class Authority implements SageSource {
   }
 
   /** Takes the organizer's seat away from one of its other machines. Returns false without the recovery key. */
-  remove(node: NodeId): boolean {
+  async remove(node: NodeId): Promise<boolean> {
     const { machine, contest, signer } = this.#options;
     const { recoverySecret, seat } = this.#organized ?? {};
     const seats = machine.seats();
@@ -174,12 +175,14 @@ export class Authority implements SageSource {
     const takeover = seats.holderOf(seat) === node ? signTakeover({ ...appointment, to: signer.id }, null) : [];
     // A holder that began as a standby would otherwise become one again.
     this.#deliver([...takeover, signStandby({ ...appointment, to: node }, false)]);
-    return true;
+    for (const endMs = Date.now() + ASKED_FIRST_MS; Date.now() < endMs && seats.isHolder(node); ) await delay(PAUSE_MS);
+    return !seats.heldBy(node).includes(seat);
   }
 
-  /** Whether another sage answers, and has everything that it needs to continue alone. */
-  async isReady(sage: NodeId): Promise<boolean> {
-    return (await askForStatus(this.#options.host, this.#options.contest, sage))?.serves === true;
+  /** Undefined if that sage does not answer. */
+  async statusOf(sage: NodeId): Promise<SageStatus | undefined> {
+    const { host, contest, signer } = this.#options;
+    return sage === signer.id ? await this.status() : await askForStatus(host, contest, sage);
   }
 
   /** Takes over any seats that were transferred to this node. Called at start-up and after each transfer. */

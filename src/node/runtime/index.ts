@@ -16,7 +16,7 @@ export {
   type NoticeListener,
   RunningNode,
 } from "./node.ts";
-export { rememberedPeers, startNode } from "./start.ts";
+export { rememberedPeers, rememberPeer, startNode } from "./start.ts";
 export { type ProblemText, problemTextOf, type ProblemView, StatementError } from "./problem-text.ts";
 export type { ProblemStatus } from "./problem-library.ts";
 export { type TestRunRequest, type TestRunHooks } from "../test-runs/index.ts";

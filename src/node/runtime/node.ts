@@ -34,6 +34,7 @@ import { type Check, DiskWatch, inviteCheck, reachCheck, type Readiness } from "
 import { checkReadiness } from "./diagnostics.ts";
 import type { NodeCounters, NodeNotice, NodeOptions, NoticeListener } from "./options.ts";
 import { NoticeHub } from "./notice-hub.ts";
+import { SuccessorSearch } from "./successor-search.ts";
 import { StoredResults } from "./stored-results.ts";
 import { type StoredContest, storedContest } from "./stored-contest.ts";
 import { ProblemAccess, type TestsWanted, type TestsWork } from "./problem-access.ts";
@@ -58,6 +59,7 @@ export class RunningNode {
   readonly organizing: Organizing;
   readonly tracing: Tracing;
   readonly escrow: Escrow;
+  readonly successors: SuccessorSearch;
   readonly practice: Practice;
   readonly damage: DamageReport;
   readonly #authority: Authority;
@@ -160,6 +162,7 @@ export class RunningNode {
     this.organizing = services.organizing;
     this.tracing = services.tracing;
     this.escrow = services.escrow;
+    this.successors = new SuccessorSearch(machine, network);
     this.#authority = services.authority;
     this.subscribe((notice) => this.organizing.roster.onNotice(notice));
   }
@@ -195,6 +198,7 @@ export class RunningNode {
     });
     for (const { id, addresses } of sages) this.#network.remember(id, addresses, true);
     this.#rememberSages();
+    this.successors.start();
     this.#problems.expect();
     this.#packs.expect();
     void this.damage.fetchBundles(async (bundle) => {
@@ -243,6 +247,9 @@ export class RunningNode {
   #rememberSages(): void {
     if (this.isReadOnly) return;
     for (const { id, addresses } of this.sages()) if (id !== this.id) this.#network.remember(id, addresses, true);
+    // A machine that this one has replaced must learn of that if it returns.
+    const seats = this.organized?.authorities === undefined ? null : this.#machine.seats();
+    for (const id of seats?.formerHolders() ?? []) this.#network.remember(id, seats?.addressesOf(id) ?? [], true);
   }
 
   /** @see Driver.command */
@@ -324,11 +331,6 @@ export class RunningNode {
     return this.#network.addresses();
   }
 
-  /** Dials a node that this one does not know yet, and keeps trying. */
-  connect(peer: NodeId, addresses: readonly string[]): void {
-    this.#network.remember(peer, addresses, true);
-  }
-
   peers(): readonly PeerStatus[] {
     return this.#network.peers();
   }
@@ -376,6 +378,7 @@ export class RunningNode {
     this.#authority.stop();
     this.organizing.stop();
     this.escrow.stop();
+    this.successors.stop();
     this.#disk.stop();
     this.#networkWatch.stop();
     this.library.close();

@@ -28,7 +28,6 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
   const appointed = organized?.authorities === undefined ? {} : { authorities: organized.authorities };
   const [sandbox, remembered] = await Promise.all([options.sandbox(), rememberedPeers(store)]);
   if (options.isReadOnly !== true) await storeJudgeRecord(section(store, "machine/"), sandbox.profile);
-  const peersKept = section(store, "peers/");
   const network = await createLibp2pNetwork({
     secretKey,
     contest: options.contest,
@@ -44,10 +43,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     relayLimit: settings.relayLimit ?? undefined,
     stun: settings.stun,
     isUrgent: (kind) => laneOf(kind) === "urgent",
-    onPeerLearned: (id, addresses) => {
-      const value = new TextEncoder().encode(JSON.stringify(addresses));
-      peersKept.write([{ key: id, value }]).catch(() => undefined);
-    },
+    onPeerLearned: (id, addresses) => void rememberPeer(store, id, addresses).catch(() => undefined),
   });
   const signer = fastSigner(secretKey);
   // A machine with the judges' invite does not register: an order of a sage makes it a trusted judge.
@@ -142,6 +138,10 @@ function letterBoxOf({ secretKey, organized }: NodeOptions): SealingBox {
   const own = sealedBox(secretKey);
   const others = [...nodeKeys, ...(recoverySecret ? [recoveryKeyFor(recoverySecret, "sign")] : [])].map(sealedBox);
   return { ...own, open: (box) => others.reduce((plain, other) => plain ?? other.open(box), own.open(box)) };
+}
+
+export async function rememberPeer(store: Store, id: NodeId, addresses: readonly string[]): Promise<void> {
+  await section(store, "peers/").write([{ key: id, value: new TextEncoder().encode(JSON.stringify(addresses)) }]);
 }
 
 export async function rememberedPeers(store: Store): Promise<readonly { id: NodeId; addresses: readonly string[] }[]> {

@@ -7,6 +7,7 @@
  * const credentials = await askForCredentials(host, contest, sage);
  * ```
  */
+export { type Appointment, signStandby, signTakeover } from "../../../sage/index.ts";
 export { askAround, askAsNewcomer, type Search } from "./newcomer.ts";
 export {
   askForCondition,
@@ -18,6 +19,7 @@ export {
   type Credentials,
   type MachineCondition,
   type SageSource,
+  type SageStatus,
   serveSages,
 } from "./exchange.ts";
 export * from "../../compat/node-sages.ts";

@@ -24,6 +24,7 @@ import {
   waitingBalloons,
   waitingPrints,
 } from "./state.ts";
+import { Standbys } from "./standbys.tsx";
 import { attendance } from "./start.tsx";
 import { TeamTimes } from "./team-times.tsx";
 import { juryTexts } from "../../texts/en/organizer/jury.ts";
@@ -60,6 +61,7 @@ export function OverviewTab() {
             {words.noWarnings}
           </p>
         )}
+        <Standbys />
         {!isBefore && <Progress />}
       </aside>
     </div>

@@ -2,6 +2,7 @@ import type { connectionTexts } from "../en/connections.ts";
 import type { Translation } from "../translated.ts";
 
 export const connections: Translation<typeof connectionTexts> = {
+  ownAddress: "Adresse dieses Rechners",
   title: "Deine Verbindungen",
   summary: (direct, relayed) => `${direct} direkt, ${relayed} über ein Relay`,
   direct: "Direkt",

@@ -43,8 +43,11 @@ export const home: Translation<typeof homeTexts> = {
   itsPassphrase: "Passphrase der Sicherung",
   wrongPassphrase: "Das ist nicht die Passphrase der Sicherung.",
   restoring: "Wird wiederhergestellt…",
+  continueHere: "Hier fortsetzen",
+  continueHereQuestion: (name) =>
+    `Soll ${name} ab jetzt auf diesem Rechner laufen? Kommt der alte Rechner zurück, gibt er die Leitung ab.`,
   readOnlyMore:
-    "Ein nur lesbarer Wettbewerb stammt aus einer Sicherung oder ist umgezogen. Du kannst seine Ergebnisse lesen und exportieren und ihn kopieren, um mit denselben Zugängen weiterzumachen.",
+    "Ein nur lesbarer Wettbewerb stammt aus einer Sicherung oder ist umgezogen. Du kannst ihn lesen, exportieren und kopieren oder hier fortsetzen, wenn der alte Rechner weg ist.",
   passphrase: "Passphrase (optional)",
   passphraseAgain: "Passphrase wiederholen",
   passphrasesDiffer: "Die Passphrasen stimmen nicht überein.",

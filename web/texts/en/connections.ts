@@ -2,6 +2,7 @@
 import { translated } from "../translated.ts";
 
 export const connectionTexts = translated("connections", {
+  ownAddress: "This machine's address",
   title: "Your connections",
   summary: (direct: number, relayed: number) => `${direct} direct, ${relayed} relayed`,
   direct: "Direct",

@@ -38,8 +38,11 @@ export const homeTexts = translated("home", {
   itsPassphrase: "Passphrase of the backup",
   wrongPassphrase: "This is not the backup's passphrase.",
   restoring: "Restoring…",
+  continueHere: "Continue here",
+  continueHereQuestion: (name: string) =>
+    `Run ${name} on this machine from now on? If the old machine returns, it will step down.`,
   readOnlyMore:
-    "A read-only contest was restored from a backup or moved away. You can read and export its results, and copy it to continue with the same logins.",
+    "A read-only contest was restored from a backup or moved away. You can read, export and copy it, or continue it here if the old machine is gone.",
   passphrase: "Passphrase (optional)",
   passphraseAgain: "Passphrase again",
   passphrasesDiffer: "The two passphrases differ.",

@@ -2,6 +2,7 @@ import type { connectionTexts } from "../en/connections.ts";
 import type { Translation } from "../translated.ts";
 
 export const connections: Translation<typeof connectionTexts> = {
+  ownAddress: "Dirección de esta máquina",
   title: "Tus conexiones",
   summary: (direct, relayed) => `Directas: ${direct}; con intermediario: ${relayed}`,
   direct: "Directa",

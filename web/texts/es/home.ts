@@ -38,8 +38,11 @@ export const home: Translation<typeof homeTexts> = {
   itsPassphrase: "Frase de contraseña de la copia",
   wrongPassphrase: "Esta no es la frase de contraseña de la copia.",
   restoring: "Restaurando…",
+  continueHere: "Continuar aquí",
+  continueHereQuestion: (name) =>
+    `¿Ejecutar ${name} en esta máquina a partir de ahora? Si la anterior vuelve, cederá el control.`,
   readOnlyMore:
-    "Un concurso de solo lectura se restauró de una copia de seguridad o se trasladó. Puedes leer y exportar sus resultados, y copiarlo para continuar con los mismos accesos.",
+    "Un concurso de solo lectura se restauró de una copia de seguridad o se trasladó. Puedes leerlo, exportarlo y copiarlo, o continuarlo aquí si ya no tienes la máquina anterior.",
   passphrase: "Frase de contraseña (opcional)",
   passphraseAgain: "Repite la frase",
   passphrasesDiffer: "Las dos frases no coinciden.",

@@ -2,6 +2,7 @@ import type { connectionTexts } from "../en/connections.ts";
 import type { Translation } from "../translated.ts";
 
 export const connections: Translation<typeof connectionTexts> = {
+  ownAddress: "Adresse de cette machine",
   title: "Vos connexions",
   summary: (direct, relayed) => `Directes : ${direct} ; relayées : ${relayed}`,
   direct: "Directe",

@@ -43,8 +43,11 @@ export const home: Translation<typeof homeTexts> = {
   itsPassphrase: "Phrase secrète de la sauvegarde",
   wrongPassphrase: "Ce n’est pas la phrase secrète de la sauvegarde.",
   restoring: "Restauration…",
+  continueHere: "Continuer ici",
+  continueHereQuestion: (name) =>
+    `Faire tourner ${name} sur cette machine désormais ? Si l’ancienne revient, elle cédera la main.`,
   readOnlyMore:
-    "Un concours en lecture seule vient d’une sauvegarde ou a changé de machine. Vous pouvez lire et exporter ses résultats, et le copier pour continuer avec les mêmes identifiants.",
+    "Un concours en lecture seule vient d’une sauvegarde ou a changé de machine. Vous pouvez le lire, l’exporter et le copier, ou le continuer ici si l’ancienne machine est perdue.",
   passphrase: "Phrase secrète (facultative)",
   passphraseAgain: "Répétez la phrase secrète",
   passphrasesDiffer: "Les deux phrases diffèrent.",

@@ -2,6 +2,7 @@ import type { connectionTexts } from "../en/connections.ts";
 import type { Translation } from "../translated.ts";
 
 export const connections: Translation<typeof connectionTexts> = {
+  ownAddress: "このマシンのアドレス",
   title: "接続",
   summary: (direct, relayed) => `直接 ${direct} 件、中継 ${relayed} 件`,
   direct: "直接",

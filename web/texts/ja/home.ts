@@ -42,8 +42,11 @@ export const home: Translation<typeof homeTexts> = {
   itsPassphrase: "バックアップのパスフレーズ",
   wrongPassphrase: "このバックアップのパスフレーズではありません。",
   restoring: "復元中…",
+  continueHere: "ここで続ける",
+  continueHereQuestion: (name) =>
+    `今後「${name}」をこのマシンで運営しますか？元のマシンが戻っても、運営はこのマシンが続けます。`,
   readOnlyMore:
-    "読み取り専用のコンテストは、バックアップから復元されたか、移行済みです。結果の閲覧とエクスポートができ、コピーすれば同じログインで続けられます。",
+    "読み取り専用のコンテストは、バックアップから復元されたか、移行済みです。閲覧、エクスポート、コピーができ、元のマシンがない場合はここで続けられます。",
   passphrase: "パスフレーズ（任意）",
   passphraseAgain: "パスフレーズ（確認）",
   passphrasesDiffer: "パスフレーズが一致しません。",

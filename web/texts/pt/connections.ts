@@ -2,6 +2,7 @@ import type { connectionTexts } from "../en/connections.ts";
 import type { Translation } from "../translated.ts";
 
 export const connections: Translation<typeof connectionTexts> = {
+  ownAddress: "Endereço desta máquina",
   title: "Suas conexões",
   summary: (direct, relayed) => `Diretas: ${direct}; retransmitidas: ${relayed}`,
   direct: "Direta",

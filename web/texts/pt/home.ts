@@ -43,8 +43,11 @@ export const home: Translation<typeof homeTexts> = {
   itsPassphrase: "Frase secreta do backup",
   wrongPassphrase: "Esta não é a frase secreta do backup.",
   restoring: "Restaurando…",
+  continueHere: "Continuar aqui",
+  continueHereQuestion: (name) =>
+    `Executar ${name} nesta máquina a partir de agora? Se a antiga voltar, ela cederá o controle.`,
   readOnlyMore:
-    "Uma competição somente para leitura veio de um backup ou mudou de máquina. Você pode ler e exportar os resultados, e copiá-la para continuar com os mesmos logins.",
+    "Uma competição somente para leitura veio de um backup ou mudou de máquina. Você pode lê-la, exportá-la e copiá-la, ou continuá-la aqui se a máquina antiga foi perdida.",
   passphrase: "Senha (opcional)",
   passphraseAgain: "Repita a senha",
   passphrasesDiffer: "As senhas são diferentes.",

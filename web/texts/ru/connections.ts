@@ -2,6 +2,7 @@ import type { connectionTexts } from "../en/connections.ts";
 import type { Translation } from "../translated.ts";
 
 export const connections: Translation<typeof connectionTexts> = {
+  ownAddress: "Адрес этого компьютера",
   title: "Ваши соединения",
   summary: (direct, relayed) => `Прямых: ${direct}, через посредника: ${relayed}`,
   direct: "Прямое",

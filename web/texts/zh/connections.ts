@@ -2,6 +2,7 @@ import type { connectionTexts } from "../en/connections.ts";
 import type { Translation } from "../translated.ts";
 
 export const connections: Translation<typeof connectionTexts> = {
+  ownAddress: "本机地址",
   title: "你的连接",
   summary: (direct, relayed) => `直连 ${direct} 个，中继 ${relayed} 个`,
   direct: "直连",

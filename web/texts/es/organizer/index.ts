@@ -13,3 +13,4 @@ export { classroom } from "./classroom.ts";
 export { grades } from "./grades.ts";
 export { merges } from "./merges.ts";
 export { website } from "./website.ts";
+export { standbys } from "./standbys.ts";

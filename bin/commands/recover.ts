@@ -1,0 +1,96 @@
+/** `dikast recovery-key` and `dikast recover`: take a contest over when all of the organizer's machines are lost. */
+import { createReadStream } from "node:fs";
+import process from "node:process";
+import { buffer } from "node:stream/consumers";
+import type { Command } from "commander";
+import { isFile } from "../../src/files/index.ts";
+import { RECOVERY_TEXT_MAX } from "../../src/model/recovery-key.ts";
+import { decodeText } from "../../src/model/text.ts";
+import { withReading } from "../support/api.ts";
+import { shortAddress } from "../../src/model/short-address.ts";
+import {
+  type DaemonOptions,
+  settingsOf,
+  type SharedOptions,
+  withDaemonOptions,
+  withSharedOptions,
+} from "../support/options.ts";
+import { CommandError, EXIT_USAGE, print, printable, printJson, printNote, styled } from "../support/output.ts";
+import { readSecret } from "../support/secret.ts";
+
+/** Long enough to reach a contestant by phone. */
+const WAIT_MS = 15 * 60_000;
+const ADVICE_AFTER_MS = 5_000;
+
+export function registerRecoveryKey(program: Command): void {
+  withSharedOptions(program.command("recovery-key"))
+    .description("print the key with which an empty machine can take the contest over (organizers)")
+    .addHelpText("after", "\nExample:\n  dikast recovery-key | lpr\n")
+    .action(async (options: SharedOptions) => {
+      const reply = await withReading(options, async (api) => await api.call("recovery-key", {}));
+      if (options.json === true) return printJson(reply);
+      print(`Recovery key for ${printable(reply.name)}
+
+  ${styled("bold", reply.key)}
+
+Keep this page away from the laptop, and keep it secret: it opens every test,
+login and hidden result. If the laptop is lost, run this on another machine:
+
+  dikast recover --from ADDRESS
+
+ADDRESS is that of any node in the contest; \`dikast status\` shows it there.
+Browsers are not nodes, so a class with one laptop needs a backup instead.`);
+    });
+}
+
+export function registerRecover(program: Command): void {
+  withDaemonOptions(program.command("recover"))
+    .description("take a contest over with its recovery key, and run it until stopped")
+    .argument("[key]", "the recovery key, or a file that contains it (default: ask for it)")
+    .option("--from <address>", "a node of the contest, such as 192.0.2.7:9000; separate several with commas")
+    .addHelpText(
+      "after",
+      `
+This machine gets the tests, logins and results from any node that is still running, and replaces the lost machine. If that
+machine returns, it contributes what it has and steps down.
+
+Without --from, this machine waits for a node to connect. Nodes do so automatically if it has the lost machine's address
+and port, and otherwise with \`dikast peers --connect\`.
+
+Examples:
+  dikast recover --from 192.0.2.7:40123
+  dikast recover key.txt --port 9000
+`,
+    )
+    .action(recover);
+}
+
+async function recover(given: string | undefined, options: DaemonOptions & { readonly from?: string }): Promise<void> {
+  const settings = await settingsOf(options);
+  const { nodeAddresses } = await import("../../src/api/service/index.ts");
+  const from = options.from === undefined ? [] : nodeAddresses(options.from);
+  const key = await keyText(given);
+  const { recoverContest } = await import("../../src/host/takeover/from-escrow.ts");
+  let advice: NodeJS.Timeout | undefined;
+  const onListening = ([address = ""]: readonly string[]): void => {
+    const text = `waiting for a node of the contest; ask a contestant to run:\n  dikast peers --connect ${shortAddress(address)}\n`;
+    advice = setTimeout(() => printNote(text), from.length === 0 ? 0 : ADVICE_AFTER_MS);
+  };
+  const request = { key, from, onListening, signal: AbortSignal.timeout(WAIT_MS) };
+  const contest = await recoverContest(request, settings).finally(() => clearTimeout(advice));
+  printNote("this machine has taken the contest over, and is catching up\n");
+  const { hostContest } = await import("./hosting/index.ts");
+  await hostContest({ name: "sage", options: { ...options, contest }, settings });
+}
+
+async function keyText(given: string | undefined): Promise<string> {
+  if (given === undefined && process.stdin.isTTY) return await readSecret("Recovery key");
+  if (given !== undefined && !(await isFile(given))) return given;
+  const limit = { end: 4 * RECOVERY_TEXT_MAX };
+  const source =
+    given === undefined ? createReadStream("", { ...limit, fd: 0, autoClose: false }) : createReadStream(given, limit);
+  const read = decodeText(await buffer(source));
+  if (read.type === "refused")
+    throw new CommandError("DIKAST_RECOVERY_KEY", `${given ?? "the input"} ${read.reason}`, EXIT_USAGE);
+  return read.text;
+}

@@ -1,0 +1,181 @@
+/** Sets a contest up on this machine from another node's escrow: as a standby, or in place of a lost machine. */
+import { mkdir, rm } from "node:fs/promises";
+import path from "node:path";
+import type { Connection } from "@libp2p/interface";
+import { ApiError } from "../../api/client/index.ts";
+import type { Appearance, Medals } from "../../contest/index.ts";
+import { type ContestId, equalBytes, type NodeId, openManifest } from "../../model/index.ts";
+import { parseRecoveryKey } from "../../model/recovery-key.ts";
+import { publicIdOf } from "../../model/secrecy.ts";
+import {
+  contestsIn,
+  type Invite,
+  membershipIn,
+  placeOfContest,
+  rootOf,
+  saveMembership,
+  type Settings,
+} from "../../node/config/index.ts";
+import { LwwMap } from "../../node/desk/index.ts";
+import {
+  type EscrowContents,
+  type EscrowCopy,
+  fetchEscrow,
+  openEscrow,
+  requestRecoverySecret,
+} from "../../node/escrow/index.ts";
+import { fastVerifier } from "../../node/identity/index.ts";
+import { withoutPeer } from "../../node/network/index.ts";
+import { APPEARANCE_FILE, loadOrganized } from "../../node/organizer/index.ts";
+import { rememberPeer } from "../../node/runtime/index.ts";
+import { askAround } from "../../node/sages/index.ts";
+import { section } from "../../node/store/index.ts";
+import { loadGuests, saveGuests } from "../../servers/guests/index.ts";
+import { keyOf } from "../key.ts";
+import { isRestored, READ_ONLY_FILE } from "../restored.ts";
+import { appoint, type NewMachine, newMachine, seatsIn, type Succession, withStore } from "./appoint.ts";
+
+export interface Recovering {
+  /** As it was typed. */
+  readonly key: string;
+  /** Multiaddrs of nodes that may have survived. */
+  readonly from: readonly string[];
+  readonly signal: AbortSignal;
+  /** Nodes that cannot be dialled can connect to these addresses. */
+  readonly onListening?: (addresses: readonly string[]) => void;
+}
+
+interface Found extends EscrowCopy {
+  readonly secret: Uint8Array;
+  readonly contents: EscrowContents;
+  readonly name: string;
+  readonly peer: NodeId;
+  readonly address: string | undefined;
+}
+
+const INVITE_WAIT_MS = 30_000;
+/** A standby that is started with its old command line must not wait long for a machine that has failed. */
+const RESTART_WAIT_MS = 3_000;
+
+/** Does nothing if this machine is one of the contest's sages already. @throws ApiError */
+export async function becomeStandby(invite: Invite, proof: string, settings: Settings): Promise<void> {
+  const known = contestsIn(rootOf(settings.dataDirectory)).find(({ contest }) => contest === invite.contest);
+  const canResume = known?.role === "sage" && !isRestored(known.directory);
+  const machine = await newMachine(settings);
+  const signal = AbortSignal.timeout(canResume ? RESTART_WAIT_MS : INVITE_WAIT_MS);
+  const found = await askAround(
+    { secretKey: machine.secretKey, peers: invite.sages, signal },
+    async (connection, peer) => {
+      const secret = await requestRecoverySecret(connection, proof);
+      return secret === null ? "refused" : secret && (await escrowAt(connection, peer, secret));
+    },
+  );
+  if (typeof found === "object") return await setUp("standby", found, machine, settings);
+  if (canResume) return;
+  throw found === undefined
+    ? new ApiError(
+        "DIKAST_NO_SAGE",
+        "the machine in this invite did not answer; check that it is running and that its port is open",
+      )
+    : new ApiError("DIKAST_REJECTED_EXPIRED", "this standby invite has expired or is not valid; create a new one");
+}
+
+/** @throws ApiError */
+export async function recoverContest(
+  { key, from, signal, onListening }: Recovering,
+  settings: Settings,
+): Promise<ContestId> {
+  const secret = parseRecoveryKey(key);
+  if (typeof secret === "string") throw new ApiError("DIKAST_RECOVERY_KEY", secret);
+  await refuseIfHere(rootOf(settings.dataDirectory), secret);
+  const machine = await newMachine(settings);
+  onListening?.(machine.addresses);
+  const peers = from.map((address) => ({ addresses: [address] }));
+  let misses = 0;
+  const found = await askAround({ ...machine, peers, signal }, async (connection, peer) => {
+    const escrow = await escrowAt(connection, peer, secret);
+    if (connection.direction === "outbound") misses += 1;
+    return escrow ?? (misses > 0 && misses === from.length ? "refused" : undefined);
+  });
+  if (typeof found !== "object")
+    throw misses === 0
+      ? new ApiError("DIKAST_UNREACHABLE", "no node of the contest answered; check its address, and that it is running")
+      : new ApiError(
+          "DIKAST_RECOVERY_KEY",
+          "that node holds nothing that this key opens; check that both belong to the same contest, or try another node",
+        );
+  await setUp("holder", found, machine, settings);
+  return found.contents.contest as ContestId;
+}
+
+async function refuseIfHere(root: string, secret: Uint8Array): Promise<void> {
+  for (const { directory } of contestsIn(root)) {
+    // A contest whose own copy of the keys is damaged is one to recover.
+    const own = (await loadOrganized(directory).catch(() => undefined))?.recoverySecret;
+    if (own !== undefined && equalBytes(own, secret) && !isRestored(directory))
+      throw new ApiError(
+        "DIKAST_RECOVERY_KEY",
+        "this data directory already has the contest; resume it with `dikast sage`, or recover it into another --data-dir",
+      );
+  }
+}
+
+async function escrowAt(connection: Connection, peer: NodeId, secret: Uint8Array): Promise<Found | undefined> {
+  const copy = await fetchEscrow(connection);
+  const contents = copy?.box == null ? undefined : openEscrow(secret, copy.box);
+  if (copy === undefined || contents === undefined) return undefined;
+  const manifest = openManifest(fastVerifier, contents.contest as ContestId, copy.manifest);
+  const address = connection.direction === "outbound" ? withoutPeer(connection.remoteAddr.toString()) : undefined;
+  return manifest && { ...copy, secret, contents, name: manifest.name, peer, address };
+}
+
+async function setUp(role: Succession["role"], found: Found, machine: NewMachine, settings: Settings): Promise<void> {
+  const { manifest, chain, secret: recoverySecret, contents, name, peer, address } = found;
+  const root = rootOf(settings.dataDirectory);
+  const contest = contents.contest as ContestId;
+  const directory = placeOfContest(root, contest);
+  const known = membershipIn(directory);
+  if (known !== undefined && known.role !== "sage")
+    throw new ApiError(
+      "DIKAST_NOT_A_SAGE",
+      "this data directory takes part in the contest under its own key; choose another --data-dir",
+    );
+  await mkdir(directory, { recursive: true, mode: 0o700 });
+  const seatKey = await keyOf(root);
+  const seats = seatsIn(manifest, chain);
+  const before = await loadOrganized(directory).catch(() => undefined);
+  if (before !== undefined && !isRestored(directory) && seats.isHolder(publicIdOf(before.nodeKeys?.[0] ?? seatKey)))
+    return;
+  const { appearance, ...medals } = JSON.parse(contents.looks) as { appearance: Appearance | null; medals?: Medals };
+  const { keys: problemKeys, beaconSecret: secret, token } = contents;
+  const organized = {
+    ...before,
+    ...medals,
+    manifest,
+    problemKeys,
+    secret,
+    token,
+    recoverySecret,
+    seat: manifest.signer,
+    listen: [],
+  };
+  await withStore(directory, async (store) => {
+    const notes = new LwwMap(section(store, "desk/"), () => {});
+    await notes.load();
+    await notes.merge(contents.notes);
+    if (address !== undefined) await rememberPeer(store, peer, [address]);
+    await appoint(directory, machine, { role, organized, seats, seatKey });
+  });
+  if (appearance !== null) await APPEARANCE_FILE.write(directory, appearance);
+  if (contents.hasGuests) await saveGuests(directory, { ...(await loadGuests(directory)), isOn: true });
+  await saveMembership(directory, {
+    ...known,
+    role: "sage",
+    contest,
+    sages: [],
+    token: null,
+    name,
+    usedAt: Date.now(),
+  });
+  await rm(path.join(directory, READ_ONLY_FILE), { force: true });
+}

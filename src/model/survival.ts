@@ -1,0 +1,57 @@
+/** Which machine a contest could not survive losing. The terminal and the page each put this into a sentence. */
+
+export interface SageMachine {
+  readonly name: string;
+  readonly isSelf: boolean;
+  /** `syncing`: it is online, but still lacks problems or blocks. */
+  readonly state: "ready" | "syncing" | "offline";
+  readonly hostsGuests: boolean;
+}
+
+export interface Risk {
+  /** The machine's name, or null for the one that asks. */
+  readonly machine: string | null;
+  readonly cause: "alone" | "older-protocol" | "offline" | "syncing" | "majority" | "guests" | "relay";
+  /** The machine that could take its place, or an empty string. */
+  readonly other: string;
+}
+
+export interface SurvivalFacts<Machine> {
+  /** This machine comes first. */
+  readonly sages: readonly Machine[];
+  readonly areEnough: (sages: readonly Machine[]) => boolean;
+  readonly allowsStandbys: boolean;
+  /** How many machines serve guests, sages or not. */
+  readonly hosts: number;
+  /** Whether some nodes reach the contest only through this machine. */
+  readonly isOnlyRelay: boolean;
+}
+
+/** Null if any one machine can be lost. */
+export function riskOf<Machine extends SageMachine>(facts: SurvivalFacts<Machine>): Risk | null {
+  const { sages, areEnough, allowsStandbys, hosts, isOnlyRelay } = facts;
+  const ready = sages.filter(({ state }) => state === "ready");
+  const risk = (machine: Machine, cause: Risk["cause"], other?: Machine): Risk => ({
+    machine: machine.isSelf ? null : machine.name,
+    cause,
+    other: other?.name ?? "",
+  });
+  const needed =
+    ready.find((lost) => !areEnough(ready.filter((each) => each !== lost))) ??
+    (ready.length === 0 ? sages[0] : undefined);
+  if (needed !== undefined) {
+    const others = sages.filter((each) => each !== needed);
+    const spare = others.find(({ state }) => state !== "ready");
+    if (spare !== undefined && areEnough(others))
+      return risk(needed, spare.state === "syncing" ? "syncing" : "offline", spare);
+    return risk(needed, allowsStandbys ? (others.length === 0 ? "alone" : "majority") : "older-protocol");
+  }
+  const host = hosts === 1 ? ready.find(({ hostsGuests }) => hostsGuests) : undefined;
+  if (host !== undefined)
+    return risk(
+      host,
+      "guests",
+      ready.find((each) => each !== host),
+    );
+  return isOnlyRelay ? { machine: null, cause: "relay", other: ready.find(({ isSelf }) => !isSelf)?.name ?? "" } : null;
+}

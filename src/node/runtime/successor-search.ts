@@ -1,0 +1,71 @@
+/**
+ * Looks for the machine that has replaced a lost sage. That machine has a new key and may know no node, so a node that
+ * reaches no sage connects to whoever answers at the sages' addresses, or at an address that its owner gives it.
+ */
+import { setTimeout as delay } from "node:timers/promises";
+import type { NodeMachine } from "../../core/index.ts";
+import { directSteps, race } from "../network/dialer.ts";
+import type { Libp2pNetwork } from "../network/index.ts";
+import { nodeIdOf } from "../network/peer-ids.ts";
+
+const INTERVAL_MS = 5_000;
+const DIAL_TIMEOUT_MS = 4_000;
+/** A successor shows its appointment as soon as it is connected. */
+const PROOF_MS = 10_000;
+/** The address belongs to another contest by now. */
+const STRANGER_PAUSE_MS = 120_000;
+/** A successor restarts its listener once, so the owner's address is tried for a while even if it has answered. */
+const GIVEN_MS = 600_000;
+
+export class SuccessorSearch {
+  readonly #machine: NodeMachine;
+  readonly #network: Libp2pNetwork;
+  readonly #stopping = new AbortController();
+  #given: { readonly addresses: readonly string[]; readonly untilMs: number } | undefined;
+
+  constructor(machine: NodeMachine, network: Libp2pNetwork) {
+    this.#machine = machine;
+    this.#network = network;
+  }
+
+  start(): void {
+    // It ends only when it is aborted.
+    this.#run().catch(() => undefined);
+  }
+
+  stop(): void {
+    this.#stopping.abort();
+  }
+
+  /** Returns whether a node answered there. */
+  async connect(addresses: readonly string[]): Promise<boolean> {
+    this.#given = { addresses, untilMs: performance.now() + GIVEN_MS };
+    return (await this.#dial(addresses)) !== undefined;
+  }
+
+  async #dial(addresses: readonly string[]): ReturnType<typeof race> {
+    const { host } = this.#network;
+    return await race(host, directSteps(host, undefined, addresses), DIAL_TIMEOUT_MS);
+  }
+
+  async #run(): Promise<void> {
+    const waiting = { signal: this.#stopping.signal, ref: false };
+    for (let pausedUntilMs = 0; ; ) {
+      await delay(INTERVAL_MS, undefined, waiting);
+      const seats = this.#machine.seats();
+      if (seats === null || seats.isHolder(this.#network.id)) continue;
+      const sages = this.#network.peers().filter(({ id }) => seats.isHolder(id));
+      if (sages.some(({ connected }) => connected)) continue;
+      const nowMs = performance.now();
+      const given = this.#given !== undefined && nowMs < this.#given.untilMs ? this.#given.addresses : [];
+      const addresses = [...given, ...(nowMs < pausedUntilMs ? [] : sages.flatMap((sage) => sage.addresses))];
+      const connection = addresses.length === 0 ? undefined : await this.#dial(addresses);
+      const peer = connection && nodeIdOf(connection.remotePeer);
+      if (connection === undefined || peer === undefined) continue;
+      await delay(PROOF_MS, undefined, waiting);
+      if (seats.wasSage(peer) || connection.status !== "open") continue;
+      connection.abort(new Error("this is not a sage of the contest"));
+      pausedUntilMs = performance.now() + STRANGER_PAUSE_MS;
+    }
+  }
+}

@@ -1,0 +1,51 @@
+/** Takes a contest over with its recovery key. */
+import { useSignal } from "@preact/signals";
+import { call } from "../node.ts";
+import { standbyTexts } from "../texts/en/organizer/standbys.ts";
+import { openContest } from "./contests.tsx";
+import { messageOf } from "./join.tsx";
+
+export function Recover() {
+  const words = standbyTexts();
+  const isBusy = useSignal(false);
+  const fault = useSignal("");
+  const recover = async (form: FormData): Promise<void> => {
+    [isBusy.value, fault.value] = [true, ""];
+    try {
+      const { contest } = await call("recover", { key: form.get("key") as string, from: form.get("from") as string });
+      await openContest(contest);
+    } catch (error) {
+      [isBusy.value, fault.value] = [false, messageOf(error)];
+    }
+  };
+  return (
+    <details class="card padded">
+      <summary>{words.recover}</summary>
+      <form
+        class="recover"
+        onSubmit={(event) => {
+          event.preventDefault();
+          void recover(new FormData(event.currentTarget));
+        }}
+      >
+        <p class="muted">{words.recoverMore}</p>
+        <label class="field">
+          {words.key}
+          <input class="input" name="key" required autocomplete="off" spellcheck={false} />
+        </label>
+        <label class="field">
+          {words.from}
+          <input class="input" name="from" required placeholder="192.0.2.7:9000" spellcheck={false} />
+        </label>
+        {fault.value !== "" && (
+          <p class="message tone-bad" role="alert">
+            {fault.value}
+          </p>
+        )}
+        <button type="submit" class="button" disabled={isBusy.value}>
+          {isBusy.value ? words.takingOver : words.takeOver}
+        </button>
+      </form>
+    </details>
+  );
+}

@@ -1,0 +1,41 @@
+import type { standbyTexts } from "../../en/organizer/standbys.ts";
+import type { Translation } from "../../translated.ts";
+
+export const standbys: Translation<typeof standbyTexts> = {
+  title: "Si falla una máquina",
+  safe: "El concurso sobrevive a la pérdida de cualquier máquina.",
+  thisMachine: "esta máquina",
+  risk: (machine, remedy) => `El concurso no puede seguir sin ${machine}; ${remedy}.`,
+  remedies: {
+    alone: () => "añade una de reserva, o imprime la clave de recuperación y guarda una copia de seguridad",
+    "older-protocol": () => "guarda una copia de seguridad, que puede continuar en otra máquina",
+    offline: (other) => `vuelve a conectar ${other} o añade una máquina de reserva`,
+    syncing: (other) => `espera a que ${other} se ponga al día`,
+    majority: () => "necesita la mayoría de las máquinas organizadoras, así que guarda una copia de cada una",
+    guests: (other) => `ninguna otra atiende a los navegadores, así que admítelos también en ${other}`,
+    relay: (other) => `algunas máquinas solo se conectan a través de ella, así que haz que lleguen también a ${other}`,
+  },
+  states: { ready: "Lista", syncing: "Poniéndose al día", offline: "Sin conexión" },
+  add: "Añadir una máquina de reserva",
+  addMore:
+    "Abre dikast en otra máquina y pega esta invitación en su página de inicio antes de una hora. Mantenla en secreto: esa máquina obtiene todos tus permisos.",
+  invite: "Invitación para la máquina de reserva",
+  remove: "Quitar",
+  removeQuestion: (name) =>
+    `${name} dejará de gestionar este concurso. Conserva las pruebas y las claves que ya tiene.`,
+  key: "Clave de recuperación",
+  keyOf: (name) => `Clave de recuperación de ${name}`,
+  keyMore: "Guárdala lejos de esta máquina y en secreto: abre todas las pruebas, los accesos y los resultados ocultos.",
+  keyHow:
+    "Si pierdes esta máquina, abre dikast en otra y elige «Recuperar un concurso». También necesitas la dirección de una máquina que siga en el concurso, que aparece en su página Red.",
+  copies: (count) =>
+    count === 0
+      ? "Ninguna otra máquina tiene aún este concurso. Los navegadores no cuentan, así que una clase con un solo portátil necesita una copia de seguridad."
+      : `Máquinas desde las que se puede recuperar el concurso: ${count}.`,
+  print: "Imprimir",
+  recover: "Recuperar un concurso",
+  recoverMore: "Si se pierde la máquina del organizador, su clave de recuperación permite que esta tome el relevo.",
+  from: "Dirección de una máquina del concurso",
+  takeOver: "Tomar el relevo",
+  takingOver: "Tomando el relevo…",
+};
