@@ -1,4 +1,4 @@
-/** The listener behind every local socket: a contest's, the process's and an evaluator's. Only its owner can connect. */
+/** The listener behind the sockets of a contest, the process and an evaluator. Only its owner can connect. */
 import { once } from "node:events";
 import { chmod, rm } from "node:fs/promises";
 import { createServer, type Socket } from "node:net";

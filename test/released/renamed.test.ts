@@ -17,7 +17,7 @@ for (const [name, run] of [
   ["function", (...rest) => tryProgram(place, ...rest)],
   ["method", RunningNode.prototype.tryProgram.bind(running)],
 ])
-  test(`released: the ${name} tryProgram: its progress reaches onNews`, async () => {
+  test(`released: the ${name} tryProgram: its progress reaches the released hook`, async () => {
     const service = new NodeService({ node: serviceNode({ tryProgram: run }), dataDirectory: "", version: "1" });
     const heard = [];
     const reply = await service.call("try", REQUEST, { onNews: ({ type }) => heard.push(type) });

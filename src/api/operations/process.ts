@@ -1,4 +1,4 @@
-/** What commands ask of a data directory's process. Its socket also carries the other operations of `HOME_OPERATIONS`. */
+/** What commands ask of a data directory's process. Its socket also carries `HOME_OPERATIONS`. */
 import * as v from "valibot";
 import { type Contracts, typed } from "./operation.ts";
 import { absolutePath, flag, text } from "./schemas.ts";
