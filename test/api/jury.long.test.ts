@@ -58,10 +58,16 @@ describe("jury", () => {
         source,
       });
       ids.push(submission);
-      await eventually("the sage has its verdict and source", async () => {
-        const reply = await sage.ask("jury-submission", { submission }).catch(() => undefined);
-        return reply?.submission.verdict != null && reply.files.length > 0;
+      await eventually("the sage has its verdict", async () => {
+        const { submissions } = await sage.ask("jury-submissions", { id: submission });
+        return submissions[0]?.verdict != null;
       });
+      // The verdict usually reaches the sage before the source does.
+      const [{ files }, { tests }] = await Promise.all([
+        sage.ask("jury-submission", { submission }),
+        sage.ask("jury-tests", { submission }),
+      ]);
+      assert.ok(files.length > 0 && tests.length > 0);
     }
   });
 

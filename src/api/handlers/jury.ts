@@ -9,7 +9,7 @@ import { testsOf } from "../../model/problem.ts";
 import { inspectTest, type TestDetail } from "../../node/practice/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { ServiceNode } from "./node-info.ts";
-import { sourceFiles, sourceOf, type SourceReply } from "./source.ts";
+import { sourceFiles, sourceOf, type SourceReply, waitForSource } from "./source.ts";
 
 export interface JurySubmission extends SubmissionView {
   readonly displayName: string;
@@ -93,6 +93,7 @@ const CHANGED_LINES_MAX = 1_000;
 
 /** @throws ApiError */
 export async function detailsOf(node: ServiceNode, id: Hash): Promise<JuryDetails> {
+  await waitForSource(node, id);
   const found = logged(node, id);
   const before = loggedSubmissions(node).findLast(
     ({ submitter, problem, index }) =>
@@ -202,6 +203,7 @@ async function withProgram<T>(
   const ledger = node.state.live?.ledger;
   if (ledger === undefined || node.withTests === undefined)
     throw new ApiError("DIKAST_FAILURE", "this node cannot run programs");
+  await waitForSource(node, id);
   const sources = (await sourceFiles(node, id)).map(({ filename, source }) => ({ name: filename, bytes: source }));
   const revision = judgedRevision(found) ?? currentRevision(ledger, found.problem);
   const tests = {

@@ -1,4 +1,5 @@
 /** Reads the files of a submission. */
+import { setTimeout as delay } from "node:timers/promises";
 import { type Hash, type NodeId, type SourceFile, sourceFilesOf, type Submission, toHex } from "../../model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { ServiceNode } from "./node-info.ts";
@@ -33,6 +34,20 @@ export async function sourceFiles(node: ServiceNode, id: Hash): Promise<readonly
   const program = submitter && body && programOf(node.state, submitter, body);
   if (program !== undefined) return sourceFilesOf(program);
   throw new ApiError("DIKAST_NO_SOURCE", "this node does not have the source; if it is new, try again in a moment");
+}
+
+/** An older source that is still missing is not about to arrive. */
+const NEW_SOURCE_MS = 120_000;
+/** Long enough for several rounds of collecting, and for the largest answer on a busy machine. */
+const SOURCE_WAIT_MS = 15_000;
+const SOURCE_POLL_MS = 100;
+
+/** An organizer's node collects sources a moment after their receipts, so a quick verdict can arrive first. */
+export async function waitForSource(node: ServiceNode, id: Hash): Promise<void> {
+  const receivedAt = node.state.live?.ledger.submissions.get(id)?.at;
+  if (receivedAt === undefined || node.archived === undefined || node.state.now - receivedAt > NEW_SOURCE_MS) return;
+  const endMs = performance.now() + SOURCE_WAIT_MS;
+  while (performance.now() < endMs && (await submissionIn(node, id)) === undefined) await delay(SOURCE_POLL_MS);
 }
 
 /** As it was signed, so at a secret level its files are encrypted. */

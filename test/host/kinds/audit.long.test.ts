@@ -80,6 +80,7 @@ test("every kind of problem is judged, disputed and audited", { concurrency: tru
     const { id } = await team("/rest/submissions", form);
     assert.equal((await judged(ada, id)).verdict, "AC");
     assert.equal((await team(`/rest/submissions/${id}`)).points, 100);
+    await until("the sage has its receipt", async () => (await jury(`/rest/jury/submissions?id=${id}`)).total === 1);
     const start = LARGE_ANSWER.slice(0, 70);
     assert.ok(JSON.stringify(await jury(`/rest/jury/submissions/${id}/tests/secret%2F1`)).includes(start));
     assert.match(JSON.stringify(await jury(`/rest/jury/submissions/${id}`)), /1\.out/);
