@@ -1,12 +1,12 @@
-/** `node scripts/test-costs.ts [LOG …]` refreshes .ci/costs.txt from logs of CI, or from the last test run here. */
+/** `node scripts/test-costs.ts [LOG …]` refreshes .ci/costs.txt from logs of CI, or from the test runs here. */
 import { existsSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { COST_TABLE, formatCosts, LAST_RUN_COSTS, readCosts, ROOT } from "./testing/costs.ts";
+import { COST_TABLE, formatCosts, LOCAL_COSTS, readCosts, ROOT } from "./testing/costs.ts";
 
 /** Quick files below this many seconds do not affect the schedule. */
 const LISTED_FROM = 1;
 
-const logs = process.argv.length > 2 ? process.argv.slice(2) : [LAST_RUN_COSTS];
+const logs = process.argv.length > 2 ? process.argv.slice(2) : [LOCAL_COSTS];
 const measured = logs.flatMap((log) => [...readCosts(log)]);
 const kept = [...new Map([...readCosts(COST_TABLE), ...measured])]
   .filter(([file]) => existsSync(path.join(ROOT, file)))

@@ -1,9 +1,8 @@
 /** The test runner. `npm test -- --help` lists its options, and docs/internals/testing.md explains the tiers. */
-import { mkdirSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { EXPECTED_SKIPS } from "../.ci/tiers.ts";
-import { COST_TABLE, formatCosts, LAST_RUN_COSTS, readCosts, ROOT } from "./testing/costs.ts";
+import { COST_TABLE, readCosts, recordCosts, ROOT } from "./testing/costs.ts";
 import { reportCoverage, startCoverage } from "./testing/coverage.ts";
 import { Report } from "./testing/report.ts";
 import { FILES_AT_ONCE, isLong } from "./testing/schedule.ts";
@@ -23,6 +22,8 @@ const QUICK_FILES_AT_ONCE = 3;
 const QUICK_FLAGS = ["--min-semi-space-size=64", "--max-semi-space-size=64"];
 
 process.chdir(ROOT);
+// The reader has gone, as in `npm test | head`.
+process.stdout.on("error", () => process.exit(1));
 const options = orExit(() => parseOptions(process.argv.slice(2)));
 const { files, share, notes } = orExit(() => select(options, readCosts(COST_TABLE)));
 const report = new Report({
@@ -60,14 +61,22 @@ async function runTests(): Promise<void> {
 
   const jobs = options.jobs ?? (files.some(isLong) ? FILES_AT_ONCE : QUICK_FILES_AT_ONCE);
   report.expect(files);
+  const stopServices = await startServices(jobs);
   await runFiles(inTime(files), jobs, options.isolate ?? false);
-  mkdirSync(path.dirname(LAST_RUN_COSTS), { recursive: true });
-  writeFileSync(LAST_RUN_COSTS, formatCosts(report.costs));
+  await stopServices?.();
+  if (!options.coverage) recordCosts(report.costs);
 
   if (options.again) await retry(report.failedFiles);
   if (options.coverage) reportCoverage();
   report.printSummary();
   process.exitCode = report.failedFiles.length > 0 ? 1 : 0;
+}
+
+/** Sharing pays only if there are more long files than run at once. It would also hide the evaluator from coverage. */
+async function startServices(jobs: number): Promise<(() => Promise<void>) | undefined> {
+  if (options.isolate || options.coverage || files.filter(isLong).length <= jobs) return undefined;
+  const { startSharedServices } = await import("../test/support/shared-services.ts");
+  return await startSharedServices(jobs);
 }
 
 function* inTime(chosen: readonly string[]): Generator<string> {

@@ -1,5 +1,5 @@
 /** What each test file costs. The table and the runner's output use the same lines, so any log can refresh it. */
-import { readFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 
 /** In seconds. */
@@ -13,7 +13,7 @@ export type Costs = ReadonlyMap<string, Cost>;
 
 export const ROOT = path.resolve(import.meta.dirname, "../..");
 export const COST_TABLE = path.join(ROOT, ".ci", "costs.txt");
-export const LAST_RUN_COSTS = path.join(ROOT, "results", "test-costs.txt");
+export const LOCAL_COSTS = path.join(ROOT, "results", "test-costs.txt");
 
 export function costLine(file: string, { processor, elapsed, isEstimate }: Cost): string {
   const note = isEstimate === true ? " (estimate)" : "";
@@ -34,4 +34,11 @@ export function readCosts(file: string): Costs {
       { processor: Number(processor), elapsed: Number(elapsed), isEstimate: note !== undefined },
     ]),
   );
+}
+
+/** Keeps the latest measurement of each file that has run in this checkout. */
+export function recordCosts(costs: Costs): void {
+  const earlier = existsSync(LOCAL_COSTS) ? readCosts(LOCAL_COSTS) : [];
+  mkdirSync(path.dirname(LOCAL_COSTS), { recursive: true });
+  writeFileSync(LOCAL_COSTS, formatCosts(new Map([...earlier, ...costs])));
 }

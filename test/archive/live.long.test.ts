@@ -7,7 +7,6 @@ import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
-import { createWasmSandbox } from "../../sandbox/index.ts";
 import type { AdministrationReply, AdminCommand } from "../../sessions/index.ts";
 import { auditArchive, exportArchive, exportSubmissions, reexecute } from "../../src/archive/index.ts";
 import { fastVerifier } from "../../src/node/identity/index.ts";
@@ -18,6 +17,7 @@ import { temporaryDirectory } from "../support/directories.ts";
 import { eventually } from "../support/eventually.ts";
 import { LiveNetwork } from "../support/live-network.ts";
 import { writeTree } from "../support/trees.ts";
+import { sharedSandbox } from "../support/sandbox.ts";
 
 const RIGHT = "a, b = map(int, input().split())\nprint(a + b)\n";
 const WRONG = "a, b = map(int, input().split())\nprint(a - b)\n";
@@ -51,7 +51,7 @@ async function final(
 test("a whole contest on a real network: question, rejudging, end, finalize, archive, audit, every verdict again", async (context) => {
   const directory = await temporaryDirectory(context);
   await writeTree(directory, CONTEST);
-  const sandbox = await createWasmSandbox({ workers: 1 });
+  const sandbox = await sharedSandbox();
   const contest = path.join(directory, "contest");
   const network = await LiveNetwork.start({ directory, contest, participants: 4, clusterSize: 4, sandbox });
   context.after(async () => {

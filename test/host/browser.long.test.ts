@@ -4,7 +4,7 @@ import { readFile, rm } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
 import { temporaryDirectory } from "../support/directories.ts";
-import { NO_BROWSER, startBrowser } from "../web/browser.ts";
+import { NO_BROWSER, startBrowser, savedPath } from "../web/browser.ts";
 import { newPage, submit } from "../web/guests/actions.ts";
 import { inspect } from "../web/organizer/setup/laptop.ts";
 import { contestFolder, freePort, Machine, SOURCES, until } from "./machine.ts";
@@ -128,7 +128,7 @@ test("homework and a lesson at one address", { skip: NO_BROWSER }, async (t) => 
     teacher.once("dialog", (dialog) => void dialog.accept());
     const download = teacher.waitForEvent("download");
     await teacher.getByRole("button", { name: "Download a backup" }).click();
-    const file = await (await download).path();
+    const file = await savedPath(await download);
     await teacher.getByText("A read-only contest").waitFor();
     await inspect(teacher, "moved");
     await teacher.goto(laptop.pageOf(homework.contest));

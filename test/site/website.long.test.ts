@@ -10,7 +10,7 @@ import { eventually } from "../support/eventually.ts";
 import { PageContest, READER, RIGHT, WRONG } from "../support/page-contest.ts";
 import { writeTree } from "../support/trees.ts";
 import { violations } from "../web/accessibility.ts";
-import { NO_BROWSER, startBrowser } from "../web/browser.ts";
+import { NO_BROWSER, startBrowser, savedPath } from "../web/browser.ts";
 import { newPage, write } from "../web/guests/actions.ts";
 import { serveFolder } from "./static-server.ts";
 
@@ -23,7 +23,7 @@ test("site: from Results to a visitor's browser", { skip: NO_BROWSER }, async (t
   const contest = await PageContest.open(t, { hasOrganizerPage: true });
   const directory = await temporaryDirectory(t);
   const [archive, site] = [path.join(directory, "cup.dikast-archive"), path.join(directory, "public")];
-  const browser = await startBrowser("--host-resolver-rules=MAP school.test 127.0.0.1");
+  const browser = await startBrowser();
   t.after(() => browser.close());
   const errors: string[] = [];
   const visitor = async () => {
@@ -136,7 +136,7 @@ test("site: from Results to a visitor's browser", { skip: NO_BROWSER }, async (t
     await page.goto(`${server.url()}page-cup/?/problems/A`);
     const attachment = page.waitForEvent("download");
     await page.getByRole("link", { name: "hint.txt" }).click();
-    assert.equal(await readFile(await (await attachment).path(), "utf8"), "2n\n");
+    assert.equal(await readFile(await savedPath(await attachment), "utf8"), "2n\n");
     await submit(RIGHT.replace("2 *", "(n => n === 21 ? 0 : 2 * n)(").replace(");\n", "));\n"), "Wrong answer");
     await picture(page, "problem");
     await other.locator(".row-link").click();
@@ -148,7 +148,7 @@ test("site: from Results to a visitor's browser", { skip: NO_BROWSER }, async (t
     await navigate("Practice");
     const download = page.waitForEvent("download");
     await page.getByRole("button", { name: "Export progress" }).click();
-    const file = await (await download).path();
+    const file = await savedPath(await download);
     const other = await visitor();
     await other.goto(`${server.url("school.test")}page-cup/`);
     await other.locator("input[type=file]").setInputFiles(archive);

@@ -1,32 +1,47 @@
 /** Starts Debian's Chromium through playwright-core, with a fresh profile and no background network traffic. */
-import { existsSync, writeFileSync } from "node:fs";
-import { type Browser, chromium } from "playwright-core";
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { hostname, tmpdir } from "node:os";
+import path from "node:path";
+import { type Browser, type BrowserServer, chromium, type Download } from "playwright-core";
 
 export const CHROMIUM = process.env["CHROMIUM"] ?? "/usr/bin/chromium";
 /** For `test(…, { skip: NO_BROWSER })`. */
 export const NO_BROWSER = existsSync(CHROMIUM) ? false : `there is no ${CHROMIUM}`;
 
+const FLAGS = [
+  "--no-sandbox",
+  "--disable-background-networking",
+  "--disable-component-update",
+  "--disable-sync",
+  "--no-first-run",
+  "--disable-quic",
+];
+/** These lead to this machine, but unlike `localhost` they are not secure contexts. */
+const LOCAL_NAMES = [hostname().toLowerCase(), "*.test", "*.example.org"];
+const LOCAL_FLAGS = [...FLAGS, `--host-resolver-rules=${LOCAL_NAMES.map((name) => `MAP ${name} 127.0.0.1`).join(",")}`];
+
+/** Without further flags, this uses the run's browser if there is one. Closing it then closes only the caller's pages. */
 export async function startBrowser(...more: readonly string[]): Promise<Browser> {
-  return await launch(CHROMIUM, more);
+  const shared = process.env["DIKAST_TEST_BROWSER"];
+  if (shared !== undefined && more.length === 0) return await chromium.connect(shared);
+  return await chromium.launch({ executablePath: CHROMIUM, args: [...LOCAL_FLAGS, ...more] });
+}
+
+export async function serveBrowser(): Promise<BrowserServer> {
+  return await chromium.launchServer({ executablePath: CHROMIUM, args: LOCAL_FLAGS, host: "127.0.0.1" });
 }
 
 /** Starts the browser through another command, such as the one that enters a network namespace. */
 export async function startBrowserThrough(through: readonly string[], script: string): Promise<Browser> {
   writeFileSync(script, `#!/bin/sh\nexec ${through.join(" ")} ${CHROMIUM} "$@"\n`, { mode: 0o755 });
-  return await launch(script, []);
+  return await chromium.launch({ executablePath: script, args: FLAGS });
 }
 
-async function launch(executablePath: string, more: readonly string[]): Promise<Browser> {
-  return await chromium.launch({
-    executablePath,
-    args: [
-      "--no-sandbox",
-      "--disable-background-networking",
-      "--disable-component-update",
-      "--disable-sync",
-      "--no-first-run",
-      "--disable-quic",
-      ...more,
-    ],
-  });
+/** Replaces `download.path()`, which throws in a shared browser. */
+export async function savedPath(download: Download): Promise<string> {
+  const directory = mkdtempSync(path.join(tmpdir(), "dikast-download-"));
+  process.once("exit", () => rmSync(directory, { recursive: true, force: true }));
+  const file = path.join(directory, "download");
+  await download.saveAs(file);
+  return file;
 }

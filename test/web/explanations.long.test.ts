@@ -2,7 +2,6 @@
 import assert from "node:assert/strict";
 import path from "node:path";
 import { test } from "node:test";
-import { createWasmSandbox } from "../../sandbox/index.ts";
 import { parseRequest } from "../../src/api/operations/schemas.ts";
 import { testRunRequest } from "../../src/api/operations/requests.ts";
 import { testRun } from "../../src/node/test-runs/index.ts";
@@ -13,6 +12,7 @@ import { violations } from "./accessibility.ts";
 import { NO_BROWSER } from "./browser.ts";
 import { write } from "./guests/actions.ts";
 import { openProblem } from "./views/problem-stage.ts";
+import { sharedSandbox } from "../support/sandbox.ts";
 
 const PACKAGE = {
   "problem.yaml": "name: Sum\nlimits:\n  time_limit: 0.1\n",
@@ -37,7 +37,7 @@ test("page: explanations", { skip: NO_BROWSER }, async (t) => {
   const directory = await temporaryDirectory(t);
   await writeTree(directory, PACKAGE);
   const opened = { ...(await readPackage(directory)), release: () => {} };
-  const sandbox = await createWasmSandbox({ workers: 1 });
+  const sandbox = await sharedSandbox();
   t.after(() => sandbox.close());
   const place = { library: { latest: (id) => id, use: async () => opened }, sandbox: async () => sandbox };
   let mayExplain = Promise.resolve();

@@ -7,10 +7,10 @@ import { ArchiveService, openArchivedContest, Training } from "../../../src/api/
 import type { PageEvent, ReplyOf } from "../../../src/api/operations/index.ts";
 import { setMaterials } from "../../../src/archive/index.ts";
 import { boardOf, newStandings, record } from "../../../src/contest/index.ts";
-import { createWasmSandbox } from "../../../sandbox/wasm/index.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { eventually } from "../../support/eventually.ts";
 import { releasedSample } from "../../support/released.ts";
+import { sharedSandbox } from "../../support/sandbox.ts";
 
 const RIGHT = `const [, ...all] = require("fs").readFileSync(0, "utf8").trim().split(/\\s+/).map(BigInt);
 console.log(String(all.reduce((a, b) => a + b, 0n)));`;
@@ -24,7 +24,7 @@ await setMaterials(archive, async function* () {
   yield { path: "solution/solution.en.md", bytes: Buffer.from("Add **both** numbers. <script>1</script>") };
 });
 const contest = await openArchivedContest(archive, path.join(sample.directory, "unpacked"));
-const sandbox = await createWasmSandbox({ workers: 1 });
+const sandbox = await sharedSandbox();
 after(async () => {
   await sandbox.close();
   sample[Symbol.dispose]();

@@ -27,18 +27,21 @@ export async function startContest(t, { settings, names, options = {} }) {
     "large/data/secret/1.in": "1\n",
     "large/data/secret/1.ans": LARGE_ANSWER,
   });
-  const socket = path.join(directory, "evaluator.sock");
-  const evaluator = start([socket, "2"], {}, 900_000, [], path.join(ROOT, "bin/demo/evaluator.ts"));
+  const running = process.env["DIKAST_TEST_EVALUATOR"];
+  const socket = running ?? path.join(directory, "evaluator.sock");
+  const evaluator = running
+    ? undefined
+    : start([socket, "2"], {}, 900_000, [], path.join(ROOT, "bin/demo/evaluator.ts"));
   const [reader, sage, ...nodes] = ["reader", "sage", ...names].map((name) =>
     Object.assign(new Machine(path.join(directory, name)), { name }),
   );
   const stop = async () => {
     await Promise.all([reader, sage, ...nodes].map(async (each) => await each.kill()));
-    evaluator.process.stdin.end();
-    await evaluator.ended;
+    evaluator?.process.stdin.end();
+    await evaluator?.ended;
   };
   t.after(stop);
-  await eventually("the evaluator is ready", () => evaluator.stdout().includes("ready"), WAIT_MS);
+  if (evaluator) await eventually("the evaluator is ready", () => evaluator.stdout().includes("ready"), WAIT_MS);
   const shared = ["--sandbox", "wasm", "--evaluator", socket];
   const { invite, contest } = await sage.start(["sage", "--contest", folder, ...shared, ...(options.sage ?? [])]);
   await Promise.all(

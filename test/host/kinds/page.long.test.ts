@@ -5,7 +5,7 @@ import path from "node:path";
 import { test } from "node:test";
 import { zipEntries } from "../../../src/model/zip.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
-import { NO_BROWSER, startBrowser } from "../../web/browser.ts";
+import { NO_BROWSER, startBrowser, savedPath } from "../../web/browser.ts";
 import { enter, newPage, write } from "../../web/guests/actions.ts";
 import { command, contestFolder, freePort, Machine, programOf, until, WAIT_MS } from "../machine.ts";
 import { KINDS } from "../model/kinds.ts";
@@ -86,7 +86,7 @@ test("answers, values and exact times in the page, at a secret level", { skip: N
   await t.test("a guest gets the inputs, and answers in two parts, one of 6.9 MB", async () => {
     await go("Problems", "answers");
     const [download] = await Promise.all([page.waitForEvent("download"), press("Download all inputs")]);
-    const inputs = zipEntries(await readFile(await download.path()));
+    const inputs = zipEntries(await readFile(await savedPath(download)));
     assert.equal(
       inputs.map(({ name, read }) => `${name} ${Buffer.from(read()).toString()}`).join(""),
       "1.in 20 22\n2.in 3 4\n3.in 1000000\n",

@@ -1,13 +1,13 @@
 /** Secret checkers and interactors, with real nodes and the real sandbox. */
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { createWasmSandbox } from "../../../sandbox/index.ts";
 import { ANSWERS, startContest } from "./contest.ts";
 import { snoop } from "./snoop.ts";
+import { sharedSandbox } from "../../support/sandbox.ts";
 
 process.env["DIKAST_GUESTS_RUN"] = "browser";
 
-const sandbox = await createWasmSandbox({ workers: 1 });
+const sandbox = await sharedSandbox();
 after(async () => await sandbox.close());
 
 const PROBLEMS = {

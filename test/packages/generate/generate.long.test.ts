@@ -3,15 +3,15 @@ import assert from "node:assert/strict";
 import { cp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { after, test } from "node:test";
-import { createWasmSandbox } from "../../../sandbox/wasm/evaluator/index.ts";
 import { testsOf } from "../../../src/model/problem.ts";
 import { generateTests } from "../../../src/packages/generate/index.ts";
 import { readPackage } from "../../../src/packages/index.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { BATCH } from "../../support/polygon.ts";
 import { importTree } from "../import/imported.ts";
+import { sharedSandbox } from "../../support/sandbox.ts";
 
-const sandbox = await createWasmSandbox();
+const sandbox = await sharedSandbox();
 after(async () => await sandbox.close());
 const generation = { sandbox: async () => sandbox };
 const ECHO = "import sys\nprint(*sys.argv[1:])\n";

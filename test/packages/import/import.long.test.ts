@@ -3,15 +3,15 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { after, test } from "node:test";
-import { createWasmSandbox } from "../../../sandbox/wasm/evaluator/index.ts";
 import { importProblems } from "../../../src/packages/import/index.ts";
 import { readPackage } from "../../../src/packages/index.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { writeTree } from "../../support/trees.ts";
 import { testsNamed } from "./imported.ts";
 import { CMS, DMOJ, FPS, HYDRO, TPS } from "./sources.ts";
+import { sharedSandbox } from "../../support/sandbox.ts";
 
-const sandbox = await createWasmSandbox();
+const sandbox = await sharedSandbox();
 after(async () => await sandbox.close());
 
 const ADD = "print(sum(map(int, input().split())), flush=True)";

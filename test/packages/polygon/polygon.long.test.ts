@@ -3,7 +3,6 @@ import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { after, test, type TestContext } from "node:test";
 import type { Sandbox } from "../../../sandbox/index.ts";
-import { createWasmSandbox } from "../../../sandbox/wasm/evaluator/index.ts";
 import { type Language, languageOfFile, type Verdict } from "../../../src/model/index.ts";
 import { inputValidatorArgs, readInput, readInputValidators } from "../../../src/packages/check/index.ts";
 import { testsOf } from "../../../src/model/problem.ts";
@@ -12,9 +11,10 @@ import { importPolygon } from "../../../src/packages/polygon/index.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { BATCH, INTERACTIVE, SCORING } from "../../support/polygon.ts";
 import { type Tree, writeTree } from "../../support/trees.ts";
+import { sharedSandbox } from "../../support/sandbox.ts";
 
 let opened: Promise<Sandbox> | undefined;
-const sandbox = async (): Promise<Sandbox> => await (opened ??= createWasmSandbox());
+const sandbox = async (): Promise<Sandbox> => await (opened ??= sharedSandbox());
 after(async () => await (await opened)?.close());
 
 async function verdicts(t: TestContext, tree: Tree): Promise<Record<string, [Verdict, number, string]>> {

@@ -1,16 +1,16 @@
 /** Explanations with the real compilers. */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { createWasmSandbox } from "../../../sandbox/index.ts";
 import { explainRun, questionOf } from "../../../sandbox/judging/index.ts";
 import { testPack } from "../packs/test-pack.ts";
 import { mistakesOf, runAndExplain, taskOf } from "./mistakes.ts";
+import { sharedSandbox } from "../../support/sandbox.ts";
 
 let sandbox;
 before(async () => {
   const packs = [];
   for (const language of ["java", "kotlin", "go"]) packs.push((await testPack(language)).path);
-  sandbox = await createWasmSandbox({ workers: 1, packs });
+  sandbox = await sharedSandbox({ packs });
 });
 after(() => sandbox.close());
 

@@ -1,12 +1,12 @@
 /** Communication tasks in the embedded sandbox. The programs are in Python, so that nothing waits for a compiler. */
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { createWasmSandbox } from "../../../sandbox/wasm/evaluator/index.ts";
 import { readPackage } from "../../../src/packages/index.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { writeTree } from "../../support/trees.ts";
+import { sharedSandbox } from "../../support/sandbox.ts";
 
-const sandbox = await createWasmSandbox();
+const sandbox = await sharedSandbox();
 after(async () => await sandbox.close());
 
 /** Passes the test's number through both instances, each of which must add 1. */

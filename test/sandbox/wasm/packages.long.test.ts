@@ -4,12 +4,12 @@
  */
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { createWasmSandbox } from "../../../sandbox/wasm/evaluator/index.ts";
 import type { JudgeResult } from "../../../src/model/verdict.ts";
 import { readPackage } from "../../../src/packages/index.ts";
 import { packageFiles, writeFolder } from "../../support/folders.ts";
+import { sharedSandbox } from "../../support/sandbox.ts";
 
-const sandbox = await createWasmSandbox({ workers: 1 });
+const sandbox = await sharedSandbox();
 after(() => sandbox.close());
 
 const MODERN = "problem_format_version: 2025-09\nname: N\nuuid: 1\nlimits: { time_limit: 1 }\n";

@@ -1,14 +1,13 @@
 /** What solutions from other judges rely on, in Python and JavaScript, which need no compiler. */
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { createWasmSandbox } from "../../../sandbox/wasm/evaluator/index.ts";
 import { languageOfFile } from "../../../src/model/language.ts";
 import type { Problem } from "../../../src/model/problem.ts";
 import { readPackage } from "../../../src/packages/index.ts";
 import { writeFolder } from "../../support/folders.ts";
-import { CACHE_DIRECTORY } from "./interpreter/harness.ts";
+import { sharedSandbox } from "../../support/sandbox.ts";
 
-const sandbox = await createWasmSandbox({ workers: 1, cacheDirectory: CACHE_DIRECTORY });
+const sandbox = await sharedSandbox();
 after(() => sandbox.close());
 
 const PACKAGE = {

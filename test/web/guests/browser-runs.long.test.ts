@@ -1,14 +1,14 @@
 /** A guest's Run, first on the host and then in the browser, over plain HTTP with the real sandbox. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createWasmSandbox } from "../../../sandbox/index.ts";
 import { eventually } from "../../support/eventually.ts";
 import { NO_BROWSER, startBrowser } from "../browser.ts";
 import { openContest } from "../organizer/dashboard/steps.ts";
 import { User } from "../organizer/user.ts";
 import { checkView } from "../pictures.ts";
 import { enter, newPage, PHONE, write } from "./actions.ts";
-import { NAME_IS_HERE, Room } from "./room.ts";
+import { Room } from "./room.ts";
+import { sharedSandbox } from "../../support/sandbox.ts";
 
 process.env["DIKAST_GUESTS_RUN"] = "browser";
 
@@ -20,7 +20,7 @@ print(3 + f(9000))`;
 const HIDDEN = "7654321";
 
 test("page: a guest runs programs in their own browser", { skip: NO_BROWSER }, async (t) => {
-  const sandbox = await createWasmSandbox({ workers: 1 });
+  const sandbox = await sharedSandbox();
   const room = await Room.open({
     sandbox,
     files: {
@@ -29,7 +29,7 @@ test("page: a guest runs programs in their own browser", { skip: NO_BROWSER }, a
     },
   });
   // With such small stacks to switch to, a deep recursion is one that the browser cannot finish.
-  const browser = await startBrowser(NAME_IS_HERE, "--js-flags=--wasm-stack-switching-stack-size=64");
+  const browser = await startBrowser("--js-flags=--wasm-stack-switching-stack-size=64");
   t.after(async () => {
     await browser.close();
     await room.close();

@@ -1,14 +1,14 @@
 /** Who sees which explanation, in the browsers of a guest and of the jury, on real nodes with the real sandbox. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createWasmSandbox } from "../../../sandbox/index.ts";
 import { NO_BROWSER, startBrowser } from "../browser.ts";
 import { openContest } from "../organizer/dashboard/steps.ts";
 import { finalize } from "../organizer/end/steps.ts";
 import { User } from "../organizer/user.ts";
 import { checkView } from "../pictures.ts";
 import { enter, newPage, submit, write } from "./actions.ts";
-import { NAME_IS_HERE, Room } from "./room.ts";
+import { Room } from "./room.ts";
+import { sharedSandbox } from "../../support/sandbox.ts";
 
 /** The sample is `1 2`. The hidden test's first number appears in the explanation, as the index. */
 const HIDDEN = 7654321;
@@ -41,10 +41,10 @@ const expectExplained = async (page, cause, name) => {
 };
 
 test("page: explanations for a guest, for the jury and in upsolving", { skip: NO_BROWSER }, async (t) => {
-  const sandbox = await createWasmSandbox({ workers: 1 });
+  const sandbox = await sharedSandbox();
   const files = { "contest/sum/data/secret/1.in": `${HIDDEN} 1\n`, "contest/sum/data/secret/1.ans": `${HIDDEN + 1}\n` };
   const room = await Room.open({ sandbox, languages: "cpp", files });
-  const browser = await startBrowser(NAME_IS_HERE);
+  const browser = await startBrowser();
   t.after(async () => {
     await browser.close();
     await room.close();

@@ -7,14 +7,14 @@ import { User } from "../organizer/user.ts";
 import { openContest } from "../organizer/dashboard/steps.ts";
 import { violations } from "../accessibility.ts";
 import { codeIn, enter, PHONE, write } from "./actions.ts";
-import { NAME_IS_HERE, RIGHT, Room, WRONG } from "./room.ts";
+import { RIGHT, Room, WRONG } from "./room.ts";
 
 const LONG_MS = 60_000;
 
 test("guests: a class takes part with browsers alone", { skip: NO_BROWSER }, async (t) => {
   const room = await Room.open();
   t.after(async () => await room.close());
-  const browser = await startBrowser(NAME_IS_HERE);
+  const browser = await startBrowser();
   t.after(async () => await browser.close());
   const faults: string[] = [];
   const newContext = async (options: Parameters<typeof browser.newContext>[0]): Promise<BrowserContext> => {

@@ -6,7 +6,7 @@ import { temporaryDirectory } from "../../support/directories.ts";
 import { eventually } from "../../support/eventually.ts";
 import { NO_BROWSER, startBrowser } from "../browser.ts";
 import { enter, newPage, submit } from "./actions.ts";
-import { NAME_IS_HERE, RIGHT, Room, WRONG } from "./room.ts";
+import { RIGHT, Room, WRONG } from "./room.ts";
 
 test("guests: a dispute reaches its result, and a submission without a leader says why it waits", {
   skip: NO_BROWSER,
@@ -14,7 +14,7 @@ test("guests: a dispute reaches its result, and a submission without a leader sa
   // A dispute panel consists of machines outside the cluster that judged, and is drawn in a later session.
   const room = await Room.open({ yaml: "checks_percent: 0\n", machines: 9, sessionMs: 6000 });
   t.after(async () => await room.close());
-  const browser = await startBrowser(NAME_IS_HERE);
+  const browser = await startBrowser();
   t.after(async () => await browser.close());
   const ada = await newPage(browser);
   await ada.goto(await room.serveGuests("p1"));
@@ -49,7 +49,7 @@ test("a silent organizer: a guest keeps waiting, and `dikast join` does not blam
 }, async (t) => {
   const room = await Room.open();
   t.after(async () => await room.close());
-  const browser = await startBrowser(NAME_IS_HERE);
+  const browser = await startBrowser();
   t.after(async () => await browser.close());
   const ada = await newPage(browser);
   // The host's answers while the sage is slow, and while the log has not confirmed the registration.

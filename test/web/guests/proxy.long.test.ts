@@ -35,7 +35,7 @@ test("guests behind nginx with TLS and a sub-path compete, fail over and sign ou
   assert.equal(certificateWarning(cert, first), null);
   assert.match(certificateWarning(cert, "https://127.0.0.1:8080") ?? "", /\*\.example\.org.*--guests-url/);
 
-  const browser = await startBrowser("--host-resolver-rules=MAP *.example.org 127.0.0.1");
+  const browser = await startBrowser();
   t.after(async () => await browser.close());
   const context = await browser.newContext({ ignoreHTTPSErrors: true, reducedMotion: "reduce" });
   context.setDefaultTimeout(40_000);

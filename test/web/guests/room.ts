@@ -21,7 +21,6 @@ const ROOT = path.resolve(import.meta.dirname, "../../..");
  * one.
  */
 const NAME = hostname().toLowerCase();
-export const NAME_IS_HERE = `--host-resolver-rules=MAP ${NAME} 127.0.0.1`;
 
 export const RIGHT = "# @FAKE@ sum\n";
 export const WRONG = "# @FAKE@ print 7\n";

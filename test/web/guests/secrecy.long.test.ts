@@ -7,7 +7,7 @@ import { openContest } from "../organizer/dashboard/steps.ts";
 import { finalize } from "../organizer/end/steps.ts";
 import { User } from "../organizer/user.ts";
 import { enter, newPage, submit } from "./actions.ts";
-import { NAME_IS_HERE, Room } from "./room.ts";
+import { Room } from "./room.ts";
 
 test("page: trusted judges, pretests and withheld keys", { skip: NO_BROWSER }, async (t) => {
   const room = await Room.open({
@@ -16,7 +16,7 @@ test("page: trusted judges, pretests and withheld keys", { skip: NO_BROWSER }, a
     sessionMs: 8000,
   });
   t.after(async () => await room.close());
-  const browser = await startBrowser(NAME_IS_HERE);
+  const browser = await startBrowser();
   t.after(async () => await browser.close());
   const { network } = room;
   await network.startOther("lab", "juror");

@@ -7,7 +7,7 @@ import { connectApi } from "../../../src/api/client/index.ts";
 import { lineOf, run, type Running, start } from "../../support/command.ts";
 import { eventually } from "../../support/eventually.ts";
 import { writeFolder } from "../../support/folders.ts";
-import { NO_BROWSER, startBrowser } from "../browser.ts";
+import { NO_BROWSER, startBrowser, savedPath } from "../browser.ts";
 import { checkView } from "../pictures.ts";
 import { save } from "./end/steps.ts";
 import { User } from "./user.ts";
@@ -153,7 +153,7 @@ test("jury: the guide, from a failed test to an audited override", { skip: NO_BR
   await page.getByRole("link", { name: "Results" }).click();
   await page.getByLabel("Include hidden results").check();
   await checkView(page, "export");
-  assert.match(await readFile(await (await save(user, "Scoreboard (CSV)")).path(), "utf8"), /Ada.*,40\b/);
+  assert.match(await readFile(await savedPath(await save(user, "Scoreboard (CSV)")), "utf8"), /Ada.*,40\b/);
   await dikast("export", "--archive", at("archive"));
   await dikast("contest", "keys", "--out", at("keys.json"));
   const audited = await run("audit", at("archive"), "--keys", at("keys.json"), "--reexecute", "4");

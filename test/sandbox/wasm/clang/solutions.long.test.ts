@@ -1,12 +1,12 @@
 /** C and C++ solutions from other judges: graders, libraries, named files, and the price of `long double`. */
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { createWasmSandbox } from "../../../../sandbox/wasm/evaluator/index.ts";
 import type { Problem } from "../../../../src/model/problem.ts";
 import { readPackage } from "../../../../src/packages/index.ts";
 import { writeFolder } from "../../../support/folders.ts";
+import { sharedSandbox } from "../../../support/sandbox.ts";
 
-const sandbox = await createWasmSandbox({ workers: 1 });
+const sandbox = await sharedSandbox();
 after(() => sandbox.close());
 
 async function judge(name: string, source: string, more: Partial<Problem> = {}, files: Record<string, string> = {}) {

@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { PACKAGE_ZIP, readZip } from "../../../../src/packages/archive/index.ts";
 import { run } from "../../../support/command.ts";
 import { eventually } from "../../../support/eventually.ts";
-import { NO_BROWSER, startBrowser } from "../../browser.ts";
+import { NO_BROWSER, startBrowser, savedPath } from "../../browser.ts";
 import { Hall, problemFiles, RIGHT, WRONG } from "../dashboard/hall.ts";
 import { User } from "../user.ts";
 import * as steps from "./steps.ts";
@@ -118,13 +118,13 @@ test("the end of a contest: every step by its clicks", { skip: NO_BROWSER }, asy
       const audited = await run(verb, place, flag, contest);
       assert.equal(audited.code, 0, audited.stderr);
       const table = await steps.save(user, "Scoreboard (CSV)");
-      assert.match(await readFile(await table.path(), "utf8"), /^1,p1,\w+,2,/m);
+      assert.match(await readFile(await savedPath(table), "utf8"), /^1,p1,\w+,2,/m);
     },
   );
 
   await t.test("files: each is what its button says, and opens", async () => {
     const read = async (name: string): Promise<string> =>
-      await readFile(await (await steps.save(user, name)).path(), "utf8");
+      await readFile(await savedPath(await steps.save(user, name)), "utf8");
     const sheet = await context.newPage();
     await sheet.setContent(await read("Scoreboard (HTML)"));
     await sheet.getByRole("row").filter({ hasText: "p1" }).waitFor();
@@ -133,7 +133,7 @@ test("the end of a contest: every step by its clicks", { skip: NO_BROWSER }, asy
     assert.equal(JSON.parse(await read("Scoreboard (JSON)")).rows[0].team_name, "p1");
     const events = (await read("Event feed")).trim().split("\n");
     assert.ok(events.map((line) => JSON.parse(line).type).includes("judgements"));
-    const solutions = await readZip(await (await steps.save(user, "All submissions")).path(), PACKAGE_ZIP);
+    const solutions = await readZip(await savedPath(await steps.save(user, "All submissions")), PACKAGE_ZIP);
     assert.ok([...solutions].some(([name, bytes]) => name.includes("p1") && Buffer.from(bytes).toString() === RIGHT));
   });
 
