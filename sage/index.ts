@@ -28,5 +28,6 @@ export {
   stepSage,
   viewOfSage,
 } from "./machine.ts";
+export { RESCHEDULE_TIMER, setSageClock } from "./schedule.ts";
 export { SAGE_KINDS } from "./routes.ts";
 export { type Appointment, signStandby, signTakeover } from "./appointments.ts";

@@ -53,7 +53,9 @@ import {
 import {
   KEYS_TIMER,
   OPEN_TIMER,
+  isOpeningDue,
   releaseKeys,
+  RESCHEDULE_TIMER,
   REVEAL_TIMER,
   revealNext,
   scheduleContest,
@@ -133,6 +135,7 @@ export function restoreSage(config: SageConfig, records: Iterable<StoredRecord>)
     roster: null,
     revealed: 0,
     keysReleased: false,
+    doubtMs: 0,
   };
   const stored = [...records];
   // Transfers come first, because the signers of the other records may have received their seats through them.
@@ -235,7 +238,7 @@ function onTimer(s: Sage, timer: string): void {
   switch (timer) {
     case OPEN_TIMER:
       // A scheduled start waits for the first participant.
-      if (!hasParticipants(s) || isListening(s)) setTimer(s, OPEN_TIMER, s.timing.syncMs);
+      if (!hasParticipants(s) || isListening(s) || !isOpeningDue(s)) setTimer(s, OPEN_TIMER, s.timing.syncMs);
       else open(s, null);
       return;
     case BALLOT_TIMER:
@@ -249,6 +252,10 @@ function onTimer(s: Sage, timer: string): void {
       if (s.certificate === null) for (const sage of othersOf(s)) askForMemberList(s, sage);
       remindFormer(s);
       setTimer(s, SYNC_TIMER, s.timing.syncMs * SYNC_INTERVALS);
+      return;
+    case RESCHEDULE_TIMER:
+      scheduleOpening(s);
+      scheduleContest(s);
       return;
     case KEYS_TIMER:
       releaseKeys(s);

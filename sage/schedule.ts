@@ -10,6 +10,23 @@ import { isSage, type Sage, setTimer, signed } from "./state.ts";
 export const OPEN_TIMER = "sage/open";
 export const REVEAL_TIMER = "sage/reveal";
 export const KEYS_TIMER = "sage/keys";
+/** The node fires this when its clock has made a step. */
+export const RESCHEDULE_TIMER = "sage/reschedule";
+
+/** Gives the sage its node's corrected time, which may be earlier than before. */
+export function setSageClock(s: Sage, now: Instant, doubtMs: number): void {
+  if (now < s.now) {
+    s.listenUntil = Math.max(0, s.listenUntil + now - s.now) as Instant;
+    for (const [node, at] of s.heardAt) if (at > now) s.heardAt.set(node, now);
+    s.revealed = 0;
+  }
+  s.now = now;
+  s.doubtMs = doubtMs;
+}
+
+export function isOpeningDue({ manifest, timing, now, doubtMs }: Sage): boolean {
+  return now - doubtMs >= (manifest.startsAt ?? 0) - timing.closeLeadMs;
+}
 
 export function scheduleOpening(s: Sage): void {
   if (s.certificate !== null || s.manifest.startsAt === null || !isSage(s)) return;
@@ -34,7 +51,9 @@ export function scheduleContest(s: Sage): void {
 }
 
 export function releaseKeys(s: Sage): void {
-  if (s.roster === null || s.now < s.roster.startsAt || s.config.problemKeys.length === 0) return;
+  if (s.roster === null || s.config.problemKeys.length === 0) return;
+  const leftMs = s.roster.startsAt - (s.now - s.doubtMs);
+  if (leftMs > 0) return setTimer(s, KEYS_TIMER, Math.min(leftMs, KEYS_REPEATED_MS / 4));
   if (!s.keysReleased) {
     const { length } = s.config.problemKeys;
     s.effects.push({ type: "notify", notice: { type: "keys-released", problems: length } });
@@ -57,7 +76,7 @@ export function revealNext(s: Sage): void {
   const session = Math.floor((s.now + leadMs - s.roster.startsAt) / sessionMs);
   const preimage = s.config.chain[session + 1];
   const seat = s.config.seat ?? s.self;
-  if (session > s.revealed && preimage !== undefined && s.seats.heldBy(s.self).includes(seat)) {
+  if (s.doubtMs === 0 && session > s.revealed && preimage !== undefined && s.seats.heldBy(s.self).includes(seat)) {
     s.revealed = session;
     s.effects.push({ type: "publish", message: signed(s, "reveal", { sage: seat, session, preimage }) });
     s.effects.push({ type: "notify", notice: { type: "revealed", session } });

@@ -95,6 +95,8 @@ export interface Sage {
   roster: MemberList | null;
   revealed: number;
   keysReleased: boolean;
+  /** How much earlier than `now` it may really be. The start and every secret wait that much longer. */
+  doubtMs: number;
 }
 
 export const DEFAULT_SAGE_TIMING: SageTiming = {

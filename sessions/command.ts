@@ -2,6 +2,7 @@
 import { unreachable } from "../src/model/index.ts";
 import { continueJoining, withdraw } from "./joining/joining.ts";
 import type { ParticipantCommand } from "./commands.ts";
+import { noteGuestClock, trustClock } from "./clock/checking.ts";
 import { onDisputeCommand } from "./disputes/command.ts";
 import { onAdministrationCommand } from "./administration/command.ts";
 import { serveGuests } from "./guests/hosts.ts";
@@ -13,6 +14,13 @@ import { submissionView } from "./submissions/view.ts";
 import { reply, watch } from "./submissions/watches.ts";
 import { boardOf, peersOf, statusOf, submissionsOf } from "./view.ts";
 import { acceptLoss, REPAIRING } from "./repair/repair.ts";
+
+const LOG_IS_LATER = {
+  type: "failed",
+  code: "clock-disputed",
+  reason:
+    "the contest has already recorded a later time, and cannot go back; keep the contest's time, and extend the contest if contestants have lost time",
+} as const;
 
 export function onCommand(m: Machine, request: string, command: ParticipantCommand): void {
   if (m.repair !== null && command.type === "order") return reply(m, request, REPAIRING, true);
@@ -77,6 +85,13 @@ export function onCommand(m: Machine, request: string, command: ParticipantComma
     case "accept-loss":
       acceptLoss(m);
       reply(m, request, { type: "status", status: statusOf(m) }, true);
+      return;
+    case "guest-clock":
+      noteGuestClock(m, command.guest, command.at);
+      reply(m, request, { type: "clock-noted" }, true);
+      return;
+    case "trust-clock":
+      reply(m, request, trustClock(m, command.clock) ? { type: "clock-noted" } : LOG_IS_LATER, true);
       return;
     case "status":
       reply(m, request, { type: "status", status: statusOf(m) }, true);

@@ -48,6 +48,10 @@ export type ParticipantCommand =
    * harmless.
    */
   | { readonly type: "present"; readonly message: SignedMessage }
+  /** The time on a guest's own clock. Reply: `clock-noted`. */
+  | { readonly type: "guest-clock"; readonly guest: NodeId; readonly at: number }
+  /** The organizer says which time is right: this machine's, or the one in use. Reply: `clock-noted` or `failed`. */
+  | { readonly type: "trust-clock"; readonly clock: "own" | "contest" }
   | AdministrationCommand
   | DisputeCommand
   /** Continues without the lost data that no reachable node has. Reply: `status`. */
@@ -80,6 +84,7 @@ export type ParticipantReply =
   | DisputeReply
   | { readonly type: "withdrawn" }
   | { readonly type: "serving" }
+  | { readonly type: "clock-noted" }
   | { readonly type: "team-set" }
   | { readonly type: "guest-registered"; readonly guest: NodeId; readonly name: string }
   | { readonly type: "guest-rejected"; readonly guest: NodeId; readonly code: Rejection; readonly reason: string }

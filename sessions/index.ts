@@ -24,6 +24,10 @@ export {
   type ReadAccessError,
   validateReadAccess,
 } from "../src/ledger/audit.ts";
+export { hasJumped, WITNESSES_MAX } from "./clock/checking.ts";
+export { startDoubtMs } from "./clock/doubt.ts";
+export { CLOCK_TIMER, type ClockWarning } from "./clock/state.ts";
+export { readClock } from "./liveness/clock.ts";
 export type { CommandFailure, ParticipantCommand, ParticipantReply } from "./commands.ts";
 export type { Folding, Resumed } from "./log/folding.ts";
 export type { LetterBox, NodeRole, ParticipantConfig } from "./config.ts";

@@ -16,6 +16,7 @@ import { onClusterLed, reportLeadership } from "./election/cluster-election.ts";
 import { onMemberDied } from "./evaluation/coordinator.ts";
 import { resumePending } from "./evaluation/dispatch.ts";
 import { passBy } from "./log/notifications.ts";
+import { checkClockWithMembers, onSeatsChanged } from "./clock/checking.ts";
 import { askTime } from "./liveness/clock.ts";
 import { greetNextCluster, DISCOVERY_TIMER, followWork, startBeating } from "./liveness/heartbeats.ts";
 import { onBackgroundBody, pumpBackground } from "./administration/background.ts";
@@ -41,6 +42,7 @@ import { onOwnSignatureFound } from "./repair/repair.ts";
 
 export function onInternalEvent(m: Machine, event: InternalEvent): void {
   const { live } = m;
+  if (event.type === "seat-passed") onSeatsChanged(m);
   if (event.type === "manifest-known" || event.type === "panel-work-started" || live === null) return;
   switch (event.type) {
     case "roster-known":
@@ -131,14 +133,12 @@ function onMemberListKnown(m: Machine, live: Live): void {
   notify(m, { type: "roster", epoch, members: members.length, startsAt: live.basis.startsAt });
   if (live.ledger.central !== null)
     m.pending.push({ type: "central-led", certificate: live.ledger.central, won: false });
+  checkClockWithMembers(m, live);
   followClock(m, live, m.now > live.basis.startsAt);
   setTimer(m, DISCOVERY_TIMER, m.timing.suspectMs);
   resumeSigned(m, live);
   startWatching(m, live);
-  askTime(
-    m,
-    live.basis.manifest.sages.map((sage) => sage.id),
-  );
+  askTime(m, live.ledger.administration.seats.holders());
   if (m.now < live.basis.startsAt) greetNextCluster(m, live, 0);
   // The sages may have taken over meanwhile. Nodes that return together must learn that before they elect a leader.
   if (supports(live.basis.manifest, "forkRepair") && live.ledger.term >= 0)

@@ -18,7 +18,9 @@ import { onInternalEvent } from "./internal-events.ts";
 import { announceKeys } from "./joining/keys.ts";
 import { continueJoining, learnAuthorities, learnManifest, learnMemberList, sagesOf } from "./joining/joining.ts";
 import { notifyFormerSage } from "./joining/reclaim.ts";
-import { newClock, readClock } from "./liveness/clock.ts";
+import { askTimeOnConnection, checkClockAtStart, hasJumped, onJump } from "./clock/checking.ts";
+import { newClock } from "./clock/state.ts";
+import { readClock } from "./liveness/clock.ts";
 import { recordContact, onLeaderConnection } from "./liveness/heartbeats.ts";
 import { onBodiesRead } from "./administration/background.ts";
 import { onRecordsRead } from "./log/catch-up.ts";
@@ -103,6 +105,7 @@ Object.freeze(BETWEEN_STEPS);
 export function handleEvent(state: ParticipantState, event: ParticipantEvent): StepResult<ParticipantEffect> {
   const m = state;
   m.effects = [];
+  if (hasJumped(m, event.at)) onJump(m, event.at);
   readClock(m, event.at);
   let validity: Validity | null = null;
   if (event.type === "message-received") validity = onMessageReceived(m, event);
@@ -136,6 +139,7 @@ function dispatch(m: Machine, event: OtherEvent): void {
       peerOf(m, event.peer).connected = event.type === "peer-connected";
       if (m.live !== null) onLeaderConnection(m, m.live, event.peer, event.type === "peer-connected");
       if (event.type === "peer-connected") notifyFormerSage(m, event.peer);
+      if (event.type === "peer-connected") askTimeOnConnection(m, event.peer);
       // A sage may come back with an older store, so it is shown this node's admission again.
       else if (m.live === null && m.admission !== null && sagesOf(m).includes(event.peer))
         m.joining.resendTo ??= event.peer;
@@ -163,6 +167,7 @@ function dispatch(m: Machine, event: OtherEvent): void {
 function onStarted(m: Machine): void {
   const { manifest, roster: memberList } = m.config;
   if (manifest !== undefined) learnManifest(m, manifest);
+  checkClockAtStart(m);
   learnAuthorities(m, m.config.authorities ?? []);
   if (m.live === null && memberList !== undefined) learnMemberList(m, memberList, true);
   else if (m.live !== null) m.pending.push({ type: "roster-known" });

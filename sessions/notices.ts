@@ -2,6 +2,7 @@
 import type { Outcome } from "../src/ledger/disputes/state.ts";
 import type { Action, Hash, Instant, NodeId, Offence, Verdict } from "../src/model/index.ts";
 import type { MergeSummary } from "./administration/commands.ts";
+import type { ClockWarning } from "./clock/state.ts";
 
 export type Notice =
   /** A participant joined the running contest. */
@@ -166,6 +167,8 @@ export type Notice =
   | { readonly type: "keys-received" }
   /** At a sage: a trusted judge was approved before the start, or has begun or ceased to report. */
   | { readonly type: "judges-changed" }
+  /** Null if the last warning no longer applies. */
+  | { readonly type: "clock-changed"; readonly warning: ClockWarning | null }
   | { readonly type: "notice-posted"; readonly id: Hash; readonly problem: string | null; readonly text: string }
   | {
       readonly type: "question-asked";

@@ -42,7 +42,7 @@ import { onGuestAdmitted, onGuestRejected } from "./guests/registering.ts";
 import { isSage, JOINING_ROUTES } from "./joining/joining.ts";
 import { onLateAdmission } from "./joining/late-joiner.ts";
 import { onSeatClaim, relayToTeammates } from "./joining/team-seat.ts";
-import { onTimeAnswer, onTimeRequest } from "./liveness/clock.ts";
+import { onClockReport, onTimeAnswer, onTimeRequest } from "./clock/checking.ts";
 import { onStatusReply, onEcho, onHeartbeat, onHello } from "./liveness/heartbeats.ts";
 import { answerBodies } from "./administration/background.ts";
 import { collect } from "./administration/collecting.ts";
@@ -357,8 +357,9 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
   }),
   heartbeat: members("heartbeat", { handle: onHeartbeat }),
   echo: members("echo", { handle: onEcho }),
-  "time-request": during("time-request", { handle: onTimeRequest }),
-  "time-answer": during("time-answer", { handle: onTimeAnswer }),
+  "time-request": route("time-request", { handle: onTimeRequest }),
+  "time-answer": route("time-answer", { handle: onTimeAnswer }),
+  "clock-report": route("clock-report", { handle: onClockReport }),
   // Sages are not on the member list.
   [RECOVERY_VOTE_KIND]: during(RECOVERY_VOTE_KIND, {
     handle: (m, live, body, signer, _from, message) => onRecoveryVote(m, live, body, signer, message.signature),

@@ -27,6 +27,7 @@ import type {
 import type { TeamProof } from "../src/model/messages/team-seats.ts";
 import type { SessionMap } from "../src/ledger/clusters/history.ts";
 import type { ParticipantCommand, ParticipantReply } from "./commands.ts";
+import type { ClockState } from "./clock/state.ts";
 import type { ParticipantConfig } from "./config.ts";
 import type { Leading } from "./council/state.ts";
 import type { Election } from "./election/state.ts";
@@ -42,6 +43,7 @@ import type { Repair } from "./repair/state.ts";
 import type { Timing } from "./timing.ts";
 import type { Secrets } from "./secrecy/state.ts";
 
+export type { ClockState } from "./clock/state.ts";
 export type { InFlight, Leading, Proposal } from "./council/state.ts";
 export type { CastVote, Election, ElectionRole } from "./election/state.ts";
 export type {
@@ -64,7 +66,7 @@ export interface Machine {
   readonly contest: ContestId;
   readonly self: NodeId;
   readonly random: RandomState;
-  /** The time of the event being handled, on the corrected clock; it never runs backwards. */
+  /** The time of the event being handled, on the corrected clock. Only clock/stepping sets it back. */
   now: Instant;
   readonly clock: ClockState;
   effects: ParticipantEffect[];
@@ -105,20 +107,6 @@ export interface Machine {
   readonly secrets: Secrets;
   /** Null until the member list is known. */
   live: Live | null;
-}
-
-/** liveness/clock: this machine's own clock against the others' (protocol.md §3). */
-export interface ClockState {
-  /** The driver's clock at the last event. */
-  localMs: number;
-  /** The correction that is added to the driver's clock. */
-  offsetMs: number;
-  /** Where the offset is moving to. */
-  targetMs: number;
-  /** Other nodes' clock offsets with their error bounds; at most {@link CLOCK_SAMPLES_MAX}. */
-  readonly samples: Map<NodeId, { readonly offsetMs: number; readonly errorMs: number; readonly atMs: number }>;
-  /** The number of consecutive replies that agreed with this node's clock. */
-  agreed: number;
 }
 
 export interface Joining {

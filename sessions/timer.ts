@@ -1,5 +1,7 @@
 /** Dispatches each timer to its module. */
 import type { Hash } from "../src/model/index.ts";
+import { onClockTimer } from "./clock/checking.ts";
+import { CLOCK_TIMER } from "./clock/state.ts";
 import { ANNOUNCE_TIMER, announcePending } from "./council/announcing.ts";
 import { CENSORSHIP_TIMER, onCensorshipTimer } from "./council/censorship.ts";
 import { APPEND_TIMER, BATCH_TIMER, onAppendTimer, onPrepareTimer, PREPARE_TIMER, pump } from "./council/leading.ts";
@@ -75,6 +77,10 @@ const PREFIXED: readonly (readonly [string, (m: Machine, live: Live, id: string)
 export function onTimer(m: Machine, timer: string): void {
   if (timer === JOIN_TIMER) {
     continueJoining(m);
+    return;
+  }
+  if (timer === CLOCK_TIMER) {
+    onClockTimer(m);
     return;
   }
   if (timer === HOSTING_TIMER) {

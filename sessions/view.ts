@@ -84,6 +84,7 @@ export function statusOf(m: Machine): Status {
     isClusterLeader: live !== null && leadsCluster(m, live),
     isCentralLeader: live?.leading?.status === "active",
     clock: { offsetMs: Math.round(m.clock.offsetMs), uncertaintyMs: uncertaintyMs(m) },
+    ...(m.clock.warning === null ? {} : { clockWarning: m.clock.warning }),
   };
 }
 

@@ -4,6 +4,7 @@ import type { NodeRole } from "./config.ts";
 import type { OverrideView } from "../src/contest/index.ts";
 import type { SecrecyStatus } from "./secrecy/status.ts";
 import type { RepairView } from "./repair/state.ts";
+import type { ClockWarning } from "./clock/state.ts";
 
 /** joining: not admitted yet · waiting: admitted, no member list yet or not started · running · ended. */
 export type Phase = "joining" | "waiting" | "running" | "ended";
@@ -83,6 +84,7 @@ export interface Status {
    * before any reply.
    */
   readonly clock: { readonly offsetMs: number; readonly uncertaintyMs: number | null };
+  readonly clockWarning?: ClockWarning;
 }
 
 /**

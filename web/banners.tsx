@@ -7,6 +7,7 @@ import { stored } from "./state/settings.ts";
 import { t } from "./texts/index.ts";
 
 const DamageBanner = lazy(async () => (await import("./damage-banner.tsx")).DamageBanner);
+const ClockDispute = lazy(async () => (await import("./organizer/clock-dispute.tsx")).ClockDispute);
 const HandedOver = lazy(async () => (await import("./organizer/handed-over.tsx")).HandedOver);
 
 export function Banners() {
@@ -20,6 +21,9 @@ export function Banners() {
         </div>
       )}
       {(status.value?.repair !== undefined || nodeInfo.value?.damage !== undefined) && <DamageBanner />}
+      {hello.value?.state === "contest" &&
+        hello.value.organizes === true &&
+        status.value?.clockWarning !== undefined && <ClockDispute />}
       {forks !== undefined && <Fork />}
       {hello.value?.state === "contest" && hello.value.organizes !== true && role === "sage" && <HandedOver />}
     </>

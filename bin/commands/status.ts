@@ -7,6 +7,7 @@ import type { NodeInfo } from "../../src/api/operations/index.ts";
 import { upgradedFrom } from "../../src/model/judge-profile.ts";
 import type { Connectivity } from "../../src/node/network/index.ts";
 import { withApi } from "../support/api.ts";
+import { clockWarningText } from "../support/clock-warning.ts";
 import { type Concealment, concealmentAt } from "../support/hidden-board.ts";
 import { dependentsWarning } from "../support/network.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
@@ -94,16 +95,18 @@ function phaseText(status: Status, { pausedFor }: People, concealment: Concealme
   return [phase, ...notes.filter((note) => note !== "")].join(", ");
 }
 
-function endText({ phase, endsAt, durationMs, paused }: Status): string {
+function endText({ phase, endsAt, durationMs, paused, clock }: Status): string {
   if (paused) return "postponed by the length of the pause";
   if (endsAt === null) return durationMs === null ? "not set" : `${formatDuration(durationMs)} after the start`;
-  return phase === "running" ? `${time(endsAt)} (${formatDuration(endsAt - Date.now())} left)` : time(endsAt);
+  return phase === "running"
+    ? `${time(endsAt)} (${formatDuration(endsAt - Date.now() - clock.offsetMs)} left)`
+    : time(endsAt);
 }
 
-function startText({ startsAt, phase }: Status): string {
+function startText({ startsAt, phase, clock }: Status): string {
   if (startsAt === null) return "when the organizer starts it";
   return phase === "waiting" || phase === "joining"
-    ? `${time(startsAt)} (in ${formatDuration(startsAt - Date.now())})`
+    ? `${time(startsAt)} (in ${formatDuration(startsAt - Date.now() - clock.offsetMs)})`
     : time(startsAt);
 }
 
@@ -175,7 +178,8 @@ function networkText(network: Connectivity): string {
   return [`${network.directPeers} direct, ${network.relayedPeers} relayed`, ...notes].join("; ");
 }
 
-function clockText({ clock }: Status): string {
+function clockText({ clock, clockWarning }: Status): string {
+  if (clockWarning !== undefined) return styled("yellow", clockWarningText(clockWarning));
   const { offsetMs, uncertaintyMs } = clock;
   const how = offsetMs === 0 ? "right" : `corrected by ${offsetMs} ms`;
   return uncertaintyMs === null ? "not compared with others yet" : `${how}, ±${uncertaintyMs} ms`;

@@ -174,6 +174,7 @@ function keyOf(node: NodeProcess, notice: AnyNotice): string | undefined {
     case "dead-letter-retried":
     case "submission-delayed":
       return `${notice.type} ${notice.submission}`;
+    case "clock-changed":
     case "judges-changed":
     case "keys-received":
     case "log-replaced":

@@ -3,6 +3,7 @@ import { DISPUTE_PANEL, type NodeId, PANEL, TRUSTED } from "../../src/model/inde
 import type { Notice } from "../../sessions/index.ts";
 import type { SageNotice } from "../../sage/index.ts";
 import { formatDuration } from "../../src/model/format.ts";
+import { clockWarningText } from "./clock-warning.ts";
 import { counted, printable, shortId, styled, verdictText } from "./output.ts";
 
 export interface NoticeNames {
@@ -164,6 +165,10 @@ export function noticeLine(notice: Notice | SageNotice | DiskNotice, names: Noti
         "red",
         "the organizer restarted the contest without this node; join again with the same invite and a different --data-dir",
       );
+    case "clock-changed":
+      return notice.warning === null
+        ? styled("cyan", "the clock warning no longer applies")
+        : styled("yellow", clockWarningText(notice.warning));
     case "disk-changed":
       return styled(notice.level === "roomy" ? "cyan" : "red", printable(notice.text));
     case "notice-posted":

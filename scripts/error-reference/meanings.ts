@@ -204,6 +204,7 @@ export const MEANINGS: Readonly<Record<string, string>> = {
   TOO_SHORT: "The contest cannot be shortened by that much.",
   UNANSWERED: "Clarification requests are still unanswered.",
   UNAUTHORIZED: "The API token is missing, unknown, revoked or expired.",
+  CLOCK_DISPUTED: "The machines disagree about the time. `dikast contest clock` shows how, and settles it.",
   UNJUDGED: "Submissions, rejudgings or disputes are still open.",
   UNKNOWN_BROWSER: "The browser has no access to the page. Run `dikast web`.",
   UNKNOWN_JUDGE: "The node is not a trusted judge.",

@@ -1,5 +1,5 @@
 /** Handles local commands for contest administration. */
-import { signedBoardOf } from "../../src/contest/index.ts";
+import { isOverForAll, signedBoardOf } from "../../src/contest/index.ts";
 import { answerable } from "../../src/ledger/administration/comments.ts";
 import { type Action, fromHex, LETTER_CHARACTERS_MAX, type NodeId, unreachable } from "../../src/model/index.ts";
 import type { Live, Machine } from "../state.ts";
@@ -19,6 +19,7 @@ import { readableLedger } from "../secrecy/readable.ts";
 import { cannotFinalizeText } from "./blocker-text.ts";
 import { validateStart } from "../../src/ledger/administration/windows.ts";
 import { START_KIND } from "../../src/model/messages/jury.ts";
+import { undisputedNow } from "../clock/doubt.ts";
 import { signed } from "../effects.ts";
 import { overrideActionOf } from "./overriding.ts";
 import { blockersAt, isDelivering } from "./finishing.ts";
@@ -120,13 +121,20 @@ function issue(m: Machine, live: Live, request: string, command: AdminCommand, r
     return reply(failed("unjudged", cannotFinalizeText(blockersAt(m, live))), true);
   const action = actionOf(m, live, command);
   if (typeof action === "string") return reply(faulty(live.ledger, action, m.now), true);
-  const fault = validateAdminCommand(live.ledger, action, m.now);
+  const fault = validateClock(m, live, action) ?? validateAdminCommand(live.ledger, action, m.now);
   if (fault !== undefined) reply(faulty(live.ledger, fault, m.now, action.type), true);
   else if (isFull(m)) reply(faulty(live.ledger, "too-many", m.now), true);
   else {
     freezeBeforeShortening(m, live, action);
     reply({ type: "sent", id: submitRequest(m, signAdminCommand(m, action), request) }, false);
   }
+}
+
+/** These commands lead to keys being published, which cannot be undone. */
+function validateClock(m: Machine, { ledger }: Live, { type }: Action): "clock-disputed" | undefined {
+  if (type !== "finalize" && type !== "unfreeze" && type !== "final-tests") return undefined;
+  const { timeline } = ledger.administration;
+  return isOverForAll(timeline, m.now) && !isOverForAll(timeline, undisputedNow(m)) ? "clock-disputed" : undefined;
 }
 
 /** The reply tells a former sage who holds its seat now. */

@@ -69,6 +69,7 @@ export type AdministrationFailure =
   | "not-a-member"
   | "empty"
   | "no-reason"
+  | "clock-disputed"
   | "too-long";
 
 export interface NoticeView {

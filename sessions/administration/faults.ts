@@ -26,6 +26,8 @@ const SENTENCES: Readonly<Record<AdministrationFailure, string>> = {
   disqualified: "the organizers have disqualified this participant",
   "login-reset": LOGIN_RESET,
   "no-rosters": "this contest was created by a version of dikast without rosters",
+  "clock-disputed":
+    "other machines or browsers disagree about the time, and by one of the clocks the contest is still running; settle that on the dashboard or with `dikast contest clock`",
   empty: "the text is empty",
   "too-long": "the text is too long",
   finalized: "the contest is final: its results cannot change",

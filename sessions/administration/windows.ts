@@ -9,6 +9,7 @@ import { trustedJudges } from "../../src/ledger/secrecy/judges.ts";
 import type { LedgerChange } from "../../src/ledger/state.ts";
 import type { Instant, NodeId } from "../../src/model/index.ts";
 import { START_KIND } from "../../src/model/messages/jury.ts";
+import { certainNow } from "../clock/doubt.ts";
 import { forward, notify, send, setTimer, setTimerAt } from "../effects.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
@@ -81,7 +82,7 @@ export function requestStatements(m: Machine, live: Live): void {
 
 export function onStatementRequest(m: Machine, { ledger }: Live, signer: NodeId): Validity {
   // A message for a guest goes to every host, and a host may be a contestant who has not started.
-  if (isClosedTo(ledger, signer, m.now) || ledger.maps.guests.has(signer)) return ignore("not-entitled");
+  if (isClosedTo(ledger, signer, certainNow(m)) || ledger.maps.guests.has(signer)) return ignore("not-entitled");
   if (m.problemKeys === null) return ignore("no-keys");
   forward(m, signer, m.problemKeys);
   return ACCEPT;

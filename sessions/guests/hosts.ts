@@ -51,7 +51,9 @@ function announceHosting(m: Machine): void {
 export function onHosting(m: Machine, { at, pages, admission: word }: Hosting, signer: NodeId): Validity {
   const { hosts } = m.guests;
   const known = hosts.get(signer);
-  if (signer === m.self || (known !== undefined && known.at >= at)) return ignore("known");
+  // An announcement from a clock that was ahead must not outrank all later ones.
+  if (signer === m.self || (known !== undefined && known.at >= at && known.at <= m.now + REPORT_INTERVAL_MS))
+    return ignore("known");
   if (m.manifest === null) return ignore("no-manifest-yet");
   if (!belongs(m, signer, word)) return ignore("stranger");
   if (pages.length === 0) {

@@ -24,6 +24,7 @@ import {
   STORED,
   supports,
 } from "../../src/model/index.ts";
+import { isInFuture } from "../clock/doubt.ts";
 import { emit, notify, send, setTimer, store } from "../effects.ts";
 import { showOwnList } from "../joining/own-list.ts";
 import { greet } from "../liveness/greeting.ts";
@@ -177,7 +178,12 @@ function chainBefore(live: Live, { block, message }: ParsedBlock, group: readonl
 function decide(m: Machine, live: Live, rival: Rival, peer: NodeId): void {
   const fork = forkAt(m, live, rival.index);
   const ours = branchOf(fork, live.ledger.history, live.chain.committed.head);
-  const switches = mustSwitch(fork.manifest, ours, branchOf(fork, rival.history, rival.chain.committed.head));
+  const theirs = branchOf(fork, rival.history, rival.chain.committed.head);
+  // No council would add a block to a branch that a wrong clock has dated in the future.
+  const isOursMisdated = isInFuture(m, live.chain.committed.at);
+  const isDecidedByDate =
+    ours.finality === theirs.finality && isOursMisdated !== isInFuture(m, rival.chain.committed.at);
+  const switches = isDecidedByDate ? isOursMisdated : mustSwitch(fork.manifest, ours, theirs);
   report(m, live, rival, switches);
   if (switches) emit(m, { type: "branch-lost", rival });
   else {

@@ -3,6 +3,7 @@ import { encodeCertificate } from "../../src/ledger/certificates/member-list.ts"
 import { isFresh } from "../../src/ledger/forks.ts";
 import { parseBlocks } from "../../src/ledger/linked-block.ts";
 import { STORED, type StoredRecord } from "../../src/model/index.ts";
+import { dropFuturePromise } from "../clock/stepping.ts";
 import { standDown } from "../council/leading.ts";
 import { storeAcknowledged } from "../council/validate-block.ts";
 import { emit, notify } from "../effects.ts";
@@ -42,6 +43,7 @@ function finishSwitch(m: Machine, old: Live, { fresh, rival, own, ownKeys, certi
     old.ledger.history.recoveries.some((recovery) => recovery.index >= index) ||
     isFresh(forkAt(m, old, index), rival.history, rival.chain.committed.head, m.now);
   carryOver(old, fresh);
+  dropFuturePromise(m, fresh);
   markReviewed(fresh, old.ledger.history, old.chain.committed.head.hash);
   rememberDroppedResults(m, old, fresh, blocks);
   m.live = fresh;

@@ -47,7 +47,7 @@ export function onMemberRound(m: Machine, live: Live): void {
   const { recovery, chain, ledger, basis } = live;
   const base = chain.committed.head;
   const order = electorsAfter(ledger, base.index)?.order ?? [];
-  if (!order.includes(m.self)) return;
+  if (m.repair !== null || !order.includes(m.self)) return;
   const answerMs = 1.5 * roundMs(m);
   const quietMs = m.now - Math.max(councilHeardAt(m, live), chain.committed.at, recovery.watchedSince);
   recovery.silentRounds = quietMs < answerMs ? 0 : recovery.silentRounds + 1;

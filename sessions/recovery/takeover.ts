@@ -4,6 +4,7 @@ import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
 import { COUNCIL_MIN, councilByLot, hasFallback } from "../../src/ledger/clusters/attendance.ts";
 import { sessionStart } from "../../src/ledger/clusters/session-clock.ts";
 import { LIVING_MAX, nextInteger, type NodeId, type RecoveryStatement, sessionOfTerm } from "../../src/model/index.ts";
+import { isLongBreakUnverified, mayOverrule } from "../clock/doubt.ts";
 import { lastHeardAt } from "../effects.ts";
 import { isHeardWithin } from "../liveness/dead-nodes.ts";
 import { greet } from "../liveness/greeting.ts";
@@ -94,7 +95,7 @@ export function takeoverCauseOf(m: Machine, live: Live): TakeoverCause | undefin
   const isOverdue = (since: number): boolean => m.now - Math.max(since, recovery.watchedSince) >= m.timing.recoveryMs;
   const silentMs = m.now - Math.max(councilHeardAt(m, live), chain.committed.at, recovery.watchedSince);
   if (silentMs >= silenceLimitMs(m, councilsInForce(live).flat())) return isNeeded(m, live) ? "silent" : undefined;
-  if (!isOverdue(recovery.unreachableAt)) return undefined;
+  if (!isOverdue(recovery.unreachableAt) || !mayOverrule(m)) return undefined;
   const isLeaderless = leader === null || !isHeardWithin(m, leader.leader, m.timing.recoveryMs);
   const isFailing =
     isOverdue(sessionStart(live.basis, Math.max(-1, sessionOfTerm(ledger.term)) + 1)) ||
@@ -106,8 +107,9 @@ export function takeoverCauseOf(m: Machine, live: Live): TakeoverCause | undefin
 
 /** A sage that is all alone and has nothing to log is most likely offline, and leaves the contest as it is. */
 function isNeeded(m: Machine, live: Live): boolean {
-  const waiting =
-    live.ledger.pending.size + m.requests.size + m.guests.admissions.size + awaitingReceipt(m, live).length;
+  // Submissions from before a long break have most likely been judged without this machine.
+  const pending = isLongBreakUnverified(m) ? 0 : live.ledger.pending.size;
+  const waiting = pending + m.requests.size + m.guests.admissions.size + awaitingReceipt(m, live).length;
   // A machine that has taken the seat over can do nothing until the log names it.
   if (!live.ledger.administration.seats.isHolder(m.self) && m.config.authorities !== undefined) return true;
   const isOfSages = silenceLimitMs(m, councilsInForce(live).flat()) < m.timing.recoveryMs;

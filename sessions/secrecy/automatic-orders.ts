@@ -8,6 +8,7 @@ import { hiddenFrom, validateAdminCommand } from "../../src/ledger/administratio
 import { finalRunsOf, problemsWithPretests } from "../../src/ledger/secrecy/final-tests.ts";
 import { testsAt } from "../../src/ledger/secrecy/tests.ts";
 import { signAdminCommand, submitRequest } from "../administration/requests.ts";
+import { certainNow } from "../clock/doubt.ts";
 import type { Live, Machine } from "../state.ts";
 import { channelFor, testsKeyFor } from "./keyring.ts";
 import { awaitsMerge } from "../log/merging.ts";
@@ -20,7 +21,7 @@ const STAGGER = 2;
 
 export function sendAutomaticCommand(m: Machine, live: Live): void {
   const rank = live.ledger.administration.seats.holders().indexOf(m.self);
-  if (rank < 0 || m.repair !== null || m.secrets.rootKeys.size === 0) return;
+  if (rank < 0 || m.clock.check?.isWaiting === true || m.repair !== null || m.secrets.rootKeys.size === 0) return;
   if (awaitsMerge(m, live) || [...m.requests.values()].some(({ message }) => message.kind === ORDER_KIND)) return;
   const action = dueActions(m, live).find((each) => validateAdminCommand(live.ledger, each, m.now) === undefined);
   m.secrets.orderDueSince = action === undefined ? null : (m.secrets.orderDueSince ?? m.now);
@@ -42,7 +43,8 @@ function dueActions(m: Machine, live: Live): readonly Action[] {
 }
 
 function opening(m: Machine, { ledger }: Live): readonly Action[] {
-  const from = hiddenFrom(ledger, m.now) ?? Number.POSITIVE_INFINITY;
+  // By a clock that is behind, the freeze would not have begun.
+  const from = hiddenFrom(ledger, Math.max(m.now, ledger.blockAt)) ?? Number.POSITIVE_INFINITY;
   const keys = [];
   for (const id of ledger.secrecy.sealed) {
     const submission = ledger.submissions.get(id);
@@ -58,7 +60,7 @@ function finalTests(m: Machine, live: Live): readonly Action[] {
   const { ledger, basis } = live;
   const end = endOf(withOvertime(ledger.administration.timeline));
   const delayMs = Math.min(FINAL_TESTS_DELAY_MS, basis.manifest.sessionMs / 4);
-  if (end === null || m.now < end + delayMs || ledger.administration.finalized !== null) return [];
+  if (end === null || certainNow(m) < end + delayMs || ledger.administration.finalized !== null) return [];
   // The organizer has one session to decide whether the teams get their time back.
   const unheard = unheardResume(m, live);
   if (unheard !== undefined && m.now < unheard.heardAt + basis.manifest.sessionMs) return [];

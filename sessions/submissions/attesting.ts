@@ -19,6 +19,7 @@ import {
   submissionIdOf,
   supports,
 } from "../../src/model/index.ts";
+import { isTimeSuspect } from "../clock/doubt.ts";
 import { backOff, forward, notify, setTimer, signed, store } from "../effects.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
@@ -43,7 +44,7 @@ export function isAttestor({ ledger, basis, chain }: Live, node: NodeId): boolea
 /** A valid submission has reached this node and is not in the log. `sender` gets the attestation too. */
 export function attest(m: Machine, live: Live, message: SignedMessage, sender?: NodeId): void {
   const id = submissionIdOf(message);
-  if (!isAttestor(live, m.self) || live.ledger.submissions.has(id)) return;
+  if (!isAttestor(live, m.self) || live.ledger.submissions.has(id) || isTimeSuspect(m)) return;
   const known = live.attested.get(id);
   if (known?.submission == null && !hasRoom(live, message)) return;
   const own = known?.attestations.get(m.self) ?? signed(m, "attestation", { submission: id, at: m.now });

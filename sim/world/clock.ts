@@ -16,19 +16,16 @@ export const PERFECT_CLOCK: ClockOptions = { offsetMs: 0, driftPpm: 0 };
 export class VirtualClock {
   #offsetMs: number;
   readonly #rate: number;
-  /** Counted from `EPOCH_MS`: V8 keeps a small integer inside the object. */
-  #lastMs: number | undefined;
 
   constructor(options: ClockOptions) {
     this.#offsetMs = options.offsetMs;
     this.#rate = 1 + options.driftPpm / 1e6;
   }
 
-  /** What the node reads at virtual `micros`; it never runs backwards, as the real driver's does not. */
+  /** What the node reads at virtual `micros`. */
   read(micros: number): Instant {
     const localMs = Math.floor((micros * this.#rate) / 1000 + this.#offsetMs);
-    this.#lastMs = Math.max(this.#lastMs ?? localMs, localMs);
-    return instant(EPOCH_MS + this.#lastMs);
+    return instant(EPOCH_MS + localMs);
   }
 
   /** The first virtual microsecond, not before `nowMicros`, at which a timer for local `at` fires. */

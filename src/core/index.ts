@@ -25,7 +25,6 @@ import {
   type SageEvent,
   type SageState,
   type SageView,
-  handleSageEvent,
   viewOfSage,
 } from "../../sage/index.ts";
 import {
@@ -46,6 +45,7 @@ import {
   supports,
 } from "../model/index.ts";
 import { holdBackSage } from "./repairing-sage.ts";
+import { stepSageOnClock, withClockGuard } from "./clock-guard.ts";
 
 /** The command that starts a sage that was attached to a running node. */
 export const SAGE_STARTED = "sage-started";
@@ -136,13 +136,17 @@ export function* nodeRestoring(config: ParticipantConfig, sageConfig: SageConfig
       const broken = checkInvariants(participant);
       if (broken.length > 0) throw new InvariantError(broken.join("; "));
     },
-    step: (event) => {
-      if (event.type === "command-received") countRegistered();
-      if (sage !== null) return stepBoth(participant, sage, event);
-      if (event.type === "command-received" && SAGE_COMMANDS.has(event.command.type))
-        return answered([{ type: "reply", request: event.request, body: NO_SAGE, final: true }]);
-      return handleEvent(participant, event as ParticipantEvent);
-    },
+    step: withClockGuard(
+      participant,
+      () => sage,
+      (event) => {
+        if (event.type === "command-received") countRegistered();
+        if (sage !== null) return stepBoth(participant, sage, event);
+        if (event.type === "command-received" && SAGE_COMMANDS.has(event.command.type))
+          return answered([{ type: "reply", request: event.request, body: NO_SAGE, final: true }]);
+        return handleEvent(participant, event as ParticipantEvent);
+      },
+    ),
   };
 }
 
@@ -192,7 +196,12 @@ function listForOwnSage(participant: ParticipantState, sage: SageState, { at }: 
   const { rosterCertificate: certificate } = participant;
   if (certificate === null || !supports(sage.manifest, "standbys")) return [];
   const command = { type: "follow-member-list", certificate } as const;
-  const { effects } = handleSageEvent(sage, { type: "command-received", at, request: command.type, command });
+  const { effects } = stepSageOnClock(participant, sage, {
+    type: "command-received",
+    at,
+    request: command.type,
+    command,
+  });
   return effects.filter(({ type }) => type !== "reply");
 }
 
@@ -229,7 +238,7 @@ function stepBoth(participant: ParticipantState, sage: SageState, event: Event):
   const toSage = (): StepResult => {
     const held = holdBackSage(participant, sage, event);
     if (held !== undefined) return held;
-    const { effects, validity } = handleSageEvent(sage, event as SageEvent);
+    const { effects, validity } = stepSageOnClock(participant, sage, event as SageEvent);
     const routed = withOwnPublications(participant, event, effects);
     const isList = event.type === "message-received" && event.message.kind === "roster";
     return { effects: isList ? [...routed, ...listFromOwnSage(participant, sage, event)] : routed, validity };
@@ -249,7 +258,11 @@ function stepBoth(participant: ParticipantState, sage: SageState, event: Event):
     case "command-received":
       if (event.command.type === SAGE_STARTED) {
         const { request, at } = event;
-        const started = withOwnPublications(participant, event, handleSageEvent(sage, { type: "started", at }).effects);
+        const started = withOwnPublications(
+          participant,
+          event,
+          stepSageOnClock(participant, sage, { type: "started", at }).effects,
+        );
         return answered([...started, { type: "reply", request, body: { type: "done" }, final: true }]);
       }
       if (event.command.type === "ban")
@@ -297,7 +310,13 @@ function withOwnQuestions(
   return effects.flatMap((effect): readonly Effect[] => {
     if (effect.type !== "send" || effect.to !== id) return [effect];
     const { message } = effect;
-    const answer = handleSageEvent(sage, { type: "message-received", at: cause.at, from: id, via: "direct", message });
+    const answer = stepSageOnClock(participant, sage, {
+      type: "message-received",
+      at: cause.at,
+      from: id,
+      via: "direct",
+      message,
+    });
     return withOwnPublications(participant, cause, answer.effects);
   });
 }

@@ -95,7 +95,7 @@ export class Hosts {
     let isLeft = false;
     const poll = async (): Promise<void> => {
       const askedAt = Date.now();
-      const { host, others, closed, at } = await connection.ask("hosts", {});
+      const { host, others, closed, at } = await connection.ask("hosts", { clock: askedAt });
       connection.measureClock(askedAt, at);
       this.#store.saveHosts([host, ...others]);
       this.status.value = { ...this.status.peek(), host: this.#reached(host), others };

@@ -114,7 +114,10 @@ test("window: own verdicts and answers with their words; nothing of others, of l
 });
 
 test("window: a peer that misses a heartbeat is not reported; one that goes offline and returns is", async () => {
-  const output = new NodeConsole({ node: { ...node, status: () => RUNNING as never }, verbose: true });
+  const output = new NodeConsole({
+    node: { ...node, status: () => ({ ...RUNNING, clock: { offsetMs: 0 } }) },
+    verbose: true,
+  });
   const lines: string[] = [];
   output.say = (text) => void lines.push(text);
   for (const type of ["suspected", "returned", "suspected", "died", "returned"])

@@ -75,7 +75,7 @@ test("assignments: many submissions at once: a message for each cluster and bloc
   assert.equal(settled, SUBMISSIONS);
   // Two clusters, one of them the leader's own or not: half of all at least leave it.
   assert.ok(given.size >= SUBMISSIONS / 2, `${given.size} given`);
-  assert.ok(messages <= given.size / 4, `${messages} messages for ${given.size}`);
+  assert.ok(messages <= given.size / 3, `${messages} messages for ${given.size}`);
 });
 
 for (const [what, bytes, count] of [

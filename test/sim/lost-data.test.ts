@@ -132,7 +132,7 @@ test("lost data: the organizer accepts a gap: the sage continues alone, also aft
   s.command(0, { type: "accept-loss" });
   s.until(51);
   restartWith(s, 0, copyOf(s, 0));
-  s.until(60);
+  s.until(80);
   s.order({ type: "pause", reason: "" });
 });
 

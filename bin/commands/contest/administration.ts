@@ -9,6 +9,7 @@ import { byPrefix, FORCE_HELP, sendAdminCommand, sendIrreversibleCommand } from 
 import { CommandError, counted, print, printable, printJson, shortId, styled, table } from "../../support/output.ts";
 import { registerExtraTime, registerRestartWindow } from "../homework.ts";
 import { registerDisqualify } from "../team/disqualify.ts";
+import { registerClock } from "./clock.ts";
 import { mergeText } from "./merges.ts";
 import { blockerLines, registerSettle } from "./settle.ts";
 
@@ -44,6 +45,7 @@ export function registerAdministration(contest: Command): void {
   withSharedOptions(contest.command("end"))
     .description("end the contest in five seconds; `extend` can reopen it")
     .action(endNow);
+  registerClock(contest);
   registerExtraTime(contest);
   registerRestartWindow(contest);
   registerSettle(contest);

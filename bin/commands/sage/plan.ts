@@ -279,6 +279,7 @@ const ORGANIZING: ReadonlySet<string> = new Set([
   "excluded",
   "recovery",
   "council-recovered",
+  "clock-changed",
   "contest-changed",
   "order-void",
 ]);

@@ -99,7 +99,7 @@ export class NodeConsole {
 
   #checkClock(): void {
     const status = this.#team?.status ?? this.#options.node.status();
-    const now = Date.now();
+    const now = Date.now() + status.clock.offsetMs;
     const reading = { status, atMs: now, concealment: concealmentOf(this.#options.node.manifest()?.rules) };
     for (const line of milestones(this.#last, reading)) this.say(line);
     this.#last = reading;

@@ -17,6 +17,7 @@ const PLAIN: ReadonlySet<string> = new Set([
   "name-refused",
   "roster-superseded",
   "disk-changed",
+  "clock-changed",
   "problem-replaced",
   "authority-passed",
   "fork",

@@ -22,7 +22,8 @@ import type { Context } from "./context.ts";
 /** A guest sees the contest's status without the host's own duties. */
 export function guestStatus(state: Context["state"]): Status {
   const duties = { evaluating: 0, queued: 0, isClusterLeader: false, isCentralLeader: false, cluster: null };
-  return { ...statusOf(state), ...duties };
+  const { clockWarning: _forOwner, ...status } = statusOf(state);
+  return { ...status, ...duties };
 }
 
 /** A guest's host may have opened a problem that is still closed to the guest. */

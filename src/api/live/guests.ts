@@ -1,5 +1,5 @@
 /** Handlers for the operations that only guests use. */
-import { guestNameOf } from "../../../sessions/index.ts";
+import { guestNameOf, type ParticipantCommand } from "../../../sessions/index.ts";
 import { encodeMessage, sealPayload } from "../../model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import { closedReason, hostOf, logFrom, otherHosts, register, signedBy, toBase64, unseal } from "../handlers/guests.ts";
@@ -32,13 +32,17 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
       closed: closedReason(node),
     };
   },
-  hosts: ({ node, state, addresses }) => ({
-    type: "hosts",
-    at: state.now,
-    host: hostOf(node, node.id, addresses),
-    others: otherHosts(node),
-    closed: closedReason(node),
-  }),
+  hosts: ({ node, state, addresses, caller }, { clock }) => {
+    if (clock !== undefined && guestNameOf(node.state, caller) !== undefined)
+      node.command({ type: "guest-clock", guest: caller, at: clock } as ParticipantCommand, () => {});
+    return {
+      type: "hosts",
+      at: state.now,
+      host: hostOf(node, node.id, addresses),
+      others: otherHosts(node),
+      closed: closedReason(node),
+    };
+  },
   enter: ({ node, enter }, { entry }) => {
     const { guest, session, isReset } = enter(entry);
     return { type: "entered", session, isReset, name: isReset ? null : (guestNameOf(node.state, guest) ?? null) };

@@ -64,6 +64,7 @@ export const ORGANIZER_HANDLERS: Handlers<typeof ORGANIZER_OPERATIONS, Context> 
     diskWarning: node.diskWarning(),
   }),
   "open-contest": async (context, { inMs }) => await askMachine<"opening">(context, { type: "open-contest", inMs }),
+  "trust-clock": async (context, { clock }) => await askMachine<"clock-noted">(context, { type: "trust-clock", clock }),
   ban: async (context, { node, reason }) =>
     await askMachine<"done">(context, {
       type: "ban",

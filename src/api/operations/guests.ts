@@ -45,8 +45,13 @@ export const loginAttempt = v.object({ locator: v.nullable(hash), box: v.pipe(ba
 export const GUEST_OPERATIONS = {
   /** Describes the contest and how to enter it. */
   invitation: { reply: typed<Invitation>(), allow: ["visitor"] },
-  /** Lists the hosts that a guest can fail over to. */
-  hosts: { reply: typed<{ type: "hosts" } & Hosts>(), allow: ["guest"], when: "online" },
+  /** Lists the hosts that a guest can fail over to. `clock` is the time on the browser's own clock. */
+  hosts: {
+    request: v.object({ clock: v.optional(integer(0)) }),
+    reply: typed<{ type: "hosts" } & Hosts>(),
+    allow: ["guest"],
+    when: "online",
+  },
   /**
    * Trades a signed `guest-entry` for a session, which goes in the header `x-dikast`. After `DIKAST_GUEST_UNKNOWN` the
    * browser enters again. `name` is null until a sage has admitted the key. A session with `isReset` is of no use.

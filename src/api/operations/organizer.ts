@@ -79,6 +79,13 @@ export const ORGANIZER_OPERATIONS = {
     allow: ["organizer", "socket"],
     when: "online",
   },
+  /** Settles a dispute about the time in favor of this machine's own clock, or of the time that the contest uses. */
+  "trust-clock": {
+    request: v.object({ clock: v.picklist(["own", "contest"]) }),
+    reply: typed<MachineReply<"clock-noted">>(),
+    allow: ["organizer"],
+    when: "online",
+  },
   /** Removes a participant permanently. This is possible only before the start. */
   ban: {
     request: v.object({ node: nodeId, reason: v.nullish(anyText, "") }),

@@ -46,3 +46,13 @@ export const LEADER_HINT_BYTES_MAX = 192 * 1024;
  */
 export const timeRequest = struct({ at: integer(0, INSTANT_MAX) });
 export const timeAnswer = struct({ at: integer(0, INSTANT_MAX), clock: integer(0, INSTANT_MAX) });
+
+/** sage → sage, beside the answer: how much its time is worth. */
+export const clockReport = struct({
+  at: integer(0, INSTANT_MAX),
+  clock: integer(0, INSTANT_MAX),
+  /** The machine's clock without any correction. */
+  own: integer(0, INSTANT_MAX),
+  /** How long ago the sage started or its clock jumped. Null if the time has been confirmed since. */
+  uncheckedMs: nullable(integer(0, INSTANT_MAX)),
+});

@@ -38,6 +38,7 @@ import {
   echo,
   heartbeat,
   hello,
+  clockReport,
   timeAnswer,
   timeRequest,
 } from "./liveness.ts";
@@ -261,6 +262,7 @@ export const MESSAGES = {
   ),
   "time-request": row(timeRequest, 64, "urgent", "any node", "any node", "asks for the time"),
   "time-answer": row(timeAnswer, 64, "urgent", "any node", "any node", "tells it"),
+  "clock-report": row(clockReport, 128, "urgent", "sage", "sage", "the time, and whether it has been confirmed"),
   append: row(append, MESSAGE_BYTES_MAX, "urgent", "central leader", "council", "a block to be acknowledged"),
   ack: row(ack, 512, "urgent", "council member", "central leader", "the block is stored"),
   "append-refused": row(

@@ -7,6 +7,8 @@ const TIMEOUT_MS_MAX = 2 ** 31 - 1;
 export const TIMERS_MAX = 100_000;
 /** A timer that fires this late shows that the process stalled: it was suspended or overloaded. */
 const LATE_MS = 20;
+/** A timer that fires this early shows that the clock was set back. The machine must hear of that, not wait for it. */
+const EARLY_MS_MAX = 10_000;
 /** The number of event loop turns that data waiting in the sockets needs to reach the machine. */
 const READING_TURNS = 3;
 
@@ -29,7 +31,8 @@ export class Timers {
     const fire = (): void => {
       this.#handles.delete(timer);
       const lateMs = this.#now() - at;
-      if (lateMs < 0) this.set(timer, at);
+      const isClockSetBack = lateMs < -EARLY_MS_MAX && waitMs <= TIMEOUT_MS_MAX;
+      if (lateMs < 0 && !isClockSetBack) this.set(timer, at);
       else if (lateMs > LATE_MS) this.#fireAfterReading(timer, READING_TURNS);
       else this.#onFired(timer);
     };

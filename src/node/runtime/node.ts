@@ -4,7 +4,6 @@ import type { SageConfig } from "../../../sage/index.ts";
 import type { ParticipantState } from "../../../sessions/index.ts";
 import {
   type ContestId,
-  type Instant,
   instant,
   type Manifest,
   type NodeId,
@@ -140,7 +139,7 @@ export class RunningNode {
       judge: judgeWith(sandbox, library, (language) => this.#packs.canJudge(language)),
       slots: Math.max(1, slots),
       isReadOnly: this.isReadOnly,
-      now: clock(),
+      now: () => instant(Date.now()),
       laneOf,
       onNotice: (notice) => this.#onNotice(notice),
       onRefused: (from, kind, outcome, code) => {
@@ -421,12 +420,3 @@ export class RunningNode {
 }
 
 const OPEN_BUNDLES_MS = 20_000;
-
-/** The machine's clock: real time that never runs backwards. */
-function clock(): () => Instant {
-  let last = 0;
-  return () => {
-    last = Math.max(last, Date.now());
-    return instant(last);
-  };
-}

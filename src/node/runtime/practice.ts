@@ -37,8 +37,8 @@ export function practiceOn({ id, dataDirectory, machine, library, sandbox }: Pra
   };
   const judgesAlone = (): boolean => {
     const { live, now, peers, self } = machine.participant;
-    const { endsAt, secrecy } = machine.status();
-    const isOver = live !== null && endsAt !== null && endsAt <= Math.max(now, Date.now());
+    const { endsAt, secrecy, clock } = machine.status();
+    const isOver = live !== null && endsAt !== null && endsAt <= Math.max(now, Date.now() + clock.offsetMs);
     const hasTests = !isSecretLevel(machine.manifest() ?? {}) || secrecy?.keys === "published";
     const isAlone = ![...peers].some(([id, { connected }]) => connected && id !== self);
     return areTestsReleased() || (isOver && hasTests && isAlone);

@@ -46,6 +46,21 @@ export const dashboardTexts = translated("organizer/dashboard", {
     ready: (ready: number, count: number) => `${ready} of ${count} machines are connected and have all problems.`,
     invite: "Invite",
   },
+  clockDispute: {
+    corrected: (time: string, isAhead: boolean) =>
+      `This computer's clock is ${time} ${isAhead ? "ahead of" : "behind"} the contest's time. dikast uses the contest's time.`,
+    outvoted: (time: string, isAhead: boolean) =>
+      `This computer's clock is ${time} ${isAhead ? "ahead of" : "behind"} the contest's time, so it is not being used.`,
+    machines: (time: string, isAhead: boolean) =>
+      `The time here is ${time} ${isAhead ? "ahead of" : "behind"} the other computers.`,
+    guests: (time: string, isAhead: boolean) =>
+      `The time here is ${time} ${isAhead ? "ahead of" : "behind"} most contestants' browsers.`,
+    unverified: () => "No other computer is online to confirm the time.",
+    more: "Secret tests stay locked while the end is in doubt. Set the wrong clock, or confirm the time.",
+    itIs: (time: string) => `It is ${time}`,
+    confirm: "Use this time",
+    confirmMore: "If the contest is over by this time, its final tests start. That cannot be undone.",
+  },
   clock: {
     pause: "Pause",
     pauseMore:

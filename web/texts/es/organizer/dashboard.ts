@@ -45,6 +45,21 @@ export const dashboard: Translation<typeof dashboardTexts> = {
     ready: (ready, count) => `${ready} de ${count} máquinas están conectadas y tienen todos los problemas.`,
     invite: "Invitación",
   },
+  clockDispute: {
+    corrected: (time, isAhead) =>
+      `El reloj de esta computadora va ${time} ${isAhead ? "adelantado" : "atrasado"} respecto al concurso. dikast usa la hora del concurso.`,
+    outvoted: (time, isAhead) =>
+      `El reloj de esta computadora va ${time} ${isAhead ? "adelantado" : "atrasado"} respecto al concurso, así que no se usa.`,
+    machines: (time, isAhead) =>
+      `La hora aquí va ${time} ${isAhead ? "adelantada" : "atrasada"} respecto a las demás computadoras.`,
+    guests: (time, isAhead) =>
+      `La hora aquí va ${time} ${isAhead ? "adelantada" : "atrasada"} respecto a los navegadores de la mayoría de los participantes.`,
+    unverified: () => "No hay otra computadora conectada que confirme la hora.",
+    more: "Los casos secretos siguen bloqueados mientras el final esté en duda. Ajusta el reloj incorrecto o confirma la hora.",
+    itIs: (time) => `Ahora es ${time}`,
+    confirm: "Usar esta hora",
+    confirmMore: "Si el concurso ha terminado según esta hora, empiezan las pruebas finales. No se puede deshacer.",
+  },
   clock: {
     pause: "Pausar",
     pauseMore:

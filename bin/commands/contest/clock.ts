@@ -1,0 +1,37 @@
+/** `dikast contest clock`: shows a dispute about the time, and settles it. */
+import { type Command, Option } from "commander";
+import { clockWarningText } from "../../support/clock-warning.ts";
+import { ask } from "../../support/api.ts";
+import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
+import { print, printJson, styled, table } from "../../support/output.ts";
+
+const CHOICES = `If this machine's clock is wrong, set it. To settle a dispute without that:
+  dikast contest clock --trust contest   the contest's time is right
+  dikast contest clock --trust own       this machine's clock is right, and the contest must follow it`;
+
+export function registerClock(contest: Command): void {
+  withSharedOptions(contest.command("clock"))
+    .description("compare this machine's clock with the contest's time, and settle a dispute about it")
+    .addOption(
+      new Option("--trust <clock>", "which one is right; keys that are due by it are published").choices([
+        "contest",
+        "own",
+      ]),
+    )
+    .addHelpText("after", `\n${CHOICES}\n`)
+    .action(async (options: SharedOptions & { readonly trust?: "contest" | "own" }) => {
+      if (options.trust !== undefined) await ask(options, { type: "trust-clock", clock: options.trust });
+      const { clock, clockWarning: warning = null } = (await ask(options, { type: "status" })).status;
+      if (options.json === true) return printJson({ type: "clock", ...clock, warning });
+      const now = Date.now();
+      print(
+        table([
+          ["contest's time", new Date(now + clock.offsetMs).toLocaleString()],
+          ["this machine", new Date(now).toLocaleString()],
+        ]),
+      );
+      print(
+        warning === null ? "The time is not in dispute." : styled("yellow", clockWarningText(warning, `\n${CHOICES}`)),
+      );
+    });
+}
