@@ -64,7 +64,7 @@ import { onDroppedBlocks } from "./log/forks.ts";
 import { onRivalList } from "./joining/rival-list.ts";
 import { onJudgeRequest } from "./secrecy/approval.ts";
 import { reportStatus } from "./secrecy/duties.ts";
-import { onJudgeAbstained, onJudgeStatus } from "./secrecy/judge-queue.ts";
+import { onJudgeAbstained, onJudgeFinished, onJudgeStatus } from "./secrecy/judge-queue.ts";
 import { onKeyRequest, onKeys } from "./secrecy/key-exchange.ts";
 import { onAttestation } from "./submissions/attesting.ts";
 import { onStatementRequest } from "./administration/windows.ts";
@@ -344,7 +344,14 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
       return heardDetail(m, body.submission, verdict, signer, body) ? ACCEPT : ignore("not-mine");
     },
   }),
-  verdict: evaluators("verdict", { selfCertifying: true, handle: onVerdict }),
+  verdict: evaluators("verdict", {
+    selfCertifying: true,
+    handle(m, live, body) {
+      const validity = onVerdict(m, live, body);
+      if (validity === ACCEPT) onJudgeFinished(m, live, body);
+      return validity;
+    },
+  }),
   "judge-status": evaluators("judge-status", { handle: onJudgeStatus }),
   "judge-request": route("judge-request", { handle: onJudgeRequest }),
   "key-request": evaluators("key-request", { handle: onKeyRequest }),

@@ -15,9 +15,21 @@ function slackMs({ timing }: Machine): number {
   return timing.evaluationSilentMs / 3;
 }
 
+type Kind = Parameters<typeof costOf>[1];
+
 /** How long a judge may take before another one is asked. */
-export function judgingTimeoutMs(m: Machine, { ledger }: Live, task: Parameters<typeof costOf>[1]): number {
-  return 2 * Math.min(costOf(ledger, task), TIME_LIMITS_MAX * firstGuess(ledger, task)) + slackMs(m);
+export function judgingTimeoutMs(m: Machine, { ledger, evaluator }: Live, task: Kind): number {
+  const loggedMs = Math.min(costOf(ledger, task), TIME_LIMITS_MAX * firstGuess(ledger, task));
+  return 2 * Math.max(loggedMs, evaluator.tookMs.get(`${task.problem}/${task.language}`) ?? 0) + slackMs(m);
+}
+
+/**
+ * The log measures only clusters, so the leader times the trusted judges itself. Its estimate rises at once and falls
+ * slowly, or busy judges would run every slow submission twice.
+ */
+export function noteJudgingTime({ evaluator: { tookMs } }: Live, { problem, language }: Kind, ms: number): void {
+  const kind = `${problem}/${language}`;
+  tookMs.set(kind, Math.max(ms, (3 * (tookMs.get(kind) ?? 0) + ms) / 4));
 }
 
 /** A member has finished a test or a task. */

@@ -74,6 +74,8 @@ export interface Evaluator {
   /** At a leader (hung-judges.ts): when each member last showed work, and those that are overdue. */
   readonly workedAt: Map<NodeId, Instant>;
   readonly hung: Set<NodeId>;
+  /** How long trusted judges have lately taken, by problem and language. */
+  readonly tookMs: Map<string, number>;
 }
 
 export interface UnsignedResult {

@@ -97,6 +97,7 @@ export function newLive(
       summons: new Map(),
       workedAt: new Map(),
       hung: new Set(),
+      tookMs: new Map(),
     },
     catchUp: {
       asked: null,

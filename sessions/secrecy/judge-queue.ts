@@ -9,7 +9,7 @@ import { isDecidedAlone, reservedClusterFor } from "../../src/ledger/secrecy/rou
 import type { LedgerSubmission } from "../../src/ledger/submission.ts";
 import { enqueue } from "../council/leading.ts";
 import { notify, send } from "../effects.ts";
-import { judgingTimeoutMs } from "../evaluation/hung-judges.ts";
+import { judgingTimeoutMs, noteJudgingTime, noteWork } from "../evaluation/hung-judges.ts";
 import { lookAgainMs } from "../evaluation/shortage.ts";
 import { submissionIn, taskId } from "../evaluation/task.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
@@ -72,7 +72,7 @@ function reofferOverdueTasks(m: Machine, live: Live, queue: JudgeQueue): void {
     if (held.judge === null || submission === undefined) continue;
     if (m.now - held.askedAt < judgingTimeoutMs(m, live, submission)) continue;
     live.evaluator.hung.add(held.judge);
-    held.overdue.add(held.judge);
+    held.overdue.set(held.judge, held.askedAt);
     held.judge = null;
   }
 }
@@ -85,12 +85,11 @@ function loadsOf(live: Live, queue: JudgeQueue, judges: readonly Judge[]): Map<N
     const load = held.judge === null ? undefined : loads.get(held.judge);
     if (submission === undefined || awaitedOf(live, submission)?.id !== id) {
       queue.tasks.delete(id);
-      if (held.judge !== null && held.overdue.size === 0) live.evaluator.hung.delete(held.judge);
       continue;
     }
     if (held.judge === null || load === undefined) held.judge = null;
     else loads.set(held.judge, load + 1);
-    for (const node of held.overdue) if (loads.has(node)) loads.set(node, (loads.get(node) ?? 0) + 1);
+    for (const node of held.overdue.keys()) if (loads.has(node)) loads.set(node, (loads.get(node) ?? 0) + 1);
   }
   return loads;
 }
@@ -151,7 +150,7 @@ function inTurn({ ledger }: Live, { served, tasks }: JudgeQueue, waiting: readon
 function hold({ tasks }: JudgeQueue, id: string, judge: NodeId | null, askedAt: Instant): QueuedTask {
   const held = {
     declined: new Set<NodeId>(),
-    overdue: new Set<NodeId>(),
+    overdue: new Map<NodeId, Instant>(),
     isGivenUp: false,
     ...tasks.get(id),
     judge,
@@ -195,6 +194,16 @@ export function onJudgeStatus(
   for (const id of inHand) if (!queue.tasks.has(id)) hold(queue, id, signer, m.now);
   feedJudges(m, live);
   return ACCEPT;
+}
+
+/** Called with a verdict that the leader has accepted. */
+export function onJudgeFinished(m: Machine, live: Live, { statement, votes: [vote] }: BodyOf<"verdict">): void {
+  const held = m.secrets.queue?.tasks.get(taskId(statement));
+  const submission = live.ledger.submissions.get(statement.submission);
+  if (held === undefined || submission === undefined || vote === undefined) return;
+  const askedAt = held.judge === vote.evaluator ? held.askedAt : held.overdue.get(vote.evaluator);
+  noteWork(m, live, vote.evaluator);
+  if (askedAt !== undefined) noteJudgingTime(live, submission, m.now - askedAt);
 }
 
 /** Returns whether the abstention was about a task of this queue. */

@@ -49,8 +49,8 @@ export interface QueuedTask {
   askedAt: Instant;
   /** Judges that could not decide it. */
   readonly declined: Set<NodeId>;
-  /** Judges that still have it, but have taken too long. */
-  readonly overdue: Set<NodeId>;
+  /** Judges that still have it, but have taken too long, with the time when each was asked. */
+  readonly overdue: Map<NodeId, Instant>;
   /** Whether its next attempt has been proposed. */
   isGivenUp: boolean;
 }
