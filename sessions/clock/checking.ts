@@ -63,7 +63,8 @@ function keepTimeRunning(m: Machine, byMs: number): void {
     check.earliestMs -= byMs;
     if (check.confirmedMs !== null) check.confirmedMs -= byMs;
   }
-  onClockTimer(m);
+  clock.dueAtMs += byMs;
+  settle(m);
 }
 
 export function checkClockAtStart(m: Machine): void {
@@ -105,7 +106,7 @@ function beginCheck(m: Machine, known: Pick<ClockCheck, "earliestMs" | "confirme
     expectsOthers: expectsOthers(m, witnesses),
     hasMemberList: live !== null,
   };
-  if (asksNow) onClockTimer(m);
+  if (asksNow) compareClocks(m);
 }
 
 /** The council comes first, then the members that are present, in the order of the lot. */
@@ -137,6 +138,14 @@ export function checkClockWithMembers(m: Machine, live: Live): void {
 }
 
 export function onClockTimer(m: Machine): void {
+  const { clock } = m;
+  // After the clock was set back, the timer is early by the time between the two events around that step.
+  if (!agree(clock.targetMs, 0) && Number.isFinite(clock.dueAtMs))
+    clock.targetMs += Math.max(0, clock.dueAtMs - clock.localMs);
+  compareClocks(m);
+}
+
+function compareClocks(m: Machine): void {
   const { clock } = m;
   settle(m);
   const { check } = clock;

@@ -44,6 +44,9 @@ function mustWait(event: Event): boolean {
   return event.type === "evaluation-finished" || event.type === "records-read";
 }
 
+/** No module handles this timer. It lets the session machine notice a jump before the event that revealed it. */
+const JUMP_TIMER = "clock/jump";
+
 type Step = (event: Event) => StepResult;
 
 export function withClockGuard(participant: ParticipantState, sageOf: () => SageState | null, step: Step): Step {
@@ -72,7 +75,7 @@ export function withClockGuard(participant: ParticipantState, sageOf: () => Sage
     const sage = sageOf();
     const isJump = hasJumped(participant, at);
     if (sage !== null && (isJump || event.type === "started")) clock.registered = registeredAt(sage);
-    const before = isJump ? stepNow({ type: "timer-fired", at, timer: CLOCK_TIMER }).effects : undefined;
+    const before = isJump ? stepNow({ type: "timer-fired", at, timer: JUMP_TIMER }).effects : undefined;
     const result = isWaiting() && mustWait(event) ? postpone(event) : stepNow(event);
     if (before === undefined && steps === clock.steps && postponed.length === 0) return result;
     const effects = [...(before ?? []), ...result.effects];

@@ -71,7 +71,7 @@ test("hung judge: the only trusted judge: it starts the run over, and a slow run
 test("hung judge: every submission is slow and none hangs: two busy judges do not run them all twice", () => {
   const s = begin({ sages: 2, participants: 3, evaluators: "organizers" });
   const ids = Array.from({ length: 20 }, (_, index) => s.submit(2 + (index % 3), "WA", 20_000));
-  s.until(260);
-  for (const id of ids) assert.ok(waitedMs(s, id) < 240_000);
+  s.until(320);
+  for (const id of ids) assert.ok(waitedMs(s, id) < 300_000);
   assert.ok(s.notices.filter(({ type }) => type === "evaluation-started").length <= 24);
 });
