@@ -6,6 +6,7 @@ import { commandLine } from "../../../src/platform/index.ts";
 import { printNote } from "../../support/output.ts";
 import type { JoinOptions } from "../join/plan.ts";
 import type { SageOptions } from "../sage/plan.ts";
+import { joinAsStandby } from "./standby.ts";
 
 export type ContestCommand = { readonly settings: Settings } & (
   | { readonly name: "sage"; readonly options: SageOptions }
@@ -13,6 +14,11 @@ export type ContestCommand = { readonly settings: Settings } & (
 );
 
 export async function planOf(command: ContestCommand): Promise<ContestPlan> {
+  const standbyOf = await joinAsStandby(
+    command.name === "join" ? command.invite : command.options.join,
+    command.settings,
+  );
+  if (standbyOf !== undefined) return await planOf(resuming(standbyOf, command.settings, command.options));
   const plan =
     command.name === "sage"
       ? await (await import("../sage/plan.ts")).planSage(command.options, command.settings)
