@@ -2,7 +2,7 @@
 import { connection } from "./events.ts";
 import { outageTexts } from "./texts/en/outages.ts";
 import { lazy } from "./parts/lazy.tsx";
-import { ended, hello, isRestarting, life, nodeInfo, status } from "./state/contest.ts";
+import { ended, hasDamage, hello, isRestarting, life, status } from "./state/contest.ts";
 import { stored } from "./state/settings.ts";
 import { t } from "./texts/index.ts";
 
@@ -20,7 +20,7 @@ export function Banners() {
           <strong>{t().clock.pausedMore}</strong> {life.value?.pausedFor}
         </div>
       )}
-      {(status.value?.repair !== undefined || nodeInfo.value?.damage !== undefined) && <DamageBanner />}
+      {hasDamage.value && <DamageBanner />}
       {hello.value?.state === "contest" &&
         hello.value.organizes === true &&
         status.value?.clockWarning !== undefined && <ClockDispute />}

@@ -12,10 +12,12 @@ export function DamageBanner() {
   if (damage === undefined) return <div class="banner tone-slow">{words.repairing}</div>;
   const { findings, missing, advice, isRepairing, keptIn } = damage;
   return (
-    <div class="banner tone-slow" role="alert">
+    <div class="banner tone-slow">
       <div>
         <strong>{missing === null ? words.damaged : words.repairing}</strong>
-        <ul lang="en">{[...findings, missing, advice].map((line) => line !== null && <li key={line}>{line}</li>)}</ul>
+        <div lang="en">
+          {[...findings, missing, advice].map((line) => line !== null && <div key={line}>{line}</div>)}
+        </div>
         {findings.length > 0 && words.damagedKept(keptIn)}
       </div>
       {advice !== null && (

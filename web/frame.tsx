@@ -17,6 +17,7 @@ import { isClass } from "./state/classroom.ts";
 import {
   clarifications,
   ended,
+  hasDamage,
   hello,
   home,
   isArchived,
@@ -251,7 +252,7 @@ function Connection() {
   const isLost = connection.value === "lost" || isRestarting.value || ended.value !== null || isHanging.value;
   const wasLost = useRef(false);
   const { paused, forks, role } = status.value ?? {};
-  const hasBanners = paused || forks || (role === "sage" && !hello.value?.organizes);
+  const hasBanners = hasDamage.value || paused || forks || (role === "sage" && !hello.value?.organizes);
   useEffect(() => {
     if (wasLost.current && !isLost && guest.peek() === null) toast(t().frame.back, { tone: "good" });
     wasLost.current = isLost;

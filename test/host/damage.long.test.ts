@@ -10,6 +10,8 @@ import { storedPlan } from "../../src/host/reading.ts";
 import { SharedSandboxes } from "../../src/host/shared-sandboxes.ts";
 import { nextInteger, randomFrom } from "../../src/model/index.ts";
 import { temporaryDirectory } from "../support/directories.ts";
+import { NO_BROWSER, startBrowser } from "../web/browser.ts";
+import { newPage } from "../web/guests/actions.ts";
 import { command, contestFolder, freePort, Machine, programOf, until } from "./machine.ts";
 
 const SEED = BigInt(process.env["SEED"] ?? 1);
@@ -197,6 +199,22 @@ test("damage: a sage that has judged twelve submissions", async (t) => {
     await sage.call(contest, "order", { wish: { type: "extend", byMs: 60_000 } });
     assert.equal(await damage(), undefined);
     await command(sage, "export", "--archive", at("accepted.dikast-archive"));
+  });
+
+  await t.test("the page names the loss, and has a button to accept it", { skip: NO_BROWSER }, async (step) => {
+    await reset();
+    cutLog();
+    await sage.start(["sage", "--nearby", "off"]);
+    const browser = await startBrowser();
+    step.after(async () => await browser.close());
+    const page = await newPage(browser);
+    await page.goto(sage.pageOf(contest));
+    const banner = page.locator(".banner", { hasText: "has lost its end" });
+    const name = "Continue without the missing data";
+    await banner.getByRole("button", { name }).click();
+    await page.getByRole("dialog").getByRole("button", { name }).click();
+    await banner.waitFor({ state: "detached" });
+    assert.equal((await status()).repair, undefined);
   });
 
   await t.test("an old copy is started without a word: it catches up instead of forking the log", async () => {

@@ -166,3 +166,7 @@ export function virtualMs(cost: number): number {
 
 /** Whether only trusted judges and solvers judge now. */
 export const isSecret = computed(() => (status.value?.secrecy?.keys ?? "published") !== "published");
+
+export const hasDamage = computed(
+  () => status.value?.repair?.isIncomplete === true || nodeInfo.value?.damage !== undefined,
+);
