@@ -18,12 +18,12 @@ const table: readonly { id: string; file: string; text: string; problem: RegExp 
     text: `import { x } from "../sessions/log.ts";`,
     problem: /import its face/,
   },
-  { id: "types only", file: "web/a.ts", text: `import type { X } from "../src/setup/index.ts";`, problem: undefined },
+  { id: "types only", file: "web/a.ts", text: `import type { X } from "../src/servers/index.ts";`, problem: undefined },
   {
     id: "code where only types are allowed",
     file: "web/a.ts",
-    text: `import { x } from "../src/setup/index.ts";`,
-    problem: /may not import src\/setup/,
+    text: `import { x } from "../src/servers/index.ts";`,
+    problem: /may not import src\/servers/,
   },
   {
     id: "forbidden folder",
