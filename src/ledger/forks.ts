@@ -77,7 +77,7 @@ export function recordBlock(history: LogHistory, { index, previous, at, entries 
   for (const entry of entries) {
     if (entry.type === "recovery") {
       const { attempt, overrules = false, living = [], base, byMembers } = entry.recovery.statement;
-      const voters = entry.recovery.votes.map(({ sage }) => sage);
+      const voters = byMembers === true ? entry.recovery.votes.map(({ sage }) => sage) : [];
       if (byMembers === true)
         history.replacements.push({ index, at, attempt, overrules, living: voters, base: base.hash });
       else history.recoveries.push({ index, at, attempt, overrules, living });
