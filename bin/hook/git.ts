@@ -1,16 +1,18 @@
 /** The Git operations that the hook needs. */
 import { execFile } from "node:child_process";
 import path from "node:path";
+import { exists } from "../../src/files/index.ts";
 import { CommandError } from "../support/output.ts";
 
 const GIT_TIMEOUT_MS = 30_000;
 const OUTPUT_BYTES_MAX = 16 * 1024 * 1024;
 
 export class GitRepository {
-  readonly #directory: string;
+  /** The top of the working tree. */
+  readonly top: string;
 
   private constructor(directory: string) {
-    this.#directory = directory;
+    this.top = directory;
   }
 
   /** @throws CommandError if there is no Git or no repository. */
@@ -18,7 +20,7 @@ export class GitRepository {
     const repository = new GitRepository(directory);
     const inside = await repository.#text("rev-parse", "--is-inside-work-tree").catch((error: Error) => error);
     if (inside instanceof Error) {
-      const missing = (inside as NodeJS.ErrnoException).code === "ENOENT";
+      const missing = (inside as NodeJS.ErrnoException).code === "ENOENT" && (await exists(directory));
       throw new CommandError(
         missing ? "DIKAST_GIT_MISSING" : "DIKAST_GIT_NO_REPOSITORY",
         missing
@@ -27,21 +29,32 @@ export class GitRepository {
       );
     }
     if (inside.trim() !== "true") throw new CommandError("DIKAST_GIT_BARE", `"${directory}" has no working tree`);
-    return repository;
+    return new GitRepository(path.resolve((await repository.#text("rev-parse", "--show-toplevel")).trimEnd()));
   }
 
   /** The hooks folder, respecting `core.hooksPath` and worktrees. */
   async hooksDirectory(): Promise<string> {
-    return path.resolve(this.#directory, (await this.#text("rev-parse", "--git-path", "hooks")).trim());
+    return path.resolve(this.top, (await this.#text("rev-parse", "--git-path", "hooks")).trim());
   }
 
   /** The .git folder, where the hook keeps its log and state. */
   async gitDirectory(): Promise<string> {
-    return path.resolve(this.#directory, (await this.#text("rev-parse", "--git-dir")).trim());
+    return path.resolve(this.top, (await this.#text("rev-parse", "--git-dir")).trim());
   }
 
   async head(): Promise<string> {
     return (await this.#text("rev-parse", "HEAD")).trim();
+  }
+
+  /** False once Git has collected a commit that was amended or rebased away. */
+  async has(commit: string): Promise<boolean> {
+    return (await this.#text("rev-list", "--ignore-missing", "--no-walk", commit, "--")) !== "";
+  }
+
+  /** The entries of the file's folder, as they were committed. */
+  async filesBeside(commit: string, file: string): Promise<readonly string[]> {
+    const names = await this.#text("ls-tree", "--name-only", "-z", commit, "--", `${path.posix.dirname(file)}/`);
+    return names.split("\0").filter((name) => name !== "");
   }
 
   async message(commit: string): Promise<string> {
@@ -70,8 +83,9 @@ export class GitRepository {
   async #run(...args: readonly string[]): Promise<Buffer> {
     const { promise, resolve, reject } = Promise.withResolvers<Buffer>();
     const options = {
-      cwd: this.#directory,
+      cwd: this.top,
       encoding: "buffer",
+      windowsHide: true,
       timeout: GIT_TIMEOUT_MS,
       maxBuffer: OUTPUT_BYTES_MAX,
     } as const;

@@ -9,7 +9,6 @@ import { replaceFile } from "../../src/files/index.ts";
 export const HOOK_NAME = "post-commit";
 /** Identifies a hook that dikast installed. Released versions wrote this text, so it must not change. */
 const MARK = '# Made by "dikast hook install"';
-export const LOG_FILE = "dikast-hook.log";
 
 /** Arguments of `dikast hook run`, besides the repository. */
 export type RunArguments = readonly string[];
@@ -54,10 +53,12 @@ async function ownerOf(file: string): Promise<"nobody" | "ours" | "foreign"> {
   return text.includes(MARK) ? "ours" : "foreign";
 }
 
-/** Runs in the background with its own output, so that a commit neither waits for it nor fails with it. */
+/** Git ignores the exit code of this hook, so it cannot make a commit fail. */
 function commandLine(args: RunArguments): string {
-  const words = [process.execPath, process.argv[1] ?? "dikast", "hook", "run", ...args].map(quoted).join(" ");
-  return `(${words} </dev/null >>"$(git rev-parse --git-dir)/${LOG_FILE}" 2>&1 &)`;
+  const words = [process.execPath, process.argv[1] ?? "dikast", "hook", "run", "--at-commit", ...args]
+    .map(quoted)
+    .join(" ");
+  return `${words} </dev/null`;
 }
 
 function script(line: string): string {

@@ -42,3 +42,34 @@ function named(name: string, problems: readonly HookProblem[]): HookProblem | un
     problems.find(({ label }) => label.toLowerCase() === folded)
   );
 }
+
+/** `problems --download` writes these folders. Their programs come from the jury. */
+const DOWNLOADED = /(?:^|\/)(?:attachments|statement)\//;
+const HELPER =
+  /^(?:gen|generate|generator|random|brute|bruteforce|bf|slow|naive|stress|check|checker|validator|interactor|grader|test|tests|tester|testing|template)$/;
+const SOLUTION_NAMES = ["solution", "sol", "main"];
+
+export function isProgram(path: string): boolean {
+  return languageOfFile(path) !== undefined && !/(?:^|\/)\./.test(path) && !DOWNLOADED.test(path);
+}
+
+/** Why a program is not submitted, or undefined if it is the solution. `rivals` are the problem's other programs. */
+export function objectionTo(path: string, rivals: readonly string[], { id, label }: HookProblem): string | undefined {
+  const names = new Set([...SOLUTION_NAMES, id.toLowerCase(), label.toLowerCase()]);
+  const isNamed = (file: string): boolean => names.has(stemOf(file).toLowerCase());
+  const isHelper = (file: string): boolean => !isNamed(file) && wordsOf(stemOf(file)).some((word) => HELPER.test(word));
+  if (isHelper(path)) return "its name is that of a generator, brute force or test";
+  const candidates = [path, ...rivals].filter((file) => !isHelper(file));
+  const [only, other] = candidates.some(isNamed) ? candidates.filter(isNamed) : candidates;
+  if (other !== undefined) return `${other} could also be the solution of ${label}; choose with \`dikast submit FILE\``;
+  return only === path ? undefined : `the solution of ${label} is ${only}`;
+}
+
+function stemOf(path: string): string {
+  return path.slice(path.lastIndexOf("/") + 1, path.lastIndexOf("."));
+}
+
+/** `gen_big2` and `genBig` both begin with the word `gen`. */
+function wordsOf(stem: string): readonly string[] {
+  return stem.split(/[^A-Za-z]+|(?<=[a-z])(?=[A-Z])/).map((word) => word.toLowerCase());
+}

@@ -17,7 +17,7 @@ export async function markProblemFolder(folder: string, marker: Marker): Promise
   await FILE.write(folder, marker);
 }
 
-function markerIn(folder: string): Marker | undefined {
+export function markerIn(folder: string): Marker | undefined {
   return FILE.read(folder);
 }
 

@@ -83,14 +83,14 @@ export async function openHost(settings: Settings, options: DaemonOptions, isKep
     settings,
     isKept,
     resume: async (contest, given) => {
-      const plan = await planOf(resuming(contest, { ...given, name: "" }, output));
+      const command = resuming(contest, { ...given, name: "" }, output);
       const known = contestsIn(rootOf(settings.dataDirectory)).find((each) => each.contest === contest);
-      if (isKept || known === undefined) return plan;
+      if (isKept || known === undefined) return await planOf(command);
       // A script takes every event for one of its own contest.
       if (options.json === true)
-        return { ...plan, onReady: () => printJson({ type: "resumed", contest, name: known.name }) };
+        return await planOf(command, () => printJson({ type: "resumed", contest, name: known.name }));
       print(`\nalso resuming ${titleOf(known)}`);
-      return plan;
+      return await planOf(command);
     },
     home: async (host) => (await import("../web/home.ts")).homeOf(host, output),
     onFailure: (error) => printNote(`dikast: a contest has stopped: ${(error as Error).message}\n`),

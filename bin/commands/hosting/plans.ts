@@ -3,6 +3,7 @@ import type { ContestPlan } from "../../../src/host/contest-run.ts";
 import { keptSettings, optionsFor } from "../../../src/host/saved-settings.ts";
 import { contestsIn, rootOf, type Settings } from "../../../src/node/config/index.ts";
 import { commandLine } from "../../../src/platform/index.ts";
+import { sendWaitingCommits } from "../../hook/sender.ts";
 import { printNote } from "../../support/output.ts";
 import type { JoinOptions } from "../join/plan.ts";
 import type { SageOptions } from "../sage/plan.ts";
@@ -13,7 +14,8 @@ export type ContestCommand = { readonly settings: Settings } & (
   | { readonly name: "join"; readonly options: JoinOptions; readonly invite?: string | undefined | Promise<string> }
 );
 
-export async function planOf(command: ContestCommand): Promise<ContestPlan> {
+/** `onReady` replaces what the command prints while it runs. */
+export async function planOf(command: ContestCommand, onReady?: ContestPlan["onReady"]): Promise<ContestPlan> {
   const standbyOf = await joinAsStandby(
     command.name === "join" ? command.invite : command.options.join,
     command.settings,
@@ -33,7 +35,12 @@ export async function planOf(command: ContestCommand): Promise<ContestPlan> {
       if (words !== "") printNote(`resuming with ${words}, as before (--reset-options starts without)\n`);
       return await plan.prepare(context);
     },
-    again: async () => await planOf(command),
+    onReady: (node, end, served, follow) => {
+      (onReady ?? plan.onReady)?.(node, end, served, follow);
+      if (command.name === "join")
+        void sendWaitingCommits(settings.dataDirectory, served.stopped, command.options.json === true);
+    },
+    again: async () => await planOf(command, onReady),
     onWarning: (text) => printNote(`warning: ${text}\n`),
   };
 }

@@ -6,11 +6,13 @@ import { test, type TestContext } from "node:test";
 import { promisify } from "node:util";
 import { fc } from "../../support/properties.ts";
 import { GitRepository } from "../../../bin/hook/git.ts";
-import { solutionOf } from "../../../bin/hook/mapping.ts";
-import { submitCommit, type HookNode } from "../../../bin/hook/run.ts";
+import { objectionTo, solutionOf } from "../../../bin/hook/mapping.ts";
+import { forgetWaiting, setContest, submitCommit, submitWaiting } from "../../../bin/hook/run.ts";
+import { REPOSITORIES_FILE } from "../../../bin/hook/state.ts";
+import { markProblemFolder } from "../../../bin/support/problem-folder.ts";
+import { contestsIn, saveMembership } from "../../../src/node/config/index.ts";
 import { dikast } from "../../support/dikast.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
-import { eventually } from "../../support/eventually.ts";
 import { type Tree, writeTree } from "../../support/trees.ts";
 
 const PROBLEMS = [
@@ -87,83 +89,154 @@ async function newRepository(t: TestContext): Promise<Repository> {
   return repository;
 }
 
-class FakeNode implements HookNode {
-  readonly submitted: string[] = [];
-  running = true;
-  async problems(): Promise<typeof PROBLEMS> {
-    if (!this.running) throw new Error("no node runs");
-    return await Promise.resolve(PROBLEMS);
-  }
-  async submit(
-    { problem, language }: { problem: string; language: string },
-    filename: string,
-    source: Buffer,
-  ): Promise<string> {
-    this.submitted.push(`${problem} ${language} ${filename} ${source.toString()}`);
-    return await Promise.resolve(`submission ${this.submitted.length}`);
-  }
+const IDS = { One: "1".repeat(64), Two: "2".repeat(64) };
+
+/** A repository and a data directory with these contests. `node.sent` lists what their nodes got. */
+async function worldOf(t, ...names) {
+  const [repository, root] = [await newRepository(t), await temporaryDirectory(t)];
+  const git = await GitRepository.open(repository.directory);
+  const known = (name) => contestsIn(root).find((each) => each.name === name);
+  const join = async (name) => {
+    const directory = path.join(root, "contests", name);
+    await mkdir(directory, { recursive: true });
+    await saveMembership(directory, { role: "participant", contest: IDS[name], sages: [], token: null, name });
+  };
+  for (const name of names) await join(name);
+  const node = {
+    sent: [],
+    off: [],
+    refusals: {},
+    startsAt: 0,
+    problems: PROBLEMS,
+    async outline({ name }) {
+      if (node.off.includes(name)) throw new Error("no node runs");
+      return node;
+    },
+    async submit({ name }, { problem, path: file }, source) {
+      if (node.refusals[problem]) throw Object.assign(new Error("refused"), { code: node.refusals[problem] });
+      return `submission ${node.sent.push(`${name} ${problem} ${file} ${source}`)}`;
+    },
+  };
+  const run = async (commit, only) => await submitCommit(git, commit, { root, only }, node);
+  return {
+    repository,
+    git,
+    node,
+    known,
+    join,
+    run,
+    commit: async (...args) => await run(await repository.commit(...args)),
+    flush: async (name) => await submitWaiting(git, known(name), node),
+    download: async (folder, name) =>
+      await markProblemFolder(path.join(git.top, folder), { dataDir: root, contest: IDS[name], problem: "hello" }),
+  };
 }
 
-test("hook: commits: what they add or change is submitted once, as committed", async (t) => {
-  const repository = await newRepository(t);
-  const node = new FakeNode();
-  const git = await GitRepository.open(repository.directory);
-  const first = await repository.commit({ "A/x.py": "one", "README.md": "x", "b.cpp": "two" });
-  // Edited after the commit: the commit counts.
-  await writeTree(repository.directory, { "A/x.py": "later" });
-  const report = await submitCommit(git, first, node);
-  assert.deepEqual(node.submitted, ["hello python3 x.py one", "lanterns cpp b.cpp two"]);
-  assert.deepEqual(report.submitted[0], { path: "A/x.py", problem: "hello", submission: "submission 1" });
-
-  // The same content under another name, then a removal, then a message that says no.
-  const moved = await submitCommit(
-    git,
-    await repository.commit({ "A/y.py": "two", "A/x.py": "one", "b.cpp": "two " }),
-    node,
-  );
-  assert.deepEqual(node.submitted.slice(2), ["hello python3 y.py two", "lanterns cpp b.cpp two "]);
-  assert.deepEqual(moved.skipped, []);
-  await repository.git("rm", "-q", "b.cpp");
-  await submitCommit(git, await repository.commit({ "C/a.py": "three" }, "try [skip dikast]"), node);
-  await submitCommit(git, await repository.commit({ "A/z.py": "one" }), node);
-  assert.equal(node.submitted.length, 4);
+test("hook: several programs for a problem: at most one is the solution", () => {
+  for (const [names, expected] of [
+    ["x.py", "x.py"],
+    ["gen.py", ""],
+    ["fast.cpp gen_big.py BruteForce.java slow2.py sol-naive.py", "fast.cpp"],
+    ["genome.py", "genome.py"],
+    ["sol.py g.py other.cpp", "sol.py"],
+    ["A.cpp g.py", "A.cpp"],
+    ["x.py y.py", ""],
+    ["sol.py sol.cpp x.c", ""],
+    ["checker.py x.py", "checker.py"],
+  ]) {
+    const files = names.split(" ");
+    const isSolution = (file) =>
+      objectionTo(
+        file,
+        files.filter((each) => each !== file),
+        { id: "checker", label: "A" },
+      ) === undefined;
+    assert.equal(files.filter(isSolution).join(" "), expected, names);
+  }
 });
 
-test("hook: no node: commits wait and are submitted after the next one, once", async (t) => {
-  const repository = await newRepository(t);
-  const node = new FakeNode();
-  const git = await GitRepository.open(repository.directory);
-  node.running = false;
-  for (const content of ["1", "2"])
-    await assert.rejects(submitCommit(git, await repository.commit({ "A/x.py": content }), node), /no node runs/);
-  node.running = true;
-  await submitCommit(git, await repository.commit({ "A/x.py": "3" }), node);
-  assert.deepEqual(node.submitted, ["hello python3 x.py 1", "hello python3 x.py 2", "hello python3 x.py 3"]);
-  await submitCommit(git, await repository.commit({ "README.md": "x" }), node);
-  assert.equal(node.submitted.length, 3);
+for (const isDownloaded of [false, true])
+  test(`hook: a ${isDownloaded ? "downloaded" : "plain"} folder: only its solution is submitted, once, as committed`, async (t) => {
+    const { repository, node, run, commit, download } = await worldOf(t, "One");
+    if (isDownloaded) await download("A", "One");
+    const first = await repository.commit({
+      "A/x.py": "1",
+      "A/gen.py": "g",
+      "A/attachments/main.py": "t",
+      "README.md": "x",
+      "b.cpp": "2",
+    });
+    await writeTree(repository.directory, { "A/x.py": "edited after the commit" });
+    assert.match((await run(first)).skipped.join(), /^A\/gen.py was not submitted: its name[^/]*$/);
+    await commit({}, "try [skip dikast]");
+    assert.match((await commit({ "A/x.py": "1" })).skipped.join(), /already submitted/);
+    // The other program counts although this commit does not change it.
+    assert.match((await commit({ "A/y.py": "3" })).skipped.join(), /A\/x.py could also be the solution/);
+    assert.match((await commit({ "b.py": "4" })).skipped.join(), /b.cpp could also be the solution/);
+    assert.deepEqual(node.sent, ["One hello A/x.py 1", "One lanterns b.cpp 2"]);
+  });
+
+test("hook: two contests: a commit goes to its own, and waits for it while only the other runs", async (t) => {
+  const { git, node, commit, download, join, known, flush } = await worldOf(t, "One");
+  await commit({ "b.py": "0" });
+  await join("Two");
+  await download("one/A", "One");
+  await download("two/A", "Two");
+  node.off = ["One"];
+  await commit({ "one/A/x.py": "1", "two/A/x.py": "1" });
+  const { waiting, skipped } = await commit({ "one/A/x.py": "2", "one/A/gen.py": "g", "b.py": "3" });
+  assert.deepEqual([waiting[0].paths, skipped.length], [["one/A/x.py", "b.py"], 1]);
+  await setContest(git, IDS.Two);
+  await commit({ README: "x" });
+  await flush("Two");
+  assert.deepEqual(node.sent.splice(0), ["One lanterns b.py 0", "Two hello two/A/x.py 1"]);
+  assert.deepEqual(REPOSITORIES_FILE.read(known("One").directory), [git.top]);
+  node.off = [];
+  await Promise.all([flush("One"), flush("One"), commit({ README: "y" })]);
+  assert.deepEqual(node.sent, ["One hello one/A/x.py 1", "One lanterns b.py 3", "One hello one/A/x.py 2"]);
+  assert.deepEqual(REPOSITORIES_FILE.read(known("One").directory), []);
 });
 
-test("hook: several runs at once: each content is submitted once", async (t) => {
-  const repository = await newRepository(t);
-  const node = new FakeNode();
-  const git = await GitRepository.open(repository.directory);
-  const commits = [await repository.commit({ "A/x.py": "1" }), await repository.commit({ "A/x.py": "2" })];
-  await Promise.all([...commits, ...commits, ...commits].map(async (commit) => await submitCommit(git, commit, node)));
-  assert.deepEqual(node.submitted.toSorted(), ["hello python3 x.py 1", "hello python3 x.py 2"]);
+test("hook: a file whose contest is unclear, also in the queue of an earlier release: it is named and not submitted", async (t) => {
+  const { repository, git, node, commit, run, download } = await worldOf(t, "One", "Two");
+  await download("A", "One");
+  const waiting = ["f".repeat(40), await repository.commit({ "A/x.py": "old", "b.py": "old" })];
+  await writeTree(git.top, { ".git/dikast-hook.json": JSON.stringify({ submitted: [], waiting }) });
+  assert.match((await commit({ "c.py": "1" })).skipped.join(), /no longer has it,b.py .* unknown.*,c.py .* unknown/);
+  assert.match((await run(await repository.commit({ "A/x.py": "2" }), IDS.Two)).skipped.join(), /another contest/);
+  assert.deepEqual(node.sent, ["One hello A/x.py old"]);
 });
 
-test("hook: a collection of many solutions, a source that is too large: not submitted, with the reason", async (t) => {
-  const repository = await newRepository(t);
-  const node = new FakeNode();
-  const git = await GitRepository.open(repository.directory);
-  const many = Object.fromEntries(Array.from({ length: 9 }, (_, at) => [`A/${at}.py`, String(at)]));
-  assert.match((await submitCommit(git, await repository.commit(many), node)).skipped.join(), /has 9 solutions/);
-  const large = await submitCommit(git, await repository.commit({ "B/x.py": "#".repeat(1024 * 1024 + 1) }), node);
-  assert.match(large.skipped.join(), /larger than/);
-  assert.deepEqual(node.submitted, []);
+test("hook: a refusal does not block the queue, and a pause only postpones", async (t) => {
+  const { node, commit, flush } = await worldOf(t, "One");
+  node.refusals = { hello: "DIKAST_LANGUAGE_NOT_ALLOWED", lanterns: "DIKAST_PAUSED" };
+  const { skipped, waiting } = await commit({ "A/x.py": "1", "B/x.py": "2" });
+  assert.deepEqual([skipped, waiting[0].paths], [["A/x.py was not submitted: refused"], ["B/x.py"]]);
+  node.refusals = {};
+  await flush("One");
+  assert.deepEqual(node.sent, ["One lanterns B/x.py 2"]);
 });
 
-test("hook: install, commit, uninstall: commits succeed at once, and the hook's result is logged", async (t) => {
+test("hook: commits before the start, after uninstalling, with many solutions or too large: not submitted", async (t) => {
+  const { git, node, commit, flush } = await worldOf(t, "One");
+  node.startsAt = null;
+  assert.match((await commit({ "A/x.py": "template" })).skipped.join(), /had not started/);
+  node.off = ["One"];
+  await commit({ "C/x.py": "1" });
+  assert.match((await forgetWaiting(git)).skipped.join(), /^C.* was removed$/);
+  await commit({ "A/x.py": "another template" });
+  node.off = [];
+  assert.deepEqual((await flush("One")).skipped, [], "the node may not have heard of the start yet");
+  node.startsAt = Date.now();
+  assert.match((await flush("One")).skipped.join(), /^A.* had not started/);
+  assert.match((await commit({ "B/x.py": "#".repeat(1024 * 1024 + 1) })).skipped.join(), /larger than/);
+  node.problems = Array.from({ length: 9 }, (_, at) => ({ id: `p${at}`, label: `${at}` }));
+  const many = Object.fromEntries(node.problems.map(({ id }) => [`${id}.py`, id]));
+  assert.match((await commit(many)).skipped.join(), /has 9 solutions/);
+  assert.deepEqual(node.sent, []);
+});
+
+test("hook: install, commit, uninstall: commits succeed, and the hook's result is logged", async (t) => {
   const repository = await newRepository(t);
   const at = { cwd: repository.directory };
   const data = path.join(repository.directory, "no node's data");
@@ -171,7 +244,7 @@ test("hook: install, commit, uninstall: commits succeed at once, and the hook's 
   assert.equal(installed.exitCode, 0, installed.stderr);
   await repository.commit({ "A/x.py": "one" });
   const log = path.join(repository.directory, ".git/dikast-hook.log");
-  await eventually("the log", async () => / postponed: /.test(await readFile(log, "utf8").catch(() => "")), 60_000);
+  assert.match(await readFile(log, "utf8"), /A\/x.py was not submitted: its contest is unknown/);
   // Installing it again is harmless.
   assert.equal((await dikast(["hook", "install"], at)).exitCode, 0);
   const removed = await dikast(["hook", "uninstall", "--json"], at);
