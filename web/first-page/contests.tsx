@@ -7,6 +7,7 @@ import { Ago, wallTime } from "../parts/time.tsx";
 import { go } from "../router.ts";
 import { homeTexts } from "../texts/en/home.ts";
 import { messageOf } from "./join.tsx";
+import { type Removal, RemovalDialog } from "./removal.tsx";
 
 type Contest = ReplyOf<"contests">["earlier"][number];
 type Draft = ReplyOf<"drafts">["drafts"][number];
@@ -21,6 +22,7 @@ export function Contests() {
   const drafts = useSignal<readonly Draft[]>([]);
   const busy = useSignal<string | null>(null);
   const fault = useSignal("");
+  const removal = useSignal<Removal | null>(null);
 
   const load = async (): Promise<void> => {
     const [{ earlier }, made] = await Promise.all([
@@ -56,10 +58,38 @@ export function Contests() {
     if (confirm(words.continueHereQuestion(name ?? ""))) await call("continue-restored", { contest }).then(load);
   };
   const button = (key: string, label: string, work: () => Promise<void>) => (
-    <button type="button" class="button" disabled={busy.value !== null} onClick={() => void attempt(key, work)}>
+    <button
+      type="button"
+      class={key === "" ? "button plain" : "button"}
+      disabled={busy.value !== null}
+      onClick={() => void attempt(key, work)}
+    >
       {busy.value === key && key !== "" ? words.opening : label}
     </button>
   );
+  const remove = (kind: Removal["kind"], each: Contest) =>
+    button("", words[kind], async () => {
+      const { contest } = each;
+      removal.value = { kind, contest, name: nameOf(each), losses: await call("contest-losses", { contest }) };
+    });
+  const onRemovalClosed = (): void => {
+    removal.value = null;
+    void load().catch(() => undefined);
+  };
+  const actionsOf = (each: Contest) => {
+    const { contest, stage, isOnline, isReadOnly, hasLeft } = each;
+    return (
+      <div class="contest-actions">
+        {isOnline === true && stage !== "finished" && button("", words.stop, async () => await stop(each))}
+        {hasLeft === true
+          ? button("", words.rejoin, async () => await call("rejoin-contest", { contest }).then(load))
+          : stage !== "finished" && isReadOnly !== true && remove("leave", each)}
+        {isReadOnly === true && button("", words.continueHere, async () => await continueHere(each))}
+        {remove("delete", each)}
+        {button(contest, words.continue, async () => await openContest(contest))}
+      </div>
+    );
+  };
 
   if (contests.value.length + drafts.value.length === 0) return null;
   const rowsOf = (stage: (typeof STAGES)[number]) =>
@@ -80,12 +110,10 @@ export function Contests() {
           .map((each) => (
             <li key={each.contest}>
               <span>
-                <strong>{each.name ?? words.unnamed(each.contest.slice(0, 8))}</strong>
+                <strong>{nameOf(each)}</strong>
                 <small class="muted">{detailsOf(each).join(" · ")}</small>
               </span>
-              {each.isOnline === true && stage !== "finished" && button("", words.stop, async () => await stop(each))}
-              {each.isReadOnly === true && button("", words.continueHere, async () => await continueHere(each))}
-              {button(each.contest, words.continue, async () => await openContest(each.contest))}
+              {actionsOf(each)}
             </li>
           ));
   return (
@@ -106,6 +134,7 @@ export function Contests() {
           <ul class="contests">{rowsOf(stage)}</ul>
         </section>
       ))}
+      {removal.value !== null && <RemovalDialog {...removal.value} onClose={onRemovalClosed} />}
     </section>
   );
 }
@@ -120,13 +149,19 @@ async function edit(folder: string): Promise<void> {
   go("/make");
 }
 
-function detailsOf({ organizes, displayName, stage, startsAt, endsAt, isOnline, isReadOnly }: Contest): string[] {
+function nameOf({ name, contest }: Contest): string {
+  return name ?? homeTexts().unnamed(contest.slice(0, 8));
+}
+
+function detailsOf(contest: Contest): string[] {
+  const { organizes, displayName, stage, startsAt, endsAt, isOnline, isReadOnly, hasLeft } = contest;
   const words = homeTexts();
   const at = stage === "upcoming" ? startsAt : endsAt;
   const time = { upcoming: words.starts, running: words.ends, finished: words.ended }[stage ?? "upcoming"];
+  const offline = isOnline === false && stage !== "finished" ? words.offline : "";
   return [
     organizes ? words.organizes : displayName === null ? "" : words.as(displayName),
     at == null ? "" : time(wallTime(at)),
-    isReadOnly === true ? words.readOnly : isOnline === false && stage !== "finished" ? words.offline : "",
+    isReadOnly === true ? words.readOnly : hasLeft === true ? words.left : offline,
   ].filter((part) => part !== "");
 }
