@@ -6,7 +6,7 @@ import { createProgram, loadCommands } from "./commands/index.ts";
 import { EXIT_FAILURE, EXIT_USAGE, reportError } from "./support/output.ts";
 
 /** The commands that other machines or a browser wait for. */
-const SERVERS: ReadonlySet<string | undefined> = new Set(["sage", "join", "web", "demo", "directory"]);
+const SERVERS: ReadonlySet<string | undefined> = new Set(["sage", "host", "join", "web", "demo", "directory"]);
 
 export async function main(): Promise<void> {
   // `dikast board | head -1` is not a failure.

@@ -139,7 +139,7 @@ function statusText(
     ],
     [
       "this node",
-      `${status.evaluating} evaluations running, ${status.queued} waiting; ${info.problemsOpen} problems open`,
+      `${counted(status.evaluating, "evaluation")} running, ${status.queued} waiting; ${counted(info.problemsOpen, "problem")} open`,
     ],
   ];
   rows.push(["judge profile", profileText(info)], ["clock", clockText(status)]);
@@ -191,7 +191,11 @@ function time(at: number): string {
 
 function leader(id: Status["node"] | null, status: Status, { byId }: People): string {
   if (id === null) return "none yet";
-  if (id === status.node) return "this node";
+  // After a login, `status.node` is the team's id.
+  const isOwn =
+    (status.isCentralLeader && id === status.central?.leader) ||
+    (status.isClusterLeader && id === status.cluster?.leader);
+  if (isOwn || id === status.node) return "this node";
   const name = byId.get(id) ?? "";
   return name === "" ? shortId(id) : printable(name);
 }

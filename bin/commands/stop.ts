@@ -33,7 +33,7 @@ export function registerStop(program: Command): void {
 }
 
 /** A node that cannot answer, such as one that is still starting, must not be impossible to stop. */
-async function warningsAbout(options: SharedOptions): Promise<readonly string[]> {
+export async function warningsAbout(options: SharedOptions): Promise<readonly string[]> {
   const warnings: (string | null)[] = [];
   await withApi(options, async (api) => {
     const { network } = await api.call("connections", {});

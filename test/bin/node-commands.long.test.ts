@@ -1,7 +1,7 @@
 /** Commands that query the running node, tested against the real socket and a scripted node. */
 import assert from "node:assert/strict";
 import { execFile, spawnSync } from "node:child_process";
-import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
+import { readdir, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
@@ -372,45 +372,6 @@ test("join, doctor, sage: an invalid invite: one sentence with the way out, and 
       assert.match(stderr.trim(), says);
     }
   }
-});
-
-test("hook: a commit in a repository with the hook: the node gets the solution", async (t) => {
-  const directory = await temporaryDirectory(t);
-  const data = path.join(directory, "data");
-  const repository = path.join(directory, "repo");
-  await mkdir(data);
-  await mkdir(repository);
-  const git = async (...args: string[]): Promise<unknown> =>
-    await promisify(execFile)(
-      "git",
-      ["-c", "user.name=T", "-c", "user.email=t@example.org", "-c", "commit.gpgsign=false", ...args],
-      { cwd: repository },
-    );
-  const asked = await nodeIn(t, data, BOARD);
-  await git("init", "-q");
-  const installed = await dikast(
-    ["hook", "install", "--data-dir", data, "--contest", hashOf(new Uint8Array()).slice(0, 8)],
-    {
-      cwd: repository,
-    },
-  );
-  assert.equal(installed.exitCode, 0, installed.stderr);
-  await writeTree(repository, { "A/main.py": "print(1)\n", "README.md": "x" });
-  await git("add", "-A");
-  await git("commit", "-q", "-m", "solve A");
-  await eventually("the submission", () => asked.some((command) => command.type === "submit"), 60_000);
-  const submit = asked.find((command) => command.type === "submit");
-  assert.deepEqual([submit?.["problem"], submit?.["language"], submit?.["filename"]], ["sum", "python3", "main.py"]);
-  assert.equal(Buffer.from(submit?.["source"] as Uint8Array).toString(), "print(1)\n");
-  const log = path.join(repository, ".git/dikast-hook.log");
-  await eventually(
-    "the log",
-    async () => /A\/main\.py → problem sum: submitted/.test(await readFile(log, "utf8")),
-    60_000,
-  );
-
-  const other = await dikast(["hook", "run", "--data-dir", data, "--contest", "ffff", "--json"], { cwd: repository });
-  assert.deepEqual([other.exitCode, other.json.at(-1)?.["code"]], [1, "DIKAST_HOOK_OTHER_CONTEST"]);
 });
 
 const OLDER_NODE = (process.env["PATH"] ?? "")

@@ -19,6 +19,7 @@ import {
   styled,
   table,
 } from "../../support/output.ts";
+import { warningsAbout } from "../stop.ts";
 
 type Options = SharedOptions & { readonly yes?: true };
 
@@ -69,7 +70,7 @@ function stateOf({ hasLeft, isReadOnly, isOnline }: EarlierContest): string {
 async function leave(named: string | undefined, options: Options): Promise<void> {
   const known = chosen(named, options) ?? onlyContest(rootDirectory(options));
   if (known === undefined) throw new CommandError("DIKAST_NO_CONTEST", "there is no contest to leave", EXIT_USAGE);
-  const warnings = warningsOf(await lossesOf(known));
+  const warnings = await warningsOf(known, await lossesOf(known), options);
   if (warnings.length > 0) await askFirst(warnings, `Leave ${titleOf(known)} anyway?`, options);
   await markLeft(known.directory, true);
   await stop(known);
@@ -82,7 +83,7 @@ async function remove(named: string | undefined, options: Options): Promise<void
   if (known === undefined)
     throw new CommandError("DIKAST_USAGE", "name the contest to delete; see dikast contest list", EXIT_USAGE);
   const losses = await lossesOf(known);
-  await askFirst([...lossLines(known, losses), ...warningsOf(losses)], "Delete it?", options);
+  await askFirst([...lossLines(known, losses), ...(await warningsOf(known, losses, options))], "Delete it?", options);
   await deleteContest(known, async () => await stop(known));
   if (options.json === true) printJson({ type: "contest-deleted", contest: known.contest, ...losses });
   else print(`deleted ${titleOf(known)}`);
@@ -107,8 +108,13 @@ function lossLines(known: KnownContest, { organizes, submissions, hasDrafts, kep
   ];
 }
 
-function warningsOf({ organizes, isOver, unjudged }: ContestLosses): string[] {
+async function warningsOf(
+  { contest }: KnownContest,
+  { organizes, isOver, unjudged }: ContestLosses,
+  options: Options,
+): Promise<readonly string[]> {
   return [
+    ...(await warningsAbout({ ...options, contest })),
     ...(organizes && !isOver
       ? ["You organize this contest, and it is not over. It may be unable to continue without this machine."]
       : []),

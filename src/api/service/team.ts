@@ -42,11 +42,19 @@ export function infoAsTeam(info: NodeInfo, { id, name }: TeamClient): NodeInfo {
   return { ...info, node: id, displayName: name };
 }
 
-/** A host reports its own duties to its guests. */
+/** The host knows the team's time and submissions, but only this node knows its own duties, clock and disk. */
 export function statusAsTeam(hosts: Status, own: Status): Status {
-  return hosts.secrecy === undefined
-    ? hosts
-    : { ...hosts, secrecy: { ...hosts.secrecy, judge: own.secrecy?.judge ?? "no" } };
+  const { repair: _repair, clockWarning: _clockWarning, secrecy, ...ofTeam } = hosts;
+  const { cluster, evaluating, queued, isClusterLeader, isCentralLeader, clock, repair, clockWarning } = own;
+  const duties = { cluster, evaluating, queued, isClusterLeader, isCentralLeader };
+  return {
+    ...ofTeam,
+    ...duties,
+    ...(clock.uncertaintyMs !== null && { clock }),
+    ...(repair && { repair }),
+    ...(clockWarning && { clockWarning }),
+    ...(secrecy && { secrecy: { ...secrecy, judge: own.secrecy?.judge ?? "no" } }),
+  };
 }
 
 type Listener = (event: PageEvent) => void;

@@ -245,6 +245,8 @@ test("hook: install, commit, uninstall: commits succeed, and the hook's result i
   await repository.commit({ "A/x.py": "one" });
   const log = path.join(repository.directory, ".git/dikast-hook.log");
   assert.match(await readFile(log, "utf8"), /A\/x.py was not submitted: its contest is unknown/);
+  const other = await dikast(["hook", "run", "--data-dir", data, "--contest", "ffff", "--json"], at);
+  assert.deepEqual([other.exitCode, other.json.at(-1).code], [1, "DIKAST_HOOK_OTHER_CONTEST"]);
   // Installing it again is harmless.
   assert.equal((await dikast(["hook", "install"], at)).exitCode, 0);
   const removed = await dikast(["hook", "uninstall", "--json"], at);

@@ -1,0 +1,202 @@
+/** A contest in terminals only. A team with a login and one without run the same commands and see the same. */
+import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import path from "node:path";
+import { test } from "node:test";
+import { promisify } from "node:util";
+import { contestFolder, SOURCES, until } from "../host/machine.ts";
+import { start } from "../support/command.ts";
+import { temporaryDirectory } from "../support/directories.ts";
+import { dikast } from "../support/in-process.ts";
+import { writeTree } from "../support/trees.ts";
+
+const ENVIRONMENT = { DIKAST_SANDBOX: "fake", DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0", DIKAST_WEB: "off" };
+const AS_TERMINAL = {
+  NO_COLOR: undefined,
+  FORCE_COLOR: "1",
+  NODE_OPTIONS: "--import=data:text/javascript,process.stdout.isTTY=process.stderr.isTTY=true",
+};
+const ROSTER = "Team,Username,Password\nBo,team1,example-password\nTable 1,t1,example-password\n";
+
+class Person {
+  processes = [];
+
+  constructor(work, name) {
+    Object.assign(this, { name, root: path.join(work, name), folder: path.join(work, `${name}'s solutions`) });
+  }
+
+  spawn(args, environment = {}) {
+    const running = start([...args, "--data-dir", this.root], { ...ENVIRONMENT, ...environment }, 600_000);
+    this.processes.push(running);
+    return running;
+  }
+
+  /** Waits for output of the command that keeps running. */
+  async sees(pattern) {
+    return await until(
+      `${this.name} sees ${pattern}`,
+      async () => pattern.exec(this.node.stdout()) ?? assert.fail(this.node.stdout()),
+    );
+  }
+
+  async try(...args) {
+    return await dikast([...args, "--data-dir", this.root], { env: ENVIRONMENT });
+  }
+
+  async run(...args) {
+    const { exitCode, stdout, stderr } = await this.try(...args);
+    assert.deepEqual([exitCode, stderr], [0, ""], `${args.join(" ")}: ${stdout}${stderr}`);
+    assert.match(stdout, /\w/);
+    if (!args.includes("--json")) assert.doesNotMatch(stdout, /undefined|\bnull\b|NaN|:\s*$/);
+    return stdout;
+  }
+
+  async git(...args) {
+    const identity = ["-c", "user.name=T", "-c", "user.email=t@example.org", "-c", "commit.gpgsign=false"];
+    return (await promisify(execFile)("git", [...identity, ...args], { cwd: this.folder })).stderr;
+  }
+
+  async commit(files) {
+    await writeTree(this.folder, files);
+    await this.git("add", "-A");
+    return await this.git("commit", "-qm", "work");
+  }
+}
+
+async function peopleOf(t, ...names) {
+  const people = [];
+  t.after(async () => {
+    const all = people.flatMap(({ processes }) => processes);
+    for (const each of all) each.process.kill("SIGKILL");
+    for (const each of all) await each.ended;
+  });
+  const work = await temporaryDirectory(t);
+  people.push(...names.map((name) => new Person(work, name)));
+  return people;
+}
+
+async function solves(team) {
+  await until("the problem is open", async () => await team.run("problems", "--download", team.folder));
+  assert.match(await team.run("statement", "a"), /Add a and b/);
+  await writeTree(team.folder, { "A/sol.py": SOURCES.AC });
+  const file = path.join(team.folder, "A/sol.py");
+  assert.match(await team.run("test", file), /AC/);
+  assert.match(await team.run("submit", file, "--problem", "a", "--watch"), /problem A: Sum[^]*^AC/m);
+  const [, id] = await team.sees(/A \(Sum\): in queue[^]*A \(Sum\): AC {2}\(dikast submissions (\w+)/);
+  assert.match(await team.run("submissions", id), /^AC/m);
+  assert.match(await team.run("trace", id, "--json"), /"verdict":"AC".*"name":"evaluate"/);
+  assert.match(await team.run("board"), new RegExp(`${team.name} +1`));
+  assert.match(await team.run("status"), /^registered .*you[^]*^clock .*±/m);
+  assert.match(await team.run("dispute"), /3 disputes left/);
+}
+
+async function asks(team, jury) {
+  for (const [problem, ...options] of [["a"], ["sum", "--all"]]) {
+    const text = `${team.name} on ${problem}`;
+    const [{ id }] = (await team.try("clarify", "ask", "--problem", problem, text, "--json")).json;
+    await team.sees(new RegExp(`you asked about A \\(Sum\\): ${text} \\(sent`));
+    await until("the answer", async () => await jury.run("clarify", "answer", id, `To ${text}.`, ...options));
+    await team.sees(new RegExp(`you asked .*${text}\\n {2}answer.*: To ${text}\\.`));
+  }
+  assert.match(await team.run("clarify", "list"), new RegExp(`To ${team.name} on a`));
+  await jury.run("notice", "--problem", "A", `Hello, ${team.name}`);
+  await team.sees(new RegExp(`announcement about A \\(Sum\\): Hello, ${team.name}`));
+  assert.equal(team.node.stdout().split(`To ${team.name} on`).length, 3, "each answer is printed once");
+}
+
+async function commits(team) {
+  await team.git("init", "-q");
+  assert.match((await team.spawn(["hook", "install", "--repository", team.folder]).ended).stdout, /go to "Round"/);
+  const said = await team.commit({ "A/sol.py": SOURCES.WA, "A/gen.py": "print(1)\n" });
+  assert.match(said, /A\/sol.py → problem sum: submitted \w+ to "Round"\n.*A\/gen.py was not submitted/);
+  await team.sees(/A \(Sum\): WA/);
+  team.node.process.kill();
+  await team.node.ended;
+  assert.match(await team.commit({ "A/sol.py": SOURCES.CE }), /postponed: "Round" is not running/);
+  team.node = team.spawn(["join"]);
+  await team.sees(/A \(Sum\): CE/);
+  assert.doesNotMatch(team.node.stdout(), /A \(Sum\): AC|answer/);
+  assert.equal((await team.try("submissions", "--json")).json.length, 3);
+}
+
+for (const [kind, settings, options] of [
+  ["an open contest without a host for guests", "", []],
+  [
+    "a secret contest with individual windows",
+    "evaluators: organizers\nindividual_window: 1h\n",
+    ["--guests", "127.0.0.1:0"],
+  ],
+])
+  test(`terminal: ${kind}`, async (t) => {
+    const [jury, ada, bo] = await peopleOf(t, "jury", "Ada", "Bo");
+    const folder = await contestFolder(jury.folder, "Round", settings, { "roster.csv": ROSTER });
+    jury.node = jury.spawn(["host", "--contest", folder, "--lead", "1", ...options]);
+    const [invite] = await jury.sees(/dikast:\/\/\S+/);
+    ada.node = ada.spawn(["join", invite, "--name", "Ada"]);
+    bo.node = bo.spawn(["join", invite, "--role", "observer"]);
+    await ada.sees(/registered for Round/);
+    await jury.run("contest", "start");
+    await bo.sees(/Round (has started|is running)/);
+    const login = bo.spawn(["login", "team1"]);
+    login.process.stdin.end("example-password\n");
+    assert.match((await login.ended).stdout, /signed in as Bo/);
+    await until("Bo's node has the seat", async () => /"holder"/.test(await bo.run("status", "--json")));
+
+    for (const team of [ada, bo]) {
+      if (settings !== "") assert.match(await team.run("begin"), /your time has started, and ends/);
+      await t.test(`${team.name} solves a problem`, async () => await solves(team));
+      await t.test(`${team.name} asks questions`, async () => await asks(team, jury));
+      await t.test(`${team.name} gets extra time`, async () => {
+        await jury.run("team", "extra-time", team === bo ? "TEAM1" : "ada", "3h");
+        await team.sees(/the schedule has changed.*\([3478] h/);
+      });
+    }
+    await jury.run("contest", "freeze");
+    for (const team of [ada, bo])
+      await t.test(`${team.name} commits during the freeze`, async () => await commits(team));
+
+    await t.test("no command takes the last character of an id for a name", async () => {
+      const [{ teams }] = (await jury.try("team", "list", "--json")).json;
+      for (const line of [
+        "team disqualify %",
+        "contest disqualify %",
+        "team extra-time % 5m",
+        "team restart-window %",
+        "team show %",
+        "team reset %",
+        "team ban %",
+        "judges remove %",
+        "sage transfer %",
+      ])
+        for (const text of ["1", ...teams.map(({ id }) => id.at(-1))])
+          assert.match(
+            (await jury.try(...line.replace("%", text).split(" "))).stderr,
+            /there is no [a-z -]+ "."/,
+            line,
+          );
+      assert.equal(await jury.run("team", "disqualify", "t1"), "Table 1 is disqualified\n");
+    });
+  });
+
+test("terminal: the README's steps print no warning, and a redirected command gets no colours from a shared process", async (t) => {
+  const [jury, ada] = await peopleOf(t, "jury", "Ada");
+  assert.equal((await dikast(["contest", "new", jury.folder])).stderr, "");
+  jury.node = jury.spawn(["sage", "--contest", jury.folder, "--guests", "127.0.0.1:0"], AS_TERMINAL);
+  const [invite] = await jury.sees(/dikast:\/\/\S+/);
+  ada.node = ada.spawn(["join", invite, "--name", "Ada"], AS_TERMINAL);
+  await ada.sees(/registered for/);
+  const started = await jury.spawn(["contest", "start"], AS_TERMINAL).ended;
+  await ada.sees(/has started/);
+  await writeTree(ada.folder, { "sum.py": SOURCES.AC });
+  await ada.run("submit", path.join(ada.folder, "sum.py"), "--problem", "A");
+  const shown = [jury.node.stdout(), ada.node.stdout(), started.stdout, started.stderr].join("");
+  assert.ok(shown.includes("\u001b[1m"), "they print as in a terminal");
+  assert.doesNotMatch(shown, /warning|\[3[13]m/i, "nothing is red or yellow");
+
+  const other = await contestFolder(path.join(ada.folder, "other"), "Other", "start_time: +10m\n");
+  jury.node = jury.spawn(["sage", "--contest", other]);
+  await jury.sees(/Other starts at/);
+  jury.node.process.kill();
+  const { stdout, stderr } = await jury.node.ended;
+  assert.doesNotMatch(JSON.stringify(stdout + stderr), /\\u001b|\\r/);
+});
