@@ -15,7 +15,8 @@ A node takes each setting from the first of these that has it:
 1. a flag, such as \`--relay-limit 5\` ([cli.md](cli.md) lists the flags of each command);
 2. an environment variable, such as \`DIKAST_RELAY_LIMIT=5\`;
 3. \`dikast.yaml\` in the data directory or, if there is none, in the working directory;
-4. the default.
+4. for the network, guests, the API and judging, what the contest last ran with, unless you give \`--reset-options\`;
+5. the default.
 
 The data directory is \`~/.dikast\`, unless \`--data-dir\` or \`DIKAST_DATA_DIR\` names another one. Separate several
 addresses with commas, or write a list in the file:
