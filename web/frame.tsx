@@ -251,8 +251,8 @@ function QuitButton({ hasLabel }: { readonly hasLabel: boolean }) {
 function Connection() {
   const isLost = connection.value === "lost" || isRestarting.value || ended.value !== null || isHanging.value;
   const wasLost = useRef(false);
-  const { paused, forks, role } = status.value ?? {};
-  const hasBanners = hasDamage.value || paused || forks || (role === "sage" && !hello.value?.organizes);
+  const { paused, forks, role, clockWarning } = status.value ?? {};
+  const hasBanners = hasDamage.value || paused || forks || clockWarning || (role === "sage" && !hello.value?.organizes);
   useEffect(() => {
     if (wasLost.current && !isLost && guest.peek() === null) toast(t().frame.back, { tone: "good" });
     wasLost.current = isLost;
