@@ -15,6 +15,7 @@ import {
 } from "../../src/model/index.ts";
 import { type Fact, fact } from "../../src/model/messages/merge.ts";
 import { signedMessage } from "../../src/model/signing.ts";
+import { isBehindAcknowledged } from "../council/validate-block.ts";
 import { forward, setTimer, signed, store } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 
@@ -65,17 +66,21 @@ export function restoreDropped({ forks }: Live, key: string, value: Uint8Array):
   if (stored !== undefined) forks.dropped = { ...stored, showings: 0 };
 }
 
-export function showDropped(m: Machine, { forks, ledger }: Live): void {
+export function showDropped(m: Machine, live: Live): void {
+  const { forks, ledger, leader } = live;
   const { dropped } = forks;
   if (dropped === null) return;
   // A seat may have been transferred on the dropped branch.
   const sages = [...ledger.administration.seats.holders(), ...(m.joining.seats?.holders() ?? [])];
+  // Only the leader, which need not be on the council, can begin the higher term in which this node may vote again.
+  const isKeptOut = isBehindAcknowledged(live) && supports(live.basis.manifest, "merge");
+  const members = [...ledger.council, ...(isKeptOut && leader !== null ? [leader.leader] : [])];
   // This node is among them if it was no sage when it left the branch, and has become one.
-  for (const node of new Set([...sages, ...ledger.council.filter((member) => member !== m.self)]))
+  for (const node of new Set([...sages, ...members.filter((member) => member !== m.self)]))
     forward(m, node, dropped.message);
   dropped.showings += 1;
   const isMissing = missingFacts(ledger, dropped.awaited).length > 0;
-  if (dropped.showings < (isMissing ? OWN_SHOWINGS_MAX : SHOWINGS_MAX)) {
+  if (dropped.showings < (isMissing || isKeptOut ? OWN_SHOWINGS_MAX : SHOWINGS_MAX)) {
     setTimer(m, DROPPED_TIMER, m.timing.deadMs * 4 ** Math.min(2, dropped.showings - 1));
     return;
   }
