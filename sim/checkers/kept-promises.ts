@@ -37,7 +37,7 @@ import { isBelow, Pledges } from "./pledges.ts";
 const NAME = "6-kept-promises";
 const SMALL_BYTES_MAX = 4096;
 
-export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted }) => {
+export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted, fork }) => {
   const votes = new Map<string, string>();
   const blocks = new Map<string, Uint8Array>();
   /** Highest term in which each node voted for a central leader. */
@@ -78,6 +78,9 @@ export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted }) 
     const most = held.get(node);
     // A resent old vote describes the past. And after two blocks are committed at one index, one of them is dropped.
     if (most === undefined || cast.head === null || cast.dropped === true || contradicted.size > 0) return;
+    // A sage must be able to vote after it has left a branch, and cannot be accused of it (protocol.md §5, "Recovery").
+    const host = contest.world.hosts[node];
+    if (fork.hasRecovery && host && contest.stateOf(host)?.joining.seats?.wasSage(host.id) === true) return;
     if (termOf(cast.session, cast.round) > most.term && isBelow(cast.head, most)) {
       const what = `${cast.head.term}/${cast.head.index} after it held ${most.term}/${most.index}`;
       throw new Violation(NAME, `node ${node} seals ${what}`);

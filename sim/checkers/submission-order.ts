@@ -22,7 +22,10 @@ export const submissionOrder: CheckerMaker = ({ contest, isHonest }) => {
     survivesForks: true,
     noticed(_host, notice) {
       if (notice.type === "submission-attested") attested.add(notice.submission);
-      if (notice.type === "submission-refused" && LASTING_REFUSALS.has(notice.code)) exempt.add(notice.submission);
+      if (notice.type !== "submission-refused") return;
+      // An attestation is void if it falls into a pause that its signer had not heard of.
+      if (LASTING_REFUSALS.has(notice.code) || (notice.code === "paused" && attested.has(notice.submission)))
+        exempt.add(notice.submission);
     },
     settled() {
       const ledger = longest(

@@ -74,11 +74,12 @@ export class Organizer {
     return this.#isBusy ? "a command is on its way" : undefined;
   }
 
-  /** The holders of the first `seats` seats, and up to `members` members that are no majority of the council. */
-  minoritySide(seats: number, members: number): readonly number[] {
+  /** The nodes that an `isolate-sages` fault cuts off now. */
+  minoritySide(seats: number, members: number, withCouncil = false): readonly number[] {
     const { nodeOf, scenario } = this.#at;
     const council = this.#deskOf(0)?.ledger.council.flatMap((id) => nodeOf.get(id) ?? []) ?? [];
     const holders = nodesFrom(0, Math.min(seats, scenario.sages)).map((seat) => this.#deskOf(seat)?.node ?? seat);
+    if (withCouncil) return [...holders, ...council.slice(0, (council.length >> 1) + 1)];
     const others = nodesFrom(scenario.sages, scenario.participants + scenario.jurors);
     const spare = ((council.length - 1) >> 1) - holders.filter((node) => council.includes(node)).length;
     const minority = council.filter((node) => !holders.includes(node)).slice(0, Math.max(0, spare));

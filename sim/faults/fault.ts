@@ -33,9 +33,16 @@ export type Fault =
     })
   /**
    * The holders of the first `seats` seats are cut off with up to `members` members, but never with a majority of that
-   * moment's council. If this outlasts `recoveryMs`, both sides commit blocks.
+   * moment's council. If this outlasts `recoveryMs`, both sides commit blocks. `withCouncil` gives them a bare majority of
+   * the council instead, so that the other members replace it.
    */
-  | (At & { readonly type: "isolate-sages"; readonly seats: number; readonly members: number; readonly forMs: number })
+  | (At & {
+      readonly type: "isolate-sages";
+      readonly seats: number;
+      readonly members: number;
+      readonly withCouncil?: boolean;
+      readonly forMs: number;
+    })
   /** A partition that comes and goes. */
   | (At & {
       readonly type: "flapping";

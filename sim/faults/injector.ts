@@ -16,7 +16,7 @@ import type { Fault, FaultType, Word } from "./fault.ts";
 export type LeaderLookup = (cluster: number | null) => number | undefined;
 
 /** The nodes that an `isolate-sages` fault cuts off now. */
-export type SideLookup = (seats: number, members: number) => readonly number[];
+export type SideLookup = (seats: number, members: number, withCouncil?: boolean) => readonly number[];
 
 export class FaultInjector {
   readonly #world: World;
@@ -116,7 +116,7 @@ export class FaultInjector {
       case "partition":
         return this.#cut(fault.side, fault.oneWay, fault.forMs);
       case "isolate-sages": {
-        const side = this.#sagesSide(fault.seats, fault.members);
+        const side = this.#sagesSide(fault.seats, fault.members, fault.withCouncil);
         return side.length > 0 && this.#cut(side, false, fault.forMs);
       }
       case "flapping":

@@ -123,7 +123,9 @@ export function drawContest(seed: number, { isCalm = false, ...sizes }: Outline 
   const { sages = size.pick([1, 1, 2, 3]), participants = size.between(4, 8) } = sizes;
   const jurors = participants === 0 ? 0 : size.pick([0, 1, 1, 3]);
   const recoveryMs = size.pick([6000, 8000]);
-  const outages = isCalm ? [] : drawOutages(stream("outages"), sages, participants + jurors, recoveryMs);
+  const outages = isCalm
+    ? []
+    : drawOutages(stream("outages"), stream("outage-kinds"), sages, participants + jurors, recoveryMs);
   const safetyMs = Math.max(30_000, ...outages.map(({ atMs, forMs }) => atMs + forMs)) + size.between(1000, 10_000);
   const moment: Moment = (random) => {
     const outage = outages.length > 0 && random.chance(0.6) ? random.pick(outages) : undefined;
@@ -190,7 +192,13 @@ export function drawContest(seed: number, { isCalm = false, ...sizes }: Outline 
 
 type Outage = Extract<Fault, { readonly type: "isolate-sages" }>;
 
-function drawOutages(random: RandomStream, sages: number, members: number, recoveryMs: number): Outage[] {
+function drawOutages(
+  random: RandomStream,
+  kinds: RandomStream,
+  sages: number,
+  members: number,
+  recoveryMs: number,
+): Outage[] {
   let atMs = 0;
   return Array.from({ length: random.pick([0, 1, 1, 1, 1, 1, 1, 1, 2, 2]) }, () => {
     atMs += random.between(STARTED_MS + 2000, 14_000);
@@ -198,8 +206,11 @@ function drawOutages(random: RandomStream, sages: number, members: number, recov
     // One of three sages may stay with the peers, and issue commands there.
     const seats = sages === 3 && random.chance(0.5) ? 2 : sages;
     const outage: Outage = { type: "isolate-sages", atMs, seats, members: random.integer(members), forMs };
-    atMs += forMs;
-    return outage;
+    // Members wait longer than sages do before they replace a council.
+    const withCouncil = members >= 6 && kinds.chance(0.15);
+    const drawn = withCouncil ? { ...outage, seats: sages, withCouncil, forMs: forMs + 15_000 } : outage;
+    atMs += drawn.forMs;
+    return drawn;
   });
 }
 

@@ -68,7 +68,7 @@ function run(drawn: Scenario, options: RunOptions): RunResult {
       const id = leaders.leaderOf(cluster);
       return id === undefined ? undefined : contest.nodeOf.get(id);
     },
-    (seats, members) => contest.organizer.minoritySide(seats, members),
+    (...side) => contest.organizer.minoritySide(...side),
   );
   world.observers.push({
     stepped(host, event, effects, validity) {

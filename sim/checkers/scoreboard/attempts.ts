@@ -36,7 +36,7 @@ export function attemptsOf(ledger: Ledger): readonly Attempt[] {
     );
   const clock = clockAt(Number.POSITIVE_INFINITY);
   const dismissed = new Set(commands.flatMap(({ action }) => (action.type === "dismiss" ? action.submission : [])));
-  const counts = ({ submitter, at, practice }: LedgerSubmission, start: number | undefined): boolean => {
+  const counts = ({ submitter, at, loggedAt, practice }: LedgerSubmission, start: number | undefined): boolean => {
     // A team that never opened its window can still practice after the end.
     if (practice && manifest.windowMs !== undefined && at < (start ?? Number.POSITIVE_INFINITY)) return false;
     // A command that is logged between a submission and its receipt may or may not apply to it.
@@ -44,7 +44,9 @@ export function attemptsOf(ledger: Ledger): readonly Attempt[] {
     const isLate = [...later, clock].map((each) => each.isOverFor(submitter, at, start));
     // On the other side of a fork, other commands were in force. Invariant 15 checks that what counted there still does.
     const wasSplit = merges.some((merge) => merge.at >= at);
-    if (!isLate.includes(false)) return wasSplit && !practice;
+    // An earlier time takes nothing away, even if it lies between two of the team's windows.
+    const wasMovedOut = timeline.laterStarts?.[submitter]?.some((time) => at < time && time <= loggedAt) === true;
+    if (!isLate.includes(false)) return (wasSplit || wasMovedOut) && !practice;
     const mayBePractice = isLate.includes(true) || (wasSplit && finalized !== null);
     return !(practice && mayBePractice);
   };
