@@ -319,6 +319,8 @@ export interface Rival {
   readonly index: number;
   readonly chain: Chain;
   readonly history: LogHistory;
+  /** The peer's last groups before the fork. This node may have stored their blocks in a group that it must delete. */
+  readonly common?: readonly Committed[];
   readonly groups: Committed[];
   bytes: number;
 }

@@ -143,7 +143,15 @@ function readRival(
       const { index, previous } = first.block;
       if (hashAt(live, index - 1) !== previous) return "earlier";
       if (index > live.chain.committed.head.index) return "invalid";
-      rival = { index, chain: chainBefore(live, first, blocks), history: newLogHistory(), groups: [], bytes: 0 };
+      const common = groups.slice(0, groups.indexOf(group)).slice(-STEP_BACK);
+      rival = {
+        index,
+        chain: chainBefore(live, first, blocks),
+        history: newLogHistory(),
+        common,
+        groups: [],
+        bytes: 0,
+      };
     }
     if (rival === null) continue;
     const tail = linkTail(rules, rival.chain, blocks);

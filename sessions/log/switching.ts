@@ -56,7 +56,7 @@ function finishSwitch(m: Machine, old: Live, { fresh, rival, own, ownKeys, certi
   m.rosterCertificate = certificate ?? m.rosterCertificate;
   m.effects.push({ type: "store", writes: [...keys.map((key) => ({ key, value: undefined })), ...list] });
   emit(m, { type: "roster-known" });
-  for (const group of rival.groups) onCommitted(m, fresh, group, m.self, null);
+  for (const group of [...(rival.common ?? []), ...rival.groups]) onCommitted(m, fresh, group, m.self, null);
   for (const id of old.uncollected.keys()) if (fresh.ledger.submissions.has(id)) fresh.uncollected.set(id, 0);
   accuseForkers(m, fresh, [own, rival.groups], old.chain.tail);
   notify(m, { type: "log-replaced", from: index });
