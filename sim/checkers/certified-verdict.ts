@@ -15,6 +15,7 @@ import {
   TRUSTED,
 } from "../../src/model/index.ts";
 import type { ContestWorld } from "../contest/contest-world.ts";
+import { nodeCount } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 import type { ModelSubmission } from "./log-model.ts";
 import type { SeenMaps } from "./seen-maps.ts";
@@ -68,6 +69,8 @@ function isReservedVerdict(
     return panels.some((panel) => panel.filter((node) => signers.has(node)).length * 2 > Math.max(2, panel.length));
   }
   const named = (scenario.orders ?? []).flatMap(({ order }) => (order.type === "judge" ? [order.node] : []));
+  if (scenario.agenda?.steps.some(({ type }) => type === "judge") === true && scenario.jurors > 0)
+    named.push(nodeCount(scenario) - 1);
   const isTrusted = (node: NodeId): boolean =>
     named.includes(nodeOf.get(node) ?? -1) || ledgers.some(({ administration }) => administration.seats.wasSage(node));
   if (![...signers].some(isTrusted)) return false;
@@ -108,7 +111,6 @@ function isPanelVerdict(disputePanel: readonly NodeId[], signers: ReadonlySet<No
 
 export const certifiedVerdict: CheckerMaker = ({ contest, isHonest, maps, model }) => ({
   name: NAME,
-  needsFixedRules: true,
   noticed(host, notice) {
     // The log decides which verdicts count. A node that reports another one has accepted it without proof.
     if (notice.type !== "verdict-settled" || !isHonest(host.index)) return;

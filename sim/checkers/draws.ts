@@ -36,7 +36,6 @@ export const draws: CheckerMaker = ({ contest, isHonest, maps, model }) => {
   let isRedrawn = false;
   return {
     name: NAME,
-    needsFixedRules: true,
     kinds: [],
     noticed(_host, notice) {
       const ofSage = notice as unknown as SageNotice;

@@ -108,8 +108,10 @@ export const lots: CheckerMaker = ({ contest, isHonest, model }) => {
         } else if (entry.type === "absence") confirm(entry);
         else if (entry.type === "receipt") receipts.push(entry);
         else if (entry.type === "recovery") {
+          const { living, byMembers, council: appointed } = entry.recovery.statement;
+          // A majority of the members signs that those whom the lot puts before its council are gone.
           for (const node of contest.nodeOf.keys())
-            if (entry.recovery.statement.living?.includes(node) === false) excusable.add(node);
+            if ((byMembers === true ? appointed : living)?.includes(node) === false) excusable.add(node);
         } else if (entry.type === "assignment" && entry.cluster < DISPUTE_PANEL && isFair) place(entry, block.at);
         for (const { action } of commandsIn(entry, block.at)) {
           if (action.type !== "disqualify" || banned.has(action.node)) continue;

@@ -3,7 +3,7 @@
  * which first replays the common past. What a node does is shown to the branches that contain its last block.
  */
 import type { Notice } from "../../sessions/index.ts";
-import { type Effect, type Event, type SignedMessage, verifyMessage } from "../../src/model/index.ts";
+import { type Effect, type Event, type SignedMessage, supports, verifyMessage } from "../../src/model/index.ts";
 import type { ContestWorld } from "../contest/contest-world.ts";
 import { hasLots, isHonest, nodeCount, nodesFrom } from "../contest/scenario.ts";
 import type { Host } from "../world/host.ts";
@@ -42,6 +42,8 @@ export class Referee {
   readonly #branches: Branch[];
   readonly #past: Observation[] = [];
   readonly #positions = new Map<Host, Position>();
+  /** Two sages that cannot reach each other may each sign one, and so appoint two first councils. */
+  readonly #memberLists = new Set<string>();
   /** The message kinds that the checkers need. Undefined if one of them needs everything. */
   readonly #kinds: ReadonlySet<string> | undefined;
   /** Whether each certificate held when it was logged. A replay could not tell, because the nodes have moved on. */
@@ -85,7 +87,10 @@ export class Referee {
   noticed(host: Host, notice: Notice): void {
     const { maps, log, fork } = this.context;
     if (notice.type === "session-started") maps.see(notice.session, notice.clusters);
-    fork.hasRecovery ||= notice.type === "recovery";
+    const memberList = notice.type === "roster" ? this.context.contest.stateOf(host)?.live?.basis : undefined;
+    if (memberList !== undefined && supports(memberList.manifest, "standbys"))
+      this.#memberLists.add(memberList.rosterHash);
+    fork.hasRecovery ||= notice.type === "recovery" || this.#memberLists.size > 1;
     if (notice.type === "block-committed") {
       this.#positions.set(host, notice);
       // A dishonest node's commit binds no one else, because it may never have published it.
@@ -168,6 +173,7 @@ export class Referee {
 
   /** Unless a node has contradicted itself, each fork needs a recovery of its own on one of its sides. */
   #assertExplained(one: Branch, other: Branch): void {
+    if (one.blocks[0]?.block.previous !== other.blocks[0]?.block.previous) return;
     const index = one.blocks.findIndex((block) => !contains(other.blocks, block));
     const entries = [one, other].flatMap(({ blocks }) => blocks.slice(index)).flatMap(({ block }) => block.entries);
     if (this.context.contradicted.size === 0 && !entries.some(({ type }) => type === "recovery"))

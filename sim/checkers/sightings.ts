@@ -4,7 +4,7 @@ import type { LoggedAdminCommand } from "../../src/ledger/administration/state.t
 import { competes } from "../../src/ledger/clusters/history.ts";
 import type { Ledger } from "../../src/ledger/state.ts";
 import { isSealed } from "../../src/ledger/submission.ts";
-import type { Hash, NodeId, Verdict } from "../../src/model/index.ts";
+import type { Hash, Instant, NodeId, Verdict } from "../../src/model/index.ts";
 
 export interface SeenSubmission {
   readonly submitter: NodeId;
@@ -37,6 +37,10 @@ function laterStartsOf({ laterStarts = {} }: Timeline): ReadonlyMap<string, Late
     times.map((at) => ({ team: team as NodeId, at })),
   );
   return new Map(all.map((start) => [`start/${start.team}/${start.at}`, start]));
+}
+
+function mapped<K, V>(map: ReadonlyMap<K, V>, change: (value: V) => V): Map<K, V> {
+  return new Map([...map].map(([key, value]) => [key, change(value)]));
 }
 
 export class Sightings {
@@ -76,6 +80,19 @@ export class Sightings {
       this.transfers.set(seat, Math.max(seats.nextSerial(seat), this.transfers.get(seat) ?? 0));
     this.hasPublishedKeys ||= secrecy.rootKeys.size > 0;
     this.#addFinalization(ledger);
+  }
+
+  /** If two sages started the contest separately, nothing counts from before the start that prevails. */
+  notBefore(startsAt: Instant): Sightings {
+    const clamp = (at: number): Instant => Math.max(at, startsAt) as Instant;
+    const moved = <V extends { readonly at: number }>(value: V): V => ({ ...value, at: clamp(value.at) });
+    return Object.assign(new Sightings(), this, {
+      submissions: mapped(this.submissions, moved),
+      commands: mapped(this.commands, moved),
+      laterStarts: mapped(this.laterStarts, moved),
+      starts: mapped(this.starts, clamp),
+      pauses: mapped(this.pauses, ({ from, until }) => ({ from: clamp(from), until: until && clamp(until) })),
+    });
   }
 
   #addSubmissions({ submissions }: Ledger): void {

@@ -26,14 +26,16 @@ const TOLERANCE_MS = 1000;
 /** Whether the final results had the chance to include the command, submission or team with this id. */
 type IsBinding = (id: string) => boolean;
 
-export const staysCommitted: CheckerMaker = ({ contest, isHonest, log }) => {
+export const staysCommitted: CheckerMaker = ({ contest, isHonest, log, fork }) => {
   if (contest.scenario.agenda === undefined) return { name: NAME, kinds: [] };
   const seen = new Sightings();
   const heads = new Set<string>();
   const broken = (): string | undefined => {
     const watched = contest.world.hosts.filter((host) => isHonest(host.index) && host.status === "up");
     const live = longest(contest, watched);
-    return live && brokenPromises(seen, live.ledger, log.upTo(live.chain.committed.head.hash)).next().value;
+    if (live === undefined) return undefined;
+    const promised = fork.index === 0 ? seen.notBefore(live.basis.startsAt) : seen;
+    return brokenPromises(promised, live.ledger, log.upTo(live.chain.committed.head.hash)).next().value;
   };
   return {
     name: NAME,

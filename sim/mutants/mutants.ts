@@ -4,6 +4,7 @@
  * code has no hooks for it. A mutant that no longer fits its file is an error.
  */
 
+import { ONE_MACHINE_MUTANTS } from "./one-machine.ts";
 import { ORGANIZED_MUTANTS } from "./organized.ts";
 import { SCORE_MUTANTS } from "./scores.ts";
 import { SECRECY_MUTANTS } from "./secrecy.ts";
@@ -32,6 +33,14 @@ const CENTRAL_ELECTION = "sessions/election/central-election.ts";
 const CENTRAL_SCOPE = "sessions/election/central-scope.ts";
 
 export const MUTANTS: readonly Mutant[] = [
+  ...ONE_MACHINE_MUTANTS.map((mutant) => one(...mutant)),
+  one(
+    "outbox-unordered",
+    "a submission can overtake an older one",
+    "sessions/submissions/outbox.ts",
+    " || held.has(item)",
+    "",
+  ),
   ...ORGANIZED_MUTANTS.map((mutant) => one(...mutant)),
   one(
     "council-not-drawn",

@@ -47,6 +47,27 @@ export const ORGANIZED_MUTANTS: readonly (readonly [
     'const fault = ["extend", "override", "disqualify"].includes(action.type) ? "final-tests-begun" : isTooLate ?',
   ],
   [
+    "rival-term-unpassed",
+    "after a fork, the leader stays in a term in which the other branch's council cannot vote",
+    "sessions/council/leading.ts",
+    "if (isOutage) passTerm(m, live, term);",
+    "",
+  ],
+  [
+    "freeze-backdated",
+    "an early end moves the scheduled freeze into the past",
+    "src/ledger/administration/hidden-from.ts",
+    "return isDue ?",
+    "return false ?",
+  ],
+  [
+    "scheduled-freeze-lost",
+    "lifting a manual freeze cancels the scheduled one",
+    "src/ledger/administration/hidden-from.ts",
+    "if (!hasSchedule ||",
+    "if (true ||",
+  ],
+  [
     "seat-for-every-node",
     "a team's second node takes the seat while the first is present",
     SEATS,

@@ -14,8 +14,9 @@ import { withDrawnScoring } from "./generate-scoring.ts";
  */
 export type WorldKind = "mixed" | "faults" | "organized" | "one-machine";
 
-/** Most organized contests fork, so this keeps forks well above a fifth of a mixed campaign. */
-const ORGANIZED_SHARE = 0.4;
+const ONE_MACHINE_SHARE = 0.25;
+/** Of the other seeds. Most organized contests fork, so this keeps forks well above a fifth of a mixed campaign. */
+const ORGANIZED_SHARE = 0.5;
 /** Contests of protocol 3 still run on today's code. The generator itself gives some seeds protocol 2. */
 const PROTOCOL_3_SHARE = 0.1;
 
@@ -25,7 +26,8 @@ export function campaignScenario(seed: number, worlds: WorldKind): Scenario {
 
 function drawWorld(seed: number, worlds: WorldKind): Scenario {
   if (worlds === "faults") return drawScenario(seed);
-  if (worlds === "one-machine") return drawMishapScenario(seed);
+  const isMishap = worlds === "mixed" && new Randomness(seed).stream(-1, "draw/mishap").chance(ONE_MACHINE_SHARE);
+  if (worlds === "one-machine" || isMishap) return drawMishapScenario(seed);
   const random = new Randomness(seed).stream(-1, "draw/kind");
   if (worlds === "organized" || random.chance(ORGANIZED_SHARE)) return drawOrganizedScenario(seed);
   return { ...(random.chance(PROTOCOL_3_SHARE) ? { protocol: 3 } : {}), ...drawScenario(seed) };

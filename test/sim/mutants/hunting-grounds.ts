@@ -191,6 +191,11 @@ const FAMILIES = {
   "penalty-forgotten": scored({ type: "icpc" }, "program"),
   "penalty-unranked": scored({ type: "icpc" }, "program"),
   "last-score-counts": scored({ type: "ioi" }, "program"),
+  "outbox-unordered": () => ({
+    ...ONE_CLUSTER,
+    faults: [{ type: "partition", atMs: 5000, side: [1], oneWay: false, forMs: 4000 }],
+    workload: work(1, 6, 5500),
+  }),
   "refusals-obeyed": lying("stirring", { workload: work(3, 3) }),
 };
 
@@ -223,16 +228,40 @@ const ORGANIZED = {
   "merge-drops-starts": (scenario) => forks(scenario) && scenario.manifest.windowMs !== undefined,
   "merge-wipes-scoreboard": forks,
   "merge-invents-reason": inOutage("extend"),
+  "rival-term-unpassed": (scenario) => forks(scenario) && scenario.sessionMs > scenario.livenessMs,
+  "freeze-backdated": ({ freezeMs, agenda }) => freezeMs > 5000 && agenda.closesMs !== null,
+  "scheduled-freeze-lost": ({ freezeMs, agenda }) =>
+    freezeMs !== undefined && agenda.closesMs !== null && agenda.steps.some(({ type }) => type === "unfreeze"),
   "seat-for-every-node": sharesSeat,
   "reset-keeps-seat": ({ teamNodes = {}, agenda }) =>
     Object.values(teamNodes).some(({ isLockedOut }) => isLockedOut) &&
     agenda.steps.some(({ type }) => type === "reset-login"),
 };
 
+const hitsSage = (type, { mishap }) => mishap.type === type && mishap.victim < 2;
+const isSmall = ({ participants, jurors }) => participants + jurors < 3;
+
+/** Which failure of one machine suits each mutant of invariant 18. */
+const ONE_MACHINE = {
+  "every-sage-needed": (world) => hitsSage("destroyed", world) && isSmall(world) && world.appointed === undefined,
+  "standby-slow": (world) => hitsSage("hung", world) && isSmall(world) && world.mishap.forMs === null,
+  "hung-judge-awaited": (world) => hitsSage("sandbox-hung", world) && world.evaluators === "organizers",
+  "hung-member-awaited": ({ mishap, evaluators, participants, sessionMs }) =>
+    mishap.type === "sandbox-hung" &&
+    mishap.victim === "leader" &&
+    evaluators === "all" &&
+    participants === 3 &&
+    sessionMs > 60_000,
+  "lost-data-ignored": ({ mishap }) => ["damaged", "rolled-back"].includes(mishap.type) && mishap.downMs < 1000,
+  "list-kept-from-node": (world) => hitsSage("damaged", world) && world.mishap.lostShare === 0.3,
+  "own-clock-believed": (world) => hitsSage("wrong-clock", world) && world.mishap.byMs > 60_000,
+};
+
 /** The `n`th world in which to look for a mutant, from 1 on. */
 export function worldFor(mutant, n) {
   if (mutant in FAMILIES) return plainScenario({ seed: n, ...FAMILIES[mutant](n) });
   if (mutant in ORGANIZED) return drawn(n, ORGANIZED[mutant], (seed) => campaignScenario(seed, "organized"));
+  if (mutant in ONE_MACHINE) return drawn(n, ONE_MACHINE[mutant], (seed) => campaignScenario(seed, "one-machine"));
   if (mutant.endsWith("-makes-solver")) return drawn(n, ({ evaluators }) => evaluators === "solvers");
   const isSecret = SECRECY_MUTANTS.some(([name]) => name === mutant);
   return drawn(n, ({ evaluators }) => (evaluators !== "all") === isSecret);

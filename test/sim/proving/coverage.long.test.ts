@@ -40,12 +40,26 @@ describe("simulator: what a campaign reaches", () => {
     assert.ok(5 * forked >= SEEDS_MIN, `${forked} of ${SEEDS_MIN} seeds forked`);
   });
 
+  it("each failure of one machine is drawn at every secrecy level and in every phase", () => {
+    const drawn = new Set();
+    for (let seed = 1; seed <= 2000; seed += 1) {
+      const { mishap, evaluators, agenda } = campaignScenario(seed, "one-machine");
+      const phase = mishap.atMs < 3000 ? "registration" : mishap.atMs < agenda.closesMs ? "contest" : "finalization";
+      if (["all", "solvers", "organizers"].includes(evaluators)) drawn.add(`${mishap.type}/${evaluators}/${phase}`);
+    }
+    assert.equal(drawn.size, 7 * 3 * 3);
+  });
+
   it("organized contests have every combination that the rules distinguish", () => {
     const all = Array.from({ length: 200 }, (_, seed) => campaignScenario(seed, "organized"));
     const features = {
       "several sages": ({ sages }) => sages > 1,
       "a team with several devices": ({ guests }) => guests.some(({ enrolled, devices }) => enrolled && devices > 1),
       "a guest without a login": ({ guests }) => guests.some(({ enrolled }) => !enrolled),
+      "a lying leader": ({ lyingLeader }) => lyingLeader !== undefined,
+      "a standby": ({ appointed }) => appointed !== undefined,
+      "sages that need a majority": ({ manifest }) => manifest.sageMajority,
+      "a scheduled freeze": ({ freezeMs }) => freezeMs !== undefined,
       windows: ({ manifest }) => manifest.windowMs !== undefined,
       "final tests": ({ finalTests }) => finalTests,
       "a late joiner": ({ lateJoiners }) => Object.keys(lateJoiners).length > 0,
