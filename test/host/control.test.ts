@@ -57,13 +57,13 @@ test("control: 0.4.0 calls an unknown request done: the command does not believe
   const root = await temporaryDirectory(t);
   await mkdir(processFolder(root));
   const old = await listenLocally(controlSocket(root), 1, ({ socket }) => socket.resume().end('{"type":"done"}\n'));
-  t.after(old.close);
+  t.after(() => old.close());
   assert.match((await askProcess(root, { type: "history" })).message, /^dikast 0\.4\.0 is running/);
 });
 
 test("control: a contest's node of another release lacks an operation: the command names that release", async (t) => {
   const dataDir = await temporaryDirectory(t);
   const server = await serveApi({ node: serviceNode(), dataDirectory: dataDir, version: "0.3.0", onStop() {} });
-  t.after(server.close);
+  t.after(() => server.close());
   await assert.rejects(ask({ dataDir }, { type: "of-a-later-release" }), /dikast 0\.3\.0 is running.*`dikast stop`/);
 });

@@ -16,7 +16,7 @@ const running = { testRun: (...rest) => testRun(place, ...rest) };
 for (const [name, run] of [
   ["function", (...rest) => tryProgram(place, ...rest)],
   ["method", RunningNode.prototype.tryProgram.bind(running)],
-])
+] as const)
   test(`released: the ${name} tryProgram: its progress reaches the released hook`, async () => {
     const service = new NodeService({ node: serviceNode({ tryProgram: run }), dataDirectory: "", version: "1" });
     const heard = [];
