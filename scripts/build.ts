@@ -12,6 +12,7 @@ import { chmodSync, cpSync, existsSync, globSync, mkdirSync, readFileSync, rmSyn
 import path from "node:path";
 import { parseArgs } from "node:util";
 import { bundleDependencies } from "./bundle-dependencies.ts";
+import { writeForwardingModules } from "./forward-modules.ts";
 import { packCompiler } from "./pack-compiler.ts";
 import { makeBundle } from "../bin/launch/checkout/make-bundle.ts";
 import { BUNDLED } from "../bin/launch/bundles.cjs";
@@ -36,6 +37,7 @@ const compiled = spawnSync(process.execPath, [compiler, "-p", "tsconfig.build.js
   stdio: "inherit",
 });
 if (compiled.status !== 0) process.exit(1);
+writeForwardingModules(DIST);
 
 // What the sources read at run time: headers and runtimes of the toolchains, scenarios, the demo contest.
 const assets = globSync(`{${SOURCE_FOLDERS.join(",")}}/**/*`, { cwd: ROOT, withFileTypes: true })
@@ -81,7 +83,9 @@ const { "@yowasp/clang": _clang, ...dependencies } = manifest["dependencies"] as
 const packaging = {
   gitHead: buildCommit() ?? undefined,
   bin: { dikast: "bin/launch/start.cjs" },
-  exports: JSON.parse(JSON.stringify(manifest["exports"]).replaceAll("./dist/", "./")) as unknown,
+  // With an `exports` map, `require` would no longer find a folder's index or add the extension.
+  main: "src/library/index.js",
+  types: "src/library/index.d.ts",
   dependencies,
   bundleDependencies: bundleDependencies(ROOT, DIST, Object.keys(dependencies)),
 };

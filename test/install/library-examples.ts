@@ -3,8 +3,9 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import path from "node:path";
+import { MOVED_MODULES } from "../../scripts/moved-modules.ts";
 import { lineOf, start } from "../support/command.ts";
-import { releasedSample } from "../support/released.ts";
+import { releasedModules, releasedSample } from "../support/released.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "../..");
 const PAGE = readFileSync(path.join(ROOT, "docs/reference/library.md"), "utf8");
@@ -17,6 +18,25 @@ const DEEP_IMPORT = {
   code: 'import { readContest } from "dikast/src/packages/index.js";\nconsole.log((await readContest("spring")).id);',
   output: "spring\n",
 };
+
+/** Some modules are programs, so all are resolved, but only folders and forwarding modules are loaded. */
+const RELEASED_PATHS = `
+import assert from "node:assert/strict";
+import { createRequire } from "node:module";
+import { fileURLToPath } from "node:url";
+const require = createRequire(import.meta.url);
+const moved = ${JSON.stringify(Object.keys(MOVED_MODULES))};
+for (const module of ${JSON.stringify(releasedModules())}) {
+  const name = "dikast/" + module;
+  const file = fileURLToPath(import.meta.resolve(name + ".js"));
+  assert.deepEqual([require.resolve(name), require.resolve(name + ".js")], [file, file]);
+  if (moved.includes(module) && !module.endsWith("-worker")) await import(name + ".js");
+  if (name.endsWith("/index"))
+    assert.partialDeepStrictEqual({ ...require(name.slice(0, -"/index".length)) }, { ...require(file) }, name);
+}
+assert.equal(require("dikast/src/packages").readPackage, require("dikast").readPackage);
+assert.equal(require("dikast/sessions/council/cut").cutBlock.name, "buildBlock");
+`;
 
 /** `installed` is the package's folder. The examples run under this test's Node, because the library needs 24. */
 export async function checkLibraryExamples(installed: string, env: NodeJS.ProcessEnv): Promise<void> {
@@ -34,6 +54,8 @@ export async function checkLibraryExamples(installed: string, env: NodeJS.Proces
   };
   mkdirSync(path.join(cwd, "node_modules"));
   symlinkSync(installed, path.join(cwd, "node_modules", "dikast"), "junction");
+  writeFileSync(path.join(cwd, "paths.mjs"), RELEASED_PATHS);
+  node("paths.mjs");
   const main = path.join(installed, "bin", "launch", "start.cjs");
   node(main, "contest", "new", "spring");
 

@@ -8,7 +8,7 @@ import type { Command } from "commander";
 import { createProgram, loadAllCommands } from "../../bin/commands/index.ts";
 import { MOVED_MODULES } from "../../scripts/moved-modules.ts";
 import { endpoints, modulePaths } from "../../scripts/record-release.ts";
-import { RELEASED_COMMITS, RELEASES, recordedLines } from "../support/released.ts";
+import { RELEASED_COMMITS, RELEASES, recordedLines, releasedModules } from "../support/released.ts";
 
 interface Surface {
   readonly faces: Readonly<Record<string, readonly string[]>>;
@@ -84,9 +84,14 @@ test("released: every operation and REST route keeps its callers and fields, and
   assert.deepEqual(broken, []);
 });
 
-test("released: every module is where it was, or has a row in scripts/moved-modules.ts", () => {
+test("released: every module is where it was, or has a row in scripts/moved-modules.ts", async () => {
   const current = new Set(modulePaths());
   const gone = (modules) => modules.filter((module) => !current.has(module)).sort();
-  assert.deepEqual(Object.keys(MOVED_MODULES).sort(), gone(recordedLines("modules.txt")));
-  assert.deepEqual(gone(Object.values(MOVED_MODULES).flat()), []);
+  assert.deepEqual(Object.keys(MOVED_MODULES).sort(), gone(releasedModules()));
+  const targets = Object.values(MOVED_MODULES).flatMap((row) => row.map((target) => target.split(": ")));
+  assert.deepEqual(gone(targets.map(([module]) => module)), []);
+  for (const [module, names] of targets.filter((target) => target.length > 1)) {
+    const exported = Object.keys(await import(pathToFileURL(path.join(ROOT, `${module}.ts`)).href));
+    assert.deepEqual(without(names.replaceAll(/ as \w+/g, "").split(", "), exported), [], module);
+  }
 });

@@ -21,6 +21,12 @@ export function recordedLines(kind: "endpoints.jsonl" | "modules.txt"): string[]
   return [...new Set(texts.flatMap((text) => text.trim().split(/\r?\n/)))];
 }
 
+/** Every released module path, except those whose code 0.2.0 and 0.3.0 deleted without a successor. */
+export function releasedModules(): string[] {
+  const deleted = readFileSync(path.join(RELEASES, "deleted-by-23db08c.txt"), "utf8").split(/\r?\n/);
+  return recordedLines("modules.txt").filter((module) => !deleted.includes(module));
+}
+
 export interface ReleasedSample extends Disposable {
   /**
    * `sage`, `ada`, `bob`, `cleo` (data directories), `contest`, `contest.packed`, `contest.dikast-archive`,
