@@ -4,9 +4,12 @@ import { chownSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "n
 import path from "node:path";
 import { test } from "node:test";
 import { parse } from "yaml";
+import { connectEngine } from "../../sandbox/docker/engine-client.ts";
 import { DEBIAN_SUITE, debianFiles, debianMirror } from "../../scripts/release/debian.ts";
 import { NODE_LIBRARIES } from "../../scripts/release/image.ts";
 import { ROOT, tool } from "../../scripts/release/tools.ts";
+import { reasonToSkip } from "../sandbox/docker/engine.ts";
+import { eventually } from "../support/eventually.ts";
 import { downloads, lacking, QUIET, startWith, succeeds, workFolder } from "./machines.ts";
 import { assertSameRun } from "./programs.ts";
 
@@ -77,6 +80,42 @@ test("the image: its digests are right, and it serves the Compose example's cont
   await succeeds(
     inside(root, { user: "1000", environment: { ...environment, DIKAST_LISTEN: undefined } })("node", "-e", engine),
   );
+});
+
+const docker = async (...args) => (await tool("docker", args)).trim();
+
+test("the image on an engine: the Compose example becomes healthy, stops in time and keeps its contest", {
+  skip: lacking() || (await reasonToSkip()),
+}, async (t) => {
+  const { sage } = parse(readFileSync(path.join(ROOT, "examples/sage/compose.yaml"), "utf8")).services;
+  const contest = path.join(workFolder(), "contest");
+  await tool("cp", ["-R", path.join(ROOT, "examples/demo"), contest]);
+  await docker("load", "--input", await download("image-x64.tar"));
+  const container = await (await connectEngine()).createContainer({
+    Image: sage.image,
+    Cmd: sage.command.map((word) => word.replace(/\$\{\w+:-(\w+)\}/, "$1")),
+    Healthcheck: {
+      Test: sage.healthcheck.test,
+      Interval: 1e9,
+      Timeout: Number.parseInt(sage.healthcheck.timeout) * 1e9,
+    },
+    HostConfig: { Init: sage.init, NetworkMode: "none", Binds: [sage.volumes[0].replace("./contest", contest)] },
+  });
+  t.after(() => container.remove({ force: true, v: true }));
+  const invites = [];
+  while (invites.length < 2) {
+    await container.start();
+    const isHealthy = async () => {
+      const { State } = await container.inspect();
+      assert.ok(State.Running, String(await container.logs({ stdout: true, stderr: true })));
+      return State.Health.Status === "healthy";
+    };
+    await eventually("it is healthy", isHealthy, 120_000);
+    invites.push(/dikast:\/\/\S+/.exec(await docker("exec", container.id, "dikast", "invite"))[0]);
+    await container.stop({ t: Number.parseInt(sage.stop_grace_period) });
+    assert.equal((await container.inspect()).State.ExitCode, 0);
+  }
+  assert.equal(invites[1], invites[0]);
 });
 
 test("arm64 under qemu: a C++ program gets the same verdict, output and cost as on x64", {
