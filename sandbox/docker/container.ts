@@ -10,6 +10,8 @@ import { encodeMessage, MessageReader, OutputReader, type Part } from "./message
  */
 const MEMORY_ROOM_MIB = 512;
 const PROCESSES_MAX = 256;
+/** The kernel counts the processes of a user across all containers. */
+const USER_PROCESSES_MAX = 32 * PROCESSES_MAX;
 const WORK_MIB = 256;
 const SCRATCH_MIB = 64;
 /** The maximum length of a reply: two outputs and the written files. */
@@ -24,6 +26,7 @@ export interface ContainerOptions {
   readonly memoryMiB: number;
   /** See `Image`. */
   readonly hasOldRunner?: boolean;
+  readonly isPodman?: boolean;
   /** Which processors it may use, as Docker writes it (`2-3`); all if absent. */
   readonly cpuSet?: string | undefined;
   /** The timeout for the engine's replies, and the interval at which a busy container is checked. */
@@ -102,6 +105,8 @@ export class Container {
           { Name: "core", Soft: 0, Hard: 0 },
           { Name: "nofile", Soft: 1024, Hard: 1024 },
           { Name: "stack", Soft: -1, Hard: -1 },
+          // Podman's own default can be higher than the machine allows.
+          ...(options.isPodman ? [{ Name: "nproc", Soft: USER_PROCESSES_MAX, Hard: USER_PROCESSES_MAX }] : []),
         ],
         LogConfig: { Type: "none", Config: {} },
         Tmpfs: workAreas(options),

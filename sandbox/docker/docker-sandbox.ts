@@ -19,7 +19,7 @@ import {
   SandboxError,
   type SourceFile,
 } from "../sandbox.ts";
-import { connectEngine, findImage, type Image, reapOrphans } from "./engine-client.ts";
+import { connectEngine, findImage, type Image, isPodman, reapOrphans } from "./engine-client.ts";
 import { nativeLanguage } from "./languages.ts";
 import { Pool } from "./pool.ts";
 import { COST_PER_VIRTUAL_MS, Session } from "./session.ts";
@@ -48,7 +48,13 @@ export async function createDockerSandbox(options: DockerSandboxOptions = {}): P
   const workers = options.workers ?? Math.max(1, availableParallelism() - 1);
   const pool = new Pool(
     docker,
-    { image: name, memoryMiB: DEFAULT_MEMORY_MIB, cpuSet: options.cpuSet, hasOldRunner: image.hasOldRunner },
+    {
+      image: name,
+      memoryMiB: DEFAULT_MEMORY_MIB,
+      cpuSet: options.cpuSet,
+      hasOldRunner: image.hasOldRunner,
+      isPodman: await isPodman(docker),
+    },
     workers,
   );
   return new DockerSandbox(pool, profileOf(image), workers);

@@ -70,9 +70,18 @@ export async function answered<T>(ask: (options: Cancellation) => Promise<T>, ms
   }, msMax);
   try {
     return await Promise.race([promise, ask({ abortSignal: controller.signal })]);
+  } catch (error) {
+    // The client leaves a refused attach request open, which would keep this process alive.
+    controller.abort(error);
+    throw error;
   } finally {
     clearTimeout(timer);
   }
+}
+
+export async function isPodman(docker: Docker): Promise<boolean> {
+  const { Components } = await answered(async () => await docker.version());
+  return Components?.some(({ Name }) => Name.startsWith("Podman")) === true;
 }
 
 /** @throws SandboxError `DIKAST_SANDBOX_NO_IMAGE` with the command that makes it. */

@@ -95,7 +95,11 @@ export const NATIVE_LANGUAGES: Readonly<Record<Exclude<Language, "text">, Native
     run: () => [`./${PROGRAM}`],
   },
   rust: {
-    compile: (files) => ["rustc", "--edition", "2021", "-O", "-o", PROGRAM, files[0] ?? ""],
+    compile: ([main = ""]) => {
+      // rustc names the crate after the file, and refuses a name such as a+b.
+      const naming = /[.+]/.test(stem(main)) ? ["--crate-name", PROGRAM] : [];
+      return ["rustc", "--edition", "2021", "-O", ...naming, "-o", PROGRAM, main];
+    },
     isArtifact: isProgram,
     run: () => [`./${PROGRAM}`],
   },

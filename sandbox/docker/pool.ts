@@ -18,11 +18,13 @@ export class Pool {
   constructor(docker: Docker, options: ContainerOptions, sizeMax: number) {
     this.#docker = docker;
     this.#options = options;
-    this.#sizeMax = sizeMax;
+    this.#sizeMax = options.isPodman ? 0 : sizeMax;
   }
 
   /** A fresh container with this much memory for programs. @throws when the engine refuses. */
   async take(memoryMiB: number): Promise<Container> {
+    // Podman 4 cannot change a memory limit through this API, so its containers are not started in advance.
+    if (this.#options.isPodman) return await this.#start({ ...this.#options, memoryMiB });
     const waiting = this.#ready.shift();
     if (!this.#closed) this.fill();
     const ready = await waiting?.catch(() => undefined);
@@ -58,18 +60,18 @@ export class Pool {
     await Promise.all([...this.#all].map((container) => this.give(container)));
   }
 
-  async #start(): Promise<Container> {
-    const container = await this.#startPatiently();
+  async #start(options = this.#options): Promise<Container> {
+    const container = await this.#startPatiently(options);
     this.#all.add(container);
     if (this.#closed) await this.give(container);
     return container;
   }
 
-  async #startPatiently(): Promise<Container> {
+  async #startPatiently(options: ContainerOptions): Promise<Container> {
     const endMs = performance.now() + AWAY_MS_MAX;
     for (;;) {
       try {
-        return await Container.start(this.#docker, this.#options);
+        return await Container.start(this.#docker, options);
       } catch (error) {
         if (this.#closed || !isAway(error) || performance.now() > endMs) throw error;
         await delay(AGAIN_MS);

@@ -30,8 +30,11 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/msg.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
+#include <sys/sem.h>
+#include <sys/shm.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <time.h>
@@ -640,9 +643,31 @@ static void add_outcome(Reply *reply, Run *r) {
   free(r->err.data);
 }
 
+/* Removes the System V objects of one kind that the user has created. */
+static void remove_objects(const char *kind, uid_t uid) {
+  char line[512];
+  snprintf(line, sizeof line, "/proc/sysvipc/%s", kind);
+  FILE *file = fopen(line, "re");
+  if (file == NULL) return;
+  become(uid);
+  for (int id; fgets(line, sizeof line, file) != NULL;) {
+    if (sscanf(line, "%*d %d", &id) != 1) continue;
+    if (strcmp(kind, "shm") == 0) shmctl(id, IPC_RMID, NULL);
+    else if (strcmp(kind, "msg") == 0) msgctl(id, IPC_RMID, NULL);
+    else semctl(id, 0, IPC_RMID);
+  }
+  become(0);
+  fclose(file);
+}
+
+/* In a multi-pass problem, whatever stayed here would carry a secret from one pass to the next. */
 static void clean_up(void) {
-  clean("/tmp", SUBMISSION_UID);
-  clean("/tmp", VALIDATOR_UID);
+  /* Engines add writable folders of their own. */
+  const char *folders[] = {"/tmp", "/var/tmp", "/dev/mqueue", "/dev/shm", "/run"}, *kinds[] = {"shm", "msg", "sem"};
+  for (uid_t uid = SUBMISSION_UID; uid <= VALIDATOR_UID; uid++) {
+    for (size_t i = 0; i < sizeof folders / sizeof *folders; i++) clean(folders[i], uid);
+    for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) remove_objects(kinds[i], uid);
+  }
   clean("/build", SUBMISSION_UID);
   clean("/judge", VALIDATOR_UID);
   clean("/feedback", VALIDATOR_UID);

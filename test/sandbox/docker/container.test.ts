@@ -45,6 +45,11 @@ async function engine(
   server.on("upgrade", (request, stream, body) => {
     const socket = stream as Socket;
     attached.push(socket);
+    if (faults.fails === "/attach")
+      return void socket
+        .resume()
+        .on("end", () => socket.end())
+        .write("HTTP/1.1 409 Conflict\r\nContent-Length: 2\r\n\r\n{}");
     socket.write("HTTP/1.1 101 UPGRADED\r\nConnection: Upgrade\r\nUpgrade: tcp\r\n\r\n");
     // Podman passes a body on to the container.
     if (request.headers["content-length"] !== "0") socket.write(framed(Buffer.concat([body, Buffer.from("body")]), 4));
@@ -71,9 +76,14 @@ test("docker: a container's replies in thousands of frames are whole; its connec
 });
 
 test("docker: a container that does not start leaves no connection behind", async (t) => {
-  const { docker, attached } = await engine(t, { fails: "/start" });
-  await assert.rejects(Container.start(docker, { image: "none", memoryMiB: 16 }), { statusCode: 500 });
-  await eventually("the connection has ended", () => attached.length === 1 && attached[0]?.destroyed === true);
+  for (const [fails, statusCode] of [
+    ["/start", 500],
+    ["/attach", 409],
+  ]) {
+    const { docker, attached } = await engine(t, { fails });
+    await assert.rejects(Container.start(docker, { image: "none", memoryMiB: 16 }), { statusCode });
+    await eventually("the connection has ended", () => attached.length === 1 && attached[0]?.destroyed === true);
+  }
 });
 
 test("docker: a container that is refused its memory, or dies while it waits, is removed", async (t) => {

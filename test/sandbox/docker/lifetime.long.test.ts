@@ -1,8 +1,11 @@
-/** Containers of a real engine end with the process that judges in them, whatever runs there. */
+/** Containers of a real engine end with the process that judges in them, and a program's files with its run. */
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
 import { test } from "node:test";
 import { connectEngine, LABEL, ownerLabel } from "../../../sandbox/docker/engine-client.ts";
+import { createDockerSandbox } from "../../../sandbox/docker/index.ts";
+import { readPackage } from "../../../src/packages/index.ts";
+import { writeFolder } from "../../support/folders.ts";
 import { eventually } from "../../support/eventually.ts";
 import { reasonToSkip } from "./engine.ts";
 
@@ -21,21 +24,11 @@ test("docker: a judge that is killed while a program runs: its containers end", 
   t.after(() => judge.kill("SIGKILL"));
   const docker = await connectEngine();
   const filters = { label: [`${LABEL}=${ownerLabel(judge.pid)}`] };
-  const processes = async (): Promise<readonly string[]> => {
-    const running = await docker.listContainers({ filters });
-    const tops = await Promise.all(
-      running.map(({ Id }) =>
-        docker
-          .getContainer(Id)
-          .top()
-          .catch(() => undefined),
-      ),
-    );
-    return tops.flatMap((top) => (top?.Processes as string[][] | undefined) ?? []).map((each) => each.join(" "));
-  };
+  const runsProgram = ({ Id }) =>
+    spawnSync("docker", ["exec", Id, "sh", "-c", "grep -qx program /proc/*/comm"]).status === 0;
   await eventually(
     "its program runs",
-    async () => (await processes()).some((each) => each.includes("./program")),
+    async () => (await docker.listContainers({ filters })).some(runsProgram),
     120_000,
   );
   judge.kill("SIGKILL");
@@ -44,5 +37,38 @@ test("docker: a judge that is killed while a program runs: its containers end", 
     async () => (await docker.listContainers({ all: true, filters })).length === 0,
     30_000,
   );
-  assert.deepEqual(await processes(), []);
+});
+
+/** Prints the marks that it finds, and leaves some in every writable folder and in System V's objects. */
+const MARKER = `import ctypes, os
+folders = {line.split()[1] for line in open("/proc/mounts")} | {"/var/tmp", "/run/lock", "/dev/shm"}
+print("found", *sorted(folder for folder in folders if os.path.exists(folder + "/mark")))
+for kind in "shm", "msg", "sem": print(*open("/proc/sysvipc/" + kind).readlines()[1:])
+c = ctypes.CDLL(None)
+assert min(c.shmget(1, 4096, 0o1600), c.msgget(1, 0o1600), c.semget(1, 1, 0o1600)) >= 0
+for folder in folders:
+    try: os.close(os.open(folder + "/mark", os.O_CREAT | os.O_RDWR))
+    except OSError: pass
+`;
+
+test("docker: a program leaves files wherever it can: the next test finds none", {
+  skip: await reasonToSkip(),
+}, async (t) => {
+  const tests = ["1.in", "1.ans", "2.in", "2.ans"].map((name) => [`data/secret/${name}`, "found\n"]);
+  await using folder = await writeFolder({
+    "problem.yaml": "limits: { time_limit: 5 }\n",
+    ...Object.fromEntries(tests),
+  });
+  const { problem } = await readPackage(folder.directory);
+  const sandbox = await createDockerSandbox({ workers: 1 });
+  t.after(() => sandbox.close());
+  const sources = [{ name: "main.py", bytes: Buffer.from(MARKER) }];
+  const result = await sandbox.judge({
+    language: "python3",
+    sources,
+    problem,
+    packageDirectory: folder.directory,
+    tests: "all",
+  });
+  assert.deepEqual([result.verdict, result.tests.length], ["AC", 2], JSON.stringify(result));
 });
