@@ -24,13 +24,14 @@ function leading(workload: number): {
   const contest = new ContestWorld(
     plainScenario({
       participants: 10,
+      problems: 3,
       clusterSize: 5,
       sessionMs: 600_000,
       latency: { type: "constant", micros: 500 },
       workload: Array.from({ length: workload }, (_, index) => ({
         atMs: SENT_AT_MS,
         node: 1 + (index % 10),
-        problem: 0,
+        problem: Math.floor(index / 10),
         verdict: "AC" as const,
         costMs: 2,
       })),
