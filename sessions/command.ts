@@ -14,6 +14,7 @@ import { submissionView } from "./submissions/view.ts";
 import { reply, watch } from "./submissions/watches.ts";
 import { boardOf, peersOf, statusOf, submissionsOf } from "./view.ts";
 import { acceptLoss, REPAIRING } from "./repair/repair.ts";
+import { takeBack } from "./guests/taking-back.ts";
 
 const LOG_IS_LATER = {
   type: "failed",
@@ -82,6 +83,8 @@ export function onCommand(m: Machine, request: string, command: ParticipantComma
     case "present":
       presentForGuest(m, request, command.message);
       return;
+    case "return-receipt":
+      return reply(m, request, takeBack(m, command), true);
     case "accept-loss":
       acceptLoss(m);
       reply(m, request, { type: "status", status: statusOf(m) }, true);

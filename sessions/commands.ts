@@ -52,6 +52,14 @@ export type ParticipantCommand =
   | { readonly type: "guest-clock"; readonly guest: NodeId; readonly at: number }
   /** The organizer says which time is right: this machine's, or the one in use. Reply: `clock-noted` or `failed`. */
   | { readonly type: "trust-clock"; readonly clock: "own" | "contest" }
+  /** A sage's receipt that a guest kept, with the guest's messages that it describes. Reply: `taken-back`. */
+  | {
+      readonly type: "return-receipt";
+      readonly guest: NodeId;
+      readonly receipt: SignedMessage;
+      readonly submission?: SignedMessage | undefined;
+      readonly start?: SignedMessage | undefined;
+    }
   | AdministrationCommand
   | DisputeCommand
   /** Continues without the lost data that no reachable node has. Reply: `status`. */
@@ -80,6 +88,8 @@ export type CommandFailure =
   | "not-a-guest";
 
 export type ParticipantReply =
+  /** If the receipt is of no use at this node, the guest presents the submission like a new one. */
+  | { readonly type: "taken-back"; readonly isTaken: boolean }
   | AdministrationReply
   | DisputeReply
   | { readonly type: "withdrawn" }

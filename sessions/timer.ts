@@ -13,6 +13,7 @@ import { onTaskTimer, TASK_TIMER_PREFIX } from "./evaluation/coordinator.ts";
 import { ASSIGNMENT_TIMER_PREFIX, onAssignmentTimer } from "./evaluation/dispatch.ts";
 import { EVALUATION_TIMER_PREFIX, onEvaluationTimer } from "./evaluation/evaluator.ts";
 import { HOSTING_TIMER, onHostingTimer } from "./guests/hosts.ts";
+import { mergeReturned, RETURNED_TIMER } from "./guests/taking-back.ts";
 import { continueJoining, JOIN_TIMER } from "./joining/joining.ts";
 import { HEARTBEAT_TIMER, onHeartbeatTimer, onDiscoveryTimer, DISCOVERY_TIMER } from "./liveness/heartbeats.ts";
 import { CATCH_UP_TIMER, onCatchUpTimer } from "./log/catch-up.ts";
@@ -64,6 +65,7 @@ const HANDLERS: Readonly<Record<string, TimerHandler>> = {
   [ATTESTED_TIMER]: (m, live) => deliverAttested(m, live),
   [FORK_TIMER]: endProbe,
   [STATEMENTS_TIMER]: requestStatements,
+  [RETURNED_TIMER]: mergeReturned,
   [DROPPED_TIMER]: showDropped,
 };
 

@@ -15,7 +15,7 @@ import type { AdminCommand } from "./commands.ts";
 const END_DELAY_MS = 5_000;
 
 export function isDelivering(m: Machine, live: Live): boolean {
-  return awaitingReceipt(m, live).length > 0 || nextMergePart(m) !== undefined;
+  return awaitingReceipt(m, live).length > 0 || nextMergePart(m) !== undefined || m.guests.returned.size > 0;
 }
 
 export function blockersAt(m: Machine, live: Live): readonly Blocker[] {

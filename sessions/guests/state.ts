@@ -1,5 +1,6 @@
 /** A node's state about guests and their hosts. */
 import type { Instant, NodeId, SignedMessage } from "../../src/model/index.ts";
+import type { Fact } from "../../src/model/messages/merge.ts";
 
 export interface Guests {
   /** The addresses where guests open this node's page. Empty if it serves no guests. */
@@ -10,6 +11,8 @@ export interface Guests {
   readonly admissions: Map<NodeId, SignedMessage>;
   /** Commands that wait for a sage's answer, by guest. */
   readonly registering: Map<NodeId, string>;
+  /** At a sage: what browsers have given back, until it is merged. */
+  readonly returned: Map<string, Fact>;
   /** Sages are asked in turn. */
   attempt: number;
 }
@@ -22,5 +25,12 @@ export interface GuestHost {
 }
 
 export function newGuests(): Guests {
-  return { pages: [], hosts: new Map(), admissions: new Map(), registering: new Map(), attempt: 0 };
+  return {
+    pages: [],
+    hosts: new Map(),
+    admissions: new Map(),
+    registering: new Map(),
+    returned: new Map(),
+    attempt: 0,
+  };
 }

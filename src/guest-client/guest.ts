@@ -24,6 +24,7 @@ import type { Checked } from "./log-checker.ts";
 import type { HostConnection } from "./host.ts";
 import { type HostStatus, Hosts } from "./hosts.ts";
 import { type GuestKey, knownKey } from "./key.ts";
+import { CopyKeeper } from "./giving-back.ts";
 import { GuestOutbox } from "./outbox.ts";
 import { registrationOf } from "./messages.ts";
 import { withReports } from "./reports.ts";
@@ -114,6 +115,7 @@ class BrowserGuest implements Guest {
   readonly #store: GuestStore;
   readonly #hosts: Hosts;
   readonly #outbox: GuestOutbox;
+  readonly #keeper: CopyKeeper;
   readonly #verdicts: CheckedVerdicts;
   /** The guest's frozen verdicts, which only this browser can decrypt. */
   readonly #frozen = new Map<string, SubmissionView>();
@@ -128,6 +130,11 @@ class BrowserGuest implements Guest {
     if (brought !== undefined) this.#store.saveKey(knownKey(brought));
     this.#hosts = new Hosts(address, this.#store, (connection) => this.#entered(connection), lastResort);
     this.#outbox = new GuestOutbox(this.#hosts, this.#store);
+    this.#keeper = new CopyKeeper(this.#store, this.#outbox, (name) => {
+      if (this.name.peek() !== null || this.isReset.peek()) return;
+      this.name.value = name;
+      void this.#hosts.known().then(async (host) => await this.#outbox.presentAgain(host));
+    });
     this.#verdicts = new CheckedVerdicts(this.#hosts, () => this.id);
     this.#answers = {
       submit: async (request) => await this.#outbox.submit(request),
@@ -197,6 +204,8 @@ class BrowserGuest implements Guest {
     this.name.value = name;
     this.hasLogins.value = invitation.hasLogins;
     void this.#outbox.presentAgain(connection);
+    if (name !== null) this.#store.copies.add(null);
+    this.#keeper.compare(connection);
   }
 
   async register(name: string, token: string | null): Promise<void> {
@@ -209,6 +218,8 @@ class BrowserGuest implements Guest {
         });
         this.#store.bindKey();
         this.name.value = reply.name;
+        this.#store.copies.add(null);
+        this.#keeper.compare();
         return;
       } catch (error) {
         // The guest is registered, and its host only waits for the log to say so.
@@ -349,6 +360,7 @@ class BrowserGuest implements Guest {
 
   #onEvent(event: PageEvent, host: HostConnection): PageEvent {
     this.#outbox.handle(event, host);
+    if (event.type === "status") this.#keeper.onPhase(event.status.phase);
     if (event.type === "ended" && event.code === "DIKAST_LOGIN_RESET") {
       this.isReset.value = true;
       this.name.value = null;
@@ -361,9 +373,9 @@ class BrowserGuest implements Guest {
     return event.type === "status" ? { type: "status", status: this.#status(event.status, host) } : event;
   }
 
-  /** A submission with a receipt need not be stored any longer, and a verdict is verified. */
+  /** A submission with a receipt need not be sent any longer, and a verdict is verified. */
   #onSubmission(view: SubmissionView): void {
-    if (view.receivedAt !== null) this.#store.logged(view.submission);
+    if (view.receivedAt !== null && this.#store.received(view.submission)) this.#keeper.compare();
     if (this.#checks) this.#verdicts.handle(view);
   }
 

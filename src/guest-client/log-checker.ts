@@ -67,7 +67,16 @@ export class LogChecker {
   async check(submission: Hash): Promise<Checked | undefined> {
     const found = this.#checked(submission);
     if (found !== undefined) return found;
-    const reading = this.#reading.catch(() => undefined).then(async () => await this.#follow());
+    const reading = this.#reading
+      .catch(() => undefined)
+      .then(async () => {
+        const wasResumed = this.#audit !== undefined;
+        await this.#follow();
+        if (!wasResumed || this.#checked(submission) !== undefined) return;
+        // A restored host's log may end before the block that was read last.
+        this.#audit = undefined;
+        await this.#follow();
+      });
     this.#reading = reading;
     await reading;
     return this.#checked(submission);

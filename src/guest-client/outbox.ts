@@ -1,7 +1,7 @@
 /** Stores a guest's signed messages until the log has them, and sends them to every host that the guest enters. */
-import type { QuestionView } from "../../sessions/index.ts";
+import type { QuestionView, SubmissionView } from "../../sessions/index.ts";
 import type { PageEvent } from "../api/operations/index.ts";
-import type { NodeId } from "../model/ids.ts";
+import type { Hash, NodeId } from "../model/ids.ts";
 import { submissionIdOf } from "../model/messages/evaluation.ts";
 import { requestIdOf } from "../model/messages/orders.ts";
 import { encodeMessage, type SignedMessage } from "../model/signing.ts";
@@ -18,7 +18,7 @@ import {
   startOf,
   submissionOf,
 } from "./messages.ts";
-import type { GuestStore } from "./store.ts";
+import type { GuestStore, Unlogged } from "./store.ts";
 
 type OnProgress = (progress: unknown) => void;
 
@@ -48,6 +48,8 @@ export class GuestOutbox {
   readonly #store: GuestStore;
   readonly #sealedAgain = new Set<string>();
   readonly #sourceKeys = new Map<string, number>();
+  /** The messages that each host has stored. */
+  readonly #accepted = new WeakMap<HostConnection, Set<string>>();
   #isWatching = false;
   #resendMs = RESEND_MS;
 
@@ -59,13 +61,19 @@ export class GuestOutbox {
   /** The submission is stored first, so it survives a host failure. @throws NodeError if the contest refuses it */
   async submit(program: Program): Promise<ReplyOf<"submit">> {
     const context = this.contextAt(await this.#hosts.known());
-    const { message, body } = submissionOf(context, program);
+    // The signed times give the order, so they increase even if the clock does not.
+    const at = Math.max(context.at, ...this.#waiting().map((each) => (each.view?.sentAt ?? 0) + 1));
+    const { message, body } = submissionOf({ ...context, at }, program);
     const submission = submissionIdOf(message);
     const view = queuedView(submission, context.key.signer.id, body);
     this.#store.keep({ id: submission, message: toBase64(encodeMessage(message)), view });
     this.#watch();
     try {
-      await this.#hosts.ask(async (host) => await present(host, message));
+      await this.#hosts.ask(async (host) => {
+        await this.#presentEarlier(host, view);
+        await present(host, message);
+        this.#acceptedBy(host).add(submission);
+      });
     } catch (error) {
       // Answers may not fit into the browser's storage. The guest still has the files, and must know to try again.
       if (!isUnreachable(error) || (body.language === "text" && !this.#store.isSaved(submission))) {
@@ -148,18 +156,58 @@ export class GuestOutbox {
     }
   }
 
-  /** Sends all unlogged messages to this host. */
+  /** Sends all unlogged messages to this host. A submission never overtakes an earlier one for its problem. */
   async presentAgain(host: HostConnection): Promise<void> {
-    for (const unlogged of this.#store.unlogged()) {
-      const { id, message, view } = unlogged;
-      if (view?.refusal != null) continue;
-      await host.ask("present", { sealed: host.sealed(fromBase64(message)) }).catch((error: unknown) => {
-        if (!(error instanceof NodeError && FINAL.has(error.code))) return;
-        // The guest was told that the submission is saved, so it stays in the list with the reason.
-        if (view === null) this.#store.logged(id);
-        else this.#store.keep({ ...unlogged, view: { ...view, refusal: error.message } });
-      });
+    const stalled = new Set<string>();
+    for (const unlogged of this.#waiting()) {
+      const queue = unlogged.view?.problem ?? unlogged.id;
+      if (!stalled.has(queue)) await this.#resend(host, unlogged).catch(() => stalled.add(queue));
     }
+  }
+
+  /** Makes sure that the host has the submissions before this one. From there on, it keeps their order. */
+  async #presentEarlier(host: HostConnection, { problem, sentAt }: SubmissionView): Promise<void> {
+    for (const unlogged of this.#waiting()) {
+      const isEarlier = unlogged.view?.problem === problem && timeOf(unlogged) < (sentAt ?? 0);
+      if (isEarlier && !this.#acceptedBy(host).has(unlogged.id)) await this.#resend(host, unlogged);
+    }
+  }
+
+  #acceptedBy(host: HostConnection): Set<string> {
+    const ids = this.#accepted.get(host) ?? new Set();
+    this.#accepted.set(host, ids);
+    return ids;
+  }
+
+  /** The submissions in the order in which they were made, and then the other messages, which wait for the log. */
+  #waiting(): readonly Unlogged[] {
+    const waiting = this.#store.unlogged().filter(({ view }) => view?.refusal == null);
+    return waiting.sort((a, b) => timeOf(a) - timeOf(b));
+  }
+
+  /** @throws NodeError if another attempt may succeed */
+  async #resend(host: HostConnection, unlogged: Unlogged): Promise<void> {
+    const { id, message, view } = unlogged;
+    const sealed = host.sealed(fromBase64(message));
+    try {
+      if (!(await this.giveBack(host, id, sealed))) await host.ask("present", { sealed });
+      this.#acceptedBy(host).add(id);
+    } catch (error) {
+      if (!(error instanceof NodeError && FINAL.has(error.code))) throw error;
+      // The guest was told that the submission is saved, so it stays in the list with the reason.
+      if (view === null) this.#store.logged(id);
+      else if (this.#waiting().some((each) => each.id === id))
+        this.#store.keep({ ...unlogged, view: { ...view, refusal: error.message } });
+    }
+  }
+
+  /** Returns false if there is no receipt that the host accepts. `id` is null for the registration. @throws NodeError */
+  async giveBack(host: HostConnection, id: Hash | null, sealed: string | null = null): Promise<boolean> {
+    const { receipt, startedAt: at } = this.#store.copies.find(id) ?? {};
+    if (receipt === undefined) return false;
+    // Only the guest's own signature opens its window, also the second time.
+    const start = at == null ? null : host.sealed(encodeMessage(startOf({ ...this.contextAt(host), at })));
+    return (await host.ask("give-back", { receipt, submission: sealed, start })).isTaken;
   }
 
   #watch(): void {
@@ -192,6 +240,10 @@ export class GuestOutbox {
     const isAgain = event.type === "changed" && event.what.includes("life");
     if (isAgain && this.#store.unlogged().length > 0) void this.presentAgain(host);
   }
+}
+
+function timeOf({ view }: Unlogged): number {
+  return view?.sentAt ?? Number.MAX_SAFE_INTEGER;
 }
 
 async function present(host: HostConnection, message: SignedMessage, onProgress?: OnProgress, stop?: AbortSignal) {

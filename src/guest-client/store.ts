@@ -1,8 +1,9 @@
-/** A guest's storage for one contest: the key, the hosts and the unlogged messages. */
+/** A guest's storage for one contest: the key, the hosts, the unlogged messages and copies of logged ones. */
 import { signal } from "@preact/signals-core";
 import type { SubmissionView } from "../../sessions/index.ts";
 import type { GuestHost } from "../api/operations/guests.ts";
 import type { Hash, NodeId } from "../model/ids.ts";
+import { Copies } from "./copies.ts";
 import { type GuestKey, keyIn, newKey } from "./key.ts";
 import { type Field, GuestMemory, type GuestStorage, LATEST_KEY, nameIn } from "./memory.ts";
 
@@ -23,6 +24,7 @@ export class GuestStore {
   /** Changes whenever this tab stores or drops a message. */
   readonly revision = signal(0);
   readonly memory: GuestMemory;
+  readonly copies: Copies;
   /** Null until a host has said which contest it serves. After that it never changes. */
   contest: string | null;
   #key: GuestKey | undefined;
@@ -30,6 +32,7 @@ export class GuestStore {
   constructor(storage: GuestStorage, contest: string | null = null) {
     this.memory = new GuestMemory(storage);
     this.contest = contest;
+    this.copies = new Copies(this.memory, () => `${this.contest}/${this.key().signer.id}`);
   }
 
   /** Generates a key on the first visit. */
@@ -87,13 +90,34 @@ export class GuestStore {
   keep(unlogged: Unlogged): void {
     this.bindKey();
     const signer = this.key().signer.id;
-    this.memory.write(this.#name(`unlogged/${unlogged.id}`), JSON.stringify({ ...unlogged, signer }));
+    const [name, text] = [this.#name(`unlogged/${unlogged.id}`), JSON.stringify({ ...unlogged, signer })];
+    this.memory.write(name, text);
+    if (this.memory.isUnsaved(name) && this.copies.find(unlogged.id) === undefined) {
+      this.copies.free(2 * text.length);
+      this.memory.write(name, text);
+    }
     this.memory.addTo(this.#name("unlogged"), unlogged.id);
     this.revision.value = this.revision.peek() + 1;
   }
 
   isSaved(id: string): boolean {
     return !this.memory.isUnsaved(this.#name(`unlogged/${id}`));
+  }
+
+  /** A submission has its receipt, so only a copy of it is kept. Returns false if it was not waiting here. */
+  received(id: Hash): boolean {
+    const text = this.memory.read(this.#name(`unlogged/${id}`));
+    this.logged(id);
+    if (text !== null) this.copies.add(id, text);
+    return text !== null;
+  }
+
+  /** The log has lost a submission, so it waits again. Returns false if it cannot be sent, or was refused. */
+  lost(id: Hash): boolean {
+    const waiting = this.memory.parsed(this.#name(`unlogged/${id}`)) as Unlogged | null;
+    const copy = waiting ?? (this.copies.contentOf(id) as Unlogged | null);
+    if (waiting === null && copy !== null) this.keep(copy);
+    return copy?.view?.refusal === null;
   }
 
   logged(id: string): void {

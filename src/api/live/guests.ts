@@ -1,6 +1,6 @@
 /** Handlers for the operations that only guests use. */
-import { guestNameOf, type ParticipantCommand } from "../../../sessions/index.ts";
-import { encodeMessage, sealPayload } from "../../model/index.ts";
+import { compareCopies, guestNameOf, type ParticipantCommand } from "../../../sessions/index.ts";
+import { decodeMessage, encodeMessage, sealPayload } from "../../model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import { closedReason, hostOf, logFrom, otherHosts, register, signedBy, toBase64, unseal } from "../handlers/guests.ts";
 import { hasLoginsAt, unlock } from "../handlers/logins.ts";
@@ -62,6 +62,20 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
       type: "present",
       message,
     });
+  },
+  "compare-copies": ({ node, caller }, { copies }) => {
+    const { missing, receipts } = compareCopies(node.state, caller, copies);
+    const encoded = receipts.map((each) => ({ ...each, receipt: toBase64(encodeMessage(each.receipt)) }));
+    return { type: "copies", name: guestNameOf(node.state, caller) ?? null, missing, receipts: encoded };
+  },
+  "give-back": async (context, request) => {
+    const { node, caller: guest } = context;
+    const receipt = decodeMessage(request.receipt);
+    if (receipt === undefined) return { type: "taken-back", isTaken: false };
+    const [submission, start] = [request.submission, request.start].map((sealed) =>
+      sealed === null ? undefined : signedBy(node, guest, sealed),
+    );
+    return await askMachine<"taken-back">(context, { type: "return-receipt", guest, receipt, submission, start });
   },
   "sealed-try": async ({ node, caller, signal, emit, queueRun }, { sealed }) => {
     const request = parseRequest(testRunRequest, JSON.parse(new TextDecoder().decode(unseal(node, sealed))));

@@ -11,6 +11,8 @@ import type { MachineReply, Sent } from "../handlers/machine.ts";
 import type { GuestHost, TestRunProgress, TestRunResult } from "../views/index.ts";
 import { type Contracts, typed, type TypesOf } from "./operation.ts";
 import { base64, hash, integer, ofSubmission, problem } from "./schemas.ts";
+import type { IssuedReceipt } from "../../../sessions/index.ts";
+import { COPIES_MAX } from "../../model/messages/guests.ts";
 
 export type { GuestHost };
 
@@ -84,6 +86,31 @@ export const GUEST_OPERATIONS = {
     request: sealedRequest,
     reply: typed<MachineReply<"submitted" | "started" | "asked" | "disputed" | "sent">>(),
     progress: typed<Sent>(),
+    allow: ["guest"],
+    when: "online",
+    isLarge: true,
+  },
+  /** Says which of a browser's copies the log lacks, and signs receipts for the others if this node is a sage. */
+  "compare-copies": {
+    request: v.object({
+      copies: v.pipe(
+        v.array(v.object({ submission: v.nullable(hash), at: v.nullable(integer(0)) })),
+        v.maxLength(COPIES_MAX),
+      ),
+    }),
+    reply: typed<{
+      type: "copies";
+      name: string | null;
+      missing: readonly (Hash | null)[];
+      receipts: readonly IssuedReceipt<string>[];
+    }>(),
+    allow: ["guest"],
+    when: "online",
+  },
+  /** Returns a receipt that the log lacks, with the sealed messages that it describes. */
+  "give-back": {
+    request: v.object({ receipt: base64, submission: v.nullable(base64), start: v.nullable(base64) }),
+    reply: typed<MachineReply<"taken-back">>(),
     allow: ["guest"],
     when: "online",
     isLarge: true,

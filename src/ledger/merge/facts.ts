@@ -68,7 +68,7 @@ function hintsIn(ledger: Ledger, entry: LogEntry, at: number): readonly Hint[] {
   return SIGNED.has(entry.type) && "message" in entry ? [{ type: "signed", at, message: entry.message }] : [];
 }
 
-function receiptOf(submission: LedgerSubmission, revision: number | undefined): ReceiptFact {
+export function receiptOf(submission: LedgerSubmission, revision: number | undefined): ReceiptFact {
   const { id, submitter, problem, language, at, claimedAt, login, practice, sealed, keyIndex, council } = submission;
   return {
     type: "receipt",

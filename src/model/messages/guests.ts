@@ -26,3 +26,6 @@ export const GUEST_ENTRY_KIND = "guest-entry";
  * host.
  */
 export const guestEntry = struct({ host: nodeId, at: integer(0, INSTANT_MAX), login: countersignature });
+
+/** The most logged submissions that a browser keeps, and asks its host about. */
+export const COPIES_MAX = 200;

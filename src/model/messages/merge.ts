@@ -28,7 +28,7 @@ export const FACTS_MAX = 1024;
 const instant = integer(0, INSTANT_MAX);
 
 /** A submission as the losing branch had it. */
-const receiptFact = struct({
+export const receiptFact = struct({
   type: literal("receipt"),
   submission: hash,
   submitter: nodeId,

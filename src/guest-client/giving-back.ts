@@ -1,0 +1,83 @@
+/** Fetches the receipts for a browser's copies, and gives back what the host's log has lost (protocol.md §2 "Guests"). */
+import type { HostConnection } from "./host.ts";
+import { isUnknown } from "./hosts.ts";
+import type { GuestOutbox } from "./outbox.ts";
+import type { GuestStore } from "./store.ts";
+
+const RETRY_MS = 1_500;
+const RETRY_MS_MAX = 30_000;
+/** A host of 0.4.0 lacks the operation, and one that is gone is asked again when the guest reconnects. */
+const FAILURES_MAX = 3;
+
+export class CopyKeeper {
+  readonly #store: GuestStore;
+  readonly #outbox: GuestOutbox;
+  readonly #onName: (name: string) => void;
+  #host: HostConnection | undefined;
+  /** Each comparison replaces the one before. */
+  #serial = 0;
+  #isDue = false;
+  #phase = "";
+
+  /** `onName` gets the name that the host knows the guest by, which is news if it had forgotten the guest. */
+  constructor(store: GuestStore, outbox: GuestOutbox, onName: (name: string) => void) {
+    this.#store = store;
+    this.#outbox = outbox;
+    this.#onName = onName;
+  }
+
+  /** Compares until the host lacks nothing. A list of submissions causes one request, not one for each. */
+  compare(host = this.#host): void {
+    this.#host = host;
+    if (this.#isDue) return;
+    this.#isDue = true;
+    queueMicrotask(() => {
+      this.#isDue = false;
+      if (this.#host !== undefined) void this.#run(this.#host, (this.#serial += 1));
+    });
+  }
+
+  /** A host has no log to compare with until the contest starts. */
+  onPhase(phase: string): void {
+    if (phase !== this.#phase) this.compare();
+    this.#phase = phase;
+  }
+
+  async #run(host: HostConnection, serial: number): Promise<void> {
+    for (
+      let [waitMs, failures] = [RETRY_MS, 0];
+      serial === this.#serial;
+      waitMs = Math.min(1.5 * waitMs, RETRY_MS_MAX)
+    ) {
+      try {
+        if (await this.#compareOnce(host)) return;
+      } catch (error) {
+        failures += 1;
+        if (failures === FAILURES_MAX || isUnknown(error)) return;
+      }
+      await new Promise((resolve) => {
+        const timer: { unref?(): void } | number = setTimeout(resolve, waitMs);
+        // Outside a browser, this timer must not keep the process alive.
+        if (typeof timer !== "number") timer.unref?.();
+      });
+    }
+  }
+
+  /** Returns whether nothing is left to do. @throws NodeError */
+  async #compareOnce(host: HostConnection): Promise<boolean> {
+    const store = this.#store;
+    const key = store.key().text;
+    const copies = store.copies.own().map(({ submission, at }) => ({ submission, at }));
+    if (copies.length === 0) return true;
+    const { missing, receipts, name } = await host.ask("compare-copies", { copies });
+    // Someone else may have signed in meanwhile.
+    if (store.key().text !== key) return true;
+    for (const receipt of receipts) store.copies.addReceipt(receipt);
+    if (name !== null) this.#onName(name);
+    const lost = missing.filter((id) => id === null || store.lost(id));
+    const isRefused = lost.includes(null) && !(await this.#outbox.giveBack(host, null));
+    if (lost.length > 0) await this.#outbox.presentAgain(host);
+    const awaitsReceipts = receipts.length > 0 && store.copies.own().some(({ at }) => at === null);
+    return isRefused || (lost.length === 0 && !awaitsReceipts);
+  }
+}
