@@ -9,10 +9,13 @@ import { contestsIn, type KnownContest } from "../../src/node/config/index.ts";
 import { rootDirectory, type SharedOptions, withDirectoryOptions } from "../support/options.ts";
 import { CommandError, counted, EXIT_USAGE, print, printable, printJson, printNote } from "../support/output.ts";
 import { readSecret } from "../support/secret.ts";
+import { keepBackup, showKeptBackup } from "./backup-folder.ts";
 
 interface BackupOptions extends SharedOptions {
   readonly passphrase?: true;
   readonly move?: true;
+  /** True without a folder, and false for `--no-keep`. */
+  readonly keep?: string | boolean;
 }
 
 export function registerBackup(program: Command): void {
@@ -21,6 +24,8 @@ export function registerBackup(program: Command): void {
     .argument("[file]", "where to write it (default: dikast-DATE.dikast-backup)")
     .option("--passphrase", "encrypt it with a passphrase from the terminal or standard input")
     .option("--move", "for a change of machine: the contests become read-only here, and continue there")
+    .option("--keep [folder]", "keep a backup current in this folder, such as a USB stick; alone, show its state")
+    .option("--no-keep", "stop keeping it current")
     .addHelpText(
       "after",
       `
@@ -29,11 +34,13 @@ It includes the folders that your contests and drafts were made from, wherever t
 
 Examples:
   dikast backup
+  dikast backup --keep /media/me/STICK
   dikast backup term.dikast-backup --passphrase
 `,
     )
     .action(async (given: string | undefined, options: BackupOptions) => {
       const root = rootDirectory(options);
+      if (options.keep !== undefined) return await keep(root, given, options);
       const file = path.resolve(given ?? `dikast-${new Date().toLocaleDateString("sv")}.dikast-backup`);
       const isMove = options.move === true;
       if (isMove && contestsIn(root).some(({ isRunning }) => isRunning))
@@ -52,6 +59,14 @@ Examples:
         printNote(`note: ${printable(folder)} no longer exists, so it is not included\n`);
       if (isMove) print("they are read-only here from now on; restore this file once, on one machine");
     });
+}
+
+async function keep(root: string, file: string | undefined, options: BackupOptions): Promise<void> {
+  const folder = typeof options.keep === "string" ? options.keep : null;
+  if (file !== undefined || options.move === true || folder === "" || (folder === null && options.passphrase === true))
+    throw new CommandError("DIKAST_USAGE", "use --keep FOLDER [--passphrase], --keep or --no-keep", EXIT_USAGE);
+  if (options.keep !== true) await keepBackup(root, folder, options.passphrase === true ? await newPassphrase() : null);
+  showKeptBackup(root, options.json === true);
 }
 
 async function newPassphrase(): Promise<string> {

@@ -15,6 +15,7 @@ import { counted, print, printable, printJson, shortId, styled, table, widthOf }
 import { shortAddress } from "../../src/model/short-address.ts";
 import { survivalText } from "../support/survival.ts";
 import { TEAM_SEAT_TEXTS } from "../support/team-seat.ts";
+import { keptBackupIn, keptBackupText, rootOf } from "../../src/node/config/index.ts";
 
 export function registerStatus(program: Command): void {
   withSharedOptions(program.command("status"))
@@ -154,6 +155,9 @@ function statusText(
   for (const line of [...(info.damage?.findings ?? []), info.damage?.missing, info.damage?.advice])
     if (line != null) rows.push(["damage", styled("yellow", printable(line))]);
   if (status.repair?.isIncomplete === false) rows.push(["repair", "asking the other machines for newer data"]);
+  const kept = keptBackupIn(rootOf(info.dataDirectory));
+  if (kept !== null)
+    rows.push(["backup", styled(kept.fault === null ? "green" : "yellow", printable(keptBackupText(kept)))]);
   if (info.diskWarning !== null) rows.push(["disk", styled("yellow", printable(info.diskWarning))]);
   if (info.invite !== null) rows.push(["invite", info.invite]);
   return table(rows);

@@ -21,3 +21,4 @@ export {
   threadStackMib,
   usualStackMib,
 } from "./threads.ts";
+export { otherDrives } from "./drives.ts";

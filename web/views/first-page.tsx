@@ -12,6 +12,7 @@ import { call, type ReplyOf } from "../node.ts";
 import { Mark } from "../parts/icon.tsx";
 import { route } from "../router.ts";
 import { homeTexts } from "../texts/en/home.ts";
+import { KeptBackup } from "../first-page/kept-backup.tsx";
 
 export function FirstPageView() {
   const words = homeTexts();
@@ -90,6 +91,7 @@ export function FirstPageView() {
               {words.toMake}
             </a>
           </section>
+          {earlier.length > 0 && <KeptBackup />}
           {contests.value !== null && (earlier.length > 0 ? <Backup /> : <Restore />)}
           <Recover />
         </div>

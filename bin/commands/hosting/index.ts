@@ -20,6 +20,7 @@ import {
   reportError,
 } from "../../support/output.ts";
 import { type ContestCommand, isPlainRestart, planOf, resuming } from "./plans.ts";
+import { BackupKeeper } from "../../../src/host/backup/keeper.ts";
 
 /** A process takes its lock a moment before it answers, and answers a moment longer than it takes contests. */
 export const RETRY_MS = 100;
@@ -104,6 +105,7 @@ export async function whileHosting(
   work: () => Promise<void>,
 ): Promise<void> {
   void interrupted.then(host.end);
+  const backups = new BackupKeeper(host.options.root, host, (text) => printNote(`dikast: ${text}\n`));
   let failure: unknown;
   let closeControl: (() => void) | undefined;
   try {
@@ -124,6 +126,7 @@ export async function whileHosting(
   } finally {
     closeControl?.();
     await host.close(failure);
+    if (failure === undefined) await backups.close();
   }
 }
 

@@ -15,6 +15,7 @@ import { hasFallback } from "../../ledger/clusters/attendance.ts";
 import { rankedOf } from "../../ledger/clusters/history.ts";
 import { DURATION_MS_MAX } from "../../model/messages/manifest.ts";
 import { orderOf } from "../../model/order-request.ts";
+import { keptBackupIn, rootOf } from "../../node/config/index.ts";
 import { ApiError } from "../client/errors.ts";
 import { classroomOf, failedTestOf, setFailedTests } from "../handlers/classroom.ts";
 import { boardWith, judgeWaiting } from "../handlers/grades.ts";
@@ -45,6 +46,7 @@ export const CLASSROOM_HANDLERS: Handlers<typeof CLASSROOM_OPERATIONS, Context> 
     const log = logOf(state);
     return { type: "caveats", caveats: log === null ? [] : caveatsOf(log.ledger, state.now) };
   },
+  "kept-backup": ({ dataDirectory }) => ({ type: "kept-backup", kept: keptBackupIn(rootOf(dataDirectory)) }),
   blockers: ({ state }) => {
     const blockers = state.live === null ? [] : blockersAt(state, state.live);
     return { type: "blockers", blockers: blockers.map((each) => ({ ...each, text: blockerText(each) })) };

@@ -12,6 +12,7 @@ import { type Contracts, typed } from "./operation.ts";
 import { integer, nodeId, ofSubmission, problem, text } from "./schemas.ts";
 import type { Blocker } from "../../ledger/administration/blockers.ts";
 import { SETTLED_TYPES } from "../../model/blocker-types.ts";
+import type { KeptBackup } from "./home.ts";
 
 type NamedTime = TeamTime & { readonly team: NodeId; readonly displayName: string };
 
@@ -46,6 +47,8 @@ export const CLASSROOM_OPERATIONS = {
     allow: ["organizer"],
     invalidatedBy: ["standings-changed", "caught-up", "contest-changed", "rejudged", "phase-changed", "dead-letter"],
   },
+  /** The backup that this machine keeps current, if any. The home page chooses its folder. */
+  "kept-backup": { reply: typed<{ type: "kept-backup"; kept: KeptBackup | null }>(), allow: ["owner"] },
   /** Everything that blocks finalizing. `text` describes it for a terminal. */
   blockers: {
     reply: typed<{ type: "blockers"; blockers: readonly (Blocker & { readonly text: string })[] }>(),

@@ -1,9 +1,12 @@
 /** The home page's operations: the contests of a data directory, and what spans them. */
 import * as v from "valibot";
 import type { PastSubmission } from "../../contest/index.ts";
+import type { KeptBackup } from "../../node/config/index.ts";
 import type { ListedContest } from "../../node/directory/index.ts";
 import { type Contracts, typed } from "./operation.ts";
-import { base64, flag, hash, integer, name, text } from "./schemas.ts";
+import { absolutePath, base64, flag, hash, integer, name, text } from "./schemas.ts";
+
+export type { KeptBackup };
 
 /** A contest on the local network. Its name is untrusted. */
 export interface NearbyContest {
@@ -90,6 +93,13 @@ export const BACKUP_OPERATIONS = {
     reply: typed<{ type: "backup"; contests: number; missing: readonly string[]; file: string }>(),
     allow: ["owner"],
   },
+  /** `kept` is null unless a backup is kept current. `drives` are suggestions for its folder. */
+  "backup-folder": {
+    reply: typed<{ type: "backup-folder"; kept: KeptBackup | null; drives: readonly string[] }>(),
+    allow: ["owner"],
+  },
+  /** Keeps a backup current in this folder, and replies when the first one is written. Null stops that. */
+  "keep-backup": { request: v.object({ folder: v.nullable(absolutePath), passphrase }), allow: ["owner"] },
   /** Uploads a backup for `restore`, in order. */
   "backup-piece": { request: v.object({ at: integer(0), bytes: base64 }), allow: ["owner"] },
   /** After `DIKAST_PASSPHRASE` the upload is kept for another attempt. */

@@ -5,6 +5,8 @@ import { ApiError, malformed } from "../../api/client/index.ts";
 import type { BACKUP_OPERATIONS } from "../../api/operations/home.ts";
 import type { Handlers } from "../../api/operations/router.ts";
 import { statOf } from "../../files/index.ts";
+import { keptBackupIn } from "../../node/config/index.ts";
+import { otherDrives } from "../../platform/index.ts";
 import type { PageHost } from "../pages.ts";
 
 const BACKUP = "dikast.dikast-backup";
@@ -32,6 +34,15 @@ export const BACKUP_HANDLERS: Handlers<typeof BACKUP_OPERATIONS, { readonly host
     await mkdir(path.dirname(file), { recursive: true, mode: 0o700 });
     const { contests, missing } = await writeBackup(root, { ...request, file }, host);
     return { type: "backup", contests, missing, file: path.basename(file) };
+  },
+  "backup-folder": async ({ host }) => {
+    const kept = keptBackupIn(host.options.root);
+    const drives = kept === null ? await otherDrives(process.platform, process.env["USER"] ?? "") : [];
+    return { type: "backup-folder", kept, drives };
+  },
+  "keep-backup": async ({ host }, { folder, passphrase }) => {
+    const { chooseBackupFolder } = await import("./folder.ts");
+    await chooseBackupFolder(host.options.root, folder, passphrase, host);
   },
   "backup-piece": async ({ host }, { at, bytes }) => {
     const file = inDownloads(host.options.root, UPLOAD);

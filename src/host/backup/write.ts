@@ -7,8 +7,10 @@ import { pipeline } from "node:stream/promises";
 import { createGzip } from "node:zlib";
 import { ApiError } from "../../api/client/index.ts";
 import { ifMissing, replaceFile, writeAtomic } from "../../files/index.ts";
+import { readForgotten } from "../../model/forgotten.ts";
+import { STORED } from "../../model/index.ts";
 import { contestsIn } from "../../node/config/index.ts";
-import { KEY_END, lockDirectory, openStore } from "../../node/store/index.ts";
+import { KEY_END, lockDirectory, MACHINE, openStore } from "../../node/store/index.ts";
 import type { ContestRun } from "../contest-run.ts";
 import { keyOf } from "../key.ts";
 import { isRestored, READ_ONLY_FILE } from "../restored.ts";
@@ -20,6 +22,8 @@ export interface BackupRequest {
   readonly passphrase: string | null;
   /** Makes the contests read-only here, so that they can continue where the backup is restored. */
   readonly isMove?: boolean;
+  /** Fails if a contest has lost data, because the backup that this one replaces may still have it. */
+  readonly needsIntact?: boolean;
 }
 
 export interface BackupResult {
@@ -31,13 +35,13 @@ export interface BackupResult {
 }
 
 /** The contests that this process has open. Their stores are read in place. */
-interface OpenContests {
-  readonly runs: readonly Pick<ContestRun, "directory" | "store" | "end" | "ended">[];
+export interface OpenContests {
+  readonly runs: readonly Pick<ContestRun, "directory" | "store" | "end" | "ended" | "isEnding">[];
 }
 
 /** In the data directory and in a contest's folder, these are caches, or belong to this machine or process. */
 const LEFT_OUT =
-  /^(?:store(?:\.partial|\.rebuilt)?|damaged|damage\.json.*|problems|log|downloads|languages|process|for-guests|contest-source|page\.json|dikast-page-.*|lock(?:\..*)?|.*\.sock|.*\.dikast-backup)$/;
+  /^(?:backup-(?:folder|state)\.json.*|store(?:\.partial|\.rebuilt)?|damaged|damage\.json.*|problems|log|downloads|languages|process|for-guests|contest-source|page\.json|dikast-page-.*|lock(?:\..*)?|.*\.sock|.*\.dikast-backup)$/;
 /** In a contest folder, these are no part of the contest. */
 const NOT_OF_CONTEST = /^(?:\.git|node_modules|.*\.dikast-backup)$/;
 
@@ -78,7 +82,7 @@ export async function writeBackup(
       async function* () {
         yield frame(FRAME.about, JSON.stringify({ root, isMove, outside } satisfies About));
         // The stores come first, so that every bundle that they name is there when the files are read.
-        for (const folder of folders) yield* recordsOf(root, folder, running);
+        for (const folder of folders) yield* recordsOf(root, folder, running, request.needsIntact === true);
         yield* filesAt(root, "", isLeftOut);
         for (const [folder, name] of Object.entries(outside)) yield* filesAt(folder, name, isLeftOut);
         yield frame(FRAME.end);
@@ -102,7 +106,12 @@ function nameOf(root: string, file: string): string {
   return path.relative(root, file).split(path.sep).join("/");
 }
 
-async function* recordsOf(root: string, folder: string, running: OpenContests): AsyncGenerator<Buffer> {
+async function* recordsOf(
+  root: string,
+  folder: string,
+  running: OpenContests,
+  needsIntact: boolean,
+): AsyncGenerator<Buffer> {
   // One read sees the store at one moment, even while its contest runs.
   const everything = { from: "", to: KEY_END };
   let records = await running.runs.find(({ directory }) => directory === folder)?.store?.read(everything);
@@ -119,6 +128,9 @@ async function* recordsOf(root: string, folder: string, running: OpenContests): 
       await lock.release();
     }
   }
+  const mark = needsIntact ? records.find(({ key }) => key === MACHINE + STORED.forgotten) : undefined;
+  if (mark !== undefined && !readForgotten(mark.value).isAccepted)
+    throw new ApiError("DIKAST_BACKUP", `the contest in ${folder} has lost data; see \`dikast repair\``);
   yield frame(FRAME.store, nameOf(root, path.join(folder, "store")));
   for (const { key, value } of records) yield Buffer.concat([frame(FRAME.key, key), frame(FRAME.value, value)]);
 }

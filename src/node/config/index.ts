@@ -40,3 +40,11 @@ export {
   webPort,
 } from "./settings.ts";
 export * from "../../compat/node-config.ts";
+export {
+  BACKUP_FOLDER_FILE,
+  BACKUP_STATE_FILE,
+  type BackupFault,
+  type KeptBackup,
+  keptBackupIn,
+  keptBackupText,
+} from "./backup-folder.ts";

@@ -30,6 +30,10 @@ import { TeamTimes } from "./team-times.tsx";
 import { juryTexts } from "../../texts/en/organizer/jury.ts";
 import { mergeTexts } from "../../texts/en/organizer/merges.ts";
 import { UnheardResume } from "./unheard-resume.tsx";
+import { BackupState, usePolled } from "../../parts/backup-state.tsx";
+import { resource } from "../../resource.ts";
+
+const backupReply = resource("kept-backup", {});
 
 export function OverviewTab() {
   const words = dashboardTexts().now;
@@ -55,12 +59,14 @@ export function OverviewTab() {
         <CaveatList shown={decisions.value} />
         <UnheardResume />
         <Warnings />
-        {warnings.value.length + decisions.value.length === 0 && life.value?.unheardResume === undefined && (
-          <p class="message tone-good">
-            <Icon name="check" />
-            {words.noWarnings}
-          </p>
-        )}
+        {warnings.value.length + decisions.value.length === 0 &&
+          life.value?.unheardResume === undefined &&
+          backupReply.value?.kept?.fault == null && (
+            <p class="message tone-good">
+              <Icon name="check" />
+              {words.noWarnings}
+            </p>
+          )}
         <Standbys />
         {!isBefore && <Progress />}
       </aside>
@@ -69,9 +75,15 @@ export function OverviewTab() {
 }
 
 export function Warnings() {
-  if (warnings.value.length === 0) return null;
+  const backup = usePolled(backupReply)?.kept;
+  if (warnings.value.length === 0 && backup?.fault == null) return null;
   return (
     <ul class="dashboard-warnings">
+      {backup?.fault != null && (
+        <li>
+          <BackupState kept={backup} />
+        </li>
+      )}
       {warnings.value.map((each, index) => (
         <li key={index} class={`message tone-${toneOf(each)}`}>
           {textOf(each)}

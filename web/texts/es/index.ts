@@ -1,3 +1,4 @@
+export { backup } from "./backup.ts";
 export { connections } from "./connections.ts";
 export { home } from "./home.ts";
 export { homework } from "./homework.ts";

@@ -1,4 +1,5 @@
 /** French, for the contestant's views. It was translated by a machine and has not been reviewed. */
+export { backup } from "./backup.ts";
 export { connections } from "./connections.ts";
 export { errors } from "./errors.ts";
 export { explanations } from "./explanations.ts";

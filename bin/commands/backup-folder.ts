@@ -1,0 +1,22 @@
+/** `dikast backup --keep`: a folder in which the backup is kept current. */
+import path from "node:path";
+import { chooseBackupFolder } from "../../src/host/backup/folder.ts";
+import { askProcess } from "../../src/host/control-client.ts";
+import { keptBackupIn, keptBackupText } from "../../src/node/config/index.ts";
+import { CommandError, print, printable, printJson, printNote } from "../support/output.ts";
+
+/** A null folder stops the backups. */
+export async function keepBackup(root: string, given: string | null, passphrase: string | null): Promise<void> {
+  const folder = given === null ? null : path.resolve(given);
+  const reply = await askProcess(root, { type: "keep-backup", folder, passphrase });
+  if (reply?.type === "failed") throw new CommandError(reply.code as `DIKAST_${string}`, reply.message);
+  if (reply === undefined) await chooseBackupFolder(root, folder, passphrase);
+}
+
+export function showKeptBackup(root: string, isJson: boolean): void {
+  const kept = keptBackupIn(root);
+  if (isJson) return printJson({ type: "kept-backup", kept });
+  if (kept === null) return print("no backup is kept current; choose a folder with `dikast backup --keep FOLDER`");
+  print(`the backup is ${printable(keptBackupText(kept))}`);
+  if (kept.isOnSameDisk) printNote("note: this folder is on the same disk as your data, and would be lost with it\n");
+}

@@ -1,0 +1,87 @@
+/** Refreshes the backup in the chosen folder while the process runs, and once more when it has stopped. */
+import { readdir, stat } from "node:fs/promises";
+import path from "node:path";
+import { ifUnreadable } from "../../files/index.ts";
+import { BACKUP_FOLDER_FILE } from "../../node/config/index.ts";
+import type { OpenContests } from "./write.ts";
+
+const CHECK_MS = 5_000;
+/** After a backup the keeper rests this many times as long as it took, so a large one or a slow drive costs little. */
+const REST_FACTOR = 20;
+/** Changes in drafts and contest folders are not watched, so they wait this long at most. */
+const UNWATCHED_MS = 600_000;
+/** These change without anything to back up. */
+const IGNORED = /^(?:backup-|lock|log$|LOG|process$|contests$|downloads$|store$)|\.(?:sock|partial)$/;
+
+export class BackupKeeper {
+  readonly #root: string;
+  readonly #running: OpenContests;
+  readonly #warn: (text: string) => void;
+  #timer: NodeJS.Timeout | undefined;
+  #checking: Promise<void> = Promise.resolve();
+  #saved = { fingerprint: "", at: 0 };
+  #warning: string | undefined;
+
+  constructor(root: string, running: OpenContests, warn: (text: string) => void) {
+    this.#root = root;
+    this.#running = running;
+    this.#warn = warn;
+    this.#schedule(CHECK_MS);
+  }
+
+  /** Call this after the contests have stopped. */
+  async close(): Promise<void> {
+    await this.#checking;
+    clearTimeout(this.#timer);
+    this.#saved.at = 0;
+    await this.#check();
+  }
+
+  #schedule(inMs: number): void {
+    this.#timer = setTimeout(() => {
+      const began = performance.now();
+      const restMs = (): number =>
+        Math.min(UNWATCHED_MS, Math.max(CHECK_MS, REST_FACTOR * (performance.now() - began)));
+      this.#checking = this.#check().then(() => this.#schedule(restMs()));
+    }, inMs).unref();
+  }
+
+  async #check(): Promise<void> {
+    // The store of a contest that is starting or stopping can be read neither in place nor from its files.
+    if (this.#running.runs.some(({ store, isEnding }) => store === undefined || isEnding)) return;
+    const warning = await this.#refreshIfChanged().catch((error: unknown) => (error as Error).message);
+    if (warning !== undefined && warning !== this.#warning) this.#warn(`the backup is not current: ${warning}`);
+    this.#warning = warning;
+  }
+
+  /** Returns why the backup is not current. */
+  async #refreshIfChanged(): Promise<string | undefined> {
+    const folder = BACKUP_FOLDER_FILE.read(this.#root)?.folder;
+    if (folder === undefined) return undefined;
+    const { LATEST, refreshBackup } = await import("./folder.ts");
+    const [fingerprint, at] = [await this.#fingerprint(), Date.now()];
+    const isThere = (await stat(path.join(folder, LATEST)).catch(ifUnreadable(undefined))) !== undefined;
+    const isSame = fingerprint === this.#saved.fingerprint && Math.abs(at - this.#saved.at) < UNWATCHED_MS;
+    if (isThere && isSame && this.#warning === undefined) return undefined;
+    const fault = await refreshBackup(this.#root, this.#running);
+    if (fault !== null) return fault.message;
+    if (this.#warning !== undefined) this.#warn("the backup is current again");
+    this.#saved = { fingerprint, at };
+    return undefined;
+  }
+
+  /** The sizes and times of the open contests' own files. */
+  async #fingerprint(): Promise<string> {
+    const folders = this.#running.runs.flatMap(({ directory }) => [directory, path.join(directory, "store")]);
+    const lines: string[] = [];
+    for (const folder of new Set([this.#root, ...folders])) {
+      for (const name of await readdir(folder).catch(ifUnreadable([]))) {
+        const found = IGNORED.test(name)
+          ? undefined
+          : await stat(path.join(folder, name)).catch(ifUnreadable(undefined));
+        if (found !== undefined) lines.push(`${name} ${found.size} ${found.mtimeMs}`);
+      }
+    }
+    return lines.join();
+  }
+}

@@ -1,0 +1,96 @@
+/** The backup that is kept in a folder: a missing drive, an interrupted write and an old copy. */
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { randomBytes } from "node:crypto";
+import { cp, mkdir, mkdtemp, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
+import path from "node:path";
+import { test } from "node:test";
+import { chooseBackupFolder, keptBackups, refreshBackup } from "../../src/host/backup/folder.ts";
+import { restoreBackup } from "../../src/host/backup/restore.ts";
+import { keyOf } from "../../src/host/key.ts";
+import { keptBackupIn } from "../../src/node/config/index.ts";
+import { temporaryDirectory } from "../support/directories.ts";
+
+async function laptop(t, passphrase = null) {
+  const directory = await temporaryDirectory(t);
+  const [root, stick] = [path.join(directory, "data"), path.join(directory, "USB stick")];
+  await Promise.all([mkdir(root), mkdir(stick)]);
+  await keyOf(root);
+  const write = async (text) => await writeFile(path.join(root, "notes"), text);
+  await write("first");
+  await chooseBackupFolder(root, stick, passphrase);
+  const restored = async (file) => {
+    const target = await mkdtemp(path.join(directory, "restored-"));
+    await restoreBackup(file, target, async () => passphrase);
+    assert.equal(keptBackupIn(target), null, "the folder and its passphrase stay on this machine");
+    return await readFile(path.join(target, "notes"), "utf8");
+  };
+  const contents = async () => await Promise.all((await keptBackups(root)).map(({ file }) => restored(file)));
+  return { root, stick, write, restored, contents, folder: keptBackupIn(root).folder };
+}
+
+test("backup folder: it has the latest and an earlier backup, and a half-written one is cleared away", async (t) => {
+  const { root, folder, write, contents } = await laptop(t);
+  await writeFile(path.join(folder, "incoming.dikast-backup.1234.partial"), "half");
+  assert.deepEqual(await contents(), ["first"]);
+  for (const text of ["second", "third"]) {
+    await write(text);
+    assert.equal(await refreshBackup(root), null);
+  }
+  assert.deepEqual(await contents(), ["third", "first"]);
+  assert.equal((await readdir(folder)).length, 2);
+});
+
+test("backup folder: the drive is pulled out: its empty mount point stays empty, until it is back", async (t) => {
+  const { root, stick, write, contents } = await laptop(t);
+  await rename(stick, `${stick} in a pocket`);
+  await mkdir(stick);
+  await write("second");
+  await refreshBackup(root);
+  assert.deepEqual([keptBackupIn(root).fault.type, await readdir(stick), await contents()], ["missing", [], []]);
+  await rm(stick, { recursive: true });
+  await rename(`${stick} in a pocket`, stick);
+  await refreshBackup(root);
+  assert.deepEqual([keptBackupIn(root).fault, (await contents())[0]], [null, "second"]);
+});
+
+test("backup folder: a write fails halfway: the last backup stays whole", {
+  skip: process.platform === "win32" && "needs ulimit",
+}, async (t) => {
+  const { root, folder, write, contents } = await laptop(t);
+  await write(randomBytes(2_000_000));
+  const script = `(await import("${import.meta.resolve("../../src/host/backup/folder.ts")}")).refreshBackup(process.argv[1])`;
+  spawnSync("sh", [
+    "-c",
+    'ulimit -f 1000; exec "$@"',
+    "sh",
+    process.execPath,
+    "--input-type=module",
+    "-e",
+    script,
+    root,
+  ]);
+  assert.match(keptBackupIn(root).fault.message, /EFBIG/);
+  assert.deepEqual([await contents(), await readdir(folder)], [["first"], ["latest.dikast-backup"]]);
+});
+
+test("backup folder: an old copy of the data directory does not overwrite the newer backup", async (t) => {
+  const { root, folder, write, restored } = await laptop(t);
+  await cp(root, `${root}-old`, { recursive: true });
+  const newer = randomBytes(100).toString("hex");
+  await write(newer);
+  await refreshBackup(root);
+  await refreshBackup(`${root}-old`);
+  const found = (await readdir(folder)).find((name) => name.startsWith("found-"));
+  assert.equal(await restored(path.join(folder, found)), newer);
+});
+
+test("backup folder: a bad choice changes nothing, and a new passphrase leaves no plain backup", async (t) => {
+  const { root, stick, folder } = await laptop(t);
+  await assert.rejects(chooseBackupFolder(root, path.join(stick, "typo"), null), /there is no folder/);
+  await assert.rejects(chooseBackupFolder(root, root, null), /outside dikast's data directory/);
+  assert.equal(keptBackupIn(root).folder, folder);
+  await chooseBackupFolder(root, stick, "pear lamp");
+  assert.deepEqual(await readdir(folder), ["latest.dikast-backup"]);
+  assert.match(await readFile(path.join(folder, "latest.dikast-backup"), "latin1"), /"salt":"\w+"/);
+});

@@ -1,0 +1,15 @@
+import type { backupTexts } from "../en/backup.ts";
+import type { Translation } from "../translated.ts";
+
+export const backup: Translation<typeof backupTexts> = {
+  title: "Copia de seguridad automática",
+  more: "Mantiene una copia al día en una carpeta, por ejemplo en una memoria USB. Si esta máquina se pierde, otra puede continuar con ella.",
+  folder: "Carpeta para la copia",
+  turnOn: "Activar",
+  turnOff: "Desactivar",
+  saved: (time) => `Última copia: ${time}.`,
+  missing: "Falta la carpeta de la copia. Vuelve a conectar la unidad.",
+  full: "La unidad de la copia está llena. Necesita espacio para dos copias.",
+  failed: (reason) => `No se pudo guardar la copia: ${reason}.`,
+  sameDisk: "Esta carpeta está en el mismo disco que tus datos y se perdería con él.",
+};

@@ -1,0 +1,15 @@
+import type { backupTexts } from "../en/backup.ts";
+import type { Translation } from "../translated.ts";
+
+export const backup: Translation<typeof backupTexts> = {
+  title: "Sauvegarde automatique",
+  more: "Tient une sauvegarde à jour dans un dossier, par exemple sur une clé USB. Si cette machine est perdue, une autre peut prendre la suite.",
+  folder: "Dossier de la sauvegarde",
+  turnOn: "Activer",
+  turnOff: "Désactiver",
+  saved: (time) => `Dernière sauvegarde : ${time}.`,
+  missing: "Le dossier de la sauvegarde est introuvable. Rebranchez le disque.",
+  full: "Le disque de la sauvegarde est plein. Il faut de la place pour deux sauvegardes.",
+  failed: (reason) => `La sauvegarde a échoué : ${reason}.`,
+  sameDisk: "Ce dossier est sur le même disque que vos données et serait perdu avec lui.",
+};
