@@ -17,6 +17,9 @@ const sources = [{ name: "main.c", bytes: Buffer.from("int main(void) { for (;;)
 await sandbox.run({ language: "c", sources, stdin: Buffer.alloc(0), ...limits });
 `;
 
+const runsProgram = ({ Id }) =>
+  spawnSync("docker", ["exec", Id, "sh", "-c", "grep -qx program /proc/*/comm"]).status === 0;
+
 test("docker: a judge that is killed while a program runs: its containers end", {
   skip: await reasonToSkip(),
 }, async (t) => {
@@ -24,8 +27,6 @@ test("docker: a judge that is killed while a program runs: its containers end", 
   t.after(() => judge.kill("SIGKILL"));
   const docker = await connectEngine();
   const filters = { label: [`${LABEL}=${ownerLabel(judge.pid)}`] };
-  const runsProgram = ({ Id }) =>
-    spawnSync("docker", ["exec", Id, "sh", "-c", "grep -qx program /proc/*/comm"]).status === 0;
   await eventually(
     "its program runs",
     async () => (await docker.listContainers({ filters })).some(runsProgram),
