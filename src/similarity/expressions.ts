@@ -110,7 +110,8 @@ function canonical(node: SyntaxNode, text: string, depth: number): string {
     .map((child) => text.slice(child.from, child.to))
     .join("");
   if (first !== undefined && second !== undefined && operands.length === 2) {
-    if (/^:?=$/.test(operator)) return canonical(second, text, depth);
+    // The grammar of C++ has no node for a plain "=".
+    if (/^:?=$/.test(operator) || (operator === "" && name.startsWith("Assign"))) return canonical(second, text, depth);
     const isComparison = /^([=!]==?|<=|>=)$/.test(operator);
     return binary(isComparison ? operator : operator.replace(/=$/, ""), inner(first), inner(second));
   }

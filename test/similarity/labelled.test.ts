@@ -73,3 +73,24 @@ test("similar: the report: what contestants wrote is text", async () => {
   assert.doesNotMatch(page, /<script|<img/);
   assert.match(page, /&#60;script&#62;alert/);
 });
+
+for (const [extension, program] of Object.entries({
+  c: "int main() { BODY }",
+  js: "function main() { BODY }",
+  ts: "function main(n: number): void { BODY }",
+  java: "class Main { void main() { BODY } }",
+  rs: "fn main() { BODY }",
+  go: "package main\nfunc main() { BODY }",
+}))
+  test(`similar: .${extension} files: a disguised copy stands out`, async () => {
+    const bodies = [
+      "total += w[i + 7] * 31; f(total % 99);",
+      "sum = sum + (a[7 + k] * 31); g(sum % 99);",
+      "x = y / 13 - 8; h(x, 12);",
+    ];
+    const { pairs } = await compareSolutions(
+      bodies.map((body, index) => solutionOf(`${index}.${extension}`, program.replace("BODY", body))),
+    );
+    assert.deepEqual([pairs[0].left.name[0], pairs[0].right.name[0]], ["0", "1"]);
+    assert.ok(pairs[0].similarity > 0.5 && pairs[1].similarity < 0.1, pairs.map((pair) => pair.similarity).join());
+  });
