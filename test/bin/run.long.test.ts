@@ -1,4 +1,4 @@
-/** `dikast run` reads standard input, so it needs a process of its own. */
+/** These commands read standard input, so they need a process of their own. */
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -33,4 +33,28 @@ test("run: output, verdict and exit codes", async () => {
   assert.deepEqual([missing.code, missing.stderr.includes("does not exist")], [1, true]);
   const unknown = await dikast(["run", file("words.txt")]);
   assert.deepEqual([unknown.code, unknown.stderr.includes("which language is it?")], [1, true]);
+});
+
+test("test --jury: the user plays the interactor, from a file or by hand", async () => {
+  await using folder = await writeFolder({
+    "double.py": "for _ in range(2):\n    print(2 * int(input()), flush=True)\n",
+    "talk.txt": "<4\r\n>\r\n<21\r\n>\r\n",
+  });
+  for (const [args, input] of [
+    [[join(folder.directory, "talk.txt")], ""],
+    [[], "4\n21\n"],
+  ]) {
+    const running = start([
+      "test",
+      join(folder.directory, "double.py"),
+      "--data-dir",
+      folder.directory,
+      "--jury",
+      ...args,
+    ]);
+    running.process.stdin.end(input);
+    const { code, stdout, stderr } = await running.ended;
+    assert.equal(code, 0, stderr);
+    assert.match(stdout, /< 4\s+> 8\s+< 21\s+> 42\n/);
+  }
 });

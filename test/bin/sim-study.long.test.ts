@@ -46,6 +46,13 @@ describe("bin: sim run", () => {
     assert.ok(read("study-results", "runs.csv").startsWith(runs));
   });
 
+  it("report: it writes the summary again from the stored runs", () => {
+    const before = read("study-results", "summary.csv");
+    writeFileSync(path.join(FOLDER, "study-results", "summary.csv"), "");
+    assert.equal(sim("report", STUDY).status, 0);
+    assert.equal(read("study-results", "summary.csv"), before);
+  });
+
   it("beside them: the same table as Parquet, estimates, plots and a page", async () => {
     const bytes = readFileSync(path.join(FOLDER, "study-results", "runs.parquet"));
     const rows = await parquetReadObjects({ file: Uint8Array.from(bytes).buffer });
