@@ -6,7 +6,7 @@ import { askTime, medianOffsetMs, readClock, recordSample, sampleOf } from "../l
 import { sourcesOf } from "../log/catch-up.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
-import { decideTime, isBeforeOwnBlocks, otherSages } from "./decision.ts";
+import { decideTime, isBeforeLog, otherSages } from "./decision.ts";
 import { clockWarningOf, disputingMachinesMs } from "./doubt.ts";
 import { agree, CLOCK_TIMER, type ClockCheck, keepSample, STEP_MS } from "./state.ts";
 import { setOffset } from "./stepping.ts";
@@ -231,7 +231,7 @@ export function noteGuestClock({ clock }: Machine, guest: NodeId, at: number): v
 /** The organizer settles a dispute. Returns false if the log is already past that time. */
 export function trustClock(m: Machine, which: "own" | "contest"): boolean {
   const { clock } = m;
-  if (which === "own" && isBeforeOwnBlocks(m, 0)) return false;
+  if (which === "own" && isBeforeLog(m, 0)) return false;
   clock.check = null;
   clock.isVouchedFor = true;
   if (which === "own") setOffset(m, 0);

@@ -66,17 +66,28 @@ function isPossible(m: Machine, { confirmedMs, earliestMs }: ClockCheck, offsetM
 }
 
 /** The log's time never runs backwards. Blocks after a takeover are an exception, because they may yet be dropped. */
-export function isBeforeOwnBlocks({ live, self, clock }: Machine, offsetMs: number): boolean {
-  if (live?.chain.committed.leader !== self) return false;
+export function isBeforeLog({ live, clock }: Machine, offsetMs: number): boolean {
+  if (live === null) return false;
   const limit = clock.localMs + offsetMs + 2 * STEP_MS;
   return live.chain.committed.at > limit && (live.ledger.history.recoveries.at(-1)?.at ?? 0) <= limit;
 }
 
+/** Only a council of sages vouches for the time of its blocks. One of contestants could date them as it likes. */
+function isDatedBySages({ live }: Machine): boolean {
+  return (
+    live !== null &&
+    live.ledger.term >= 0 &&
+    live.ledger.council.every((node) => live.ledger.administration.seats.wasSage(node))
+  );
+}
+
+function isBeforeOwnBlocks(m: Machine, offsetMs: number): boolean {
+  return isDatedBySages(m) && isBeforeLog(m, offsetMs);
+}
+
 /** The offset at which it would now be the time of the last block, if a sage dated that block. */
-function lastSageBlockMs({ live, clock }: Machine): number {
-  const leader = live?.chain.committed.leader ?? null;
-  if (live === null || leader === null || !live.ledger.administration.seats.wasSage(leader)) return -clock.localMs;
-  return live.chain.committed.at - clock.localMs;
+function lastSageBlockMs(m: Machine): number {
+  return (isDatedBySages(m) ? (m.live?.chain.committed.at ?? 0) : 0) - m.clock.localMs;
 }
 
 /** Breaks a tie between two sages. Both come to the same answer, so that they can work together. */

@@ -47,7 +47,7 @@ function lieAboutTime(s, nodes, byMs) {
 for (const [who, options, pick, cause] of [
   ["the sage", {}, () => 0, "outvoted"],
   ["the central leader", {}, (s) => s.leader(), "corrected"],
-  ["a sage that leads two members", { participants: 2 }, () => 0, "outvoted"],
+  ["a sage that is the council of two members", { participants: 2 }, () => 0, "outvoted"],
   ["a sage with a standby", STANDBY, () => 0, "corrected"],
   ["the standby", STANDBY, () => 1, "corrected"],
 ]) {
@@ -179,4 +179,18 @@ test("wrong clock: the sage restarts an hour ahead during registration: the star
   world.runUntil(30e6);
   assert.equal(statusOf(simulated.stateOf(world.hosts[5])).phase, "running");
   assert.ok(simulated.stateOf(world.hosts[5]).live.basis.startsAt < EPOCH_MS + 30_000);
+});
+
+test("wrong clock: a lone host restarts an hour behind: it continues from its last block, and cannot be told to go back", () => {
+  const s = contest({ participants: 1 });
+  s.order({ type: "pause", reason: "" });
+  s.world.crash(1);
+  setClock(s, 0, -HOUR);
+  s.until(60);
+  const replies = s.command(0, { type: "trust-clock", clock: "own" });
+  s.until(61);
+  assert.deepEqual([statusOf(s.state()).phase, causeAt(s), replies[0].code], ["running", "outvoted", "clock-disputed"]);
+  setClock(s, 0, HOUR, "while running");
+  s.until(100);
+  assert.ok(errorMs(s) < 10_000 && causeAt(s) === undefined);
 });
