@@ -43,7 +43,10 @@ export const electionsEnd: CheckerMaker = ({ contest, isHonest }) => {
         }
         if (nowMs < scenario.safetyMs) continue;
         const status = state === undefined ? undefined : statusOf(state);
+        // A cluster of two cannot elect anyone after a mishap. Invariant 18 checks that the sages judge instead.
+        const members = view?.drawn.map.clusters[view.cluster ?? -1] ?? [];
         if (
+          (members.length === 2 && members.some((id) => id === contest.mishap.victim?.id)) ||
           status === undefined ||
           status.session === null ||
           status.cluster === null ||

@@ -33,7 +33,8 @@ export function roundsMs(timing: Timing, rounds: number): number {
   return silenceMs(timing) + rounds * (electionSpreadMaxMs + timerMs);
 }
 
-/** A node that has lost data stays out of elections until it has caught up. */
+/** A node stays out of elections while it catches up after losing data, and while it compares its clock. */
 export function isVoting(contest: ContestWorld, host: Host): boolean {
-  return host.status === "up" && contest.stateOf(host)?.repair === null;
+  const state = host.status === "up" ? contest.stateOf(host) : undefined;
+  return state?.repair === null && state.clock.check?.isWaiting !== true;
 }

@@ -227,7 +227,10 @@ function isInForce({ id, at, action }: LoggedAdminCommand, ledger: Ledger): bool
         ? administration.orders.some((each) => each.id === id)
         : hiddenFrom(ledger, ledger.blockAt) === null;
     case "override": {
-      const { override, sealedOverride } = submissions.get(action.submission) ?? {};
+      const { override, sealedOverride, practice, verdict } = submissions.get(action.submission) ?? {};
+      // A merged ruling waits for its verdict, and a finalization does not wait for practice.
+      const finalizedAt = administration.finalized?.at ?? Number.POSITIVE_INFINITY;
+      if (practice === true && (verdict?.at ?? 0) >= finalizedAt) return true;
       if (action.ruling.type === "open") return (override?.verdict ?? null) === action.ruling.verdict;
       // An encrypted ruling that removes an override leaves nothing once it is opened.
       return (

@@ -36,7 +36,7 @@ export function drawMishapScenario(seed: number): Scenario {
   // Without a standby, only the members' council keeps the log, and a council needs three.
   const participants = random.pick(type === "replaced" ? [3, 4, 6] : [0, 1, 2, 3, 3, 4, 6, 9]);
   const contest = drawContest(seed, { sages: 2, participants, isCalm: true });
-  const closesMs = contest.safetyMs;
+  const { safetyMs: closesMs, guests = [] } = contest;
   const atMs = random.pick([
     random.between(REGISTERING_MS, STARTED_MS),
     ...nodesFrom(0, 3).map(() => random.between(STARTED_MS, closesMs)),
@@ -51,6 +51,8 @@ export function drawMishapScenario(seed: number): Scenario {
     ...contest,
     ...(isAppointed ? { appointed: { [SPARE]: type === "replaced" ? "successor" : "standby" } } : {}),
     lateJoiners: spareMs > 0 ? { [SPARE]: spareMs } : {},
+    // A contest cannot start with no one in it.
+    guests: guests.map((guest, index) => (participants === 0 && index === 0 ? { ...guest, comesMs: 0 } : guest)),
     loss: 0,
     timing: { ...contest.timing, recoveryMs: DEFAULT_TIMING.recoveryMs },
     agenda: { steps, requests, closesMs },
