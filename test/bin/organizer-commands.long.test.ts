@@ -82,10 +82,10 @@ test("an organizer's commands", async (t) => {
   });
 
   await t.test("directory: an entry is added and removed", async () => {
-    const isListed = async () => (await readFile(path.join(cwd, "contests.json"), "utf8")).includes("Spring");
+    const file = path.join(cwd, "contests.json");
     await run("directory add contests.json");
-    assert.ok(await isListed());
+    assert.match(await readFile(file, "utf8"), /Spring/);
     await run("directory remove contests.json Spring");
-    assert.ok(!(await isListed()));
+    assert.doesNotMatch(await readFile(file, "utf8"), /Spring/);
   });
 });

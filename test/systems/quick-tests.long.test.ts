@@ -20,6 +20,22 @@ const WINE_GAPS = [
   /- packages: a link out of the package/,
   /- import: .* follows no link/,
 ];
+/** These integration tests run too, because they use files, sockets, processes or the sandbox, and no Linux program. */
+const PORTABLE = [
+  "api/{archive/training,classroom,jury,organizing,service}",
+  "bin/{bundles,demo/bundle,evaluator,hook/hook,log,own-tools,run,sim,slow-start,start-errors,web}",
+  "files/whole-files",
+  "node/{bundles/bundles,bundles/swarm,network/long-running,organizer/changes,roster/live}",
+  "packages/check/check",
+  "platform/checkout",
+  "released/{rest,stored-data}",
+  "sandbox/wasm/{evaluator/confinement,interpreter/interaction,interpreter/native-code,packages,solutions}",
+  "sandbox/wasm/{javascript/engine,javascript/inspect,python/engine,runner/crafted}",
+  "servers/integrations/node",
+  "setup/whole-packages",
+  "site/publish",
+  "web/guest-client/live",
+];
 /** Loading modules is slow under Wine, and the tests of pure code cannot disturb each other. */
 const SHARE_A_PROCESS = /^test\/(clics|contest|ledger|model|sage|sessions|statements|sim\/\w+)\//;
 
@@ -47,6 +63,12 @@ test("Windows: the quick tests", { skip: lacking(), concurrency: 3 }, async (t) 
   const parts = (process.env.DIKAST_TEST_PARTS ?? "").split(",");
   const files = globSync("test/**/*.test.ts", { cwd: ROOT })
     .filter((file) => !file.endsWith(".long.test.ts"))
+    .concat(
+      globSync(
+        PORTABLE.map((pattern) => `test/${pattern}.long.test.ts`),
+        { cwd: ROOT },
+      ),
+    )
     .sort();
   const environment = { DIKAST_KEEP_WARM: "off", DIKAST_LISTEN: undefined, NODE_COMPILE_CACHE: "C:\\compile-cache" };
   const chosen = new Set(parts.flatMap((part) => files.filter((each) => each.includes(part))));
