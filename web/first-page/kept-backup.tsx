@@ -2,7 +2,8 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { call } from "../node.ts";
-import { BackupState, usePolled } from "../parts/backup-state.tsx";
+import { BackupState } from "../parts/backup-state.tsx";
+import { usePolled } from "../parts/polled.ts";
 import { resource } from "../resource.ts";
 import { backupTexts } from "../texts/en/backup.ts";
 import { homeTexts } from "../texts/en/home.ts";

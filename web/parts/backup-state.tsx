@@ -1,19 +1,6 @@
 /** Whether the backup in the chosen folder is current. */
-import { useEffect } from "preact/hooks";
 import type { KeptBackup } from "../../src/api/operations/home.ts";
-import type { Resource } from "../resource.ts";
 import { backupTexts } from "../texts/en/backup.ts";
-
-const POLL_MS = 5_000;
-
-/** No event tells of a drive that is plugged in or pulled out. */
-export function usePolled<T>(reply: Resource<T>): T | null {
-  useEffect(() => {
-    const timer = setInterval(() => void reply.reload(), POLL_MS);
-    return () => clearInterval(timer);
-  }, [reply]);
-  return reply.value;
-}
 
 export function BackupState({ kept: { fault, savedAt } }: { readonly kept: KeptBackup }) {
   const words = backupTexts();

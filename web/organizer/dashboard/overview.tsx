@@ -30,7 +30,8 @@ import { TeamTimes } from "./team-times.tsx";
 import { juryTexts } from "../../texts/en/organizer/jury.ts";
 import { mergeTexts } from "../../texts/en/organizer/merges.ts";
 import { UnheardResume } from "./unheard-resume.tsx";
-import { BackupState, usePolled } from "../../parts/backup-state.tsx";
+import { BackupState } from "../../parts/backup-state.tsx";
+import { usePolled } from "../../parts/polled.ts";
 import { resource } from "../../resource.ts";
 
 const backupReply = resource("kept-backup", {});

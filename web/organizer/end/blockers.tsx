@@ -2,6 +2,7 @@
 import { computed } from "@preact/signals";
 import type { Blocker } from "../../../src/ledger/administration/blockers.ts";
 import { call } from "../../node.ts";
+import { usePolled } from "../../parts/polled.ts";
 import { resource } from "../../resource.ts";
 import { endTexts } from "../../texts/en/organizer/end.ts";
 import { gradeTexts } from "../../texts/en/organizer/grades.ts";
@@ -27,6 +28,7 @@ const VIEWS: Partial<Record<Blocker["type"], string>> = {
 };
 
 export function BlockerList() {
+  usePolled(reply);
   return (
     <ul class="caveats blockers">
       {blockers.value?.map((blocker) => (
