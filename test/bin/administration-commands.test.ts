@@ -83,7 +83,8 @@ test("contest orders: pause, resume, extend, freeze, finalize: done, or one sent
   assert.deepEqual([bad.exitCode, bad.json[0]?.["code"]], [2, "DIKAST_USAGE"]);
   assert.equal((await sage("notice", "Lunch.")).stdout, "announcement posted\n");
   const early = await sage("contest", "finalize");
-  assert.deepEqual([early.exitCode, early.stderr], [1, "dikast: the contest is still running\n"]);
+  assert.equal(early.exitCode, 1);
+  assert.match(early.stderr, /the contest is still running; .*\(dikast contest settle running\)/);
   network.run(STARTS_AT + 1_200_000);
   const frozen = await sage("contest", "freeze");
   assert.equal(frozen.exitCode, 0, frozen.stderr);

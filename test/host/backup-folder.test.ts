@@ -8,7 +8,9 @@ import { test } from "node:test";
 import { chooseBackupFolder, keptBackups, refreshBackup } from "../../src/host/backup/folder.ts";
 import { restoreBackup } from "../../src/host/backup/restore.ts";
 import { keyOf } from "../../src/host/key.ts";
-import { keptBackupIn } from "../../src/node/config/index.ts";
+import { forgottenMark } from "../../src/model/forgotten.ts";
+import { keptBackupIn, saveMembership } from "../../src/node/config/index.ts";
+import { MACHINE, openStore, section } from "../../src/node/store/index.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 
 async function laptop(t, passphrase = null) {
@@ -93,4 +95,18 @@ test("backup folder: a bad choice changes nothing, and a new passphrase leaves n
   await chooseBackupFolder(root, stick, "pear lamp");
   assert.deepEqual(await readdir(folder), ["latest.dikast-backup"]);
   assert.match(await readFile(path.join(folder, "latest.dikast-backup"), "latin1"), /"salt":"\w+"/);
+});
+
+test("backup folder: a contest that has lost data does not replace the backup, until the loss is accepted", async (t) => {
+  const { root, contents } = await laptop(t);
+  await saveMembership(root, { contest: "c".repeat(64), role: "sage", sages: [], name: "Homework" });
+  const refreshWith = async (mark) => {
+    const store = await openStore(path.join(root, "store"));
+    await section(store, MACHINE).write([forgottenMark(mark)]);
+    await store.close();
+    return await refreshBackup(root);
+  };
+  assert.match((await refreshWith({})).message, /has lost data/);
+  assert.deepEqual(await contents(), ["first"]);
+  assert.equal(await refreshWith({ isAccepted: true }), null);
 });

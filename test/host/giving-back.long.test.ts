@@ -95,6 +95,7 @@ test("the stick is pulled out, the laptop is lost, and a page that stayed open r
   await teacher.goto(laptop.pageOf(contest));
   await teacher.getByText("The backup's folder is missing.").waitFor();
   await checkView(teacher, "backup-missing");
+  assert.equal((await command(laptop, "backup", "--keep"))[0].kept.fault.type, "missing");
   assert.match((await laptop.ok("status")).stdout, /backup +not current: .* is missing/);
 
   await bea.goto(address);
@@ -120,7 +121,8 @@ test("the stick is pulled out, the laptop is lost, and a page that stayed open r
   await bea.getByRole("link", { name: /^Compil/ }).waitFor();
   await checkView(bea, "given-back");
 
-  await command(spare, "contest", "settle", "running");
+  await assert.rejects(command(spare, "contest", "settle", "disputes"), { code: "DIKAST_CANNOT_SETTLE" });
+  await spare.ok("contest", "settle", "running");
   await until("it is final", async () => await command(spare, "contest", "finalize"));
   const archive = path.join(directory, "homework.dikast");
   await spare.ok("export", "--archive", archive);

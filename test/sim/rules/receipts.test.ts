@@ -1,0 +1,51 @@
+/** A sage takes a guest's submission back only with a sage's receipt for exactly that submission. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { GUEST_KEYS_FROM as GUEST } from "../../../sim/contest/scenario.ts";
+import { codec, signMessage, submissionIdOf } from "../../../src/model/index.ts";
+import { GUEST_RECEIPT_KIND, guestReceipt } from "../../../src/model/messages/guest-receipt.ts";
+import { begin } from "../forks/script.ts";
+
+for (const protocol of [4, 5]) {
+  test(`receipts: protocol ${protocol}: only a genuine one brings a submission back, and only once`, () => {
+    const s = begin({ participants: 3, protocol });
+    const { keys, contest } = s.contest;
+    const [guest, at] = [keys.signer(GUEST).id, s.ledger().basis.startsAt + 2000];
+    const program = { problem: "p0", language: "cpp", at };
+    const [submission, other] = ["// WA 50 1", "// AC 50 2"].map((text) =>
+      s.sign(GUEST, "submission", {
+        ...program,
+        filename: "a.cpp",
+        source: new TextEncoder().encode(text),
+        companions: [],
+        nonce: new Uint8Array(16),
+      }),
+    );
+    const id = submissionIdOf(submission);
+    const fact = { ...program, type: "receipt", submission: id, submitter: guest, council: [] };
+    const body = codec.encode(guestReceipt, { guest, displayName: "Bea", at, startedAt: null, submission: fact });
+    const signedBy = (node) => signMessage(keys.signer(node), contest, GUEST_RECEIPT_KIND, body);
+    const isTaken = (changes) => {
+      const replies = s.command(0, { type: "return-receipt", guest, receipt: signedBy(0), submission, ...changes });
+      s.until(s.world.now / 1e6 + 3);
+      return replies[0].isTaken;
+    };
+    const wrong = [
+      { receipt: signedBy(1) },
+      { receipt: { ...signedBy(GUEST), signer: s.id(0) } },
+      { submission: other },
+      { submission: undefined },
+      { submission: { ...submission, signature: other.signature } },
+      { start: s.sign(GUEST, "start", { at }) },
+    ];
+    assert.deepEqual(wrong.filter(isTaken), []);
+    assert.equal(s.ledger().maps.guests.size, 0);
+    assert.ok(isTaken({}) && isTaken({}));
+    s.until(70);
+    assert.equal(s.describe(id, 2), `WA at ${s.seconds(at)} s`);
+    assert.deepEqual(
+      s.merges().map(({ submissions, admissions }) => [submissions, admissions]),
+      [[1, 1]],
+    );
+  });
+}

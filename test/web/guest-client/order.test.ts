@@ -1,0 +1,30 @@
+/** A browser delivers its submissions for one problem in the order in which they were made. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { GuestOutbox } from "../../../src/guest-client/outbox.ts";
+import { GuestStore } from "../../../src/guest-client/store.ts";
+import { NodeError, UNREACHABLE } from "../../../src/guest-client/transport.ts";
+import { decodeMessage, submissionIdOf } from "../../../src/model/index.ts";
+
+test("guest order: neither a retry nor a new submission overtakes one whose request was lost", async () => {
+  const contest = { id: "c".repeat(64), manifest: { problems: [{ id: "sum" }] } };
+  const received = [];
+  let losses = 3;
+  const ask = async (_operation, { sealed }) => {
+    if ((losses -= 1) >= 0) throw new NodeError(UNREACHABLE, "the request was lost");
+    received.push(submissionIdOf(decodeMessage(sealed)));
+  };
+  const host = { contest, offsetMs: 0, sealed: (plain) => plain, ask };
+  // Without a storage, the client keeps everything in memory.
+  const store = new GuestStore(null, contest.id);
+  const outbox = new GuestOutbox({ known: async () => host, ask: async (work) => await work(host) }, store);
+  const submit = async () =>
+    (await outbox.submit({ problem: "sum", language: "python3", filename: "a.py", source: "" })).submission;
+  const made = [await submit()];
+  host.offsetMs = -5000;
+  made.push(await submit());
+  await outbox.presentAgain(host);
+  made.push(await submit());
+  assert.deepEqual(received, made);
+  for (const id of made) store.logged(id);
+});
