@@ -13,7 +13,7 @@ import { displayNameOf } from "../src/ledger/clusters/history.ts";
 import { sessionStart } from "../src/ledger/clusters/session-clock.ts";
 import { isQuarantined } from "../src/ledger/disputes/quarantine.ts";
 import { sagesOf } from "./joining/joining.ts";
-import { mayOrder } from "../src/ledger/administration/authority.ts";
+import { readsAsOrganizer } from "./administration/reading.ts";
 import { hiddenFrom } from "../src/ledger/administration/orders.ts";
 import type { Ledger } from "../src/ledger/state.ts";
 import { uncertaintyMs } from "./liveness/clock.ts";
@@ -114,7 +114,7 @@ function phaseOf(m: Machine): Phase {
 export function boardOf(m: Machine, full = false): Board | null {
   const { live } = m;
   if (live === null || isClosed(m)) return null;
-  const isHidden = !full || !mayOrder(live.ledger, m.self);
+  const isHidden = !full || !readsAsOrganizer(m, live.ledger);
   const { standings } = isHidden ? live.ledger : readableLedger(m, live);
   return boardOfStandings(standings, isHidden ? hiddenFrom(live.ledger, m.now) : null);
 }

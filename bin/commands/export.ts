@@ -235,7 +235,8 @@ async function withStored<T>(directory: string, work: (source: ArchiveSource) =>
           "this node has lost data; start it so that it can catch up, or run `dikast repair`",
         );
       const { problemKeys = [], nodeKeys } = (await loadOrganized(directory)) ?? {};
-      const key = nodeKeys?.[0] ?? (await loadKey(rootOf(directory)));
+      // A machine that has taken over has every key, even before the log names it.
+      const key = nodeKeys === undefined ? await loadKey(rootOf(directory)) : undefined;
       return await work({
         rootKeys: () => new Map(problemKeys.map(({ problem, key }) => [problem, key])),
         store: section(store, "machine/"),

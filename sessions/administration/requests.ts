@@ -31,7 +31,7 @@ import { type Failed, faulty } from "./faults.ts";
 import { openOrder, validateAdminCommand } from "../../src/ledger/administration/orders.ts";
 import { openQuestion, validateQuestion } from "../../src/ledger/administration/questions.ts";
 import { watchRequest } from "../council/ignored.ts";
-import { logTransfers, mayAdministerSoon } from "./transfers.ts";
+import { logTransfers, mayAdministerSoon, mayMerge } from "./transfers.ts";
 import { sendTransfers } from "../log/catch-up.ts";
 import { isCountersigned } from "../../src/ledger/administration/teams.ts";
 import { validateStartMessage } from "../../src/ledger/administration/windows.ts";
@@ -193,7 +193,8 @@ function faultOf(m: Machine, live: Live, message: SignedMessage): Failed | Dispu
 }
 
 function validateAuthority(m: Machine, live: Live, message: SignedMessage): AdministrationFailure | undefined {
-  return mayAdministerSoon(m, live, message.signer) ? undefined : "not-an-organizer";
+  const isEntitled = message.kind === MERGE_KIND ? mayMerge : mayAdministerSoon;
+  return isEntitled(m, live, message.signer) ? undefined : "not-an-organizer";
 }
 
 /** Runs at the leader, and at former leaders, which forward it. The signature has been checked. */
@@ -220,7 +221,7 @@ export function onRequest(m: Machine, live: Live, message: SignedMessage, signer
     return ACCEPT;
   }
   if (message.kind === MERGE_KIND) {
-    if (!supports(live.basis.manifest, "merge") || !mayAdministerSoon(m, live, signer)) return ignore("not-entitled");
+    if (!supports(live.basis.manifest, "merge") || !mayMerge(m, live, signer)) return ignore("not-entitled");
     logTransfers(m, live);
     leading.queued.add(id);
     enqueue(m, live, { type: "entry", entry: { type: "merge", message } });

@@ -2,13 +2,17 @@
 import { requestIdOf, type NodeId } from "../../src/model/index.ts";
 import { enqueue } from "../council/leading.ts";
 import type { Live, Machine } from "../state.ts";
-import { mayOrder, speaksFor } from "../../src/ledger/administration/authority.ts";
+import { keepsVouching, mayOrder, speaksFor } from "../../src/ledger/administration/authority.ts";
 import { sendTransfers } from "../log/catch-up.ts";
 
 /** Considers every transfer that this node knows of, logged or not. */
 export function mayAdministerSoon(m: Machine, live: Live, node: NodeId): boolean {
   const { seats } = m.joining;
   return seats === null ? mayOrder(live.ledger, node) : speaksFor(seats, live.basis.manifest, node);
+}
+
+export function mayMerge(m: Machine, live: Live, node: NodeId): boolean {
+  return mayAdministerSoon(m, live, node) || keepsVouching(live.ledger, node);
 }
 
 /** At the leader, proposes the known transfers that are not logged yet, in order for each seat. */

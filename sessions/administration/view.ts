@@ -25,6 +25,7 @@ import type {
 import { isHidden } from "../submissions/view.ts";
 import { textOf } from "./requests.ts";
 import { mayOrder } from "../../src/ledger/administration/authority.ts";
+import { readsAsOrganizer } from "./reading.ts";
 import { hiddenFrom, teamsOf, unfinished } from "../../src/ledger/administration/orders.ts";
 import { changedBy } from "../../src/ledger/administration/rejudging.ts";
 import type { LoggedQuestion, Rejudging } from "../../src/ledger/administration/state.ts";
@@ -72,7 +73,7 @@ export function administrationView(m: Machine, live: Live): AdministrationView {
       reason,
     })),
     uncollected: live.uncollected.size,
-    ...(mayOrder(ledger, m.self) ? organizerParts(m, live) : {}),
+    ...(readsAsOrganizer(m, ledger) ? organizerParts(m, live) : {}),
     ...(work === undefined ? {} : { work: { givenMs: work.givenMs, usedMs: work.usedMs } }),
     mayOrder: mayOrder(live.ledger, m.self),
   };
@@ -102,7 +103,7 @@ export function questionsOf(m: Machine, live: Live): readonly QuestionView[] {
 function questionView(m: Machine, { ledger }: Live, question: LoggedQuestion): QuestionView {
   const { id, asker, at, problem, content } = question;
   const isComment = ledger.submissions.has(id);
-  const subject = asker === m.self || mayOrder(ledger, m.self) ? `Comment on submission ${id.slice(0, 8)}` : null;
+  const subject = asker === m.self || readsAsOrganizer(m, ledger) ? `Comment on submission ${id.slice(0, 8)}` : null;
   return {
     id,
     asker,
@@ -133,7 +134,7 @@ export function rejudgingView(m: Machine, rejudging: Rejudging): RejudgingView {
 export function previewOf(m: Machine, live: Live, logged: Rejudging): RejudgingPreview {
   const ledger = readableLedger(m, live);
   const rejudging = readableRejudging(m, logged);
-  const from = mayOrder(ledger, m.self) ? null : hiddenFrom(ledger, m.now);
+  const from = readsAsOrganizer(m, ledger) ? null : hiddenFrom(ledger, m.now);
   const seen = changedBy(rejudging).filter(({ submission }) => !isHidden(m, submission));
   const changes = seen.map(({ submission, before, after }) => ({
     submission: submission.id,

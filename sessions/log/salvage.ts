@@ -23,7 +23,7 @@ import { START_KIND } from "../../src/model/messages/jury.ts";
 import type { Fact, ReceiptFact, SignedFact } from "../../src/model/messages/merge.ts";
 import { collect } from "../administration/collecting.ts";
 import { submitRequest } from "../administration/requests.ts";
-import { mayAdministerSoon } from "../administration/transfers.ts";
+import { mayAdministerSoon, mayMerge } from "../administration/transfers.ts";
 import { watchRequest } from "../council/ignored.ts";
 import { signed } from "../effects.ts";
 import { accuse } from "../evidence/accusation.ts";
@@ -57,7 +57,8 @@ export function salvage(m: Machine, live: Live, branch: LostBranch): readonly Fa
   const valid = factsOf(ledger, blocks, live.rules.verifier).filter((fact) => !isAutomatic(ledger, fact));
   const facts = missingFacts(live.ledger, fromOtherList(m, live, ledger, valid));
   const merges = supports(live.basis.manifest, "merge");
-  const isSage = mayAdministerSoon(m, live, m.self);
+  // The other sages cannot fold a branch that has another member list, so a former holder has to merge it itself.
+  const isSage = (ledger.basis.rosterHash === live.basis.rosterHash ? mayAdministerSoon : mayMerge)(m, live, m.self);
   const frozenFrom = isBelieved ? hiddenFrom(ledger, blocks.at(-1)?.at ?? 0) : null;
   const isMergeable = (fact: Fact): boolean =>
     isBelieved || (fact.type === "signed" && fact.message.kind !== START_KIND);
@@ -105,7 +106,7 @@ function fromOtherList(m: Machine, live: Live, { basis }: Ledger, facts: readonl
     ...members.filter(({ team }) => team === undefined),
     ...guests.map((guest) => ({ ...guest, role: "guest" as const, capabilities, region: "" })),
   ];
-  const missing = mayAdministerSoon(m, live, m.self) ? listed.filter(({ id }) => !takesPart(live.ledger.maps, id)) : [];
+  const missing = mayMerge(m, live, m.self) ? listed.filter(({ id }) => !takesPart(live.ledger.maps, id)) : [];
   const admissions = missing.map(
     ({ id, ...rest }): Fact => ({ type: "signed", at, message: signed(m, ADMISSION_KIND, { ...rest, node: id, at }) }),
   );

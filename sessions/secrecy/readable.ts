@@ -4,7 +4,7 @@
  */
 import { newStandings } from "../../src/contest/index.ts";
 import { isConcealed, resultKeyOf } from "../../src/model/sealed-verdict.ts";
-import { mayOrder } from "../../src/ledger/administration/authority.ts";
+import { readsAsOrganizer } from "../administration/reading.ts";
 import type { Ledger } from "../../src/ledger/state.ts";
 import {
   isSealed,
@@ -49,7 +49,7 @@ export function readableSubmission(m: Machine, submission: LedgerSubmission): Le
 /** For readers of the whole contest. Sages see the frozen verdicts; for other nodes those are still pending. */
 export function readableLedger(m: Machine, { ledger, chain }: Live): Ledger {
   if (ledger.secrecy.sealed.size === 0) return ledger;
-  const isSage = mayOrder(ledger, m.config.signer.id);
+  const isSage = readsAsOrganizer(m, ledger, m.config.signer.id);
   const head = chain.committed.head.hash;
   if (m.secrets.readable?.head === head) return m.secrets.readable.ledger;
   const submissions = new Map(ledger.submissions);

@@ -3,6 +3,7 @@
  * without a receipt signs the time, stores both, and delivers them itself: the submitter may leave, and cannot take an
  * attested submission back.
  */
+import { keepsVouching } from "../../src/ledger/administration/authority.ts";
 import { attestedTime, recentCouncils, validateTime } from "../../src/ledger/attestation.ts";
 import {
   type Attestation,
@@ -38,6 +39,7 @@ const OFFERS_MAX = 4;
 
 export function isAttestor({ ledger, basis, chain }: Live, node: NodeId): boolean {
   if (!supports(basis.manifest, "attestations")) return false;
+  if (keepsVouching(ledger, node)) return true;
   return ledger.administration.seats.isHolder(node) || chain.committed.councils.flat().includes(node);
 }
 

@@ -1,6 +1,6 @@
 /** One submission as its own node sees it: the log, the outbox and the evaluators' reports. */
 import { type Hash, type Instant, DISPUTE_PANEL, toHex, supports } from "../../src/model/index.ts";
-import { mayOrder } from "../../src/ledger/administration/authority.ts";
+import { readsAsOrganizer } from "../administration/reading.ts";
 import { majorityOfEach } from "../../src/ledger/certificates/quorum.ts";
 import { hiddenFrom } from "../../src/ledger/administration/orders.ts";
 import { unattestedClaim } from "../../src/ledger/attestation.ts";
@@ -66,7 +66,7 @@ export function waitingReason(m: Machine): string | undefined {
 
 /** The freeze hides others' verdicts, except from the organizers. */
 export function isHidden(m: Machine, logged: LedgerSubmission): boolean {
-  if (m.live === null || logged.submitter === m.self || mayOrder(m.live.ledger, m.self)) return false;
+  if (m.live === null || logged.submitter === m.self || readsAsOrganizer(m, m.live.ledger)) return false;
   if (isSealed(logged) || isClosed(m)) return true;
   const from = hiddenFrom(m.live.ledger, m.now);
   return from !== null && logged.at >= from;

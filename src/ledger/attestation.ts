@@ -11,6 +11,7 @@ import {
   type Verifier,
   verifyMessage,
 } from "../model/index.ts";
+import { keepsVouching } from "./administration/authority.ts";
 import { majorityOf } from "./certificates/quorum.ts";
 import { councilByLot } from "./clusters/attendance.ts";
 import { countReceipt, limitFault } from "./scheduling/limits.ts";
@@ -34,7 +35,8 @@ export function attestedTime(
     const attestation = kind === "attestation" ? decodeBody("attestation", body) : undefined;
     if (attestation?.submission === submission) times.set(signer, attestation.at);
   }
-  const proved = ledger.administration.seats.holders().flatMap((sage) => times.get(sage) ?? []);
+  const isSage = (node: NodeId): boolean => ledger.administration.seats.isHolder(node) || keepsVouching(ledger, node);
+  const proved = [...times].flatMap(([signer, at]) => (isSage(signer) ? [at] : []));
   for (const { council, at: from } of councils) {
     const sorted = council.flatMap((member) => times.get(member) ?? []).sort((a, b) => a - b);
     const at = sorted[majorityOf(council.length) - 1];

@@ -99,7 +99,10 @@ for (const release of RELEASED_COMMITS.slice(3)) {
     const rowsOf = (name: string) => parse(readFileSync(file(name), "utf8"), { bom: true, columns: true });
     const restored = await run("restore", file("term.dikast-backup"), "--data-dir", file("restored"));
     assert.equal(restored.code, 0, restored.stderr);
-    for (const directory of ["sage", "restored"]) {
+    const continued = await run("restore", file("term.dikast-backup"), "--continue", "--data-dir", file("continued"));
+    assert.equal(continued.code, 0, continued.stderr);
+    assert.doesNotMatch(continued.stdout, /read-only/);
+    for (const directory of ["sage", "restored", "continued"]) {
       for (const contest of ["week1", "week2"]) {
         const out = `${directory}-${contest}.csv`;
         const grades = await run("grades", "--contest", contest, "--out", file(out), "--data-dir", file(directory));

@@ -8,6 +8,7 @@ import {
   type Manifest,
   type NodeId,
   type Seats,
+  supports,
   type Verifier,
 } from "../../model/index.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
@@ -23,6 +24,14 @@ export function speaksFor(seats: Seats, { organizer }: Pick<Manifest, "organizer
 /** Whether the node may issue admin commands, according to the log so far. */
 export function mayOrder(ledger: Ledger, node: NodeId): boolean {
   return speaksFor(ledger.administration.seats, ledger.basis.manifest, node);
+}
+
+/**
+ * Since protocol 5 a seat's original key can attest and merge after it has lost the seat, so that a replaced laptop can
+ * contribute what only it knows. That gives it no new power, because it could reclaim the seat.
+ */
+export function keepsVouching({ basis, administration }: Ledger, node: NodeId): boolean {
+  return supports(basis.manifest, "standbys") && administration.seats.seats.includes(node);
 }
 
 /** The nodes that can read questions and private answers, sorted. */

@@ -17,7 +17,7 @@ import {
 } from "../../model/index.ts";
 import { START_KIND } from "../../model/messages/jury.ts";
 import { MERGE_KIND, type ReceiptFact, type SignedFact } from "../../model/messages/merge.ts";
-import { mayOrder } from "../administration/authority.ts";
+import { keepsVouching, mayOrder } from "../administration/authority.ts";
 import { admit, openAdmission } from "../administration/late-admission.ts";
 import { hiddenFrom } from "../administration/orders.ts";
 import { openQuestion, recordQuestion } from "../administration/questions.ts";
@@ -39,7 +39,8 @@ export function applyMerge(
   verifier: Verifier,
 ): readonly LedgerChange[] {
   const { administration, basis } = ledger;
-  const isEntitled = message.kind === MERGE_KIND && mayOrder(ledger, message.signer);
+  const isEntitled =
+    message.kind === MERGE_KIND && (mayOrder(ledger, message.signer) || keepsVouching(ledger, message.signer));
   const body = isEntitled ? decodeBody(MERGE_KIND, message.body) : undefined;
   if (body === undefined) return [voided("merge", "not-entitled")];
   const id = requestIdOf(message);

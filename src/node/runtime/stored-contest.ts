@@ -14,7 +14,7 @@ import type { NodeOptions } from "./options.ts";
 export interface StoredContest {
   readonly store: Store;
   readonly files: BundleFiles;
-  readonly reader: NodeId;
+  readonly reader?: NodeId;
   readonly appearance: () => Promise<Appearance | null>;
   readonly rootKeys: () => ProblemKeys;
   /** Decrypts a submission, if this node has its key. */
@@ -25,7 +25,8 @@ export function storedContest(options: NodeOptions, reader: NodeId, machine: Nod
   return {
     store: section(options.store, "machine/"),
     files: new BundleFiles(path.join(options.settings.dataDirectory, "bundles")),
-    reader,
+    // A machine that has taken over has every key, even before the log names it.
+    ...(options.organized?.authorities === undefined ? { reader } : {}),
     appearance: async () => await appearanceIn(options.settings.dataDirectory),
     rootKeys: () => machine.participant.secrets.rootKeys,
     open: (submitter, submission) => programOf(machine.participant, submitter, submission),

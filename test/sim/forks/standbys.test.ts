@@ -122,3 +122,19 @@ for (const sageMajority of [false, true]) {
     assert.match(s.describe(id), sageMajority ? /not in the log/ : /^AC at 2[01] s/);
   });
 }
+
+test("standbys: a backup from before the start begins the contest again: the replaced laptop merges its own part", () => {
+  const s = begin({ sages: 2, participants: 2, appointed: { 1: "successor" }, durationMs: 400_000 }, (early) => {
+    early.cutUntil(150, [1, 3]);
+    early.until(15);
+    for (const sage of [0, 1]) early.command(sage, { type: "open-contest", inMs: 1000 });
+  });
+  s.until(100);
+  assert.notEqual(s.ledger(0).basis.rosterHash, s.ledger(1).basis.rosterHash);
+  const ids = [s.submit(3, "WA"), s.submit(3), s.submit(2)];
+  s.until(300);
+  assert.deepEqual(
+    ids.map((id) => s.describe(id, 1)),
+    ["WA at 100 s", "AC at 100 s", "AC at 100 s"],
+  );
+});

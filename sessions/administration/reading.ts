@@ -1,0 +1,11 @@
+/** Who is shown frozen results and the organizer's views. */
+import { mayOrder } from "../../src/ledger/administration/authority.ts";
+import type { Ledger } from "../../src/ledger/state.ts";
+import type { NodeId } from "../../src/model/index.ts";
+import type { Machine } from "../state.ts";
+
+/** A machine that has taken over does not wait for the log to name it, because a finished contest may never run again. */
+export function readsAsOrganizer(m: Machine, ledger: Ledger, reader: NodeId = m.self): boolean {
+  const { authorities, signer } = m.config;
+  return mayOrder(ledger, reader) || (authorities !== undefined && reader === signer.id);
+}
