@@ -19,6 +19,7 @@ import {
   type RecoveryStatement,
   recoveryStatement,
   supports,
+  termOfCertificate,
 } from "../../src/model/index.ts";
 import { bySortition } from "../../src/ledger/clusters/cluster-map.ts";
 import { lastHeardAt, notify, publish, sendAll, setTimer, signed, store } from "../effects.ts";
@@ -235,6 +236,7 @@ function accept(m: Machine, live: Live, found: Recovery): boolean {
   // A leader that has outlived its council still sends heartbeats, but only a new term can log the recovery.
   if (isInForce(live, found) && found.statement.council.includes(m.self)) {
     standDown(m, live);
+    if (live.leader !== null && live.leader.leader !== m.self) live.distrustedTerm = termOfCertificate(live.leader);
     deposeCentralLeader(m, live);
   }
   // The set of voters has changed.

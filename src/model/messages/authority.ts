@@ -286,7 +286,7 @@ function outranksClaim({ at, to }: Authority, known: Authority | undefined): boo
   return known === undefined || at > known.at || (at === known.at && to > known.to);
 }
 
-/** Of two messages with one serial number, the removal counts. */
+/** If two messages have the same serial number, the removal counts. */
 function outranksStandby({ serial, standby }: Authority, known: Authority | undefined): boolean {
   return known === undefined || serial > known.serial || (serial === known.serial && standby === false);
 }

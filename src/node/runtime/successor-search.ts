@@ -1,6 +1,6 @@
 /**
  * Looks for the machine that has replaced a lost sage. That machine has a new key and may know no node, so a node that
- * reaches no sage connects to whoever answers at the sages' addresses, or at an address that its owner gives it.
+ * reaches no sage connects to any node at the sages' addresses, or at an address that its owner gives it.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { NodeMachine } from "../../core/index.ts";
