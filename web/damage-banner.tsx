@@ -1,4 +1,4 @@
-/** The banner about damaged data. Its owner sees the details and decides; guests only learn that results may be missing. */
+/** The banner about damaged data. The owner sees the details, and guests only that results may be missing. */
 import { call } from "./node.ts";
 import { ActionButton } from "./organizer/action-button.tsx";
 import { nodeInfo } from "./state/contest.ts";

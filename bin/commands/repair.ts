@@ -2,8 +2,9 @@
 import path from "node:path";
 import process from "node:process";
 import type { Command } from "commander";
+import { exists } from "../../src/files/index.ts";
 import { repairStopped } from "../../src/host/damage/index.ts";
-import { contestsIn } from "../../src/node/config/index.ts";
+import { contestsIn, membershipIn } from "../../src/node/config/index.ts";
 import { REPAIR_ADVICE } from "../../src/node/runtime/index.ts";
 import { ask, withReading } from "../support/api.ts";
 import { confirm } from "../support/confirm.ts";
@@ -38,15 +39,23 @@ Examples:
 
 async function repair(options: RepairOptions): Promise<void> {
   const [root, directory] = [rootDirectory(options), dataDirectory(options)];
+  // This also finds a contest whose membership.json is lost.
   const known = contestsIn(root).find((each) => each.directory === directory);
-  if (known === undefined) throw new CommandError("DIKAST_NO_CONTEST", `there is no contest in ${directory}`);
-  if (known.isRunning && options.from !== undefined)
+  const isRunning = known?.isRunning === true;
+  if (known === undefined && !(await exists(path.join(directory, "store"))))
+    throw new CommandError("DIKAST_NO_CONTEST", `there is no contest in ${directory}`);
+  if (isRunning && options.from !== undefined)
     throw new CommandError("DIKAST_LOCKED", "a running node cannot take data from a backup; run `dikast stop` first");
   const backup =
     options.from === undefined
       ? undefined
       : { file: path.resolve(options.from), passphrase: async () => await readSecret("Passphrase") };
-  if (!known.isRunning) await repairStopped(root, directory, { backup });
+  if (!isRunning) await repairStopped(root, directory, { backup });
+  if (membershipIn(directory) === undefined)
+    throw new CommandError(
+      "DIKAST_DAMAGED",
+      `membership.json in ${directory} is lost; join again with the invite, or run \`dikast sage\` if you organize this contest`,
+    );
   const { damage = null } = await withReading(
     options,
     async (api) => await api.call("node", {}),
@@ -62,14 +71,10 @@ async function repair(options: RepairOptions): Promise<void> {
     damage !== null &&
     (missing === null || options.json === true || ((await confirm("Continue without what is missing?")) ?? true));
   if (isAccepted) {
-    await (known.isRunning
-      ? ask(options, { type: "accept-loss" })
-      : repairStopped(root, directory, { acceptsLoss: true }));
+    await (isRunning ? ask(options, { type: "accept-loss" }) : repairStopped(root, directory, { acceptsLoss: true }));
     say(missing === null ? "the report is cleared" : "the contest continues with what this node and the others have");
   } else if (missing !== null)
-    say(
-      known.isRunning ? REPAIR_ADVICE : `start this node, which asks the others; if none is running, ${REPAIR_ADVICE}`,
-    );
+    say(isRunning ? REPAIR_ADVICE : `start this node, which asks the others; if none is running, ${REPAIR_ADVICE}`);
   else if (damage !== null && !isRepairing) say("to clear this report, run `dikast repair --accept-loss`");
   if (options.json === true) printJson({ type: "repair", damage, isAccepted });
   if (isRepairing && !isAccepted) process.exitCode = 1;

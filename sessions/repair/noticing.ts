@@ -1,4 +1,4 @@
-/** A node that was started from an old copy finds out when it meets a signature of its own that it does not remember. */
+/** A node finds out that it runs from an old copy when it meets a signature of its own that it does not remember. */
 import { endOf } from "../../src/ledger/chain.ts";
 import { ackOf, compareHeads, linked, parseBlocks } from "../../src/ledger/linked-block.ts";
 import { type Committed, encodeBody, type LeaderCertificate, termOf, verifyMessage } from "../../src/model/index.ts";

@@ -66,10 +66,10 @@ export class SummaryKeeper {
     if (history !== undefined) await this.#write(HISTORY_FILE, history);
   }
 
-  async #write<T>({ name, write }: StateFile<T, unknown>, value: Parameters<typeof write>[1]): Promise<void> {
+  async #write<T>(file: StateFile<T, unknown>, value: Parameters<typeof file.write>[1]): Promise<void> {
     const text = JSON.stringify(value);
-    if (this.#written.get(name) === text) return;
-    await write(this.#node.settings.dataDirectory, value);
-    this.#written.set(name, text);
+    if (this.#written.get(file.name) === text) return;
+    await file.write(this.#node.settings.dataDirectory, value);
+    this.#written.set(file.name, text);
   }
 }

@@ -71,6 +71,6 @@ test("the check of file errors: finds handlers that ignore the error of a read, 
     ["try { readFileSync(a); } catch {}", 1],
     ["await readFile(a).catch(ifMissing(undefined)); await rm(a).catch(() => undefined);", 0],
     ["readFileSync(a); try { JSON.parse(b); } catch {}", 0],
-  ])
+  ] as const)
     assert.equal(fileErrorProblems("src/a.ts", `import {} from "node:fs";\n${code}`).length, count, code);
 });

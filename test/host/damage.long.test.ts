@@ -1,6 +1,16 @@
 /** Damages a stopped data directory, and starts it again. */
 import assert from "node:assert/strict";
-import { cpSync, globSync, readdirSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
+import {
+  cpSync,
+  globSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  truncateSync,
+  writeFileSync,
+} from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
@@ -177,6 +187,9 @@ test("damage: a sage that has judged twelve submissions", async (t) => {
       await judge("AC", "later");
       assert.deepEqual([(await status()).judged, (await status(ada)).forks], [13, undefined]);
       await command(sage, "export", "--archive", at("repaired.dikast-archive"));
+      assert.match((await damage()).findings.join(), /the source code of \d+ submissions is missing/);
+      await sage.kill("SIGTERM");
+      assert.doesNotMatch((await sage.ok("repair", "--from", at("saved.dikast-backup"))).stdout, /source code/);
     },
   );
 
@@ -187,6 +200,19 @@ test("damage: a sage that has judged twelve submissions", async (t) => {
     assert.match((await sage.command(["sage", ...QUIET])).stderr, /contest\.json is damaged.*dikast repair --from/);
     await sage.ok("repair", "--from", at("saved.dikast-backup"));
     assert.deepEqual((await startOnce(sage, contest)).results, intact.results);
+  });
+
+  await t.test("a backup folder repairs a lost tail, lost bundles and an old copy without being asked", async () => {
+    await reset();
+    mkdirSync(at("stick"));
+    await command(sage, "backup", "--keep", at("stick"));
+    const setting = readFileSync(at("sage", "backup-folder.json"));
+    cutLog();
+    for (const file of found("bundles/*.bundle")) rmSync(file);
+    assert.deepEqual((await startOnce(sage, contest)).results, intact.results);
+    await reset(at("old"));
+    writeFileSync(at("sage", "backup-folder.json"), setting);
+    assert.deepEqual((await startOnce(sage, contest)).results.board, intact.results.board);
   });
 
   await t.test("no one has the lost tail: the organizer accepts that, and the contest continues", async () => {

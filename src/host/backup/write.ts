@@ -5,13 +5,13 @@ import { open, readdir, realpath, rm, stat } from "node:fs/promises";
 import path from "node:path";
 import { pipeline } from "node:stream/promises";
 import { createGzip } from "node:zlib";
+import { FINDINGS_FILE } from "../../node/runtime/index.ts";
 import { ApiError } from "../../api/client/index.ts";
 import { ifMissing, replaceFile, writeAtomic } from "../../files/index.ts";
 import { readForgotten } from "../../model/forgotten.ts";
 import { STORED } from "../../model/index.ts";
 import { contestsIn } from "../../node/config/index.ts";
-import { KEY_END, lockDirectory, MACHINE, openStore } from "../../node/store/index.ts";
-import type { ContestRun } from "../contest-run.ts";
+import { KEY_END, lockDirectory, MACHINE, openStore, type Store } from "../../node/store/index.ts";
 import { keyOf } from "../key.ts";
 import { isRestored, READ_ONLY_FILE } from "../restored.ts";
 import { type About, encrypted, FORMAT, FRAME, frame, type Header, keyFrom } from "./format.ts";
@@ -36,7 +36,13 @@ export interface BackupResult {
 
 /** The contests that this process has open. Their stores are read in place. */
 export interface OpenContests {
-  readonly runs: readonly Pick<ContestRun, "directory" | "store" | "end" | "ended" | "isEnding">[];
+  readonly runs: readonly {
+    readonly directory: string;
+    readonly store: Store | undefined;
+    readonly end: (reason: unknown) => void;
+    readonly ended: Promise<unknown>;
+    readonly isEnding: boolean;
+  }[];
 }
 
 /** In the data directory and in a contest's folder, these are caches, or belong to this machine or process. */
@@ -129,7 +135,8 @@ async function* recordsOf(
     }
   }
   const mark = needsIntact ? records.find(({ key }) => key === MACHINE + STORED.forgotten) : undefined;
-  if (mark !== undefined && !readForgotten(mark.value).isAccepted)
+  const lacksBundle = needsIntact && FINDINGS_FILE.read(folder)?.some(({ outcome }) => outcome === "fetching") === true;
+  if (lacksBundle || (mark !== undefined && !readForgotten(mark.value).isAccepted))
     throw new ApiError("DIKAST_BACKUP", `the contest in ${folder} has lost data; see \`dikast repair\``);
   yield frame(FRAME.store, nameOf(root, path.join(folder, "store")));
   for (const { key, value } of records) yield Buffer.concat([frame(FRAME.key, key), frame(FRAME.value, value)]);

@@ -1,6 +1,6 @@
 /** Verifies the bundles. What the backup cannot replace is left as a partial download, for the node to complete. */
 import { createReadStream } from "node:fs";
-import { copyFile, readdir, rm } from "node:fs/promises";
+import { appendFile, copyFile, readdir, rm } from "node:fs/promises";
 import path from "node:path";
 import { ifMissing, ifUnreadable } from "../../files/index.ts";
 import { type Hash, parseHash } from "../../model/index.ts";
@@ -21,13 +21,15 @@ export async function checkBundles(checkup: Checkup): Promise<void> {
     if (file === index) await checkup.keep(index);
     // The index can be computed from intact data.
     if (file === index && names.includes(`${id}.bundle`) && (await addFrom(files, data, id))) {
-      await checkup.report({ file, problem, outcome: "repaired", bundle: id });
+      // A process that ends while it adds a bundle leaves no index either.
+      if (problem !== "is missing") await checkup.report({ file, problem, outcome: "repaired", bundle: id });
       continue;
     }
     const [kept, saved] = [await checkup.keep(data), await checkup.inBackup(data)];
     const isRestored = saved !== undefined && (await addFrom(files, saved, id));
     if (isRestored) await rm(`${data}.partial`, { force: true });
-    else if (kept !== undefined) await copyFile(kept, `${data}.partial`).catch(ifUnreadable(undefined));
+    else if (kept === undefined) await appendFile(`${data}.partial`, "");
+    else await copyFile(kept, `${data}.partial`).catch(ifUnreadable(undefined));
     await checkup.report({ file, problem, outcome: isRestored ? "from-backup" : "fetching", bundle: id });
   }
 }

@@ -1,5 +1,5 @@
 /** What the checks of one contest folder share: the findings, the place for damaged files, and the backup. */
-import { mkdir, rm } from "node:fs/promises";
+import { mkdir, rm, rmdir } from "node:fs/promises";
 import path from "node:path";
 import { exists, move } from "../../files/index.ts";
 import { membershipIn } from "../../node/config/index.ts";
@@ -52,7 +52,7 @@ export class Checkup {
 
   /** The backup's copy of a file or folder of this contest. The backup is unpacked when it is first needed. */
   async inBackup(file: string): Promise<string | undefined> {
-    const folder = await this.#backup;
+    const folder = await (this.#backup ??= this.#unpackKept());
     const name = path.relative(this.directory, file);
     if (folder === undefined || name.startsWith("..")) return undefined;
     return (await exists(path.join(folder, name))) ? path.join(folder, name) : undefined;
@@ -64,11 +64,24 @@ export class Checkup {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    if (this.#backup !== undefined) await rm(this.#unpacked, { recursive: true, force: true });
+    if (this.#backup === undefined) return;
+    await rm(this.#unpacked, { recursive: true, force: true });
+    // This succeeds only if nothing was damaged.
+    await rmdir(path.dirname(this.#unpacked)).catch(() => undefined);
   }
 
   #nameOf(file: string): string {
     return path.relative(this.root, file).replaceAll(path.sep, "/");
+  }
+
+  async #unpackKept(): Promise<string | undefined> {
+    const { keptBackups } = await import("../backup/folder.ts");
+    for (const { file, passphrase } of await keptBackups(this.root)) {
+      // If the newest backup is damaged too, an older one may do.
+      const folder = await this.#unpack({ file, passphrase: async () => passphrase ?? "" }).catch(() => undefined);
+      if (folder !== undefined) return folder;
+    }
+    return undefined;
   }
 
   async #unpack({ file, passphrase }: BackupSource): Promise<string | undefined> {

@@ -31,8 +31,8 @@ export async function openCheckedStore(
   if (!isReadOnly) await checkBundles(checkup);
   const store = await openRepairedStore(checkup);
   try {
-    await fillFromBackup(checkup, store);
     if (!isReadOnly) await markIfCopied(directory, store);
+    await fillFromBackup(checkup, store, backup !== undefined);
     return store;
   } catch (error) {
     await store.close();
@@ -53,10 +53,7 @@ export async function repairStopped(
   if (!acceptsLoss) return;
   const mark = await markIn(store);
   if (mark !== undefined) await setMark(store, { ...mark, isAccepted: true });
-  await FINDINGS_FILE.write(
-    directory,
-    (FINDINGS_FILE.read(directory) ?? []).filter(({ outcome }) => outcome === "fetching"),
-  );
+  FINDINGS_FILE.remove(directory);
 }
 
 /** Tells the terminal what was found, and later how the repair went. */
@@ -76,9 +73,9 @@ export function warnOfDamage(node: RunningNode, follow: Follow, warn: (text: str
 /** A copy that has a lot to catch up on is announced as ready after this time anyway. */
 const COPY_WAIT_MS = 15_000;
 
-/** A copied sage refuses commands for its first seconds. Scripts expect it to take them once it is ready. */
+/** A sage refuses commands while it listens for newer data. Scripts expect it to take them once it is ready. */
 export async function untilCopyIsChecked(node: RunningNode): Promise<void> {
-  if (node.isReadOnly || node.organized === undefined || node.state.repair?.mark.isCopy !== true) return;
+  if (node.isReadOnly || node.organized === undefined || node.state.repair?.mark.isAccepted !== true) return;
   const { promise, resolve } = Promise.withResolvers<void>();
   const timer = setTimeout(resolve, COPY_WAIT_MS).unref();
   const unsubscribe = node.subscribe(() => node.state.repair === null && resolve());

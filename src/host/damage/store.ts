@@ -73,10 +73,14 @@ async function rebuild(checkup: Checkup, folder: string): Promise<void> {
         records.set(MACHINE + STORED.void + Number(key.slice(LOG_KEYS.length)), new Uint8Array(0));
   await rm(`${folder}.partial`, { recursive: true, force: true });
   const store = await openStore(`${folder}.partial`);
-  await writeInOrder(
-    store,
-    [...records].map(([key, value]) => ({ key, value })),
-  ).finally(async () => await store.close());
+  try {
+    await writeInOrder(
+      store,
+      [...records].map(([key, value]) => ({ key, value })),
+    );
+  } finally {
+    await store.close();
+  }
   await rm(`${folder}.rebuilt`, { recursive: true, force: true });
   await replaceFile(`${folder}.partial`, `${folder}.rebuilt`);
   for (const { file, problem, isLossy } of faults)
@@ -93,16 +97,27 @@ async function writeInOrder(store: Store, writes: readonly StoreWrite[]): Promis
   );
 }
 
-/** Adds the backup's records to a store that has lost some. Each start tries, because a drive may be plugged in later. */
-export async function fillFromBackup(checkup: Checkup, store: Store): Promise<void> {
-  if ((await markIn(store))?.isAccepted !== false) return;
+/**
+ * Adds the backup's records to a store that has lost some, or is an older copy. Each start tries again, because the
+ * drive may be plugged in later.
+ */
+export async function fillFromBackup(checkup: Checkup, store: Store, isRequested: boolean): Promise<void> {
+  const mark = await markIn(store);
+  if (mark?.isAccepted !== false && mark?.isCopy !== true && !isRequested) return;
   const saved = await checkup.inBackup(path.join(checkup.directory, "store"));
   if (saved === undefined) return;
   const { records } = await salvageStore(saved);
   const own = new Set((await store.read({ from: "", to: KEY_END, keysOnly: true })).map(({ key }) => key));
   const isNewer = blocksIn(records.keys()) > blocksIn(own);
+  const isOldCopy = mark?.isCopy === true && isNewer;
+  if (isOldCopy) await setMark(store, { ...mark, isCopy: false });
+  const isIncomplete = isOldCopy || mark?.isAccepted === false;
+  records.delete(ORIGIN_KEY);
+  // Once the node has continued, its log may differ from the backup's. Sources fit any log.
   const isWanted = (key: string): boolean =>
-    (isNewer || !own.has(key)) && !TEMPORARY.some((prefix) => key.startsWith(prefix));
+    (isIncomplete || key.startsWith(MACHINE + STORED.body)) &&
+    (isNewer || !own.has(key)) &&
+    !TEMPORARY.some((prefix) => key.startsWith(prefix));
   await writeInOrder(
     store,
     [...records].flatMap(([key, value]) => (isWanted(key) ? { key, value } : [])),

@@ -165,13 +165,11 @@ export class BundleFiles {
     const index = openIndex(id, encodedIndex);
     if (index === undefined) return undefined;
     await mkdir(this.#directory, { recursive: true });
+    const name = `${this.#data(id)}.partial`;
+    await (await open(name, "a")).close();
     // A full disk must not destroy an existing index.
     if ((await this.index(id)) === undefined) await writeAtomic(this.#index(id), encodedIndex);
-    const name = `${this.#data(id)}.partial`;
-    const file = await open(name, "a+").then(async (handle) => {
-      await handle.close();
-      return await open(name, "r+");
-    });
+    const file = await open(name, "r+");
     const missing = new Set<number>();
     const { size } = await file.stat();
     for (let chunk = 0; chunk < index.chunkHashes.length; chunk += 1) {
@@ -193,8 +191,9 @@ export class BundleFiles {
     return path.resolve(this.#data(id));
   }
 
+  /** The index goes first, because an index without any data counts as damage. */
   async remove(id: Hash): Promise<void> {
-    for (const file of [this.#data(id), this.#index(id), `${this.#data(id)}.partial`]) await rm(file, { force: true });
+    for (const file of [this.#index(id), this.#data(id), `${this.#data(id)}.partial`]) await rm(file, { force: true });
   }
 
   /** Undefined if it is large, incomplete or not there. */

@@ -81,7 +81,7 @@ async function openFolder(directory: string, keyFile: string): Promise<ContestSo
   const description = path.join(directory, CONTEST_DESCRIPTION);
   const info = await statOf(description);
   const isPacked = info?.isFile() === true && (await isFolder(path.join(directory, "bundles")));
-  if (isPacked !== true) return { type: "folder", directory };
+  if (!isPacked) return { type: "folder", directory };
   if (info !== undefined && info.size > DESCRIPTION_BYTES_MAX) throw damaged(description, "it is too large");
   const read = parseDescription(await readFile(description, "utf8"), description);
   const keys = await loadKeys(keyFile);

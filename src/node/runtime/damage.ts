@@ -3,6 +3,7 @@ import path from "node:path";
 import * as v from "valibot";
 import type { RepairView } from "../../../sessions/index.ts";
 import type { DamageView } from "../../api/views/index.ts";
+import type { NodeMachine } from "../../core/index.ts";
 import { stateFile } from "../../files/index.ts";
 import type { Hash } from "../../model/index.ts";
 
@@ -47,13 +48,14 @@ export const REPAIR_ADVICE =
 
 export class DamageReport {
   readonly #directory: string;
-  readonly #repair: () => RepairView | undefined;
+  readonly #machine: NodeMachine;
   readonly #onChange: () => void;
   #findings: readonly Finding[];
+  #isStopped = false;
 
-  constructor(directory: string, repair: () => RepairView | undefined, onChange: () => void) {
+  constructor(directory: string, machine: NodeMachine, onChange: () => void) {
     this.#directory = directory;
-    this.#repair = repair;
+    this.#machine = machine;
     this.#onChange = onChange;
     this.#findings = FINDINGS_FILE.read(directory) ?? [];
   }
@@ -68,26 +70,40 @@ export class DamageReport {
     );
   }
 
-  /** Forgets the findings, except those that are still being repaired. */
+  /** A bundle that the contest needs is still fetched. */
   dismiss(): void {
-    this.#set(this.#findings.filter(({ outcome }) => outcome === "fetching"));
+    this.#set([]);
+  }
+
+  /** From now on another process may own the folder. */
+  stop(): void {
+    this.#isStopped = true;
   }
 
   /** Null if there is nothing to report. */
   view(): DamageView | null {
-    const repair = this.#repair();
+    const { repair } = this.#machine.status();
     const isIncomplete = repair?.isIncomplete === true;
     if (!isIncomplete && this.#findings.length === 0) return null;
     return {
       isRepairing: isIncomplete || this.#findings.some(({ outcome }) => outcome === "fetching"),
-      findings: this.#findings.map(findingText),
+      findings: [...this.#findings.map(findingText), ...this.#missingSources()],
       missing: isIncomplete ? missingText(repair) : null,
       advice: isIncomplete && repair.isStuck ? REPAIR_ADVICE : null,
       keptIn: path.join(this.#directory, DAMAGED_FOLDER),
     };
   }
 
+  /** Every node has the log, but only the council and the sages had the sources. */
+  #missingSources(): readonly string[] {
+    const count = this.#machine.participant.live?.uncollected.size ?? 0;
+    if (count === 0 || !this.#findings.some(({ outcome }) => outcome === "records-lost")) return [];
+    const submissions = count === 1 ? "1 submission" : `${count} submissions`;
+    return [`the source code of ${submissions} is missing; verdicts still count, but rejudging needs the source`];
+  }
+
   #set(findings: readonly Finding[]): void {
+    if (this.#isStopped) return;
     FINDINGS_FILE.writeSync(this.#directory, findings);
     this.#findings = findings;
     this.#onChange();

@@ -109,11 +109,7 @@ export class RunningNode {
     const { sandbox } = this.#packs;
     this.#sandbox = sandbox;
     const { dataDirectory } = options.settings;
-    this.damage = new DamageReport(
-      dataDirectory,
-      () => machine.status().repair,
-      () => this.emit({ type: "damage-changed" }),
-    );
+    this.damage = new DamageReport(dataDirectory, machine, () => this.emit({ type: "damage-changed" }));
     this.practice = practiceOn({ id: this.id, dataDirectory, machine, library, sandbox });
     this.#logger = options.logger;
     this.#onArrival = options.onMessage;
@@ -378,6 +374,7 @@ export class RunningNode {
     this.organizing.stop();
     this.escrow.stop();
     this.successors.stop();
+    this.damage.stop();
     this.#disk.stop();
     this.#networkWatch.stop();
     this.library.close();

@@ -36,7 +36,7 @@ function readByIndex(bytes: Buffer): Table | undefined {
   return { blocks, condition: blocks.length < all.length ? "lossy" : isIntact ? "intact" : "corrected" };
 }
 
-/** Without the index, a block's end is found by its checksum. The first block of another kind follows the last write. */
+/** Without the index, a block's end is found by its checksum. A block of another kind ends the writes. */
 function readFromStart(bytes: Buffer): Table {
   const blocks: Buffer[] = [];
   for (let rest = bytes; ; ) {
