@@ -4,7 +4,7 @@ import type { Ledger } from "../../src/ledger/state.ts";
 import type { NodeId } from "../../src/model/index.ts";
 import type { Machine } from "../state.ts";
 
-/** A machine that has taken over does not wait for the log to name it, because a finished contest may never run again. */
+/** A machine that has taken over need not be in the log yet, because a finished contest may never run again. */
 export function readsAsOrganizer(m: Machine, ledger: Ledger, reader: NodeId = m.self): boolean {
   const { authorities, signer } = m.config;
   return mayOrder(ledger, reader) || (authorities !== undefined && reader === signer.id);
