@@ -10,5 +10,5 @@ export * from "../compat/files.ts";
 export { move, replaceFile, type WriteOptions, writeAll, writeAtomic } from "./atomic.ts";
 export { BROKER_VARIABLE, expectFiles, type FilePart, readPart, serveFiles } from "./broker.ts";
 export { attempt, exists, ifMissing, ifUnreadable, isFile, isFolder, statOf } from "./missing.ts";
-export { decodeState, encodeState, SPARE, type StateFile, stateFile } from "./state-file.ts";
+export { decodeState, encodeState, readStateText, SPARE, type StateFile, stateFile } from "./state-file.ts";
 export { replaceFileSync } from "./sync.ts";

@@ -47,7 +47,7 @@ export function stateFile<In, Out>(name: string, schema: Schema<In, Out>, option
     read: (directory) => {
       let isDamaged = false;
       for (const file of copiesIn(directory)) {
-        const text = attempt(() => readFileSync(file, "utf8"), ifMissing(undefined));
+        const text = readStateText(file);
         if (text === undefined && options.grantsAccess === true) break;
         const result = schema["~standard"].validate(decodeState(text ?? "", file)) as { value: Out; issues?: unknown };
         if (result.issues === undefined) return result.value;
@@ -70,6 +70,17 @@ export function stateFile<In, Out>(name: string, schema: Schema<In, Out>, option
       for (const file of copiesIn(directory).reverse()) rmSync(file, { force: true });
     },
   };
+}
+
+/** A file on a bad sector reads as empty, and so as damaged. Node's errors of `read` do not name the file. */
+export function readStateText(file: string): string | undefined {
+  try {
+    return readFileSync(file, "utf8");
+  } catch (error) {
+    const fault = error as NodeJS.ErrnoException;
+    if (fault.path === undefined) fault.message += ` '${file}'`;
+    return fault.code === "EIO" ? "" : ifMissing(undefined)(fault);
+  }
 }
 
 /** An object's fields stay at the top level, where scripts and earlier releases look for them. */

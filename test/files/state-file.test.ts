@@ -44,7 +44,7 @@ test("state files: no intact copy, an unreadable file, or a newer version: an er
   assert.throws(() => state.read(directory), { code: "DIKAST_NEWER_FILE" });
   rmSync(file);
   mkdirSync(file);
-  assert.throws(() => state.read(directory), { code: "EISDIR" });
+  assert.throws(() => state.read(directory), { code: "EISDIR", message: /a\.json/ });
 });
 
 test("state files: written by an earlier release: objects and lists are read", async (t) => {

@@ -1,7 +1,7 @@
 /** Repairs the key and the state files from their spare copies, or from the backup. */
 import { readdir, readFile } from "node:fs/promises";
 import path from "node:path";
-import { decodeState, encodeState, ifMissing, SPARE, writeAtomic } from "../../files/index.ts";
+import { decodeState, encodeState, ifMissing, readStateText, SPARE, writeAtomic } from "../../files/index.ts";
 import { toHex } from "../../model/index.ts";
 import { loadKey } from "../../node/identity/index.ts";
 import type { Checkup } from "./checkup.ts";
@@ -14,13 +14,11 @@ const GRANTS_ACCESS = /^(tokens|helpers|login)\.json$/;
 const OF_ROOT = /^(tokens|preferences|made|sage-card|deleted|backup-folder)\.json$/;
 const FOLDERS = ["editor", "upsolving"];
 
-const textOf = async (file: string): Promise<string | undefined> =>
-  await readFile(file, "utf8").catch(ifMissing(undefined));
 const problemWith = (text: string | undefined): string => (text === undefined ? "is missing" : "is damaged");
 
 export async function checkKey(checkup: Checkup): Promise<void> {
   const file = path.join(checkup.root, "key");
-  const [key, text] = [await loadKey(checkup.root), await textOf(file)];
+  const [key, text] = [await loadKey(checkup.root), readStateText(file)];
   if (key === undefined || text?.trim() === toHex(key)) return;
   await checkup.report({ file, problem: problemWith(text), outcome: "repaired" });
   await checkup.keep(file);
@@ -40,7 +38,7 @@ export async function checkStateFiles(checkup: Checkup): Promise<void> {
 }
 
 async function checkFile(checkup: Checkup, file: string): Promise<void> {
-  const [text, spareText] = [await textOf(file), await textOf(file + SPARE)];
+  const [text, spareText] = [readStateText(file), readStateText(file + SPARE)];
   let value = decodeState(text ?? "", file);
   if (value === undefined) {
     const grantsAccess = GRANTS_ACCESS.test(path.basename(file));
