@@ -23,7 +23,9 @@ const QUIET = 4;
 /** Whether the driver's clock has gone back, or further ahead than any timer explains. */
 export function hasJumped({ clock, live, timing }: Machine, at: Instant): boolean {
   if (clock.localMs === 0) return false;
-  const dueAtMs = live === null ? clock.dueAtMs : Math.min(clock.dueAtMs, clock.localMs + QUIET * timing.deadMs);
+  // The central leader dates the log, and its own heartbeats show a jump much sooner.
+  const quietMs = live?.leading == null ? QUIET * timing.deadMs : timing.suspectMs;
+  const dueAtMs = live === null ? clock.dueAtMs : Math.min(clock.dueAtMs, clock.localMs + quietMs);
   return at < clock.localMs - STEP_MS || at > dueAtMs + STEP_MS;
 }
 

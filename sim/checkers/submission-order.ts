@@ -36,8 +36,9 @@ export const submissionOrder: CheckerMaker = ({ contest, isHonest }) => {
       if (ledger === undefined || (scenario.timing.submissionBurst ?? 0) >= CROWD_BURST) return;
       for (const { action } of ledger.administration.orders)
         if (action.type === "accept-time") exempt.add(action.submission);
-      // A sage's attestation lapses with its seat, or a former holder could backdate submissions for ever.
-      if (ledger.administration.seats.formerHolders().length > 0) for (const id of attested) exempt.add(id);
+      // A member's attestations lapse when it gives a seat back, or it could backdate submissions for ever.
+      if (ledger.administration.seats.formerHolders().some((node) => ledger.maps.members.has(node)))
+        for (const id of attested) exempt.add(id);
       const last = new Map<string, LedgerSubmission>();
       for (const { submission, planned } of contest.taken) {
         const logged = ledger.submissions.get(submission);

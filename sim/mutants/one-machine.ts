@@ -51,4 +51,11 @@ export const ONE_MACHINE_MUTANTS: readonly (readonly [string, string, string, st
     "if (isOutvoted && isPossible(m, check, offsetMs))",
     'if (isOutvoted) return { offsetMs: 0, basis: "confirmed" }; if (false)',
   ],
+  [
+    "leader-jump-unnoticed",
+    "a leader whose clock jumps a little ahead dates its next block by it",
+    "sessions/clock/checking.ts",
+    "live?.leading == null ?",
+    "true ?",
+  ],
 ];

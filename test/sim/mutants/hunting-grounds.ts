@@ -254,6 +254,8 @@ const ONE_MACHINE = {
     sessionMs > 60_000,
   "lost-data-ignored": ({ mishap }) => ["damaged", "rolled-back"].includes(mishap.type) && mishap.downMs < 1000,
   "list-kept-from-node": (world) => hitsSage("damaged", world) && world.mishap.lostShare === 0.3,
+  "leader-jump-unnoticed": ({ mishap }) =>
+    mishap.victim === "leader" && mishap.byMs === 20_000 && mishap.downMs === null,
   "own-clock-believed": (world) => hitsSage("wrong-clock", world) && world.mishap.byMs > 60_000,
 };
 
