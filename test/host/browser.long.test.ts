@@ -159,6 +159,11 @@ test("homework and a lesson at one address", { skip: NO_BROWSER }, async (t) => 
     }
     await teacher.getByRole("region", { name: "Finished" }).getByText("Homework").waitFor();
     await until("the lesson is online", async () => await laptop.call(lesson.contest, "open-contest", { inMs: 0 }));
+    // The contest answers on its socket a moment before the guests' server listens.
+    await until(
+      "guests are served",
+      async () => (await fetch(`http://${guests}/c/${lesson.contest.slice(0, 12)}/`)).ok,
+    );
     await pupil.goto(`http://${guests}/c/${lesson.contest.slice(0, 12)}/problems/A`);
     await pupil.locator(".editor-pane").waitFor();
     assert.equal((await laptop.ask(null, "library")).problems.length, 3);
