@@ -81,7 +81,7 @@ export function select(options: Options, costs: Costs): Selection {
   const rotation = options.ci || options.share !== undefined ? rotate(integration, costs, options.share) : undefined;
   const long = [...(hasLong ? (rotation?.files ?? integration) : []), ...(options.release ? BEFORE_RELEASE : [])];
 
-  // The areas run one after another, so that their lines appear while the run goes on.
+  // The areas run one after another, so that their lines appear during the run.
   const quick = slowestFirst(hasQuick ? all.filter((file) => !isLong(file)) : [], costs);
   const ordered = [...Map.groupBy(quick, (file) => file.split("/")[1]).values(), slowestFirst(long, costs)].flat();
   for (const part of options.parts) {

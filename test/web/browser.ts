@@ -20,7 +20,7 @@ const FLAGS = [
 const LOCAL_NAMES = [hostname().toLowerCase(), "*.test", "*.example.org"];
 const LOCAL_FLAGS = [...FLAGS, `--host-resolver-rules=${LOCAL_NAMES.map((name) => `MAP ${name} 127.0.0.1`).join(",")}`];
 
-/** Without further flags, this uses the run's browser if there is one. Closing it then closes only the caller's pages. */
+/** Without flags, this uses the run's browser if there is one. Closing it then closes only the caller's pages. */
 export async function startBrowser(...more: readonly string[]): Promise<Browser> {
   const shared = process.env["DIKAST_TEST_BROWSER"];
   if (shared !== undefined && more.length === 0) return await chromium.connect(shared);
