@@ -43,6 +43,8 @@ export const EXPECTED_SKIPS: readonly RegExp[] = [
   /^set DOMJUDGE_SUBMIT /,
   // The launcher replaces such a Node, but only some machines have one.
   /^there is no Node between /,
+  // A shallow clone has no earlier releases.
+  /^the Git history lacks /,
   /^the npm registry cannot be reached/,
   /^needs a Docker engine/,
   // Other people's problems and schemas are not part of the repository.

@@ -29,7 +29,7 @@ import {
   supports,
   withoutJoiners,
 } from "../src/model/index.ts";
-import { upgradedFrom } from "../src/model/judge-profile.ts";
+import { mayContinue } from "../src/model/judge-profile.ts";
 import { isValidTeamProof, type TeamProof } from "../src/model/messages/team-seats.ts";
 import { expiryOf } from "./expiring-token.ts";
 import {
@@ -59,8 +59,7 @@ const CLOCK_SKEW_MS_MAX = 60_000;
 function withContestProfile(s: Sage, request: Register): Register {
   const { judge } = s.config;
   const { judgeProfile } = s.manifest;
-  if (judge?.hash !== request.capabilities.judgeProfile || upgradedFrom(judgeProfile, judge) === undefined)
-    return request;
+  if (judge?.hash !== request.capabilities.judgeProfile || !mayContinue(s.manifest, judge)) return request;
   return { ...request, capabilities: { ...request.capabilities, judgeProfile } };
 }
 

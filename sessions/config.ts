@@ -11,6 +11,7 @@ import type {
 import type { Folding } from "./log/folding.ts";
 import type { Timing } from "./timing.ts";
 import type { KeyAgreement } from "../src/model/secrecy.ts";
+import type { LanguageProfiles } from "../src/model/judge-profile.ts";
 
 /**
  * - participant: registers, submits and, if the manifest says so, evaluates.
@@ -42,6 +43,8 @@ export interface ParticipantConfig {
   readonly capabilities: Capabilities;
   /** The kind of this node's sandbox. It decides whether the node can continue a contest of an earlier release. */
   readonly sandbox?: string;
+  /** Without them, every language counts as changed when the judge profile has. */
+  readonly languageProfiles?: LanguageProfiles;
   /** The invite's sages. They are used until the manifest, which names all sages, is known. */
   readonly sages: readonly NodeId[];
   /** Known from the start by sages and in tests; others receive it with their admission. */

@@ -39,6 +39,7 @@ import { showDropped } from "./log/dropped.ts";
 import { onLedgerChange, logClusterLeader, logKnownLeaders } from "./ledger-changes.ts";
 import { noticeOwnVote } from "./repair/noticing.ts";
 import { onOwnSignatureFound } from "./repair/repair.ts";
+import { onUpgradeTimer } from "./upgrades/switching.ts";
 
 export function onInternalEvent(m: Machine, event: InternalEvent): void {
   const { live } = m;
@@ -150,6 +151,7 @@ function onMemberListKnown(m: Machine, live: Live): void {
   reportPresence(m, live);
   scheduleCollecting(m, live);
   announceRevisions(m, live);
+  onUpgradeTimer(m, live);
   requestStatements(m, live);
 }
 

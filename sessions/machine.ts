@@ -39,6 +39,7 @@ import { newSecrets } from "./secrecy/state.ts";
 import { onReviewRead } from "./log/review.ts";
 import { newDetailUsage } from "./submissions/details.ts";
 import { noteAnswer, startRepair, SUSPENDED_KINDS } from "./repair/repair.ts";
+import { newUpgrades } from "./upgrades/state.ts";
 
 export type { ParticipantEffect, ParticipantEvent } from "./state.ts";
 /** Opaque to drivers: read it through the views. */
@@ -86,6 +87,7 @@ export function* participantRestoring(config: ParticipantConfig): Restoring<Part
     fence: -1,
     guests: newGuests(),
     secrets: newSecrets(),
+    upgrades: newUpgrades(),
     live: null,
   };
   yield* restoring(m);

@@ -68,6 +68,7 @@ import { onJudgeAbstained, onJudgeFinished, onJudgeStatus } from "./secrecy/judg
 import { onKeyRequest, onKeys } from "./secrecy/key-exchange.ts";
 import { onAttestation } from "./submissions/attesting.ts";
 import { onStatementRequest } from "./administration/windows.ts";
+import { onSandboxReport } from "./upgrades/switching.ts";
 
 interface LiveRoute<T> {
   readonly screen?: (m: Machine, live: Live, body: T, signer: NodeId, from: NodeId) => Validity | undefined;
@@ -352,6 +353,7 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
       return validity;
     },
   }),
+  sandbox: members("sandbox", { handle: onSandboxReport }),
   "judge-status": evaluators("judge-status", { handle: onJudgeStatus }),
   "judge-request": route("judge-request", { handle: onJudgeRequest }),
   "key-request": evaluators("key-request", { handle: onKeyRequest }),

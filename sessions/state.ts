@@ -56,6 +56,7 @@ export type {
 } from "./evaluation/state.ts";
 import type { Fact } from "../src/model/messages/merge.ts";
 import type { OutboxItem, SubmissionDetail, DetailUsage, Attested } from "./submissions/state.ts";
+import type { Upgrades } from "./upgrades/state.ts";
 
 export type ParticipantEvent = Event<ParticipantCommand>;
 export type ParticipantEffect = Effect<Notice, ParticipantReply>;
@@ -105,6 +106,8 @@ export interface Machine {
   readonly guests: Guests;
   /** secrecy/ */
   readonly secrets: Secrets;
+  /** upgrades/ */
+  readonly upgrades: Upgrades;
   /** Null until the member list is known. */
   live: Live | null;
 }

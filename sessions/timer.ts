@@ -35,6 +35,7 @@ import { onSecrecyTimer, SECRECY_TIMER } from "./secrecy/duties.ts";
 import { ATTESTED_TIMER, deliverAttested } from "./submissions/attesting.ts";
 import { requestStatements, STATEMENTS_TIMER } from "./administration/windows.ts";
 import { onRepairTimer, REPAIR_TIMER, SUSPENDED_TIMERS } from "./repair/repair.ts";
+import { onUpgradeTimer, UPGRADE_TIMER } from "./upgrades/switching.ts";
 
 type TimerHandler = (m: Machine, live: Live) => void;
 
@@ -63,6 +64,7 @@ const HANDLERS: Readonly<Record<string, TimerHandler>> = {
   [PRESENCE_TIMER]: reportPresence,
   [IGNORED_TIMER]: onIgnoredTimer,
   [ATTESTED_TIMER]: (m, live) => deliverAttested(m, live),
+  [UPGRADE_TIMER]: onUpgradeTimer,
   [FORK_TIMER]: endProbe,
   [STATEMENTS_TIMER]: requestStatements,
   [RETURNED_TIMER]: mergeReturned,

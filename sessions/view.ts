@@ -28,6 +28,7 @@ import { secrecyStatus } from "./secrecy/view.ts";
 import { currentTests } from "./submissions/details.ts";
 import { isClosed, timelineUntilEnd, windowView } from "./administration/windows.ts";
 import { repairView } from "./repair/view.ts";
+import { upgradeStatus } from "./upgrades/switching.ts";
 
 const SUBMISSIONS_SHOWN_MAX = 10_000;
 
@@ -38,6 +39,7 @@ export function statusOf(m: Machine): Status {
   const outbox = ownOutbox(m);
   const secrecy = secrecyStatus(m);
   const own = live && ownTimeline(live.ledger.administration.timeline, m.self);
+  const upgrade = upgradeStatus(m);
   const window = windowView(m);
   return {
     node: m.self,
@@ -84,6 +86,7 @@ export function statusOf(m: Machine): Status {
     isClusterLeader: live !== null && leadsCluster(m, live),
     isCentralLeader: live?.leading?.status === "active",
     clock: { offsetMs: Math.round(m.clock.offsetMs), uncertaintyMs: uncertaintyMs(m) },
+    ...(upgrade === undefined ? {} : { upgrade }),
     ...(m.clock.warning === null ? {} : { clockWarning: m.clock.warning }),
   };
 }

@@ -5,6 +5,7 @@ import type { OverrideView } from "../src/contest/index.ts";
 import type { SecrecyStatus } from "./secrecy/status.ts";
 import type { RepairView } from "./repair/state.ts";
 import type { ClockWarning } from "./clock/state.ts";
+import type { UpgradeStatus } from "./upgrades/state.ts";
 
 /** joining: not admitted yet · waiting: admitted, no member list yet or not started · running · ended. */
 export type Phase = "joining" | "waiting" | "running" | "ended";
@@ -84,6 +85,7 @@ export interface Status {
    * before any reply.
    */
   readonly clock: { readonly offsetMs: number; readonly uncertaintyMs: number | null };
+  readonly upgrade?: UpgradeStatus;
   readonly clockWarning?: ClockWarning;
 }
 

@@ -143,7 +143,7 @@ function statusText(
       `${counted(status.evaluating, "evaluation")} running, ${status.queued} waiting; ${counted(info.problemsOpen, "problem")} open`,
     ],
   ];
-  rows.push(["judge profile", profileText(info)], ["clock", clockText(status)]);
+  rows.push(["judge profile", profileText(info, status)], ["clock", clockText(status)]);
   if (info.teamSeat !== undefined) rows.push(["team", TEAM_SEAT_TEXTS[info.teamSeat]]);
   if (status.secrecy !== undefined) rows.push(["secrecy", secrecyText(status.secrecy)]);
   const direct = info.addresses.filter((each) => shortAddress(each) !== each);
@@ -164,15 +164,28 @@ function statusText(
 }
 
 /** The full profile, so that two machines can be compared. */
-function profileText({ judge }: NodeInfo): string {
+function profileText({ judge }: NodeInfo, { upgrade }: Status): string {
   const { sandbox, profile, contestProfile } = judge;
+  if (upgrade !== undefined) return `${sandbox} ${profile}, ${styled("yellow", upgradeText(upgrade))}`;
   if (contestProfile === null || contestProfile === profile) return `${sandbox} ${profile}`;
   const release = upgradedFrom(contestProfile, { sandbox, hash: profile });
   const other =
     release === undefined
       ? `not the contest's (${contestProfile}): this node evaluates nothing; install the version the organizer uses`
-      : `newer than the contest's (release ${release}): every node must be upgraded to this version`;
+      : `newer than the contest's (release ${release})`;
   return `${sandbox} ${profile}, ${styled("yellow", other)}`;
+}
+
+function upgradeText({ languages, isJudging, needs, machines }: NonNullable<Status["upgrade"]>): string {
+  if (languages.length === 0) return "another version than the contest's, with the same results in its languages";
+  const differs = `differs from the contest's for ${languages.join(", ")}`;
+  const whose = needs === "all" ? "all judging machines" : "the organizer and most judging machines";
+  if (!isJudging) return `${differs}; this node leaves those submissions to others unless ${whose} have its version`;
+  const count =
+    machines === undefined || machines.all === 0
+      ? ""
+      : `; ${machines.upgraded} of ${machines.all} judging machines have this version`;
+  return `${differs}; this node judges with its own${count}`;
 }
 
 function networkText(network: Connectivity): string {

@@ -19,6 +19,7 @@ import { giveTimeBack } from "./unheard-resume.ts";
 import { onDisputeResolved } from "../disputes/logged.ts";
 import { onSettledAtEvaluator } from "../evaluation/evaluator.ts";
 import { forget } from "../forgetting.ts";
+import { onUpgradeTimer } from "../upgrades/switching.ts";
 
 export function onOrdered(m: Machine, live: Live, change: Extract<LedgerChange, { readonly type: "ordered" }>): void {
   const { order, fault } = change;
@@ -62,6 +63,7 @@ export function onOrdered(m: Machine, live: Live, change: Extract<LedgerChange, 
     onSettledAtEvaluator(m, live, dismissed, null);
   }
   if (action.type === "close-disputes") onDisputesClosed(m, live, at);
+  if (action.type === "switch-sandbox") onUpgradeTimer(m, live);
   if (action.type === "open-verdicts") for (const { submission } of action.keys) notifyWatchers(m, submission);
 }
 

@@ -59,7 +59,9 @@ function isCouncilMajority({ live }: Machine, nodes: readonly NodeId[]): boolean
   return council.filter((member) => nodes.includes(member)).length >= majorityOf(council.length);
 }
 
-/** After a gap, members can only say how much of it was real. Stalling a sage therefore gains them no more than that. */
+/**
+ * After a gap, members can only say how much of it was real. Stalling a sage therefore gains them no more than that.
+ */
 function isPossible(m: Machine, { confirmedMs, earliestMs }: ClockCheck, offsetMs: number): boolean {
   const isWithinGap = confirmedMs === null || (offsetMs >= earliestMs - STEP_MS && offsetMs <= confirmedMs + STEP_MS);
   return isWithinGap && !isBeforeOwnBlocks(m, offsetMs);

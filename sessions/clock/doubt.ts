@@ -90,7 +90,9 @@ export function isInFuture({ clock, now }: Machine, at: number): boolean {
   return (clock.check === null || clock.check.isOutvoted) && at > now + 3 * STEP_MS;
 }
 
-/** Whether only this machine's clock says that a long time has passed, although others should be there to confirm it. */
+/**
+ * Whether only this machine's clock says that a long time has passed, although others should be there to confirm it.
+ */
 export function isLongBreakUnverified({ clock }: Machine): boolean {
   const { check } = clock;
   return check?.expectsOthers === true && isUnanswered(clock) && clock.targetMs - check.earliestMs > SHORT_BREAK_MS;

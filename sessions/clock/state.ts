@@ -127,7 +127,9 @@ export function keepSample<Sample>(samples: Map<NodeId, Sample>, node: NodeId, s
 
 export type Reading = readonly [node: NodeId, offsetMs: number];
 
-/** The other machines' clocks. A sage that merely follows another one would be counted twice, so its own clock counts. */
+/**
+ * The other machines' clocks. A sage that merely follows another one would be counted twice, so its own clock counts.
+ */
 export function readingsOf(clock: ClockState): readonly Reading[] {
   const readings = new Map(freshOf(clock, clock.samples).map(([node, { offsetMs }]) => [node, offsetMs]));
   for (const [node, { offsetMs, correctionMs, steadierMs }] of freshOf(clock, clock.reports))

@@ -12,6 +12,7 @@ import type { Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import { sameFinding } from "../../src/ledger/disputes/finding.ts";
 import { validateChallenge, openChallenge } from "../../src/ledger/disputes/challenges.ts";
+import { changedLanguages } from "../upgrades/own-sandbox.ts";
 
 /** After a verdict is logged, a signed result that contradicts it is sent to the leader until it is logged too. */
 export function challengeVerdict(
@@ -22,6 +23,8 @@ export function challengeVerdict(
 ): void {
   const { verdict } = submission;
   if (verdict === null || sameFinding(verdict.statement, result.statement)) return;
+  // Before protocol 5 the verdict does not say which sandbox it came from.
+  if (result.statement.profile === undefined && changedLanguages(m, live, [submission.language]).length > 0) return;
   // Automatic disputes leave half of the room for people's requests.
   if (m.requests.size >= REQUESTS_WAITING_MAX / 2 || m.requests.has(requestIdOf(result.message))) return;
   const challenge = openChallenge(result.message);

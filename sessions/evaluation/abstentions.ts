@@ -14,6 +14,9 @@ import { placeTask } from "../../src/ledger/scheduling/placement.ts";
 import { ASSIGNMENT_TIMER_PREFIX, onAssignmentTimer } from "./dispatch.ts";
 import { chooseCluster } from "../../src/ledger/scheduling/scheduler.ts";
 import { canJudge } from "./task.ts";
+import { enqueue } from "../council/leading.ts";
+import { OTHER_SANDBOX } from "../upgrades/own-sandbox.ts";
+import { mayFallBack } from "./fallback.ts";
 
 /** Returns whether the abstention was for a task in progress. */
 export function countAbstention(m: Machine, live: Live, task: BodyOf<"abstention">, message: SignedMessage): boolean {
@@ -40,6 +43,16 @@ export function countAbstention(m: Machine, live: Live, task: BodyOf<"abstention
   );
   if (known.moved || left.length >= majorityOf(members.length)) return true;
   known.moved = true;
+  // Waiting does not help a cluster that is halfway through an upgrade.
+  if (task.reason === OTHER_SANDBOX) {
+    const hasCluster =
+      assignments.length - submission.triesFrom < live.basis.manifest.attemptsMax &&
+      isWorthHurrying(m, live, submission);
+    if (hasCluster || mayFallBack(m, live, submission)) {
+      enqueue(m, live, { type: "assign", id, after: task.attempt, ...(hasCluster ? {} : { isStalled: true }) });
+      return true;
+    }
+  }
   const waitMs =
     !known.isBusy && isWorthHurrying(m, live, submission) ? 0 : assigned.at + m.timing.evaluationSilentMs - m.now;
   if (waitMs > 0) setTimer(m, ASSIGNMENT_TIMER_PREFIX + id, waitMs);

@@ -33,6 +33,7 @@ import { namesItsBlock } from "../../src/ledger/forks.ts";
 import { ASSIGNMENTS_FULL_BYTES } from "../../src/model/messages/evaluation.ts";
 import { fitsProblem } from "../../src/ledger/disputes/finding.ts";
 import { problemOf } from "../../src/ledger/secrecy/tests.ts";
+import { hasAllowedProfile } from "../../src/ledger/profiles.ts";
 
 export const ASSIGNMENT_TIMER_PREFIX = "assignment/";
 /** The most bytes that an assignment adds to its submission. */
@@ -297,6 +298,7 @@ export function onVerdict(m: Machine, live: Live, body: VerdictCertificate): Val
   if (!namesItsBlock(live.ledger, body.statement, assigned, live.chain.committed.head)) return ignore("other-branch");
   if (attempt <= submission.validFrom) return ignore("judged-before");
   if (!isSealedAsRequired(submission, body.statement)) return reject("wrongly-sealed");
+  if (!hasAllowedProfile(live.ledger, submission, body.statement)) return ignore("other-profile");
   if (!fitsProblem(problemOf(live.ledger, submission.problem), body.statement)) return reject("wrong-figures");
   if (isReservedCluster(cluster)) {
     const error = validateReservedVerdict(live.ledger, live.rules, body, submission, assigned);

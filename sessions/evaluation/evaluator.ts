@@ -34,7 +34,6 @@ import { taskId } from "./task.ts";
 import { clearTimer, emit, notify, send, sendAll, setTimer, signed } from "../effects.ts";
 import type { EvaluationDone, EvaluationJob, Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, reject, cachingVerifierOf, type Validity } from "../routing.ts";
-import type { MeterLimits } from "../../src/model/sealed-verdict.ts";
 import { isDecidedAlone, isReservedCluster } from "../../src/ledger/secrecy/route.ts";
 import {
   evaluationOf,
@@ -51,6 +50,7 @@ import { contradictsDroppedResult } from "./dropped-results.ts";
 import { timeLeftMs } from "./hung-judges.ts";
 import { statementOf } from "./statement.ts";
 import { fairest } from "./task-order.ts";
+import { changedLanguages, mustAbstain, OTHER_SANDBOX, profileField } from "../upgrades/own-sandbox.ts";
 
 export const EVALUATION_TIMER_PREFIX = "evaluation/";
 /** The maximum queue length at one evaluator. Beyond it the evaluator abstains, and the leader asks others. */
@@ -165,7 +165,9 @@ function startNext(m: Machine, live: Live): void {
     served.delete(job.submitter);
     served.add(job.submitter);
     queue.delete(id);
-    const request = evaluationOf(m, live, id, job);
+    const request = mustAbstain(m, live, job.task, [job.submission.language])
+      ? ({ type: "abstained", reason: OTHER_SANDBOX, busy: true } as const)
+      : evaluationOf(m, live, id, job);
     if ("type" in request) {
       finish(m, live, id, job, request);
       continue;
@@ -210,7 +212,8 @@ export function onEvaluationFinished(m: Machine, live: Live, id: string, outcome
 }
 
 function finish(m: Machine, live: Live, id: string, job: EvaluationJob, outcome: EvaluationOutcome): void {
-  if (outcome.type === "judged") conclude(m, live, id, job, outcome.result, outcome.limits);
+  if (outcome.type === "judged")
+    conclude(m, live, id, { job, result: outcome.result, limits: outcome.limits, languages: outcome.languages ?? [] });
   else abstain(m, job, outcome.reason, outcome.busy);
 }
 
@@ -229,14 +232,8 @@ export function onEvaluationTimer(m: Machine, live: Live, id: string): void {
   startNext(m, live);
 }
 
-function conclude(
-  m: Machine,
-  live: Live,
-  id: string,
-  job: EvaluationJob,
-  result: JudgeResult,
-  limits: MeterLimits | undefined,
-): void {
+function conclude(m: Machine, live: Live, id: string, judged: UnsignedResult): void {
+  const { job, result, limits, languages } = judged;
   const digest = parseHash(result.digest);
   // A judge error is this machine's fault and not the contestant's, so the machine abstains.
   if (result.verdict === "JE" || digest === undefined) {
@@ -245,7 +242,7 @@ function conclude(
   }
   const assigned = live.ledger.submissions.get(job.task.submission)?.assignments[job.task.attempt - 1];
   if (assigned === undefined) {
-    postpone(live, id, { job, result, limits });
+    postpone(live, id, judged);
     return;
   }
   // A leader that names other test data or another task than the log could make an honest evaluator sign a wrong
@@ -254,7 +251,15 @@ function conclude(
     abstain(m, job, "the log assigns another task");
     return;
   }
-  const found = statementOf(job.task, result, digest, live.basis.manifest.deterministic);
+  const { language } = job.submission;
+  if (mustAbstain(m, live, job.task, [language, ...languages])) {
+    abstain(m, job, OTHER_SANDBOX, true);
+    return;
+  }
+  const found = {
+    ...statementOf(job.task, result, digest, live.basis.manifest.deterministic),
+    ...profileField(m, live, job.task, language, languages),
+  };
   const { ledger, chain, basis } = live;
   const block = supports(basis.manifest, "resultsNameBlock")
     ? hashIn(ledger.history, assigned.index, chain.committed.head)
@@ -268,7 +273,10 @@ function conclude(
     abstain(m, job, "this machine judged the same task differently before a fork", true);
     return;
   }
-  if (wouldConvictUnfairly(m, live, protectedStatement)) {
+  if (
+    changedLanguages(m, live, [language, ...languages]).length > 0 &&
+    wouldConvictUnfairly(live, protectedStatement)
+  ) {
     abstain(m, job, "the verdict may come from the contest's earlier judge profile");
     return;
   }
@@ -280,12 +288,11 @@ function conclude(
 }
 
 /**
- * A panel gets every evaluator excluded that signed another result. After an upgrade the difference may come from the
- * sandbox, so an upgraded panel member only confirms verdicts that no evaluator contradicts.
+ * A panel gets every evaluator excluded that signed another result. Before protocol 5 the log cannot tell that the
+ * sandbox differs, so an upgraded panel member only confirms verdicts that no evaluator contradicts.
  */
-function wouldConvictUnfairly(m: Machine, live: Live, found: Statement): boolean {
-  if (found.cluster !== DISPUTE_PANEL || m.config.capabilities.judgeProfile === live.basis.manifest.judgeProfile)
-    return false;
+function wouldConvictUnfairly(live: Live, found: Statement): boolean {
+  if (found.cluster !== DISPUTE_PANEL || found.profile !== undefined) return false;
   const hearing = live.ledger.disputes.open.get(found.submission);
   return hearing === undefined || hearing.dissents.size > 0 || !sameFinding(hearing.before.statement, found);
 }
@@ -312,7 +319,7 @@ export function onAssignmentLogged(m: Machine, live: Live, submission: Hash, att
   const waiting = live.evaluator.unsigned.get(id);
   if (waiting === undefined) return;
   live.evaluator.unsigned.delete(id);
-  conclude(m, live, id, waiting.job, waiting.result, waiting.limits);
+  conclude(m, live, id, waiting);
 }
 
 /** An evaluator first sends only a commitment (protocol.md §6.5). A trusted judge's signature is the certificate. */

@@ -64,8 +64,8 @@ export function isStalled(m: Machine, live: Live, held: CoordinatedTask): boolea
 }
 
 /**
- * How much longer an evaluator waits for its own sandbox. A trusted judge may be the only one, so it starts a silent run
- * over. That throws work away, so it waits long enough for a first compilation, and twice as long each time.
+ * How much longer an evaluator waits for its own sandbox. A trusted judge may be the only one, so it starts a silent
+ * run over. That throws work away, so it waits long enough for a first compilation, and twice as long each time.
  */
 export function timeLeftMs(m: Machine, live: Live, { run, task, submission }: EvaluationJob): number {
   const { startedAt = m.now, aliveAt = m.now, restarts = 0 } = run ?? {};

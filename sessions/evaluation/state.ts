@@ -82,6 +82,8 @@ export interface UnsignedResult {
   readonly job: EvaluationJob;
   readonly result: JudgeResult;
   readonly limits: MeterLimits | undefined;
+  /** The languages of the problem's own programs. */
+  readonly languages: readonly string[];
 }
 
 export interface EvaluationJob {

@@ -1,6 +1,7 @@
 /**
  * The members replace a dead council when no sage does (protocol.md §5, "Recovery"). No one proposes a council, because
- * a proposer would pick its friends. In each round, every elector votes for the first members of the lot that answer it.
+ * a proposer would pick its friends. In each round, every elector votes for the first members of the lot that answer
+ * it.
  */
 import { isElectorMajority } from "../../src/ledger/certificates/recovery.ts";
 import { COUNCIL_MIN } from "../../src/ledger/clusters/attendance.ts";

@@ -1,6 +1,5 @@
 /** One timer drives all that secrecy asks of a node. It runs only at nodes that have something to do. */
 import { type Hash, supports } from "../../src/model/index.ts";
-import { upgradedFrom } from "../../src/model/judge-profile.ts";
 import { JUDGE_TASKS_MAX } from "../../src/model/messages/secrecy.ts";
 import { nodeOf } from "../../src/ledger/clusters/team-seats.ts";
 import { isTrustedJudge, keepsSecrets } from "../../src/ledger/secrecy/judges.ts";
@@ -15,6 +14,7 @@ import { expireJudges, feedJudges, watchJudges } from "./judge-queue.ts";
 import { lockedProblems, requestKeys } from "./key-exchange.ts";
 import { coordinatePanel, watchPanels } from "./panels.ts";
 import { reportPanelWork } from "../evaluation/evaluator.ts";
+import { hasUsableSandbox } from "../upgrades/own-sandbox.ts";
 
 export const SECRECY_TIMER = "secrecy";
 
@@ -50,7 +50,7 @@ function duties(m: Machine, live: Live): readonly boolean[] {
 export function reportStatus(m: Machine, live: Live): boolean {
   const { ledger, basis, evaluator, leader } = live;
   const { slots, languages } = m.config.capabilities;
-  if (!isTrustedJudge(ledger, m.self) || slots === 0 || !canJudgeWith(m, basis.manifest.judgeProfile)) return false;
+  if (!isTrustedJudge(ledger, m.self) || slots === 0 || !hasUsableSandbox(m, live)) return false;
   if (!keepsSecrets(ledger) && basis.manifest.fallback === false) return false;
   const tasks = [...evaluator.running.keys(), ...evaluator.queue.keys(), ...evaluator.unsigned.keys()]
     .slice(0, JUDGE_TASKS_MAX)
@@ -59,12 +59,6 @@ export function reportStatus(m: Machine, live: Live): boolean {
   const receivers = new Set([...(leader === null ? [] : [leader.leader]), ...ledger.administration.seats.holders()]);
   sendAll(m, receivers, "judge-status", { slots, languages, locked: lockedProblems(m, live), tasks });
   return true;
-}
-
-/** An upgraded judge carries on, or a contest that only trusted judges may judge would stop for good. */
-function canJudgeWith({ config }: Machine, contestProfile: Hash): boolean {
-  const own = { sandbox: config.sandbox ?? "", hash: config.capabilities.judgeProfile };
-  return own.hash === contestProfile || upgradedFrom(contestProfile, own) !== undefined;
 }
 
 /** Called after the other submodules have handled the event. */

@@ -268,6 +268,7 @@ function isInForce({ id, at, action }: LoggedAdminCommand, ledger: Ledger): bool
     case "close-disputes":
     case "final-tests":
     case "open-verdicts":
+    case "switch-sandbox":
     case "finalize":
     case "publish-keys":
       return true;

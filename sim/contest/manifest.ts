@@ -23,9 +23,13 @@ import { entryOfKind, kindOf } from "./kinds.ts";
 export const JUDGE_PROFILE = hashOf(new TextEncoder().encode("simulated judge"));
 export const CAPABILITIES: Capabilities = { languages: ["cpp"], judgeProfile: JUDGE_PROFILE, slots: 1 };
 
-export function capabilitiesOf({ machines }: Scenario, node: number): Capabilities {
+export function capabilitiesOf({ machines, judgeProfile }: Scenario, node: number): Capabilities {
   const slots = machines?.[node]?.slots;
-  return slots === undefined ? CAPABILITIES : { ...CAPABILITIES, slots };
+  const usual =
+    judgeProfile === undefined
+      ? CAPABILITIES
+      : { ...CAPABILITIES, judgeProfile: judgeProfile as Capabilities["judgeProfile"] };
+  return slots === undefined ? usual : { ...usual, slots };
 }
 
 /** Sessions that a sage's hash chain serves. */
@@ -57,7 +61,7 @@ export function drawManifest(scenario: Scenario, signerOf: (node: number) => Sig
         label: String.fromCharCode(65 + (index % 26)) + (index < 26 ? "" : `${Math.floor(index / 26)}`),
       }),
     ),
-    judgeProfile: JUDGE_PROFILE,
+    judgeProfile: capabilitiesOf(scenario, 0).judgeProfile,
     clusterSize: scenario.clusterSize,
     redundancy: scenario.redundancy,
     checksPercent: scenario.checksPercent,

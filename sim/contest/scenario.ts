@@ -59,7 +59,7 @@ export interface PlannedTeamNode {
 
 /** `final-tests` and `open-verdicts` are missing, because sages issue them automatically. */
 export type OrganizerStep =
-  | Exclude<Action["type"], "final-tests" | "open-verdicts">
+  | Exclude<Action["type"], "final-tests" | "open-verdicts" | "switch-sandbox">
   | "end-early"
   | "reset-login"
   | "transfer"
@@ -128,6 +128,8 @@ export interface Scenario {
    * gossip it.
    */
   readonly joining: "sages" | "given";
+  /** The contest begins with the sandbox of a release, so that its nodes can be upgraded. */
+  readonly judgeProfile?: string;
   readonly participants: number;
   readonly jurors: number;
   readonly problems: number;

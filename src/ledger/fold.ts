@@ -51,6 +51,7 @@ import { delegationOf, isReservedCluster, signersOf, validateReservedVerdict } f
 import { recordSolves } from "./secrecy/solvers.ts";
 import { problemOf } from "./secrecy/tests.ts";
 import { fitsProblem } from "./disputes/finding.ts";
+import { hasAllowedProfile } from "./profiles.ts";
 
 /**
  * Folds one committed block. `verifier` checks its signatures; blocks from this node's own store were checked before.
@@ -234,6 +235,7 @@ function applyVerdict(ledger: Ledger, entry: EntryOf<"verdict">, block: Block, v
   if (!namesItsBlock(ledger, statement, assignment)) return voided("verdict", "other-branch");
   if (statement.attempt <= submission.validFrom) return voided("verdict", "judged-before");
   if (!isSealedAsRequired(submission, statement)) return voided("verdict", "wrongly-sealed");
+  if (!hasAllowedProfile(ledger, submission, statement)) return voided("verdict", "other-profile");
   if (!fitsProblem(problemOf(ledger, submission.problem), statement)) return voided("verdict", "wrong-figures");
   const isReserved = isReservedCluster(statement.cluster);
   const cluster = isReserved ? signersOf(ledger, assignment) : judgesOf(ledger.maps, assignment);

@@ -159,6 +159,7 @@ function copyVerdict(
       digest: statement.digest,
       witness: statement.witness,
       ...(statement.block === undefined ? {} : { block: statement.block }),
+      ...(statement.profile === undefined ? {} : { profile: statement.profile }),
       ...(statement.testValues === undefined ? {} : { testValues: [...statement.testValues] }),
       ...(statement.sealed === undefined ? {} : { sealed: statement.sealed.slice() }),
     },

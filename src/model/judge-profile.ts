@@ -1,8 +1,9 @@
 /** Judge profiles: how they are hashed, how archives record them, and which ones were released. */
-import { integer, list, oneOf, type ShapeOf, struct, text } from "./codec.ts";
+import { hash, integer, list, oneOf, type ShapeOf, struct, text } from "./codec.ts";
 import { hashOf } from "./hashing.ts";
 import type { Hash } from "./ids.ts";
 import { LANGUAGES } from "./language.ts";
+import { supports } from "./protocol-versions.ts";
 
 /** Everything that decides a run in a sandbox. */
 export interface ProfileContents {
@@ -73,17 +74,75 @@ const RELEASED_PROFILES: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** The release whose embedded sandbox has this profile. */
-export function releaseOfProfile(hash: string): string | undefined {
-  return RELEASED_PROFILES.get(hash);
+export function releaseOfProfile(profile: string): string | undefined {
+  return RELEASED_PROFILES.get(profile);
 }
 
 /**
  * The release that started a contest, if a node with the `own` profile continues that contest after an upgrade.
- * Such a node judges with its own sandbox in place of the one that the manifest names.
  */
 export function upgradedFrom(
   contestProfile: string,
   own: { readonly sandbox: string; readonly hash: string },
 ): string | undefined {
   return own.sandbox === "wasm" && own.hash !== contestProfile ? releaseOfProfile(contestProfile) : undefined;
+}
+
+/** A later release may have languages that this one does not know. */
+export const languageProfiles = list(struct({ language: text(32, /^[a-z0-9]+$/), profile: hash }), 64);
+export type LanguageProfiles = ShapeOf<typeof languageProfiles>;
+
+export interface SandboxProfiles {
+  readonly judgeProfile: Hash;
+  readonly languages: LanguageProfiles;
+}
+
+/** A contest's packs never change, so only the way in which the sandbox uses them counts. */
+export function languageProfilesOf(
+  profile: ProfileContents & { readonly packParts?: Readonly<Record<string, Readonly<Record<string, string>>>> },
+): LanguageProfiles {
+  const languages = new Set([...profile.languages, ...Object.keys(profile.packParts ?? {}), "text"]);
+  return [...languages]
+    .sort()
+    .map((language) => ({ language, profile: languageProfileHash(profile, language, profile.packParts?.[language]) }));
+}
+
+/** A language that is not listed has the profile of the whole sandbox. */
+export function profileFor({ judgeProfile, languages }: SandboxProfiles, language: string): Hash {
+  return languages.find((each) => each.language === language)?.profile ?? judgeProfile;
+}
+
+/** The manifests of 0.4.0 do not list these. In contests of earlier releases, every language counts as changed. */
+const PROFILES_OF_7D256BC = Object.entries({
+  c: "66308a3a383e58ba98715d8986b29c72432350a76772c9c79b83a2d4624d8db4",
+  cpp: "08597be1d92dd9c821f5a76cbcb1800da214721a3f2c2cb4b8e969f01238609a",
+  python3: "b457141c5f8cf6d06e2020ef8cc3707cacce5e8a49a5c4b3d09876c5134b5d2c",
+  javascript: "6cbd96a2fc294d9c5e5881bac28c2418bc1b224c65f7938cc8aff5dd5235a835",
+  typescript: "dc3d1153cfe705c601a64f14f46ce31b74860488498e428c322c30026ee3d850",
+  java: "901a63379ac0d31ad8f4c2443f96c2120bc6843bab6a6edcdb3e924bc795164f",
+  kotlin: "38c0f2433dc3efc079b9f26e8af3067763ea0e67abd6478bd83d71a10c849a78",
+  go: "4b3e3786ced03f9160523e6047dfa6d56535e3bff80dd2007d969b60e6d87cf5",
+  text: "aa2f528a19c7c8a9693e5000b28b435b86e1026f232df4b2637cfb67e51ba64c",
+}).map(([language, profile]) => ({ language, profile: profile as Hash }));
+
+interface JudgedContest {
+  readonly protocol?: number | undefined;
+  readonly judgeProfile: Hash;
+  readonly sandbox?: { readonly kind: string; readonly languages: LanguageProfiles } | undefined;
+}
+
+export function profilesOfManifest({ judgeProfile, sandbox }: JudgedContest): SandboxProfiles {
+  return {
+    judgeProfile,
+    languages: sandbox?.languages ?? (releaseOfProfile(judgeProfile) === "7d256bc" ? PROFILES_OF_7D256BC : []),
+  };
+}
+
+/** Whether a sandbox is the one that a contest began with, or another version of it. */
+export function mayContinue(
+  manifest: JudgedContest,
+  own: { readonly sandbox: string; readonly hash: string },
+): boolean {
+  if (own.hash === manifest.judgeProfile || upgradedFrom(manifest.judgeProfile, own) !== undefined) return true;
+  return supports(manifest, "profiles") && manifest.sandbox?.kind === own.sandbox;
 }

@@ -16,7 +16,13 @@ export type TaskId = string;
 
 export type EvaluationOutcome =
   /** `limits` are the problem's, in the units of the result. At a secret level, figures are rounded to tenths of them. */
-  | { readonly type: "judged"; readonly result: JudgeResult; readonly limits?: MeterLimits }
+  | {
+      readonly type: "judged";
+      readonly result: JudgeResult;
+      readonly limits?: MeterLimits;
+      /** The languages of the problem's own programs, such as its checker. */
+      readonly languages?: readonly string[];
+    }
   /** This machine could not decide; it is not the contestant's verdict. */
   | {
       readonly type: "abstained";

@@ -69,6 +69,8 @@ export const CAPABILITIES = {
   standbys: 5,
   /** A majority of the members can replace a dead council without a sage. */
   memberRecovery: 5,
+  /** A result names its language's profile, and the log says which sandbox the members judge with. */
+  profiles: 5,
 } as const;
 
 export type Capability = keyof typeof CAPABILITIES;

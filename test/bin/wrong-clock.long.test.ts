@@ -39,7 +39,7 @@ test("wrong clock: the sage restarts two hours ahead, and is then set back: the 
   };
   const clock = async (...args) => (await run("contest", "clock", ...args, "--data-dir", file("sage"))).stdout;
   const assertRunning = async (warning) => {
-    await eventually(`the sage says ${warning}`, async () => warning.test(await clock()), 60_000);
+    await eventually(`the sage says ${warning.source}`, async () => warning.test(await clock()), 60_000);
     const submitted = await run("submit", file("hello.py"), "--problem", "A", "--watch", "--data-dir", file("ada"));
     assert.match(submitted.stdout, /^AC /m, submitted.stderr);
     const { status } = (await run("status", "--json", "--data-dir", file("sage"))).lines[0];

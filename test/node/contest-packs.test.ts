@@ -75,6 +75,13 @@ test("contest packs: a node whose code for Go differs judges the other languages
   assert.match(check().text, /this node will not judge Go/);
 });
 
+test("contest packs: an upgrade of the shared parts: a node that had the contest's profile keeps judging Go", async (t) => {
+  const { packs } = await nodeWith(t, { profile: { ...PROFILE, parts: { ...PROFILE.parts, "meter.version": "99" } } });
+  assert.equal(packs.canJudge("go"), false);
+  packs.original = { parts: PROFILE.parts, costPerVirtualMs: PROFILE.costPerVirtualMs };
+  assert.equal(packs.canJudge("go"), true);
+});
+
 test("contest packs: only a contest before protocol 4 judges and runs with the plain Python", async (t) => {
   const task = { language: "python3", problem: { validator: { type: "default" } } };
   for (const [protocol, isPlain] of [

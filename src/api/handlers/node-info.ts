@@ -104,7 +104,8 @@ export function nodeInfo({ node, dataDirectory, version }: ServiceOptions): Node
     judge: {
       sandbox: node.profile.sandbox,
       profile: node.profile.hash,
-      contestProfile: node.manifest()?.judgeProfile ?? null,
+      contestProfile:
+        node.state.live?.ledger.administration.upgrades.at(-1)?.judgeProfile ?? manifest?.judgeProfile ?? null,
       costPerVirtualMs: node.profile.costPerVirtualMs,
       ...(isFallback && { isFallback }),
     },

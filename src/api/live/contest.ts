@@ -22,7 +22,8 @@ import type { Context } from "./context.ts";
 /** A guest sees the contest's status without the host's own duties. */
 export function guestStatus(state: Context["state"]): Status {
   const duties = { evaluating: 0, queued: 0, isClusterLeader: false, isCentralLeader: false, cluster: null };
-  const { clockWarning: _forOwner, ...status } = statusOf(state);
+  // These warnings are for the host's owner.
+  const { clockWarning: _clock, upgrade: _upgrade, ...status } = statusOf(state);
   return { ...status, ...duties };
 }
 

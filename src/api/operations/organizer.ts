@@ -38,7 +38,15 @@ const adminCommand = v.variant("type", [
     v.looseObject({
       type: v.pipe(
         v.string(),
-        v.notValues(["finalize", "answer", "override", "publish-keys", "open-verdicts", "final-tests"]),
+        v.notValues([
+          "finalize",
+          "answer",
+          "override",
+          "publish-keys",
+          "open-verdicts",
+          "final-tests",
+          "switch-sandbox",
+        ]),
       ),
     }),
     v.check((command) => isAction(command), "is not a valid admin command, or exceeds a limit"),

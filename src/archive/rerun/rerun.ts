@@ -5,7 +5,12 @@
 import type { JudgeOptions, JudgeProfile, JudgeTask, Sandbox } from "../../../sandbox/index.ts";
 import { packProfileOf, programLanguagesOf } from "../../../sandbox/packs/profiles/index.ts";
 import type { JudgeResult, Language, Manifest, Statement } from "../../model/index.ts";
-import { type JudgeRecord, languageProfileHash, profileOfRecord } from "../../model/judge-profile.ts";
+import {
+  type JudgeRecord,
+  languageProfileHash,
+  languageProfilesOf,
+  profileOfRecord,
+} from "../../model/judge-profile.ts";
 import { keyedDigest } from "../../model/sealed-verdict.ts";
 import type { StoredSubmission } from "../audit-types.ts";
 
@@ -68,7 +73,13 @@ export async function rerun(
   const judge = async (task: JudgeTask): Promise<JudgeResult> => await sandbox.judge(task, options);
   const { task, statement } = each;
   const languages = [task.language, ...programLanguagesOf(task.problem)];
-  const isExact = languages.every((id) => wanted(id) === "bits");
+  // After an upgrade during the contest, each result says which sandbox it came from.
+  const own = languageProfilesOf(sandbox.profile).find(({ language }) => language === task.language)?.profile;
+  const isNamed = statement.profile !== undefined && statement.profile !== sandbox.profile.hash;
+  const isPack = sandbox.profile.packs?.some(({ language }) => language === task.language) === true;
+  const isExact =
+    (!isNamed || statement.profile === own) &&
+    languages.every((id) => (isNamed && !isPack && id === task.language) || wanted(id) === "bits");
   const comparison = isExact ? "bits" : "verdicts";
   const describe = ({ verdict, scoreMicros, digest }: Statement | JudgeResult): string =>
     `${verdict} ${scoreMicros}${isExact ? ` ${digest}` : ""}`;

@@ -46,6 +46,7 @@ import { applyOverride, validateOverride } from "./overrides.ts";
 import { applyExtraTime, applyRestart, setTimeline, validateExtraTime, validateRestart } from "./windows.ts";
 import { afterExtension, afterUnfreeze, hiddenFrom, isScheduled } from "./hidden-from.ts";
 import { awaitedDisputes, closeDisputes, dismiss, dismissible, maySettle } from "./settling.ts";
+import { profilesAt, UPGRADES_MAX } from "../profiles.ts";
 
 /** Decodes an admin command. Neither its signature nor its signer's authority is checked here. */
 export function openOrder(message: SignedMessage): Order | undefined {
@@ -88,7 +89,14 @@ export function validateAdminCommand(ledger: Ledger, action: Action, at: number)
   return validateAction(ledger, action, at) ?? validateAgainstSecrecy(ledger, action);
 }
 
-const AFTER_FINALIZING = new Set<Action["type"]>(["notice", "freeze", "unfreeze", "open-verdicts", "publish-keys"]);
+const AFTER_FINALIZING = new Set<Action["type"]>([
+  "notice",
+  "freeze",
+  "unfreeze",
+  "open-verdicts",
+  "publish-keys",
+  "switch-sandbox",
+]);
 
 function validateAction(ledger: Ledger, action: Action, at: number): AdminCommandError | undefined {
   const { administration } = ledger;
@@ -134,6 +142,10 @@ function validateAction(ledger: Ledger, action: Action, at: number): AdminComman
     }
     case "dismiss":
       return dismissible(ledger, action.submission, at) === undefined ? "no-dead-letter" : undefined;
+    case "switch-sandbox":
+      if (!supports(ledger.basis.manifest, "profiles") || action.judgeProfile === profilesAt(ledger).judgeProfile)
+        return "nothing-selected";
+      return administration.upgrades.length < UPGRADES_MAX ? undefined : "too-many";
     case "close-disputes":
       return maySettle(ledger, at) ? undefined : "cannot-settle";
     case "replace":
@@ -296,6 +308,9 @@ export function carryOut(ledger: Ledger, order: LoggedAdminCommand): void {
       return;
     case "dismiss":
       dismiss(ledger, action.submission, at);
+      return;
+    case "switch-sandbox":
+      administration.upgrades = [...administration.upgrades, { ...action, index: ledger.history.times.length - 1 }];
       return;
     case "close-disputes":
       closeDisputes(ledger, at);

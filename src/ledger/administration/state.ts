@@ -14,6 +14,7 @@ import type { LedgerSubmission, LedgerVerdict } from "../submission.ts";
 import type { LoggedAdminCommand } from "./commands.ts";
 import type { LockedBundle } from "../../model/messages/manifest.ts";
 import type { DeferredCommand, Merge } from "../merge/state.ts";
+import type { SandboxProfiles } from "../../model/judge-profile.ts";
 
 export type { AdminCommandError, LoggedAdminCommand } from "./commands.ts";
 
@@ -121,6 +122,8 @@ export interface ContestAdministration {
   finalized: Finalized | null;
   /** Maintained by `merge/`, which replaces these lists and never changes them. */
   merges: readonly Merge[];
+  /** The switches of the sandbox, each with its block. */
+  upgrades: readonly (SandboxProfiles & { readonly index: number })[];
   deferred: readonly DeferredCommand[];
   /**
    * A low-priority FIFO queue for rejudging and practice. The leader assigns only a few of these at a time, so that
@@ -149,6 +152,7 @@ export function newAdministration(timeline: Timeline, manifest: Pick<Manifest, "
     revisions: new Map(),
     finalized: null,
     merges: [],
+    upgrades: [],
     deferred: [],
     waiting: new Map(),
     inWork: new Set(),

@@ -98,6 +98,8 @@ function isDoubleResult(one: SignedMessage, two: SignedMessage): boolean {
   const [a, b] = [one, two].map((message) => opened(RESULT_KIND, statement, message, RESULT_BYTES_MAX));
   if (a === undefined || b === undefined) return false;
   if (a.block !== b.block) return false;
+  // A trusted judge that was upgraded may have judged the task again.
+  if (a.profile !== undefined && b.profile !== undefined && a.profile !== b.profile) return false;
   // A merged freeze can require encryption for a task that is assigned already.
   if (a.block !== undefined && (a.sealed === undefined) !== (b.sealed === undefined)) return false;
   return a.submission === b.submission && a.attempt === b.attempt && a.session === b.session && a.cluster === b.cluster;

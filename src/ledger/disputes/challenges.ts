@@ -21,6 +21,7 @@ import { isSealedAsRequired } from "../secrecy/freeze.ts";
 import { isCurrentLogin } from "../administration/teams.ts";
 import { RESULT_BYTES_MAX } from "../../model/messages/evaluation.ts";
 import { namesItsBlock } from "../forks.ts";
+import { areComparable, hasAllowedProfile } from "../profiles.ts";
 
 export type DisputeError =
   | "not-in-roster"
@@ -127,7 +128,9 @@ function validateDissent(
   if (teamOf(ledger.maps, signer) === submission.submitter || sameFinding(statement, result)) return "no-dissent";
   const assigned = submission.assignments[result.attempt - 1];
   if (assigned?.session !== result.session || assigned.cluster !== result.cluster) return "no-dissent";
-  if (!namesItsBlock(ledger, result, assigned)) return "no-dissent";
+  if (!namesItsBlock(ledger, result, assigned) || !areComparable(ledger, submission, statement, result))
+    return "no-dissent";
+  if (!hasAllowedProfile(ledger, submission, result)) return "no-dissent";
   if (result.block !== undefined && !isSealedAsRequired(submission, result)) return "no-dissent";
   if (assigned.revision !== submission.assignments[statement.attempt - 1]?.revision) return "no-dissent";
   const members = assigned.jury ?? judgesOf(ledger.maps, assigned) ?? [];

@@ -33,6 +33,7 @@ import { isCountersigned } from "../administration/teams.ts";
 import { namesItsBlock } from "../forks.ts";
 import { decisionOn, openChallenge, type SignedChallenge, validateChallenge, validateHearing } from "./challenges.ts";
 import { problemOf } from "../secrecy/tests.ts";
+import { areComparable, hasAllowedProfile } from "../profiles.ts";
 
 /** A verdict with a single signature deserves a closer look than one of a cluster. */
 const STAND_IN_CHECKS_PERCENT = 20;
@@ -202,7 +203,14 @@ export function applyDisputeVerdict(
     return [{ type: "void", entry: "verdict", fault: fault ?? "no-hearing" }];
   const at = block.at as Instant;
   const after = verdictOf(certificate, hearing.submission, hearing.jury?.members ?? [], block);
-  return close(ledger, hearing, after, at, block.index);
+  return close(ledger, hearing, isDecisive(ledger, hearing, after) ? after : null, at, block.index);
+}
+
+/** With another sandbox, only a trusted judge may replace a verdict, and only if more than the figures differ. */
+function isDecisive(ledger: Ledger, { submission, before }: Hearing, { statement }: LedgerVerdict): boolean {
+  const old = before.statement;
+  if (areComparable(ledger, submission, old, statement)) return true;
+  return keepsSecrets(ledger) && (old.verdict !== statement.verdict || old.scoreMicros !== statement.scoreMicros);
 }
 
 export function validateDisputeVerdict(
@@ -221,6 +229,7 @@ export function validateDisputeVerdict(
     return "other-branch";
   if (statement.witness === null) return "no-witness";
   if (!isSealedAsRequired(hearing.submission, statement)) return "wrongly-sealed";
+  if (!hasAllowedProfile(ledger, hearing.submission, statement)) return "other-profile";
   if (!fitsProblem(problemOf(ledger, hearing.submission.problem), statement)) return "wrong-figures";
   const isRemoved =
     keepsSecrets(ledger) && certificate.votes.some(({ evaluator }) => !isTrustedJudge(ledger, evaluator));
@@ -248,7 +257,7 @@ function close(
   const isUpheld = found !== undefined && sameFinding(found, before.statement);
   const outcome = found === undefined ? "undecided" : isUpheld ? "upheld" : "overturned";
   const liars = new Set<NodeId>();
-  if (found !== undefined) {
+  if (found !== undefined && areComparable(ledger, submission, found, before.statement)) {
     if (!isUpheld) for (const voter of before.voters) liars.add(voter);
     for (const [node, result] of dissents) if (!sameFinding(found, result)) liars.add(node);
   }

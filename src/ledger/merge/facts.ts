@@ -130,5 +130,5 @@ function isReceiptMissing({ submissions }: Ledger, fact: ReceiptFact): boolean {
 export function isAutomatic(ledger: Ledger, fact: Fact): boolean {
   const action = fact.type === "signed" ? openOrder(fact.message)?.action : undefined;
   if (action?.type === "rejudge-apply") return ledger.secrecy.finalRuns.has(action.rejudging);
-  return action?.type === "open-verdicts" || action?.type === "final-tests";
+  return action?.type === "open-verdicts" || action?.type === "final-tests" || action?.type === "switch-sandbox";
 }

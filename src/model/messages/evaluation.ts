@@ -132,6 +132,8 @@ export const statement = struct({
   sealed: optional(bytes(3072)),
   /** Since protocol 4: the hash of the block that assigned the task. After a fork, one name can mean two tasks. */
   block: optional(hash),
+  /** Since protocol 5: the judge profile of the submission's language. */
+  profile: optional(hash),
   /** Since protocol 4: see `JudgeResult.testValues`. */
   testValues: optional(list(nullable(integer(0, VALUE_MICROS_MAX)), TEST_VALUES_MAX, 1)),
 });
@@ -203,6 +205,9 @@ export const abstention = struct({
 });
 /** evaluator → cluster leader and submitter, best effort. */
 export const progress = struct({ ...task, done: integer(0, 100_000), total: integer(0, 100_000) });
+
+/** A member says that its sandbox is not the contest's. */
+export const sandboxReport = struct({ judgeProfile: hash, at: integer(0, INSTANT_MAX) });
 
 export const REFUSALS = [
   "not-leading",

@@ -21,6 +21,7 @@ import { LANGUAGES, SUBMISSION_LANGUAGES } from "../language-table.ts";
 import { PROTOCOL, supports } from "../protocol-versions.ts";
 import { type SignedMessage, type Signer, signMessage, type Verifier, verifyMessage } from "../signing.ts";
 import { TEST_VALUES_MAX } from "../verdict.ts";
+import { languageProfiles } from "../judge-profile.ts";
 
 export { PROTOCOL, versionOf } from "../protocol-versions.ts";
 
@@ -159,6 +160,10 @@ export const manifest = struct({
   languages: list(oneOf(LANGUAGES), LANGUAGES.length, 1),
   /** Hash of the judge profile (§7). */
   judgeProfile: hash,
+  /**
+   * Since protocol 5, if judging is deterministic: what an upgraded node needs to tell which languages have changed.
+   */
+  sandbox: optional(struct({ kind: text(16), languages: languageProfiles })),
   /** Absent if the contest needs no language pack. */
   packs: optional(list(packEntry, LANGUAGES.length, 1)),
   /** A deterministic profile lets disputes be settled by re-execution. */

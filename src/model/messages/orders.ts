@@ -29,6 +29,7 @@ import { countersignature } from "./countersignature.ts";
 import { teamsAction } from "./teams.ts";
 import { juryActions, REASON_CHARACTERS_MAX } from "./jury.ts";
 import { logHead } from "./election.ts";
+import { languageProfiles } from "../judge-profile.ts";
 
 export const ORDER_KIND = "order";
 export const QUESTION_KIND = "question";
@@ -105,6 +106,8 @@ export const action = union(
   struct({ type: literal("disqualify"), node: nodeId, out: boolean, reason }),
   /** Makes the results final. `board` is the hash of the unfrozen scoreboard. */
   struct({ type: literal("finalize"), board: hash, withholdKeys: optional(literal(true)) }),
+  /** Since protocol 5: members judge the tasks of later blocks with this sandbox. A sage gives it automatically. */
+  struct({ type: literal("switch-sandbox"), judgeProfile: hash, languages: languageProfiles }),
   teamsAction,
   ...secrecyActions,
   ...juryActions,

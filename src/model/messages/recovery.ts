@@ -1,4 +1,6 @@
-/** Recovery (protocol.md §5): a majority of a council is gone for good, and the sages or the members name another one. */
+/**
+ * Recovery (protocol.md §5): a majority of a council is gone for good, and the sages or the members name another one.
+ */
 import { bytes, integer, list, literal, nodeId, optional, type ShapeOf, struct } from "../codec.ts";
 import { SIGNATURE_BYTES } from "../signing.ts";
 import { logHead } from "./election.ts";

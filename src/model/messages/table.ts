@@ -21,6 +21,7 @@ import {
   detail,
   progress,
   refusal,
+  sandboxReport,
   shortage,
   statement,
   submission,
@@ -428,6 +429,7 @@ export const MESSAGES = {
     "submitter",
     "results of single tests, and the compiler's output",
   ),
+  sandbox: row(sandboxReport, 128, "normal", "member", "sage, member", "its sandbox is not the contest's"),
   "judge-status": row(
     judgeStatus,
     32 * 1024,

@@ -48,6 +48,7 @@ import { OrganizerError } from "./errors.ts";
 import { manifestSettings } from "./manifest-settings.ts";
 import { addPacks } from "./packs.ts";
 import { savedSecret } from "./card.ts";
+import { languageProfilesOf } from "../../model/judge-profile.ts";
 
 const savedMessage = v.pipe(
   v.string(),
@@ -147,6 +148,9 @@ export async function organize(options: OrganizeOptions): Promise<OrganizedConte
     recoveryKey: publicIdOf(recoveryKeyFor(recoverySecret, "sign")),
     problems: problems.map((problem) => narrowed(problem, languages)),
     judgeProfile: options.profile.hash as Hash,
+    ...(options.deterministic && "parts" in options.profile
+      ? { sandbox: { kind: options.profile.sandbox, languages: languageProfilesOf(options.profile) } }
+      : {}),
     ...(packs.length > 0 ? { packs } : {}),
     deterministic: options.deterministic,
     attemptsMax: ATTEMPTS_MAX,

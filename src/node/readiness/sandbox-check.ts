@@ -38,8 +38,8 @@ export async function sandboxCheck(
     if (release !== undefined) {
       return result(
         "warn",
-        `release ${release} started this contest, and this node judges with a newer sandbox (${name})`,
-        "upgrade every node to this version, because judges of different versions disagree",
+        `release ${release} started this contest, and this node has a newer sandbox (${name})`,
+        "upgrade the other machines too; `dikast status` shows what this node judges until then",
       );
     }
     if (profile !== null && sandbox.profile.hash !== profile) {

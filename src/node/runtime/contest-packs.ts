@@ -40,6 +40,8 @@ interface Arrival {
 export class ContestPacks {
   readonly #options: ContestPacksOptions;
   readonly #arrivals = new Map<Language, Arrival>();
+  /** The profile that the contest began with, if this node had it before an upgrade. */
+  original: Pick<JudgeProfile, "parts" | "costPerVirtualMs"> | undefined;
 
   constructor(options: ContestPacksOptions) {
     this.#options = options;
@@ -69,10 +71,15 @@ export class ContestPacks {
     return [...this.#arrivals.values()].map(({ progress }) => progress);
   }
 
-  /** False if this version of dikast would judge the language differently from the organizer's, or not at all. */
+  /**
+   * False if this version of dikast would use the pack differently from the organizer's, or not at all. A change in the
+   * parts that all languages share is an ordinary upgrade, which `sessions/upgrades/` handles.
+   */
   canJudge(language: Language): boolean {
     const entry = this.#options.manifest()?.packs?.find((pack) => pack.language === language);
-    return entry === undefined || packProfileOf(this.#options.profile, entry) === entry.profile;
+    return (
+      entry === undefined || packProfileOf({ ...this.#options.profile, ...this.original }, entry) === entry.profile
+    );
   }
 
   /**

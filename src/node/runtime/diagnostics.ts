@@ -53,7 +53,7 @@ export async function checkReadiness(node: CheckedNode, parts: NodeParts): Promi
   const connected = network.peers().filter((peer) => peer.connected);
   const sages = new Set(node.sages().map(({ id }) => id));
   const expectation = {
-    profile: manifest?.judgeProfile ?? null,
+    profile: node.state.live?.ledger.administration.upgrades.at(-1)?.judgeProfile ?? manifest?.judgeProfile ?? null,
     languages: manifest?.languages ?? LANGUAGES,
     slots: role === "sage" && !isSecretLevel(manifest ?? {}) ? 0 : node.state.config.capabilities.slots,
   };

@@ -7,7 +7,13 @@ import { promisify } from "node:util";
 import { ifMissing } from "../../files/index.ts";
 import type { JudgeProfile } from "../../../sandbox/index.ts";
 import { codec, STORED } from "../../model/index.ts";
-import { judgeRecord, profileHash } from "../../model/judge-profile.ts";
+import {
+  JUDGE_RECORD_BYTES_MAX,
+  judgeRecord,
+  type ProfileContents,
+  profileHash,
+  profileOfRecord,
+} from "../../model/judge-profile.ts";
 import type { Store } from "../store/index.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "..", "..", "..");
@@ -24,6 +30,13 @@ export async function storeJudgeRecord(store: Store, profile: JudgeProfile): Pro
   const parts = Object.entries(profile.parts).map(([name, value]) => ({ name, value }));
   const record = { build: await (build ??= readBuild()), sandbox, languages, costPerVirtualMs, parts };
   await store.write([{ key, value: codec.encode(judgeRecord, record) }]);
+}
+
+/** The parts of a profile that this node has run with. */
+export async function storedProfile(store: Pick<Store, "read">, hash: string): Promise<ProfileContents | undefined> {
+  const [known] = await store.read({ from: STORED.judge + hash, to: `${STORED.judge}${hash}\u0000`, countMax: 1 });
+  const record = known && codec.decode(judgeRecord, known.value, JUDGE_RECORD_BYTES_MAX);
+  return record && profileOfRecord(record);
 }
 
 let build: Promise<string> | undefined;

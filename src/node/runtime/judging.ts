@@ -57,6 +57,6 @@ export function judgeWith(
       cost: timeLimitMsFor(problem, request.language) * (await sandbox()).profile.costPerVirtualMs,
       memoryBytes: problem.limits.memoryMiB * 2 ** 20,
     };
-    return { type: "judged", result, limits };
+    return { type: "judged", result, limits, languages: programLanguagesOf(problem) };
   };
 }

@@ -41,6 +41,7 @@ import type { Settings } from "../config/index.ts";
 import type { Escrow } from "../escrow/index.ts";
 import type { Tracing } from "../tracing/index.ts";
 import { DamageReport } from "./damage.ts";
+import { storedProfile } from "./judge-record.ts";
 
 export type { NodeCounters, NodeNotice, NodeOptions, NoticeListener };
 
@@ -169,6 +170,7 @@ export class RunningNode {
 
   async start(sages: NodeOptions["sages"]): Promise<void> {
     await this.#results.load(this.archived.store);
+    this.#packs.original = await storedProfile(this.archived.store, this.manifest()?.judgeProfile ?? "");
     if (this.isReadOnly) return await this.#startReading();
     await this.organizing.start();
     await this.escrow.start();

@@ -20,6 +20,7 @@ import { restored } from "./restoring.ts";
 import { ProblemLibrary, type ProblemStatus } from "./problem-library.ts";
 import { recoveryKeyFor } from "../../model/recovery-key.ts";
 import { isJudgeToken, keyAgreement } from "../../model/secrecy.ts";
+import { languageProfilesOf } from "../../model/judge-profile.ts";
 
 /** Opens everything and starts it. @throws NetworkError, StoreError, SandboxError and others with a `DIKAST_*` code. */
 export async function startNode(options: NodeOptions): Promise<RunningNode> {
@@ -75,6 +76,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     addresses: settings.announce.length > 0 ? settings.announce : [],
     capabilities,
     sandbox: sandbox.profile.sandbox,
+    languageProfiles: languageProfilesOf(sandbox.profile),
     sages: options.sages.map(({ id }) => id),
     ...(organized === undefined ? {} : { manifest: organized.manifest }),
     ...(options.timing === undefined ? {} : { timing: options.timing }),

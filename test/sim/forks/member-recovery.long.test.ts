@@ -8,7 +8,7 @@ import { begin } from "./script.ts";
 const timing = { heartbeatMs: 1000, suspectMs: 3000, deadMs: 7500, recoveryMs: 40_000 };
 const contest = (options = {}) => begin({ participants: 11, clusterSize: 5, councilSize: 5, timing, ...options });
 
-test("members' recovery: the sage and the whole council die: the next in the lot go on, and the dead catch up", () => {
+test("members' recovery: the sage and the whole council die: the next in the lot continue, and the dead catch up", () => {
   const s = contest();
   const [team] = s.near;
   const before = s.submit(team);
@@ -39,7 +39,7 @@ test("members' recovery: half of the members are left: they wait until one more 
   assert.match(s.describe(id, team), /^AC/);
 });
 
-test("members' recovery: the sage dies while it runs the contest alone: the members that return go on", () => {
+test("members' recovery: the sage dies while it runs the contest alone: the members that return continue", () => {
   const s = contest({ participants: 5, councilSize: 3 });
   for (const node of [2, 3, 4, 5]) s.world.crash(node);
   s.submit(1);
@@ -80,7 +80,7 @@ for (const lastSubmission of [30, 125]) {
 
 const holds = (s, voters, more = {}) => {
   const { chain, rules } = s.state().live;
-  const council = [1, 2, 3].map(s.id).toSorted();
+  const council = [1, 2, 3].map(s.id);
   const statement = { attempt: 1, base: chain.committed.head, council, byMembers: true, ...more };
   const votes = voters.map((node) => ({
     sage: s.id(node),
@@ -97,7 +97,7 @@ test("members' recovery: a certificate needs a majority of members, and gives th
     [1, 2, 3, 3],
     [0, 1, 2, 3],
   ])
-    assert.ok(!holds(s, voters), `${voters}`);
+    assert.ok(!holds(s, voters), voters.join());
   for (const more of [{ overrules: true }, { living: [] }, { attempt: 1_000_000 }])
     assert.ok(!holds(s, [1, 2, 3, 4], more), JSON.stringify(more));
   s.order({ type: "disqualify", node: s.id(4), out: true, reason: "" });

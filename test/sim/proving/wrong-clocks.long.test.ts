@@ -50,7 +50,7 @@ for (const [who, options, pick, cause] of [
   ["a sage that is the council of two members", { participants: 2 }, () => 0, "outvoted"],
   ["a sage with a standby", STANDBY, () => 0, "corrected"],
   ["the standby", STANDBY, () => 1, "corrected"],
-]) {
+] as const) {
   for (const how of ["at a restart", "while running"]) {
     test(`wrong clock: ${who}, an hour off ${how}: nothing moves, and it warns until the clock is set`, () => {
       for (const byMs of [HOUR, -HOUR]) {
@@ -93,7 +93,7 @@ test("wrong clock: a sage and its standby restart together: both take the earlie
 for (const [others, options] of [
   ["members", {}],
   ["a standby", STANDBY],
-]) {
+] as const) {
   test(`wrong clock: the sage starts without its network and takes over from ${others}: no key leaves, and its branch loses`, () => {
     const s = contest(options);
     const team = s.world.hosts.length - 1;

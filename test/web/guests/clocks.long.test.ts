@@ -23,7 +23,7 @@ test("guests: their clocks disagree with a lone host's: it warns, keeps its time
   await room.service("sage").ask("open-contest", {});
   const teacher = await newPage(browser);
   await teacher.goto(await room.organizersPage());
-  const warning = teacher.getByText("The time here is 2 h ahead of most contestants' browsers.");
+  const warning = teacher.locator(".banner").getByText("The time here is 2 h ahead of most contestants' browsers.");
   await warning.waitFor();
   assert.equal(room.network.node("sage").status().clock.offsetMs, 0);
   await teacher.getByRole("button", { name: /^It is / }).click();

@@ -211,8 +211,15 @@ function textOf(each: Warning): string {
       return words.slow(duration(each.waitsMs));
     case "clock":
       return words.clock(each.name, milliseconds(Math.abs(each.offMs)), each.offMs > 0);
+    case "own-clock":
+      return dashboardTexts().clockDispute[each.warning.cause](
+        duration(Math.abs(each.warning.aheadMs)),
+        each.warning.aheadMs > 0,
+      );
     case "full-disks":
       return words.fullDisks(listed(each.names));
+    case "upgrade":
+      return words.upgrade(each.upgraded, each.all, each.needsAll);
     case "other-judge":
       return words.otherJudge(listed(each.names));
     case "dependents":

@@ -13,7 +13,9 @@ export type Warning =
   | { readonly type: "silent-leader"; readonly name: string; readonly cluster: number | null }
   | { readonly type: "slow"; readonly waitsMs: number }
   | { readonly type: "clock"; readonly name: string; readonly offMs: number }
+  | { readonly type: "own-clock"; readonly warning: NonNullable<Status["clockWarning"]> }
   | { readonly type: "full-disks"; readonly names: readonly string[] }
+  | { readonly type: "upgrade"; readonly upgraded: number; readonly all: number; readonly needsAll: boolean }
   | { readonly type: "other-judge"; readonly names: readonly string[] }
   /** These machines are reachable neither directly nor through a relay. */
   | { readonly type: "unreached"; readonly names: readonly string[] }
@@ -26,7 +28,7 @@ interface Seen {
   readonly machines: readonly MachineView[];
   readonly diskWarning: string | null;
   readonly dependents?: number;
-  readonly status: Pick<Status, "phase" | "central" | "forks">;
+  readonly status: Pick<Status, "phase" | "central" | "forks" | "upgrade" | "clockWarning">;
   /** When the oldest submission without a verdict was received. */
   readonly waitingSince: number | null;
   readonly now: number;
@@ -66,12 +68,21 @@ export function warningsOf({
     if (standing !== "good") found.push({ type: "liar", name, isExcluded: standing === "excluded" });
   const others = present.filter(({ judges }) => judges === false).map(({ displayName }) => displayName);
   if (others.length > 0) found.push({ type: "other-judge", names: others });
+  const { upgrade } = status;
+  if (
+    upgrade?.machines !== undefined &&
+    upgrade.languages.length > 0 &&
+    upgrade.machines.upgraded < upgrade.machines.all
+  )
+    found.push({ type: "upgrade", ...upgrade.machines, needsAll: upgrade.needs === "all" });
   const unreached = present.filter(({ connected, reach }) => connected && reach === "none");
   if (unreached.length > 0) found.push({ type: "unreached", names: unreached.map(({ displayName }) => displayName) });
   if (isRunning && dependents > 0) found.push({ type: "dependents", count: dependents });
   const away = present.filter(({ connected }) => !connected).map(({ displayName }) => displayName);
   if (away.length > 0) found.push({ type: "away", names: away });
-  return found;
+  if (status.clockWarning === undefined) return found;
+  // The other clocks are measured against this one, so they would all seem wrong.
+  return [{ type: "own-clock", warning: status.clockWarning }, ...found.filter(({ type }) => type !== "clock")];
 }
 
 function minorities(machines: readonly MachineView[]): readonly Warning[] {

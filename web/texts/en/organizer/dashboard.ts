@@ -119,6 +119,8 @@ export const dashboardTexts = translated("organizer/dashboard", {
       `The clock on ${name} is ${time} ${isAhead ? "ahead" : "behind"}.`,
     fullDisks: (names: string) =>
       `These machines are almost out of disk space and will stop when it runs out: ${names}`,
+    upgrade: (upgraded: number, all: number, needsAll: boolean) =>
+      `This computer's version of dikast is on ${upgraded} of ${all} judging computers. They judge with it once ${needsAll ? "all" : "most"} of them have it.`,
     otherJudge: (names: string) =>
       `These machines do not judge (different version, or judging is turned off): ${names}`,
     unreached: (names: string) => `These machines accept no incoming connections (firewall or closed port): ${names}`,
@@ -255,6 +257,7 @@ export const dashboardTexts = translated("organizer/dashboard", {
       "restart-window": "Window restarted",
       replace: "Tests replaced",
       judge: "Trusted judge added",
+      "switch-sandbox": "Judging moved to another version of dikast",
       "open-verdicts": "Frozen verdicts decrypted",
       "final-tests": "Final tests started",
       "publish-keys": "Keys published",

@@ -116,6 +116,8 @@ export const dashboard: Translation<typeof dashboardTexts> = {
     slow: (time) => `Un envío lleva ${time} en cola.`,
     clock: (name, time, isAhead) => `El reloj de ${name} va ${time} ${isAhead ? "adelantado" : "atrasado"}.`,
     fullDisks: (names) => `Estas máquinas casi no tienen espacio en disco y se detendrán cuando se agote: ${names}`,
+    upgrade: (upgraded, all, needsAll) =>
+      `La versión de dikast de esta computadora está en ${upgraded} de ${all} computadoras que evalúan. Evaluarán con ella cuando ${needsAll ? "todas la tengan" : "la mayoría la tenga"}.`,
     otherJudge: (names) => `Estas máquinas no evalúan (otra versión, o evaluación desactivada): ${names}`,
     unreached: (names) => `Estas máquinas no aceptan conexiones entrantes (cortafuegos o puerto cerrado): ${names}`,
     excluded: (name) => `${name} envió mensajes falsos y ha sido excluido.`,
@@ -251,6 +253,7 @@ export const dashboard: Translation<typeof dashboardTexts> = {
       "restart-window": "Tiempo reiniciado",
       replace: "Casos reemplazados",
       judge: "Juez de confianza añadido",
+      "switch-sandbox": "La evaluación pasó a otra versión de dikast",
       "open-verdicts": "Veredictos congelados descifrados",
       "final-tests": "Pruebas finales iniciadas",
       "publish-keys": "Claves publicadas",
