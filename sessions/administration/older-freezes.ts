@@ -1,4 +1,4 @@
-/** Before protocol 5 the fold can lose or backdate the scheduled freeze. A sage prevents both with a `freeze` command. */
+/** Before protocol 5 the fold can lose or backdate the scheduled freeze. A sage prevents both with a `freeze`. */
 import { isOverForAll } from "../../src/contest/index.ts";
 import { hiddenFrom, scheduledSince } from "../../src/ledger/administration/hidden-from.ts";
 import { type Action, supports } from "../../src/model/index.ts";

@@ -150,8 +150,8 @@ export function provenTime(m: Pick<Machine, "now">, { attested, ledger }: Live, 
 }
 
 /**
- * The entry that moves a submission from `loggedAt` to its attested time, if that is earlier. Even a millisecond counts,
- * because the submitter's next submission may have been attested in between.
+ * The entry that moves a submission from `loggedAt` to its attested time, if that is earlier. Even a millisecond
+ * counts, because the submitter's next submission may have been attested in between.
  */
 export function attestedEntry(live: Live, id: Hash, loggedAt: number, now: Instant): EntryOf<"attested"> | undefined {
   const at = provenTime({ now }, live, id);

@@ -218,7 +218,7 @@ export function deliver(m: Machine): void {
   if (soonest !== undefined) setTimer(m, OUTBOX_TIMER, Math.max(1, soonest));
 }
 
-/** A submission has its receipt, so the next one may go. The leader is working, so that one needs no attestation yet. */
+/** A submission has its receipt, so the next one may go. With a working leader, it needs no attestation yet. */
 export function releaseAfterReceipt(m: Machine, id: Hash): void {
   const item = m.outbox.get(id);
   if (item?.isAwaited !== true) return;

@@ -1,4 +1,4 @@
-/** Fetches the receipts for a browser's copies, and gives back what the host's log has lost (protocol.md §2 "Guests"). */
+/** Fetches the receipts for a browser's copies, and gives back what the host's log has lost. */
 import type { HostConnection } from "./host.ts";
 import { isUnknown } from "./hosts.ts";
 import type { GuestOutbox } from "./outbox.ts";
@@ -19,7 +19,7 @@ export class CopyKeeper {
   #isDue = false;
   #phase = "";
 
-  /** `onName` gets the name that the host knows the guest by, which is news if it had forgotten the guest. */
+  /** `onName` gets the name that the host knows the guest by, which is new if it had forgotten the guest. */
   constructor(store: GuestStore, outbox: GuestOutbox, onName: (name: string) => void) {
     this.#store = store;
     this.#outbox = outbox;

@@ -201,7 +201,7 @@ export class GuestOutbox {
     }
   }
 
-  /** Returns false if there is no receipt that the host accepts. `id` is null for the registration. @throws NodeError */
+  /** Returns false without a receipt that the host accepts. `id` is null for the registration. @throws NodeError */
   async giveBack(host: HostConnection, id: Hash | null, sealed: string | null = null): Promise<boolean> {
     const { receipt, startedAt: at } = this.#store.copies.find(id) ?? {};
     if (receipt === undefined) return false;

@@ -89,7 +89,7 @@ test("backup folder: an old copy of the data directory does not overwrite the ne
 
 test("backup folder: a bad choice changes nothing, and a new passphrase leaves no plain backup", async (t) => {
   const { root, stick, folder } = await laptop(t);
-  await assert.rejects(chooseBackupFolder(root, path.join(stick, "typo"), null), /there is no folder/);
+  await assert.rejects(chooseBackupFolder(root, path.join(stick, "typo"), null), /is not a folder/);
   await assert.rejects(chooseBackupFolder(root, root, null), /outside dikast's data directory/);
   assert.equal(keptBackupIn(root).folder, folder);
   await chooseBackupFolder(root, stick, "pear lamp");

@@ -1,4 +1,4 @@
-/** A class with one laptop and a USB stick. The laptop is lost, and the pupils' browsers return what the stick lacks. */
+/** A class with one laptop and a USB stick. The laptop is lost, and the pupils' browsers return the rest. */
 import assert from "node:assert/strict";
 import { cp, mkdir, rename } from "node:fs/promises";
 import path from "node:path";

@@ -53,7 +53,7 @@ export async function chooseBackupFolder(
     if (parent === null) return BACKUP_FOLDER_FILE.remove(root);
     if (!(await isFolder(root))) throw new ApiError("DIKAST_NO_CONTEST", `there is nothing to back up in ${root}`);
     if (!(await isFolder(parent)))
-      throw new ApiError("DIKAST_NOT_FOUND", `there is no folder ${parent}; is the drive plugged in?`);
+      throw new ApiError("DIKAST_NOT_FOUND", `${parent} is not a folder; is the drive plugged in?`);
     if (`${await realpath(parent)}${path.sep}`.startsWith(`${await realpath(root)}${path.sep}`))
       throw new ApiError("DIKAST_BACKUP", "choose a folder outside dikast's data directory");
     // Two machines can share a drive, and a restored machine must not overwrite the backup that it came from.
@@ -93,7 +93,7 @@ export async function refreshBackup(root: string, running?: OpenContests): Promi
   });
 }
 
-/** The folder is never created here. Without its drive, it would land in the empty mount point on this machine's disk. */
+/** The folder is never created here. Without its drive, it would land in the empty mount point. */
 async function save(root: string, { folder, passphrase }: Target, running?: OpenContests): Promise<void> {
   const [file, latest, earlier] = [path.join(folder, INCOMING), path.join(folder, LATEST), path.join(folder, EARLIER)];
   for (const name of await readdir(folder)) if (name.startsWith(`${INCOMING}.`)) await rm(path.join(folder, name));

@@ -15,7 +15,7 @@ export function linksFor({ durationMs, sessionMs }: Pick<Manifest, "durationMs" 
   return LENGTHS.find((links) => links >= (2 * durationMs) / sessionMs) ?? LINKS_MAX;
 }
 
-/** The chain that the manifest commits to. Its length is not stored, but only one length gives a tip of the manifest. */
+/** The chain that the manifest commits to. Its length is not stored, but only one length gives its tip. */
 export function committedChain(
   secret: Uint8Array,
   manifest: Pick<Manifest, "beacon" | "durationMs" | "sessionMs">,

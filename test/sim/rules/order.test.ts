@@ -23,7 +23,7 @@ for (const restarts of [false, true]) {
   });
 }
 
-test("order: the log stands still: submissions are attested one after the other, and keep their times", () => {
+test("order: the log stalls: submissions are attested one after the other, and keep their times", () => {
   const s = begin({ participants: 4, councilSize: 3 });
   s.cutUntil(45);
   s.until(25);

@@ -19,10 +19,10 @@ function resumeWhileCutOff(options) {
 }
 
 for (const [what, options, merges] of [
-  ["the teams' log stands still", {}, 0],
-  ["the teams' log goes on", { sessionMs: 100_000 }, 1],
-  ["the teams' log goes on, in protocol 4", { sessionMs: 100_000, protocol: 4 }, 1],
-]) {
+  ["the teams' log stalls", {}, 0],
+  ["the teams' log continues", { sessionMs: 100_000 }, 1],
+  ["the teams' log continues, in protocol 4", { sessionMs: 100_000, protocol: 4 }, 1],
+] as const) {
   test(`resume: ${what}: they get their time back, once`, () => {
     const s = resumeWhileCutOff(options);
     s.until(180);
