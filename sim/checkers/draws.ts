@@ -69,6 +69,8 @@ export const draws: CheckerMaker = ({ contest, isHonest, maps, model }) => {
       if (ledger === undefined) return;
       const { sessionMs } = scenario;
       for (const { node, from, to } of isRedrawn ? [] : returns.values()) {
+        // A team's node also reports back if it was only marked as silent, which keeps it in the draw.
+        if (scenario.teamNodes?.[contest.nodeOf.get(node) ?? -1] !== undefined) continue;
         const session = Math.floor((to - ledger.basis.startsAt) / sessionMs) + 1;
         const closedAt = ledger.basis.startsAt + session * sessionMs - Math.min(CLOSING_LEAD_MS, sessionMs / 2);
         const isDrawn = ledger.maps.anchors.some((each) => each.session === session && !each.away.has(node));

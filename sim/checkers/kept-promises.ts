@@ -78,7 +78,7 @@ export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted, fo
     const most = held.get(node);
     // A resent old vote describes the past. And after two blocks are committed at one index, one of them is dropped.
     if (most === undefined || cast.head === null || cast.dropped === true || contradicted.size > 0) return;
-    // A sage must be able to vote after it has left a branch, and cannot be accused of it (protocol.md §5, "Recovery").
+    // A sage must be able to vote after it has left a branch, and cannot be accused of it (protocol.md §5).
     const host = contest.world.hosts[node];
     if (fork.hasRecovery && host && contest.stateOf(host)?.joining.seats?.wasSage(host.id) === true) return;
     if (termOf(cast.session, cast.round) > most.term && isBelow(cast.head, most)) {

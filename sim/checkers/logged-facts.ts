@@ -1,4 +1,4 @@
-/** Reads receipts and admin commands from an entry, whether it logs them directly or merges them from another branch. */
+/** Reads receipts and admin commands from an entry, including those that it merges from another branch. */
 import { type Action, decodeBody, type Hash, type LogEntry, requestIdOf } from "../../src/model/index.ts";
 import type { Fact, ReceiptFact } from "../../src/model/messages/merge.ts";
 

@@ -95,7 +95,7 @@ export class Organizer {
     return this.#deskAt(holder === undefined ? seat : (nodeOf.get(holder) ?? seat));
   }
 
-  /** After a mishap, the organizer walks over to another machine if the usual one is dead or says that it is damaged. */
+  /** After a mishap, the organizer moves to another machine if the usual one is dead or says that it is damaged. */
   #workingSage(usual: number): number {
     const { world, scenario } = this.#at;
     const working = world.hosts

@@ -33,8 +33,8 @@ export type Fault =
     })
   /**
    * The holders of the first `seats` seats are cut off with up to `members` members, but never with a majority of that
-   * moment's council. If this outlasts `recoveryMs`, both sides commit blocks. `withCouncil` gives them a bare majority of
-   * the council instead, so that the other members replace it.
+   * moment's council. If this outlasts `recoveryMs`, both sides commit blocks. `withCouncil` gives them a bare
+   * majority of the council instead, so that the other members replace it.
    */
   | (At & {
       readonly type: "isolate-sages";

@@ -1,6 +1,6 @@
 /**
- * Generates organized contests in which one machine fails, at any moment from registration to finalization. Nothing else
- * goes wrong, and the sages wait as long as real ones do before they take over.
+ * Generates organized contests in which one machine fails, at any moment from registration to finalization. Nothing
+ * else goes wrong, and the sages wait as long as real ones do before they take over.
  */
 import { nodeCount, nodesFrom, type Scenario } from "../contest/scenario.ts";
 import { Randomness, type RandomStream } from "../engine/random.ts";

@@ -5,7 +5,7 @@ import type { IdealKeys } from "../crypto/ideal.ts";
 
 const FIRST_ELECTION_MICROS_MAX = 8_000_000;
 
-/** Gives the role `lyingLeader` to the participant that wins the first election in a rehearsal, or else to the first. */
+/** Gives `lyingLeader` to the participant that wins the first election in a rehearsal, or else to the first. */
 export function castLyingLeader(scenario: Scenario, keys: IdealKeys): Scenario {
   if (scenario.lyingLeader === undefined) return scenario;
   const rehearsal = new ContestWorld(scenario, keys);

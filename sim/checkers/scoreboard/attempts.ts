@@ -42,7 +42,7 @@ export function attemptsOf(ledger: Ledger): readonly Attempt[] {
     // A command that is logged between a submission and its receipt may or may not apply to it.
     const later = commands.filter((command) => command.at >= at).map((command) => clockAt(command.at));
     const isLate = [...later, clock].map((each) => each.isOverFor(submitter, at, start));
-    // On the other side of a fork, other commands were in force. Invariant 15 checks that what counted there still does.
+    // The other side of a fork had other commands. Invariant 15 checks that what counted there still does.
     const wasSplit = merges.some((merge) => merge.at >= at);
     // An earlier time takes nothing away, even if it lies between two of the team's windows.
     const wasMovedOut = timeline.laterStarts?.[submitter]?.some((time) => at < time && time <= loggedAt) === true;
