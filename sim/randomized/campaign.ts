@@ -15,7 +15,7 @@ import { withDrawnScoring } from "./generate-scoring.ts";
 export type WorldKind = "mixed" | "faults" | "organized" | "one-machine";
 
 const ONE_MACHINE_SHARE = 0.25;
-/** Of the other seeds. Most organized contests fork, so this keeps forks well above a fifth of a mixed campaign. */
+/** The share of the other seeds. Most organized contests fork, so well over a fifth of a mixed campaign does. */
 const ORGANIZED_SHARE = 0.5;
 /** Contests of protocol 3 still run on today's code. The generator itself gives some seeds protocol 2. */
 const PROTOCOL_3_SHARE = 0.1;

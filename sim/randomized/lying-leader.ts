@@ -1,4 +1,4 @@
-/** Most lies need power, and a liar that is picked at random seldom leads. */
+/** Most lies need power, and a liar that is picked at random rarely leads. */
 import { ContestWorld } from "../contest/contest-world.ts";
 import { isParticipant, type Scenario } from "../contest/scenario.ts";
 import type { IdealKeys } from "../crypto/ideal.ts";
