@@ -26,13 +26,16 @@ import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
 const require = createRequire(import.meta.url);
 const moved = ${JSON.stringify(Object.keys(MOVED_MODULES))};
-for (const module of ${JSON.stringify(releasedModules())}) {
+const released = ${JSON.stringify(releasedModules())};
+for (const module of released) {
   const name = "dikast/" + module;
   const file = fileURLToPath(import.meta.resolve(name + ".js"));
   assert.deepEqual([require.resolve(name), require.resolve(name + ".js")], [file, file]);
   if (moved.includes(module) && !module.endsWith("-worker")) await import(name + ".js");
-  if (name.endsWith("/index"))
-    assert.partialDeepStrictEqual({ ...require(name.slice(0, -"/index".length)) }, { ...require(file) }, name);
+  // A source file beside a folder of the same name has always come first.
+  const folder = module.slice(0, -"/index".length);
+  if (module.endsWith("/index") && (moved.includes(folder) || !released.includes(folder)))
+    assert.partialDeepStrictEqual({ ...require("dikast/" + folder) }, { ...require(file) }, name);
 }
 assert.equal(require("dikast/src/packages").readPackage, require("dikast").readPackage);
 assert.equal(require("dikast/sessions/council/cut").cutBlock.name, "buildBlock");
