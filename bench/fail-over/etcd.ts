@@ -29,7 +29,10 @@ export function membershipOf(answer: unknown): Membership | undefined {
   return { id: header.member_id, leader: leader === "0" ? undefined : leader };
 }
 
-export async function etcdGroup(program: string, directory: string): Promise<Group> {
+export async function etcdGroup(
+  program: string,
+  directory: string,
+): Promise<Group & { readonly leaderUrl: () => Promise<string> }> {
   const ports = await freePorts(2 * MEMBERS);
   const urls = ports.map((port) => `http://127.0.0.1:${port}`);
   const peers = urls.slice(MEMBERS);
@@ -62,6 +65,7 @@ export async function etcdGroup(program: string, directory: string): Promise<Gro
   let killed: Member | undefined;
   return {
     ready,
+    leaderUrl: async () => ((await leaderOf(members)) ?? (members[0] as Member)).url,
     async failOver() {
       killed = await leaderOf(members);
       if (killed === undefined) throw new Error("etcd has no leader");
