@@ -56,6 +56,21 @@ export function printJson(value: unknown): void {
   print(jsonText(value));
 }
 
+/** A busy node has hundreds of notices for each block. They are written with one system call. */
+export function printNoticeJson(notice: object): void {
+  if (process.stdout.writableCorked === 0) {
+    process.stdout.cork();
+    process.on("exit", uncork);
+    process.nextTick(uncork);
+  }
+  printJson({ at: Date.now(), ...notice });
+}
+
+function uncork(): void {
+  process.off("exit", uncork);
+  process.stdout.uncork();
+}
+
 export function jsonText(value: unknown): string {
   return JSON.stringify(value, jsonable);
 }

@@ -74,3 +74,10 @@ export function collect(m: Machine, live: Live, messages: readonly SignedMessage
     if (live.awaitedSources === 0 && live.uncollected.size >= COLLECTED_MAX) setTimer(m, COLLECT_TIMER, 0);
   }
 }
+
+/** A sage need not ask for the sources of the guests that it serves. Returns false if it has no copy. */
+export function keepOwnCopy(m: Machine, id: Hash): boolean {
+  const message = m.outbox.get(id)?.message;
+  if (message !== undefined) store(m, { key: BODY_KEY_PREFIX + id, value: encodeMessage(message) });
+  return message !== undefined;
+}

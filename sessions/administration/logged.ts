@@ -8,7 +8,7 @@ import type { Live, Machine } from "../state.ts";
 import { followEnd } from "../session.ts";
 import { notifyWatchers } from "../submissions/watches.ts";
 import { pumpBackground } from "./background.ts";
-import { collects, scheduleCollecting } from "./collecting.ts";
+import { collects, keepOwnCopy, scheduleCollecting } from "./collecting.ts";
 import { readersOf } from "../../src/ledger/administration/authority.ts";
 import type { AdministrationReply } from "./commands.ts";
 import { type Failed, faulty } from "./faults.ts";
@@ -106,6 +106,7 @@ const NO_CHANGES: readonly LedgerChange[] = [];
 export function afterBlock(m: Machine, live: Live, changes: readonly LedgerChange[]): void {
   for (const change of collects(m) ? changes : NO_CHANGES) {
     if (change.type !== "received") continue;
+    if (keepOwnCopy(m, change.submission.id)) continue;
     const isFirst = live.uncollected.size === 0;
     live.uncollected.set(change.submission.id, 0);
     if (isFirst) scheduleCollecting(m, live);

@@ -1,5 +1,6 @@
 /** A task's id and member order, which every member of the cluster computes alike. */
-import { type Hash, hashOfText, memo, type NodeId, type Task } from "../../src/model/index.ts";
+import { type Hash, memo, type NodeId, type Task } from "../../src/model/index.ts";
+import { hashOfJoined } from "../../src/model/hashing.ts";
 import type { Live, SessionView } from "../state.ts";
 import { canJudgeIn } from "../../src/model/language-table.ts";
 
@@ -33,7 +34,7 @@ export function askingOrder(view: SessionView, task: Task, submitter?: NodeId): 
 function drawOrder(view: SessionView, id: string): readonly NodeId[] {
   const { beacon } = view.drawn.map;
   return view.members
-    .map((member) => ({ member, rank: hashOfText(`${beacon}/${id}/${member}`) }))
+    .map((member) => ({ member, rank: hashOfJoined(`${beacon}/${id}/${member}`) }))
     .sort((a, b) => (a.rank < b.rank ? -1 : 1))
     .map(({ member }) => member);
 }

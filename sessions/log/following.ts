@@ -5,6 +5,7 @@ import {
   type Committed,
   codec,
   committed,
+  equalBytes,
   type logRange,
   LOG_RANGE_BYTES_MAX,
   type LogEntry,
@@ -76,7 +77,7 @@ function follow(
     followOn(m, live, groups, followed.blocks, body, from, message);
     return ACCEPT;
   }
-  const blocks = parseBlocks(body.blocks);
+  const blocks = parseBlocks(body.blocks.map((each) => heldCopyOf(live, each)));
   const [first] = blocks ?? [];
   const last = blocks?.at(-1);
   if (blocks === undefined || first === undefined || last === undefined) return reject("malformed-block");
@@ -109,6 +110,13 @@ function follow(
   if (behind !== undefined) noteFollowing(body, { behind, verifier: live.rules.verifier, blocks: done });
   followOn(m, live, groups, done, body, from, message);
   return ACCEPT;
+}
+
+/** A council member has parsed and verified the block already, when it was proposed. */
+function heldCopyOf({ chain }: Live, message: SignedMessage): SignedMessage {
+  const { kind, signer, signature, body } = message;
+  const held = chain.tail.find((each) => equalBytes(each.message.signature, signature))?.message;
+  return held?.kind === kind && held.signer === signer && equalBytes(held.body, body) ? held : message;
 }
 
 function setsCouncil({ type }: LogEntry): boolean {

@@ -42,16 +42,30 @@ const TEXTS_MAX = 4096;
 const TEXT_LENGTH_MAX = 300;
 const texts = new Map<string, Hash>();
 const encoder = new TextEncoder();
-/** A buffer of its own costs more than the hash. A UTF-16 unit takes three bytes at most. */
-const textBytes = new Uint8Array(3 * TEXT_LENGTH_MAX);
 
 /** Hashes the text's UTF-8. */
 export function hashOfText(text: string): Hash {
   const known = texts.get(text);
   if (known !== undefined) return known;
-  if (text.length > TEXT_LENGTH_MAX) return hashOf(encoder.encode(text));
-  const hash = hashOf(textBytes.subarray(0, encoder.encodeInto(text, textBytes).written));
+  const hash = hashOfJoined(text);
+  if (text.length > TEXT_LENGTH_MAX) return hash;
   if (texts.size >= TEXTS_MAX) texts.clear();
   texts.set(text, hash);
   return hash;
+}
+
+/** A buffer of its own costs more than the hash. */
+const joined = new Uint8Array(8 * 1024);
+
+/** Hashes the text's UTF-8 followed by the parts. Nothing is cached. */
+export function hashOfJoined(text: string, ...parts: readonly Uint8Array[]): Hash {
+  // A UTF-16 unit takes three bytes at most.
+  const bytesMax = parts.reduce((sum, part) => sum + part.length, 3 * text.length);
+  const buffer = bytesMax <= joined.length ? joined : new Uint8Array(bytesMax);
+  let length = encoder.encodeInto(text, buffer).written;
+  for (const part of parts) {
+    buffer.set(part, length);
+    length += part.length;
+  }
+  return hashOf(buffer.subarray(0, length));
 }

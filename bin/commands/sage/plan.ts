@@ -25,7 +25,7 @@ import { noticeLine } from "../../support/notices.ts";
 import { NodeNames } from "../../support/console/names.ts";
 import { NodeConsole } from "../../support/console/index.ts";
 import type { DaemonOptions } from "../../support/options.ts";
-import { CommandError, print, printable, printJson, printNote, styled } from "../../support/output.ts";
+import { CommandError, print, printable, printJson, printNoticeJson, printNote, styled } from "../../support/output.ts";
 import { askAsNewcomer } from "../../../src/node/sages/index.ts";
 import { printGuests } from "../../support/guests-address.ts";
 import { openInvite } from "../../support/invites.ts";
@@ -231,7 +231,7 @@ function onReady(node: RunningNode, json: boolean, verbose: boolean, served: Ser
       api,
       guests,
     });
-    follow((notice) => printJson({ at: Date.now(), ...notice }));
+    follow(printNoticeJson);
     return;
   }
   print(styled("bold", manifest?.name ?? "contest"));

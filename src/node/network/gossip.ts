@@ -12,6 +12,10 @@ const VALIDATION_MS_MAX = 5_000;
 /** By then, other peers' copies of the same message have arrived. */
 const FORGET_AFTER_MS = 250;
 
+/** A large message is forwarded after a pause, in which the peers that have it already say so (IDONTWANT). */
+const LARGE_BYTES = 16 * 1024;
+const FORWARD_AFTER_MS = 30;
+
 /** Private parts of gossipsub; the tests in `test/node/network/` fail if they move. */
 interface Internals {
   readonly seenCache?: { readonly entries: Map<string, unknown> };
@@ -54,6 +58,8 @@ export class Gossip {
       const validity = await withDeadline(events.onGossip(from, decoded));
       // This has to wait until gossipsub has recorded the result of the validation.
       if (validity === "ignore") setTimeout(() => this.#forget(message.data), FORGET_AFTER_MS).unref();
+      if (validity === "accept" && message.data.length >= LARGE_BYTES)
+        await new Promise((resolve) => void setTimeout(resolve, FORWARD_AFTER_MS));
       return RESULTS[validity];
     });
     gossip.subscribe(this.#topic);

@@ -8,7 +8,6 @@ import { type Identify, identify } from "@libp2p/identify";
 import type { Libp2p, PrivateKey, Upgrader } from "@libp2p/interface";
 import type { TransportManager } from "@libp2p/interface-internal";
 import type { kadDHT } from "@libp2p/kad-dht";
-import { noise } from "@libp2p/noise";
 import { type Ping, ping } from "@libp2p/ping";
 import { tcp } from "@libp2p/tcp";
 import { multiaddr } from "@multiformats/multiaddr";
@@ -22,6 +21,7 @@ import {
   INBOUND_CONNECTIONS_PER_SECOND_MAX,
   STREAM_WRITE_BUFFER_BYTES_MAX,
 } from "./limits.ts";
+import { fastNoise } from "./encryption.ts";
 import { thriftyYamux } from "./muxer.ts";
 import { NetworkError } from "./network.ts";
 import { deniedPortAdvice } from "../../platform/index.ts";
@@ -62,7 +62,7 @@ export async function createHost(options: HostOptions): Promise<Host> {
     privateKey: options.privateKey,
     addresses: { listen: [...options.listen], announceFilter: () => announced().map((each) => multiaddr(each)) },
     transports: [tcp()],
-    connectionEncrypters: [noise()],
+    connectionEncrypters: [fastNoise()],
     streamMuxers: [thriftyYamux()],
     connectionManager: {
       maxConnections: options.connectionsMax ?? CONNECTIONS_MAX,

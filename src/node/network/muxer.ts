@@ -6,6 +6,7 @@
 import type { Connection, MessageStream, StreamMuxerFactory } from "@libp2p/interface";
 import type { Ping } from "@libp2p/ping";
 import { yamux } from "@libp2p/yamux";
+import type { Pieces } from "./encryption.ts";
 import { STREAM_READ_BUFFER_BYTES_MAX, STREAM_WRITE_BUFFER_BYTES_MAX } from "./limits.ts";
 
 type Muxer = ReturnType<ReturnType<ReturnType<typeof yamux>>["createStreamMuxer"]>;
@@ -31,7 +32,7 @@ export function thriftyYamux(): () => StreamMuxerFactory {
     const factory = make();
     const createMuxer = factory.createStreamMuxer.bind(factory);
     factory.createStreamMuxer = (connection: MessageStream) =>
-      trackLastReceive(withQuietEnd(withThrift(createMuxer(withQuietReads(connection)))), connection);
+      trackLastReceive(withQuietEnd(withThrift(createMuxer(withWholeWrites(withQuietReads(connection))))), connection);
     return factory;
   };
 }
@@ -67,6 +68,18 @@ function withQuietReads(connection: MessageStream): MessageStream {
   // This field is private to Noise; `test/node/network/muxer.test.ts` fails if it changes.
   const { decoder } = connection as unknown as { readonly decoder?: NoiseDecoder };
   if (decoder !== undefined) decoder.lengthDecoder = (buffer) => (buffer.byteLength < 2 ? 0 : buffer.getUint16(0));
+  return connection;
+}
+
+/**
+ * Noise hands over a frame and its length separately, and TCP makes a system call for each. Joined, they take one call
+ * and one packet.
+ */
+function withWholeWrites(connection: MessageStream): MessageStream {
+  // This method is private to Noise; `test/node/network/muxer.test.ts` fails if it changes.
+  const noise = connection as unknown as { encrypt?: (chunk: Pieces) => Pieces };
+  const encrypt = noise.encrypt?.bind(noise);
+  if (encrypt !== undefined) noise.encrypt = (chunk) => encrypt(chunk).subarray();
   return connection;
 }
 

@@ -29,9 +29,8 @@ export function judgeWith(
   return async (request, { signal, onProgress }) => {
     if (request.language !== "text" && !isLanguage(request.language))
       return { type: "abstained", reason: `unknown language ${request.language}` };
-    const waiting = AbortSignal.any([signal, AbortSignal.timeout(PROBLEM_WAIT_MS)]);
     const name = request.bundle ? lockedName(request.bundle) : revisionName(request.problem, request.revision);
-    const { problem, directory, release } = await library.use(name, waiting);
+    const { problem, directory, release } = await library.use(name, signal, PROBLEM_WAIT_MS);
     let result: JudgeResult;
     try {
       const foreign = [request.language, ...programLanguagesOf(problem)].find((language) => !canJudge(language));

@@ -6,6 +6,8 @@ import { openSync, write, writeSync } from "node:fs";
 
 /** The limit on lines that are waiting to be written. Older ones are dropped. */
 const WAITING_CHARACTERS_MAX = 1024 * 1024;
+/** The pause after a write, so that a busy node writes many lines at once. */
+const GATHER_MS = 100;
 
 export class LogFile {
   readonly #fd: number;
@@ -39,10 +41,11 @@ export class LogFile {
     this.#waiting = "";
     if (text === "") return;
     this.#writing = true;
-    write(this.#fd, text, () => {
-      // After an error this text is lost, but the next write may succeed.
+    const next = (): void => {
       this.#writing = false;
       this.#writeNext();
-    });
+    };
+    // After an error this text is lost, but the next write may succeed.
+    write(this.#fd, text, () => void setTimeout(next, GATHER_MS));
   }
 }

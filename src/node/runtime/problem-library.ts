@@ -151,13 +151,16 @@ export class ProblemLibrary {
   }
 
   /** Waits until the problem is here and open. @throws when the signal fires or the problem is none of the contest. */
-  async use(problem: string, signal: AbortSignal): Promise<ProblemInUse> {
+  async use(problem: string, signal: AbortSignal, waitMs?: number): Promise<ProblemInUse> {
     const entry = this.#entries.get(problem);
     if (entry === undefined) throw new Error(`the problem ${problem} is not known at this node`);
     entry.users += 1;
     this.#wake();
     try {
-      while (entry.unpacked === null) await withSignal(this.#open(entry), signal);
+      // A timeout is costly to set up, and the problem is nearly always open.
+      const needsTimeout = entry.unpacked === null && waitMs !== undefined;
+      const waiting = needsTimeout ? AbortSignal.any([signal, AbortSignal.timeout(waitMs)]) : signal;
+      while (entry.unpacked === null) await withSignal(this.#open(entry), waiting);
     } catch (error) {
       entry.users -= 1;
       throw error;

@@ -111,3 +111,11 @@ test("muxer: reading an encrypted connection makes no errors", async (t) => {
     [],
   );
 });
+
+test("muxer: an encrypted frame reaches the socket in one piece", async (t) => {
+  const { connection, ping } = await connected(t);
+  const { mock } = t.mock.method(connection.maConn.socket, "write");
+  await pingOver(connection, 5_000, ping);
+  assert.ok(mock.callCount() > 0);
+  assert.ok(mock.calls.every(({ arguments: [bytes] }) => bytes.length > 2));
+});
