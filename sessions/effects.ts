@@ -10,10 +10,14 @@ import {
   type SignedMessage,
   signMessage,
   type StoreWrite,
+  supports,
 } from "../src/model/index.ts";
 import type { InternalEvent, Machine, Peer } from "./state.ts";
 import type { Notice } from "./notices.ts";
 import { isStillOnItsWay } from "./large-messages.ts";
+import { isOverFor } from "../src/contest/index.ts";
+import { COVERED, mayBeBatched, mayBeCovered, PART_BYTES_MAX } from "../src/model/messages/batch.ts";
+import { addLoad, ROUND_TIMER, roundMs } from "./batching/load.ts";
 
 /** Signs a message with this node's key. */
 export function signed<Kind extends MessageKind>(m: Machine, kind: Kind, body: BodyOf<Kind>): SignedMessage {
@@ -21,7 +25,7 @@ export function signed<Kind extends MessageKind>(m: Machine, kind: Kind, body: B
 }
 
 export function send<Kind extends MessageKind>(m: Machine, to: NodeId, kind: Kind, body: BodyOf<Kind>): void {
-  forward(m, to, signed(m, kind, body));
+  sendAll(m, [to], kind, body);
 }
 
 /** Signs once for all receivers. */
@@ -33,12 +37,66 @@ export function sendAll<Kind extends MessageKind>(
 ): void {
   const receivers = [...to];
   if (receivers.length === 0) return;
-  const message = signed(m, kind, body);
-  for (const receiver of receivers) forward(m, receiver, message);
+  const encoded = encodeBody(kind, body);
+  if (mayBeBatched(kind)) addLoad(m);
+  const message = isLeftToBatch(m, receivers, kind, encoded)
+    ? { kind, signer: m.self, body: encoded, signature: COVERED }
+    : signMessage(m.config.signer, m.contest, kind, encoded);
+  for (const receiver of receivers) dispatch(m, receiver, message);
+}
+
+export function hasBatches({ manifest }: Machine): boolean {
+  return manifest !== null && supports(manifest, "batches");
+}
+
+/** Whether the message needs no signature of its own. A team's node passes reports on, so those always have one. */
+function isLeftToBatch(m: Machine, to: readonly NodeId[], kind: MessageKind, body: Uint8Array): boolean {
+  if (!mayBeCovered(kind) || !isBusy(m) || !hasBatches(m) || body.length > PART_BYTES_MAX) return false;
+  return !to.some((node) => m.live?.ledger.attendance.teamSeats.has(node) === true);
+}
+
+/** Whether work waits for the end of a round. Once some does, the rest waits too, so that it stays in order. */
+export function isBusy(m: Machine): boolean {
+  return m.batching.isRoundOpen || roundMs(m) > 0;
+}
+
+export function openRound(m: Machine): void {
+  if (m.batching.isRoundOpen) return;
+  m.batching.isRoundOpen = true;
+  setTimer(m, ROUND_TIMER, roundMs(m));
+}
+
+/** Sends a message that is signed already. */
+export function forward(m: Machine, to: NodeId, message: SignedMessage): void {
+  // Another node's batch covered it. This node's batch must not.
+  if (message.signature === COVERED) return;
+  if (mayBeBatched(message.kind)) addLoad(m);
+  dispatch(m, to, message);
+}
+
+function transmit(m: Machine, to: NodeId, message: SignedMessage): void {
+  if (!mayBeBatched(message.kind) || !isBusy(m) || isNearDeadline(m, message)) {
+    m.effects.push({ type: "send", to, message });
+    return;
+  }
+  const held = m.batching.held.get(to);
+  if (held === undefined) m.batching.held.set(to, [message]);
+  else held.push(message);
+  openRound(m);
+}
+
+/** A round, with ample time for the way to the leader. */
+const DEADLINE_MARGIN_MS = 1000;
+
+/** Waiting for a round must not make a submission late. */
+function isNearDeadline({ live, now }: Machine, { kind, signer }: SignedMessage): boolean {
+  if (kind !== "submission" || live === null) return false;
+  const { timeline } = live.ledger.administration;
+  return isOverFor(timeline, signer, now + DEADLINE_MARGIN_MS) && !isOverFor(timeline, signer, now);
 }
 
 /** Messages to this node bypass the network. Messages to a guest go through the nodes that serve guests. */
-export function forward(m: Machine, to: NodeId, message: SignedMessage): void {
+function dispatch(m: Machine, to: NodeId, message: SignedMessage): void {
   if (to !== m.self && isStillOnItsWay(m, to, message)) return;
   if (to === m.self) m.local.push(message);
   else if (m.live?.ledger.maps.guests.has(to) === true) {
@@ -47,9 +105,9 @@ export function forward(m: Machine, to: NodeId, message: SignedMessage): void {
     // After a restart, a verdict can be faster than the guests' server.
     const wasHost = message.kind === "detail" && m.detailUsage.guests.count > 0;
     if (m.guests.pages.length > 0 || own === m.self || wasHost) m.local.push(message);
-    for (const host of m.guests.hosts.keys()) m.effects.push({ type: "send", to: host, message });
-    if (own !== null && own !== m.self && !m.guests.hosts.has(own)) m.effects.push({ type: "send", to: own, message });
-  } else m.effects.push({ type: "send", to, message });
+    for (const host of m.guests.hosts.keys()) transmit(m, host, message);
+    if (own !== null && own !== m.self && !m.guests.hosts.has(own)) transmit(m, own, message);
+  } else transmit(m, to, message);
 }
 
 export function publish(m: Machine, message: SignedMessage): void {

@@ -1,7 +1,9 @@
 /** A node's state machine. This entry point only dispatches. */
 import {
   type Instant,
+  type NodeId,
   randomFrom,
+  type SignedMessage,
   restoredFrom,
   type Restoring,
   type StepResult,
@@ -10,9 +12,11 @@ import {
   type ValidityEffect,
   withValidityEffect,
 } from "../src/model/index.ts";
+import { type Batch, mayBeCovered, messageOf } from "../src/model/messages/batch.ts";
+import { newBatching } from "./batching/load.ts";
 import { onCommand } from "./command.ts";
 import type { ParticipantConfig } from "./config.ts";
-import { peerOf } from "./effects.ts";
+import { hasBatches, peerOf } from "./effects.ts";
 import { newGuests } from "./guests/state.ts";
 import { onInternalEvent } from "./internal-events.ts";
 import { announceKeys } from "./joining/keys.ts";
@@ -31,7 +35,7 @@ import { onSalvageRead } from "./log/salvage.ts";
 import { onSwitchRead } from "./log/switching.ts";
 import { restoring } from "./restore.ts";
 import { ROUTES } from "./routes.ts";
-import { ignore, reject, type Validity } from "./routing.ts";
+import { ACCEPT, ignore, reject, route, type Validity } from "./routing.ts";
 import { onTimer } from "./timer.ts";
 import { timingWith } from "./timing.ts";
 import { onSecrecyEvent, onSecrecyTimer } from "./secrecy/duties.ts";
@@ -68,6 +72,7 @@ export function* participantRestoring(config: ParticipantConfig): Restoring<Part
     effects: [],
     local: [],
     pending: [],
+    batching: newBatching(),
     joining: { attempt: 0, rejectedBy: new Set(), seats: null, withdrawal: null, resendTo: null, admission: null },
     manifest: null,
     manifestMessage: null,
@@ -191,12 +196,27 @@ function onMessageReceived(
   return validity;
 }
 
-function receive(m: Machine, from: Machine["self"], message: Machine["local"][number]): Validity {
-  const route = ROUTES.get(message.kind);
-  if (route === undefined) return ignore("unknown-kind");
-  if (message.body.length > route.bytesMax) return reject("too-large");
+function receive(m: Machine, from: NodeId, message: SignedMessage, isCovered = false): Validity {
+  const found = message.kind === "batch" && hasBatches(m) ? BATCH_ROUTE : ROUTES.get(message.kind);
+  if (found === undefined) return ignore("unknown-kind");
+  if (message.body.length > found.bytesMax) return reject("too-large");
   if (m.repair !== null && SUSPENDED_KINDS.has(message.kind)) return ignore("repairing");
-  return route.receive(m, from, message);
+  return found.receive(m, from, message, isCovered);
+}
+
+const BATCH_ROUTE = route("batch", { handle: onBatch });
+
+/** Each part is checked and handled as if it had come alone. The batch counts as accepted if any part is. */
+function onBatch(m: Machine, { parts }: Batch, signer: NodeId, from: NodeId): Validity {
+  let outcome: Validity | undefined;
+  for (const part of parts) {
+    const validity = receive(m, from, messageOf(part, signer), part.signed === null && mayBeCovered(part.kind));
+    // No honest node sends a forgery, and each one costs a verification.
+    if (validity.code === "forged") return validity;
+    if (outcome?.outcome !== "accept") outcome = validity;
+    drainInternalQueue(m);
+  }
+  return outcome ?? ACCEPT;
 }
 
 /** Messages to this node itself and events between submodules belong to the same step. */

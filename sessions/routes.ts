@@ -181,6 +181,8 @@ type SessionKind = Exclude<
   | "roster-vote"
   | "authority"
   | "block"
+  // machine.ts unpacks it, and routes its parts.
+  | "batch"
 >;
 
 const ALL: Readonly<Record<SessionKind, Route>> = {

@@ -6,10 +6,12 @@ import {
   MESSAGES,
   type NodeId,
   type SignedMessage,
+  supports,
   type Validity,
   type Verifier,
   verifyMessage,
 } from "../src/model/index.ts";
+import { hasBatchSignature } from "../src/model/batch-signature.ts";
 import type { Machine } from "./state.ts";
 
 export type { Validity } from "../src/model/index.ts";
@@ -26,8 +28,8 @@ export function reject(code: string): Validity {
 
 export interface Route {
   readonly bytesMax: number;
-  /** Undefined: the signature was good and the handler's answer is `accept`. */
-  readonly receive: (m: Machine, from: NodeId, message: SignedMessage) => Validity;
+  /** `isCovered`: the message is part of a batch of the same signer, whose signature has been checked. */
+  readonly receive: (m: Machine, from: NodeId, message: SignedMessage, isCovered?: boolean) => Validity;
 }
 
 export interface RouteOf<T> {
@@ -51,14 +53,17 @@ export function route<Kind extends MessageKind>(kind: Kind, definition: RouteOf<
   const { screen, handle, selfCertifying = false, isQuoted = false } = definition;
   return {
     bytesMax: MESSAGES[kind].bytesMax,
-    receive(m, from, message) {
+    receive(m, from, message, isCovered = false) {
       const { signer } = message;
       const body = decodeBody(kind, message.body);
       if (body === undefined) return reject("malformed");
+      // Passing it on, or logging it, would cut off the contest's older nodes.
+      if (m.manifest !== null && !supports(m.manifest, "batches") && hasBatchSignature([message, body]))
+        return reject("malformed");
       const screened = screen?.(m, body, signer, from);
       if (screened !== undefined) return screened;
       // This node has just signed the messages that it sends to itself.
-      const isTrusted = selfCertifying || (signer === m.self && from === m.self);
+      const isTrusted = selfCertifying || isCovered || (signer === m.self && from === m.self);
       const verifier = isQuoted ? cachingVerifierOf(m) : m.config.verifier;
       if (!isTrusted && !verifyMessage(verifier, m.contest, message)) return reject("forged");
       return handle(m, body, signer, from, message);

@@ -27,6 +27,7 @@ import type {
 import type { TeamProof } from "../src/model/messages/team-seats.ts";
 import type { SessionMap } from "../src/ledger/clusters/history.ts";
 import type { ParticipantCommand, ParticipantReply } from "./commands.ts";
+import type { Batching } from "./batching/load.ts";
 import type { ClockState } from "./clock/state.ts";
 import type { ParticipantConfig } from "./config.ts";
 import type { Leading } from "./council/state.ts";
@@ -75,6 +76,8 @@ export interface Machine {
   readonly local: SignedMessage[];
   /** Events between submodules, handled before the step ends. */
   readonly pending: InternalEvent[];
+  /** batching/ */
+  readonly batching: Batching;
   /** joining/ */
   readonly joining: Joining;
   manifest: Manifest | null;

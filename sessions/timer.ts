@@ -1,5 +1,7 @@
 /** Dispatches each timer to its module. */
 import type { Hash } from "../src/model/index.ts";
+import { ROUND_TIMER } from "./batching/load.ts";
+import { endRound } from "./batching/round.ts";
 import { onClockTimer } from "./clock/checking.ts";
 import { CLOCK_TIMER } from "./clock/state.ts";
 import { ANNOUNCE_TIMER, announcePending } from "./council/announcing.ts";
@@ -79,6 +81,7 @@ const PREFIXED: readonly (readonly [string, (m: Machine, live: Live, id: string)
 ];
 
 export function onTimer(m: Machine, timer: string): void {
+  if (timer === ROUND_TIMER) return endRound(m);
   if (timer === JOIN_TIMER) {
     continueJoining(m);
     return;

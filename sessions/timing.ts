@@ -41,8 +41,12 @@ export interface Timing {
   readonly retryMaxMs: number;
   /** A block without a majority of acknowledgements is sent again. */
   readonly appendRetryMs: number;
-  /** The longest time for which a busy leader collects entries before it cuts a block. An idle leader cuts at once. */
+  /** The least time between two blocks. An idle leader cuts a block at once, and a busy one once per round. */
   readonly blockBatchMs: number;
+  /** A node works in rounds when it has more messages and log entries than this in half a second (§6.11). */
+  readonly busyLoad: number;
+  /** The length of a round under heavy load. With 0, nothing waits. */
+  readonly roundMaxMs: number;
   /**
    * How long the leader batches committed blocks for each thousand members before it announces them. At most one
    * second.
@@ -87,6 +91,8 @@ export const DEFAULT_TIMING: Timing = {
   retryMaxMs: 30_000,
   appendRetryMs: 150,
   blockBatchMs: 25,
+  busyLoad: 64,
+  roundMaxMs: 100,
   announcePerThousandMs: 1000,
   catchUpMs: 200,
   evaluationSilentMs: 15_000,

@@ -25,6 +25,7 @@ import {
   termOfCertificate,
   supports,
 } from "../../src/model/index.ts";
+import { addLoad, roundMs } from "../batching/load.ts";
 import { buggify, clearTimer, emit, forward, notify, setTimer, signed } from "../effects.ts";
 import { justificationFor } from "../evidence/justification.ts";
 import { deadNodes } from "../liveness/dead-nodes.ts";
@@ -173,6 +174,7 @@ export function replaceDeadMembers(m: Machine, live: Live): void {
 export function enqueue(m: Machine, live: Live, proposal: Proposal): void {
   if (live.leading === null) return;
   live.leading.queue.push(proposal);
+  if (proposal.type === "receipt" || proposal.type === "verdict") addLoad(m);
   pump(m, live);
 }
 
@@ -195,7 +197,7 @@ export function pump(m: Machine, live: Live): void {
 
 /** If blocks are announced in batches anyway, many small blocks only add work. */
 function batchMs(m: Machine, live: Live): number {
-  return Math.max(m.timing.blockBatchMs, announceMs(m, live) / BLOCKS_REPORTED_TOGETHER);
+  return Math.max(m.timing.blockBatchMs, roundMs(m), announceMs(m, live) / BLOCKS_REPORTED_TOGETHER);
 }
 
 const BLOCKS_REPORTED_TOGETHER = 8;

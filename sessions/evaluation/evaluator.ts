@@ -15,8 +15,8 @@ import {
   type NodeId,
   PANEL,
   parseHash,
-  rememberOwn,
-  RESULT_KIND,
+  equalBytes,
+  type SignedMessage,
   type Statement,
   type Submission,
   submission as submissionShape,
@@ -31,7 +31,7 @@ import { challengeVerdict } from "../disputes/challenge.ts";
 import { sameFinding } from "../../src/ledger/disputes/finding.ts";
 import type { LedgerSubmission, LedgerVerdict } from "../../src/ledger/submission.ts";
 import { taskId } from "./task.ts";
-import { clearTimer, emit, notify, send, sendAll, setTimer, signed } from "../effects.ts";
+import { clearTimer, emit, hasBatches, isBusy, notify, openRound, send, sendAll, setTimer } from "../effects.ts";
 import type { EvaluationDone, EvaluationJob, Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, reject, cachingVerifierOf, type Validity } from "../routing.ts";
 import { isDecidedAlone, isReservedCluster } from "../../src/ledger/secrecy/route.ts";
@@ -48,6 +48,7 @@ import { keepsSecrets } from "../../src/ledger/secrecy/judges.ts";
 import { hashIn } from "../../src/ledger/forks.ts";
 import { contradictsDroppedResult } from "./dropped-results.ts";
 import { timeLeftMs } from "./hung-judges.ts";
+import { signResults } from "./signing.ts";
 import { statementOf } from "./statement.ts";
 import { fairest } from "./task-order.ts";
 import { changedLanguages, mustAbstain, OTHER_SANDBOX, profileField } from "../upgrades/own-sandbox.ts";
@@ -56,7 +57,7 @@ export const EVALUATION_TIMER_PREFIX = "evaluation/";
 /** The maximum queue length at one evaluator. Beyond it the evaluator abstains, and the leader asks others. */
 const QUEUE_MAX = 1024;
 /** The number of results that are kept for the submitter, and for a new leader that asks again. */
-const DONE_MAX = 512;
+const DONE_MAX = 4096;
 const TESTS_REPORTED_MAX = 2000;
 /** Returns the submission inside an assignment, or an error code. */
 export function openAssignment(m: Machine, body: Assignment): Submission | string {
@@ -81,7 +82,7 @@ export function onAsked(m: Machine, live: Live, body: Assignment, signer: NodeId
     sendResult(m, live, done, signer);
     return ACCEPT;
   }
-  const known = live.evaluator.running.get(id) ?? live.evaluator.queue.get(id);
+  const known = live.evaluator.running.get(id) ?? live.evaluator.queue.get(id) ?? live.evaluator.finished.get(id)?.job;
   if (known !== undefined) {
     known.leader = signer;
     return ACCEPT;
@@ -233,28 +234,61 @@ export function onEvaluationTimer(m: Machine, live: Live, id: string): void {
 }
 
 function conclude(m: Machine, live: Live, id: string, judged: UnsignedResult): void {
+  live.evaluator.finished.set(id, judged);
+  // A trusted judge gets its next task only after this verdict.
+  if (hasBatches(m) && isBusy(m) && !isDecidedAlone(live.ledger, judged.job.task.cluster)) openRound(m);
+  else signFinished(m, live);
+}
+
+/** Signs the finished results together, and commits to them. */
+export function signFinished(m: Machine, live: Live): void {
+  const { finished, done } = live.evaluator;
+  const ready = [...finished].flatMap(([id, judged]) => {
+    const statement = statementToSign(m, live, id, judged);
+    return statement === undefined ? [] : [{ id, judged, statement }];
+  });
+  finished.clear();
+  const messages = signResults(
+    m,
+    live,
+    ready.map(({ statement }) => statement),
+  );
+  for (const [index, { id, judged, statement }] of ready.entries()) {
+    const fresh = messages[index] as SignedMessage;
+    // If the task was judged twice, the leader may have frozen the commitment to the first signature.
+    const earlier = done.get(id)?.message;
+    const message = earlier !== undefined && equalBytes(earlier.body, fresh.body) ? earlier : fresh;
+    const { job, result } = judged;
+    rememberDone(live, id, { message, statement }, job, result);
+    notifyFinished(m, job.task, result.verdict, null);
+    sendResult(m, live, { message, statement }, job.leader);
+  }
+}
+
+/** Returns undefined if this node abstains, or has to wait for the log. */
+function statementToSign(m: Machine, live: Live, id: string, judged: UnsignedResult): Statement | undefined {
   const { job, result, limits, languages } = judged;
   const digest = parseHash(result.digest);
   // A judge error is this machine's fault and not the contestant's, so the machine abstains.
   if (result.verdict === "JE" || digest === undefined) {
     abstain(m, job, digest === undefined ? "the sandbox gave no digest" : "the judge could not decide");
-    return;
+    return undefined;
   }
   const assigned = live.ledger.submissions.get(job.task.submission)?.assignments[job.task.attempt - 1];
   if (assigned === undefined) {
     postpone(live, id, judged);
-    return;
+    return undefined;
   }
   // A leader that names other test data or another task than the log could make an honest evaluator sign a wrong
   // result.
   if (!isAssigned(job, assigned)) {
     abstain(m, job, "the log assigns another task");
-    return;
+    return undefined;
   }
   const { language } = job.submission;
   if (mustAbstain(m, live, job.task, [language, ...languages])) {
     abstain(m, job, OTHER_SANDBOX, true);
-    return;
+    return undefined;
   }
   const found = {
     ...statementOf(job.task, result, digest, live.basis.manifest.deterministic),
@@ -267,24 +301,20 @@ function conclude(m: Machine, live: Live, id: string, judged: UnsignedResult): v
   const protectedStatement = protectStatement(m, live, block === undefined ? found : { ...found, block }, limits);
   if (protectedStatement === undefined) {
     abstain(m, job, NO_KEY);
-    return;
+    return undefined;
   }
   if (contradictsDroppedResult(live, protectedStatement)) {
     abstain(m, job, "this machine judged the same task differently before a fork", true);
-    return;
+    return undefined;
   }
   if (
     changedLanguages(m, live, [language, ...languages]).length > 0 &&
     wouldConvictUnfairly(live, protectedStatement)
   ) {
     abstain(m, job, "the verdict may come from the contest's earlier judge profile");
-    return;
+    return undefined;
   }
-  const message = signed(m, RESULT_KIND, protectedStatement);
-  rememberOwn(live.rules.verifier, m.contest, message);
-  rememberDone(live, id, { message, statement: protectedStatement }, job, result);
-  notifyFinished(m, job.task, result.verdict, null);
-  sendResult(m, live, { message, statement: protectedStatement }, job.leader);
+  return protectedStatement;
 }
 
 /**
@@ -346,8 +376,9 @@ function rememberDone(
   done.set(id, { ...signedResult, submitter, leader, tests: result.tests, compileLog: result.compileLog });
 }
 
-function abstain(m: Machine, job: EvaluationJob, reason: string, isBusy = false): void {
-  const busy = isBusy && m.manifest !== null && supports(m.manifest, "homeClusters") ? ({ busy: true } as const) : {};
+function abstain(m: Machine, job: EvaluationJob, reason: string, isOverloaded = false): void {
+  const busy =
+    isOverloaded && m.manifest !== null && supports(m.manifest, "homeClusters") ? ({ busy: true } as const) : {};
   notifyFinished(m, job.task, "abstained", reason);
   send(m, job.leader, "abstention", { ...job.task, reason: publicReason(m, reason).slice(0, 300), ...busy });
 }
@@ -372,14 +403,15 @@ export function onSettledAtEvaluator(
   logged: LedgerSubmission,
   verdict: LedgerVerdict | null,
 ): void {
-  const { queue, running, done, unsigned } = live.evaluator;
+  const { queue, running, done, unsigned, finished } = live.evaluator;
   // In a large contest, most verdicts belong to other clusters.
-  if (queue.size + running.size + done.size + unsigned.size === 0) return;
+  if (queue.size + running.size + done.size + unsigned.size + finished.size === 0) return;
   const submission = logged.id;
   for (let attempt = 1; attempt <= logged.assignments.length; attempt += 1) {
     const id = `${submission}/${attempt}`;
     queue.delete(id);
     unsigned.delete(id);
+    finished.delete(id);
     if (running.delete(id)) {
       m.effects.push({ type: "cancel-evaluation", task: id });
       clearTimer(m, EVALUATION_TIMER_PREFIX + id);

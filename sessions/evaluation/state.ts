@@ -71,6 +71,8 @@ export interface Evaluator {
   readonly summons: Map<string, { readonly signer: NodeId; readonly body: codec.ShapeOf<typeof assignment> }>;
   /** Results that are waiting for their assignment to appear in the log. The oldest are dropped when it is full. */
   readonly unsigned: Map<string, UnsignedResult>;
+  /** Results that are signed together at the end of the round. */
+  readonly finished: Map<string, UnsignedResult>;
   /** At a leader (hung-judges.ts): when each member last showed work, and those that are overdue. */
   readonly workedAt: Map<NodeId, Instant>;
   readonly hung: Set<NodeId>;

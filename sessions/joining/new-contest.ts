@@ -94,6 +94,7 @@ export function newLive(
       served: new Set(),
       done: new Map(),
       unsigned: new Map(),
+      finished: new Map(),
       summons: new Map(),
       workedAt: new Map(),
       hung: new Set(),

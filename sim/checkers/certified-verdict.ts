@@ -20,6 +20,7 @@ import { type CheckerMaker, Violation } from "./checker.ts";
 import type { ModelSubmission } from "./log-model.ts";
 import type { SeenMaps } from "./seen-maps.ts";
 import { isSecretLevel } from "../../src/model/secrecy.ts";
+import { verifyResult } from "../../src/model/signing.ts";
 
 const NAME = "4-certified-verdict";
 
@@ -45,7 +46,7 @@ export function validateCertificate(
     return `${signers.size} signers are no majority of cluster ${signed.cluster} in session ${signed.session}`;
   const digest = signingDigest(RESULT_KIND, contest.contest, codec.encode(statement, signed));
   const isGenuine = certificate.votes.every((vote) =>
-    contest.keys.verifier.verify(digest, vote.signature, vote.evaluator),
+    verifyResult(contest.keys.verifier, digest, vote.signature, vote.evaluator),
   );
   return isGenuine ? undefined : "a signature is forged";
 }

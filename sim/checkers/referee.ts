@@ -15,6 +15,7 @@ import { type CommittedBlock, LogModel } from "./log-model.ts";
 import { longest } from "./one-log.ts";
 import { SeenMaps } from "./seen-maps.ts";
 import { Sometimes } from "./sometimes.ts";
+import { partsOf, withBatchesUnpacked } from "../contest/batches.ts";
 
 const NAME = "2-committed-log";
 
@@ -74,13 +75,15 @@ export class Referee {
     this.#kinds = wanted.every((kinds) => kinds !== undefined) ? new Set(wanted.flat()) : undefined;
   }
 
-  stepped(host: Host, event: Event, effects: readonly Effect[]): void {
+  stepped(host: Host, event: Event, given: readonly Effect[]): void {
+    const effects = withBatchesUnpacked(given);
     if (event.type === "started")
       this.#positions.set(host, this.context.contest.stateOf(host)?.live?.chain.committed.head ?? BEFORE_FIRST_BLOCK);
     if (concerns(this.#kinds, event, effects)) this.#tell(host, (checker) => checker.stepped?.(host, event, effects));
   }
 
   sent(host: Host, message: SignedMessage): void {
+    if (message.kind === "batch") for (const part of partsOf(message)) this.sent(host, part);
     if (this.#kinds?.has(message.kind) !== false) this.#tell(host, (checker) => checker.sent?.(host, message));
   }
 

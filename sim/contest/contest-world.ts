@@ -26,6 +26,7 @@ import { SecretsScript } from "./secrets.ts";
 import { appointmentOf } from "./standbys.ts";
 import { signInTeamNodes } from "./team-nodes.ts";
 import { languageOf } from "./kinds.ts";
+import { readingBatches } from "./batches.ts";
 
 /** A submission that its own node has accepted, and that must not be lost from now on. */
 export interface TakenSubmission {
@@ -167,7 +168,7 @@ export class ContestWorld {
           random,
           state: () => this.stateOf(host),
         }),
-      ];
+      ].map(readingBatches);
     }
   }
 

@@ -93,7 +93,8 @@ function configOf(parts: NodeParts, boot: Boot, role: NodeRole): ParticipantConf
     ...(role === "sage" || parts.roster !== undefined ? { manifest: parts.manifest } : {}),
     ...(parts.roster === undefined ? {} : { roster: parts.roster }),
     ...(parts.authorities === undefined ? {} : { authorities: parts.authorities }),
-    timing: scenario.timing,
+    // A liar alters single messages, so its machine sends no batches.
+    timing: node in scenario.liars ? { ...scenario.timing, roundMaxMs: 0 } : scenario.timing,
     isUnattended: scenario.attended === "sages" && !isSage(scenario, node),
     ...(parts.ledgers === undefined ? {} : { folding: parts.ledgers.foldingOf(host) }),
     ...(scenario.maybe > 0 ? { buggify: () => rarePaths.chance(scenario.maybe) } : {}),

@@ -53,6 +53,7 @@ export function genesisOf(
       contest,
       isRecovery,
       allowsDroppedVotes: hasLots,
+      refusesBatchSignatures: !supports(basis.manifest, "batches"),
       isEarlierBlock: ({ index, hash }) => current().history.previous[index + 1] === hash,
       isCouncil: (council) => (hasLots && isOfSages(council)) || isValidCouncil(current(), council),
       ...(hasLots ? { isDrawn: (council) => council.join() === councilByLot(current()).join() } : {}),

@@ -35,6 +35,7 @@ import {
 import { evidenceHolds } from "./certificates/evidence.ts";
 import { type CertificateCheck, validateCentralCertificate } from "./certificates/leader.ts";
 import { majorityOfEach } from "./certificates/quorum.ts";
+import { hasBatchSignature } from "../model/batch-signature.ts";
 
 /** The part of a log's head that decides what may follow. */
 export interface LogView {
@@ -63,6 +64,8 @@ export interface LogRules extends CertificateCheck {
   readonly isRecovery: (recovery: Recovery, commonIndex?: number) => boolean;
   /** True since protocol 3. */
   readonly allowsDroppedVotes: boolean;
+  /** True before protocol 5. */
+  readonly refusesBatchSignatures?: boolean;
   /** Since protocol 3: whether the lot gives this council, according to the ledger of the committed log. */
   readonly isDrawn?: (council: readonly NodeId[]) => boolean;
   /** Whether this is a committed block before the last one. */
@@ -153,6 +156,7 @@ function checkedLink(rules: LogRules, view: LogView, parsed: ParsedBlock): Linke
   const undrawn = validateLot(rules, view, next);
   if (undrawn !== undefined) return undrawn;
   if (!verifyMessage(rules.verifier, rules.contest, message)) return "forged-block";
+  if (rules.refusesBatchSignatures === true && hasBatchSignature(next)) return "forged-block";
   return linked(view, parsed);
 }
 

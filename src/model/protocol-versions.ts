@@ -63,6 +63,8 @@ export const CAPABILITIES = {
   scheduledFreeze: 5,
   /** A team's seat can move from a silent node, even if the contest is too small to record that node as absent. */
   silentSeats: 5,
+  /** A busy node sends its messages in batches, and signs many results at once. */
+  batches: 5,
   /** The organizer can settle disputes, unjudged submissions and failed final tests, in order to finalize. */
   settling: 5,
   /** A seat can have standby machines, any one of which is enough, and a recovery key can add one. */

@@ -7,27 +7,43 @@ import { hmac } from "@noble/hashes/hmac.js";
 import { sha256 } from "@noble/hashes/sha2.js";
 import * as secp from "@noble/secp256k1";
 import { concat, fromHex } from "./bytes.ts";
-import { bytes, decode, encode, nodeId, type ShapeOf, struct, text } from "./codec.ts";
+import { refuse } from "./cbor-reading.ts";
+import { bytes, decode, encode, nodeId, type Shape, type ShapeOf, struct, text } from "./codec.ts";
 import { hashBytesOf } from "./hashing.ts";
 import { type ContestId, type NodeId, nodeIdOfPublicKey, publicKeyOf } from "./ids.ts";
 import { PrivateFieldHost } from "./memo.ts";
+import { BATCH_SIGNATURE_BYTES_MAX, SIGNATURE_BYTES, signedRootOf } from "./batch-signature.ts";
 
 secp.hashes.sha256 = sha256;
 secp.hashes.hmacSha256 = (key, message) => hmac(sha256, key, message);
 
-export const SIGNATURE_BYTES = 64;
+export { SIGNATURE_BYTES };
 /** The largest message of any kind: the roster of 100,000 members. Kinds have smaller bounds of their own. */
 export const MESSAGE_BYTES_MAX = 6 * 1024 * 1024;
 
-export const signedMessage = struct({
+const envelope = struct({
   /** `[a-z-]`, the signature's domain. */
   kind: text(40, /^[a-z][a-z-]*$/),
   signer: nodeId,
   /** Deterministic CBOR of the kind's shape. */
   body: bytes(MESSAGE_BYTES_MAX),
-  signature: bytes(SIGNATURE_BYTES, SIGNATURE_BYTES),
+  signature: bytes(BATCH_SIGNATURE_BYTES_MAX, SIGNATURE_BYTES),
 });
-export type SignedMessage = ShapeOf<typeof signedMessage>;
+export type SignedMessage = ShapeOf<typeof envelope>;
+
+/** Only a result can have a batch signature. */
+function hasFittingSignature({ kind, signature }: SignedMessage): boolean {
+  return signature.length === SIGNATURE_BYTES || kind === "result";
+}
+
+export const signedMessage: Shape<SignedMessage> = {
+  accepts: (value): value is SignedMessage => envelope.accepts(value) && hasFittingSignature(value),
+  write: envelope.write,
+  read() {
+    const message = envelope.read();
+    return hasFittingSignature(message) ? message : refuse();
+  },
+};
 
 export function encodeMessage(message: SignedMessage): Uint8Array {
   return encode(signedMessage, message);
@@ -157,7 +173,18 @@ export function signMessage(
 }
 
 export function verifyMessage(verifier: Verifier, contest: ContestId | undefined, message: SignedMessage): boolean {
-  return verifier.verify(digestOf(contest, message), message.signature, message.signer);
+  const { kind, signature, signer } = message;
+  const digest = digestOf(contest, message);
+  return kind === "result"
+    ? verifyResult(verifier, digest, signature, signer)
+    : verifier.verify(digest, signature, signer);
+}
+
+/** Verifies an evaluator's plain or batch signature. A caching verifier checks the root of a batch only once. */
+export function verifyResult(verifier: Verifier, digest: Uint8Array, signature: Uint8Array, signer: NodeId): boolean {
+  if (signature.length === SIGNATURE_BYTES) return verifier.verify(digest, signature, signer);
+  const root = signedRootOf(digest, signature);
+  return root !== undefined && verifier.verify(root, signature.subarray(0, SIGNATURE_BYTES), signer);
 }
 
 /** This node has just signed it: where the signature comes back inside a certificate, it is known to hold. */

@@ -19,6 +19,8 @@ const TIMING_ABOUT: Readonly<Record<keyof Timing, string>> = {
   retryMaxMs: "… and so long at most",
   appendRetryMs: "the time until a block without a majority is resent",
   blockBatchMs: "how long a busy leader batches entries",
+  busyLoad: "the messages in half a second above which a node works in rounds",
+  roundMaxMs: "the length of a round under heavy load",
   standingClusters: "the number of clusters whose leaders stand first in the central election",
   announcePerThousandMs: "how long a leader batches committed blocks, per thousand members",
   catchUpMs: "the time until a missing block is requested",

@@ -28,6 +28,7 @@ import {
 import { RESULT_BYTES_MAX } from "../../model/messages/evaluation.ts";
 import { isConcealed, openFinding } from "../../model/sealed-verdict.ts";
 import { channelKeyOf, openProgram, sharedSecret } from "../../model/secrecy.ts";
+import { verifyResult } from "../../model/signing.ts";
 
 /** What a page shows of a submission, with the records that should prove it. */
 export interface Evidence {
@@ -98,7 +99,7 @@ function isResultSigned(evidence: Evidence): boolean {
   if (statement?.submission !== id) return false;
   if (shown !== undefined && figuresOf(shown) !== figuresOf(statement)) return false;
   const digest = signingDigest(RESULT_KIND, contest as ContestId, evidence.statement);
-  return votes.every(({ evaluator, signature }) => nobleVerifier.verify(digest, signature, evaluator));
+  return votes.every(({ evaluator, signature }) => verifyResult(nobleVerifier, digest, signature, evaluator));
 }
 
 function figuresOf({ verdict, scoreMicros, groupScoresMicros, testValues }: JudgedSubmission | Statement): string {

@@ -12,6 +12,7 @@ import {
 } from "../../model/index.ts";
 import type { CertificateCheck } from "./leader.ts";
 import { majorityOf } from "./quorum.ts";
+import { verifyResult } from "../../model/signing.ts";
 
 export type VerdictError =
   | "duplicate-evaluator"
@@ -49,7 +50,7 @@ function isGenuine(check: CertificateCheck, certificate: VerdictCertificate): bo
   const known = genuine.get(certificate);
   if (known?.verifier === verifier && known.contest === contest) return true;
   const digest = signingDigest(RESULT_KIND, contest, codec.encode(statement, certificate.statement));
-  if (!certificate.votes.every((one) => verifier.verify(digest, one.signature, one.evaluator))) return false;
+  if (!certificate.votes.every((one) => verifyResult(verifier, digest, one.signature, one.evaluator))) return false;
   genuine.set(certificate, { verifier, contest });
   return true;
 }

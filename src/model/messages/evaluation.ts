@@ -13,8 +13,7 @@ import {
   struct,
   text,
 } from "../codec.ts";
-import { concat } from "../bytes.ts";
-import { hashOf } from "../hashing.ts";
+import { hashOfJoined } from "../hashing.ts";
 import type { Hash } from "../ids.ts";
 import { SUBMISSION_LANGUAGES } from "../language-table.ts";
 import { type Memo, memo } from "../memo.ts";
@@ -23,6 +22,7 @@ import { SCORED_GROUPS_MAX, TEST_VALUES_MAX, VALUE_MICROS_MAX, VERDICTS } from "
 import { INSTANT_MAX, SHORT_NAME, SUBMITTED_BYTES_MAX } from "./manifest.ts";
 import { CLUSTERS_MAX, SESSIONS_MAX } from "./member-list.ts";
 import { countersignature } from "./countersignature.ts";
+import { BATCH_SIGNATURE_BYTES_MAX } from "../batch-signature.ts";
 
 export const SUBMISSION_KIND = "submission";
 export const RESULT_KIND = "result";
@@ -80,10 +80,8 @@ export function hasDistinctNames(body: Pick<Submission, "filename" | "source" | 
 
 /** Hashes the submitter and the body but not the signature, so a resent submission has the same id. */
 export function submissionIdOf(message: SignedMessage): Hash {
-  return remembered(submissionIds, message, () => hashOf(concat(encoder.encode(message.signer), message.body)));
+  return remembered(submissionIds, message, () => hashOfJoined(message.signer, message.body));
 }
-
-const encoder = new TextEncoder();
 
 /** Cached, because every stage of processing asks for it. */
 const submissionIds = memo<SignedMessage, Hash>();
@@ -143,7 +141,11 @@ export type Statement = ShapeOf<typeof statement>;
 
 export const verdictCertificate = struct({
   statement,
-  votes: list(struct({ evaluator: nodeId, signature: bytes(SIGNATURE_BYTES, SIGNATURE_BYTES) }), EVALUATORS_MAX, 1),
+  votes: list(
+    struct({ evaluator: nodeId, signature: bytes(BATCH_SIGNATURE_BYTES_MAX, SIGNATURE_BYTES) }),
+    EVALUATORS_MAX,
+    1,
+  ),
 });
 export type VerdictCertificate = ShapeOf<typeof verdictCertificate>;
 
@@ -172,14 +174,12 @@ export const commitment = struct({ ...task, commitment: hash });
 export const COMMITMENT_KIND = "commitment";
 
 export function commitmentOf(result: SignedMessage): Hash {
-  return remembered(commitmentHashes, result, () =>
-    hashOf(concat(encoder.encode(`${result.signer}/`), result.body, result.signature)),
-  );
+  return remembered(commitmentHashes, result, () => hashOfJoined(`${result.signer}/`, result.body, result.signature));
 }
 
 /**
  * cluster leader → evaluators and standbys: these commitments count, no later ones. Each set contains the ones before
- * it.
+ * it. The signature of a commitment that came in a batch is all zeros.
  */
 export const commitmentSet = struct({
   ...task,

@@ -5,6 +5,7 @@
  */
 import { decode, encode, type Shape, type ShapeOf } from "../codec.ts";
 import { AUTHORITIES_BYTES_MAX, AUTHORITY_BYTES_MAX, authorities, authority } from "./authority.ts";
+import { batch, BATCH_BYTES_MAX } from "./batch.ts";
 import { DISPUTE_BYTES_MAX, TRIAL_BYTES_MAX, dispute, trial } from "./disputes.ts";
 import { ELECTION_BYTES_MAX, leaderCertificate, vote, voteRequest } from "./election.ts";
 import {
@@ -362,6 +363,7 @@ export const MESSAGES = {
     "council member, sage",
     "answers with them",
   ),
+  batch: row(batch, BATCH_BYTES_MAX, "normal", "busy node", "any node", "a round's submissions, tasks and results"),
   assign: row(assignments, ASSIGNMENTS_BYTES_MAX, "normal", "central leader", "cluster leader", "tasks for a cluster"),
   ask: row(assignment, ASSIGNMENT_BYTES_MAX, "normal", "cluster leader", "evaluator", "a task for one evaluator"),
   commitment: row(

@@ -1,0 +1,39 @@
+/** The end of a round: a busy node signs its results together, and sends each peer one batch (protocol.md §6.11). */
+import { type NodeId, type SignedMessage, signMessage } from "../../src/model/index.ts";
+import { BATCH_FULL_BYTES, BATCH_PARTS_MAX, COVERED, PART_BYTES_MAX, partOf } from "../../src/model/messages/batch.ts";
+import { hasBatches, signed } from "../effects.ts";
+import { signFinished } from "../evaluation/evaluator.ts";
+import type { Machine } from "../state.ts";
+
+export function endRound(m: Machine): void {
+  if (m.live !== null) signFinished(m, m.live);
+  const { batching } = m;
+  for (const [to, messages] of batching.held) sendHeld(m, to, messages);
+  batching.held.clear();
+  batching.isRoundOpen = false;
+}
+
+/** In an older contest the messages stay separate, but the network still writes them together. */
+function sendHeld(m: Machine, to: NodeId, messages: readonly SignedMessage[]): void {
+  let group: SignedMessage[] = [];
+  let bytes = 0;
+  const flush = (): void => {
+    if (group.length > 0) m.effects.push({ type: "send", to, message: packed(m, group) });
+    group = [];
+    bytes = 0;
+  };
+  for (const message of messages) {
+    const isAlone = !hasBatches(m) || message.body.length > PART_BYTES_MAX;
+    if (isAlone) flush();
+    group.push(message);
+    bytes += message.body.length;
+    if (isAlone || group.length === BATCH_PARTS_MAX || bytes >= BATCH_FULL_BYTES) flush();
+  }
+  flush();
+}
+
+function packed(m: Machine, group: readonly SignedMessage[]): SignedMessage {
+  if (group.length > 1) return signed(m, "batch", { parts: group.map(partOf) });
+  const only = group[0] as SignedMessage;
+  return only.signature === COVERED ? signMessage(m.config.signer, m.contest, only.kind, only.body) : only;
+}

@@ -1,0 +1,76 @@
+/**
+ * One signature for many results (protocol.md §6.11). The evaluator signs the root of a Merkle tree, and each result
+ * gets `signature ‖ salt ‖ path` in place of a plain signature, so that it can be verified without the others.
+ */
+import { concat } from "./bytes.ts";
+import { hashBytesOf } from "./hashing.ts";
+
+export const SIGNATURE_BYTES = 64;
+/** Without a salt, the path of a revealed result would let others guess a result that is still secret. */
+const SALT_BYTES = 16;
+const HASH_BYTES = 32;
+const PATH_AT = SIGNATURE_BYTES + SALT_BYTES;
+/** Each further level would lengthen every vote in the log, and save little. */
+const DEPTH_MAX = 4;
+export const LEAVES_MAX = 2 ** DEPTH_MAX;
+export const BATCH_SIGNATURE_BYTES_MAX = PATH_AT + DEPTH_MAX * HASH_BYTES;
+
+/** The first byte that is hashed. Those of a plain signature begin with "dikast", so none can pass for another. */
+const LEAF = 0;
+const BRANCH = 1;
+const leafInput = new Uint8Array(1 + SALT_BYTES + HASH_BYTES).fill(LEAF);
+const branchInput = new Uint8Array(1 + 2 * HASH_BYTES).fill(BRANCH);
+
+function leafOf(salt: Uint8Array, digest: Uint8Array): Uint8Array {
+  leafInput.set(salt, 1);
+  leafInput.set(digest, 1 + SALT_BYTES);
+  return hashBytesOf(leafInput);
+}
+
+/** The smaller hash goes first, so a path needs no directions. */
+function branchOf(a: Uint8Array, b: Uint8Array): Uint8Array {
+  let index = 0;
+  while (index < HASH_BYTES - 1 && a[index] === b[index]) index += 1;
+  const isOrdered = (a[index] as number) <= (b[index] as number);
+  branchInput.set(isOrdered ? a : b, 1);
+  branchInput.set(isOrdered ? b : a, 1 + HASH_BYTES);
+  return hashBytesOf(branchInput);
+}
+
+/** Returns a batch signature for each of 2 to {@link LEAVES_MAX} digests. */
+export function signTogether(
+  digests: readonly Uint8Array[],
+  sign: (root: Uint8Array) => Uint8Array,
+  secretBytes: (length: number) => Uint8Array,
+): readonly Uint8Array[] {
+  const salts = secretBytes(digests.length * SALT_BYTES);
+  const saltOf = (index: number): Uint8Array => salts.subarray(index * SALT_BYTES, (index + 1) * SALT_BYTES);
+  const paths = digests.map((): Uint8Array[] => []);
+  const subtree = (from: number, to: number): Uint8Array => {
+    if (to - from === 1) return leafOf(saltOf(from), digests[from] as Uint8Array);
+    const middle = (from + to) >> 1;
+    const [left, right] = [subtree(from, middle), subtree(middle, to)];
+    for (let index = from; index < to; index += 1) paths[index]?.push(index < middle ? right : left);
+    return branchOf(left, right);
+  };
+  const signature = sign(subtree(0, digests.length));
+  return paths.map((path, index) => concat(signature, saltOf(index), ...path));
+}
+
+/** The root that a batch signature of this digest leads to, or undefined if it is malformed. */
+export function signedRootOf(digest: Uint8Array, signature: Uint8Array): Uint8Array | undefined {
+  const depth = (signature.length - PATH_AT) / HASH_BYTES;
+  if (!Number.isInteger(depth) || depth < 1 || depth > DEPTH_MAX || digest.length !== HASH_BYTES) return undefined;
+  let hash = leafOf(signature.subarray(SIGNATURE_BYTES, PATH_AT), digest);
+  for (let at = PATH_AT; at < signature.length; at += HASH_BYTES)
+    hash = branchOf(hash, signature.subarray(at, at + HASH_BYTES));
+  return hash;
+}
+
+/** Searches a decoded message. Releases before protocol 5 cannot parse one that has a batch signature anywhere. */
+export function hasBatchSignature(value: unknown): boolean {
+  if (typeof value !== "object" || value === null || value instanceof Uint8Array) return false;
+  const { signature } = value as { readonly signature?: unknown };
+  if (signature instanceof Uint8Array && signature.length > SIGNATURE_BYTES) return true;
+  return Object.values(value).some(hasBatchSignature);
+}
