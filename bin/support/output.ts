@@ -92,7 +92,9 @@ function write(stream: "stdout" | "stderr", text: string): void {
 }
 
 export function isTerminal(stream: "stdout" | "stderr" = "stdout"): boolean {
-  return otherTerminal.getStore()?.isTerminal ?? process[stream].isTTY === true;
+  // Despite its type, `isTTY` is undefined for a file or a pipe, and JSON would drop that.
+  const { isTTY = false } = process[stream] as { readonly isTTY?: boolean };
+  return otherTerminal.getStore()?.isTerminal ?? isTTY;
 }
 
 export function print(line = ""): void {

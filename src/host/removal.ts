@@ -21,7 +21,7 @@ const OF_FIRST_CONTEST: Readonly<Record<string, RegExp>> = {
   problems: /^[0-9a-f]{64}/,
   log: /^dikast.*\.log/,
 };
-/** These go last, so that an interrupted deletion leaves a contest that is listed, stays off and can be deleted again. */
+/** These go last, so that an interrupted deletion leaves a contest that stays off and can be deleted again. */
 const LAST = ["membership.json.spare", "membership.json", "left"];
 
 /** Reads only the small files beside the store, so it also works for a contest that can no longer be opened. */
@@ -56,7 +56,7 @@ export async function deleteContest(known: KnownContest, stop: () => Promise<voi
   if (directory !== root) await remove(directory);
 }
 
-/** A node that joins a contest again after deleting it must catch up first, or it could contradict its own signatures. */
+/** A node that rejoins a deleted contest must catch up first, or it could contradict its own signatures. */
 export async function guardIfDeleted(root: string, contest: string, newStore: Store): Promise<void> {
   if (deletedIn(root).includes(contest)) await section(newStore, "machine/").write([forgottenMark()]);
 }

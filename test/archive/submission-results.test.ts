@@ -23,7 +23,7 @@ test("exported submissions: only full marks are called AC, and contests with poi
     ["ioi", { verdict: "WA", scoreMicros: 0 }, { verdict: "AC", pointsMicros: 75e6 }, "partial", "partial,75"],
     ["ioi", null, undefined, "pending", "pending"],
     ["icpc", { verdict: "AC", scoreMicros: 1e6 }, undefined, "AC", "AC"],
-  ]) {
+  ] as const) {
     const result = resultOf({ rules: { type }, problems: [PROBLEM] }, { problem: "sum", statement, override });
     const [head, row] = submissionsCsv(submissionPlaces([{ ...ROW, ...result }])).split("\r\n");
     assert.match(row, new RegExp(`m-${label}-.*,1,${ending}$`));

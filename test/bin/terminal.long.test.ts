@@ -126,7 +126,7 @@ for (const [kind, settings, options] of [
     "evaluators: organizers\nindividual_window: 1h\n",
     ["--guests", "127.0.0.1:0"],
   ],
-])
+] as const)
   test(`terminal: ${kind}`, async (t) => {
     const [jury, ada, bo] = await peopleOf(t, "jury", "Ada", "Bo");
     const folder = await contestFolder(jury.folder, "Round", settings, { "roster.csv": ROSTER });

@@ -1,7 +1,7 @@
 /** `dikast contest list`, `leave` and `delete`: the contests that a data directory holds. */
 import type { Command } from "commander";
 import { connectApi } from "../../../src/api/client/index.ts";
-import type { ContestLosses, EarlierContest } from "../../../src/api/operations/home.ts";
+import type { ContestLosses, EarlierContest } from "../../../src/api/operations/index.ts";
 import { listed } from "../../../src/host/listing.ts";
 import { deleteContest, lossesOf } from "../../../src/host/removal.ts";
 import { contestsIn, type KnownContest, markLeft } from "../../../src/node/config/index.ts";

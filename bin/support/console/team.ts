@@ -21,7 +21,7 @@ export class TeamConsole {
   readonly #say: (text: string) => void;
   /** The last line about each submission, question and answer. */
   readonly #printed = new Map<string, string>();
-  /** What happened before the node started or the team signed in is not news. By the contest's clock. */
+  /** What happened before the node started or the team signed in is not printed. By the contest's clock. */
   #since = 0;
   #stop: (() => void) | undefined;
 

@@ -2,5 +2,6 @@
  * The types of all operations, with their released aliases. Some aliases point at src/setup and src/servers, so the
  * code that those folders depend on imports `types.ts` instead, to avoid a cycle.
  */
+export type { ContestLosses, EarlierContest } from "./home.ts";
 export type * from "./types.ts";
 export type * from "../../compat/api-operations.ts";
