@@ -63,7 +63,9 @@ function commandFor(m: Machine, live: Live, type: Blocker["type"], id: string): 
       return finalTestsOrder(m, live, id);
     case "final-test-errors":
       return keepPretests(m, live, submissions.get(hash) as LedgerSubmission);
-    default:
+    case "running":
+    case "disputes":
+    case "delivering":
       return undefined;
   }
 }
