@@ -94,8 +94,12 @@ export class Machine {
   }
 
   /** Starts a command that keeps running, and returns its first line of that type. */
-  async start(args, type = "ready") {
-    const running = start([...args, "--json", "--no-open", "--data-dir", this.root], ENVIRONMENT, 1_800_000);
+  async start(args, type = "ready", environment = {}) {
+    const running = start(
+      [...args, "--json", "--no-open", "--data-dir", this.root],
+      { ...ENVIRONMENT, ...environment },
+      1_800_000,
+    );
     this.processes.push(running);
     let ended;
     void running.ended.then((ran) => (ended = ran));

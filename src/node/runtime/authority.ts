@@ -9,6 +9,7 @@ import {
   authorities,
   codec,
   type ContestId,
+  type Hash,
   type NodeId,
   signMessage,
   type Signer,
@@ -66,6 +67,8 @@ const HAND_OVER_MS_MAX = 20_000;
 const ASKED_FIRST_MS = 5_000;
 /** A node that follows a busy log is always a few blocks behind. */
 const BLOCKS_BEHIND_MAX = 64;
+/** A source that this many requests have not found is not worth waiting for. */
+const SOURCE_ATTEMPTS = 12;
 const PAUSE_MS = 100;
 
 /** Considers every transfer that this node knows of, even before the contest has a log. */
@@ -78,6 +81,7 @@ export class Authority implements SageSource {
   readonly #options: AuthorityOptions;
   #organized: OrganizedContest | undefined;
   #takingOver = false;
+  readonly #startedMs = performance.now();
   #stopped = false;
 
   constructor(options: AuthorityOptions, organized: OrganizedContest | undefined) {
@@ -262,12 +266,28 @@ export class Authority implements SageSource {
     return speaksForContest(this.#options.machine, requester) ? this.#options.condition() : null;
   }
 
+  /** A standby is ready once the log names it and it has the earlier sources, for rejudging and the archive. */
+  #isCatchingUp(): boolean {
+    const { machine, signer } = this.#options;
+    const { live, now } = machine.participant;
+    if (this.#organized?.authorities === undefined) return false;
+    if (live === null) return performance.now() - this.#startedMs < ASKED_FIRST_MS;
+    if (now < live.basis.startsAt) return false;
+    const { catchUp, chain, ledger, uncollected } = live;
+    if (catchUp.target > chain.committed.head.index + BLOCKS_BEHIND_MAX) return true;
+    const startedAt = now - (performance.now() - this.#startedMs);
+    const isAwaited = ([id, attempts]: [Hash, number]): boolean =>
+      attempts <= SOURCE_ATTEMPTS && (ledger.submissions.get(id)?.at ?? now) < startedAt;
+    return !ledger.administration.seats.isHolder(signer.id) || [...uncollected].some(isAwaited);
+  }
+
   async status(): Promise<{ readonly serves: boolean; readonly registered: number }> {
     const { machine, hasBundles } = this.#options;
     const sage = machine.sage();
-    const { live } = machine.participant;
-    const isBehind = live !== null && live.catchUp.target > live.chain.committed.head.index + BLOCKS_BEHIND_MAX;
-    return { serves: sage?.holdsSeat === true && !isBehind && (await hasBundles()), registered: sage?.registered ?? 0 };
+    return {
+      serves: sage?.holdsSeat === true && !this.#isCatchingUp() && (await hasBundles()),
+      registered: sage?.registered ?? 0,
+    };
   }
 
   /** Delivers it as if it had arrived by gossip. */

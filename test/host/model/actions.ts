@@ -11,6 +11,7 @@ import { within } from "../../support/eventually.ts";
 import { command, contestFolder, Machine, until, WAIT_MS } from "../machine.ts";
 import { check, checkCommands } from "./checks.ts";
 import { CONTESTS_MAX, counted, judge, maySubmit, newContest, PASSWORDS } from "./model.ts";
+import { addMachine, clockOffBy, continueBackup, damage, hang, moveInto } from "./mishaps.ts";
 import { KINDS } from "./kinds.ts";
 
 export const LEVELS = ["all", "solvers", "organizers"];
@@ -20,6 +21,8 @@ const ROSTER = [
 ];
 /** The clocks of all processes are the same, but each corrects its own by a little. */
 const CLOCK_ERROR_MS = 1_000;
+/** Long enough for the other machine to take it for dead. */
+const HANG_MS = 4_000;
 const LAST_STEPS = 10;
 
 const isRunning = ({ stage }) => stage === "running";
@@ -41,9 +44,9 @@ async function openRegistration(model, { teacher }, given) {
   model.contests.push(newContest({ ...given, id, invite: (await teacher.call(id, "node")).invite }));
 }
 
-/** The folder may have moved with a backup. */
+/** The folder may have moved with a backup. A standby does not have it, so the teacher brings it along. */
 async function folderOf(contest, { teacher }) {
-  return (await teacher.ask(contest.id, "contest-folder")).folder;
+  return contest.folder ?? (await teacher.ask(contest.id, "contest-folder")).folder;
 }
 
 async function submit(contest, world, user, { program, pick }) {
@@ -111,6 +114,28 @@ const OF_WORLD = {
       await checkCommands(oneOf(started, drawn), copy);
     },
   },
+  "lose the laptop, and continue on a standby or with the recovery keys": {
+    when: ({ contests }) => contests.some(({ submissions }) => submissions.length > 0),
+    run: async (model, world, { flag }) => {
+      const standby = await addMachine(model, world);
+      await world.teacher.kill();
+      const machine = flag ? await addMachine(model, world, standby) : standby;
+      await standby.kill();
+      await moveInto(machine, model, world);
+    },
+  },
+  "restart the pupil's node with a wrong clock": {
+    when: ({ contests }) =>
+      contests.some(({ onNode }) => onNode !== null) &&
+      contests.every(({ onNode, stage }) => onNode === null || stage !== "upcoming"),
+    weight: 2,
+    run: async (model, world, { flag, pick }) => {
+      await world.node.kill();
+      await world.node.start(["web"], "page", clockOffBy((flag ? 1 : -1) * (pick + 2) * 600_000));
+      await check(model, world);
+      await restartNode(world);
+    },
+  },
   "move to a new laptop": {
     when: ({ contests }) => contests.some(({ submissions }) => submissions.length > 0),
     run: async (_model, world) => {
@@ -128,7 +153,7 @@ const OF_WORLD = {
 const OF_CONTEST = {
   copy: {
     weight: 2,
-    when: (_contest, _drawn, { contests }) => contests.length < CONTESTS_MAX,
+    when: ({ folder }, _drawn, { contests }) => folder === undefined && contests.length < CONTESTS_MAX,
     run: async (contest, world, _drawn, model) => {
       const name = `Contest ${model.contests.length + 1}`;
       const folder = await folderOf(contest, world);
@@ -150,7 +175,8 @@ const OF_CONTEST = {
     weight: 10,
     when: ({ stage, hasRoster, signedIn }) => stage === "upcoming" && (hasRoster || signedIn.size > 0),
     run: async (contest, world) => {
-      await world.teacher.ask(contest.id, "open-contest", { inMs: 0 });
+      // A machine that has taken over first listens for an earlier start.
+      await until("it starts", async () => await world.teacher.ask(contest.id, "open-contest", { inMs: 0 }));
       contest.stage = "running";
     },
   },
@@ -219,6 +245,36 @@ const OF_CONTEST = {
       if (contest.onNode === user && drawn.flag) return await restartNode(world);
       await world.teacher.kill();
       await world.startTeacher();
+    },
+  },
+  "submit after a backup, lose the laptop, and continue the backup": {
+    when: hasSubmitter,
+    run: async (contest, world, drawn, model) => {
+      const [file, user] = [world.place("backup"), submitterIn(contest, drawn)];
+      await command(world.teacher, "backup", file);
+      await submit(contest, world, user, drawn);
+      await check(model, world);
+      world.closeTabs();
+      await continueBackup(file, model, world);
+    },
+  },
+  "submit while the teacher's laptop hangs": {
+    when: hasSubmitter,
+    run: async (contest, world, drawn) => {
+      const user = submitterIn(contest, drawn);
+      await world.client(contest, user);
+      const frozen = hang(world.teacher, async () => await delay(HANG_MS));
+      await Promise.all([frozen, submit(contest, world, user, drawn)]);
+    },
+  },
+  "damage a disk": {
+    when: ({ submissions }) => submissions.length > 0,
+    run: async (contest, world, drawn) => {
+      const isNode = contest.onNode !== null && drawn.user === "ada";
+      const machine = isNode ? world.node : world.teacher;
+      await machine.kill();
+      await damage(machine, contest, drawn);
+      await (isNode ? world.startNode() : world.startTeacher());
     },
   },
   "pause or resume": {

@@ -100,7 +100,7 @@ async function checkPupil(contest, user, world) {
     const expected = own.find(({ id }) => id === submission);
     assert.equal(practice, expected.isPractice, "practice");
     // Where one machine judges for another, its report is lost if the other is off at that moment.
-    if (expected.program === "CE" && (expected.wasExplained || contest.onNode === null))
+    if (expected.program === "CE" && !expected.hasLostReport && (expected.wasExplained || contest.onNode === null))
       assert.ok(compileLog, "the compiler's message is there");
     expected.wasExplained = Boolean(compileLog);
   }

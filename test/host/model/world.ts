@@ -11,6 +11,7 @@ export class World {
   /** The open tabs, by contest and pupil. */
   #tabs = new Map();
   #names = 0;
+  #others = [];
 
   static async open(directory) {
     const world = new World();
@@ -28,6 +29,11 @@ export class World {
     return path.join(this.directory, `${name}-${this.#names}`);
   }
 
+  newMachine() {
+    this.#others.push(new Machine(this.place("spare")));
+    return this.#others.at(-1);
+  }
+
   async startTeacher() {
     await this.teacher.start(["web", "--guests", this.guests, "--api", this.api], "page");
   }
@@ -37,7 +43,7 @@ export class World {
   }
 
   async close() {
-    await Promise.all([this.teacher.kill(), this.node.kill()]);
+    await Promise.all([this.teacher, this.node, ...this.#others].map(async (machine) => await machine.kill()));
   }
 
   /** The page of a pupil's node, or the pupil's tab. */
@@ -63,7 +69,9 @@ export class World {
   }
 
   async rest(contest, route) {
-    this.token ??= (await command(this.teacher, "token", "new", "model", "--scope", "read", "jury"))[0].token;
+    this.token ??= (
+      await command(this.teacher, "token", "new", `model-${this.#names}`, "--scope", "read", "jury")
+    )[0].token;
     const headers = { authorization: `Bearer ${this.token}`, connection: "close" };
     const response = await fetch(`http://${this.api}${contestPath(contest.id)}/rest${route}`, { headers });
     if (!response.ok) throw new Error(`REST answers ${response.status}: ${await response.text()}`);
