@@ -19,7 +19,7 @@ const FROM_MS = 8000;
 const PARTICIPANTS = 25;
 const WINDOW = 100;
 const ROUNDS = 5;
-/** What belongs to the leader of a cluster and to an evaluator, which every node may be. */
+/** What belongs to the leader of a cluster and to an evaluator, which every node may be. Batches count as central. */
 const OTHER_DUTIES = new Set(["assign", "ask", "commitment", "commitment-set", "result", "abstention", "progress"]);
 
 interface Measured {

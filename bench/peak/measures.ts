@@ -52,7 +52,7 @@ export async function warmUp(contest: Contest, perSecond: number): Promise<void>
 export async function idleVerdictMs(contest: Contest): Promise<number> {
   const sent: Sent[] = [];
   while (sent.length < IDLE_SAMPLES) {
-    await delay(120);
+    await delay(200);
     sent.push(contest.submit());
     await drain(contest, WAIT_MS_MAX);
   }

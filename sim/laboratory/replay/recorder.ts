@@ -46,6 +46,7 @@ const SHOWN: ReadonlySet<string> = new Set([
   "commitment-set",
   "result",
   "verdict",
+  "batch",
   "vote-request",
   "vote",
 ]);
