@@ -60,6 +60,7 @@ export const MOVED_MODULES: Readonly<Record<string, readonly string[]>> = {
   "sessions/disputes/state": ["src/ledger/disputes/state"],
   "sessions/election/certificate": ["src/ledger/certificates/leader"],
   "sessions/election/pace": ["sessions/election/intervals"],
+  // tidy-allow: a released path
   "sessions/election/patience": ["sessions/election/timeouts"],
   "sessions/evaluation/hindrance": ["sessions/evaluation/no-verdict-reason"],
   "sessions/evaluation/scheduler": ["src/ledger/scheduling/scheduler"],
@@ -160,6 +161,7 @@ export const MOVED_MODULES: Readonly<Record<string, readonly string[]>> = {
   "src/contest-making/folders": ["src/setup/folders"],
   "src/contest-making/jury": ["src/setup/solution-checks"],
   "src/contest-making/maker": ["src/setup/contest-setup"],
+  // tidy-allow: a released path
   "src/contest-making/mends": ["src/setup/fixes"],
   "src/contest-making/problem-list": ["src/setup/problem-list"],
   "src/contest-making/reading": ["src/setup/reading"],

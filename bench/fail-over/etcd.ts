@@ -65,7 +65,7 @@ export async function etcdGroup(
   let killed: Member | undefined;
   return {
     ready,
-    leaderUrl: async () => ((await leaderOf(members)) ?? (members[0] as Member)).url,
+    leaderUrl: async () => ((await leaderOf(members)) ?? members[0])?.url ?? "",
     async failOver() {
       killed = await leaderOf(members);
       if (killed === undefined) throw new Error("etcd has no leader");

@@ -178,6 +178,8 @@ function keyOf(node: NodeProcess, notice: AnyNotice): string | undefined {
     case "judges-changed":
     case "keys-received":
     case "log-replaced":
+    case "repair":
+    case "resume-unheard":
     case "submission-attested":
     case "submission-retimed":
     case "suspected":

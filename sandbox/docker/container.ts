@@ -36,7 +36,7 @@ export interface ContainerOptions {
 const SUBMISSION = 10_001;
 const VALIDATOR = 10_002;
 
-/** Podman refuses the options that an old runner needs. Without them, files are bounded by the memory that they take. */
+/** Podman refuses the options that an old runner needs. Without them, files are bounded by their memory. */
 function workAreas({ hasOldRunner }: ContainerOptions): Record<string, string> {
   const tmpfs = (mode: string, sizeMiB: number, uid: number, exec: "exec" | "noexec"): string =>
     `rw,nosuid,nodev,${exec},size=${sizeMiB}m,mode=${mode}${hasOldRunner ? `,nr_inodes=4096,uid=${uid},gid=${uid}` : ""}`;

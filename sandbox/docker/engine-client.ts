@@ -81,7 +81,7 @@ export async function answered<T>(ask: (options: Cancellation) => Promise<T>, ms
 
 export async function isPodman(docker: Docker): Promise<boolean> {
   const { Components } = await answered(async () => await docker.version());
-  return Components?.some(({ Name }) => Name.startsWith("Podman")) === true;
+  return (Components ?? []).some(({ Name }) => Name.startsWith("Podman"));
 }
 
 /** @throws SandboxError `DIKAST_SANDBOX_NO_IMAGE` with the command that makes it. */

@@ -191,7 +191,7 @@ function transfersForOwnSage({ config: { signer }, contest, joining }: Participa
   return { type: "send", to: signer.id, message: signMessage(signer, contest, AUTHORITIES_KIND, body) };
 }
 
-/** Of two member lists, the session machine chooses one, because only it knows the log. */
+/** The session machine chooses between two member lists, because only it knows the log. */
 function listForOwnSage(participant: ParticipantState, sage: SageState, { at }: Event): readonly Effect[] {
   const { rosterCertificate: certificate } = participant;
   if (certificate === null || !supports(sage.manifest, "standbys")) return [];

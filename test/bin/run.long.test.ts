@@ -43,7 +43,7 @@ test("test --jury: the user plays the interactor, from a file or by hand", async
   for (const [args, input] of [
     [[join(folder.directory, "talk.txt")], ""],
     [[], "4\n21\n"],
-  ]) {
+  ] as const) {
     const running = start([
       "test",
       join(folder.directory, "double.py"),

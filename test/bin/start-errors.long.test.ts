@@ -20,7 +20,7 @@ const USAGE = [
   ["too few nodes", ["demo", "--nodes", "2"], /a contest needs 3 to 200 participants/],
   ["clusters larger than the network", ["demo", "--nodes", "4", "--cluster-size", "5"], /use --nodes 5 or more/],
   ["--nodes is not a number", ["demo", "--nodes", "many"], /Expected an integer from 1 to 10000/],
-];
+] as const;
 for (const [what, args, message] of USAGE) {
   test(`dikast: ${what}: exit code 2 and a sentence`, async () => {
     const { code, stderr, stdout } = await run(...args);

@@ -53,7 +53,7 @@ test("wrong clock: the sage restarts two hours ahead, and is then set back: the 
     nodes[0].process.kill();
     await nodes[0].ended;
     setClock(2 * HOUR);
-    await launch("sage", ["sage"], { NODE_OPTIONS: `--import=${pathToFileURL(file("clock.mjs"))}` });
+    await launch("sage", ["sage"], { NODE_OPTIONS: `--import=${pathToFileURL(file("clock.mjs")).href}` });
     await assertRunning(/clock is 2 h ahead of the contest's time, so it is not being used/);
     setClock(-HOUR);
     await assertRunning(/clock is 60 min behind/);

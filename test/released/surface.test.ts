@@ -76,9 +76,9 @@ test("released: every operation and REST route keeps its callers and fields, and
     if (now === undefined) return [`${name} is gone`];
     return [
       ...["allow", "request", "reply"].flatMap((part) =>
-        without(released[part], now[part]).map((lost) => `${name}: ${part} has lost ${lost}`),
+        without(released[part], now[part]).map((lost) => `${name}: ${part} has lost ${String(lost)}`),
       ),
-      ...without(now.required, released.required).map((field) => `${name} now requires ${field}`),
+      ...without(now.required, released.required).map((field) => `${name} now requires ${String(field)}`),
     ];
   });
   assert.deepEqual(broken, []);

@@ -114,7 +114,7 @@ test("test runner: consecutive commits run the core and every other file, and na
     for (const file of [soak, ...others]) assert.ok(stdout.includes(file), stdout);
     return stdout.match(/^test\/.*/gm);
   });
-  assert.equal(ran.sort().join(), [core, core, core, ...others].sort().join());
+  assert.equal(ran.map(String).sort().join(), [core, core, core, ...others].map(String).sort().join());
   assert.match(run("--ci", "--share=4").stderr, /between 1 and 3/);
   assert.match(run("soak").stderr, /npm run test:release/);
   assert.equal(run("--lnog").status, 2);

@@ -37,7 +37,7 @@ for (const [rule, files, input, file, expected] of [
   ["wrong-answer-missing", {}, upload("a.py"), "submissions/wrong_answer/a.py", /^new$/],
   ["too-slow-missing", {}, upload("a.py"), "submissions/time_limit_exceeded/a.py", /^new$/],
   ["statement-missing", {}, upload("Task.MD"), "problem_statement/problem.en.md", /^new$/],
-])
+] as const)
   test(`fixes: ${rule}`, async () => assert.match(await afterFix(rule, files, input, file), expected));
 
 test("fixes: bad input is refused, and no file is replaced", async () => {

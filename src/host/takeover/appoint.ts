@@ -78,7 +78,11 @@ export async function withStore<T>(directory: string, use: (store: Store) => Pro
   const lock = await lockDirectory(directory);
   try {
     const store = await openStore(path.join(directory, "store"));
-    return await use(store).finally(async () => await store.close());
+    try {
+      return await use(store);
+    } finally {
+      await store.close();
+    }
   } finally {
     await lock.release();
   }

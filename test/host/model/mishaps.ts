@@ -31,7 +31,7 @@ export function clockOffBy(ms) {
 }
 
 /** A second machine joins every contest as a standby, or takes each over from `survivor` with its recovery key. */
-export async function addMachine({ contests }, world, survivor = undefined) {
+export async function addMachine({ contests }, world, survivor?) {
   const machine = world.newMachine();
   await machine.start(["web", "--guests", `127.0.0.1:${await freePort()}`], "page");
   for (const contest of contests) {

@@ -28,7 +28,7 @@ for (const [what, files, expected] of [
   ["a tie-break by memory", { "contest.yaml": `${CONTEST}tie_break: memory\n` }, /^error contest.yaml:4 .*"tie_break"/],
   ["written files", { "sum/problem.yaml": `${PROBLEM}allow_file_writing: true\n` }, /^error sum\/.*allow_file_writing/],
   ["a test's files", { "sum/data/secret/1.files/words.txt": "a\n" }, /^error sum\/.*data\/secret\/1.files/],
-]) {
+] as const) {
   test(`contest check: ${what}: the finding is only for Docker`, async (t) => {
     const folder = await writeTree(await temporaryDirectory(t), { ...FILES, ...files });
     assert.match(await refusals(folder, "docker"), expected);
