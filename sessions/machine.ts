@@ -44,6 +44,7 @@ import { onReviewRead } from "./log/review.ts";
 import { newDetailUsage } from "./submissions/details.ts";
 import { noteAnswer, startRepair, SUSPENDED_KINDS } from "./repair/repair.ts";
 import { newUpgrades } from "./upgrades/state.ts";
+import { Outbox } from "./submissions/state.ts";
 
 export type { ParticipantEffect, ParticipantEvent } from "./state.ts";
 /** Opaque to drivers: read it through the views. */
@@ -81,7 +82,7 @@ export function* participantRestoring(config: ParticipantConfig): Restoring<Part
     rosterCertificate: null,
     problemKeys: null,
     peers: new Map(),
-    outbox: new Map(),
+    outbox: new Outbox(),
     requests: new Map(),
     watches: new Map(),
     largeMessages: new Map(),

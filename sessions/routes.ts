@@ -56,7 +56,8 @@ import { ACCEPT, ignore, reject, type Route, type RouteOf, route, type Validity 
 import { onRecovery, onRecoveryVote } from "./recovery/recovery.ts";
 import { heardDetail } from "./submissions/details.ts";
 import { logAttestations, onSubmission } from "./submissions/intake.ts";
-import { onRefusal } from "./submissions/outbox.ts";
+import { deliverNext, onRefusal } from "./submissions/outbox.ts";
+import { onReminder, onResend } from "./submissions/reminders.ts";
 import { notifyWatchers } from "./submissions/watches.ts";
 import { isTrustedJudge } from "../src/ledger/secrecy/judges.ts";
 import { onAbsence, onPresence, onSuspects } from "./liveness/attendance.ts";
@@ -247,7 +248,9 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
   attestation: members("attestation", {
     handle(m, live, body, _signer, _from, message) {
       const validity = onAttestation(m, live, body, message);
-      if (validity === ACCEPT) logAttestations(m, live, body.submission);
+      if (validity !== ACCEPT) return validity;
+      logAttestations(m, live, body.submission);
+      deliverNext(m, body.submission);
       return validity;
     },
   }),
@@ -302,6 +305,8 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
       return validity;
     },
   }),
+  reminder: during("reminder", { handle: onReminder }),
+  resend: members("resend", { handle: onResend }),
   refusal: members("refusal", { handle: onRefusal }),
   assign: members("assign", { handle: onAssignments }),
   ask: members("ask", { handle: onAsked }),

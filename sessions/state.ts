@@ -56,7 +56,8 @@ export type {
   StandbyTask,
 } from "./evaluation/state.ts";
 import type { Fact } from "../src/model/messages/merge.ts";
-import type { OutboxItem, SubmissionDetail, DetailUsage, Attested } from "./submissions/state.ts";
+import type { Outbox, SubmissionDetail, DetailUsage, Attested } from "./submissions/state.ts";
+import type { Backlog } from "./submissions/backlog.ts";
 import type { Upgrades } from "./upgrades/state.ts";
 
 export type ParticipantEvent = Event<ParticipantCommand>;
@@ -89,7 +90,7 @@ export interface Machine {
   /** liveness/: the peers that this node has heard from recently. */
   readonly peers: Map<NodeId, Peer>;
   /** submissions/outbox */
-  readonly outbox: Map<Hash, OutboxItem>;
+  readonly outbox: Outbox;
   /** administration/requests: this node's admin commands and questions that are not logged yet. */
   readonly requests: Map<Hash, WaitingRequest>;
   /** submissions/watches: requests by submission. */
@@ -173,7 +174,7 @@ export interface Live {
   /** evidence/justification */
   justification: Evidence | null;
   /** submissions/attesting */
-  readonly attested: Map<Hash, Attested>;
+  readonly attested: Backlog<Attested>;
   /** council/ignored */
   readonly watched: Map<
     Hash,

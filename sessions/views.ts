@@ -147,6 +147,8 @@ export interface SubmissionView {
    * For this node's submissions, while too few machines are available to receive or judge it: a sentence that says so.
    */
   readonly waits?: string;
+  /** Its approximate place in the contest's queue, while earlier submissions are waiting too. */
+  readonly place?: number;
 }
 
 export interface PeerView {

@@ -44,6 +44,7 @@ export function pointsText({ problem, verdict, scoreMicros }: SubmissionView, { 
 
 export function phaseText(view: SubmissionView): string {
   if (view.waits !== undefined) return `waiting: ${view.waits}`;
+  if (view.place !== undefined && !view.practice) return `in queue, number ${view.place}`;
   switch (view.phase) {
     case "queued":
       return view.refusal === null ? "sending" : `sending (refused: ${printable(view.refusal)})`;

@@ -29,7 +29,8 @@ function restartTimeouts(m: Machine): void {
     if (peer.heardAt > now) peer.heardAt = now;
     if (peer.echoedAt > now) peer.echoedAt = now;
   }
-  for (const [id, item] of m.outbox) m.outbox.set(id, { ...item, since: now, retryAt: now });
+  for (const [id, item] of m.outbox) m.outbox.set(id, { ...item, since: now, retryAt: now, shown: undefined });
+  m.outbox.sage.answeredAt = Number.NEGATIVE_INFINITY;
   for (const request of m.requests.values()) request.retryAt = now;
   for (const detail of m.details.values()) detail.shortage = null;
   for (const [node, host] of m.guests.hosts) m.guests.hosts.set(node, { ...host, heardAt: now });

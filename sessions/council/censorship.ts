@@ -8,12 +8,19 @@ import { submissionIdOf } from "../../src/model/index.ts";
 import { forward, setTimer } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 import { giveUpLeader } from "./distrust.ts";
+import { logShowsRush } from "../submissions/rush.ts";
 
 export const CENSORSHIP_TIMER = "censorship";
 /**
  * The number of reminders that the leader gets before it is abandoned. The submitter may just have been rate-limited.
  */
 const REMINDERS_BEFORE_ELECTION = 3;
+/** A leader that logs many receipts is probably just behind, and an election would put the contest further behind. */
+const RUSH_TIMEOUT_FACTOR = 6;
+
+function timeoutMs(m: Machine, live: Live): number {
+  return m.timing.censorshipMs * (logShowsRush(m, live) ? RUSH_TIMEOUT_FACTOR : 1);
+}
 
 /**
  * `isRefused` is true if this node would refuse it too. One submission per submitter is watched, and any receipt clears
@@ -31,7 +38,7 @@ export function watchPresented(
   if (live.presented.has(submitter)) return;
   const term = live.distrust.tenure;
   live.presented.set(submitter, { message, since: m.now, after: live.ledger.receipts, term, reminders: 0 });
-  if (live.presented.size === 1) setTimer(m, CENSORSHIP_TIMER, m.timing.censorshipMs / REMINDERS_BEFORE_ELECTION);
+  if (live.presented.size === 1) setTimer(m, CENSORSHIP_TIMER, timeoutMs(m, live) / REMINDERS_BEFORE_ELECTION);
 }
 
 /** A submitter that has had any receipt since then is not being censored. A member that is behind cannot judge this. */
@@ -46,12 +53,12 @@ export function onCensorshipTimer(m: Machine, live: Live): void {
       continue;
     }
     presented.reminders += 1;
-    if (m.now - presented.since < m.timing.censorshipMs || presented.reminders < REMINDERS_BEFORE_ELECTION) {
+    if (m.now - presented.since < timeoutMs(m, live) || presented.reminders < REMINDERS_BEFORE_ELECTION) {
       if (live.leader !== null) forward(m, live.leader.leader, presented.message);
       continue;
     }
     live.presented.delete(submitter);
     giveUpLeader(m, live);
   }
-  if (live.presented.size > 0) setTimer(m, CENSORSHIP_TIMER, m.timing.censorshipMs / REMINDERS_BEFORE_ELECTION);
+  if (live.presented.size > 0) setTimer(m, CENSORSHIP_TIMER, timeoutMs(m, live) / REMINDERS_BEFORE_ELECTION);
 }

@@ -43,6 +43,7 @@ import { isStalled, markHungMembers, noteWork } from "./hung-judges.ts";
 import { failureReason } from "./no-verdict-reason.ts";
 import { dropStandby, standbysOf } from "./standby.ts";
 import { askingOrder, canJudge, taskId } from "./task.ts";
+import { logShowsRush, slowBackOff } from "../submissions/rush.ts";
 
 export const TASK_TIMER_PREFIX = "task/";
 /**
@@ -333,7 +334,12 @@ function conclude(
   const votes = agreed.map(([evaluator, { signature }]) => ({ evaluator, signature }));
   held.certificate = { statement: first[1].statement, votes };
   sendVerdict(m, live, held.certificate);
-  setTimer(m, TASK_TIMER_PREFIX + taskId(held.task), m.timing.retryMinMs);
+  setTimer(m, TASK_TIMER_PREFIX + taskId(held.task), verdictRetryMs(m, live, 0));
+}
+
+function verdictRetryMs(m: Machine, live: Live, retries: number): number {
+  if (logShowsRush(m, live)) return slowBackOff(m, retries);
+  return Math.min(m.timing.retryMaxMs, m.timing.retryMinMs * 2 ** Math.min(retries, 10));
 }
 
 function sendVerdict(m: Machine, live: Live, certificate: VerdictCertificate): void {
@@ -363,8 +369,7 @@ export function onTaskTimer(m: Machine, live: Live, id: string): void {
   held.retries += 1;
   if (held.certificate !== null) {
     sendVerdict(m, live, held.certificate);
-    const wait = Math.min(m.timing.retryMaxMs, m.timing.retryMinMs * 2 ** Math.min(held.retries, 10));
-    setTimer(m, TASK_TIMER_PREFIX + id, wait);
+    setTimer(m, TASK_TIMER_PREFIX + id, verdictRetryMs(m, live, held.retries));
     return;
   }
   if ((held.task.cluster === DISPUTE_PANEL || held.task.cluster === PANEL) && live.leader?.leader !== m.self) {
@@ -388,6 +393,8 @@ function remindLate(m: Machine, live: Live, held: CoordinatedTask): void {
     if (m.now - asked.heardAt < m.timing.evaluationSilentMs / CHECKS_PER_TIMEOUT) continue;
     if (held.commitments.get(member)?.frozen === true) sendSet(m, live, held, [member]);
     else if (!held.commitments.has(member)) {
+      // The intervals double, because each reminder carries the source.
+      if (isWorkingOffQueue(m, live, member) && !Number.isInteger(Math.log2(held.retries + 1))) continue;
       const { task, revision, message } = held;
       send(m, member, "ask", { ...task, revision, message });
     }
@@ -395,7 +402,15 @@ function remindLate(m: Machine, live: Live, held: CoordinatedTask): void {
 }
 
 function isLate(m: Machine, live: Live, member: NodeId, heardAt: number): boolean {
-  return live.suspects.has(member) || m.now - heardAt >= m.timing.evaluationSilentMs;
+  if (live.suspects.has(member)) return true;
+  return m.now - heardAt >= m.timing.evaluationSilentMs && !isWorkingOffQueue(m, live, member);
+}
+
+/** With this many tasks every member has a queue, and asking further members would only add work. */
+const LONG_QUEUE = 64;
+
+function isWorkingOffQueue(m: Machine, { tasks, evaluator }: Live, member: NodeId): boolean {
+  return tasks.size >= LONG_QUEUE && m.now - (evaluator.workedAt.get(member) ?? 0) < m.timing.evaluationSilentMs;
 }
 
 /** Gives a dead member's tasks to others at once. */

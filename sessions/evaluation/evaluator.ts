@@ -50,12 +50,15 @@ import { contradictsDroppedResult } from "./dropped-results.ts";
 import { timeLeftMs } from "./hung-judges.ts";
 import { signResults } from "./signing.ts";
 import { statementOf } from "./statement.ts";
-import { fairest } from "./task-order.ts";
+import { addJob, fairest } from "./task-order.ts";
 import { changedLanguages, mustAbstain, OTHER_SANDBOX, profileField } from "../upgrades/own-sandbox.ts";
+import { PENDING_MAX } from "../submissions/admissible.ts";
 
 export const EVALUATION_TIMER_PREFIX = "evaluation/";
 /** The maximum queue length at one evaluator. Beyond it the evaluator abstains, and the leader asks others. */
 const QUEUE_MAX = 1024;
+/** Sources up to this size take so little memory that all pending submissions fit into the queue. */
+const SMALL_BYTES_MAX = 8 * 1024;
 /** The number of results that are kept for the submitter, and for a new leader that asks again. */
 const DONE_MAX = 4096;
 const TESTS_REPORTED_MAX = 2000;
@@ -102,11 +105,11 @@ export function onAsked(m: Machine, live: Live, body: Assignment, signer: NodeId
     leader: signer,
     progressAt: m.now,
   };
-  if (live.evaluator.queue.size >= QUEUE_MAX) {
+  if (live.evaluator.queue.size >= (body.message.body.length <= SMALL_BYTES_MAX ? PENDING_MAX : QUEUE_MAX)) {
     abstain(m, job, "too many evaluations are queued on this node", true);
     return ACCEPT;
   }
-  live.evaluator.queue.set(id, job);
+  addJob(live, id, job);
   startNext(m, live);
   return ACCEPT;
 }
@@ -157,14 +160,13 @@ function disputePanelIn(live: Live, { submission, attempt }: Task): readonly Nod
 }
 
 function startNext(m: Machine, live: Live): void {
-  const { queue, running, served } = live.evaluator;
+  const { queue, running } = live.evaluator;
   const slots = Math.max(1, m.config.capabilities.slots);
   while (running.size < slots) {
     const next = fairest(live, m.now);
     if (next === undefined) return;
     const [id, job] = next;
-    served.delete(job.submitter);
-    served.add(job.submitter);
+    live.evaluator.lastServed = job.submitter;
     queue.delete(id);
     const request = mustAbstain(m, live, job.task, [job.submission.language])
       ? ({ type: "abstained", reason: OTHER_SANDBOX, busy: true } as const)
@@ -228,7 +230,7 @@ export function onEvaluationTimer(m: Machine, live: Live, id: string): void {
     return onEvaluationFinished(m, live, id, { type: "abstained", reason: "it took far too long", busy: true });
   job.run.restarts += 1;
   live.evaluator.running.delete(id);
-  live.evaluator.queue.set(id, job);
+  addJob(live, id, job);
   notifyFinished(m, job.task, "abstained", "the sandbox did not respond, so the evaluation starts over");
   startNext(m, live);
 }

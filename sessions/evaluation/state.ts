@@ -60,8 +60,9 @@ export interface Evaluator {
   /** Waiting jobs by task id, in order of arrival. */
   readonly queue: Map<string, EvaluationJob>;
   readonly running: Map<string, EvaluationJob>;
-  /** The participants whose tasks have started, most recent last. The member list bounds its size. */
-  readonly served: Set<NodeId>;
+  /** The ids of waiting jobs by priority, and within that by participant, in the order of their turns. */
+  readonly lanes: Map<NodeId, string[]>[];
+  lastServed: NodeId | null;
   /** This node's signed results and the details for their submitters. Bounded; the oldest are dropped. */
   readonly done: Map<string, EvaluationDone>;
   /**

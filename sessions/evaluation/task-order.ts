@@ -1,5 +1,5 @@
 /** Which of the waiting tasks an evaluator starts next. */
-import { type Instant, DISPUTE_PANEL } from "../../src/model/index.ts";
+import { type Instant, DISPUTE_PANEL, type NodeId } from "../../src/model/index.ts";
 import { isInDebt } from "../../src/ledger/scheduling/work.ts";
 import type { EvaluationJob, Live } from "../state.ts";
 
@@ -8,24 +8,64 @@ const LANE_WAIT_MAX_MS = 10_000;
 /** A submitter that has used more judging than it gave lets contributors go first for this long. */
 const DEBT_WAIT_MAX_MS = 60_000;
 
+type Lane = Map<NodeId, string[]>;
+type Waiting = readonly [string, EvaluationJob];
+
+/** A job starts in the first lane, because the block that makes it a background task may still be on its way. */
+export function addJob({ evaluator }: Live, id: string, job: EvaluationJob): void {
+  evaluator.queue.set(id, job);
+  join(evaluator.lanes, 0, [id, job]);
+}
+
 /**
- * Live tasks go before rejudgings, practice and disputes, unless those have waited long. Within a queue, the least
- * recently served participant goes first, so one that submits a lot delays no one else (§6.2).
+ * Live tasks go before rejudgings, practice and disputes, unless those have waited long. Within a lane, participants
+ * take turns, so one that submits a lot delays no one else (§6.2). Only the heads of the lanes are looked at.
  */
-export function fairest(live: Live, now: Instant): readonly [string, EvaluationJob] | undefined {
-  const { queue, served } = live.evaluator;
-  if (queue.size === 0) return undefined;
-  const order = new Map([...served].map((submitter, index) => [submitter, index]));
-  let best: readonly [string, EvaluationJob] | undefined;
-  let bestTurn = Number.POSITIVE_INFINITY;
-  for (const [id, job] of queue) {
-    const owes = isInDebt(live.ledger, job.submitter) && now - job.progressAt < DEBT_WAIT_MAX_MS;
-    const lane = isBehind(live, job, now) ? 2 : owes ? 1 : 0;
-    const turn = (order.get(job.submitter) ?? -1) + lane * (served.size + 1);
-    if (turn < bestTurn) [best, bestTurn] = [[id, job], turn];
-    if (turn < 0) break;
+export function fairest(live: Live, now: Instant): Waiting | undefined {
+  const { lanes, lastServed } = live.evaluator;
+  for (const lane of lanes) if (lastServed !== null) moveToBack(lane, lastServed);
+  // This moves up the jobs that have waited long enough.
+  for (let index = lanes.length - 1; index > 0; index -= 1) headOf(live, index, now);
+  for (const index of lanes.keys()) {
+    const head = headOf(live, index, now);
+    if (head !== undefined) return head;
   }
-  return best;
+  return undefined;
+}
+
+/** The first job that belongs in a lane. Those before it have left the queue, or are moved to their own lanes. */
+function headOf(live: Live, index: number, now: Instant): Waiting | undefined {
+  const { lanes, queue } = live.evaluator;
+  const lane = lanes[index] as Lane;
+  for (const [submitter, ids] of lane) {
+    for (; ids[0] !== undefined; ids.shift()) {
+      const job = queue.get(ids[0]);
+      if (job === undefined) continue;
+      const wanted = laneOf(live, job, now);
+      if (wanted === index) return [ids[0], job];
+      join(lanes, wanted, [ids[0], job]);
+    }
+    lane.delete(submitter);
+  }
+  return undefined;
+}
+
+function join(lanes: Lane[], index: number, [id, { submitter }]: Waiting): void {
+  while (lanes.length <= index) lanes.push(new Map());
+  const lane = lanes[index] as Lane;
+  if (!lane.has(submitter)) lane.set(submitter, []);
+  lane.get(submitter)?.push(id);
+}
+
+function moveToBack(lane: Lane, submitter: NodeId): void {
+  const ids = lane.get(submitter);
+  lane.delete(submitter);
+  if (ids !== undefined) lane.set(submitter, ids);
+}
+
+function laneOf(live: Live, job: EvaluationJob, now: Instant): number {
+  if (isBehind(live, job, now)) return 2;
+  return isInDebt(live.ledger, job.submitter) && now - job.progressAt < DEBT_WAIT_MAX_MS ? 1 : 0;
 }
 
 /** Whether it is a background task, of which the leader assigns only a few at a time. */

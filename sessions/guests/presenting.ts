@@ -83,15 +83,9 @@ function submitForGuest(m: Machine, live: Live, message: SignedMessage): Partici
 }
 
 function roomFailure(m: Machine, message: SignedMessage): Omit<Failed, "type"> | undefined {
-  let own = 0;
-  let all = 0;
-  let bytes = message.body.length;
-  for (const { message: other } of m.outbox.values()) {
-    if (other.signer === m.self) continue;
-    all += 1;
-    bytes += other.body.length;
-    if (other.signer === message.signer) own += 1;
-  }
+  const own = m.outbox.of(message.signer).size;
+  const all = m.outbox.size - m.outbox.of(m.self).size;
+  const bytes = m.outbox.bytes + message.body.length;
   if (own >= GUEST_SUBMISSIONS_MAX)
     return {
       code: "outbox-full",

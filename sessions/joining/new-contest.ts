@@ -5,6 +5,7 @@ import { genesisOf } from "../../src/ledger/genesis.ts";
 import type { Instant, Manifest, MemberList, MemberListCertificate } from "../../src/model/index.ts";
 import { OWN_LEDGER } from "../log/folding.ts";
 import type { Live, Machine } from "../state.ts";
+import { Backlog } from "../submissions/backlog.ts";
 
 /** The contest's state at one node before its first block. */
 export function newLive(
@@ -60,7 +61,7 @@ export function newLive(
     },
     acknowledged: null,
     justification: null,
-    attested: new Map(),
+    attested: new Backlog(({ submission }) => submission),
     watched: new Map(),
     attendance: { roll: null, falseReports: { term: -1, count: 0 }, presenceTries: 0 },
     recovery: {
@@ -91,7 +92,8 @@ export function newLive(
     evaluator: {
       queue: new Map(),
       running: new Map(),
-      served: new Set(),
+      lanes: [],
+      lastServed: null,
       done: new Map(),
       unsigned: new Map(),
       finished: new Map(),

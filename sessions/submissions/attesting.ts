@@ -21,17 +21,18 @@ import {
   supports,
 } from "../../src/model/index.ts";
 import { isTimeSuspect } from "../clock/doubt.ts";
-import { backOff, forward, notify, setTimer, signed, store } from "../effects.ts";
+import { backOff, forward, notify, signed, store } from "../effects.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
-import { type Attested, OUTBOX_TIMER } from "./state.ts";
+import type { Attested } from "./state.ts";
 import { validateSubmission } from "./admissible.ts";
 import { isBeingMerged } from "../log/merging.ts";
+import { hasReminders, isRush, remind, slowBackOff, SWEEP_MS, sweepWithin } from "./rush.ts";
 
 export const ATTESTED_TIMER = "attested";
 
 /** Bounds on what one node holds: in all, in bytes of source, and for each submitter. */
-const HELD_MAX = 20_000;
+const HELD_MAX = 100_000;
 const HELD_BYTES_MAX = 128 * 1024 * 1024;
 const HELD_PER_SUBMITTER_MAX = 64;
 /** A council member's attestation alone proves nothing, so it is offered only a few times after the receipt. */
@@ -51,19 +52,17 @@ export function attest(m: Machine, live: Live, message: SignedMessage, sender?: 
   if (known?.submission == null && !hasRoom(live, message)) return;
   const own = known?.attestations.get(m.self) ?? signed(m, "attestation", { submission: id, at: m.now });
   if (known?.submission == null || !known.attestations.has(m.self)) hold(m, live, id, [own, message]);
-  forward(m, message.signer, own);
+  // A message to a guest goes to every host.
+  if (sender === undefined || !isRush(m, live)) forward(m, message.signer, own);
   if (sender !== undefined) forward(m, sender, own);
 }
 
 function hasRoom({ attested }: Live, { signer, body }: SignedMessage): boolean {
-  let [bytes, count, own] = [body.length, 0, 0];
-  for (const { submission } of attested.values()) {
-    if (submission === null) continue;
-    bytes += submission.body.length;
-    count += 1;
-    if (submission.signer === signer) own += 1;
-  }
-  return count < HELD_MAX / 2 && bytes <= HELD_BYTES_MAX && own < HELD_PER_SUBMITTER_MAX;
+  return (
+    attested.submissions < HELD_MAX / 2 &&
+    attested.bytes + body.length <= HELD_BYTES_MAX &&
+    attested.of(signer).size < HELD_PER_SUBMITTER_MAX
+  );
 }
 
 /** Stores attestations of one submission, and perhaps the submission itself, and starts delivering them. */
@@ -71,16 +70,17 @@ export function hold(m: Machine, live: Live, id: Hash, messages: readonly Signed
   const held = merge(m, live, id, messages);
   const kept = [...held.attestations.values(), ...(held.submission === null ? [] : [held.submission])];
   store(m, { key: STORED.attested + id, value: encodeBody("submissions", { messages: kept }) });
-  setTimer(m, ATTESTED_TIMER, 0);
+  sweepWithin(m, live.attested, ATTESTED_TIMER, isRush(m, live) ? SWEEP_MS : 0);
 }
 
-function merge(m: Machine, { attested }: Live, id: Hash, messages: readonly SignedMessage[]): Attested {
+function merge(m: Machine, live: Live, id: Hash, messages: readonly SignedMessage[]): Attested {
+  const { attested } = live;
   let held = attested.get(id);
   if (held === undefined) {
-    const spare = attested.size < HELD_MAX ? undefined : [...attested].find(([, each]) => each.submission === null);
-    if (spare !== undefined) drop(m, attested, spare[0]);
-    held = { submission: null, attestations: new Map(), since: m.now, retryAt: m.now, attempts: 0, offers: 0 };
-    attested.set(id, held);
+    if (attested.size >= HELD_MAX) dropSpare(m, attested);
+    // In a rush, the submitter's own copy is most likely in the leader's queue.
+    const retryAt = isRush(m, live) ? later(m.now, slowBackOff(m, 0)) : m.now;
+    held = { submission: null, attestations: new Map(), since: m.now, retryAt, attempts: 0, offers: 0 };
   }
   for (const message of messages) {
     const known = held.attestations.get(message.signer);
@@ -89,7 +89,13 @@ function merge(m: Machine, { attested }: Live, id: Hash, messages: readonly Sign
       held.attestations.set(message.signer, message);
     }
   }
+  attested.set(id, held);
   return held;
+}
+
+/** Drops the oldest attestations that came without their submission. */
+function dropSpare(m: Machine, attested: Live["attested"]): void {
+  for (const [id, { submission }] of attested) if (submission === null) return drop(m, attested, id);
 }
 
 function timeOf({ body }: SignedMessage): number {
@@ -116,18 +122,19 @@ export function onAttestation(m: Machine, live: Live, { submission }: Attestatio
   if (item === undefined && live.attested.get(submission)?.submission == null) {
     if (leading === null) return ignore("not-mine");
     merge(m, live, submission, [message]);
-    setTimer(m, ATTESTED_TIMER, m.timing.retryMinMs);
+    sweepWithin(m, live.attested, ATTESTED_TIMER, m.timing.retryMinMs);
     return ACCEPT;
   }
   const known = live.attested.get(submission)?.attestations.get(signer);
-  if (item?.isAwaited === true) setTimer(m, OUTBOX_TIMER, 0);
+  if (item !== undefined && ledger.administration.seats.isHolder(signer))
+    m.outbox.sage = { answeredAt: m.now, isSilent: false };
   if (known !== undefined && timeOf(known) <= timeOf(message)) return ACCEPT;
   const before = provenTime(m, live, submission);
   hold(m, live, submission, [message]);
   const at = provenTime(m, live, submission);
   if (item === undefined || before !== undefined || at === undefined) return ACCEPT;
   notify(m, { type: "submission-attested", submission, at });
-  shareProof(m, live, live.attested.get(submission) as Attested);
+  if (!isRush(m, live)) shareProof(m, live, live.attested.get(submission) as Attested);
   return ACCEPT;
 }
 
@@ -163,6 +170,8 @@ export function attestedEntry(live: Live, id: Hash, loggedAt: number, now: Insta
 
 /** Sends what is due to the leader, and forgets what the log has. `atOnce`: there is a new leader. */
 export function deliverAttested(m: Machine, live: Live, atOnce = false): void {
+  live.attested.timerAt = Number.POSITIVE_INFINITY;
+  if (isRush(m, live)) return sweepInRush(m, live, atOnce);
   let soonest = Number.POSITIVE_INFINITY;
   for (const [id, held] of live.attested) {
     if (isDone(m, live, id, held)) {
@@ -174,7 +183,36 @@ export function deliverAttested(m: Machine, live: Live, atOnce = false): void {
     else if (atOnce || held.retryAt <= m.now) offer(m, live, id, held);
     soonest = Math.min(soonest, held.retryAt - m.now);
   }
-  if (live.attested.size > 0) setTimer(m, ATTESTED_TIMER, Math.max(1, soonest));
+  sweepWithin(m, live.attested, ATTESTED_TIMER, Math.max(1, soonest));
+}
+
+/** Attestations wait for the receipt, because its time is usually the earlier one, and then they are not needed. */
+function sweepInRush(m: Machine, live: Live, hasNewLeader: boolean): void {
+  const reminders: Hash[] = [];
+  for (const [id, held] of live.attested) {
+    const isLogged = live.ledger.submissions.has(id);
+    const isNewlyLogged = isLogged && held.wasLogged !== true;
+    held.wasLogged = isLogged;
+    if (hasNewLeader || isNewlyLogged) {
+      held.attempts = 0;
+      held.retryAt = isLogged ? m.now : later(m.now, slowBackOff(m, 0));
+    }
+    if (m.now < held.retryAt || isBeingMerged(m, live, id)) continue;
+    if (isDone(m, live, id, held)) {
+      drop(m, live.attested, id);
+      continue;
+    }
+    const { attempts } = held;
+    if (isLogged || (held.submission !== null && !hasReminders(live))) offer(m, live, id, held);
+    else if (held.submission !== null) {
+      held.isReminded = true;
+      reminders.push(id);
+    } else if (attempts > 0 && m.outbox.has(id) && provenTime(m, live, id) !== undefined) shareProof(m, live, held);
+    held.attempts = attempts + 1;
+    held.retryAt = later(m.now, slowBackOff(m, held.attempts));
+  }
+  remind(m, live, reminders);
+  if (live.attested.size > 0) sweepWithin(m, live.attested, ATTESTED_TIMER, SWEEP_MS);
 }
 
 function offer(m: Machine, live: Live, id: Hash, held: Attested): void {

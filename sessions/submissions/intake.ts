@@ -17,6 +17,7 @@ import { ACCEPT, type Validity } from "../routing.ts";
 import { hasRoomOverall, takeToken } from "./rate.ts";
 import { RETRY_OVERLOADED_MS, validateSubmission } from "./admissible.ts";
 import { attest, attestedEntry } from "./attesting.ts";
+import { hasReminders, isRush } from "./rush.ts";
 
 export function onSubmission(
   m: Machine,
@@ -28,12 +29,15 @@ export function onSubmission(
 ): Validity {
   const id = submissionIdOf(message);
   const { leading } = live;
-  const sender = missesReplies(m, live, signer, from) ? from : undefined;
+  const inRush = isRush(m, live);
+  const isForGuest = inRush && live.ledger.maps.guests.has(signer);
+  const sender = isForGuest || missesReplies(m, live, signer, from) ? from : undefined;
   if (leading === null) {
     const refusal = validateSubmission(m, live, body, signer);
     watchPresented(m, live, signer, message, refusal !== undefined);
     if (refusal === undefined || refusal.code === "overloaded") attest(m, live, message, sender);
-    redirect(m, live, id, from, message);
+    // An attestor delivers it later if need be, and the submitter's reminders find out who leads.
+    if (!inRush || !(live.attested.has(id) || live.ledger.submissions.has(id))) redirect(m, live, id, from, message);
     return ACCEPT;
   }
   const known = live.ledger.submissions.get(id);
@@ -42,7 +46,8 @@ export function onSubmission(
     if (!live.bodies.has(id) && known.phase !== "settled" && known.phase !== "dead-letter")
       store(m, ...keepBodies(m, live, [message]));
     // A submitter that sends it again has missed the receipt.
-    send(m, signer, "bearings", { central: live.leader, cluster: null, head: live.chain.committed.head });
+    if (!inRush || !hasReminders(live))
+      send(m, signer, "bearings", { central: live.leader, cluster: null, head: live.chain.committed.head });
     return ACCEPT;
   }
   if (leading.queued.has(id)) {
@@ -53,12 +58,14 @@ export function onSubmission(
   }
   const refusal = validateSubmission(m, live, body, signer);
   if (refusal !== undefined) {
-    refuse(m, signer, id, refusal.code, refusal.retryMs);
+    if (refusal.code === "overloaded") attest(m, live, message, sender);
+    if (!isForGuest) refuse(m, signer, id, refusal.code, refusal.retryMs);
     if (sender !== undefined) refuse(m, sender, id, refusal.code, refusal.retryMs);
     return ACCEPT;
   }
   if (!hasRoomOverall(leading.overall, m.now)) {
-    refuse(m, signer, id, "overloaded", RETRY_OVERLOADED_MS);
+    attest(m, live, message, sender);
+    refuse(m, sender ?? signer, id, "overloaded", RETRY_OVERLOADED_MS);
     return ACCEPT;
   }
   const waitMs = takeToken(leading.buckets, m.timing, signer, m.now);

@@ -15,11 +15,12 @@ import type { OutboxItem } from "./state.ts";
 export const ORDER_GAP_MS = 25;
 /** A simulation that lifts the rate limit this far lets one node stand for many contestants, who do not take turns. */
 const CROWD_BURST = 1000;
+const NONE: ReadonlySet<OutboxItem> = new Set();
 
 /** Returns the submissions that must not be sent yet, and marks those that they wait for. */
-export function holdBack(m: Machine, live: Live): ReadonlySet<OutboxItem> {
-  if (m.timing.submissionBurst >= CROWD_BURST) return new Set();
-  const unlogged = [...m.outbox].filter(([id]) => !live.ledger.submissions.has(id));
+export function holdBack(m: Machine, live: Live, items: ReadonlyMap<Hash, OutboxItem>): ReadonlySet<OutboxItem> {
+  if (items.size < 2 || m.timing.submissionBurst >= CROWD_BURST) return NONE;
+  const unlogged = [...items].filter(([id]) => !live.ledger.submissions.has(id));
   const first = new Map<string, OutboxItem>();
   const held = new Set<OutboxItem>();
   for (const [id, item] of unlogged.sort(([, a], [, b]) => a.submission.at - b.submission.at)) {

@@ -31,7 +31,7 @@ import { isOverFor, isPaused } from "../../src/contest/index.ts";
 import { mustStartFirst } from "../../src/ledger/administration/windows.ts";
 import type { CommandFailure, ParticipantCommand } from "../commands.ts";
 import { BODY_KEY_PREFIX } from "../council/bodies.ts";
-import { backOff, forward, notify, setTimer, signed, store } from "../effects.ts";
+import { backOff, forward, notify, signed, store } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 import { OUTBOX_TIMER, type OutboxItem } from "./state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
@@ -44,6 +44,8 @@ import { isBeingMerged } from "../log/merging.ts";
 import { LANGUAGE_NAMES } from "../../src/model/language-table.ts";
 import { transferMs } from "../large-messages.ts";
 import { holdBack, ORDER_GAP_MS, queueOf } from "./ordering.ts";
+import { provenTime } from "./attesting.ts";
+import { hasReminders, isRush, remind, slowBackOff, SWEEP_MS, sweepWithin } from "./rush.ts";
 
 export { OUTBOX_TIMER };
 export const OUTBOX_KEY_PREFIX = STORED.outbox;
@@ -79,8 +81,7 @@ export function submit(m: Machine, command: SubmitCommand): Hash | Failure {
 /** The signed times give the outbox its order after a restart, so they increase even if the clock does not. */
 function nextSigningTime({ outbox, self, now }: Machine): number {
   let at: number = now;
-  for (const { message, submission } of outbox.values())
-    if (message.signer === self) at = Math.max(at, submission.at + 1);
+  for (const { submission } of outbox.of(self).values()) at = Math.max(at, submission.at + 1);
   return at;
 }
 
@@ -89,7 +90,7 @@ export function keepSubmission(m: Machine, id: Hash, message: SignedMessage, sub
   m.outbox.set(id, { message, submission, refusal: null, since: m.now, retryAt: m.now, attempts: 0 });
   beginDetail(m, id, message.signer);
   store(m, { key: OUTBOX_KEY_PREFIX + id, value: encodeMessage(message) });
-  deliver(m);
+  deliver(m, message.signer);
 }
 
 /** The error for a command that needs the member list, with the time when it will work. */
@@ -163,23 +164,22 @@ export function validateNewSubmission(
     return fail("bad-filename", `at most ${COMPANIONS_MAX + 1} files`, { filesMax: COMPANIONS_MAX + 1 });
   const { submissionsMax } = problem;
   if (submissionsMax !== null && !isOverFor(administration.timeline, submitter, m.now)) {
-    const waiting = [...m.outbox].filter(
-      ([id, { submission, message }]) =>
-        message.signer === submitter && submission.problem === problem.id && !live.ledger.submissions.has(id),
+    const waiting = [...m.outbox.of(submitter)].filter(
+      ([id, { submission }]) => submission.problem === problem.id && !live.ledger.submissions.has(id),
     ).length;
     if (countOf(live.ledger.limits, submitter, problem.id) + waiting >= submissionsMax)
       return fail("too-many", `the contest allows ${submissionsMax} submissions for ${problem.label}`, {
         submissionsMax,
       });
   }
-  if (submitter === m.self && ownOutbox(m).length >= OUTBOX_MAX)
+  if (submitter === m.self && m.outbox.of(m.self).size >= OUTBOX_MAX)
     return fail("outbox-full", `${OUTBOX_MAX} submissions are already waiting for their verdicts`);
   return undefined;
 }
 
 /** The outbox without guests' submissions. */
 export function ownOutbox({ outbox, self }: Machine): readonly Hash[] {
-  return [...outbox].flatMap(([id, { message }]) => (message.signer === self ? [id] : []));
+  return [...outbox.of(self).keys()];
 }
 
 function pauseReason(why: string): string {
@@ -195,27 +195,43 @@ export function restoreOutboxItem(m: Machine, value: Uint8Array): void {
   beginDetail(m, id, message.signer);
 }
 
-/** Sends everything without a receipt to the leader; the timer sends it again. */
-export function deliver(m: Machine): void {
-  const { live } = m;
+/**
+ * Sends what has no receipt to the leader; the timer sends it again.
+ * @param submitter the only one with something new. In a rush, the others wait for the timer.
+ */
+export function deliver(m: Machine, submitter?: NodeId): void {
+  const { live, outbox } = m;
   if (live === null) return;
-  let soonest: number | undefined;
-  const held = holdBack(m, live);
-  for (const [id, item] of m.outbox) {
-    if (!isWaiting(live, id, item) || held.has(item)) continue;
-    if (isBeingMerged(m, live, id)) item.retryAt = later(m.now, m.timing.retryMinMs);
-    if (item.retryAt <= m.now) {
-      for (const receiver of receiversOf(m, live, id, item)) forward(m, receiver, item.message);
-      item.attempts += 1;
-      item.retryAt = later(m.now, backOff(m, item.attempts) + extraWaitMs(m, item.message));
-      const attestAt = later(item.since, ATTEST_AFTER_MS + extraWaitMs(m, item.message));
-      if (m.now < attestAt && attestAt < item.retryAt) item.retryAt = attestAt;
+  const inRush = isRush(m, live);
+  const isPartial = inRush && submitter !== undefined;
+  if (!isPartial) outbox.timerAt = Number.POSITIVE_INFINITY;
+  const reminders: Hash[] = [];
+  let soonest = Number.POSITIVE_INFINITY;
+  for (const each of isPartial ? [submitter] : outbox.submitters()) {
+    const held = holdBack(m, live, outbox.of(each));
+    for (const [id, item] of outbox.of(each)) {
+      if (!isWaiting(live, id, item) || held.has(item)) continue;
+      if (isBeingMerged(m, live, id)) item.retryAt = later(m.now, m.timing.retryMinMs);
+      if (item.retryAt <= m.now) {
+        if (inRush) retryInRush(m, live, id, item, reminders);
+        else retry(m, live, id, item);
+      }
+      if (inRush) seekProofInRush(m, live, id, item);
+      soonest = Math.min(soonest, inRush ? SWEEP_MS : item.retryAt - m.now);
+      const gapMs = (item.provenAt ?? 0) + ORDER_GAP_MS - m.now;
+      if (gapMs > 0) soonest = Math.min(soonest, inRush ? ORDER_GAP_MS : gapMs);
     }
-    soonest = Math.min(soonest ?? Number.POSITIVE_INFINITY, item.retryAt - m.now);
-    const gapMs = (item.provenAt ?? 0) + ORDER_GAP_MS - m.now;
-    if (gapMs > 0) soonest = Math.min(soonest, gapMs);
   }
-  if (soonest !== undefined) setTimer(m, OUTBOX_TIMER, Math.max(1, soonest));
+  remind(m, live, reminders);
+  sweepWithin(m, outbox, OUTBOX_TIMER, Math.max(1, soonest));
+}
+
+function retry(m: Machine, live: Live, id: Hash, item: OutboxItem): void {
+  for (const receiver of receiversOf(m, live, id, item)) forward(m, receiver, item.message);
+  item.attempts += 1;
+  item.retryAt = later(m.now, backOff(m, item.attempts) + extraWaitMs(m, item.message));
+  const attestAt = later(item.since, ATTEST_AFTER_MS + extraWaitMs(m, item.message));
+  if (m.now < attestAt && attestAt < item.retryAt) item.retryAt = attestAt;
 }
 
 /** A submission has its receipt, so the next one may go. With a working leader, it needs no attestation yet. */
@@ -223,8 +239,17 @@ export function releaseAfterReceipt(m: Machine, id: Hash): void {
   const item = m.outbox.get(id);
   if (item?.isAwaited !== true) return;
   const queue = queueOf(item);
-  for (const next of m.outbox.values()) if (next.attempts === 0 && queueOf(next) === queue) next.since = m.now;
-  setTimer(m, OUTBOX_TIMER, 0);
+  for (const next of m.outbox.of(item.message.signer).values())
+    if (next.attempts === 0 && queueOf(next) === queue) next.since = m.now;
+  deliverNext(m, id);
+}
+
+/** A submission may have got its time, so the one that waits for it is looked at. */
+export function deliverNext(m: Machine, id: Hash): void {
+  const item = m.outbox.get(id);
+  if (item?.isAwaited !== true || m.live === null) return;
+  if (isRush(m, m.live)) deliver(m, item.message.signer);
+  else sweepWithin(m, m.outbox, OUTBOX_TIMER, 0);
 }
 
 /** The receivers: the leader or, after a few failed attempts, the whole council, which then watches the leader (§9). */
@@ -235,6 +260,39 @@ function receiversOf(m: Machine, live: Live, id: Hash, item: OutboxItem): Readon
   if (isIgnored || wantsProof) for (const member of live.chain.committed.councils.flat()) receivers.add(member);
   if (wantsProof) for (const sage of live.ledger.administration.seats.holders()) receivers.add(sage);
   return receivers;
+}
+
+/** Sends the leader a submission once, and after that only its id. */
+function retryInRush(m: Machine, live: Live, id: Hash, item: OutboxItem, reminders: Hash[]): void {
+  const leader = live.leader?.leader;
+  if (hasReminders(live) && (item.sentTo === leader || live.ledger.submissions.has(id))) {
+    item.isReminded = true;
+    reminders.push(id);
+  } else if (leader !== undefined) forward(m, leader, item.message);
+  item.sentTo = leader;
+  item.retryAt = later(m.now, slowBackOff(m, item.attempts) + extraWaitMs(m, item.message));
+  item.attempts += 1;
+  const isIgnored = item.attempts > PRESENT_ATTEMPTS && item.refusal === null && !live.ledger.submissions.has(id);
+  if (isIgnored) for (const member of live.chain.committed.councils.flat()) forward(m, member, item.message);
+}
+
+/**
+ * One sage's signature proves as much as a whole council's. So in a rush the council is asked only if the sages do not
+ * answer, or if the contest would end before that shows.
+ */
+function seekProofInRush(m: Machine, live: Live, id: Hash, item: OutboxItem): void {
+  const { times, againAt } = item.shown ?? { times: 0, againAt: 0 };
+  if (m.now < againAt || isBeingMerged(m, live, id) || !needsAttestation(m, live, id, item)) return;
+  const { sage } = m.outbox;
+  const { seats, timeline } = live.ledger.administration;
+  const waitMs = slowBackOff(m, times) + extraWaitMs(m, item.message);
+  item.shown = { times: times + 1, againAt: m.now + waitMs };
+  if (provenTime(m, live, id) !== undefined) return;
+  sage.isSilent ||= times > 0 && item.refusal === null && m.now - sage.answeredAt > ATTEST_AFTER_MS;
+  const { signer } = item.message;
+  const isUrgent = !isOverFor(timeline, signer, m.now) && isOverFor(timeline, signer, m.now + waitMs + LAST_MOMENTS_MS);
+  const council = sage.isSilent || isUrgent || times > 1 ? live.chain.committed.councils.flat() : [];
+  for (const attestor of new Set([...seats.holders(), ...council])) forward(m, attestor, item.message);
 }
 
 /** Large answers must reach the leader, and from there the council, before a receipt can come. */
@@ -273,6 +331,7 @@ const RE_PRESENT_ATTEMPTS_MAX = 12;
 export function deliverAtOnce(m: Machine): void {
   for (const item of m.outbox.values()) {
     item.retryAt = m.now;
+    item.sentTo = undefined;
     item.attempts = Math.min(item.attempts, 1);
   }
   deliver(m);

@@ -1,5 +1,6 @@
 /** What a node keeps about its own and its guests' submissions, beside the log. */
 import type { Hash, Instant, NodeId, SignedMessage, Submission, TestResult } from "../../src/model/index.ts";
+import { Backlog } from "./backlog.ts";
 
 export const OUTBOX_TIMER = "outbox";
 
@@ -16,6 +17,21 @@ export interface OutboxItem {
   /** Not before this instant, after a refusal with a time. */
   retryAt: Instant;
   attempts: number;
+  /** Whether the leader was sent its id, and may ask for the rest. */
+  isReminded?: boolean;
+  /** In a rush: the leader that was sent all of it. */
+  sentTo?: NodeId | undefined;
+  /** In a rush: how often it was shown to attestors, and when it may be again. */
+  shown?: { readonly times: number; readonly againAt: number } | undefined;
+}
+
+export class Outbox extends Backlog<OutboxItem> {
+  /** When a sage last attested one of these, and whether a request has gone unanswered since. */
+  sage = { answeredAt: Number.NEGATIVE_INFINITY, isSilent: false };
+
+  constructor() {
+    super(({ message }) => message);
+  }
 }
 
 /** evaluation/shortage: machines that could judge a submission. */
@@ -69,4 +85,8 @@ export interface Attested {
   attempts: number;
   /** How often the attestations were sent without the submission. */
   offers: number;
+  /** Whether the leader was sent its id, and may ask for the rest. */
+  isReminded?: boolean;
+  /** Whether it had its receipt at the last sweep. */
+  wasLogged?: boolean;
 }

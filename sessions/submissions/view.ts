@@ -36,9 +36,23 @@ export function submissionView(m: Machine, id: Hash): SubmissionView | undefined
     const { groupScoresMicros: _groups, testValues: _values, ...withoutGroups } = view;
     if (isHidden(m, logged)) return { ...withoutGroups, ...HIDDEN };
     const problem = m.manifest?.problems.find(({ id: name }) => name === logged.problem);
-    return { ...withOverride(view, problem, readable.override), ...sealedParts(m, logged, detail) };
+    return {
+      ...withOverride(view, problem, readable.override),
+      ...sealedParts(m, logged, detail),
+      ...placeOf(m, logged),
+    };
   }
   return item === undefined ? undefined : viewOfQueued(m, id, item);
+}
+
+/** Like a numbered ticket: its receipt's number, less the submissions that are done. That needs no scan of the queue. */
+function placeOf({ live, details }: Machine, { id, index, verdict }: LedgerSubmission): Pick<SubmissionView, "place"> {
+  if (live === null || verdict !== null || !live.ledger.pending.has(id) || details.get(id)?.progress != null) return {};
+  const { receipts, pending, administration } = live.ledger;
+  // A live submission does not wait for the background lane.
+  const passed = administration.waiting.has(id) ? 0 : administration.waiting.size;
+  const place = index + 1 - (receipts - pending.size) - passed;
+  return place > 1 ? { place } : {};
 }
 
 /** True if the contest has had no leader for a while, or if this node leads without a quorum. */

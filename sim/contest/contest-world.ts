@@ -175,7 +175,9 @@ export class ContestWorld {
   /** Every node comes up within a moment, in random order; the workload is scheduled. */
   begin(): void {
     const random = this.world.randomness.stream(-1, "begin");
+    const { messageMicros } = this.scenario;
     for (const host of this.world.hosts) {
+      if (messageMicros !== undefined) host.costOf = ({ type }) => (type === "message-received" ? messageMicros : 0);
       const lateMs = this.scenario.lateJoiners?.[host.index] ?? 0;
       this.world.at(lateMs * 1000 + random.integer(START_SPREAD_MICROS), () => this.world.start(host.index));
     }

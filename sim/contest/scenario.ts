@@ -137,6 +137,8 @@ export interface Scenario {
   readonly councilSize: number;
   readonly redundancy: number | null;
   readonly checksPercent: number;
+  /** The processor time of each received message; absent: none. */
+  readonly messageMicros?: number;
   readonly attemptsMax: number;
   readonly evaluators: Manifest["evaluators"];
   /** Whether every problem has final tests. */

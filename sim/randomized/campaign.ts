@@ -5,15 +5,19 @@ import { drawMishapScenario } from "./generate-mishap.ts";
 import { drawOrganizedScenario } from "./generate-organized.ts";
 import { drawScenario } from "./generate.ts";
 import { withDrawnScoring } from "./generate-scoring.ts";
+import { drawOverloadScenario } from "./generate-overload.ts";
 
 /**
  * - faults: short contests with many faults and liars.
  * - organized: contests with admin commands, logins, windows and outages that fork the log.
  * - one-machine: organized contests in which one machine fails, and which must be finalized all the same.
+ * - overload: a rush of submissions on slow processors, with a stall or a lost leader.
  * - mixed: any of these, depending on the seed.
  */
-export type WorldKind = "mixed" | "faults" | "organized" | "one-machine";
+export type WorldKind = "mixed" | "faults" | "organized" | "one-machine" | "overload";
 
+/** Few, because each has ten times the usual number of submissions. */
+const OVERLOAD_SHARE = 0.04;
 const ONE_MACHINE_SHARE = 0.25;
 /** The share of the other seeds. Most organized contests fork, so well over a fifth of a mixed campaign does. */
 const ORGANIZED_SHARE = 0.5;
@@ -26,6 +30,8 @@ export function campaignScenario(seed: number, worlds: WorldKind): Scenario {
 
 function drawWorld(seed: number, worlds: WorldKind): Scenario {
   if (worlds === "faults") return drawScenario(seed);
+  const isRush = worlds === "mixed" && new Randomness(seed).stream(-1, "draw/rush").chance(OVERLOAD_SHARE);
+  if (worlds === "overload" || isRush) return drawOverloadScenario(seed);
   const isMishap = worlds === "mixed" && new Randomness(seed).stream(-1, "draw/mishap").chance(ONE_MACHINE_SHARE);
   if (worlds === "one-machine" || isMishap) return drawMishapScenario(seed);
   const random = new Randomness(seed).stream(-1, "draw/kind");

@@ -10,6 +10,7 @@ import { protectReceipt } from "./secrecy/freeze.ts";
 import { type Ledger, type LedgerChange, voided } from "./state.ts";
 import { type LedgerSubmission, rescore } from "./submission.ts";
 import { measureOf } from "../model/messages/manifest.ts";
+import { recordArrival } from "./scheduling/scheduler.ts";
 
 /** How much earlier than the previous block a receipt may be, to allow for leaders' clocks (§9). */
 const BACKDATED_MAX_MS = 60_000;
@@ -77,6 +78,7 @@ export function recordReceipt(ledger: Ledger, entry: Receipt, block: Block): Led
     retries: 0,
   };
   ledger.lastReceipts.set(submission.submitter, ledger.receipts);
+  recordArrival(ledger.scheduler, ledger.receipts, block.at);
   ledger.receipts += 1;
   if (entry.claimedAt !== undefined) administration.claims.add(submission.id);
   ledger.submissions.set(submission.id, submission);

@@ -67,6 +67,8 @@ export const CAPABILITIES = {
   batches: 5,
   /** The organizer can settle disputes, unjudged submissions and failed final tests, in order to finalize. */
   settling: 5,
+  /** In a rush, a retry carries only the ids of submissions. */
+  reminders: 5,
   /** A seat can have standby machines, any one of which is enough, and a recovery key can add one. */
   standbys: 5,
   /** A majority of the members can replace a dead council without a sage. */

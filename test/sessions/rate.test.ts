@@ -1,7 +1,7 @@
 /** How much a leader takes on, and whose task an evaluator begins next (protocol.md §6.2). */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { fairest } from "../../sessions/evaluation/task-order.ts";
+import { addJob, fairest } from "../../sessions/evaluation/task-order.ts";
 import { type Bucket, hasRoomOverall, overallBucket, takeToken } from "../../sessions/submissions/rate.ts";
 import type { Live } from "../../sessions/state.ts";
 import { hashOf, type Instant, DISPUTE_PANEL, type NodeId } from "../../src/model/index.ts";
@@ -38,12 +38,14 @@ function waiting(tasks: readonly string[], served: readonly NodeId[]): Live {
     return [text, { task, submitter, progressAt: Number(since), lane }] as const;
   });
   const behind = queue.filter(([, { lane }]) => lane === "practice").map(([, { task }]) => task.submission);
-  const evaluator = { queue: new Map(queue), served: new Set(served) };
+  const evaluator = { queue: new Map(), lanes: [], lastServed: served.at(-1) ?? null };
   const work = new Map([["cy", { givenMs: 0, usedMs: 1 }]]);
-  return {
+  const live = {
     evaluator,
     ledger: { work, administration: { inWork: new Set(behind) }, attendance: { teamSeats: new Map() } },
   } as unknown as Live;
+  for (const [id, job] of queue) addJob(live, id, job as never);
+  return live;
 }
 
 for (const [what, tasks, served, first] of [
@@ -60,3 +62,15 @@ for (const [what, tasks, served, first] of [
     assert.equal(fairest(waiting(tasks, served), at(10))?.[0], first);
   });
 }
+
+test("evaluator: participants take turns, and practice moves up once it has waited", () => {
+  const live = waiting(["eve/practice 0", "ada/live 1", "ada/live 2", "ada/live 3", "bob/live 4", "bob/live 5"], []);
+  const started = [10, 10, 10, 20_000, 20_000, 20_000].map((ms) => {
+    const [id, job] = fairest(live, at(ms)) ?? assert.fail("a task is lost");
+    live.evaluator.queue.delete(id);
+    live.evaluator.lastServed = job.submitter;
+    return id;
+  });
+  assert.deepEqual(started, ["ada/live 1", "bob/live 4", "ada/live 2", "bob/live 5", "ada/live 3", "eve/practice 0"]);
+  assert.equal(fairest(live, at(20_000)), undefined);
+});

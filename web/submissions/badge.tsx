@@ -26,7 +26,7 @@ export function SubmissionBadge({ submission }: { readonly submission: Submissio
 }
 
 function State({ submission }: { readonly submission: SubmissionView }) {
-  const { phase, verdict, progress } = submission;
+  const { phase, verdict, progress, place } = submission;
   const words = t().submissions;
   if (verdict !== null) return <ResultBadge judged={submission} />;
   if (phase === "dead-letter") return <VerdictBadge verdict="JE" />;
@@ -35,7 +35,9 @@ function State({ submission }: { readonly submission: SubmissionView }) {
   return (
     <span class="verdict tone-pending">
       <span class="spinner" />
-      {{ queued: words.sending, assigned: words.assigned }[phase as string] ?? words.received}
+      {place === undefined
+        ? ({ queued: words.sending, assigned: words.assigned }[phase as string] ?? words.received)
+        : `${words.received} #${place}`}
     </span>
   );
 }

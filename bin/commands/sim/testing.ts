@@ -31,9 +31,9 @@ const DEFAULT_WORLDS: WorldKind = "mixed";
 function worldsOption(): Option {
   return new Option(
     "--worlds <kind>",
-    "faults: faults and liars; organized: admin commands and long outages; one-machine: any one machine fails",
+    "faults: faults and liars; organized: admin commands and long outages; one-machine: any one machine fails; overload: a rush",
   )
-    .choices(["mixed", "faults", "organized", "one-machine"] satisfies WorldKind[])
+    .choices(["mixed", "faults", "organized", "one-machine", "overload"] satisfies WorldKind[])
     .default(DEFAULT_WORLDS);
 }
 

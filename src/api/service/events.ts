@@ -54,6 +54,8 @@ export class EventHub {
   readonly #changed = new Set<Hash>();
   /** Judged submissions that still lack their details, each with its deadline. */
   readonly #awaited = new Map<Hash, number>();
+  /** The place in the queue that each waiting submission was last shown with. */
+  readonly #places = new Map<Hash, number>();
   /** Stale operations that have not been announced yet, by delay. */
   readonly #stale = new Map<number, Set<OperationName>>();
   #isFlushScheduled = false;
@@ -94,9 +96,13 @@ export class EventHub {
     const stopLocal = this.#node.practice?.submissions.subscribe((submission) =>
       this.#emit(submission.submitter, { type: "submission", submission }),
     );
-    const poll = setInterval(() => this.#emitStatus(), POLL_INTERVAL_MS).unref();
+    const poll = setInterval(() => {
+      this.#emitStatus();
+      this.#emitPlaces();
+    }, POLL_INTERVAL_MS).unref();
     return () => {
       clearInterval(poll);
+      this.#places.clear();
       unsubscribe();
       stopLocal?.();
     };
@@ -186,14 +192,25 @@ export class EventHub {
 
   /** Only the submitter follows a submission's progress. */
   #emitSubmission(id: Hash): void {
+    this.#places.delete(id);
     const submitter = submitterOf(this.#node, id);
     if (submitter === undefined || !this.#listeners.has(submitter)) return;
     const submission = submissionOf(this.#audience.stateOf(submitter), id);
     if (submission === undefined) return;
     this.#emit(submitter, { type: "submission", submission });
+    if (submission.place !== undefined) this.#places.set(id, submission.place);
     if (submission.phase !== "settled" || submission.compileLog !== null || this.#awaited.has(id)) return;
     this.#awaited.set(id, performance.now() + DETAILS_TIMEOUT_MS);
     if (this.#awaited.size === 1) this.#pollDetails();
+  }
+
+  /** A place changes with other people's verdicts, so no notice names the submission. */
+  #emitPlaces(): void {
+    for (const [id, { message }] of this.#node.state.outbox) {
+      if (!this.#listeners.has(message.signer)) continue;
+      const place = submissionOf(this.#audience.stateOf(message.signer), id)?.place;
+      if (place !== this.#places.get(id)) this.#emitSubmission(id);
+    }
   }
 
   #pollDetails(): void {

@@ -30,6 +30,8 @@ export interface Scheduler {
   /** Since protocol 3: the block that drew these clusters, and the running total of their capacities. */
   drawn: { readonly index: number; readonly at: number };
   shares: readonly number[];
+  /** When the last full group of receipts was logged, and when one last filled quickly. No rule of the fold reads it. */
+  arrivals: { readonly groupAt: number; readonly rushAt: number };
   /** Expected cost by problem and language: a running mean of what the log shows. */
   readonly expected: Map<string, number>;
   /** This session's unsettled tasks, with the cost to subtract from their cluster's load. */
@@ -52,10 +54,22 @@ export function newScheduler(ties: Ties = "placed"): Scheduler {
     clusters: [],
     drawn: { index: -1, at: 0 },
     shares: [],
+    arrivals: { groupAt: 0, rushAt: 0 },
     expected: new Map(),
     assigned: new Map(),
     byLanguage: new Map(),
   };
+}
+
+/** This many receipts within this time are a rush. */
+const RUSH_RECEIPTS = 32;
+const RUSH_MS = 2000;
+
+/** @param receipts the number of receipts before this one */
+export function recordArrival(scheduler: Scheduler, receipts: number, at: number): void {
+  if (receipts % RUSH_RECEIPTS !== 0) return;
+  const { groupAt, rushAt } = scheduler.arrivals;
+  scheduler.arrivals = { groupAt: at, rushAt: at - groupAt <= RUSH_MS ? at : rushAt };
 }
 
 /** Starts a new session, with new clusters that have no load. */

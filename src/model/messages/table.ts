@@ -328,6 +328,22 @@ export const MESSAGES = {
     "takes the team's seat, or asks its holder to pass on reports",
   ),
   presence: row(presence, 64, "normal", "absent member", "central leader, council, sage", "this member is back"),
+  reminder: row(
+    submissionRequest,
+    32 * 1024,
+    "normal",
+    "submitter, sage, council member",
+    "central leader",
+    "the ids of submissions that still have no receipt",
+  ),
+  resend: row(
+    submissionRequest,
+    32 * 1024,
+    "normal",
+    "central leader",
+    "sender of a reminder",
+    "the leader lacks these submissions",
+  ),
   attestation: row(
     attestation,
     256,

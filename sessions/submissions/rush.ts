@@ -1,0 +1,47 @@
+/**
+ * How a node retries during a rush (protocol.md §6.2). On a quiet network a late receipt means that something is lost,
+ * so copies go to everyone at once. In a rush it means a queue, which every copy would make longer.
+ */
+import { type Hash, supports } from "../../src/model/index.ts";
+import { SUBMISSIONS_ASKED_MAX } from "../../src/model/messages/evaluation.ts";
+import { backOff, send, setTimer } from "../effects.ts";
+import type { Live, Machine } from "../state.ts";
+
+/** A node that holds this many submissions is in a rush, even if the log has stalled before it could show one. */
+const BACKLOG_MIN = 64;
+/** Long enough to cover a stall or an election, during which the log shows no arrivals. */
+const RUSH_LASTS_MS = 15_000;
+/** In a rush, a node goes through what it holds at this interval, however many submissions arrive. */
+export const SWEEP_MS = 250;
+
+export function logShowsRush({ now }: Machine, { ledger }: Live): boolean {
+  return now - ledger.scheduler.arrivals.rushAt < RUSH_LASTS_MS;
+}
+
+export function isRush(m: Machine, live: Live): boolean {
+  return m.outbox.size >= BACKLOG_MIN || live.attested.size >= BACKLOG_MIN || logShowsRush(m, live);
+}
+
+/** Starts at about two seconds. */
+export function slowBackOff(m: Machine, attempts: number): number {
+  return backOff(m, attempts + 3);
+}
+
+/** Sets a backlog's timer, unless it fires sooner already. */
+export function sweepWithin(m: Machine, backlog: { timerAt: number }, timer: string, inMs: number): void {
+  if (m.now + inMs >= backlog.timerAt) return;
+  backlog.timerAt = m.now + inMs;
+  setTimer(m, timer, inMs);
+}
+
+/** The leader of an older contest may not know reminders, and gets the submissions themselves. */
+export function hasReminders({ basis }: Live): boolean {
+  return supports(basis.manifest, "reminders");
+}
+
+/** Sends the leader only the ids. It asks for the submissions that it lacks. */
+export function remind(m: Machine, { leader }: Live, ids: readonly Hash[]): void {
+  if (leader === null) return;
+  for (let from = 0; from < ids.length; from += SUBMISSIONS_ASKED_MAX)
+    send(m, leader.leader, "reminder", { submissions: ids.slice(from, from + SUBMISSIONS_ASKED_MAX) });
+}

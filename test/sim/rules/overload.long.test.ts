@@ -1,0 +1,81 @@
+/** Overload only delays: retries stay few, and submissions keep their times. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { submissionOf } from "../../../sessions/index.ts";
+import { partsOf } from "../../../sim/contest/batches.ts";
+import { begin } from "../forks/script.ts";
+
+const PER_SECOND = 60;
+const PROBLEMS = 12;
+
+/** Ten nodes submit from second 20 on. Each received message, or part of a batch, costs a millisecond. */
+function rush(seconds, atSecond, options = {}) {
+  const machines = Object.fromEntries(Array.from({ length: 11 }, (_, node) => [node, { slots: 16, speed: 1 }]));
+  const timing = { submissionRefillMs: 10 };
+  const s = begin({ participants: 10, clusterSize: 5, problems: PROBLEMS, timing, machines, ...options });
+  const made = new Map();
+  let copies = 0;
+  for (const host of s.world.hosts) {
+    host.costOf = (event) => {
+      if (event.type !== "message-received") return 0;
+      const parts = event.message.kind === "batch" ? partsOf(event.message) : [event.message];
+      copies += parts.filter(({ kind }) => ["submission", "attestation", "reminder"].includes(kind)).length;
+      return 1000 * parts.length;
+    };
+  }
+  const total = seconds * PER_SECOND;
+  for (let serial = 0; serial < total; serial += 1) {
+    s.until(20 + serial / PER_SECOND);
+    atSecond[serial / PER_SECOND]?.(s);
+    const node = 1 + (serial % 10);
+    const source = new TextEncoder().encode(`// AC 50 ${serial}`);
+    const problem = `p${Math.floor(serial / 10) % PROBLEMS}`;
+    s.world.command(node, { type: "submit", problem, language: "cpp", filename: "a.cpp", source }, ({ submission }) => {
+      made.set(submission, s.state(node).now);
+    });
+  }
+  s.until(20 + seconds + 1.5);
+  const { judged, submissions } = s.ledger(1);
+  assert.equal(judged, total);
+  return { copies: copies / total, lostMs: Math.max(...[...made].map(([id, at]) => submissions.get(id).at - at)) };
+}
+
+const slowDisks = (micros) => (s) => {
+  for (const node of s.far) s.world.hosts[node].disk.slowdownMicros = micros;
+};
+const STALL = { 2: slowDisks(500_000), 5: slowDisks(0) };
+
+for (const [what, events, options, copiesMax] of [
+  ["a stall of three seconds", STALL, {}, 3],
+  ["a stall in a contest of protocol 4", STALL, { protocol: 4 }, 3],
+  ["a stall without a sage", { ...STALL, 0: (s) => s.world.crash(0) }, {}, 8],
+] as const) {
+  test(`overload: ${what}: normal again within ten seconds`, (t) => {
+    const { copies } = rush(14, events, options);
+    t.diagnostic(`${copies.toFixed(2)} copies, attestations and reminders for each submission`);
+    assert.ok(copies < copiesMax, `${copies}`);
+  });
+}
+
+test("overload: the leader drops submissions: it asks for them after a reminder, and they keep their times", () => {
+  let isDeaf = true;
+  const inbound = (event) =>
+    isDeaf && event.message && [event.message, ...partsOf(event.message)].some(({ kind }) => kind === "submission")
+      ? undefined
+      : event;
+  const { lostMs } = rush(14, {
+    2: (s) => s.world.hosts[s.leader()].interceptors.push({ name: "deaf", inbound }),
+    5: () => (isDeaf = false),
+  });
+  assert.ok(lostMs < 1600, `${lostMs} ms`);
+});
+
+test("overload: a submitter sees its place in the queue move up", () => {
+  const s = begin({ participants: 3 });
+  const last = [1, 1, 1, 1, 1].map((node) => s.submit(node, "AC", 2000)).at(-1);
+  const places = [21, 25, 40].map((second) => {
+    s.until(second);
+    return submissionOf(s.state(1), last).place;
+  });
+  assert.deepEqual(places, [5, 3, undefined]);
+});
