@@ -3,6 +3,7 @@ import type { Outcome } from "../src/ledger/disputes/state.ts";
 import type { Action, Hash, Instant, NodeId, Offence, Verdict } from "../src/model/index.ts";
 import type { MergeSummary } from "./administration/commands.ts";
 import type { ClockWarning } from "./clock/state.ts";
+import type { Choice } from "../src/ledger/submission.ts";
 
 export type Notice =
   /** A participant joined the running contest. */
@@ -77,7 +78,13 @@ export type Notice =
     }
   /** One of this node's submissions is waiting for machines. The reason is a sentence for people. */
   | { readonly type: "submission-waits"; readonly submission: Hash; readonly reason: string }
-  | { readonly type: "assigned"; readonly submission: Hash; readonly attempt: number; readonly cluster: number }
+  | {
+      readonly type: "assigned";
+      readonly submission: Hash;
+      readonly attempt: number;
+      readonly cluster: number;
+      readonly choice?: Choice;
+    }
   | { readonly type: "evaluation-started"; readonly submission: Hash; readonly attempt: number }
   | {
       readonly type: "evaluation-finished";

@@ -7,6 +7,7 @@ import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { byPrefix } from "../support/admin-commands.ts";
 import { counted, print, printable, printJson, shortId, styled, table, verdictText } from "../support/output.ts";
 import { phaseText } from "../support/submissions.ts";
+import { choiceText } from "../support/choice-text.ts";
 
 const SEARCHED_MAX = 10_000;
 
@@ -55,7 +56,7 @@ function wordsOf(name: TraceSpan["name"], attempt: number | null): string {
   return name === "assign" ? `assigns it again (attempt ${attempt})` : `${WORDS[name]} (attempt ${attempt})`;
 }
 
-function textOf({ submission, spans, silent }: Trace): string {
+function textOf({ submission, spans, silent, choices = [] }: Trace): string {
   const { problem, language, verdict } = submission;
   const begun = spans[0]?.from ?? 0;
   const whole = spans.reduce((latest, { to }) => Math.max(latest, to), begun) - begun;
@@ -72,6 +73,8 @@ function textOf({ submission, spans, silent }: Trace): string {
   const header = ["at", "took", "node", "activity"].map((text) => styled("bold", text));
   const lines = [submission.submission, `${problem}, ${language}: ${outcome}, ${formatMs(whole)} total`, ""];
   lines.push(table([header, ...rows], [0, 1]));
+  if (choices.length > 0) lines.push("");
+  for (const { cluster, ...choice } of choices) lines.push(`cluster ${cluster} was ${choiceText(cluster, choice)}`);
   if (silent.length > 0) {
     const names = silent.map(shortId).join(", ");
     lines.push("", `${counted(silent.length, "node", "nodes")} took part but did not report: ${names}`);

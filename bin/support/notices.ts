@@ -5,6 +5,7 @@ import type { SageNotice } from "../../sage/index.ts";
 import { formatDuration } from "../../src/model/format.ts";
 import { clockWarningText } from "./clock-warning.ts";
 import { counted, printable, shortId, styled, verdictText } from "./output.ts";
+import { choiceText } from "./choice-text.ts";
 
 export interface NoticeNames {
   /** A node's display name. */
@@ -69,7 +70,8 @@ export function noticeLine(notice: Notice | SageNotice | DiskNotice, names: Noti
     case "assigned":
       return styled(
         "dim",
-        `${notice.submission.slice(0, 8)} → ${judgesText(notice.cluster)}${attemptText(notice.attempt)}`,
+        `${notice.submission.slice(0, 8)} → ${judgesText(notice.cluster)}${attemptText(notice.attempt)}` +
+          (notice.choice === undefined ? "" : ` (${choiceText(notice.cluster, notice.choice)})`),
       );
     case "evaluation-finished":
       return styled(

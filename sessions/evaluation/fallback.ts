@@ -13,7 +13,7 @@ type Task = Placed & { readonly problem: string };
 /** The organizer's machines may fail too. A task is offered to them this often in a session. */
 const OFFERS_MAX = 2;
 
-/** The cluster that the lot gives, or `TRUSTED` if that cluster is unlikely to deliver. Undefined: the task waits. */
+/** The cluster that the log gives, or `TRUSTED` if that cluster is unlikely to deliver. Undefined: the task waits. */
 export function clusterFor(m: Machine, live: Live, task: Task, at: number, declined = false): number | undefined {
   const placed = placeTask(live.ledger, task, at, declined);
   const tries = (task.assignments?.length ?? 0) - (task.triesFrom ?? 0);

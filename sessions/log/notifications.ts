@@ -42,7 +42,9 @@ function noticesOf(change: StatusChange, index: number): readonly Notice[] {
     case "assigned": {
       const { attempt } = change;
       const assigned = submission.assignments[attempt - 1];
-      return assigned === undefined ? [] : [{ type: "assigned", submission: id, attempt, cluster: assigned.cluster }];
+      if (assigned === undefined) return [];
+      const { cluster, choice } = assigned;
+      return [{ type: "assigned", submission: id, attempt, cluster, ...(choice && { choice }) }];
     }
     case "settled": {
       // A later block of the same group may have published the key.

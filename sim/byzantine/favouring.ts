@@ -29,7 +29,7 @@ export function favour(name: string, { state, random }: Favouring): Interceptor 
       const { scheduler } = live.ledger;
       const { clusters } = scheduler;
       addLoad(scheduler, liked, -EASE);
-      // From protocol 3 on loads decide nothing, so it also believes that the cluster is everybody's home.
+      // Under the lot, loads decide nothing, so it also believes that the cluster is everybody's home.
       const { shares } = scheduler;
       scheduler.shares = shares.map((_, index) => (index < liked % shares.length ? 0 : 1));
       undo = () => {

@@ -9,7 +9,7 @@ import { type CheckerMaker, Violation } from "./checker.ts";
 const NAME = "10-assignments";
 
 export const assignments: CheckerMaker = ({ contest, isHonest, maps, model }) => {
-  // From protocol 3 on the lot decides instead of the loads (`lots.ts`).
+  // Later versions have `lots.ts` and `least-loaded.ts`.
   if (hasLots(contest.scenario)) return { name: NAME, kinds: [] };
   let session = -1;
   const led = new Set<number>();

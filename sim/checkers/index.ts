@@ -14,6 +14,7 @@ import { equalBoards } from "./equal-boards.ts";
 import { finalTests } from "./final-tests.ts";
 import { guestsApart } from "./guests-apart.ts";
 import { keptPromises } from "./kept-promises.ts";
+import { leastLoaded } from "./least-loaded.ts";
 import { liveness } from "./liveness.ts";
 import { lots } from "./lots.ts";
 import { nobodyFramed } from "./no-false-accusation.ts";
@@ -48,6 +49,7 @@ export const CHECKERS: readonly CheckerMaker[] = [
   disputes,
   quarantine,
   assignments,
+  leastLoaded,
   electionsEnd,
   centralLeader,
   clustersLed,

@@ -1,19 +1,20 @@
 /**
  * Invariant 14: no one chooses what the lot should give. The checker keeps its own record of who is absent or banned,
- * and draws each council itself. A submitter's tasks go to one cluster, whatever their bytes, and leave it only
- * after a minute or for a reason that others have signed.
+ * and draws each council itself. Unless loads decide, a submitter's tasks go to one cluster, whatever their bytes.
+ * A task leaves its cluster only after a minute or for a reason that others have signed.
  * A banned node signs nothing that counts, and no receipt names a submission that its submitter did not make.
  */
 import {
   decodeBody,
   type EntryOf,
+  type Hash,
   hashOfText,
   DISPUTE_PANEL,
   type NodeId,
   sessionOfTerm,
 } from "../../src/model/index.ts";
 import { beaconOf } from "../../src/ledger/clusters/history.ts";
-import { hasLots } from "../contest/scenario.ts";
+import { assignsByLoad, hasLots } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 import { commandsIn } from "./logged-facts.ts";
 
@@ -32,6 +33,8 @@ export const lots: CheckerMaker = ({ contest, isHonest, model }) => {
   /** Each submitter's first cluster and each task's latest, since the clusters or the attendance last changed. */
   const homes = new Map<NodeId, number>();
   const stays = new Map<string, { readonly cluster: number; readonly since: number }>();
+  /** While no cluster has work, the lot decides under either rule. */
+  const unsettled = new Set<Hash>();
   const receipts: EntryOf<"receipt">[] = [];
   let session = -1;
   /** A cluster with too many liars is passed over, which moves a submitter's home. */
@@ -50,7 +53,8 @@ export const lots: CheckerMaker = ({ contest, isHonest, model }) => {
   const place = ({ submission, cluster, attempt, abstentions }: EntryOf<"assignment">, at: number): void => {
     const submitter = model.submissions.get(submission)?.submitter;
     if (submitter === undefined || isDisturbed) return;
-    if (attempt === 1) {
+    const isTie = !assignsByLoad(contest.scenario) || unsettled.size === 0;
+    if (attempt === 1 && isTie) {
       const home = homes.get(submitter) ?? cluster;
       homes.set(submitter, home);
       if (home !== cluster)
@@ -113,6 +117,7 @@ export const lots: CheckerMaker = ({ contest, isHonest, model }) => {
           for (const node of contest.nodeOf.keys())
             if ((byMembers === true ? appointed : living)?.includes(node) === false) excusable.add(node);
         } else if (entry.type === "assignment" && entry.cluster < DISPUTE_PANEL && isFair) place(entry, block.at);
+        if (entry.type === "assignment") unsettled.add(entry.submission);
         for (const { action } of commandsIn(entry, block.at)) {
           if (action.type !== "disqualify" || banned.has(action.node)) continue;
           banned.set(action.node, index);
@@ -120,6 +125,7 @@ export const lots: CheckerMaker = ({ contest, isHonest, model }) => {
           isDisturbed = true;
         }
       }
+      for (const id of unsettled) if (model.submissions.get(id)?.settled === "verdict") unsettled.delete(id);
       if (block.entries.some(({ type }) => type === "absence" || type === "presence")) {
         homes.clear();
         stays.clear();

@@ -255,3 +255,7 @@ export function clockSpreadMs({ clockOffsetMsMax, faults }: Scenario): number {
     2 * clockOffsetMsMax,
   );
 }
+
+export function assignsByLoad({ protocol, manifest }: Scenario): boolean {
+  return (protocol === undefined || protocol >= 5) && manifest?.scheduling !== "lot";
+}

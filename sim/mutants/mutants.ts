@@ -71,6 +71,13 @@ export const MUTANTS: readonly Mutant[] = [
     "Number.parseInt((task.id ?? task.submission).slice(0, 8), 16)",
   ),
   one(
+    "loads-ignored",
+    "a task goes to its home cluster while another is idle",
+    "src/ledger/scheduling/placement.ts",
+    "|| !isByLoad ||",
+    "|| true ||",
+  ),
+  one(
     "leader-moves-task",
     "a leader may move a task to the next cluster at any time",
     "src/ledger/scheduling/placement.ts",

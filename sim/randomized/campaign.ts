@@ -1,5 +1,5 @@
 /** Which world a seed of `dikast sim test` stands for. */
-import type { Scenario } from "../contest/scenario.ts";
+import { assignsByLoad, type Scenario } from "../contest/scenario.ts";
 import { Randomness } from "../engine/random.ts";
 import { drawMishapScenario } from "./generate-mishap.ts";
 import { drawOrganizedScenario } from "./generate-organized.ts";
@@ -18,6 +18,7 @@ export type WorldKind = "mixed" | "faults" | "organized" | "one-machine" | "over
 
 /** Few, because each has ten times the usual number of submissions. */
 const OVERLOAD_SHARE = 0.04;
+const LOT_SHARE = 0.15;
 const ONE_MACHINE_SHARE = 0.25;
 /** The share of the other seeds. Most organized contests fork, so well over a fifth of a mixed campaign does. */
 const ORGANIZED_SHARE = 0.5;
@@ -25,7 +26,9 @@ const ORGANIZED_SHARE = 0.5;
 const PROTOCOL_3_SHARE = 0.1;
 
 export function campaignScenario(seed: number, worlds: WorldKind): Scenario {
-  return withDrawnScoring(drawWorld(seed, worlds));
+  const scenario = withDrawnScoring(drawWorld(seed, worlds));
+  const isByLot = assignsByLoad(scenario) && new Randomness(seed).stream(-1, "draw/scheduling").chance(LOT_SHARE);
+  return isByLot ? { ...scenario, manifest: { ...scenario.manifest, scheduling: "lot" } } : scenario;
 }
 
 function drawWorld(seed: number, worlds: WorldKind): Scenario {

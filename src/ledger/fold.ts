@@ -37,7 +37,7 @@ import { namesItsBlock, recordBlock } from "./forks.ts";
 import { runDeferred } from "./merge/commands.ts";
 import { applyMerge } from "./merge/fold.ts";
 import { applyReceipt } from "./receipts.ts";
-import { type LedgerSubmission, rescore, verdictOf } from "./submission.ts";
+import { type Choice, type LedgerSubmission, rescore, verdictOf } from "./submission.ts";
 
 import { recordElectors } from "./clusters/electors.ts";
 import { biasedAssignments } from "./scheduling/biased-assignments.ts";
@@ -76,11 +76,13 @@ export function applyBlock(ledger: Ledger, block: Block, verifier: Verifier): re
     }
     ledger.term = block.term;
   }
-  const favours = biasedAssignments(ledger, block, verifier);
+  const choices = new Map<LogEntry, Choice>();
+  const favours = biasedAssignments(ledger, block, verifier, choices);
   const favoured = new Set<LogEntry>(favours.map(({ entry }) => entry));
   for (const entry of block.entries) {
     if (favoured.has(entry)) changes.push(voided("assignment", "not-least-loaded"));
     else if (isBanned && !STRUCTURAL.has(entry.type)) changes.push(voided(entry.type, "banned-leader"));
+    else if (entry.type === "assignment") changes.push(applyAssignment(ledger, entry, block, choices.get(entry)));
     else changes.push(...applyEntry(ledger, entry, block, verifier));
   }
   changes.push(...runDeferred(ledger));
@@ -115,7 +117,12 @@ const ENTRY_CAPABILITIES: Partial<Record<LogEntry["type"], Capability>> = {
   merge: "merge",
 };
 
-function applyEntry(ledger: Ledger, entry: LogEntry, block: Block, verifier: Verifier): readonly LedgerChange[] {
+function applyEntry(
+  ledger: Ledger,
+  entry: Exclude<LogEntry, EntryOf<"assignment">>,
+  block: Block,
+  verifier: Verifier,
+): readonly LedgerChange[] {
   const needed = ENTRY_CAPABILITIES[entry.type];
   if (needed !== undefined && !supports(ledger.basis.manifest, needed)) return [voided(entry.type, "old-protocol")];
   if (entry.type === "recovery") return applyRecovery(ledger, entry, block);
@@ -131,7 +138,7 @@ function applyEntry(ledger: Ledger, entry: LogEntry, block: Block, verifier: Ver
 
 function applyPlainEntry(
   ledger: Ledger,
-  entry: Exclude<LogEntry, { readonly type: "dispute" | "trial" | "recovery" | "merge" }>,
+  entry: Exclude<LogEntry, { readonly type: "assignment" | "dispute" | "trial" | "recovery" | "merge" }>,
   block: Block,
   verifier: Verifier,
 ): LedgerChange | undefined {
@@ -150,8 +157,6 @@ function applyPlainEntry(
       return applyMap(ledger, entry, block);
     case "receipt":
       return applyReceipt(ledger, entry, block);
-    case "assignment":
-      return applyAssignment(ledger, entry, block);
     case "verdict":
       return applyVerdict(ledger, entry, block, verifier);
     case "dead-letter":
@@ -179,7 +184,12 @@ function applyPlainEntry(
   }
 }
 
-function applyAssignment(ledger: Ledger, entry: EntryOf<"assignment">, block: Block): LedgerChange {
+function applyAssignment(
+  ledger: Ledger,
+  entry: EntryOf<"assignment">,
+  block: Block,
+  choice: Choice | undefined,
+): LedgerChange {
   const submission = ledger.pending.get(entry.submission);
   if (submission === undefined) return voided("assignment", "not-pending");
   if (entry.attempt !== submission.assignments.length + 1) return voided("assignment", "wrong-attempt");
@@ -195,7 +205,7 @@ function applyAssignment(ledger: Ledger, entry: EntryOf<"assignment">, block: Bl
     submission.assignments = [...submission.assignments, { ...assigned, ...delegationOf(ledger, submission, session) }];
   } else {
     const members = supports(ledger.basis.manifest, "councilByLot") ? judgesOf(ledger.maps, entry) : undefined;
-    submission.assignments = withAssignment(submission.assignments, entry, { revision, members }, block);
+    submission.assignments = withAssignment(submission.assignments, entry, { choice, revision, members }, block);
   }
   submission.phase = "assigned";
   if (ledger.administration.waiting.delete(submission.id)) ledger.administration.inWork.add(submission.id);
@@ -211,14 +221,14 @@ const onlyAssignments = memo<EntryOf<"assignment">, Assignments>();
 function withAssignment(
   before: Assignments,
   entry: EntryOf<"assignment">,
-  { revision, members }: Pick<Assignments[number], "revision" | "members">,
+  { choice, revision, members }: Pick<Assignments[number], "choice" | "revision" | "members">,
   { at, index }: Block,
 ): Assignments {
   const [known] = before.length === 0 ? (onlyAssignments.get(entry) ?? []) : [];
   if (known?.index === index && known.at === at && known.revision === revision && known.members === members)
     return onlyAssignments.get(entry) as Assignments;
   const { session, cluster } = entry;
-  const after = [...before, { session, cluster, at: at as Instant, revision, index, jury: null, members }];
+  const after = [...before, { session, cluster, at: at as Instant, revision, index, jury: null, choice, members }];
   if (before.length === 0) onlyAssignments.set(entry, after);
   return after;
 }

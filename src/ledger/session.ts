@@ -18,7 +18,7 @@ import { sessionStart } from "./clusters/session-clock.ts";
 import { nodesWithoutSeat } from "./clusters/team-seats.ts";
 import { drawDisputePanels } from "./disputes/fold.ts";
 import { sharesOf } from "./scheduling/placement.ts";
-import { markFit, markLed, refillClusters, resetClusters } from "./scheduling/scheduler.ts";
+import { markFit, markLed, refillClusters, resetClusters, setShares } from "./scheduling/scheduler.ts";
 import { type Ledger, type LedgerChange, voided } from "./state.ts";
 
 export function enterSession(ledger: Ledger, session: number, block: Block): readonly LedgerChange[] {
@@ -33,7 +33,7 @@ function beginClusters(ledger: Ledger, session: number, { index, at }: Block): v
   refit(ledger);
   if (!supports(ledger.basis.manifest, "councilByLot")) return;
   ledger.scheduler.drawn = { index, at };
-  ledger.scheduler.shares = sharesOf(ledger.maps, ledger.nextDraw.work, drawn?.map.clusters ?? []);
+  setShares(ledger.scheduler, sharesOf(ledger.maps, ledger.nextDraw.work, drawn?.map.clusters ?? []));
   ledger.attendance.presentAtDraw = presentCount(ledger);
 }
 

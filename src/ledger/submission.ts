@@ -51,6 +51,8 @@ export interface LedgerSubmission {
     readonly jury: readonly NodeId[] | null;
     /** Since protocol 3: the cluster's members at the time, since a session's clusters can be drawn again. */
     readonly members?: readonly NodeId[] | undefined;
+    /** Present if the loads decided among several clusters. */
+    readonly choice?: Choice | undefined;
   }[];
   verdict: LedgerVerdict | null;
   /** True if it was received after the end. It is judged but not scored. */
@@ -82,6 +84,14 @@ export interface LedgerSubmission {
   override?: Override | undefined;
   /** The jury's last ruling, until the result key opens it. */
   sealedOverride?: (Pick<Override, "id" | "by" | "at"> & { readonly box: Uint8Array }) | undefined;
+}
+
+/** The loads behind an assignment: a cluster's pending work for its capacity, before it got the task. */
+export interface Choice {
+  readonly loadMs: number;
+  /** The cluster that the lot alone gives, and its load. */
+  readonly home: number;
+  readonly homeLoadMs: number;
 }
 
 export interface Override {

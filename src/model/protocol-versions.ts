@@ -69,6 +69,8 @@ export const CAPABILITIES = {
   settling: 5,
   /** In a rush, a retry carries only the ids of submissions. */
   reminders: 5,
+  /** A task goes to the least-loaded cluster, unless the manifest asks for the lot. */
+  leastLoaded: 5,
   /** A seat can have standby machines, any one of which is enough, and a recovery key can add one. */
   standbys: 5,
   /** A majority of the members can replace a dead council without a sage. */

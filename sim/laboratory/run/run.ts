@@ -15,6 +15,7 @@ import { presenceGauge, scheduleDeparture } from "./presence.ts";
 import { castOf, measuredTime, number, scenarioOf } from "./scenario.ts";
 import { submissionGauge } from "./submissions.ts";
 import { type NodeTraffic, trafficGauge } from "./traffic.ts";
+import { steeringGauge } from "./steering.ts";
 
 /** The contents of the files beside a scenario. */
 export interface Surroundings {
@@ -67,6 +68,7 @@ function run(point: Point, seed: number, around: Surroundings, listeners: RunLis
   const gauges: readonly Gauge[] = [
     submissionGauge(watched, submissions),
     electionGauge(watched),
+    steeringGauge(watched),
     presenceGauge(watched),
     failOverGauge(watched, crashPlan(point)),
     freeRideGauge(cast),

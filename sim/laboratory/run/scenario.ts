@@ -75,6 +75,7 @@ export function scenarioOf(
     councilSize: number(point, "councilSize"),
     redundancy: point["redundancy"] === "none" ? null : number(point, "redundancy"),
     checksPercent: Math.round(number(point, "checks") * 100),
+    ...(point["scheduling"] === "lot" ? { manifest: { scheduling: "lot" } } : {}),
     attemptsMax: number(point, "attempts"),
     sessionMs: number(point, "sessionLength"),
     durationMs: toMs + number(point, "patience") + SLACK_MS,

@@ -66,6 +66,13 @@ export const BASIC_KEYS: readonly Key[] = [
   },
   {
     section: "contest",
+    name: "scheduling",
+    kind: ["least-loaded", "lot"],
+    standard: "least-loaded",
+    about: "which cluster gets a submission",
+  },
+  {
+    section: "contest",
     name: "checks",
     kind: "share",
     standard: "0 %",

@@ -29,6 +29,11 @@ export const MEASURES: readonly Measure[] = [
   { name: "evaluations", unit: "number", about: "evaluations for each submission" },
   { name: "trustedShare", unit: "share", about: "submissions that a sage ran, including those that it ran again" },
   { name: "trustedWork", unit: "share", about: "the sages' part of all evaluations" },
+  {
+    name: "friendlyJudges",
+    unit: "share",
+    about: "dishonest nodes whose submission would at some moment have gone to a dishonest majority",
+  },
   { name: "badClusters", unit: "share", about: "drawn clusters with a majority of dishonest evaluators" },
   {
     name: "freeRides",

@@ -40,7 +40,10 @@ export async function traceOf(node: ServiceNode, id: Hash): Promise<Trace> {
   const sages = new Set(node.sages().map(({ id: sage }) => sage));
   const nameOf = (each: NodeId): string => (maps && displayNameOf(maps, each)) ?? (sages.has(each) ? "sage" : "");
   const spans = spansOf(proof, reported, node.id).map((span) => ({ ...span, displayName: nameOf(span.node) }));
-  return { submission, spans, silent: asked.filter((each) => !reported.has(each)) };
+  const choices = (ledger?.submissions.get(id)?.assignments ?? []).flatMap(({ cluster, choice }, index) =>
+    choice === undefined ? [] : [{ attempt: index + 1, cluster, ...choice }],
+  );
+  return { submission, spans, choices, silent: asked.filter((each) => !reported.has(each)) };
 }
 
 type Span = Omit<TraceSpan, "displayName">;

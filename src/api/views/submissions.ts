@@ -2,6 +2,7 @@ import type { StandingsView, SubmissionView } from "../../../sessions/index.ts";
 import type { CheckerMessage } from "../../model/checker-messages.ts";
 import type { Explanation, StressFault } from "../../model/explanation.ts";
 import type { Hash, NodeId, Verdict } from "../../model/index.ts";
+import type { Choice } from "../../ledger/submission.ts";
 
 /** One run of the operation `try`. */
 export interface TestRun {
@@ -121,6 +122,8 @@ export interface Trace {
   readonly submission: SubmissionView;
   /** Sorted by start time. */
   readonly spans: readonly TraceSpan[];
+  /** The assignments that the clusters' loads decided. */
+  readonly choices?: readonly (Choice & { readonly attempt: number; readonly cluster: number })[];
   /** Nodes that were involved but did not answer, because they are offline or run an older version. */
   readonly silent: readonly NodeId[];
 }

@@ -395,6 +395,21 @@ export const CONTEST_SETTINGS = {
     ifOmitted: "the smallest majority",
     example: "3",
   },
+  scheduling: {
+    keys: ["scheduling"],
+    section: "network",
+    storedIn: { manifest: "scheduling", optional: true },
+    kind: {
+      type: "choice",
+      choices: {
+        "least-loaded": "the cluster with the least work for its capacity, which keeps queues short",
+        lot: "the cluster drawn for the submitter, which no one can influence by timing",
+      },
+    },
+    label: "Scheduling",
+    help: "Which cluster judges a submission. Panels of solvers are always drawn by lot.",
+    default: "least-loaded",
+  },
   checksPercent: {
     keys: ["checks_percent"],
     section: "network",

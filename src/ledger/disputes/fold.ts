@@ -19,7 +19,7 @@ import { beaconOf, mapOf } from "../clusters/history.ts";
 import { validateVerdict } from "../certificates/verdict.ts";
 import { hasFallback } from "../clusters/attendance.ts";
 import { CLUSTER_SIZE_MIN } from "../clusters/cluster-map.ts";
-import { wasHeldUp } from "../scheduling/placement.ts";
+import { wasDiverted, wasHeldUp } from "../scheduling/placement.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
 import { type LedgerSubmission, type LedgerVerdict, rescore, verdictOf } from "../submission.ts";
 import { fitsProblem, sameFinding } from "./finding.ts";
@@ -37,6 +37,8 @@ import { areComparable, hasAllowedProfile } from "../profiles.ts";
 
 /** A verdict with a single signature deserves a closer look than one of a cluster. */
 const STAND_IN_CHECKS_PERCENT = 20;
+/** How much more often a verdict is checked if the loads chose its cluster instead of the lot. */
+const DIVERTED_CHECKS_FACTOR = 5;
 /**
  * Sages reveal the next session's randomness a few seconds early, so a dispute that is logged this late waits a
  * session.
@@ -121,6 +123,7 @@ function drawChecks(ledger: Ledger, session: number, beacon: Hash, at: Instant):
   const leadMs = unknownLeadMs(ledger);
   const changes: LedgerChange[] = [];
   let confirmations = 0;
+  const diverted: LedgerSubmission[] = [];
   const hasPanelMembers = (mapOf(ledger.maps, session)?.map.clusterOf.size ?? 0) > CLUSTER_SIZE_MIN;
   for (const submission of disputes.unchecked) {
     const { verdict, id } = submission;
@@ -144,6 +147,10 @@ function drawChecks(ledger: Ledger, session: number, beacon: Hash, at: Instant):
       confirmations += 1;
       continue;
     }
+    if (!isHeldUp && !isStandIn && wasDiverted(submission)) {
+      diverted.push(submission);
+      continue;
+    }
     const percent = isHeldUp ? 100 : isStandIn ? Math.max(STAND_IN_CHECKS_PERCENT, checksPercent) : checksPercent;
     if (percent === 0 || changes.length - confirmations >= CHECKS_MAX) continue;
     const lot = hashOfText(`${beacon}/check/${id}`);
@@ -153,7 +160,43 @@ function drawChecks(ledger: Ledger, session: number, beacon: Hash, at: Instant):
     disputes.open.set(id, hearing);
     changes.push({ type: "disputed", hearing, challenge: null });
   }
+  return [...changes, ...checkDiverted(ledger, session, beacon, at, diverted)];
+}
+
+/**
+ * These checks have their own limit. If more are drawn, verdicts that score come first, because a wrong rejection is
+ * disputed by its submitter. The lot orders the rest, so that no moment of a session is safe.
+ */
+function checkDiverted(
+  ledger: Ledger,
+  session: number,
+  beacon: Hash,
+  at: Instant,
+  diverted: readonly LedgerSubmission[],
+): readonly LedgerChange[] {
+  const { disputes, basis } = ledger;
+  const drawn = diverted
+    .map((submission) => ({
+      submission,
+      lot: Number.parseInt(hashOfText(`${beacon}/check/${submission.id}`).slice(0, 8), 16),
+    }))
+    .filter(({ lot }) => lot % 100 < DIVERTED_CHECKS_FACTOR * basis.manifest.checksPercent)
+    .sort((a, b) => Number(scores(b.submission)) - Number(scores(a.submission)) || a.lot - b.lot);
+  const changes: LedgerChange[] = [];
+  for (const { submission } of drawn.slice(
+    0,
+    Math.max(0, Math.min(CHECKS_MAX, HEARINGS_OPEN_MAX - disputes.open.size)),
+  )) {
+    const hearing = newHearing(submission, submission.verdict as LedgerVerdict, at, session);
+    if (drawDisputePanel(ledger, session, beacon, hearing) === undefined) continue;
+    disputes.open.set(submission.id, hearing);
+    changes.push({ type: "disputed", hearing, challenge: null });
+  }
   return changes;
+}
+
+function scores({ verdict }: LedgerSubmission): boolean {
+  return verdict?.statement.verdict === "AC" || (verdict?.statement.scoreMicros ?? 0) > 0;
 }
 
 function newHearing(submission: LedgerSubmission, before: LedgerVerdict, at: Instant, from: number): Hearing {

@@ -2,12 +2,13 @@
  * Checks that each task of a block went to the cluster that the logged loads require (protocol.md §6.3, §9). A leader
  * builds a block only from the log before it, so every node with that log can check.
  */
-import { type Block, type EntryOf, TRUSTED, type Verifier, supports } from "../../model/index.ts";
+import { type Block, type EntryOf, type LogEntry, TRUSTED, type Verifier, supports } from "../../model/index.ts";
 import { hasFallback } from "../clusters/attendance.ts";
 import { chooseCluster, recordAssigned, recordDone } from "./scheduler.ts";
 import { costOf, type Ledger } from "../state.ts";
 import { reservedClusterFor } from "../secrecy/route.ts";
-import { isDeclined, placeTask } from "./placement.ts";
+import { isDeclined, type Placement, placementOf } from "./placement.ts";
+import type { Choice } from "../submission.ts";
 
 type Assignment = EntryOf<"assignment">;
 
@@ -17,8 +18,16 @@ export interface Favour {
   readonly wanted: number | undefined;
 }
 
-/** The block's assignments that do not follow from the preceding log. Call this before folding the block's entries. */
-export function biasedAssignments(ledger: Ledger, block: Block, verifier: Verifier): readonly Favour[] {
+/**
+ * The block's assignments that do not follow from the preceding log. Call this before folding the block's entries.
+ * @param choices receives the loads behind the other assignments
+ */
+export function biasedAssignments(
+  ledger: Ledger,
+  block: Block,
+  verifier: Verifier,
+  choices?: Map<LogEntry, Choice>,
+): readonly Favour[] {
   const { scheduler } = ledger;
   const undo: (() => void)[] = [];
   const favours: Favour[] = [];
@@ -31,7 +40,7 @@ export function biasedAssignments(ledger: Ledger, block: Block, verifier: Verifi
     // The entry is void in any case.
     if (known === undefined || entry.session !== scheduler.session) continue;
     // A leader gains nothing by choosing the organizer's machines, so it may do that at any time.
-    if (entry.cluster === TRUSTED && hasFallback(ledger.basis.manifest)) continue;
+    const isFallback = entry.cluster === TRUSTED && hasFallback(ledger.basis.manifest);
     const tried = (pending?.assignments ?? [])
       .filter((assignment) => assignment.session === scheduler.session)
       .map((assignment) => assignment.cluster);
@@ -39,15 +48,16 @@ export function biasedAssignments(ledger: Ledger, block: Block, verifier: Verifi
       pending !== undefined &&
       entry.abstentions !== undefined &&
       isDeclined(ledger, pending, entry.abstentions, verifier);
-    const wanted =
-      reservedClusterFor(ledger) ??
-      (supports(ledger.basis.manifest, "homeClusters")
-        ? placeTask(ledger, known, block.at, declined)
-        : chooseCluster(scheduler, entry.submission, known.language, tried));
+    const reserved = isFallback ? TRUSTED : reservedClusterFor(ledger);
+    const { cluster: wanted, choice }: Placement =
+      reserved === undefined && supports(ledger.basis.manifest, "homeClusters")
+        ? placementOf(ledger, known, block.at, declined)
+        : { cluster: reserved ?? chooseCluster(scheduler, entry.submission, known.language, tried) };
     if (wanted !== entry.cluster) {
       favours.push({ entry, wanted });
       continue;
     }
+    if (choice !== undefined) choices?.set(entry, choice);
     const before = scheduler.assigned.get(entry.submission);
     recordAssigned(scheduler, entry.submission, entry.cluster, costOf(ledger, known));
     undo.push(() => {

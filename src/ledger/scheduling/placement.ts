@@ -1,7 +1,7 @@
 /**
  * Which cluster judges a submission, from protocol 3 on (protocol.md §6.3). The session's lot gives every submitter a
- * home cluster. The submission's bytes, its place in the log, the current loads and the logged cluster leaders play no
- * part, because a submitter or a leader could vary them until a friendly cluster comes up.
+ * home cluster. Since protocol 5 the least-loaded cluster gets the task, and the home decides ties. The submission's
+ * bytes and the logged cluster leaders play no part, because they could be varied until a friendly cluster comes up.
  */
 import {
   decodeBody,
@@ -9,6 +9,7 @@ import {
   DISPUTE_PANEL,
   type NodeId,
   type SignedMessage,
+  supports,
   type Verifier,
   verifyMessage,
 } from "../../model/index.ts";
@@ -19,9 +20,10 @@ import { judgesOf, type MapHistory, mapOf } from "../clusters/history.ts";
 import { sessionStart } from "../clusters/session-clock.ts";
 import { electorate } from "../disputes/quarantine.ts";
 import type { Ledger, Work } from "../state.ts";
-import type { LedgerSubmission } from "../submission.ts";
+import type { Choice, LedgerSubmission } from "../submission.ts";
 import { capacityOf } from "./work.ts";
 import { canJudgeIn } from "../../model/language-table.ts";
+import { leastLoadedFrom, loadMsOf, type SchedulerCluster } from "./scheduler.ts";
 
 /** A cluster keeps a task for this long, unless others than the leader have signed that it cannot judge it. */
 export const MOVE_AFTER_MS = 60_000;
@@ -35,17 +37,44 @@ export type Placed = Pick<LedgerSubmission, "submitter" | "language"> &
  * @param declined whether the cluster of the last attempt has signed that it cannot judge the task
  */
 export function placeTask(ledger: Ledger, task: Placed, at: number, declined = false): number | undefined {
+  return placementOf(ledger, task, at, declined).cluster;
+}
+
+export interface Placement {
+  readonly cluster: number | undefined;
+  readonly choice?: Choice;
+}
+
+/** {@link placeTask} with the loads behind it. */
+export function placementOf(ledger: Ledger, task: Placed, at: number, declined: boolean): Placement {
   const { clusters, session, shares, drawn } = ledger.scheduler;
   const map = mapOf(ledger.maps, session)?.map;
-  if (map === undefined || clusters.length === 0 || isTooSmall(ledger, map.clusters[0] ?? [])) return undefined;
+  if (map === undefined || clusters.length === 0 || isTooSmall(ledger, map.clusters[0] ?? []))
+    return { cluster: undefined };
   const tries = (task.assignments ?? [])
     .slice(task.triesFrom)
     .filter(({ index, cluster }) => index > drawn.index && cluster < DISPUTE_PANEL);
   const current = tries.at(-1)?.cluster;
-  if (current === undefined) return firstAble(ledger, map, task, homeOf(map, shares, task.submitter));
+  if (current === undefined) return firstPlacement(ledger, map, task, homeOf(map, shares, task.submitter));
   const since = tries[tries.findLastIndex(({ cluster }) => cluster !== current) + 1]?.at ?? at;
   const moves = declined || at - since >= MOVE_AFTER_MS;
-  return firstAble(ledger, map, task, moves ? current + 1 : current);
+  return { cluster: firstAble(ledger, map, task, moves ? current + 1 : current) };
+}
+
+function firstPlacement(ledger: Ledger, map: ClusterMap, task: Placed, start: number): Placement {
+  const { scheduler, basis } = ledger;
+  const home = firstAble(ledger, map, task, start);
+  const isByLoad = supports(basis.manifest, "leastLoaded") && basis.manifest.scheduling !== "lot";
+  if (home === undefined || !isByLoad || scheduler.clusters.length === 1) return { cluster: home };
+  const cluster = leastLoadedFrom(scheduler, task.language, home, (index) => hasMajority(ledger, map, task, index));
+  if (cluster === undefined) return { cluster: home };
+  const loadOf = (index: number): number => loadMsOf(scheduler.clusters[index] as SchedulerCluster);
+  return { cluster, choice: { loadMs: loadOf(cluster), home, homeLoadMs: loadOf(home) } };
+}
+
+function hasMajority(ledger: Ledger, map: ClusterMap, task: Placed, cluster: number): boolean {
+  const members = map.clusters[cluster] ?? [];
+  return presentJudges(ledger, members, task).length >= majorityOf(members.length);
 }
 
 /** The first cluster from `start` on that can judge the task. Those with too many liars or absentees come last. */
@@ -56,8 +85,7 @@ function firstAble(ledger: Ledger, map: ClusterMap, task: Placed, start: number)
     const index = (start + step) % clusters.length;
     const cluster = clusters[index];
     if (cluster?.languages.has(task.language) !== true) continue;
-    const members = map.clusters[index] ?? [];
-    if (presentJudges(ledger, members, task).length < majorityOf(members.length)) short ??= index;
+    if (!hasMajority(ledger, map, task, index)) short ??= index;
     else if (cluster.fit) return index;
     else unfit ??= index;
   }
@@ -107,6 +135,11 @@ export function wasHeldUp({ basis }: Ledger, { verdict, assignments, loggedAt, p
   const assigned = assignments[(verdict?.statement.attempt ?? 0) - 1];
   if (assigned === undefined || assigned.cluster >= DISPUTE_PANEL || practice) return false;
   return loggedAt < sessionStart(basis, assigned.session) || assigned.at - loggedAt >= MOVE_AFTER_MS;
+}
+
+/** Whether the loads, which timing can influence, took the task away from the cluster that the lot gives. */
+export function wasDiverted({ assignments, practice }: LedgerSubmission): boolean {
+  return !practice && assignments.some(({ cluster, choice }) => choice !== undefined && choice.home !== cluster);
 }
 
 /** One or two contestants must not decide a verdict where the organizer's machines can. Jurors may. */

@@ -14,6 +14,8 @@ export interface SchedulerCluster {
   /** Sum of the expected costs of its unsettled tasks, in ms. */
   load: number;
   tasks: number;
+  /** Since protocol 3. 100 is one slot at the usual speed on each machine. */
+  capacity?: number;
 }
 
 /**
@@ -107,9 +109,52 @@ function weigh({ byLanguage }: Scheduler, index: number, cluster: SchedulerClust
   for (const [language, loads] of byLanguage) loads.set(index, weightOf(cluster, language));
 }
 
-function weightOf({ languages, led, fit, load }: SchedulerCluster, language: string): number {
+function weightOf({ languages, led, fit, load, capacity }: SchedulerCluster, language: string): number {
+  // Being led plays no part here, because the central leader decides when to log a cluster's leader.
+  if (capacity !== undefined)
+    return fit && languages.has(language) ? loadMsOf({ load, capacity }) : Number.POSITIVE_INFINITY;
   if (!led || !languages.has(language)) return Number.POSITIVE_INFINITY;
   return fit ? load : UNFIT_LOAD + load;
+}
+
+/** A cluster's pending work for its capacity. It is rounded up, so that only an idle cluster has none. */
+export function loadMsOf({ load, capacity = 100 }: Pick<SchedulerCluster, "load" | "capacity">): number {
+  return Math.ceil((100 * load) / capacity);
+}
+
+/** @param shares the running total of the clusters' capacities */
+export function setShares(scheduler: Scheduler, shares: readonly number[]): void {
+  scheduler.shares = shares;
+  for (const [index, cluster] of scheduler.clusters.entries())
+    cluster.capacity = (shares[index] as number) - (shares[index - 1] ?? 0);
+  scheduler.byLanguage.clear();
+}
+
+function loadsFor({ clusters, byLanguage }: Scheduler, language: string): LeastLoaded {
+  let loads = byLanguage.get(language);
+  if (loads === undefined) {
+    loads = new LeastLoaded(clusters.map((cluster) => weightOf(cluster, language)));
+    byLanguage.set(language, loads);
+  }
+  return loads;
+}
+
+/** Of the least loaded clusters that can judge a task, the first from `home` on. */
+export function leastLoadedFrom(
+  scheduler: Scheduler,
+  language: string,
+  home: number,
+  canJudge: (cluster: number) => boolean,
+): number | undefined {
+  const loads = loadsFor(scheduler, language);
+  const skipped = new Map<number, number>();
+  let found = loads.find(home);
+  for (; found !== undefined && !canJudge(found); found = loads.find(home)) {
+    skipped.set(found, loads.loadOf(found));
+    loads.set(found, Number.POSITIVE_INFINITY);
+  }
+  for (const [index, load] of skipped) loads.set(index, load);
+  return found;
 }
 
 /**
@@ -122,13 +167,9 @@ export function chooseCluster(
   tried: readonly number[],
 ): number | undefined {
   if (scheduler.ties === "hashed") return chooseByHash(scheduler, submission, language, tried);
-  const { clusters, byLanguage } = scheduler;
+  const { clusters } = scheduler;
   if (clusters.length === 0) return undefined;
-  let loads = byLanguage.get(language);
-  if (loads === undefined) {
-    loads = new LeastLoaded(clusters.map((cluster) => weightOf(cluster, language)));
-    byLanguage.set(language, loads);
-  }
+  const loads = loadsFor(scheduler, language);
   const place = placeOf(submission, clusters.length);
   if (tried.length === 0) return loads.find(place);
   const again = new Map<number, number>();

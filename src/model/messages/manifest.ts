@@ -181,6 +181,8 @@ export const manifest = struct({
   attemptsMax: integer(1, 16),
   /** False: the organizer's machines neither order nor judge when too few peers are left. Absent: they do. */
   fallback: optional(boolean),
+  /** Which cluster gets a task (§6.3). Absent: the least loaded since protocol 5. */
+  scheduling: optional(oneOf(["least-loaded", "lot"])),
   /** False: test runs are not repeated with checks or with a profile. Absent: they are. */
   checkedRuns: optional(boolean),
   sages: list(struct({ id: nodeId, addresses: list(text(MULTIADDR_CHARACTERS_MAX), 8) }), SAGES_MAX, 1),
@@ -249,6 +251,8 @@ export function validateManifest(value: Manifest): string | undefined {
   if (new Set(value.languages).size !== value.languages.length) return "a language is named twice";
   if (value.packs !== undefined && !supports(value, "languagePacks"))
     return "language packs need version 3 of the protocol";
+  if (value.scheduling !== undefined && !supports(value, "leastLoaded"))
+    return "scheduling needs version 5 of the protocol";
   if (value.checkedRuns !== undefined && !supports(value, "checkedRuns"))
     return "checked_runs needs version 4 of the protocol";
   if ((value.sageMajority ?? value.recoveryKey) !== undefined && !supports(value, "standbys"))

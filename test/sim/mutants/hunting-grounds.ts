@@ -105,6 +105,7 @@ const FAMILIES = {
   }),
   "tenure-forgotten": ledBy("clinging", { ...ONE_SESSION, ...ONE_CLUSTER, workload: work(5, 5), livenessMs: 30_000 }),
   "nonce-picks-cluster": () => ({ workload: work(1, 8) }),
+  "loads-ignored": () => ({ workload: work(1, 4).map((each) => ({ ...each, costMs: 3000 })) }),
   "leader-favours": () => ({ workload: work(9, 9) }),
   "receipt-unchecked": ledBy("impersonating", { workload: work(3, 3) }),
   "ban-ignored": () => ({

@@ -1,0 +1,24 @@
+/** What a coalition gains by watching the log, and submitting at the moment when the next task would go to its cluster. */
+import { mapOf } from "../../../src/ledger/clusters/history.ts";
+import { placeTask } from "../../../src/ledger/scheduling/placement.ts";
+import { type Gauge, isMeasured, shareOf, type Watched } from "./gauge.ts";
+
+export function steeringGauge(watched: Watched): Gauge {
+  const { contest, dishonest } = watched;
+  const coalition = new Set([...dishonest].flatMap((node) => contest.world.hosts[node]?.id ?? []));
+  const unlucky = new Set(coalition);
+  return {
+    noticed(atMs, host, { type }) {
+      if (host.index !== 0 || (type !== "assigned" && type !== "verdict-settled") || !isMeasured(watched, atMs)) return;
+      const ledger = contest.stateOf(host)?.live?.ledger;
+      if (ledger === undefined) return;
+      for (const submitter of unlucky) {
+        const cluster = placeTask(ledger, { submitter, language: "cpp" }, ledger.blockAt);
+        const members = mapOf(ledger.maps, ledger.scheduler.session)?.map.clusters[cluster ?? -1] ?? [];
+        const friends = members.filter((member) => member !== submitter && coalition.has(member));
+        if (2 * friends.length > members.length) unlucky.delete(submitter);
+      }
+    },
+    read: () => ({ friendlyJudges: shareOf([...coalition], (member) => !unlucky.has(member)) }),
+  };
+}
