@@ -1,11 +1,13 @@
 /**
  * Peak load in the simulator: 25,000 contestants, most of them guests, make 1,150 submissions a second for a minute.
- * Exits with 1 if a receipt takes more than two seconds or a submission gets no verdict.
+ * After a tenth of that time the council's disks stall for three seconds, and after half of it the leader is killed.
+ * Exits with 1 if a submission gets no verdict, or if a receipt takes more than two seconds although the last fault was
+ * over ten seconds before its submission.
  *
  *     node bench/simulator/peak.ts [--contestants 25000] [--nodes 500] [--hosts 32] [--per-second 1150] [--seconds 60]
  *
- * A receipt counts when the submitter's node, or the guest's host, has it. Steps take no virtual time, so this measures
- * the protocol's round trips and limits. `bench/peak.ts` measures what real processes sustain.
+ * A receipt counts when the submitter's node, or the guest's host, has it. Each event takes its measured processor
+ * time, on one core for each node. `bench/peak.ts` measures what real processes sustain.
  */
 import { parseArgs } from "node:util";
 import type { Notice, ParticipantReply } from "../../sessions/index.ts";
@@ -14,6 +16,7 @@ import { GUEST_KEYS_FROM } from "../../sim/contest/scenario.ts";
 import { ContestWorld, idealKeys, plainScenario, withShortCuts } from "../../sim/index.ts";
 import { encodeBody, signMessage } from "../../src/model/index.ts";
 import { percentile } from "../support/statistics.ts";
+import { measuredMicros } from "../../sim/laboratory/run/message-cost.ts";
 
 const { values } = parseArgs({
   options: {
@@ -32,10 +35,38 @@ const DRAIN_MICROS = 120_000_000;
 const RECEIPT_MS_MAX = 2000;
 /** At most 32 announce themselves in one contest. */
 const HOSTS = Math.min(Number(values.hosts), nodes);
+const STALL_AT_MICROS = FROM_MICROS + seconds * 100_000;
+const STALL_MICROS = 3_000_000;
+const KILL_AT_MICROS = FROM_MICROS + seconds * 500_000;
+const RECOVERY_MICROS = 10_000_000;
 const SLOTS = 8;
 const COST_MS = 300;
 /** A prime, so that consecutive submissions come from contestants that are far apart. */
 const STRIDE = 7919;
+
+/** Whether a submission of this time was on its way during a fault, or in the time allowed for recovery. */
+function isDisturbed(micros: number): boolean {
+  const within = (from: number, to: number): boolean =>
+    micros > from - 1000 * RECEIPT_MS_MAX && micros < to + RECOVERY_MICROS;
+  return within(STALL_AT_MICROS, STALL_AT_MICROS + STALL_MICROS) || within(KILL_AT_MICROS, KILL_AT_MICROS);
+}
+
+function scheduleFaults(contest: ContestWorld): void {
+  const { world } = contest;
+  world.at(STALL_AT_MICROS, () => {
+    for (const host of world.hosts) {
+      if (contest.stateOf(host)?.live?.ledger.council.includes(host.id) !== true) continue;
+      host.disk.slowdownMicros = 500_000;
+      world.after(STALL_MICROS, () => (host.disk.slowdownMicros = 0));
+    }
+  });
+  world.at(KILL_AT_MICROS, () => {
+    const leader = world.hosts.find((host) => contest.stateOf(host)?.live?.leading != null);
+    if (leader === undefined) throw new Error("the contest has no leader after the stall");
+    world.crash(leader.index);
+    world.after(STALL_MICROS, () => world.start(leader.index));
+  });
+}
 
 function measure(): { readonly isMet: boolean } {
   const scenario = plainScenario({
@@ -55,6 +86,15 @@ function measure(): { readonly isMet: boolean } {
   const total = Math.round(perSecond * seconds);
   const waiting = Array.from({ length: nodes + 1 }, () => new Map<string, number>());
   const receiptMs: number[] = [];
+  const calmMs: number[] = [];
+  const busyMicros = world.hosts.map(() => 0);
+  for (const host of world.hosts) {
+    host.costOf = (event) => {
+      const micros = measuredMicros(event);
+      busyMicros[host.index] = (busyMicros[host.index] ?? 0) + micros;
+      return micros;
+    };
+  }
   const judged = new Set<string>();
   let refused = 0;
   world.observers.push({
@@ -69,6 +109,7 @@ function measure(): { readonly isMet: boolean } {
       for (const [id, since] of own) {
         if (!logged.has(id as never)) continue;
         receiptMs.push((world.now - since) / 1000);
+        if (!isDisturbed(since)) calmMs.push((world.now - since) / 1000);
         own.delete(id);
       }
     },
@@ -76,6 +117,7 @@ function measure(): { readonly isMet: boolean } {
   const submit = (serial: number): void => {
     const contestant = (serial * STRIDE) % contestants;
     const node = 1 + (contestant < nodes ? contestant : contestant % HOSTS);
+    if (world.hosts[node]?.status !== "up") return world.after(1_000_000, () => submit(serial));
     const source = sourceOf(serial % 3 === 0 ? "AC" : "WA", COST_MS, serial);
     const program = { problem: "p0", language: "cpp", filename: "main.cpp", companions: [], source } as const;
     let command: object = { type: "submit", ...program };
@@ -86,22 +128,31 @@ function measure(): { readonly isMet: boolean } {
       command = { type: "present", message: signMessage(signer, contest.contest, "submission", body) };
     }
     const since = world.now;
+    let isAnswered = false;
+    const host = world.hosts[node];
+    const { incarnation } = host;
+    // A command is lost if its node is killed before it answers, and the contestant then submits again.
+    world.after(2 * STALL_MICROS, () => {
+      if (!isAnswered && host.incarnation !== incarnation) submit(serial);
+    });
     world.command(node, command as never, (body) => {
       const reply = body as ParticipantReply;
+      isAnswered = true;
       if (reply.type === "submitted") waiting[node]?.set(reply.submission, since);
       else refused += 1;
     });
-    if (serial + 1 < total)
-      world.at(FROM_MICROS + Math.round(((serial + 1) * 1e6) / perSecond), () => submit(serial + 1));
   };
   contest.begin();
   world.at(FROM_MICROS / 2, () => {
     for (let host = 1; host <= HOSTS; host += 1)
       world.command(host, { type: "serve-guests", pages: [`http://192.0.2.${host}:8080`] } as never);
   });
-  world.at(FROM_MICROS, () => submit(0));
+  for (let serial = 0; serial < total; serial += 1)
+    world.at(FROM_MICROS + Math.round((serial * 1e6) / perSecond), () => submit(serial));
+  scheduleFaults(contest);
   world.runWhile(() => judged.size + refused < total, FROM_MICROS + seconds * 1e6 + DRAIN_MICROS);
   const slowestMs = receiptMs.reduce((most, ms) => Math.max(most, ms), 0);
+  const calmMaxMs = calmMs.reduce((most, ms) => Math.max(most, ms), 0);
   const result = {
     contestants,
     nodes,
@@ -110,8 +161,11 @@ function measure(): { readonly isMet: boolean } {
     receipts: receiptMs.length,
     judged: judged.size,
     receiptMs: { median: percentile(receiptMs, 0.5), p99: percentile(receiptMs, 0.99), max: slowestMs },
+    slowestAfterRecoveryMs: calmMaxMs,
+    busiestMsPerSubmission: Math.round(Math.max(...busyMicros) / total) / 1000,
+    drainSeconds: Math.round((world.now - FROM_MICROS) / 1e6 - seconds),
     cpuSeconds: Math.round(process.cpuUsage().user / 1e6),
-    isMet: receiptMs.length === total && judged.size === total && slowestMs <= RECEIPT_MS_MAX,
+    isMet: receiptMs.length === total && judged.size >= total && calmMs.length > 0 && calmMaxMs <= RECEIPT_MS_MAX,
   };
   process.stdout.write(`${JSON.stringify(result)}\n`);
   return result;

@@ -3,8 +3,9 @@
  * measured with `node bench/simulator/message-cost.ts 1600` on a shared two-thread virtual machine (EPYC), with
  * libsecp256k1, and excludes libp2p's own cost.
  */
-import type { Event } from "../../../src/model/index.ts";
+import type { Event, SignedMessage } from "../../../src/model/index.ts";
 import type { Point } from "../scenario/index.ts";
+import { partsOf } from "../../contest/batches.ts";
 
 /**
  * Microseconds of a message without content, and more for each kilobyte; by kind of message, or type of another event.
@@ -36,9 +37,21 @@ const OTHER: readonly [number, number] = [100, 0];
 export function messageCost(point: Point): ((event: Event) => number) | undefined {
   if (point["messageCost"] !== "measured") return undefined;
   const factor = Number(point["slowdown"]);
-  return (event) => {
-    const isMessage = event.type === "message-received";
-    const [base, kilobyte] = COSTS[isMessage ? event.message.kind : event.type] ?? OTHER;
-    return factor * (base + (isMessage ? (kilobyte * event.message.body.length) / 1024 : 0));
-  };
+  return (event) => factor * measuredMicros(event);
+}
+
+export function measuredMicros(event: Event): number {
+  return event.type === "message-received" ? microsOf(event.message) : (COSTS[event.type] ?? OTHER)[0];
+}
+
+/** From profiles of `bench/peak.ts`. A part costs more if it has signatures of its own to check. */
+const BATCH_MICROS = 150;
+const PART_MICROS: Readonly<Record<string, number>> = { ask: 110, submission: 110, attestation: 110, result: 110, verdict: 248 };
+const OTHER_PART_MICROS = 35;
+
+function microsOf(message: SignedMessage): number {
+  if (message.kind === "batch")
+    return partsOf(message).reduce((sum, part) => sum + (PART_MICROS[part.kind] ?? OTHER_PART_MICROS), BATCH_MICROS);
+  const [base, kilobyte] = COSTS[message.kind] ?? OTHER;
+  return base + (kilobyte * message.body.length) / 1024;
 }
