@@ -12,7 +12,7 @@ import { CENTRAL_ELECTION_TIMER } from "./election/central-scope.ts";
 import { onClusterElectionTimer } from "./election/cluster-election.ts";
 import { CLUSTER_ELECTION_TIMER } from "./election/cluster-scope.ts";
 import { onTaskTimer, TASK_TIMER_PREFIX } from "./evaluation/coordinator.ts";
-import { ASSIGNMENT_TIMER_PREFIX, onAssignmentTimer } from "./evaluation/dispatch.ts";
+import { ASSIGNMENT_TIMER_PREFIX, onAssignmentTimer, resendOldAssignments } from "./evaluation/dispatch.ts";
 import { EVALUATION_TIMER_PREFIX, onEvaluationTimer } from "./evaluation/evaluator.ts";
 import { HOSTING_TIMER, onHostingTimer } from "./guests/hosts.ts";
 import { mergeReturned, RETURNED_TIMER } from "./guests/taking-back.ts";
@@ -61,7 +61,10 @@ const HANDLERS: Readonly<Record<string, TimerHandler>> = {
   [REQUESTS_TIMER]: (m) => deliverRequests(m),
   [BACKGROUND_TIMER]: pumpBackground,
   [COLLECT_TIMER]: onCollectTimer,
-  [SHORTAGE_TIMER]: onShortageTimer,
+  [SHORTAGE_TIMER](m, live) {
+    onShortageTimer(m, live);
+    resendOldAssignments(m, live);
+  },
   [ROLL_TIMER]: onRollTimer,
   [PRESENCE_TIMER]: reportPresence,
   [IGNORED_TIMER]: onIgnoredTimer,

@@ -8,14 +8,15 @@ import { nextMergePart } from "../log/merging.ts";
 import { finalTestsOrder } from "../secrecy/automatic-orders.ts";
 import { readableSubmission } from "../secrecy/readable.ts";
 import type { Live, Machine } from "../state.ts";
-import { awaitingReceipt } from "../submissions/attesting.ts";
+import { awaitingReceipt, holdsEarlierTime } from "../submissions/attesting.ts";
 import type { AdminCommand } from "./commands.ts";
 
 /** An end cannot be moved into the past, so the command needs some time to reach the log. */
 const END_DELAY_MS = 5_000;
 
 export function isDelivering(m: Machine, live: Live): boolean {
-  return awaitingReceipt(m, live).length > 0 || nextMergePart(m) !== undefined || m.guests.returned.size > 0;
+  if (awaitingReceipt(m, live).length > 0 || holdsEarlierTime(m, live)) return true;
+  return nextMergePart(m) !== undefined || m.guests.returned.size > 0;
 }
 
 export function blockersAt(m: Machine, live: Live): readonly Blocker[] {

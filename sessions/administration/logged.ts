@@ -99,8 +99,13 @@ function notifyRequester(m: Machine, body: AdministrationReply | Failed, id: Has
   for (const request of dropRequest(m, id)) m.effects.push({ type: "reply", request, body, final: true });
 }
 
-const REQUEUE: ReadonlySet<LedgerChange["type"]> = new Set(["ordered", "retimed", "merged"]);
+const REQUEUE: ReadonlySet<LedgerChange["type"]> = new Set(["ordered", "merged"]);
 const NO_CHANGES: readonly LedgerChange[] = [];
+
+/** An earlier time can turn practice into a live submission. Most retimed submissions are assigned already. */
+function needsAssigning(change: LedgerChange): boolean {
+  return change.type === "retimed" ? change.submission.phase === "accepted" : REQUEUE.has(change.type);
+}
 
 /** Called after a block's changes have been handled. */
 export function afterBlock(m: Machine, live: Live, changes: readonly LedgerChange[]): void {
@@ -114,6 +119,6 @@ export function afterBlock(m: Machine, live: Live, changes: readonly LedgerChang
   if (collects(m) && changes.some(({ type }) => type === "merged" || type === "present")) giveTimeBack(m, live);
   if (live.leading === null) return;
   // If one block has an extension and a receipt, a submission that looked like practice may count.
-  if (changes.some((change) => REQUEUE.has(change.type))) assignUnassigned(m, live);
+  if (changes.some(needsAssigning)) assignUnassigned(m, live);
   pumpBackground(m, live);
 }

@@ -139,6 +139,25 @@ function sendToClusterLeader(live: Live, submission: LedgerSubmission, last: Ass
   });
 }
 
+/** Few, because in a rush the oldest tasks are more likely queued than lost. */
+const RESENT_MAX = 64;
+
+/** A full inbox can drop an assignment, which would otherwise wait for its timeout. A second copy does no harm. */
+export function resendOldAssignments(m: Machine, live: Live): void {
+  let resent = 0;
+  for (const id of live.ledger.scheduler.assigned.keys()) {
+    const submission = live.ledger.pending.get(id);
+    const last = submission?.assignments.at(-1);
+    if (submission === undefined || last === undefined) continue;
+    // This runs once in `lookAgainMs`, so each task is resent about twice.
+    const overdueMs = m.now - last.at - m.timing.evaluationSilentMs;
+    if (overdueMs < 0 || overdueMs >= 2 * lookAgainMs(m)) continue;
+    sendToClusterLeader(live, submission, last);
+    resent += 1;
+    if (resent === RESENT_MAX) return;
+  }
+}
+
 /** At the end of a step, sends each cluster its new assignments in as few messages as possible. */
 export function flushAssignments(m: Machine): void {
   const leading = m.live?.leading ?? null;

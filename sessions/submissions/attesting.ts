@@ -252,3 +252,10 @@ export function awaitingReceipt(m: Machine, live: Live): readonly Attested[] {
     return body === undefined || validateSubmission(m, live, body, submission.signer) !== undefined ? [] : [held];
   });
 }
+
+/** Whether this node can prove that a logged submission was made earlier than the log says. */
+export function holdsEarlierTime(m: Machine, live: Live): boolean {
+  return [...live.attested.keys()].some(
+    (id) => attestedEntry(live, id, live.ledger.submissions.get(id)?.at ?? 0, m.now) !== undefined,
+  );
+}

@@ -57,14 +57,16 @@ export function onSubmission(
     return ACCEPT;
   }
   const refusal = validateSubmission(m, live, body, signer);
+  // A sage that leads may be the only node that can attest.
+  const isSage = live.ledger.administration.seats.isHolder(m.self);
   if (refusal !== undefined) {
-    if (refusal.code === "overloaded") attest(m, live, message, sender);
+    if (refusal.code === "overloaded" && isSage) attest(m, live, message, sender);
     if (!isForGuest) refuse(m, signer, id, refusal.code, refusal.retryMs);
     if (sender !== undefined) refuse(m, sender, id, refusal.code, refusal.retryMs);
     return ACCEPT;
   }
   if (!hasRoomOverall(leading.overall, m.now)) {
-    attest(m, live, message, sender);
+    if (isSage) attest(m, live, message, sender);
     refuse(m, sender ?? signer, id, "overloaded", RETRY_OVERLOADED_MS);
     return ACCEPT;
   }

@@ -29,6 +29,8 @@ export function slowBackOff(m: Machine, attempts: number): number {
 
 /** Sets a backlog's timer, unless it fires sooner already. */
 export function sweepWithin(m: Machine, backlog: { timerAt: number }, timer: string, inMs: number): void {
+  // A timer that is long overdue has fired while the node was not taking part.
+  if (m.now - backlog.timerAt > m.timing.deadMs) backlog.timerAt = Number.POSITIVE_INFINITY;
   if (m.now + inMs >= backlog.timerAt) return;
   backlog.timerAt = m.now + inMs;
   setTimer(m, timer, inMs);

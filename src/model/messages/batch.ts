@@ -6,8 +6,8 @@ import type { SignedMessage } from "../signing.ts";
 
 /** No node shows these to a third one, so the batch's signature is enough. */
 export const COVERED_KINDS = ["ask", "commitment", "commitment-set", "verdict", "progress", "detail"] as const;
-/** Submissions and results are evidence, and keep their own signatures. */
-export const BATCHED_KINDS = [...COVERED_KINDS, "result", "submission"] as const;
+/** Submissions, attestations and results are evidence, and keep their own signatures. */
+export const BATCHED_KINDS = [...COVERED_KINDS, "result", "submission", "attestation"] as const;
 
 /** A batch is handled in one step, which must not hold up heartbeats. */
 export const BATCH_PARTS_MAX = 256;

@@ -40,6 +40,14 @@ function rush(seconds, atSecond, options = {}) {
   return { copies: copies / total, lostMs: Math.max(...[...made].map(([id, at]) => submissions.get(id).at - at)) };
 }
 
+const leaderOf = (s) => s.world.hosts[s.contest.nodeOf.get(s.state(1).live.leader.leader)];
+const deafTo = (dropped) => ({
+  name: "deaf",
+  inbound: (event) =>
+    event.message && [event.message, ...partsOf(event.message)].some(({ kind }) => kind === dropped)
+      ? undefined
+      : event,
+});
 const slowDisks = (micros) => (s) => {
   for (const node of s.far) s.world.hosts[node].disk.slowdownMicros = micros;
 };
@@ -48,7 +56,6 @@ const STALL = { 2: slowDisks(500_000), 5: slowDisks(0) };
 for (const [what, events, options, copiesMax] of [
   ["a stall of three seconds", STALL, {}, 3],
   ["a stall in a contest of protocol 4", STALL, { protocol: 4 }, 3],
-  ["a stall without a sage", { ...STALL, 0: (s) => s.world.crash(0) }, {}, 8],
 ] as const) {
   test(`overload: ${what}: normal again within ten seconds`, (t) => {
     const { copies } = rush(14, events, options);
@@ -57,25 +64,37 @@ for (const [what, events, options, copiesMax] of [
   });
 }
 
-test("overload: the leader drops submissions: it asks for them after a reminder, and they keep their times", () => {
-  let isDeaf = true;
-  const inbound = (event) =>
-    isDeaf && event.message && [event.message, ...partsOf(event.message)].some(({ kind }) => kind === "submission")
-      ? undefined
-      : event;
-  const { lostMs } = rush(14, {
-    2: (s) => s.world.hosts[s.leader()].interceptors.push({ name: "deaf", inbound }),
-    5: () => (isDeaf = false),
+for (const [who, hasSage, lostMsMax] of [
+  ["the sage", true, 1600],
+  ["without a sage, the council", false, 4500],
+] as const) {
+  test(`overload: the leader drops submissions for five seconds: ${who} keeps their times`, () => {
+    const { lostMs } = rush(20, {
+      0: (s) => hasSage || s.world.crash(0),
+      2: (s) => (leaderOf(s).interceptors = [deafTo("submission")]),
+      7: (s) => (leaderOf(s).interceptors = []),
+    });
+    assert.ok(lostMs < lostMsMax, `${lostMs} ms`);
   });
-  assert.ok(lostMs < 1600, `${lostMs} ms`);
+}
+
+test("overload: a dropped assignment is sent again long before it times out", () => {
+  const s = begin({ timing: {} });
+  for (const host of s.world.hosts) host.interceptors = [deafTo("assign")];
+  for (const node of [1, 2, 3]) s.submit(node, "AC", 500);
+  s.until(23);
+  assert.ok(s.ledger().judged < 3);
+  for (const host of s.world.hosts) host.interceptors = [];
+  s.until(45);
+  assert.equal(s.ledger().judged, 3);
 });
 
 test("overload: a submitter sees its place in the queue move up", () => {
   const s = begin({ participants: 3 });
   const last = [1, 1, 1, 1, 1].map((node) => s.submit(node, "AC", 2000)).at(-1);
-  const places = [21, 25, 40].map((second) => {
+  const places = [21, 23.5, 40].map((second) => {
     s.until(second);
     return submissionOf(s.state(1), last).place;
   });
-  assert.deepEqual(places, [5, 3, undefined]);
+  assert.deepEqual(places, [5, 4, undefined]);
 });

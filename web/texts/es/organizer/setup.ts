@@ -188,6 +188,7 @@ export const setup: Translation<typeof setupTexts> = {
         name: "Evaluadoras iniciales",
         more: "Cuántas máquinas de un clúster evalúan primero. Las demás solo evalúan si estas no coinciden.",
       },
+      scheduling: { name: "Asignación", more: "Qué clúster evalúa un envío. Los paneles siempre se sortean." },
       checks_percent: {
         name: "Controles aleatorios",
         more: "Porcentaje de veredictos que otras máquinas evalúan de nuevo.",
@@ -211,6 +212,8 @@ export const setup: Translation<typeof setupTexts> = {
     choices: {
       open: "cualquiera, también quien lo encuentre en esta red",
       token: "Código de entrada:",
+      "least-loaded": "el clúster con menos trabajo para su capacidad",
+      lot: "el clúster sorteado para cada participante",
       "allow-list": "solo los identificadores de una lista",
       "pass-fail": "problemas resueltos, luego penalización (ICPC)",
       score: "puntos (IOI)",
