@@ -41,3 +41,5 @@ export type { Blueprint, Boot, Interceptor, Machine } from "./world/machine.ts";
 export { CALM_NETWORK, type Cut, type NetworkOptions, OVERHEAD_BYTES } from "./world/network.ts";
 export { type Observer, World, type WorldOptions } from "./world/world.ts";
 export { V8_FLAGS } from "./engine/v8-flags.ts";
+export { partsOf } from "./contest/batches.ts";
+export { nextJudgesOf } from "./contest/next-judges.ts";

@@ -122,7 +122,7 @@ function measure(): { readonly isMet: boolean } {
     const program = { problem: "p0", language: "cpp", filename: "main.cpp", companions: [], source } as const;
     let command: object = { type: "submit", ...program };
     if (contestant >= nodes) {
-      const at = contest.stateOf(world.hosts[node] as never)?.now ?? 0;
+      const at = contest.stateOf(world.hosts[node])?.now ?? 0;
       const body = encodeBody("submission", { ...program, nonce: new Uint8Array(16), at });
       const signer = keys.signer(GUEST_KEYS_FROM + contestant - nodes);
       command = { type: "present", message: signMessage(signer, contest.contest, "submission", body) };

@@ -45,7 +45,7 @@ export function submissionView(m: Machine, id: Hash): SubmissionView | undefined
   return item === undefined ? undefined : viewOfQueued(m, id, item);
 }
 
-/** Like a numbered ticket: its receipt's number, less the submissions that are done. That needs no scan of the queue. */
+/** Like a numbered ticket: its receipt's number, less the submissions that are done. That needs no scan. */
 function placeOf({ live, details }: Machine, { id, index, verdict }: LedgerSubmission): Pick<SubmissionView, "place"> {
   if (live === null || verdict !== null || !live.ledger.pending.has(id) || details.get(id)?.progress != null) return {};
   const { receipts, pending, administration } = live.ledger;

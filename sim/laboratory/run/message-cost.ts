@@ -5,7 +5,7 @@
  */
 import type { Event, SignedMessage } from "../../../src/model/index.ts";
 import type { Point } from "../scenario/index.ts";
-import { partsOf } from "../../contest/batches.ts";
+import { partsOf } from "../../index.ts";
 
 /**
  * Microseconds of a message without content, and more for each kilobyte; by kind of message, or type of another event.
@@ -46,7 +46,13 @@ export function measuredMicros(event: Event): number {
 
 /** From profiles of `bench/peak.ts`. A part costs more if it has signatures of its own to check. */
 const BATCH_MICROS = 150;
-const PART_MICROS: Readonly<Record<string, number>> = { ask: 110, submission: 110, attestation: 110, result: 110, verdict: 248 };
+const PART_MICROS: Readonly<Record<string, number>> = {
+  ask: 110,
+  submission: 110,
+  attestation: 110,
+  result: 110,
+  verdict: 248,
+};
 const OTHER_PART_MICROS = 35;
 
 function microsOf(message: SignedMessage): number {

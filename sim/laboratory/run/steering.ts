@@ -1,6 +1,5 @@
-/** What a coalition gains by watching the log, and submitting at the moment when the next task would go to its cluster. */
-import { mapOf } from "../../../src/ledger/clusters/history.ts";
-import { placeTask } from "../../../src/ledger/scheduling/placement.ts";
+/** What a coalition gains by watching the log, and submitting when the next task would go to its cluster. */
+import { nextJudgesOf } from "../../index.ts";
 import { type Gauge, isMeasured, shareOf, type Watched } from "./gauge.ts";
 
 export function steeringGauge(watched: Watched): Gauge {
@@ -13,8 +12,7 @@ export function steeringGauge(watched: Watched): Gauge {
       const ledger = contest.stateOf(host)?.live?.ledger;
       if (ledger === undefined) return;
       for (const submitter of unlucky) {
-        const cluster = placeTask(ledger, { submitter, language: "cpp" }, ledger.blockAt);
-        const members = mapOf(ledger.maps, ledger.scheduler.session)?.map.clusters[cluster ?? -1] ?? [];
+        const members = nextJudgesOf(ledger, submitter);
         const friends = members.filter((member) => member !== submitter && coalition.has(member));
         if (2 * friends.length > members.length) unlucky.delete(submitter);
       }

@@ -2,7 +2,6 @@ import type { StandingsView, SubmissionView } from "../../../sessions/index.ts";
 import type { CheckerMessage } from "../../model/checker-messages.ts";
 import type { Explanation, StressFault } from "../../model/explanation.ts";
 import type { Hash, NodeId, Verdict } from "../../model/index.ts";
-import type { Choice } from "../../ledger/submission.ts";
 
 /** One run of the operation `try`. */
 export interface TestRun {
@@ -123,7 +122,15 @@ export interface Trace {
   /** Sorted by start time. */
   readonly spans: readonly TraceSpan[];
   /** The assignments that the clusters' loads decided. */
-  readonly choices?: readonly (Choice & { readonly attempt: number; readonly cluster: number })[];
+  readonly choices?: readonly {
+    readonly attempt: number;
+    readonly cluster: number;
+    /** Its pending work for its capacity, before it got the task. */
+    readonly loadMs: number;
+    /** The cluster that the lot alone gives, and its load. */
+    readonly home: number;
+    readonly homeLoadMs: number;
+  }[];
   /** Nodes that were involved but did not answer, because they are offline or run an older version. */
   readonly silent: readonly NodeId[];
 }

@@ -32,7 +32,7 @@ export interface Scheduler {
   /** Since protocol 3: the block that drew these clusters, and the running total of their capacities. */
   drawn: { readonly index: number; readonly at: number };
   shares: readonly number[];
-  /** When the last full group of receipts was logged, and when one last filled quickly. No rule of the fold reads it. */
+  /** When the last full group of receipts was logged, and when one last filled quickly. Only retries use it. */
   arrivals: { readonly groupAt: number; readonly rushAt: number };
   /** Expected cost by problem and language: a running mean of what the log shows. */
   readonly expected: Map<string, number>;
@@ -139,7 +139,7 @@ function loadsFor({ clusters, byLanguage }: Scheduler, language: string): LeastL
   return loads;
 }
 
-/** Of the least loaded clusters that can judge a task, the first from `home` on. */
+/** The least loaded cluster that can judge a task. Ties go to the first from `home` on. */
 export function leastLoadedFrom(
   scheduler: Scheduler,
   language: string,

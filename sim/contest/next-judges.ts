@@ -1,0 +1,11 @@
+/** What a submitter can work out from the log before it submits. */
+import { mapOf } from "../../src/ledger/clusters/history.ts";
+import { placeTask } from "../../src/ledger/scheduling/placement.ts";
+import type { Ledger } from "../../src/ledger/state.ts";
+import type { NodeId } from "../../src/model/index.ts";
+
+/** The members of the cluster that would get its submission now. */
+export function nextJudgesOf(ledger: Ledger, submitter: NodeId): readonly NodeId[] {
+  const cluster = placeTask(ledger, { submitter, language: "cpp" }, ledger.blockAt);
+  return mapOf(ledger.maps, ledger.scheduler.session)?.map.clusters[cluster ?? -1] ?? [];
+}
