@@ -37,6 +37,9 @@ const HELD_BYTES_MAX = 128 * 1024 * 1024;
 const HELD_PER_SUBMITTER_MAX = 64;
 /** A council member's attestation alone proves nothing, so it is offered only a few times after the receipt. */
 const OFFERS_MAX = 4;
+const COUNCIL_DOUBLINGS = 3;
+/** Sharing a council's proof takes twenty messages, so in a rush it waits half a minute without a receipt. */
+const SHARE_ATTEMPT = 4;
 
 export function isAttestor({ ledger, basis, chain }: Live, node: NodeId): boolean {
   if (!supports(basis.manifest, "attestations")) return false;
@@ -79,7 +82,7 @@ function merge(m: Machine, live: Live, id: Hash, messages: readonly SignedMessag
   if (held === undefined) {
     if (attested.size >= HELD_MAX) dropSpare(m, attested);
     // In a rush, the submitter's own copy is most likely in the leader's queue.
-    const retryAt = isRush(m, live) ? later(m.now, slowBackOff(m, 0)) : m.now;
+    const retryAt = isRush(m, live) ? later(m.now, rushWaitMs(m, live, id, 0)) : m.now;
     held = { submission: null, attestations: new Map(), since: m.now, retryAt, attempts: 0, offers: 0 };
   }
   for (const message of messages) {
@@ -186,33 +189,57 @@ export function deliverAttested(m: Machine, live: Live, atOnce = false): void {
   sweepWithin(m, live.attested, ATTESTED_TIMER, Math.max(1, soonest));
 }
 
+/**
+ * In a rush the submitter and the sages deliver. A council member steps in only much later, in case the submitter has
+ * left, or the leader would get everything once from each member.
+ */
+function rushWaitMs(m: Machine, live: Live, id: Hash, attempts: number): number {
+  return slowBackOff(m, deliversFirst(m, live, id) ? attempts : attempts + COUNCIL_DOUBLINGS);
+}
+
+function deliversFirst(m: Machine, { ledger }: Live, id: Hash): boolean {
+  return m.outbox.has(id) || ledger.administration.seats.isHolder(m.self);
+}
+
 /** Attestations wait for the receipt, because its time is usually the earlier one, and then they are not needed. */
 function sweepInRush(m: Machine, live: Live, hasNewLeader: boolean): void {
   const reminders: Hash[] = [];
   for (const [id, held] of live.attested) {
-    const isLogged = live.ledger.submissions.has(id);
-    const isNewlyLogged = isLogged && held.wasLogged !== true;
-    held.wasLogged = isLogged;
-    if (hasNewLeader || isNewlyLogged) {
+    const loggedAt = live.ledger.submissions.get(id)?.at;
+    const hasChanged = loggedAt !== held.loggedAt;
+    const isRetimed = hasChanged && loggedAt !== undefined && held.loggedAt !== undefined;
+    held.loggedAt = loggedAt;
+    // Another node has delivered the proof that this node has a part of.
+    if (isRetimed) held.offers = OFFERS_MAX;
+    if (hasNewLeader || hasChanged) {
+      const isDue = loggedAt !== undefined && (held.submission === null || deliversFirst(m, live, id));
       held.attempts = 0;
-      held.retryAt = isLogged ? m.now : later(m.now, slowBackOff(m, 0));
+      held.retryAt = isDue ? m.now : later(m.now, rushWaitMs(m, live, id, 0));
     }
-    if (m.now < held.retryAt || isBeingMerged(m, live, id)) continue;
-    if (isDone(m, live, id, held)) {
-      drop(m, live.attested, id);
-      continue;
-    }
-    const { attempts } = held;
-    if (isLogged || (held.submission !== null && !hasReminders(live))) offer(m, live, id, held);
-    else if (held.submission !== null) {
-      held.isReminded = true;
-      reminders.push(id);
-    } else if (attempts > 0 && m.outbox.has(id) && provenTime(m, live, id) !== undefined) shareProof(m, live, held);
-    held.attempts = attempts + 1;
-    held.retryAt = later(m.now, slowBackOff(m, held.attempts));
+    if (m.now < held.retryAt && !hasChanged) continue;
+    if (isDone(m, live, id, held)) drop(m, live.attested, id);
+    else if (held.retryAt <= m.now && !isBeingMerged(m, live, id)) offerInRush(m, live, id, held, reminders);
   }
   remind(m, live, reminders);
   if (live.attested.size > 0) sweepWithin(m, live.attested, ATTESTED_TIMER, SWEEP_MS);
+}
+
+function offerInRush(m: Machine, live: Live, id: Hash, held: Attested, reminders: Hash[]): void {
+  held.attempts += 1;
+  held.retryAt = later(m.now, rushWaitMs(m, live, id, held.attempts));
+  if (live.leader === null) return;
+  if (held.loggedAt !== undefined) {
+    // Later attestations add nothing to the proof, and every node would verify them.
+    const at = provenTime(m, live, id) ?? held.loggedAt;
+    for (const message of held.attestations.values())
+      if (timeOf(message) <= at) forward(m, live.leader.leader, message);
+    held.offers += 1;
+  } else if (held.submission === null) {
+    if (held.attempts === SHARE_ATTEMPT && m.outbox.has(id)) shareProof(m, live, held);
+  } else if (hasReminders(live)) {
+    held.isReminded = true;
+    reminders.push(id);
+  } else forward(m, live.leader.leader, held.submission);
 }
 
 function offer(m: Machine, live: Live, id: Hash, held: Attested): void {

@@ -285,13 +285,15 @@ function seekProofInRush(m: Machine, live: Live, id: Hash, item: OutboxItem): vo
   if (m.now < againAt || isBeingMerged(m, live, id) || !needsAttestation(m, live, id, item)) return;
   const { sage } = m.outbox;
   const { seats, timeline } = live.ledger.administration;
-  const waitMs = slowBackOff(m, times) + extraWaitMs(m, item.message);
+  const waitMs = (times === 0 ? ATTEST_AFTER_MS : slowBackOff(m, times)) + extraWaitMs(m, item.message);
   item.shown = { times: times + 1, againAt: m.now + waitMs };
   if (provenTime(m, live, id) !== undefined) return;
-  sage.isSilent ||= times > 0 && item.refusal === null && m.now - sage.answeredAt > ATTEST_AFTER_MS;
+  sage.isSilent ||= times > 0 && item.refusal === null && m.now - sage.answeredAt >= ATTEST_AFTER_MS;
   const { signer } = item.message;
   const isUrgent = !isOverFor(timeline, signer, m.now) && isOverFor(timeline, signer, m.now + waitMs + LAST_MOMENTS_MS);
-  const council = sage.isSilent || isUrgent || times > 1 ? live.chain.committed.councils.flat() : [];
+  // A sage that is answering other requests has this one in its queue.
+  if (times === 1 && !sage.isSilent && !isUrgent) return;
+  const council = sage.isSilent || isUrgent || times > 2 ? live.chain.committed.councils.flat() : [];
   for (const attestor of new Set([...seats.holders(), ...council])) forward(m, attestor, item.message);
 }
 

@@ -87,6 +87,6 @@ export interface Attested {
   offers: number;
   /** Whether the leader was sent its id, and may ask for the rest. */
   isReminded?: boolean;
-  /** Whether it had its receipt at the last sweep. */
-  wasLogged?: boolean;
+  /** Its time in the log at the last sweep. */
+  loggedAt?: Instant | undefined;
 }

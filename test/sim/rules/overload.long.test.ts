@@ -66,7 +66,7 @@ for (const [what, events, options, copiesMax] of [
 
 for (const [who, hasSage, lostMsMax] of [
   ["the sage", true, 1600],
-  ["without a sage, the council", false, 4500],
+  ["without a sage, the council", false, 4000],
 ] as const) {
   test(`overload: the leader drops submissions for five seconds: ${who} keeps their times`, () => {
     const { lostMs } = rush(20, {
