@@ -388,13 +388,14 @@ export function onTaskTimer(m: Machine, live: Live, id: string): void {
 
 /** They may have lost the assignment or the commitment set. */
 function remindLate(m: Machine, live: Live, held: CoordinatedTask): void {
+  // Behind a long queue, the first reminder waits for a whole timeout, and the intervals double.
+  const timeouts = held.retries / CHECKS_PER_TIMEOUT;
+  if (live.tasks.size >= LONG_QUEUE && (timeouts < 1 || !Number.isInteger(Math.log2(timeouts)))) return;
   for (const [member, asked] of held.asked) {
     if (held.results.has(member) || held.abstained.has(member)) continue;
     if (m.now - asked.heardAt < m.timing.evaluationSilentMs / CHECKS_PER_TIMEOUT) continue;
     if (held.commitments.get(member)?.frozen === true) sendSet(m, live, held, [member]);
     else if (!held.commitments.has(member)) {
-      // The intervals double, because each reminder carries the source.
-      if (isWorkingOffQueue(m, live, member) && !Number.isInteger(Math.log2(held.retries + 1))) continue;
       const { task, revision, message } = held;
       send(m, member, "ask", { ...task, revision, message });
     }

@@ -16,11 +16,18 @@ import type { Live, Machine, SessionView, StandbyTask } from "../state.ts";
 import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
 import { askingOrder, taskId } from "./task.ts";
 import { largestAgreement } from "./agreement.ts";
+import { logShowsRush } from "../submissions/rush.ts";
 
 export const STANDBY_TIMER_PREFIX = "standby/";
 const STANDBYS = 2;
 /** Beyond this the oldest task is dropped. The leader and the other standby still have it. */
 const STANDBY_MAX = 2048;
+/** In a rush the leader's verdict is most likely in a queue, where two more copies would only join it. */
+const RUSH_FACTOR = 5;
+
+function standbyMs(m: Machine, live: Live): number {
+  return m.timing.standbyMs * (logShowsRush(m, live) ? RUSH_FACTOR : 1);
+}
 
 /** The standbys are the last two members to be asked, because they are the least likely to be judging the task. */
 export function standbysOf(view: SessionView, task: Task, leader: NodeId): readonly NodeId[] {
@@ -42,7 +49,7 @@ function standbyTask(m: Machine, live: Live, view: SessionView, task: Task): Sta
     if (live.standby.size >= STANDBY_MAX && oldest !== undefined) dropStandby(m, live, oldest);
     held = { set: null, task, members: view.members, results: new Map(), retries: 0 };
     live.standby.set(id, held);
-    setTimer(m, STANDBY_TIMER_PREFIX + id, buggify(m, "standby-at-once") ? 0 : m.timing.standbyMs);
+    setTimer(m, STANDBY_TIMER_PREFIX + id, buggify(m, "standby-at-once") ? 0 : standbyMs(m, live));
   }
   return held;
 }
@@ -69,7 +76,7 @@ export function onStandbyTimer(m: Machine, live: Live, id: string): void {
     return;
   }
   publishVerdict(m, live, held, submission?.submitter);
-  setTimer(m, STANDBY_TIMER_PREFIX + id, m.timing.standbyMs * 2 ** Math.min(held.retries, 5));
+  setTimer(m, STANDBY_TIMER_PREFIX + id, standbyMs(m, live) * 2 ** Math.min(held.retries, 5));
 }
 
 const RETRIES_MAX = 12;

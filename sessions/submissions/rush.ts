@@ -9,13 +9,16 @@ import type { Live, Machine } from "../state.ts";
 
 /** A node that holds this many submissions is in a rush, even if the log has stalled before it could show one. */
 const BACKLOG_MIN = 64;
+/** Full outboxes stop the arrivals, but the rush lasts while the clusters have this many tasks. */
+const TASKS_MIN = 256;
 /** Long enough to cover a stall or an election, during which the log shows no arrivals. */
 const RUSH_LASTS_MS = 15_000;
 /** In a rush, a node goes through what it holds at this interval, however many submissions arrive. */
 export const SWEEP_MS = 250;
 
 export function logShowsRush({ now }: Machine, { ledger }: Live): boolean {
-  return now - ledger.scheduler.arrivals.rushAt < RUSH_LASTS_MS;
+  const { arrivals, assigned } = ledger.scheduler;
+  return now - arrivals.rushAt < RUSH_LASTS_MS || assigned.size >= TASKS_MIN;
 }
 
 export function isRush(m: Machine, live: Live): boolean {
