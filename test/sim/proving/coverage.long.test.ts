@@ -9,7 +9,8 @@ const SEEDS_MIN = 30;
 /** The search stops as soon as everything was seen, so this is only reached when the test fails. */
 const SEEDS_MAX = 400;
 const WANTED = [
-  ...action.types.map((type) => `command: ${type}`),
+  // Campaigns draw no upgrades. `upgrades.long.test.ts` has those.
+  ...action.types.filter((type) => type !== "switch-sandbox").map((type) => `command: ${type}`),
   ...logEntry.types.map((type) => `${type} committed`),
 ];
 /** Only a wrong evaluator or a liar leads to these, so once nothing else is missing, other worlds are skipped. */
