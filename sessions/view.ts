@@ -29,6 +29,7 @@ import { currentTests } from "./submissions/details.ts";
 import { isClosed, timelineUntilEnd, windowView } from "./administration/windows.ts";
 import { repairView } from "./repair/view.ts";
 import { upgradeStatus } from "./upgrades/switching.ts";
+import { submissionsBy } from "../src/ledger/submission-index.ts";
 
 const SUBMISSIONS_SHOWN_MAX = 10_000;
 
@@ -168,9 +169,9 @@ export function submissionsOf(m: Machine, of: NodeId | null, countMax: number): 
     const view = logged?.has(id) || !isWanted ? undefined : submissionView(m, id);
     if (view !== undefined) found.push(view);
   }
-  for (const submission of [...(logged?.values() ?? [])].reverse()) {
+  const made = m.live === null || logged === undefined ? [] : submissionsBy(m.live.ledger, of);
+  for (const submission of made.slice(Math.max(0, made.length - wanted)).reverse()) {
     if (found.length >= wanted) break;
-    if (of !== null && submission.submitter !== of) continue;
     const view = submissionView(m, submission.id);
     if (view !== undefined) found.push(view);
   }

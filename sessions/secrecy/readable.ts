@@ -2,21 +2,23 @@
  * The ledger is the same on every node, so frozen verdicts stay encrypted in it. A submitter decrypts its own for its
  * user here, and a sage decrypts all of them. Nothing in this file may feed back into the fold.
  */
-import { newStandings } from "../../src/contest/index.ts";
+import { newStandings, recordTeam, setRules, setTeams, type Standings } from "../../src/contest/index.ts";
 import { isConcealed, resultKeyOf } from "../../src/model/sealed-verdict.ts";
 import { readsAsOrganizer } from "../administration/reading.ts";
 import type { Ledger } from "../../src/ledger/state.ts";
 import {
   isSealed,
+  judged,
   type LedgerSubmission,
   type LedgerVerdict,
   openedVerdict,
-  rescore,
 } from "../../src/ledger/submission.ts";
 import type { Live, Machine } from "../state.ts";
 import { channelFor } from "./keyring.ts";
 import type { Rejudging } from "../../src/ledger/administration/state.ts";
 import { openedOverride } from "../../src/ledger/administration/overrides.ts";
+import { MappedView } from "./mapped-view.ts";
+import type { StandingsCopy } from "./state.ts";
 
 /** The verdict as this node can read it. It is returned unchanged if the key is not here. */
 export function readableVerdict(m: Machine, submission: LedgerSubmission, verdict: LedgerVerdict): LedgerVerdict {
@@ -51,18 +53,36 @@ export function readableLedger(m: Machine, { ledger, chain }: Live): Ledger {
   if (ledger.secrecy.sealed.size === 0) return ledger;
   const isSage = readsAsOrganizer(m, ledger, m.config.signer.id);
   const head = chain.committed.head.hash;
-  if (m.secrets.readable?.head === head) return m.secrets.readable.ledger;
-  const submissions = new Map(ledger.submissions);
-  const standings = { ...newStandings(ledger.standings.rules, []), teams: ledger.standings.teams };
-  for (const logged of ledger.submissions.values()) {
+  const access = [isSage, m.secrets.keys.size, ledger.secrecy.rootKeys.size].join();
+  const last = m.secrets.readable;
+  const known = last?.source === ledger && last.access === access ? last : undefined;
+  if (known?.head === head) return known.ledger;
+  const submissions = new MappedView(ledger.submissions, (logged): LedgerSubmission => {
     const read = isSage ? readableSubmission(m, logged) : logged;
-    const shown: LedgerSubmission =
-      isSealed(read) && read.verdict !== null ? { ...read, verdict: null, phase: "assigned" } : read;
-    submissions.set(logged.id, shown);
-    rescore(standings, shown);
-  }
-  m.secrets.readable = { head, ledger: { ...ledger, submissions, standings } };
+    return isSealed(read) && read.verdict !== null ? { ...read, verdict: null, phase: "assigned" } : read;
+  });
+  const copy = known?.copy ?? { standings: newStandings(ledger.standings.rules, []), lists: new Map() };
+  const standings = isSage ? decryptedStandings(copy, ledger.standings, submissions) : ledger.standings;
+  m.secrets.readable = { head, source: ledger, access, copy, ledger: { ...ledger, submissions, standings } };
   return m.secrets.readable.ledger;
+}
+
+/** The fold replaces a team's list whenever it changes, so only those teams are read again. */
+function decryptedStandings(
+  { standings, lists }: StandingsCopy,
+  { rules, teams, submissions }: Standings,
+  readable: Ledger["submissions"],
+): Standings {
+  if (standings.rules !== rules) setRules(standings, rules);
+  if (standings.teams !== teams) setTeams(standings, [...teams.values()]);
+  standings.teams = teams;
+  for (const [team, list] of submissions) {
+    if (lists.get(team) === list) continue;
+    lists.set(team, list);
+    const read = list.map((each) => (each.verdict ? each : judged(readable.get(each.id) as LedgerSubmission)));
+    recordTeam(standings, team, read);
+  }
+  return standings;
 }
 
 export function readableRejudging(m: Machine, rejudging: Rejudging): Rejudging {

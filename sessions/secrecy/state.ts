@@ -2,6 +2,7 @@
 import type { BodyOf, Hash, Instant, NodeId } from "../../src/model/index.ts";
 import type { Ledger } from "../../src/ledger/state.ts";
 import type { LedgerVerdict } from "../../src/ledger/submission.ts";
+import type { Standings } from "../../src/contest/index.ts";
 
 export interface Secrets {
   /** By problem. Only sages have them, from their configuration. */
@@ -25,7 +26,20 @@ export interface Secrets {
   /** Frozen verdicts that this node has decrypted for its own user. */
   readonly opened: WeakMap<LedgerVerdict, LedgerVerdict>;
   /** The last result of `readableLedger`, and the head of the log at that time. */
-  readable: { readonly head: Hash; readonly ledger: Ledger } | null;
+  readable: {
+    readonly head: Hash;
+    readonly ledger: Ledger;
+    /** The copy is kept for as long as the node has the same ledger and can read the same verdicts. */
+    readonly source: Ledger;
+    readonly access: string;
+    readonly copy: StandingsCopy;
+  } | null;
+}
+
+/** A sage's standings with the frozen verdicts, and the ledger's lists that they were made from. */
+export interface StandingsCopy {
+  readonly standings: Standings;
+  readonly lists: Standings["submissions"];
 }
 
 export interface JudgeReport extends Omit<BodyOf<"judge-status">, "tasks"> {

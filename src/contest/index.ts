@@ -30,6 +30,7 @@ export {
   forget,
   newStandings,
   record,
+  recordTeam,
   setRules,
   signedBoardOf,
   type Standings,

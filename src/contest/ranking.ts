@@ -2,19 +2,27 @@
  * Builds the scoreboard from all teams' cells. A verdict changes only one row and perhaps the first solver, so the rest
  * is reused from the previous ranking. An update for two thousand teams then costs only a sort.
  */
-import type { Instant, NodeId } from "../model/index.ts";
+import type { NodeId } from "../model/index.ts";
 import type { Board, BoardCell, BoardRow } from "./board.ts";
 import { cellOf, isFull, isPending } from "./cell.ts";
-import type { JudgedSubmission, ScoredProblem, ScoringRules, Team } from "./rules.ts";
+import type { Ranked, ScoredProblem, Team } from "./rules.ts";
 import { teamDetailsOf } from "./team-details.ts";
 import { isScored, ownElapsedMs } from "./windows.ts";
-import { relativeCells } from "./relative.ts";
+import { compare, type Comparison, newComparison } from "./relative.ts";
 
-/** By team. */
-export type Submissions = ReadonlyMap<NodeId, readonly JudgedSubmission[]>;
+export type { Ranked };
+export type Submissions = Ranked["submissions"];
+
+/** A team's earliest submission to a problem that is a full solution, or may turn out to be one. */
+interface Contender {
+  readonly team: NodeId;
+  readonly at: number;
+  readonly index: number;
+  readonly isJudged: boolean;
+}
 
 /** The cells of optimization problems, by problem and team. One team's verdict can change all of them. */
-type RelativeCells = ReadonlyMap<string, ReadonlyMap<NodeId, Omit<BoardCell, "first">>>;
+type RelativeCells = ReadonlyMap<string, Comparison>;
 
 /** What decides the order of the rows. */
 export type Order = Pick<Board, "rules" | "measure">;
@@ -26,6 +34,8 @@ export interface Ranking {
   readonly rows: readonly UnrankedRow[];
   readonly first: ReadonlyMap<string, NodeId>;
   readonly relative: RelativeCells;
+  /** By problem and team. */
+  readonly contenders: ReadonlyMap<string, Map<NodeId, Contender>>;
   /** The teams that changed since then. */
   readonly changedTeams: Set<NodeId>;
   readonly changedProblems: Set<string>;
@@ -42,39 +52,37 @@ export interface Places {
   readonly board: Pick<Board, "rows">;
 }
 
-export interface Ranked {
-  readonly rules: ScoringRules;
-  readonly teams: ReadonlyMap<NodeId, Team>;
-  readonly submissions: Submissions;
-}
-
-/** `before` must have the same rules, teams and freeze. */
+/** Reads only the submissions of the teams that changed since `before`, which has the same freeze and is used up. */
 export function rank(ranked: Ranked, hiddenFrom: number | null, before?: Ranking): Ranking {
   const { rules, teams } = ranked;
-  const problems = rules.problems.filter(({ id }) => before?.changedProblems.has(id) !== false);
   const first = new Map(before?.first);
-  const changed = new Set(before?.changedTeams);
-  for (const [problem, is] of firstSolvers(ranked, problems, hiddenFrom)) {
-    const was = first.get(problem);
-    if (was !== undefined) changed.add(was);
-    if (is !== undefined) changed.add(is);
-    if (is === undefined) first.delete(problem);
-    else first.set(problem, is);
-  }
   const relative = new Map(before?.relative);
-  for (const problem of problems.filter(({ optimization }) => optimization !== undefined)) {
-    const cells = relativeCells(rules, problem, teams, ranked.submissions, hiddenFrom);
-    const old = relative.get(problem.id);
-    for (const [team, cell] of cells) if (old?.get(team)?.pointsMicros !== cell.pointsMicros) changed.add(team);
-    relative.set(problem.id, cells);
+  const contenders = new Map(before?.contenders);
+  const changed = before?.changedTeams ?? new Set(teams.keys());
+  const stale = new Set(changed);
+  for (const problem of rules.problems) {
+    const { id } = problem;
+    if (before?.changedProblems.has(id) === false) continue;
+    // Any valid answer is accepted in an optimization problem, so being first there means nothing.
+    if (problem.optimization !== undefined) {
+      const comparison = relative.get(id) ?? newComparison();
+      relative.set(id, comparison);
+      for (const team of compare(comparison, ranked, problem, changed, hiddenFrom)) stale.add(team);
+      continue;
+    }
+    const known = contenders.get(id) ?? new Map<NodeId, Contender>();
+    contenders.set(id, known);
+    const [was, is] = [first.get(id), firstSolver(known, ranked, problem, changed, hiddenFrom)];
+    if (was === is) continue;
+    for (const team of [was, is]) if (team !== undefined) stale.add(team);
+    if (is === undefined) first.delete(id);
+    else first.set(id, is);
   }
-  const rows =
-    before === undefined
-      ? Array.from(teams.values(), (team) => rowOf(ranked, team, first, relative, hiddenFrom))
-      : before.rows.map((row) => {
-          const team = changed.has(row.team) ? teams.get(row.team) : undefined;
-          return team === undefined ? row : rowOf(ranked, team, first, relative, hiddenFrom);
-        });
+  const rows = before?.rows.filter(({ team }) => !stale.has(team)) ?? [];
+  for (const id of stale) {
+    const team = teams.get(id);
+    if (team !== undefined) rows.push(rowOf(ranked, team, first, relative, hiddenFrom));
+  }
   const of = rules.rankBy ?? rules.tieBreak;
   const order = { rules: rules.type, ...(of && { measure: { of, ranks: rules.rankBy !== undefined } }) };
   const places = placesOf(order, rows, before);
@@ -89,7 +97,16 @@ export function rank(ranked: Ranked, hiddenFrom: number | null, before?: Ranking
     frozen: hiddenFrom !== null,
     rows: places.board.rows,
   };
-  return { hiddenFrom, board, rows: places.rows, first, relative, changedTeams: new Set(), changedProblems: new Set() };
+  return {
+    hiddenFrom,
+    board,
+    rows: places.rows,
+    first,
+    relative,
+    contenders,
+    changedTeams: new Set(),
+    changedProblems: new Set(),
+  };
 }
 
 /** Sorts the rows as the rules require. */
@@ -136,7 +153,7 @@ function rowOf(
   const cells = rules.problems.map((problem) => {
     const made = mine.length === 0 ? mine : mine.filter((each) => each.problem === problem.id);
     if (made.length === 0) return untried(problem);
-    const cell = relative.get(problem.id)?.get(id) ?? cellOf(rules, problem, made, hiddenFrom);
+    const cell = relative.get(problem.id)?.cells.get(id) ?? cellOf(rules, problem, made, hiddenFrom);
     return { ...cell, first: first.get(problem.id) === id };
   });
   return summed(team, cells);
@@ -205,38 +222,46 @@ function measuredCount({ cells }: UnrankedRow): number {
 }
 
 /**
- * The first team to solve each problem fully with one submission, by the time of the receipt. Only ranked teams count.
+ * The first team to solve a problem fully with one submission, by the time of the receipt. Only ranked teams count.
  * While an earlier submission waits for its verdict, no team is first yet.
  */
-function firstSolvers(
-  { rules, teams, submissions }: Ranked,
-  wanted: readonly ScoredProblem[],
+function firstSolver(
+  contenders: Map<NodeId, Contender>,
+  ranked: Ranked,
+  problem: ScoredProblem,
+  changed: ReadonlySet<NodeId>,
   hiddenFrom: number | null,
-): readonly (readonly [problem: string, NodeId | undefined])[] {
-  const best: (JudgedSubmission | undefined)[] = [];
-  const waiting: (JudgedSubmission | undefined)[] = [];
-  // Any valid answer is accepted in an optimization problem, so being first there means nothing.
-  const places = new Map(wanted.flatMap(({ id, optimization }, index) => (optimization ? [] : [[id, index] as const])));
-  for (const [team, made] of submissions) {
-    if (!teams.has(team) || teams.get(team)?.unofficial) continue;
-    for (const logged of made) {
-      // With individual windows, the first team is the one that took the least time.
-      const each =
-        rules.starts === undefined ? logged : { ...logged, at: ownElapsedMs(rules, team, logged.at) as Instant };
-      const index = places.get(each.problem);
-      if (index === undefined || isBefore(best[index], each)) continue;
-      if (!isScored(rules, logged) || (hiddenFrom !== null && logged.at >= hiddenFrom)) continue;
-      if (isFull(rules, wanted[index] as ScoredProblem, each)) best[index] = each;
-      else if (isPending(each) && !isBefore(waiting[index], each)) waiting[index] = each;
-    }
+): NodeId | undefined {
+  for (const team of changed) {
+    const contender = contenderOf(ranked, problem, team, hiddenFrom);
+    if (contender === undefined) contenders.delete(team);
+    else contenders.set(team, contender);
   }
-  return wanted.map(({ id }, index) => {
-    const first = best[index];
-    return [id, first === undefined || isBefore(waiting[index], first) ? undefined : first.submitter];
-  });
+  let first: Contender | undefined;
+  for (const each of contenders.values()) if (!isBefore(first, each)) first = each;
+  return first?.isJudged ? first.team : undefined;
 }
 
-function isBefore(a: JudgedSubmission | undefined, b: JudgedSubmission): boolean {
+function contenderOf(
+  { rules, teams, submissions }: Ranked,
+  problem: ScoredProblem,
+  team: NodeId,
+  hiddenFrom: number | null,
+): Contender | undefined {
+  if (!teams.has(team) || teams.get(team)?.unofficial) return undefined;
+  let first: Contender | undefined;
+  for (const each of submissions.get(team) ?? []) {
+    if (each.problem !== problem.id || !(isPending(each) || isFull(rules, problem, each))) continue;
+    if (!isScored(rules, each) || (hiddenFrom !== null && each.at >= hiddenFrom)) continue;
+    // With individual windows, the first team is the one that took the least time.
+    const at = rules.starts === undefined ? each.at : ownElapsedMs(rules, team, each.at);
+    const contender = { team, at, index: each.index, isJudged: !isPending(each) };
+    if (!isBefore(first, contender)) first = contender;
+  }
+  return first;
+}
+
+function isBefore(a: Contender | undefined, b: Contender): boolean {
   return a !== undefined && (a.at < b.at || (a.at === b.at && a.index < b.index));
 }
 

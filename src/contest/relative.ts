@@ -6,45 +6,69 @@ import type { NodeId } from "../model/index.ts";
 import { averageOf, type TestValues } from "../model/verdict.ts";
 import type { BoardCell } from "./board.ts";
 import { countedOf, isPending, isTry, minutesOf } from "./cell.ts";
-import type { JudgedSubmission, ScoredProblem, ScoringRules, Team } from "./rules.ts";
+import type { JudgedSubmission, Ranked, ScoredProblem, ScoringRules } from "./rules.ts";
 
 type Cell = Omit<BoardCell, "first">;
 type Objective = NonNullable<ScoredProblem["optimization"]>;
 
 /** A team's cell before the comparison. */
 interface Entry {
+  readonly isOfficial: boolean;
   readonly cell: Cell;
   readonly values: TestValues;
   /** The jury's points, which count if they are higher. */
   readonly awardedMicros: number;
 }
 
-/** The cells of all teams that submitted. Unofficial teams are compared with the best values, but do not set them. */
-export function relativeCells(
-  rules: ScoringRules,
+/** All teams' results in one problem. Unofficial teams are compared with the best values, but do not set them. */
+export interface Comparison {
+  readonly entries: Map<NodeId, Entry>;
+  readonly cells: Map<NodeId, Cell>;
+  best: TestValues;
+  /** Values from different sets of tests cannot be compared one by one, so their averages are. */
+  isMixed: boolean;
+}
+
+export function newComparison(): Comparison {
+  return { entries: new Map(), cells: new Map(), best: [], isMixed: false };
+}
+
+/** Reads the submissions of the `changed` teams again. Returns the teams whose points moved. */
+export function compare(
+  comparison: Comparison,
+  { rules, teams, submissions }: Ranked,
   problem: ScoredProblem,
-  teams: ReadonlyMap<NodeId, Team>,
-  submissions: ReadonlyMap<NodeId, readonly JudgedSubmission[]>,
+  changed: ReadonlySet<NodeId>,
   hiddenFrom: number | null,
-): ReadonlyMap<NodeId, Cell> {
+): readonly NodeId[] {
   const { optimization: objective = "max" } = problem;
-  const entries = [...submissions].flatMap(([id, all]) => {
+  const { entries, cells } = comparison;
+  for (const id of changed) {
     const team = teams.get(id);
-    const made = all.filter((each) => each.problem === problem.id);
-    return team === undefined || made.length === 0 ? [] : [{ team, ...entryOf(rules, problem, made, hiddenFrom) }];
-  });
-  // Values from different sets of tests cannot be compared one by one.
-  const isMixed = new Set(entries.map(({ values }) => values.length).filter((length) => length > 0)).size > 1;
+    const made = submissions.get(id)?.filter((each) => each.problem === problem.id) ?? [];
+    cells.delete(id);
+    if (team === undefined || made.length === 0) entries.delete(id);
+    else entries.set(id, { isOfficial: !team.unofficial, ...entryOf(rules, problem, made, hiddenFrom) });
+  }
+  const lengths = new Set<number>();
+  for (const { values } of entries.values()) if (values.length > 0) lengths.add(values.length);
+  const isMixed = lengths.size > 1;
   const comparable = ({ values }: Entry): TestValues => (isMixed ? [averageOf(values, objective)] : values);
   const best: (number | null)[] = [];
-  for (const entry of entries) if (!entry.team.unofficial) improve(best, comparable(entry), objective);
-  return new Map(
-    entries.map((entry) => {
-      const earned = pointsAgainst(best, comparable(entry), objective, problem.pointsMicros);
-      const pointsMicros = Math.max(earned, entry.awardedMicros);
-      return [entry.team.id, { ...entry.cell, minutes: pointsMicros > 0 ? entry.cell.minutes : null, pointsMicros }];
-    }),
-  );
+  for (const entry of entries.values()) if (entry.isOfficial) improve(best, comparable(entry), objective);
+  const isSameBest = isMixed === comparison.isMixed && best.join() === comparison.best.join();
+  Object.assign(comparison, { best, isMixed });
+  const moved: NodeId[] = [];
+  for (const id of isSameBest ? changed : entries.keys()) {
+    const entry = entries.get(id);
+    if (entry === undefined) continue;
+    const earned = pointsAgainst(best, comparable(entry), objective, problem.pointsMicros);
+    const pointsMicros = Math.max(earned, entry.awardedMicros);
+    if (cells.get(id)?.pointsMicros === pointsMicros) continue;
+    cells.set(id, { ...entry.cell, minutes: pointsMicros > 0 ? entry.cell.minutes : null, pointsMicros });
+    moved.push(id);
+  }
+  return moved;
 }
 
 function entryOf(
@@ -52,7 +76,7 @@ function entryOf(
   problem: ScoredProblem,
   made: readonly JudgedSubmission[],
   hiddenFrom: number | null,
-): Entry {
+): Omit<Entry, "isOfficial"> {
   const { id, optimization: objective = "max", outputOnly } = problem;
   const counted = countedOf(rules, made);
   const judged = counted.filter((each) => !isPending(each) && (hiddenFrom === null || each.at < hiddenFrom));
@@ -97,7 +121,8 @@ export function lastCounted(
 /** Keeps the better value of each test. Returns whether anything changed. */
 function improve(best: (number | null)[], values: TestValues, objective: Objective): boolean {
   let isImproved = false;
-  for (const [index, value] of values.entries()) {
+  for (let index = 0; index < values.length; index += 1) {
+    const value = values[index] ?? null;
     const known = best[index] ?? null;
     const isBetter = value !== null && (known === null || (objective === "max" ? value > known : value < known));
     best[index] = isBetter ? value : known;

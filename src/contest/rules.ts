@@ -68,3 +68,11 @@ export interface JudgedSubmission {
   /** Points that the jury awarded by an override. They count instead of the score. */
   readonly awardedMicros?: number;
 }
+
+/** Everything that a scoreboard is computed from. */
+export interface Ranked {
+  readonly rules: ScoringRules;
+  readonly teams: ReadonlyMap<NodeId, Team>;
+  /** By team. */
+  readonly submissions: ReadonlyMap<NodeId, readonly JudgedSubmission[]>;
+}

@@ -12,8 +12,8 @@ export interface Standings {
   teams: ReadonlyMap<NodeId, Team>;
   /** Each team's submissions in log order. The lists are short, and take a third of the memory of maps. */
   readonly submissions: Map<NodeId, readonly JudgedSubmission[]>;
-  /** The last scoreboard and the changes since, one for each value of `hiddenFrom`. */
-  shown: Ranking | undefined;
+  /** The last frozen and the last unfrozen scoreboard, with the changes since. An organizer's node serves both. */
+  shown: readonly Ranking[] | undefined;
 }
 
 /** Nodes in one process share the table for the same list, because a simulator runs ten thousand of them. */
@@ -30,14 +30,33 @@ export function newStandings(rules: ScoringRules, teams: readonly Team[]): Stand
 }
 
 export function setTeams(standings: Standings, teams: readonly Team[]): void {
+  const before = standings.teams;
   standings.teams = tableOf(teams);
-  standings.shown = undefined;
+  if (standings.shown === undefined) return;
+  for (const id of before.keys()) if (!standings.teams.has(id)) touchTeam(standings, id);
+  for (const team of teams) if (!isSame(before.get(team.id), team)) touchTeam(standings, team.id);
 }
 
-/** Called when the end moves, or when a pause begins or ends. */
+/** Called when the end moves, when a pause begins or ends, or when a team starts its window. */
 export function setRules(standings: Standings, rules: ScoringRules): void {
+  const { starts: before, ...old } = standings.rules;
+  const { starts, ...rest } = rules;
   standings.rules = rules;
-  standings.shown = undefined;
+  if (standings.shown === undefined || before === undefined || starts === undefined || !isSame(old, rest)) {
+    standings.shown = undefined;
+    return;
+  }
+  for (const id of standings.teams.keys()) if (before[id] !== starts[id]) touchTeam(standings, id);
+}
+
+function isSame(a: object | undefined, b: object): boolean {
+  return a === b || JSON.stringify(a) === JSON.stringify(b);
+}
+
+/** Replaces all of a team's submissions. They are in log order. */
+export function recordTeam(standings: Standings, team: NodeId, submissions: readonly JudgedSubmission[]): void {
+  standings.submissions.set(team, submissions);
+  touchTeam(standings, team);
 }
 
 /** Removes a submission from the scoring. */
@@ -63,17 +82,25 @@ export function record(standings: Standings, submission: JudgedSubmission): void
   touch(standings, submission);
 }
 
-function touch({ shown }: Standings, { submitter, problem }: JudgedSubmission): void {
-  shown?.changedTeams.add(submitter);
-  shown?.changedProblems.add(problem);
+function touch({ shown }: Standings, { submitter, problem }: Pick<JudgedSubmission, "submitter" | "problem">): void {
+  for (const { changedTeams, changedProblems } of shown ?? []) {
+    changedTeams.add(submitter);
+    changedProblems.add(problem);
+  }
+}
+
+function touchTeam(standings: Standings, submitter: NodeId): void {
+  for (const { id } of standings.rules.problems) touch(standings, { submitter, problem: id });
 }
 
 /** Returns the same object until something changes. `hiddenFrom` is the start of the freeze, or null for no freeze. */
 export function boardOf(standings: Standings, hiddenFrom: number | null): Board {
-  const before = standings.shown?.hiddenFrom === hiddenFrom ? standings.shown : undefined;
+  const before = standings.shown?.find((each) => each.hiddenFrom === hiddenFrom);
   if (before !== undefined && before.changedTeams.size === 0) return before.board;
-  standings.shown = rank(standings, hiddenFrom, before);
-  return standings.shown.board;
+  const ranking = rank(standings, hiddenFrom, before);
+  const other = standings.shown?.filter(({ board }) => board.frozen !== ranking.board.frozen) ?? [];
+  standings.shown = [ranking, ...other];
+  return ranking.board;
 }
 
 /**
