@@ -5,6 +5,7 @@ import type { ParticipantCommand } from "./commands.ts";
 import { noteGuestClock, trustClock } from "./clock/checking.ts";
 import { onDisputeCommand } from "./disputes/command.ts";
 import { onAdministrationCommand } from "./administration/command.ts";
+import { requestCheckpoint } from "./guests/checkpoints.ts";
 import { serveGuests } from "./guests/hosts.ts";
 import { presentForGuest } from "./guests/presenting.ts";
 import { registerGuest } from "./guests/registering.ts";
@@ -66,6 +67,10 @@ export function onCommand(m: Machine, request: string, command: ParticipantComma
           },
           true,
         );
+      return;
+    case "request-checkpoint":
+      requestCheckpoint(m);
+      reply(m, request, { type: "serving" }, true);
       return;
     case "serve-guests":
       serveGuests(m, command.pages);

@@ -36,6 +36,8 @@ export type ParticipantCommand =
    * `serving`.
    */
   | { readonly type: "serve-guests"; readonly pages: readonly string[] }
+  /** Asks the sages to sign the verdicts so far. The reply does not wait for them. */
+  | { readonly type: "request-checkpoint" }
   /** The owner has signed in as a team, or out (null). The node then takes the team's seat. Reply: `team-set`. */
   | { readonly type: "set-team"; readonly proof: TeamProof | null }
   /**

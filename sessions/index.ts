@@ -36,6 +36,7 @@ export type { Outcome } from "../src/ledger/disputes/state.ts";
 export { isBehindAcknowledged } from "./council/validate-block.ts";
 export { CENTRAL_ELECTION_TIMER } from "./election/central-scope.ts";
 export { CLUSTER_ELECTION_TIMER } from "./election/cluster-scope.ts";
+export { CHECKPOINT_INTERVAL_MS, inclusionOf } from "./guests/checkpoints.ts";
 export { hostsOf } from "./guests/hosts.ts";
 export { guestNameOf } from "./guests/registering.ts";
 export {

@@ -37,6 +37,7 @@ import { onShortage } from "./evaluation/shortage.ts";
 import { onStandbyResult } from "./evaluation/standby.ts";
 import { onNoVerdictReason } from "./evaluation/no-verdict-reason.ts";
 import { onEvidence } from "./evidence/accusation.ts";
+import { onCheckpoint, onCheckpointRequest } from "./guests/checkpoints.ts";
 import { onHosting } from "./guests/hosts.ts";
 import { onGuestAdmitted, onGuestRejected } from "./guests/registering.ts";
 import { isSage, JOINING_ROUTES } from "./joining/joining.ts";
@@ -201,6 +202,8 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
     }),
     JOINING_ROUTES.rejected,
   ),
+  "checkpoint-request": route("checkpoint-request", { handle: onCheckpointRequest }),
+  checkpoint: route("checkpoint", { handle: onCheckpoint }),
   hosting: route("hosting", { handle: onHosting }),
   "vote-request": members("vote-request", {
     handle: (m, live, body, signer) =>

@@ -11,11 +11,12 @@ import {
 } from "../src/contest/index.ts";
 import { hiddenFrom } from "../src/ledger/administration/orders.ts";
 import { judged, type LedgerSubmission } from "../src/ledger/submission.ts";
-import type { Hash, Instant } from "../src/model/index.ts";
+import type { Hash, Instant, NodeId } from "../src/model/index.ts";
 import type { Machine } from "./state.ts";
 import { isHidden } from "./submissions/view.ts";
 import { readableSubmission } from "./secrecy/readable.ts";
 import { isClosed } from "./administration/windows.ts";
+import { submissionsBy } from "../src/ledger/submission-index.ts";
 
 export interface StandingsView {
   readonly rules: ScoringRules;
@@ -27,8 +28,8 @@ export interface StandingsView {
   readonly blocks: number;
 }
 
-/** Null before the member list is known. */
-export function standingsView(m: Machine): StandingsView | null {
+/** Null before the member list is known. With `of`, it has only that team. */
+export function standingsView(m: Machine, of?: NodeId): StandingsView | null {
   const { live } = m;
   if (live === null) return null;
   const { rules, teams } = live.ledger.standings;
@@ -39,10 +40,13 @@ export function standingsView(m: Machine): StandingsView | null {
       submissions: [],
       ...hiddenAndBlocks(m),
     };
+  const listed = of === undefined ? [...teams.values()] : [teams.get(of) ?? []].flat();
   return {
     rules,
-    teams: [...teams.values()].map((team) => ({ id: team.id, displayName: team.displayName, ...teamDetailsOf(team) })),
-    submissions: [...live.ledger.submissions.values()].filter(isCounted).map((each) => shown(m, each)),
+    teams: listed.map((team) => ({ id: team.id, displayName: team.displayName, ...teamDetailsOf(team) })),
+    submissions: submissionsBy(live.ledger, of ?? null)
+      .filter(isCounted)
+      .map((each) => shown(m, each)),
     ...hiddenAndBlocks(m),
   };
 }

@@ -1,6 +1,8 @@
 /** A node's state about guests and their hosts. */
-import type { Instant, NodeId, SignedMessage } from "../../src/model/index.ts";
+import type { Hash, Instant, NodeId, SignedMessage } from "../../src/model/index.ts";
 import type { Fact } from "../../src/model/messages/merge.ts";
+import type { MerkleLog } from "../../src/model/merkle-log.ts";
+import type { Ledger } from "../../src/ledger/state.ts";
 
 export interface Guests {
   /** The addresses where guests open this node's page. Empty if it serves no guests. */
@@ -15,6 +17,18 @@ export interface Guests {
   readonly returned: Map<string, Fact>;
   /** Sages are asked in turn. */
   attempt: number;
+  checkpoints: Checkpoints | null;
+}
+
+/** See `checkpoints.ts`. */
+export interface Checkpoints {
+  readonly ledger: Ledger;
+  readonly tree: MerkleLog;
+  /** The leaf of each submission's last verdict. */
+  readonly places: Map<Hash, number>;
+  /** Each sage's largest checkpoint that matches the tree. */
+  readonly signed: Map<NodeId, { readonly size: number; readonly message: SignedMessage }>;
+  askedAt: number;
 }
 
 export interface GuestHost {
@@ -32,5 +46,6 @@ export function newGuests(): Guests {
     registering: new Map(),
     returned: new Map(),
     attempt: 0,
+    checkpoints: null,
   };
 }

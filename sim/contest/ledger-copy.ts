@@ -75,6 +75,7 @@ export function copyOfLedger(ledger: Ledger): LedgerCopy {
       byLanguage: new Map(),
     },
     standings: { ...standings, submissions: new Map(standings.submissions), shown: undefined },
+    verdicts: [...ledger.verdicts],
     lastReceipts: new Map(ledger.lastReceipts),
     limits: { ...limits, counts: new Map(limits.counts), lastAt: new Map(limits.lastAt) },
     administration: {

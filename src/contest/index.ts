@@ -54,3 +54,14 @@ export {
 export * from "../compat/contest.ts";
 export { coresNeeded, describeCores, describeLevel, type JudgingLoad } from "./secrecy-advice.ts";
 export { type PastSubmission, pastSubmissionOf } from "./history.ts";
+export {
+  type BoardPart,
+  FAVOURITE_CHARACTERS,
+  FAVOURITES_MAX,
+  FILTER_CHARACTERS_MAX,
+  type FilterChoices,
+  filterChoicesOf,
+  PART_ROWS_MAX,
+  partOf,
+  type RowFilter,
+} from "./board-part.ts";

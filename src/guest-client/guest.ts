@@ -46,6 +46,8 @@ export interface GuestOptions {
   readonly storage: GuestStorage;
   /** Set to false to skip verifying verdicts. */
   readonly checks?: boolean;
+  /** Asks hosts to leave other teams' submissions out of the events. Their `hello` says whether they do. */
+  readonly isPaged?: boolean;
   /** Gives the address of one more host, which is asked only if no other answers. */
   readonly lastResort?: () => Promise<string>;
 }
@@ -112,6 +114,7 @@ class BrowserGuest implements Guest {
     return this.#store.unlogged().flatMap(({ view }) => view ?? []);
   });
   readonly #checks: boolean;
+  readonly #isPaged: boolean;
   readonly #store: GuestStore;
   readonly #hosts: Hosts;
   readonly #outbox: GuestOutbox;
@@ -123,8 +126,9 @@ class BrowserGuest implements Guest {
   /** The operations that are not simply forwarded to the host. */
   readonly #answers: { readonly [N in Name]?: Answer<N> };
 
-  constructor({ address, contest, storage, checks = true, lastResort }: GuestOptions) {
+  constructor({ address, contest, storage, checks = true, isPaged = false, lastResort }: GuestOptions) {
     this.#checks = checks;
+    this.#isPaged = isPaged;
     this.#store = new GuestStore(storage, contest);
     const brought = takeKeyFromAddress();
     if (brought !== undefined) this.#store.saveKey(knownKey(brought));
@@ -135,7 +139,11 @@ class BrowserGuest implements Guest {
       this.name.value = name;
       void this.#hosts.known().then(async (host) => await this.#outbox.presentAgain(host));
     });
-    this.#verdicts = new CheckedVerdicts(this.#hosts, () => this.id);
+    this.#verdicts = new CheckedVerdicts(
+      this.#hosts,
+      () => this.id,
+      (view) => (this.#secrets === undefined ? view : openedView({ ...this.#secrets, key: this.#store.key() }, view)),
+    );
     this.#answers = {
       submit: async (request) => await this.#outbox.submit(request),
       ask: async (...asked) => await this.#outbox.ask(...asked),
@@ -345,7 +353,10 @@ class BrowserGuest implements Guest {
       const host = await this.#hosts.connect();
       const unsubscribe = this.#hosts.watch(host, (closed) => (this.closed.value = closed));
       try {
-        await host.listen((event) => onEvent(this.#onEvent(event, host)), left.signal);
+        await host.listen((event) => onEvent(this.#onEvent(event, host)), left.signal, this.#isPaged);
+      } catch (error) {
+        if (error instanceof NodeError && error.code === "DIKAST_GUEST_PACE") this.#hosts.moveOn();
+        throw error;
       } finally {
         unsubscribe();
         if (!left.signal.aborted) await this.#hosts.lost(host);

@@ -128,7 +128,7 @@ export class HostConnection {
   }
 
   /** Resolves when the stream ends or `signal` aborts. */
-  async listen(onEvent: (event: PageEvent) => void, signal: AbortSignal): Promise<void> {
+  async listen(onEvent: (event: PageEvent) => void, signal: AbortSignal, isPaged = false): Promise<void> {
     // Older browsers lack `AbortSignal.any`.
     const stop = new AbortController();
     const unsubscribe = (): void => stop.abort();
@@ -137,7 +137,10 @@ export class HostConnection {
     try {
       signal.throwIfAborted();
       const headers = { "x-dikast": this.#session };
-      const request = fetch(urlOf(this.#endpoint, "events"), { headers, signal: stop.signal });
+      const request = fetch(urlOf(this.#endpoint, "events") + (isPaged ? "&paged" : ""), {
+        headers,
+        signal: stop.signal,
+      });
       const response = await reading(request, signal);
       if (!response.ok) await answerIn(response, () => {}, signal);
       for await (const line of linesOf(response, signal)) {

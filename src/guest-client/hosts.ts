@@ -116,10 +116,20 @@ export class Hosts {
 
   /** Connects to a second host. Returns undefined if none is known. @throws NodeError */
   async another(): Promise<HostConnection | undefined> {
-    const known = this.#store.hosts.flatMap(({ addresses }) => addresses.slice(0, 1));
-    const others = known.filter((address) => address !== this.#last);
-    const address = others[Math.floor(Math.random() * others.length)];
+    const address = this.#otherAddress();
     return address === undefined ? undefined : await HostConnection.enter(address, this.#keyFor, this.#store.contest);
+  }
+
+  /** Makes the next connection begin with another host, because this one is full. */
+  moveOn(): void {
+    this.#last = this.#otherAddress() ?? this.#last;
+  }
+
+  #otherAddress(): string | undefined {
+    const others = this.#store.hosts.filter(
+      ({ node, addresses }) => node !== this.#known?.host && addresses.length > 0,
+    );
+    return others[Math.floor(Math.random() * others.length)]?.addresses[0];
   }
 
   /** Tries the last host, the page's own, and then the others in random order to spread the load. */

@@ -8,7 +8,7 @@ import { auditCommitted, beginLogAudit, type LogAudit } from "../ledger/audit.ts
 import { judgesOf } from "../ledger/clusters/history.ts";
 import { parseBlocks } from "../ledger/linked-block.ts";
 import { decode } from "../model/codec.ts";
-import type { Hash, NodeId } from "../model/ids.ts";
+import type { Hash, NodeId, Statement } from "../model/index.ts";
 import { type Committed, committed, LOG_RANGE_BYTES_MAX } from "../model/messages/log.ts";
 import { MEMBER_LIST_BYTES_MAX, memberListCertificate } from "../model/messages/member-list.ts";
 import { nobleVerifier, type Verifier } from "../model/signing.ts";
@@ -80,6 +80,11 @@ export class LogChecker {
     this.#reading = reading;
     await reading;
     return this.#checked(submission);
+  }
+
+  /** The result in the part of the log that {@link check} has read. */
+  statementOf(submission: Hash): Statement | undefined {
+    return this.#audit?.ledger.submissions.get(submission)?.verdict?.statement;
   }
 
   #checked(submission: Hash): Checked | undefined {

@@ -1,47 +1,105 @@
-/** Verifies each of the guest's verdicts once against the log. */
+/** Verifies each of the guest's verdicts from a checkpoint and a proof or, if there is none, against the log. */
 import { signal } from "@preact/signals-core";
 import type { SubmissionView } from "../../sessions/index.ts";
-import type { Hash, NodeId } from "../model/ids.ts";
+import type { Hash, NodeId, Statement } from "../model/index.ts";
 import type { Checked, LogChecker } from "./log-checker.ts";
 import type { Hosts } from "./hosts.ts";
+import type { Proven } from "./proof-checker.ts";
+import { toHex } from "../model/bytes.ts";
+import { supports } from "../model/protocol-versions.ts";
 
-/** Many guests get verdicts at once, so each waits a random time before reading the log. */
+/** Many guests get verdicts at once, so each waits a random time before asking. */
 const WITHIN_MS = 3_000;
+/** Keeps a guest with many verdicts well below its host's rate limit. */
+const BETWEEN_MS = 100;
+/** A longer log is read only after some minutes without a proof, so that a sage's restart does not flood the hosts. */
+const SHORT_LOG_VERDICTS = 2_000;
+const RETRIES_MAX = 7;
+
+const MISMATCH = "the judges signed a different result";
+
+type Decrypt = (view: SubmissionView) => SubmissionView;
 
 export class CheckedVerdicts {
   readonly checked = signal<ReadonlyMap<string, Checked>>(new Map());
   readonly #hosts: Hosts;
   readonly #guest: () => NodeId;
-  readonly #checking = new Set<string>();
+  readonly #decrypt: Decrypt;
+  /** The views that are verified, or waiting for it. */
+  readonly #shown = new Map<Hash, SubmissionView>();
+  #queue: Promise<void> = Promise.resolve();
   #checker: { readonly contest: string; readonly log: LogChecker } | undefined;
 
-  constructor(hosts: Hosts, guest: () => NodeId) {
+  constructor(hosts: Hosts, guest: () => NodeId, decrypt: Decrypt = (view) => view) {
+    this.#decrypt = decrypt;
     this.#hosts = hosts;
     this.#guest = guest;
   }
 
-  handle({ submission, verdict, phase }: SubmissionView): void {
-    const isSettled = phase === "settled" && verdict !== null;
-    if (!isSettled || this.checked.peek().has(submission) || this.#checking.has(submission)) return;
-    this.#checking.add(submission);
-    setTimeout(() => void this.#check(submission), Math.random() * WITHIN_MS);
+  handle(given: SubmissionView): void {
+    if (given.phase !== "settled" || given.verdict === null) return;
+    const view = this.#decrypt(given);
+    const known = this.#shown.get(view.submission);
+    if (known !== undefined && resultOf(known) === resultOf(view)) return;
+    if (known !== undefined) {
+      // A rejudging or a dispute has changed the verdict.
+      this.#checker = undefined;
+      this.checked.value = new Map([...this.checked.peek()].filter(([id]) => id !== view.submission));
+    }
+    this.#shown.set(view.submission, view);
+    this.#schedule(view, 0);
+  }
+
+  #schedule(view: SubmissionView, retries: number): void {
+    const check = async (): Promise<void> => {
+      await this.#check(view, retries);
+      await new Promise((resolve) => setTimeout(resolve, BETWEEN_MS));
+    };
+    setTimeout(() => (this.#queue = this.#queue.then(check)), Math.random() * WITHIN_MS * 2 ** retries);
   }
 
   /** Call this when the key or the contest changes. */
   forget(): void {
+    this.#shown.clear();
     this.#checker = undefined;
     this.checked.value = new Map();
   }
 
-  async #check(submission: Hash): Promise<void> {
-    try {
-      const found = await (await this.#log()).check(submission);
-      if (found !== undefined) this.checked.value = new Map([...this.checked.peek(), [submission, found]]);
-    } catch {
-      // The host is gone. The next one reports the verdict again.
-    } finally {
-      this.#checking.delete(submission);
+  async #check(view: SubmissionView, retries: number): Promise<void> {
+    const { submission } = view;
+    if (this.#shown.get(submission) !== view) return;
+    // If the host is gone, the next one reports the verdict again.
+    const found = await this.#prove(submission, retries < RETRIES_MAX).catch(() => undefined);
+    if (this.#shown.get(submission) !== view) return;
+    if (found === "later") return this.#schedule(view, retries + 1);
+    if (found === undefined) return void this.#shown.delete(submission);
+    const { statement, ...checked } = found;
+    const fault = checked.fault ?? (statement !== undefined && this.#isShown(statement, view) ? null : MISMATCH);
+    this.checked.value = new Map([...this.checked.peek(), [submission, { ...checked, fault }]]);
+  }
+
+  async #prove(submission: Hash, mayWait: boolean): Promise<Proven | "later" | undefined> {
+    const { contest } = await this.#hosts.connect();
+    if (supports(contest.manifest, "checkpoints")) {
+      const { checkProof } = await import("./proof-checker.ts");
+      const { proof, verdicts } = await this.#hosts.ask(
+        async (host) => await host.ask("verdict-proof", { submission }),
+      );
+      // A proof that fails need not be a lie: its sage may have been appointed after this page was loaded.
+      const proven = proof === null ? undefined : checkProof(contest, this.#guest(), submission, proof);
+      if (proven !== undefined) return proven;
+      if (mayWait && verdicts > SHORT_LOG_VERDICTS) return "later";
     }
+    const log = await this.#log();
+    const checked = await log.check(submission);
+    return checked && { ...checked, statement: log.statementOf(submission) };
+  }
+
+  /** A valid proof means nothing if the page shows another result. */
+  #isShown({ verdict, scoreMicros, sealed }: Statement, view: SubmissionView): boolean {
+    const { override: _, ...rest } = view;
+    const signed = { ...rest, verdict, scoreMicros, ...(sealed && { sealedVerdict: toHex(sealed) }) };
+    return resultOf(this.#decrypt(signed)) === resultOf(view);
   }
 
   async #log(): Promise<LogChecker> {
@@ -54,4 +112,10 @@ export class CheckedVerdicts {
       this.#checker = { contest: contest.id, log: new Checker(contest, this.#guest(), read) };
     return this.#checker.log;
   }
+}
+
+/** What the judges found, whatever the jury has ruled since. */
+function resultOf(view: SubmissionView): string {
+  const { verdict, scoreMicros } = view.override?.judged ?? view;
+  return `${verdict} ${scoreMicros}`;
 }

@@ -285,6 +285,7 @@ function applyVerdict(ledger: Ledger, entry: EntryOf<"verdict">, block: Block, v
     return { type: "rejudged", submission, before: submission.verdict, verdict };
   }
   submission.verdict = verdict;
+  ledger.verdicts.push(verdict);
   submission.phase = "settled";
   ledger.judged += 1;
   ledger.disputes.unchecked.add(submission);

@@ -74,6 +74,8 @@ export interface Ledger {
   /** The time of the last block. */
   blockAt: number;
   judged: number;
+  /** Every verdict in the order in which it took effect. These are the leaves of a checkpoint. */
+  readonly verdicts: LedgerVerdict[];
   /** Maintained by `administration/`. */
   readonly administration: ContestAdministration;
   /** Maintained by `disputes/`. */
@@ -210,6 +212,7 @@ export function newLedger(basis: LedgerBasis): Ledger {
     limits: newLimits(basis.manifest),
     blockAt: 0,
     judged: 0,
+    verdicts: [],
     administration: newAdministration(plannedTimeline(basis), basis.manifest),
     disputes: newDisputeBook(),
     quarantine: newQuarantineBook(),

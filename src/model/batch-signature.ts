@@ -28,7 +28,7 @@ function leafOf(salt: Uint8Array, digest: Uint8Array): Uint8Array {
 }
 
 /** The smaller hash goes first, so a path needs no directions. */
-function branchOf(a: Uint8Array, b: Uint8Array): Uint8Array {
+export function branchOf(a: Uint8Array, b: Uint8Array): Uint8Array {
   let index = 0;
   while (index < HASH_BYTES - 1 && a[index] === b[index]) index += 1;
   const isOrdered = (a[index] as number) <= (b[index] as number);

@@ -73,6 +73,8 @@ export const CAPABILITIES = {
   leastLoaded: 5,
   /** A seat can have standby machines, any one of which is enough, and a recovery key can add one. */
   standbys: 5,
+  /** The sages sign checkpoints, from which a guest's browser verifies a verdict without the log. */
+  checkpoints: 5,
   /** A majority of the members can replace a dead council without a sage. */
   memberRecovery: 5,
   /** A result names its language's profile, and the log says which sandbox the members judge with. */

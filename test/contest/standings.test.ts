@@ -462,3 +462,64 @@ test("IOI, fewer points are better: the least accepted score ranks first, what i
     ],
   );
 });
+
+test("standings: verdicts, teams and starts change in any order: an updated scoreboard equals a new one", () => {
+  const plain = rulesOf("ioi");
+  const problems = [plain.problems[0], { ...plain.problems[1], fullScoreMicros: null, optimization: "min" }];
+  const step = fc.record({
+    action: fc.constantFrom("record", "record", "record", "forget", "teams", "start"),
+    index: fc.nat(11),
+    verdict: fc.constantFrom("AC", "WA", undefined),
+    testValues: fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 2 }),
+    hiddenFrom: fc.constantFrom(null, minute(26)),
+  });
+  fc.assert(
+    fc.property(fc.array(step, { minLength: 30, maxLength: 40 }), (steps) => {
+      const standings = newStandings({ ...plain, problems, windowMs: 20 * 60_000, starts: {} }, teams);
+      for (const { action, index, hiddenFrom, ...result } of steps) {
+        const submitter = teams[index % 3].id;
+        const made = { id: `${index}`, index, submitter, problem: "ab"[index % 2], at: minute(20 + index) };
+        const { rules } = standings;
+        if (action === "record") record(standings, { ...made, ...result, scoreMicros: 1_000_000 });
+        if (action === "forget") forget(standings, made);
+        if (action === "start")
+          setRules(standings, { ...rules, starts: { ...rules.starts, [submitter]: minute(index) } });
+        if (action === "teams")
+          setTeams(standings, teams.with(index % 3, { ...teams[index % 3], unofficial: true }).slice(index % 2));
+        assert.deepEqual(boardOf(standings, hiddenFrom), boardOf({ ...standings, shown: undefined }, hiddenFrom));
+      }
+    }),
+  );
+});
+
+test("standings: one verdict, with a frozen and an unfrozen reader: no other team's submissions are read", () => {
+  const plain = rulesOf("ioi");
+  const standings = newStandings(
+    { ...plain, problems: plain.problems.with(1, { ...plain.problems[1], optimization: "max" }) },
+    teams,
+  );
+  let reads = 0;
+  const submit = (submitter, index) => {
+    for (const problem of "ab") {
+      const made = {
+        id: problem + index,
+        index,
+        submitter,
+        problem,
+        at: minute(index),
+        verdict: "AC",
+        testValues: [1],
+      };
+      const get = (target, key) => {
+        if (submitter === "ann") reads += 1;
+        return target[key];
+      };
+      record(standings, new Proxy(made, { get }));
+    }
+    for (const hiddenFrom of [null, minute(9)]) boardOf(standings, hiddenFrom);
+  };
+  submit("ann", 1);
+  reads = 0;
+  submit("bob", 2);
+  assert.equal(reads, 0);
+});

@@ -1,28 +1,28 @@
 /** Filters the scoreboard by category and organization. */
 import type { Signal } from "@preact/signals";
-import type { Board } from "../../src/contest/index.ts";
 import { t } from "../texts/index.ts";
-import { category, organization } from "./state.ts";
+import { category, organization, useFilterChoices } from "./state.ts";
 
-export function Filters({ board }: { readonly board: Board }) {
+export function Filters() {
+  const choices = useFilterChoices();
   return (
     <div class="board-filters">
-      <Filter board={board} field="category" chosen={category} />
-      <Filter board={board} field="organization" chosen={organization} />
+      <Filter choices={choices.category} field="category" chosen={category} />
+      <Filter choices={choices.organization} field="organization" chosen={organization} />
     </div>
   );
 }
 
 interface FilterProps {
-  readonly board: Board;
+  readonly choices: readonly string[];
   readonly field: "category" | "organization";
   readonly chosen: Signal<string>;
 }
 
-function Filter({ board, field, chosen }: FilterProps) {
+function Filter({ choices, field, chosen }: FilterProps) {
   const words = t().teams;
   // The chosen value stays on offer after it is renamed, so that the filter can be cleared.
-  const values = new Set([...board.rows.map((row) => row[field] ?? ""), chosen.value].filter(Boolean));
+  const values = new Set([...choices, chosen.value].filter(Boolean));
   if (values.size === 0) return null;
   return (
     <select

@@ -4,7 +4,7 @@ import { duration } from "../parts/time.tsx";
 import { contestTimeOf } from "../state/time.ts";
 import { hello } from "../state/contest.ts";
 import { isHiddenBoard } from "../state/rules.ts";
-import { standings } from "../state/standings.ts";
+import { ownStandings } from "../state/standings.ts";
 import { t } from "../texts/index.ts";
 import { showsUnfrozen } from "./state.ts";
 
@@ -14,8 +14,8 @@ export function Freeze({ isFrozen, isOnWall }: { readonly isFrozen: boolean; rea
     if (isOnWall) showsUnfrozen.value = false;
     return () => (showsUnfrozen.value = false);
   }, [isOnWall]);
-  if (!isFrozen && (!showsUnfrozen.value || standings.value?.hiddenFrom == null)) return null;
-  const from = standings.value?.hiddenFrom ?? null;
+  if (!isFrozen && (!showsUnfrozen.value || ownStandings.value?.hiddenFrom == null)) return null;
+  const from = ownStandings.value?.hiddenFrom ?? null;
   const since = from === null ? null : contestTimeOf(from);
   return (
     <p class={showsUnfrozen.value ? "message tone-slow frozen" : "message tone-pending frozen"}>

@@ -3,23 +3,25 @@
  * `transform` and animate when their rank changes.
  */
 import { useLayoutEffect, useRef } from "preact/hooks";
-import type { Board, BoardRow } from "../../src/contest/index.ts";
+import type { BoardPart, BoardRow } from "../../src/contest/index.ts";
 import { SPARE, useVisibleRows } from "../parts/visible-rows.ts";
-import { favourites, ownTeam } from "./state.ts";
+import { favourites, ownTeam, showRows } from "./state.ts";
 import { Row } from "./row.tsx";
 
 const GLIDE_MS = 700;
 
 interface ListProps {
-  readonly board: Board;
-  readonly rows: readonly BoardRow[];
+  readonly part: BoardPart;
   readonly rowHeight: number;
   readonly onOpen: (row: BoardRow) => void;
 }
 
-export function List({ board, rows, rowHeight, onOpen }: ListProps) {
+export function List({ part, rowHeight, onOpen }: ListProps) {
+  const { board, from, total } = part;
+  const { rows } = board;
   const element = useRef<HTMLDivElement>(null);
-  const [first, last] = useVisibleRows(element, rowHeight, rows.length);
+  const [first, last] = useVisibleRows(element, rowHeight, total);
+  useLayoutEffect(() => showRows(first, last), [first, last]);
   const places = useRef<ReadonlyMap<string, number>>(new Map());
   const shownRows = useRef(rows);
   // The rows' previous positions. Empty if only the scroll position changed.
@@ -27,15 +29,15 @@ export function List({ board, rows, rowHeight, onOpen }: ListProps) {
   useLayoutEffect(() => {
     if (shownRows.current === rows && places.current.size > 0) return;
     shownRows.current = rows;
-    places.current = new Map(rows.map(({ team }, index) => [team, index]));
+    places.current = new Map(rows.map(({ team }, index) => [team, from + index]));
   }, [rows]);
   const own = ownTeam.value;
   const marked = favourites.value;
-  const ownAt = own === null ? -1 : rows.findIndex(({ team }) => team === own);
-  const shown = rows.slice(first, last);
+  const { place: ownAt = -1, row: ownRow } = part.own ?? {};
+  const start = Math.max(first, from);
+  const shown = rows.slice(start - from, Math.max(0, last - from));
   const common = { type: board.rules, problems: board.problems, measure: board.measure?.of, onOpen };
-  const isOwnAway = ownAt >= 0 && (ownAt < first + SPARE || ownAt >= last - SPARE) && rows.length > last - first;
-  const ownRow = rows[ownAt];
+  const isOwnAway = ownAt >= 0 && (ownAt < first + SPARE || ownAt >= last - SPARE) && total > last - first;
   const isAbove = ownAt < first + SPARE;
   const pinned = isOwnAway && ownRow !== undefined && (
     <div class={`board-row own pinned ${isAbove ? "above" : "below"}`} aria-hidden="true" inert>
@@ -45,11 +47,11 @@ export function List({ board, rows, rowHeight, onOpen }: ListProps) {
   return (
     <>
       {isAbove && pinned}
-      <div class="board-rows" role="rowgroup" ref={element} style={{ height: `${rows.length * rowHeight}px` }}>
+      <div class="board-rows" role="rowgroup" ref={element} style={{ height: `${total * rowHeight}px` }}>
         {shown.map((row, index) => (
           <Placed
             key={row.team}
-            place={first + index}
+            place={start + index}
             before={before.get(row.team)}
             window={[first, last]}
             rowHeight={rowHeight}

@@ -1,21 +1,30 @@
 /** The scoreboard's state: the time shown and the filters. */
-import { computed, signal } from "@preact/signals";
+import { computed, effect, signal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
 import {
   type Board,
   boardOf,
+  type BoardPart,
   type BoardRow,
   elapsedMs,
+  FAVOURITE_CHARACTERS,
+  FAVOURITES_MAX,
+  FILTER_CHARACTERS_MAX,
+  type FilterChoices,
+  filterChoicesOf,
   instantOf,
   type JudgedSubmission,
+  PART_ROWS_MAX,
+  partOf,
   type Standings,
 } from "../../src/contest/index.ts";
 import { resource } from "../resource.ts";
 import { hello } from "../state/contest.ts";
 import { stored } from "../state/settings.ts";
-import { isStandingsKnown, standings } from "../state/standings.ts";
+import { useResource } from "../use-resource.ts";
+import { useBoardPart } from "../state/board-part.ts";
+import { isPaged, isStandingsKnown, ownStandings, refreshStandings, standings } from "../state/standings.ts";
 import { now } from "../state/time.ts";
-
-const FAVOURITES_MAX = 1_000;
 
 /** Team ids. */
 export const favourites = stored<readonly string[]>(
@@ -42,11 +51,19 @@ export const showsUnfrozen = signal(false);
 /** The full standings can be megabytes, so they are loaded only after the first rows were painted. */
 export const hasPainted = signal(false);
 
-const whole = computed(() => (isStandingsKnown() || hasPainted.value || top.fault !== null ? standings.value : null));
+const isPast = computed(() => moment.value !== null);
+effect(() => void (isPast.value && refreshStandings()));
+
+/** A guest loads all submissions only to look at the past. */
+const whole = computed(() => {
+  if (hello.value === null) return null;
+  const isWanted = isPaged.value ? isPast.value : isStandingsKnown() || hasPainted.value || top.fault !== null;
+  return isWanted ? standings.value : null;
+});
 
 /** The elapsed contest time, in ms. */
 export const span = computed(() => {
-  const rules = whole.value?.fold.rules;
+  const rules = (isPaged.value ? ownStandings : whole).value?.fold.rules;
   return rules === undefined ? 0 : Math.max(0, Math.min(rules.durationMs, elapsedMs(rules, now.value)));
 });
 
@@ -57,10 +74,11 @@ const top = resource("board", { top: TOP });
 if (hello.peek() === null) top.readEarly();
 
 /** False while only the top rows are loaded. */
-export const isWhole = computed(() => board.value !== null && whole.value !== null);
+export const isWhole = computed(() => isPaged.value || (board.value !== null && whole.value !== null));
 
-/** Null until the first rows are known. */
-export const board = computed<Board | null>(() => {
+/** The scoreboard that this page computes. Null until the first rows are known. */
+const board = computed<Board | null>(() => {
+  if (isPaged.value && whole.value === null) return null;
   if (!isStandingsKnown() && top.value === null && top.fault === null) return null;
   const known = whole.value;
   if (known === null) return top.value?.board ?? null;
@@ -83,27 +101,49 @@ function pastBoard(fold: Standings, elapsed: number, hiddenFrom: number | null):
 
 export const ownTeam = computed(() => hello.value?.node ?? null);
 
-/** The rows that match the filters. */
-export const rows = computed<readonly BoardRow[]>(() => {
-  const all = board.value?.rows ?? [];
-  const wanted = search.value.trim().toLocaleLowerCase();
-  const marked = isOnlyFavourites.value ? new Set([...favourites.value, ownTeam.value]) : undefined;
-  if (wanted + category.value + organization.value === "" && marked === undefined) return all;
-  return all.filter(
-    (row) =>
-      marked?.has(row.team) !== false &&
-      [row.category, ""].includes(category.value) &&
-      [row.organization, ""].includes(organization.value) &&
-      [row.displayName, row.organization, row.members].join("\n").toLocaleLowerCase().includes(wanted),
-  );
-});
+const filter = computed(() => ({
+  search: search.value.slice(0, FILTER_CHARACTERS_MAX),
+  category: category.value,
+  organization: organization.value,
+  favourites: isOnlyFavourites.value ? favourites.value.map((team) => team.slice(-FAVOURITE_CHARACTERS)) : null,
+}));
 
-/** Submissions of one team, newest first. */
-export function attemptsOf(team: BoardRow["team"]): readonly JudgedSubmission[] {
-  const known = standings.value;
-  if (known === null) return [];
+/** Rows are requested in steps, with one to spare on each side, so that slow scrolling shows no gaps. */
+const STEP = 20;
+const [firstRow, lastRow] = [signal(0), signal(2 * STEP)];
+
+export function showRows(first: number, last: number): void {
+  firstRow.value = Math.max(0, Math.floor(first / STEP) - 1) * STEP;
+  lastRow.value = (Math.max(1, Math.ceil(last / STEP)) + 1) * STEP;
+}
+
+const request = computed(() => ({
+  from: firstRow.value,
+  count: Math.min(PART_ROWS_MAX, lastRow.value - firstRow.value),
+  filter: filter.value,
+}));
+const received = signal<BoardPart | null>(null);
+const part = computed(() => (board.value === null ? received.value : partOf(board.value, ownTeam.value, filter.value)));
+
+/** The rows that match the filters: all of them, or those near the screen. Null until the first ones are known. */
+export function useRows(): BoardPart | null {
+  useBoardPart(request, received);
+  return part.value;
+}
+
+export function useFilterChoices(): FilterChoices {
+  const reply = useResource("board-filters", {});
+  return (isPaged.value ? reply.value?.choices : undefined) ?? filterChoicesOf(board.value?.rows ?? []);
+}
+
+/** Submissions of one team, newest first. Null until they are loaded. */
+export function useAttempts({ team }: BoardRow): readonly JudgedSubmission[] | null {
+  const reply = useResource("standings", { packed: false, of: team });
+  const cells = JSON.stringify(received.value?.board.rows.find((row) => row.team === team)?.cells);
+  useEffect(() => void (reply.isKnown && reply.reload()), [cells]);
+  const known = ownStandings.value;
+  const made = isPaged.value ? reply.value?.standings?.submissions : (known?.fold.submissions.get(team) ?? []);
+  if (known === null || made === undefined) return null;
   const until = moment.value === null ? null : instantOf(known.fold.rules, moment.value);
-  return (known.fold.submissions.get(team) ?? [])
-    .filter(({ at }) => until === null || at < until)
-    .toSorted((a, b) => b.at - a.at || b.index - a.index);
+  return made.filter(({ at }) => until === null || at < until).toSorted((a, b) => b.at - a.at || b.index - a.index);
 }

@@ -5,11 +5,11 @@ import { points } from "../parts/quantity.ts";
 import { Table } from "../parts/table.tsx";
 import { ContestTime } from "../parts/time.tsx";
 import { ResultBadge } from "../submissions/badge.tsx";
-import { standings } from "../state/standings.ts";
+import { ownStandings } from "../state/standings.ts";
 import { publishedIds } from "../site/addresses.ts";
 import { isArchived, status } from "../state/contest.ts";
 import { t } from "../texts/index.ts";
-import { attemptsOf } from "./state.ts";
+import { useAttempts } from "./state.ts";
 import { affiliationOf } from "./affiliation.ts";
 
 interface TeamProps {
@@ -20,10 +20,10 @@ interface TeamProps {
 
 export function Team({ row, board, onClose }: TeamProps) {
   const words = t();
-  const attempts = attemptsOf(row.team);
+  const attempts = useAttempts(row);
   const labels = new Map(board.problems.map(({ id, label, name }) => [id, { label, name }]));
   const columns = words.submissions.columns;
-  const hiddenFrom = standings.value?.hiddenFrom ?? null;
+  const hiddenFrom = ownStandings.value?.hiddenFrom ?? null;
   const summary =
     board.rules === "icpc"
       ? words.board.summary(row.rank, row.solved, row.penaltyMinutes)
@@ -34,7 +34,9 @@ export function Team({ row, board, onClose }: TeamProps) {
       {row.members !== undefined && <p>{row.members.join(", ")}</p>}
       {/* The summary begins with the rank. */}
       <p class="muted">{row.unofficial ? summary.slice(summary.indexOf("·") + 1) : summary}</p>
-      {attempts.length === 0 ? (
+      {attempts === null ? (
+        <p aria-busy="true" />
+      ) : attempts.length === 0 ? (
         <p>{words.board.noAttempts}</p>
       ) : (
         <Table

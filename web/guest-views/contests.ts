@@ -18,6 +18,7 @@ export async function guestIn(contest: string | undefined): Promise<Guest> {
     contest,
     storage,
     checks: contest === GUEST_CONTEST,
+    isPaged: true,
   });
 }
 

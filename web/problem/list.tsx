@@ -1,35 +1,40 @@
 /** The problem list. Before the start it shows the countdown and the download progress. */
-import { boardOf, hasMaximum, newStandings, record } from "../../src/contest/index.ts";
+import { boardOf, type BoardPart, hasMaximum, newStandings, partOf, record } from "../../src/contest/index.ts";
 import type { ProblemView } from "../../src/api/operations/index.ts";
-import { computed } from "@preact/signals";
+import { computed, signal } from "@preact/signals";
 import { bytes, milliseconds, points } from "../parts/quantity.ts";
 import { Table } from "../parts/table.tsx";
 import { duration } from "../parts/time.tsx";
 import { resultOf, hello, isArchived, nodeInfo, problems, status } from "../state/contest.ts";
 import { guest } from "../state/guest.ts";
 import { isHiddenBoard, rules } from "../state/rules.ts";
-import { standings } from "../state/standings.ts";
+import { useBoardPart } from "../state/board-part.ts";
+import { isPaged, ownStandings } from "../state/standings.ts";
 import { clock } from "../state/time.ts";
 import { t } from "../texts/index.ts";
 import { Letter, styleOf } from "./letter.tsx";
 
-const board = computed(() => {
-  const known = standings.value;
-  return known === null ? null : boardOf(known.fold, known.hiddenFrom);
+const NO_ROWS = signal({ from: 0, count: 0 });
+const received = signal<BoardPart | null>(null);
+
+const totals = computed(() => {
+  if (isPaged.value) return received.value;
+  const known = ownStandings.value;
+  return known && partOf(boardOf(known.fold, known.hiddenFrom), hello.value?.node ?? null, undefined, 0, 0);
 });
+const board = computed(() => totals.value?.board);
 
 /** The user's own row, which neither a freeze nor a hidden scoreboard hides from them. */
 const ownRow = computed(() => {
-  const { fold } = standings.value ?? {};
+  const { fold } = ownStandings.value ?? {};
   const team = hello.value?.node == null ? undefined : fold?.teams.get(hello.value.node);
   if (fold === undefined || team === undefined) return undefined;
   const alone = newStandings(fold.rules, [team]);
-  for (const made of fold.submissions.values())
-    for (const each of made) if (each.submitter === team.id) record(alone, each);
+  for (const each of fold.submissions.get(team.id) ?? []) record(alone, each);
   const { rows, problems: listed } = boardOf(alone, null);
   if (rows[0] === undefined || !listed.some(({ isRelative }) => isRelative)) return rows[0];
   // Alone, a team would have the best values. Relative points are known only as far as the scoreboard shows them.
-  const shown = board.value?.rows.find((row) => row.team === team.id)?.cells;
+  const shown = totals.value?.own?.row.cells;
   const cells = rows[0].cells.map((cell, index) =>
     listed[index]?.isRelative ? { ...cell, pointsMicros: shown?.[index]?.pointsMicros ?? 0 } : cell,
   );
@@ -48,17 +53,17 @@ function outOf(earnedMicros: number, problem?: string): string {
 
 /** For each problem, the number of teams that solved it and the user's own cell. */
 const results = computed(() => {
-  const rows = board.value?.rows ?? [];
   const mine = ownRow.value;
   return new Map(
     board.value?.problems.map(({ id }, index) => [
       id,
-      { solvedBy: rows.filter(({ cells }) => cells[index]?.solved).length, mine: mine?.cells[index] },
+      { solvedBy: totals.value?.solvedBy[index] ?? 0, mine: mine?.cells[index] },
     ]),
   );
 });
 
 export function ProblemList() {
+  useBoardPart(NO_ROWS, received);
   const words = t().problems;
   const all = problems.value ?? [];
   // The problems may load before the clock. A countdown that then vanished would move the list under the pointer.

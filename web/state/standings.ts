@@ -1,8 +1,10 @@
-/** The data behind the scoreboard: all logged submissions, updated by events. */
-import { computed, effect, signal } from "@preact/signals";
+/** The data behind the scoreboard: the logged submissions, updated by events. */
+import { computed, effect, type ReadonlySignal, signal } from "@preact/signals";
 import { boardOf, newStandings, packedOne, record, type Standings, unpacked } from "../../src/contest/index.ts";
 import { onEvent } from "../events.ts";
-import { resource } from "../resource.ts";
+import type { ReplyOf } from "../node.ts";
+import { type Resource, resource } from "../resource.ts";
+import { hello } from "./contest.ts";
 
 export interface KnownStandings {
   /** `record` mutates this. A new {@link KnownStandings} object notifies the views. */
@@ -13,26 +15,27 @@ export interface KnownStandings {
   readonly blocks: number;
 }
 
-const reply = resource("standings", { packed: true });
-const revision = signal(0);
+/** A guest's page gets only its own submissions, and the rows that it shows (`board-part.ts`). */
+export const isPaged = computed(() => hello.value?.isPaged === true);
 
-const folded = computed(() => {
-  const standings = reply.value?.packed ?? null;
-  if (standings === null) return null;
-  const fold = newStandings(standings.rules, standings.teams);
-  for (const submission of unpacked(standings)) record(fold, submission);
-  return { fold, hiddenFrom: standings.hiddenFrom, blocks: standings.blocks };
-});
+const whole = resource("standings", { packed: true });
 
-/** Null until loaded. The first read triggers the request. */
-export const standings = computed<KnownStandings | null>(() => {
-  void revision.value;
-  return folded.value === null ? null : { ...folded.value };
-});
+/** Null until loaded. The first read triggers the request. On a paged stream, other teams stay as they were read. */
+export const standings = followed(whole);
+
+const alone = followed(resource("standings", () => ({ packed: true, of: hello.peek()?.node ?? "" })));
+
+/** The rules, the freeze and at least the user's own team. */
+export const ownStandings = computed(() => (hello.value === null ? null : (isPaged.value ? alone : standings).value));
 
 /** Whether {@link standings} can be read without asking the node. */
 export function isStandingsKnown(): boolean {
-  return reply.isKnown;
+  return whole.isKnown;
+}
+
+/** Call this when a view that needs all teams opens. */
+export function refreshStandings(): void {
+  if (isPaged.peek() && whole.isKnown) void whole.reload();
 }
 
 /** The standings can be megabytes, so they are prefetched while the page is idle. */
@@ -41,27 +44,42 @@ const QUIET_MS = 1_500;
 let isPrepared = false;
 
 onEvent((event) => {
-  if (event.type !== "hello" || event.node === null || isPrepared) return;
+  if (event.type !== "hello" || event.node === null || event.isPaged === true || isPrepared) return;
   isPrepared = true;
-  setTimeout(() => {
-    effect(() => {
-      const read = folded.value;
-      if (read !== null) setTimeout(() => void boardOf(read.fold, read.hiddenFrom), 0);
-    });
-  }, QUIET_MS);
+  setTimeout(() => effect(() => void (whole.value !== null && setTimeout(prepare, 0))), QUIET_MS);
 });
 
-onEvent((event) => {
-  if (event.type !== "standings") return;
-  const { submissions, hiddenFrom, blocks } = event;
-  const isOnItsWay = reply.amend((value) => {
-    if (value.packed == null) return value;
-    const all = [...value.packed.submissions, ...submissions.map((each) => packedOne(each))];
-    return { ...value, packed: { ...value.packed, submissions: all, hiddenFrom, blocks } };
+function prepare(): void {
+  const read = standings.peek();
+  if (read !== null) boardOf(read.fold, read.hiddenFrom);
+}
+
+function followed(reply: Resource<ReplyOf<"standings">>): ReadonlySignal<KnownStandings | null> {
+  const revision = signal(0);
+  const folded = computed(() => {
+    const read = reply.value?.packed ?? null;
+    if (read === null) return null;
+    const fold = newStandings(read.rules, read.teams);
+    for (const submission of unpacked(read)) record(fold, submission);
+    return { fold, hiddenFrom: read.hiddenFrom, blocks: read.blocks };
   });
-  const current = isOnItsWay || !reply.isKnown ? null : folded.peek();
-  if (current === null) return;
-  for (const submission of submissions) record(current.fold, submission);
-  Object.assign(current, { hiddenFrom, blocks });
-  revision.value += 1;
-});
+  onEvent((event) => {
+    if (event.type !== "standings") return;
+    const { submissions, hiddenFrom, blocks } = event;
+    const isOnItsWay = reply.amend((value) => {
+      if (value.packed == null) return value;
+      const all = [...value.packed.submissions, ...submissions.map((each) => packedOne(each))];
+      return { ...value, packed: { ...value.packed, submissions: all, hiddenFrom, blocks } };
+    });
+    const current = isOnItsWay || !reply.isKnown ? null : folded.peek();
+    if (current === null) return;
+    for (const submission of submissions) record(current.fold, submission);
+    Object.assign(current, { hiddenFrom, blocks });
+    revision.value += 1;
+  });
+
+  return computed(() => {
+    void revision.value;
+    return folded.value === null ? null : { ...folded.value };
+  });
+}

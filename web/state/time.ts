@@ -3,7 +3,7 @@ import { computed, effect, signal } from "@preact/signals";
 import { elapsedMs, ownTimeline, ownTimelineAt, type Timeline } from "../../src/contest/index.ts";
 import type { NodeId } from "../../src/model/index.ts";
 import { contestNow, life, status } from "./contest.ts";
-import { standings } from "./standings.ts";
+import { ownStandings } from "./standings.ts";
 
 /** Contest time as an instant; changes every second. */
 export const now = signal(Date.now());
@@ -27,7 +27,7 @@ export const timeline = computed<Timeline | null>(() => {
   const { startsAt, endsAt, durationMs } = planned;
   const hasPauses = endsAt === null || endsAt - startsAt !== durationMs;
   // Only the standings contain the times of the pauses.
-  const rules = hasPauses ? standings.value?.fold.rules : undefined;
+  const rules = hasPauses ? ownStandings.value?.fold.rules : undefined;
   const viewer = status.peek()?.node;
   return rules && viewer ? ownTimeline(rules, viewer) : { startsAt, durationMs };
 });
@@ -55,7 +55,7 @@ export const clock = computed<ClockState>(() => {
 export function contestTimeOf(at: number, team?: NodeId): number | null {
   // A submission from before one's own start belongs to a window that was restarted.
   const contestant = team ?? (at < (timeline.value?.startsAt ?? 0) ? status.value?.node : undefined);
-  const rules = contestant && standings.value?.fold.rules;
+  const rules = contestant && ownStandings.value?.fold.rules;
   const own = rules && contestant ? ownTimelineAt(rules, contestant, at) : timeline.value;
   return own && elapsedMs(own, at);
 }

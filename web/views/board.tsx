@@ -1,11 +1,11 @@
 /** `/board`: the scoreboard, live or at a past time, with layouts for phones and projectors. */
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
-import type { Board, BoardRow } from "../../src/contest/index.ts";
+import type { Board, BoardPart, BoardRow } from "../../src/contest/index.ts";
 import { Freeze } from "../board/freeze.tsx";
 import { HiddenBoard, isHiddenFromViewer } from "../board/hidden.tsx";
 import { List } from "../board/list.tsx";
 import { TimeSlider } from "../board/time-slider.tsx";
-import { board, hasPainted, isOnlyFavourites, isWhole, moment, rows, search } from "../board/state.ts";
+import { hasPainted, isOnlyFavourites, isWhole, moment, search, useRows } from "../board/state.ts";
 import { Team } from "../board/team.tsx";
 import { Icon } from "../parts/icon.tsx";
 import { duration } from "../parts/time.tsx";
@@ -28,16 +28,17 @@ export function BoardView() {
   const [opened, setOpened] = useState<BoardRow | null>(null);
   const hall = useRef<HTMLDivElement>(null);
   const isOnWall = useFullScreen(hall);
-  const shown = board.value;
+  const part = useRows();
   useEffect(() => () => (moment.value = null), []);
-  const isShown = shown !== null;
+  const isShown = part !== null;
   useEffect(() => {
     // Runs after the frame was painted.
     if (isShown) requestAnimationFrame(() => setTimeout(() => (hasPainted.value = true), 0));
   }, [isShown]);
   usePaging(hall, isOnWall);
   if (isHiddenFromViewer.value) return <HiddenBoard />;
-  if (shown === null) return <div class="empty">{t().clock.unknown}</div>;
+  if (part === null) return <div class="empty">{t().clock.unknown}</div>;
+  const shown = part.board;
   return (
     <div
       class={isOnWall ? "sheet wide board on-wall" : "sheet wide board"}
@@ -75,7 +76,7 @@ export function BoardView() {
           </>
         )}
       </div>
-      {!isOnWall && <Filters board={shown} />}
+      {!isOnWall && <Filters />}
       {(!isOnWall || moment.value !== null) && <TimeSlider />}
       {moment.value === null && <Freeze isFrozen={shown.frozen} isOnWall={isOnWall} />}
       {(status.value?.secrecy?.pretests.length ?? 0) > 0 && <p class="message frozen">{words.provisional}</p>}
@@ -84,7 +85,7 @@ export function BoardView() {
           {words.final} <a href="/thanks">{words.check}</a>
         </p>
       )}
-      <Standing board={shown} onOpen={setOpened} isOnWall={isOnWall} />
+      <Standing part={part} onOpen={setOpened} isOnWall={isOnWall} />
       <Legend board={shown} />
       {opened !== null && <Team row={opened} board={shown} onClose={() => setOpened(null)} />}
     </div>
@@ -92,26 +93,24 @@ export function BoardView() {
 }
 
 interface StandingProps {
-  readonly board: Board;
+  readonly part: BoardPart;
   readonly isOnWall: boolean;
   readonly onOpen: (row: BoardRow) => void;
 }
 
-function Standing({ board: shown, onOpen, isOnWall }: StandingProps) {
+function Standing({ part, onOpen, isOnWall }: StandingProps) {
+  const shown = part.board;
   const words = t().board;
   const element = useRef<HTMLDivElement>(null);
   const { isNarrow, em } = useRoom(element, shown.problems.length + (shown.measure ? 2 : 0), isOnWall);
-  const solvedBy = isWhole.value
-    ? shown.problems.map((_, index) => shown.rows.filter(({ cells }) => cells[index]?.solved).length)
-    : [];
-  const wanted = rows.value;
+  const solvedBy = isWhole.value ? part.solvedBy : [];
   const rowHeight = Math.round((isNarrow ? ROW_EM.narrow : ROW_EM.wide) * em);
   return (
     <div
       class={`standing ${shown.rules} ${shown.measure ? "measured" : ""} ${isNarrow ? "narrow" : ""} ${shown.problems.length <= FEW ? "few" : ""}`}
       role="table"
       aria-label={words.title}
-      aria-rowcount={wanted.length + 1}
+      aria-rowcount={part.total + 1}
       ref={element}
       style={{ "--row": `${rowHeight}px` }}
     >
@@ -149,10 +148,10 @@ function Standing({ board: shown, onOpen, isOnWall }: StandingProps) {
           ))}
         </span>
       </div>
-      {wanted.length === 0 ? (
+      {part.total === 0 ? (
         <p class="empty">{words.nobody}</p>
       ) : (
-        <List board={shown} rows={wanted} rowHeight={rowHeight} onOpen={onOpen} />
+        <List part={part} rowHeight={rowHeight} onOpen={onOpen} />
       )}
     </div>
   );

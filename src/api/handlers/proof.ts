@@ -70,7 +70,7 @@ interface StoredBlock {
 }
 
 /** Reads committed blocks on demand. */
-class StoredBlocks {
+export class StoredBlocks {
   readonly #store: Store | undefined;
   readonly #contest: ServiceNode["contest"];
   readonly #known = new Map<number, StoredBlock>();

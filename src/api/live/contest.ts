@@ -11,7 +11,7 @@ import {
   type Status,
   statusOf,
 } from "../../../sessions/index.ts";
-import { packed } from "../../contest/index.ts";
+import { filterChoicesOf, packed, partOf } from "../../contest/index.ts";
 import { askMachine, type MachineReply, problemId, startedContest } from "../handlers/machine.ts";
 import { guestFolderOf, renderPage } from "../handlers/problem-page.ts";
 import { rulesOf } from "../handlers/rules.ts";
@@ -82,10 +82,15 @@ export const CONTEST_HANDLERS: Handlers<typeof CONTEST_OPERATIONS, Context> = {
     };
   },
   standings: ({ state }, request) => {
-    const standings = standingsView(state);
+    const standings = standingsView(state, request.of);
     if (!request.packed) return { type: "standings", standings };
     return { type: "standings", standings: null, packed: standings && packed(standings) };
   },
+  "board-part": ({ state, guest }, { from, count, filter }) => {
+    const board = boardOf(state);
+    return { type: "board-part", part: board && partOf(board, guest, filter, from, count) };
+  },
+  "board-filters": ({ state }) => ({ type: "board-filters", choices: filterChoicesOf(boardOf(state)?.rows ?? []) }),
   medals: ({ node }) => ({ type: "medals", medals: node.organized?.medals ?? null }),
   peers: ({ node, state, guest }) => ({
     type: "peers",

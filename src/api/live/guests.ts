@@ -12,6 +12,7 @@ import { testRunRequest } from "../operations/requests.ts";
 import type { Handlers } from "../operations/router.ts";
 import { parseRequest } from "../operations/schemas.ts";
 import type { Context, Hosting } from "./context.ts";
+import { verdictProofOf } from "../handlers/verdict-proof.ts";
 
 export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting> = {
   invitation: async ({ node, state, addresses }) => {
@@ -95,5 +96,6 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
     const plain = new TextEncoder().encode(JSON.stringify(await sourceOf(node, submission, caller)));
     return { type: "sealed", sealed: toBase64(sealPayload(caller, plain, node.state.config.secretBytes)) };
   },
+  "verdict-proof": async ({ node, caller }, { submission }) => await verdictProofOf(node, caller, submission),
   log: async ({ node, queueRead }, { from }) => await queueRead(async () => await logFrom(node, from)),
 };

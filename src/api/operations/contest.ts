@@ -1,15 +1,42 @@
 /** Operations that read the contest, and clarification requests. */
 import * as v from "valibot";
-import type { Medals, Packed } from "../../contest/index.ts";
+import {
+  type BoardPart,
+  FAVOURITE_CHARACTERS,
+  FAVOURITES_MAX,
+  FILTER_CHARACTERS_MAX,
+  type FilterChoices,
+  type Medals,
+  type Packed,
+  PART_ROWS_MAX,
+} from "../../contest/index.ts";
 import type { Hash } from "../../model/index.ts";
 import type { ProblemText } from "../../node/runtime/index.ts";
 import type { MachineReply, Sent } from "../handlers/machine.ts";
 import type { ContestRulesView, ProblemPage, ProblemView, Standings } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
-import { anyText, flag, integer, problem } from "./schemas.ts";
+import { anyText, flag, integer, nodeId, problem, text } from "./schemas.ts";
 
 type Outlined = Pick<ProblemView, "id" | "label" | "name"> & { readonly isOutputOnly?: boolean };
 type EncodedFile = { readonly path: string; readonly bytes: string };
+
+const RESETS_STANDINGS = [
+  "roster",
+  "latecomer",
+  "caught-up",
+  "contest-changed",
+  "freeze-changed",
+  "phase-changed",
+  "window-opened",
+  "access-changed",
+] as const;
+
+const rowFilter = v.object({
+  search: text(FILTER_CHARACTERS_MAX),
+  category: text(FILTER_CHARACTERS_MAX),
+  organization: text(FILTER_CHARACTERS_MAX),
+  favourites: v.nullable(v.pipe(v.array(text(FAVOURITE_CHARACTERS)), v.maxLength(FAVOURITES_MAX))),
+});
 
 export const CONTEST_OPERATIONS = {
   status: { reply: typed<MachineReply<"status">>(), allow: ["owner", "guest"] },
@@ -89,21 +116,25 @@ export const CONTEST_OPERATIONS = {
     allow: ["owner", "guest"],
     invalidatedBy: ["freeze-changed", "access-changed"],
   },
-  /** With `packed`, the reply carries the same data in a third of the bytes. */
+  /** With `packed`, the reply carries the same data in a third of the bytes. `of` limits it to one team. */
   standings: {
-    request: v.object({ packed: flag }),
+    request: v.object({ packed: flag, of: v.optional(nodeId) }),
     reply: typed<{ type: "standings"; standings: Standings | null; packed?: Packed<Standings> | null }>(),
     allow: ["owner", "guest"],
-    invalidatedBy: [
-      "roster",
-      "latecomer",
-      "caught-up",
-      "contest-changed",
-      "freeze-changed",
-      "phase-changed",
-      "window-opened",
-      "access-changed",
-    ],
+    invalidatedBy: RESETS_STANDINGS,
+  },
+  /** Some rows of the public scoreboard. A page whose stream is paged is also told when a verdict changes them. */
+  "board-part": {
+    request: v.object({ from: integer(0), count: integer(0, PART_ROWS_MAX), filter: v.optional(rowFilter) }),
+    reply: typed<{ type: "board-part"; part: BoardPart | null }>(),
+    allow: ["guest"],
+    invalidatedBy: RESETS_STANDINGS,
+  },
+  /** The categories and organizations by which the scoreboard can be filtered. */
+  "board-filters": {
+    reply: typed<{ type: "board-filters"; choices: FilterChoices }>(),
+    allow: ["guest"],
+    invalidatedBy: ["roster", "latecomer", "caught-up", "contest-changed", "access-changed"],
   },
   /** Null if contest.yaml defines no medals, or if the contest was not created on this machine. */
   medals: { reply: typed<{ type: "medals"; medals: Medals | null }>(), allow: ["owner"] },

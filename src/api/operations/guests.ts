@@ -13,6 +13,7 @@ import { type Contracts, typed, type TypesOf } from "./operation.ts";
 import { base64, hash, integer, ofSubmission, problem } from "./schemas.ts";
 import type { IssuedReceipt } from "../../../sessions/index.ts";
 import { COPIES_MAX } from "../../model/messages/guests.ts";
+import type { VerdictProofReply } from "../handlers/verdict-proof.ts";
 
 export type { GuestHost };
 
@@ -133,6 +134,8 @@ export const GUEST_OPERATIONS = {
   },
   /** `source`, with its reply as sealed JSON. */
   "sealed-source": { request: ofSubmission, reply: typed<{ type: "sealed"; sealed: string }>(), allow: ["guest"] },
+  /** Proves one of the guest's own verdicts, in a size that hardly depends on the log's. */
+  "verdict-proof": { request: ofSubmission, reply: typed<VerdictProofReply>(), allow: ["guest"], when: "window-open" },
   /** The committed log from a block index onward, for the browser to verify. */
   log: { request: v.object({ from: integer(0) }), reply: typed<LogReply>(), allow: ["guest"], when: "window-open" },
 } satisfies Contracts;

@@ -38,6 +38,8 @@ export type PageEvent =
       readonly base?: string;
       /** True if the contest is open only for reading. */
       readonly isReadOnly?: boolean;
+      /** True if `standings` events have only the viewer's own submissions, and the page reads `board-part`. */
+      readonly isPaged?: boolean;
     }
   /** The progress of a node, or of the demo's network, that is starting. */
   | { readonly type: "starting"; readonly text: string; readonly done: number; readonly total: number }

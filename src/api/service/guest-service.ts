@@ -27,6 +27,7 @@ import { ANYONE, EventHub } from "./events.ts";
 import { GuestRuns } from "./guest-runs.ts";
 import { GuestSessions } from "./guest-sessions.ts";
 import { contextOf, type ProblemFile, problemFile } from "./service.ts";
+import { PagedStreams } from "./paged-streams.ts";
 
 export interface GuestCall extends OperationHooks {
   readonly signal: AbortSignal;
@@ -51,6 +52,7 @@ export class GuestService {
   readonly #sessions: GuestSessions;
   readonly #events: EventHub;
   readonly #runs: GuestRuns;
+  readonly #paged = new PagedStreams();
   /** A statement is rendered once for a whole class that opens it at the same moment. */
   readonly #pages = new Map<string, Promise<unknown>>();
   #lastRead: Promise<unknown> = Promise.resolve();
@@ -145,14 +147,20 @@ export class GuestService {
   }
 
   /** Sends `hello` before it returns, then every event until the returned function is called. @throws ApiError */
-  listen(session: string | null, listener: (event: PageEvent) => void): () => void {
+  listen(session: string | null, listener: (event: PageEvent) => void, isPaged = false): () => void {
     this.#assertOpen();
     let hasEnded = false;
-    return this.#events.listen(this.#guestOf(session), (event) => {
+    const guest = this.#guestOf(session);
+    const send = (event: PageEvent): void => {
       if (hasEnded) return;
       hasEnded = this.#isReset(session);
       listener(hasEnded ? { type: "ended", code: "DIKAST_LOGIN_RESET", message: LOGIN_RESET } : event);
-    });
+    };
+    const stop = this.#events.listen(guest, isPaged ? (event) => this.#paged.deliver(guest, send, event) : send);
+    return () => {
+      stop();
+      this.#paged.remove(send);
+    };
   }
 
   /** @throws ApiError */

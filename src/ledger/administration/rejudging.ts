@@ -100,6 +100,7 @@ export function applyRejudging(ledger: Ledger, id: Hash): void {
     const verdict = rejudging.results.get(submission.id);
     if (verdict === undefined || verdict === null) continue;
     submission.verdict = verdict;
+    ledger.verdicts.push(verdict);
     rescore(ledger.standings, submission);
   }
   // Only final tests can be applied before they have finished.

@@ -307,6 +307,7 @@ function close(
   if (isUpheld && by !== null) disputes.lost.set(by, (disputes.lost.get(by) ?? 0) + 1);
   if (outcome === "overturned" && after !== null) {
     submission.verdict = after;
+    ledger.verdicts.push(after);
     rescore(ledger.standings, submission);
   }
   const heard: Heard = {

@@ -75,6 +75,7 @@ import {
   seatClaim,
 } from "./registration.ts";
 import { TEAM_SEAT_BYTES_MAX } from "./team-seats.ts";
+import { checkpoint, CHECKPOINT_BYTES_MAX, checkpointRequest } from "./checkpoint.ts";
 import { HOSTING_BYTES_MAX, hosting } from "./guests.ts";
 import {
   MEMBER_LIST_BYTES_MAX,
@@ -351,6 +352,22 @@ export const MESSAGES = {
     "sage, council member",
     "central leader, submitter",
     "when the signer first had a submission",
+  ),
+  "checkpoint-request": row(
+    checkpointRequest,
+    CHECKPOINT_BYTES_MAX,
+    "normal",
+    "node that serves guests",
+    "sage",
+    "since protocol 5: asks for a checkpoint",
+  ),
+  checkpoint: row(
+    checkpoint,
+    CHECKPOINT_BYTES_MAX,
+    "normal",
+    "sage",
+    "node that serves guests",
+    "the Merkle root of the committed verdicts",
   ),
   hosting: row(
     hosting,

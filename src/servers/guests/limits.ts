@@ -34,9 +34,10 @@ export interface GuestLimits extends HttpLimits {
 }
 
 export const GUEST_LIMITS: GuestLimits = {
-  connections: 1_500,
+  // 25,000 guests need 13 hosts of the 32 that a contest can have, which leaves room for fail-over and second tabs.
+  connections: 8_000,
   connectionsOfAddress: 700,
-  streams: 500,
+  streams: 2_000,
   streamsOfAddress: 300,
   streamsOfGuest: 4,
   ofAddress: { burst: 6_000, perSecond: 600 },

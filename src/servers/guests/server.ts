@@ -173,7 +173,10 @@ export class GuestServer {
     const session = sessionOf(request);
     const address = this.#clientOf(request);
     if (session !== null) this.#limit("ofGuest", session);
-    if (method === "GET" && operation === "events") return this.#stream(desk, session, address, response);
+    if (method === "GET" && operation === "events") {
+      const isPaged = new URLSearchParams(request.url?.split("?")[1]).has("paged");
+      return this.#stream(desk, session, address, response, isPaged);
+    }
     if (method !== "POST") throw methodNotAllowed("POST");
     if (operation === "enter") this.#limit("entriesOfAddress", address);
     if (operation === "register") this.#limit("registrationsOfAddress", address);
@@ -197,14 +200,16 @@ export class GuestServer {
     );
   }
 
-  #stream(desk: Desk, session: string | null, address: string, response: ServerResponse): void {
+  #stream(desk: Desk, session: string | null, address: string, response: ServerResponse, isPaged: boolean): void {
     const { streams, streamsOfAddress, streamsOfGuest } = this.#limits;
     if (this.#streams.size >= streams || this.#streamsOfAddress.of(address) >= streamsOfAddress)
       throw overLimit("this host cannot serve any more guests", 5);
     // The stream opens with the first event, so that an unknown session still gets an error response.
     let write: Write | undefined;
-    const unsubscribe = desk.listen(session, (event) =>
-      (write ??= openStream(response, STREAM))(serverSentEvent(event)),
+    const unsubscribe = desk.listen(
+      session,
+      (event) => (write ??= openStream(response, STREAM))(serverSentEvent(event)),
+      isPaged,
     );
     const release = this.#streamsOfAddress.add(address);
     this.#streams.set(response, { session, desk });

@@ -86,9 +86,9 @@ export class Room {
   }
 
   /** Serves guests as `dikast join … --guests` does, and returns their address. */
-  async serveGuests(name: string): Promise<string> {
+  async serveGuests(name: string, limits = {}): Promise<string> {
     const desk = new GuestService(this.#options(name));
-    const server = await serveGuests({ address: "127.0.0.1", port: 0, client: this.#client, desk });
+    const server = await serveGuests({ address: "127.0.0.1", port: 0, client: this.#client, desk, limits });
     const address = `http://${NAME}:${server.port}`;
     desk.open([address]);
     this.#closing.set(name, async () => await server.close());

@@ -64,7 +64,8 @@ test("page: trusted judges, pretests and withheld keys", { skip: NO_BROWSER }, a
   await room.service("sage").ask("order", { wish: { type: "extend", byMs } });
   await provisional.waitFor({ state: "detached" });
   await ada.getByRole("link", { name: "Submissions", exact: true }).click();
-  await ada.locator("main").getByText("Wrong answer on test 3").waitFor();
+  await ada.locator("main").locator("tr", { hasText: "Wrong answer on test 3" }).locator(".row-link").click();
+  await ada.getByText("verified in this browser").waitFor();
 
   await laura.click(laura.page.getByRole("link", { name: "Results" }));
   await laura.page.getByLabel("Keep tests and solutions secret after the contest.").check();

@@ -1,9 +1,10 @@
 /** `/thanks`: the public closing page with statistics, the winner and the audit command. */
+import { useEffect } from "preact/hooks";
 import { boardOf } from "../../../src/contest/index.ts";
 import { archiveNameOf } from "../../../src/contest/export/index.ts";
 import { CopyButton } from "../../parts/copy-button.tsx";
 import { hello, status } from "../../state/contest.ts";
-import { standings } from "../../state/standings.ts";
+import { refreshStandings, standings } from "../../state/standings.ts";
 import { thanksTexts } from "../../texts/en/thanks.ts";
 import { resource } from "../../resource.ts";
 
@@ -11,6 +12,7 @@ const peers = resource("peers", {});
 
 export function ThanksView() {
   const words = thanksTexts();
+  useEffect(refreshStandings, []);
   const known = standings.value;
   const contest = status.value;
   if (known === null || contest === null) return <div class="empty" aria-busy="true" />;

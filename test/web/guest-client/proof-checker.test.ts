@@ -1,0 +1,92 @@
+/** A browser accepts a verdict only with its evaluators' signatures and a path to a sage's checkpoint. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { onCheckpoint } from "../../../sessions/guests/checkpoints.ts";
+import { inclusionOf, submissionOf } from "../../../sessions/index.ts";
+import { ContestWorld, plainScenario, realKeys } from "../../../sim/index.ts";
+import { checkProof } from "../../../src/guest-client/proof-checker.ts";
+import { CheckedVerdicts } from "../../../src/guest-client/verdicts.ts";
+import { parseBlocks } from "../../../src/ledger/linked-block.ts";
+import { codec, committed, signMessage, statement, STORED } from "../../../src/model/index.ts";
+import { verdictProof } from "../../../src/model/messages/checkpoint.ts";
+import { fastSigner, fastVerifier } from "../../../src/node/identity/index.ts";
+import { eventually } from "../../support/eventually.ts";
+
+const workload = [8_000, 8_500, 9_000, 14_000].map((atMs, index) => ({
+  atMs,
+  node: 1 + index,
+  problem: 0,
+  verdict: "WA",
+  costMs: 20,
+}));
+const simulated = new ContestWorld(
+  plainScenario({ participants: 5, clusterSize: 5, workload }),
+  realKeys(1, { signerOf: fastSigner, verifier: fastVerifier }),
+);
+const { world } = simulated;
+simulated.begin();
+world.runUntil(13_000_000);
+world.command(1, { type: "request-checkpoint" });
+world.runUntil(18_000_000);
+const state = simulated.stateOf(world.hosts[1]);
+const { verdicts, submissions } = state.live.ledger;
+const [certificate, other] = [...world.hosts[1].disk.read()]
+  .filter(([key]) => key.startsWith(STORED.log))
+  .flatMap(([, group]) => parseBlocks(codec.decode(committed, group, 4_000_000).blocks))
+  .flatMap(({ block }) => block.entries.flatMap((entry) => (entry.type === "verdict" ? entry.certificate : [])));
+const { id, submitter } = submissions.get(certificate.statement.submission);
+const contest = { id: simulated.contest, manifest: state.manifest, authorities: [] };
+const proof = { certificate, ...inclusionOf(state, verdicts[0]) };
+const [{ message, path }] = proof.checkpoints;
+
+const encoded = (change) => Buffer.from(codec.encode(verdictProof, { ...proof, ...change })).toString("base64");
+const byHost = (kind, body) => signMessage(state.config.signer, contest.id, kind, body);
+
+test("proofs: an honest host: three of five signed", () => {
+  const expected = { signed: 3, of: 5, fault: null, statement: certificate.statement };
+  assert.deepEqual(checkProof(contest, submitter, id, encoded({})), expected);
+});
+
+test("proofs: any part is changed: the proof fails", () => {
+  const accepted = { ...certificate.statement, verdict: "AC" };
+  const { signature } = byHost("result", codec.encode(statement, accepted));
+  const changes = {
+    "the verdict": { certificate: { ...certificate, statement: accepted } },
+    "the evaluators": { certificate: { statement: accepted, votes: [{ evaluator: state.self, signature }] } },
+    "a vote": {
+      certificate: { ...certificate, votes: certificate.votes.with(0, { ...certificate.votes[0], signature }) },
+    },
+    "the submission": { certificate: other, ...inclusionOf(state, verdicts[1]) },
+    "the cluster's size": { judges: 3 },
+    "the path": { checkpoints: [{ message, path: path.slice(1) }] },
+    "the signer": { checkpoints: [{ message: byHost("checkpoint", message.body), path }] },
+    "the sage's signature": { checkpoints: [{ message: { ...message, signature }, path }] },
+  };
+  for (const [name, change] of Object.entries(changes))
+    assert.equal(checkProof(contest, submitter, id, encoded(change)), undefined, name);
+});
+
+test("proofs: a later verdict needs a later checkpoint, and one of another branch is ignored", () => {
+  assert.equal(inclusionOf(state, verdicts[3]), undefined);
+  world.command(1, { type: "request-checkpoint" });
+  const foreign = { size: 4, root: new Uint8Array(32) };
+  assert.equal(onCheckpoint(state, foreign, message.signer, message.signer, message).code, "other-branch");
+  world.runUntil(19_000_000);
+  assert.equal(inclusionOf(state, verdicts[3]).checkpoints.length, 1);
+});
+
+test("proofs: a host shows another verdict than it proves: the browser says so, until it shows the right one", async () => {
+  const host = { contest, ask: async () => ({ proof: encoded({}), verdicts: 4 }) };
+  const browser = new CheckedVerdicts(
+    { connect: async () => host, ask: async (work) => await work(host) },
+    () => submitter,
+  );
+  for (const [verdict, fault] of [
+    ["AC", "the judges signed a different result"],
+    ["WA", null],
+  ]) {
+    browser.handle({ ...submissionOf(state, id), verdict });
+    await eventually("it is checked", () => browser.checked.value.has(id));
+    assert.equal(browser.checked.value.get(id).fault, fault);
+  }
+});

@@ -1,0 +1,89 @@
+/** A guest of a large contest reads neither the log nor the whole scoreboard. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { eventually } from "../../support/eventually.ts";
+import { NO_BROWSER, startBrowser } from "../browser.ts";
+import { enter, newPage, submit } from "./actions.ts";
+import { crowdOf, fill } from "./crowd.ts";
+import { RIGHT, Room, WRONG } from "./room.ts";
+
+test("guests: 500 teams: the page verifies, scrolls, filters and updates from small replies", {
+  skip: NO_BROWSER,
+}, async (t) => {
+  const room = await Room.open();
+  t.after(async () => await room.close());
+  const browser = await startBrowser();
+  t.after(async () => await browser.close());
+  const { network } = room;
+  const page = await newPage(browser);
+  page.setDefaultTimeout(30_000);
+  const large = [];
+  page.on("request", (request) => {
+    const [, name] = /\/guest\/(log|standings)/.exec(request.url()) ?? [];
+    if (name !== undefined && request.postDataJSON().of === undefined) large.push(name);
+  });
+  await page.goto(await room.serveGuests("p1"));
+  await enter(page, "Ada");
+  await page.getByText("The problems will appear here when the contest starts.").waitFor();
+  await room.service("sage").ask("open-contest", { inMs: 0 });
+  await network.elected();
+  await network.submit("p2", "sum", "python3", RIGHT);
+  const ledgers = [...new Set(["sage", ...network.names])].map((name) => network.node(name).state.live.ledger);
+  await eventually("every node has the verdict", () => ledgers.every(({ judged }) => judged === 1));
+  const teams = crowdOf(500);
+  for (const ledger of ledgers) fill(ledger, teams, 1_001);
+
+  await page.reload();
+  await page.locator(".problem-list").getByText("501").waitFor();
+  await page.getByRole("link", { name: /Sum/ }).first().click();
+  await submit(page, WRONG);
+  await page.locator(".mine").getByText("Wrong answer").first().click();
+  await page.getByText(/Signed by [23] of 3 judging machines and verified/).waitFor();
+
+  await page.getByRole("link", { name: "Scoreboard" }).click();
+  const rows = page.locator(".board-rows");
+  await rows.getByText("Team 00000").waitFor();
+  await page.locator(".pinned").getByText("Ada").waitFor();
+  await network.submit("p3", "sum", "python3", RIGHT);
+  await page.locator(".board-head").getByText("502").waitFor();
+  await page.locator(".legend").scrollIntoViewIfNeeded();
+  await rows.getByText("Team 00499").waitFor();
+
+  await page.getByRole("searchbox").fill("team 0025");
+  await page.locator("[aria-rowcount='11']").waitFor();
+  await page.locator(".board-filters select").selectOption("Odd");
+  await page.locator("[aria-rowcount='6']").waitFor();
+  await rows.getByRole("button", { name: /^Team 00251/ }).click();
+  await page.getByRole("dialog").locator("tbody tr").nth(1).waitFor();
+  await page.keyboard.press("Escape");
+  assert.deepEqual(large, []);
+
+  await page.getByRole("slider").fill("0");
+  await page.locator(".board-head").getByText("0", { exact: true }).waitFor();
+  assert.deepEqual(large, ["standings"], "the past needs every submission");
+});
+
+test("guests: a full host, then no sage: the page moves to another host, and verifies against the log", {
+  skip: NO_BROWSER,
+}, async (t) => {
+  const room = await Room.open();
+  t.after(async () => await room.close());
+  const browser = await startBrowser();
+  t.after(async () => await browser.close());
+  const page = await newPage(browser);
+  page.setDefaultTimeout(30_000);
+  const full = await room.serveGuests("p1", { streams: 0 });
+  await room.serveGuests("p2");
+  await eventually("the hosts know each other", () => room.network.node("p1").state.guests.hosts.size === 1);
+  await page.goto(full);
+  await enter(page, "Ada");
+  await page.getByText("The problems will appear here when the contest starts.").waitFor();
+  await room.service("sage").ask("open-contest", { inMs: 0 });
+  await room.network.elected();
+  await page.getByRole("link", { name: /Sum/ }).first().click();
+  await page.locator(".editor-pane .cm-content").waitFor();
+  await room.kill("sage");
+  await submit(page, RIGHT);
+  await page.locator(".mine").getByText("Accepted").click();
+  await page.getByText(/Signed by [23] of 3 judging machines and verified/).waitFor();
+});
