@@ -80,6 +80,8 @@ export class Host {
   #timers = new Map<TimerKey, Timer>();
   /** The most recently postponed timer, because every heartbeat postpones the same one. */
   #lastTimer: Timer | undefined;
+  /** Timers that have fired, and whose events wait for the processor. */
+  readonly #fired = new Set<TimerKey>();
   /** Effects that wait for the disk. */
   #waiting: Effect[] | undefined;
   #diskBusy = false;
@@ -113,6 +115,7 @@ export class Host {
 
   /** How soon a timer fires, in microseconds; undefined when it is not set. */
   timerIn(key: TimerKey): number | undefined {
+    if (this.#fired.has(key)) return 0;
     const micros = this.#timers.get(key)?.micros;
     return micros === undefined || micros === Number.POSITIVE_INFINITY ? undefined : micros - this.#world.now;
   }
@@ -143,6 +146,7 @@ export class Host {
     this.#backlog = [];
     this.#evaluations.clear();
     this.#freeAtMicros = 0;
+    this.#fired.clear();
     this.disk.crash();
   }
 
@@ -179,7 +183,9 @@ export class Host {
     if (this.costOf === undefined) return this.#stepNow(given, gossip);
     const { now } = this.#world;
     this.#freeAtMicros = Math.max(now, this.#freeAtMicros) + Math.round(this.costOf(given));
+    if (given.type === "timer-fired") this.#fired.add(given.timer);
     this.#world.afterOn(this, this.#freeAtMicros - now, () => {
+      if (given.type === "timer-fired") this.#fired.delete(given.timer);
       const again = (): void => this.#stepNow({ ...given, at: this.#at() }, gossip);
       if (this.status === "paused") this.#backlog.push(again);
       else again();
