@@ -30,7 +30,7 @@ if (plan.type === "climb") {
     await report(found);
     if (!found.isSustained) break;
     best = found;
-    rate = Math.round(rate * (found.cores.all < 0.8 * found.cores.machine && found.cores.leader < 0.7 ? 1.5 : 1.2));
+    rate = Math.round(rate * (found.cores.all < 0.7 * found.cores.machine && found.cores.leader < 0.7 ? 1.5 : 1.2));
   }
   await report({
     sustainedPerSecond: best?.perSecond ?? 0,
