@@ -34,7 +34,7 @@ import { roundBound } from "../election/intervals.ts";
 import { endOf, moveCommitted } from "../../src/ledger/chain.ts";
 import { linked } from "../../src/ledger/linked-block.ts";
 import { applyCommitted, keepTail } from "../log/following.ts";
-import type { Leading, Live, Machine, Proposal, Rival } from "../state.ts";
+import type { InFlight, Leading, Live, Machine, Proposal, Rival } from "../state.ts";
 import { majorityOfEach } from "../../src/ledger/certificates/quorum.ts";
 import { councilsInForce, pendingRecovery } from "../recovery/councils.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
@@ -231,8 +231,16 @@ function propose(
   leading.inFlight = { since: m.now, end: next, acks: new Map(), message: appending };
   for (const member of members) if (member !== m.self) forward(m, member, appending);
   if (members.includes(m.self)) leading.inFlight.acks.set(m.self, acknowledge(m, live, next));
-  setTimer(m, APPEND_TIMER, m.timing.appendRetryMs);
+  setTimer(m, APPEND_TIMER, appendRetryMs(m, leading.inFlight));
   commitIfAcknowledged(m, live, leading);
+}
+
+/** A block with this many entries keeps a member busy, and every further copy would delay its answer. */
+const LARGE_BLOCK_ENTRIES = 128;
+
+function appendRetryMs({ timing, now }: Machine, { end, since }: InFlight): number {
+  if (end.block.entries.length < LARGE_BLOCK_ENTRIES) return timing.appendRetryMs;
+  return Math.min(timing.deadMs, Math.max(timing.suspectMs, now - since));
 }
 
 function idOf(live: Live, message: SignedMessage): Hash {
@@ -305,7 +313,7 @@ export function onAppendTimer(m: Machine, live: Live): void {
   for (const member of new Set(flight.end.view.councils.flat())) {
     if (member !== m.self && !flight.acks.has(member)) forward(m, member, flight.message);
   }
-  setTimer(m, APPEND_TIMER, m.timing.appendRetryMs);
+  setTimer(m, APPEND_TIMER, appendRetryMs(m, flight));
 }
 
 /**

@@ -22,6 +22,9 @@ const TIMER_LAG_BEATS = 1 / 2;
 const READING_BEATS = 1 / 3;
 /** Voters abandon a leader slightly before a candidate stands, because a heartbeat reaches nodes at different times. */
 const VOTER_BEATS = 1 / 5;
+/** With this many tasks a silent leader is probably just busy, and its successor would have to repeat all of them. */
+const SWAMPED_TASKS = 256;
+const SWAMPED_FACTOR = 3;
 
 export function leaderTimeoutMs(
   m: Machine,
@@ -31,7 +34,10 @@ export function leaderTimeoutMs(
 ): number {
   const { heardAt, longestSilenceMs, disconnectedAt } = election;
   if (m.timing.suspicion === "fixed") return suspectMs;
-  const steadyMs = Math.min(suspectMs, Math.max(heartbeatMs, longestSilenceMs) + MISSED_BEATS * heartbeatMs);
+  const isSwamped = live.ledger.scheduler.assigned.size >= SWAMPED_TASKS;
+  const steadyMs = isSwamped
+    ? SWAMPED_FACTOR * suspectMs
+    : Math.min(suspectMs, Math.max(heartbeatMs, longestSilenceMs) + MISSED_BEATS * heartbeatMs);
   if (disconnectedAt === null) return steadyMs;
   const dialMs = Math.max(DIAL_BEATS * m.timing.heartbeatMs, DIAL_TRIPS * roundTrip(m, othersOf(m, live, election)));
   return Math.min(steadyMs, disconnectedAt - heardAt + dialMs);
