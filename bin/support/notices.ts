@@ -207,6 +207,8 @@ export function noticeLine(notice: Notice | SageNotice | DiskNotice, names: Noti
     case "judges-changed":
     case "keys-received":
     case "log-replaced":
+    case "repair":
+    case "resume-unheard":
     case "submission-retimed":
     case "refused":
       return undefined;
