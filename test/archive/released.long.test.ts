@@ -38,8 +38,7 @@ for (const release of RELEASED_COMMITS) {
       assert.match(submitted.stdout, /"verdict":"WA"/, submitted.stderr);
       const status = await run("status", "--data-dir", path.join(sample.directory, "bob"));
       assert.doesNotMatch(status.stdout, /this node evaluates nothing/);
-      if (release !== LATEST)
-        assert.match(status.stdout, new RegExp(`newer than the contest's \\(release ${release}\\)`));
+      if (release !== LATEST) assert.match(status.stdout, /differs from the contest's for /);
       const archive = path.join(sample.directory, "continued.dikast-archive");
       await eventually(
         "the sage's archive has all five sources",
