@@ -93,7 +93,7 @@ export function select(options: Options, costs: Costs): Selection {
   const files = ordered
     .filter((file) => options.parts.length === 0 || options.parts.some((part) => file.includes(part)))
     .filter((file) => !options.not.some((part) => file.includes(part)));
-  if (files.length === 0) throw new RangeError("There is no test file to run.");
+  if (files.length === 0) throw new RangeError("No test files match these options.");
   return { share: [], notes: [], ...rotation, files };
 }
 
