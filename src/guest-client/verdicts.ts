@@ -55,7 +55,10 @@ export class CheckedVerdicts {
       await this.#check(view, retries);
       await new Promise((resolve) => setTimeout(resolve, BETWEEN_MS));
     };
-    setTimeout(() => (this.#queue = this.#queue.then(check)), Math.random() * WITHIN_MS * 2 ** retries);
+    const delayMs = Math.random() * WITHIN_MS * 2 ** retries;
+    setTimeout(() => {
+      this.#queue = this.#queue.then(check);
+    }, delayMs);
   }
 
   /** Call this when the key or the contest changes. */
