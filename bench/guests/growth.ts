@@ -1,6 +1,9 @@
 /**
- * A scoreboard update and a guest's reload at 100,000 submissions against 10,000: `node bench/guests/growth.ts
- * [TEAMS]`. The reload is the guests' client against real nodes over HTTP, without a browser. One submission is
+ * A scoreboard update and a guest's reload at 100,000 submissions against 10,000.
+ *
+ *     node bench/guests/growth.ts [TEAMS]
+ *
+ * The reload is the guests' client against real nodes over HTTP, without a browser. One submission is
  * judged, and the others are copies that are written into the ledgers.
  */
 import assert from "node:assert/strict";
