@@ -1,6 +1,7 @@
 /** A browser accepts a verdict only with its evaluators' signatures and a path to a sage's checkpoint. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { signResults } from "../../../sessions/evaluation/signing.ts";
 import { onCheckpoint } from "../../../sessions/guests/checkpoints.ts";
 import { inclusionOf, submissionOf } from "../../../sessions/index.ts";
 import { ContestWorld, plainScenario, realKeys } from "../../../sim/index.ts";
@@ -45,6 +46,20 @@ const byHost = (kind, body) => signMessage(state.config.signer, contest.id, kind
 test("proofs: an honest host: three of five signed", () => {
   const expected = { signed: 3, of: 5, fault: null, statement: certificate.statement };
   assert.deepEqual(checkProof(contest, submitter, id, encoded({})), expected);
+});
+
+test("proofs: the votes were signed in batches: only the signature for this result counts", () => {
+  const withSignature = (index) => {
+    const votes = certificate.votes.map(({ evaluator }) => {
+      const judge = simulated.stateOf(world.hosts[simulated.nodeOf.get(evaluator)]);
+      const { signature } = signResults(judge, judge.live, [certificate.statement, other.statement])[index];
+      assert.ok(signature.length > 64);
+      return { evaluator, signature };
+    });
+    return checkProof(contest, submitter, id, encoded({ certificate: { ...certificate, votes } }));
+  };
+  assert.equal(withSignature(0).signed, 3);
+  assert.equal(withSignature(1), undefined);
 });
 
 test("proofs: any part is changed: the proof fails", () => {
