@@ -79,6 +79,8 @@ interface Entry extends LibraryEntry {
   users: number;
   usedAt: number;
   work: Promise<void> | null;
+  /** Resolves once the checksum has been written into the unpacked folder. */
+  checksum?: Promise<void>;
 }
 
 export class ProblemLibrary {
@@ -222,7 +224,7 @@ export class ProblemLibrary {
           const { files } = await openSealed(this.#options.files.chunks(bundle), key, target, content ?? undefined);
           bytes = files.reduce((sum, { size }) => sum + size, 0);
           // Without its checksum, the problem is only unpacked again at the next start.
-          noteChecksum(target, this.#abort.signal).catch(() => undefined);
+          entry.checksum = noteChecksum(target, this.#abort.signal).catch(() => undefined);
         }
         const read = readProblem(target, problem);
         entry.unpacked = { problem: read, directory: target, bytes: bytes ?? (await bytesBelow(target)) };
@@ -324,8 +326,11 @@ export class ProblemLibrary {
     let bytes = unpacked.reduce((sum, entry) => sum + (entry.unpacked?.bytes ?? 0), 0);
     for (const entry of unpacked.toSorted((a, b) => a.usedAt - b.usedAt)) {
       if (bytes <= this.#options.cacheBytesMax) return;
+      if (entry === kept || entry.users > 0) continue;
+      // Deleting a folder fails if a file appears in it meanwhile.
+      await entry.checksum;
       const folder = entry.unpacked;
-      if (entry === kept || entry.users > 0 || folder === null) continue;
+      if (entry.users > 0 || folder === null) continue;
       entry.unpacked = null;
       bytes -= folder.bytes;
       await rm(folder.directory, { recursive: true, force: true });
