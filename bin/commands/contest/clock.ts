@@ -6,8 +6,8 @@ import { type SharedOptions, withSharedOptions } from "../../support/options.ts"
 import { print, printJson, styled, table } from "../../support/output.ts";
 
 const CHOICES = `If this machine's clock is wrong, set it. To settle a dispute without that:
-  dikast contest clock --trust contest   the contest's time is right
-  dikast contest clock --trust own       this machine's clock is right, and the contest must follow it`;
+  dikast contest clock --trust contest   keep the time that the contest uses
+  dikast contest clock --trust own       make the contest follow this machine`;
 
 export function registerClock(contest: Command): void {
   withSharedOptions(contest.command("clock"))
