@@ -221,6 +221,7 @@ test("checked_runs: only a manifest of protocol 4 may have it, and only if it is
   const { manifest } = await made(t);
   assert.equal("checkedRuns" in manifest, false);
   assert.equal(validateManifest({ ...manifest, checkedRuns: false }), undefined);
-  assert.equal(validateManifest({ ...manifest, protocol: 3 }), undefined);
-  assert.match(validateManifest({ ...manifest, protocol: 3, checkedRuns: false }), /needs version 4/);
+  const older = { ...manifest, protocol: 3, recoveryKey: undefined };
+  assert.equal(validateManifest(older), undefined);
+  assert.match(validateManifest({ ...older, checkedRuns: false }), /needs version 4/);
 });
