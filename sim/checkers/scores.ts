@@ -71,8 +71,7 @@ function* differences(scenario: Scenario, ledger: Ledger, from: number | null, n
   const visible = attempts.map((each) => (from !== null && each.at >= from ? { ...each, verdict: undefined } : each));
   yield* wrongCells(scenario, rules, board, visible);
   yield* wrongRows(rules, board);
-  // The copy leaves the node's own cached scoreboard as it is.
-  if (from !== null) yield* wrongCells(scenario, rules, boardOf({ ...ledger.standings }, null), attempts);
+  if (from !== null) yield* wrongCells(scenario, rules, boardOf(ledger.standings, null), attempts);
 }
 
 function* wrongCells(
