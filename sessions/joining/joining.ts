@@ -86,11 +86,12 @@ export function continueJoining(m: Machine): void {
     // A rejected node may still follow as an observer.
     if (isSilent(m) || proof !== null || m.admission !== null || m.joining.rejectedBy.size > 0) requestContest(m, sage);
   }
-  // The sages that this node knows may be gone, and a sage that was restored may have missed the start.
+  // The sages that this node knows may be gone, and every sage that is left may have missed the start.
   const peers = [...m.peers].flatMap(([id, { connected }]) => (connected && !sages.includes(id) ? [id] : []));
   const peer = peers[m.joining.attempt % Math.max(1, peers.length)];
   const isCutOff = !sages.some((each) => m.peers.get(each)?.connected === true);
-  if (peer !== undefined && isCutOff && (m.manifest !== null || m.joining.attempt > sages.length + 1))
+  const asksPeers = isCutOff || isSage(m, m.self);
+  if (peer !== undefined && asksPeers && (m.manifest !== null || m.joining.attempt > sages.length + 1))
     requestContest(m, peer);
   // A node that is waiting for the start polls often, because it may have missed the member list's gossip.
   const wait = backOff(m, m.joining.attempt);
