@@ -48,16 +48,17 @@ test("proofs: an honest host: three of five signed", () => {
   assert.deepEqual(checkProof(contest, submitter, id, encoded({})), expected);
 });
 
+const withSignature = (index) => {
+  const votes = certificate.votes.map(({ evaluator }) => {
+    const judge = simulated.stateOf(world.hosts[simulated.nodeOf.get(evaluator)]);
+    const { signature } = signResults(judge, judge.live, [certificate.statement, other.statement])[index];
+    assert.ok(signature.length > 64);
+    return { evaluator, signature };
+  });
+  return checkProof(contest, submitter, id, encoded({ certificate: { ...certificate, votes } }));
+};
+
 test("proofs: the votes were signed in batches: only the signature for this result counts", () => {
-  const withSignature = (index) => {
-    const votes = certificate.votes.map(({ evaluator }) => {
-      const judge = simulated.stateOf(world.hosts[simulated.nodeOf.get(evaluator)]);
-      const { signature } = signResults(judge, judge.live, [certificate.statement, other.statement])[index];
-      assert.ok(signature.length > 64);
-      return { evaluator, signature };
-    });
-    return checkProof(contest, submitter, id, encoded({ certificate: { ...certificate, votes } }));
-  };
   assert.equal(withSignature(0).signed, 3);
   assert.equal(withSignature(1), undefined);
 });
