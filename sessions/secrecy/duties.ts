@@ -10,7 +10,7 @@ import { sendAll, setTimer } from "../effects.ts";
 import type { InternalEvent, Live, Machine } from "../state.ts";
 import { requestApproval } from "./approval.ts";
 import { sendAutomaticCommand } from "./automatic-orders.ts";
-import { expireJudges, feedJudges, watchJudges } from "./judge-queue.ts";
+import { expireJudges, feedJudges, lineUp, watchJudges } from "./judge-queue.ts";
 import { lockedProblems, requestKeys } from "./key-exchange.ts";
 import { coordinatePanel, watchPanels } from "./panels.ts";
 import { reportPanelWork } from "../evaluation/evaluator.ts";
@@ -86,7 +86,9 @@ function onBlock(m: Machine, live: Live, changes: readonly LedgerChange[]): void
       isDue ||= nodeOf(live.ledger, change.submission.submitter) === m.self;
     // A node that takes its team's seat inherits the team's solves.
     if (change.type === "present") isDue ||= change.node === m.self;
+    if (change.type === "jury") lineUp(live, m.secrets.queue, change.hearing.submission);
     if (change.type !== "assigned" || !isReservedCluster(change.submission.assignments.at(-1)?.cluster)) continue;
+    lineUp(live, m.secrets.queue, change.submission);
     if (live.leading !== null) coordinatePanel(m, live, change.submission);
     isDue ||= isInvolved && !m.secrets.isTicking;
   }

@@ -2,7 +2,15 @@
  * The central leader's queue for trusted judges. Judges report what they hold, and the leader gives each as many tasks
  * as it can run, plus one. A task for which no judge is online waits without using up an attempt.
  */
-import { type BodyOf, type Instant, DISPUTE_PANEL, type NodeId, type Task, TRUSTED } from "../../src/model/index.ts";
+import {
+  type BodyOf,
+  type Instant,
+  DISPUTE_PANEL,
+  type NodeId,
+  type SignedMessage,
+  type Task,
+  TRUSTED,
+} from "../../src/model/index.ts";
 import { JUDGE_TASKS_MAX } from "../../src/model/messages/secrecy.ts";
 import { isTrustedJudge, keepsSecrets } from "../../src/ledger/secrecy/judges.ts";
 import { isDecidedAlone, reservedClusterFor } from "../../src/ledger/secrecy/route.ts";
@@ -16,9 +24,12 @@ import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
 import { canJudge, type Judge, onlineJudges } from "./online-judges.ts";
 import type { JudgeQueue, QueuedTask } from "./state.ts";
+import { WaitingLine } from "./waiting-line.ts";
 
 /** The most submitters that are told at a time why they wait. */
 const WARNED_MAX = 256;
+/** Tasks behind this many that no free judge can take wait for `watchJudges`, which looks at the whole line. */
+const SKIPS_MAX = 64;
 
 interface Awaited {
   readonly id: string;
@@ -31,7 +42,7 @@ function queueOf(m: Machine, { leading }: Live): JudgeQueue | null {
   else if (m.secrets.queue?.term !== leading.term) {
     // Judges get one `deadMs` to report to the new leader before submitters are warned.
     const warnedAt = (m.now + m.timing.deadMs - lookAgainMs(m)) as Instant;
-    m.secrets.queue = { term: leading.term, tasks: new Map(), served: new Map(), turn: 0, warnedAt };
+    m.secrets.queue = { term: leading.term, tasks: new Map(), line: new WaitingLine(), warnedAt };
   }
   return m.secrets.queue;
 }
@@ -89,13 +100,14 @@ function loadsOf(live: Live, queue: JudgeQueue, judges: readonly Judge[]): Map<N
     }
     if (held.judge === null || load === undefined) held.judge = null;
     else loads.set(held.judge, load + 1);
+    if (held.judge === null) lineUp(live, queue, submission);
     for (const node of held.overdue.keys()) if (loads.has(node)) loads.set(node, (loads.get(node) ?? 0) + 1);
   }
   return loads;
 }
 
 /** Gives waiting tasks to judges that have room. */
-export function feedJudges(m: Machine, live: Live): void {
+export function feedJudges(m: Machine, live: Live, skipsMax = SKIPS_MAX): void {
   const queue = queueOf(m, live);
   const judges = queue === null ? [] : onlineJudges(m, live);
   if (queue === null || judges.length === 0) return;
@@ -108,43 +120,54 @@ export function feedJudges(m: Machine, live: Live): void {
       .sort(
         (a, b) => Number(hung.has(a[0])) - Number(hung.has(b[0])) || loadOf(a) / a[1].slots - loadOf(b) / b[1].slots,
       );
-  if (withRoom().length === 0) return;
-  const waiting = awaitedTasks(live).filter(({ id }) => (queue.tasks.get(id)?.judge ?? null) === null);
-  for (const awaited of inTurn(live, queue, waiting)) {
-    const free = withRoom();
-    if (free.length === 0) return;
-    const { id, task, submission } = awaited;
-    const message = live.bodies.get(submission.id);
-    const able = free.filter((judge) => isUntried(queue, judge, awaited));
-    // A dispute goes to another machine than the one that judged, if there is one.
-    const judge = able.find(([node]) => submission.verdict?.voters.includes(node) !== true) ?? able[0];
-    if (message === undefined || judge === undefined) continue;
+  for (;;) {
+    const next = nextTask(live, queue, withRoom(), skipsMax);
+    if (next === undefined) return;
+    const { id, task, submission, judge, message } = next;
     hold(queue, id, judge[0], m.now);
     loads.set(judge[0], loadOf(judge) + 1);
-    queue.served.set(submission.submitter, (queue.turn += 1));
+    queue.line.serve(submission.id, submission.submitter);
     const revision = submission.assignments[task.attempt - 1]?.revision ?? 0;
     send(m, judge[0], "ask", { ...task, revision, message });
   }
 }
 
-/**
- * Live submissions come before rejudgings, practice and disputes. Submitters take turns, starting with the one that
- * was served longest ago, so that a flood from one contestant delays no other.
- */
-function inTurn({ ledger }: Live, { served, tasks }: JudgeQueue, waiting: readonly Awaited[]): readonly Awaited[] {
-  const counts = new Map<NodeId, number>();
-  return waiting
-    .map((awaited) => {
-      const { submitter, id } = awaited.submission;
-      const round = counts.get(submitter) ?? 0;
-      const lane = awaited.task.cluster === DISPUTE_PANEL || ledger.administration.inWork.has(id) ? 1 : 0;
-      if (lane === 0) counts.set(submitter, round + 1);
-      // An overdue task has had its turn already.
-      const isOverdue = (tasks.get(awaited.id)?.overdue.size ?? 0) > 0;
-      return { awaited, lane, round: isOverdue ? -1 : round, last: served.get(submitter) ?? 0 };
-    })
-    .sort((a, b) => a.lane - b.lane || a.round - b.round || a.last - b.last)
-    .map(({ awaited }) => awaited);
+/** The first task in the line that one of these judges can take. */
+function nextTask(
+  live: Live,
+  queue: JudgeQueue,
+  free: readonly Judge[],
+  skipsMax: number,
+): (Awaited & { readonly judge: Judge; readonly message: SignedMessage }) | undefined {
+  if (free.length === 0) return undefined;
+  let skipped = 0;
+  for (const id of queue.line) {
+    const submission = live.ledger.submissions.get(id);
+    const awaited = submission && awaitedOf(live, submission);
+    if (awaited === undefined || queue.tasks.get(awaited.id)?.judge != null) {
+      queue.line.remove(id);
+      continue;
+    }
+    const message = live.bodies.get(id);
+    const able = free.filter((judge) => isUntried(queue, judge, awaited));
+    // A dispute goes to another machine than the one that judged, if there is one.
+    const judge = able.find(([node]) => submission?.verdict?.voters.includes(node) !== true) ?? able[0];
+    if (message !== undefined && judge !== undefined) return { ...awaited, judge, message };
+    skipped += 1;
+    if (skipped >= skipsMax) break;
+  }
+  return undefined;
+}
+
+/** Puts a submission in the line, if it waits for a trusted judge. */
+export function lineUp(live: Live, queue: JudgeQueue | null, submission: LedgerSubmission): void {
+  const awaited = queue === null ? undefined : awaitedOf(live, submission);
+  if (queue === null || awaited === undefined) return;
+  const held = queue.tasks.get(awaited.id);
+  if (held?.judge != null) return;
+  const isBackground = awaited.task.cluster === DISPUTE_PANEL || live.ledger.administration.inWork.has(submission.id);
+  const priority = (held?.overdue.size ?? 0) > 0 ? "overdue" : "live";
+  queue.line.add(submission.id, submission.submitter, isBackground ? "background" : priority);
 }
 
 function hold({ tasks }: JudgeQueue, id: string, judge: NodeId | null, askedAt: Instant): QueuedTask {
@@ -224,9 +247,12 @@ export function watchJudges(m: Machine, live: Live): boolean {
   const queue = queueOf(m, live);
   if (queue === null) return false;
   reofferOverdueTasks(m, live, queue);
-  feedJudges(m, live);
+  // A new term, a merge or a void verdict brings tasks without an assignment.
+  const all = awaitedTasks(live);
+  for (const { submission } of all) lineUp(live, queue, submission);
+  feedJudges(m, live, Number.POSITIVE_INFINITY);
   const judges = onlineJudges(m, live);
-  const awaited = awaitedTasks(live).filter(({ task }) => task.cluster === TRUSTED);
+  const awaited = all.filter(({ task }) => task.cluster === TRUSTED);
   const unserved: Awaited[] = [];
   for (const each of awaited) {
     const able = judges.filter((judge) => canTake(judge, each));

@@ -3,6 +3,7 @@ import type { BodyOf, Hash, Instant, NodeId } from "../../src/model/index.ts";
 import type { Ledger } from "../../src/ledger/state.ts";
 import type { LedgerVerdict } from "../../src/ledger/submission.ts";
 import type { Standings } from "../../src/contest/index.ts";
+import type { WaitingLine } from "./waiting-line.ts";
 
 export interface Secrets {
   /** By problem. Only sages have them, from their configuration. */
@@ -50,9 +51,7 @@ export interface JudgeQueue {
   readonly term: number;
   /** By task id. Tasks that no judge has been asked for yet have no entry. */
   readonly tasks: Map<string, QueuedTask>;
-  /** The turn in which each submitter was last served. */
-  readonly served: Map<NodeId, number>;
-  turn: number;
+  readonly line: WaitingLine;
   /** When submitters were last told that no judge is online. */
   warnedAt: Instant;
 }
