@@ -49,6 +49,9 @@ export function presentForGuest(m: Machine, request: string, message: SignedMess
   if (live === null) return respond(failed("not-joined", notStartedMessage(m)), true);
   if (!live.ledger.maps.guests.has(message.signer))
     return respond(failed("not-registered", "this key does not belong to a guest of this contest"), true);
+  // Under overload, a refusal must cost less than verifying a signature.
+  if (message.kind === SUBMISSION_KIND && isOverloaded(m, message) && !isKnown(m, live, submissionIdOf(message)))
+    return respond(failed("outbox-full", "this host is overloaded; another host may accept the submission"), true);
   if (!verifyMessage(m.config.verifier, m.contest, message))
     return respond(failed("not-a-guest", "this message was not signed by the guest it names"), true);
   if (message.kind === SUBMISSION_KIND) return respond(submitForGuest(m, live, message), true);
@@ -70,30 +73,26 @@ function submitForGuest(m: Machine, live: Live, message: SignedMessage): Partici
   const body = decodeBody(SUBMISSION_KIND, message.body);
   if (body === undefined) return failed("not-a-guest", "this is no submission");
   const submission = submissionIdOf(message);
-  if (m.outbox.has(submission) || live.ledger.submissions.has(submission)) return { type: "submitted", submission };
+  if (isKnown(m, live, submission)) return { type: "submitted", submission };
   if (
     !isCurrentLogin(live.ledger, message.signer, body.login?.key) ||
     !isCountersigned(m.config.verifier, live.ledger, message)
   )
     return failed("login-reset", LOGIN_RESET);
-  const failure = validateNewSubmission(m, live, body, message.signer) ?? roomFailure(m, message);
+  const failure = validateNewSubmission(m, live, body, message.signer);
   if (failure !== undefined) return { type: "failed", ...failure };
+  if (m.outbox.of(message.signer).size >= GUEST_SUBMISSIONS_MAX)
+    return failed("outbox-full", `${GUEST_SUBMISSIONS_MAX} submissions are already waiting for their verdicts`);
   keepSubmission(m, submission, message, body);
   return { type: "submitted", submission };
 }
 
-function roomFailure(m: Machine, message: SignedMessage): Omit<Failed, "type"> | undefined {
-  const own = m.outbox.of(message.signer).size;
-  const all = m.outbox.size - m.outbox.of(m.self).size;
-  const bytes = m.outbox.bytes + message.body.length;
-  if (own >= GUEST_SUBMISSIONS_MAX)
-    return {
-      code: "outbox-full",
-      reason: `${GUEST_SUBMISSIONS_MAX} submissions are already waiting for their verdicts`,
-    };
-  return all >= SUBMISSIONS_MAX || bytes > BYTES_MAX
-    ? { code: "outbox-full", reason: "this host is overloaded; another host may accept the submission" }
-    : undefined;
+function isKnown({ outbox }: Machine, { ledger }: Live, submission: Hash): boolean {
+  return outbox.has(submission) || ledger.submissions.has(submission);
+}
+
+function isOverloaded({ outbox, self }: Machine, { body }: SignedMessage): boolean {
+  return outbox.size - outbox.of(self).size >= SUBMISSIONS_MAX || outbox.bytes + body.length > BYTES_MAX;
 }
 
 /** If the request is already logged, returns the reply that the guest missed. */

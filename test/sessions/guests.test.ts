@@ -164,3 +164,13 @@ test("hosts hear of each other; one that stops is forgotten", () => {
   network.ask(0, { type: "serve-guests", pages: [] });
   assert.deepEqual(known(1), []);
 });
+
+test("a full host: it refuses a new submission without verifying it, and still confirms one that it holds", () => {
+  const { network, guest } = contestWithGuests();
+  const held = submissionBy(network, guest, "first");
+  present(network, 0, held);
+  network.machines[0].state.outbox.bytes += 2 ** 30;
+  const unsigned = { ...submissionBy(network, guest, "second"), signature: held.signature };
+  assert.equal(present(network, 0, unsigned).code, "outbox-full");
+  assert.equal(present(network, 0, held).type, "submitted");
+});
