@@ -1,5 +1,7 @@
 /** Invariant 19: a node's submissions to one problem count in the order in which they were made. */
-import type { LedgerSubmission } from "../../src/ledger/state.ts";
+import { isPaused } from "../../src/contest/index.ts";
+import { isBeforeWindow } from "../../src/ledger/administration/windows.ts";
+import type { Ledger, LedgerSubmission } from "../../src/ledger/state.ts";
 import type { Hash } from "../../src/model/index.ts";
 import { clockSpreadMs } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
@@ -10,18 +12,23 @@ const NAME = "19-submission-order";
 /** See `sessions/submissions/ordering.ts`. */
 const CROWD_BURST = 1000;
 
+/** Signers that are cut off can attest a time at which the team's clock was not running (protocol.md §6.1). */
+function isVoid({ administration: { timeline } }: Ledger, { submitter }: LedgerSubmission, at?: number): boolean {
+  return at !== undefined && (isPaused(timeline, at) || isBeforeWindow(timeline, submitter, at));
+}
+
 export const submissionOrder: CheckerMaker = ({ contest, isHonest }) => {
   const { scenario, world } = contest;
   /** Submissions that the organizer held up or moved. */
   const exempt = new Set<Hash>();
-  const attested = new Set<Hash>();
+  const attested = new Map<Hash, number>();
   // Two submissions can get their times from different clocks.
   const clockErrorMs = clockSpreadMs(scenario);
   return {
     name: NAME,
     survivesForks: true,
     noticed(_host, notice) {
-      if (notice.type === "submission-attested") attested.add(notice.submission);
+      if (notice.type === "submission-attested") attested.set(notice.submission, notice.at);
       if (notice.type !== "submission-refused") return;
       // An attestation is void if it falls into a pause that its signer had not heard of.
       if (LASTING_REFUSALS.has(notice.code) || (notice.code === "paused" && attested.has(notice.submission)))
@@ -38,11 +45,12 @@ export const submissionOrder: CheckerMaker = ({ contest, isHonest }) => {
         if (action.type === "accept-time") exempt.add(action.submission);
       // A member's attestations lapse when it gives a seat back, or it could backdate submissions for ever.
       if (ledger.administration.seats.formerHolders().some((node) => ledger.maps.members.has(node)))
-        for (const id of attested) exempt.add(id);
+        for (const id of attested.keys()) exempt.add(id);
       const last = new Map<string, LedgerSubmission>();
       for (const { submission, planned } of contest.taken) {
         const logged = ledger.submissions.get(submission);
         if (logged === undefined || logged.practice || exempt.has(submission) || !isHonest(planned.node)) continue;
+        if (isVoid(ledger, logged, attested.get(submission))) continue;
         const queue = `${planned.node}/${planned.problem}`;
         const before = last.get(queue) ?? logged;
         if ((before.at - logged.at || before.index - logged.index) > clockErrorMs)

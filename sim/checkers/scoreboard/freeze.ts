@@ -24,6 +24,11 @@ export function* wrongFreeze(ledger: Ledger, from: number | null, now: number): 
     yield "the scheduled freeze is missing";
   // The other side of a fork may have reached the scheduled freeze by its own timeline.
   if (from === null || (freezeMs !== null && ledger.administration.merges.length > 0)) return;
+  // An earlier end may move the scheduled freeze into the past only if a manual freeze has hidden that time.
+  const isCovered = freezeMs !== null && new ContestClock(manifest, startsAt, commands).leftMs(from) <= freezeMs;
+  const movedAt = commands.findLast(({ action }) => action.type === "extend")?.at ?? 0;
+  const inForce = switches.findLast(({ at }) => at <= movedAt);
+  if (isCovered && inForce?.action.type === "freeze" && inForce.at <= from) return;
   const lastLift = switches.findLastIndex(({ action }) => action.type === "unfreeze");
   if (!switches.slice(lastLift + 1).some(({ at }) => at === from) && !isScheduled(from))
     yield "the freeze begins at a time that neither the schedule nor a command gives";
