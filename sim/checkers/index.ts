@@ -33,6 +33,7 @@ import { secrecyAcrossForks } from "./secrecy-across-forks.ts";
 import { secrecy } from "./secrecy.ts";
 import { scores } from "./scores.ts";
 import { submissionOrder } from "./submission-order.ts";
+import { verdictProofs } from "./verdict-proofs.ts";
 
 export const CHECKERS: readonly CheckerMaker[] = [
   oneLeader,
@@ -55,6 +56,7 @@ export const CHECKERS: readonly CheckerMaker[] = [
   clustersLed,
   steadyLeader,
   guestsApart,
+  verdictProofs,
   secrecy,
   secrecyAcrossForks,
   finalTests,

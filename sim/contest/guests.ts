@@ -126,6 +126,8 @@ class Browser {
   readonly #crowd: GuestCrowd;
   /** Submissions for which it has not seen a receipt. */
   readonly #unlogged = new Map<Hash, SignedMessage>();
+  /** Submissions for whose verdict it has not asked for a proof yet. */
+  readonly #unproven = new Set<Hash>();
   #host: number;
   /** The incarnation of the host that knows this browser. */
   #entered = "";
@@ -166,6 +168,11 @@ class Browser {
     if (!isEnrolled && !this.#crowd.registered.has(this.#guest)) return this.#register(host, state);
     for (const id of this.#unlogged.keys())
       if (state.live?.ledger.submissions.has(id) === true) this.#unlogged.delete(id);
+    for (const id of this.#unproven) {
+      if (state.live?.ledger.submissions.get(id)?.verdict == null) continue;
+      this.#unproven.delete(id);
+      world.command(host.index, { type: "request-checkpoint" } as never);
+    }
     const incarnation = `${host.index}/${host.incarnation}`;
     if (incarnation === this.#entered || state.live === null) return;
     this.#entered = incarnation;
@@ -217,6 +224,7 @@ class Browser {
     plannedOf.set(submission, { ...planned, atMs: world.now / 1000, node: scenario.sages, problem: 0 });
     this.#crowd.signed.push({ guest: this.#guest, submission });
     this.#unlogged.set(submission, message);
+    this.#unproven.add(submission);
     this.#present(host, message);
   }
 

@@ -6,6 +6,7 @@
 
 import { ONE_MACHINE_MUTANTS } from "./one-machine.ts";
 import { ORGANIZED_MUTANTS } from "./organized.ts";
+import { PROOF_MUTANTS } from "./proofs.ts";
 import { SCORE_MUTANTS } from "./scores.ts";
 import { SECRECY_MUTANTS } from "./secrecy.ts";
 
@@ -169,6 +170,7 @@ export const MUTANTS: readonly Mutant[] = [
     "",
   ),
   ...SECRECY_MUTANTS.map((mutant) => one(...mutant)),
+  ...PROOF_MUTANTS.map((mutant) => one(...mutant)),
   ...SCORE_MUTANTS.map((mutant) => one(...mutant)),
   one(
     "reserve-never-stands",

@@ -109,3 +109,15 @@ for (const [what, bytes, count] of [
     assert.equal(state.live.leading.assignmentsToSend.length, 0);
   });
 }
+
+test("assignments: the message is lost: it is sent again, and the first attempt settles", () => {
+  const { contest, leader } = leading(10);
+  const isLost = ({ type, message }) =>
+    type === "send" && message.kind === "assign" && contest.world.now < (SENT_AT_MS + 1000) * 1000;
+  leader.interceptors = [{ name: "lose", outbound: (effects) => effects.filter((effect) => !isLost(effect)) }];
+  const { pending, submissions } = contest.stateOf(leader).live.ledger;
+  contest.world.runUntil((SENT_AT_MS + 2000) * 1000);
+  assert.ok(pending.size > 0);
+  contest.world.runWhile(() => pending.size > 0, 200_000_000);
+  assert.deepEqual(new Set([...submissions.values()].map(({ verdict }) => verdict?.statement.attempt)), new Set([1]));
+});

@@ -197,6 +197,17 @@ const FAMILIES = {
     faults: [{ type: "partition", atMs: 5000, side: [1], oneWay: false, forMs: 4000 }],
     workload: work(1, 6, 5500),
   }),
+  "checkpoint-outgrown": () => ({
+    ...ONE_CLUSTER,
+    guests: [0, 1].map(() => ({ comesMs: 0, submissions: work(1, 4, 5000, 1000) })),
+  }),
+  "batch-paths-swapped": () => ({
+    ...ONE_CLUSTER,
+    ...ONE_SESSION,
+    timing: { busyLoad: 0 },
+    workload: work(5, 20, 5000, 1, 1),
+    livenessMs: 10_000,
+  }),
   "refusals-obeyed": lying("stirring", { workload: work(3, 3) }),
 };
 

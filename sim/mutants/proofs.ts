@@ -1,0 +1,19 @@
+/** Mutants of the signatures that cover many verdicts at once. */
+
+/** Name, what is wrong, file, the text to find, and its replacement. */
+export const PROOF_MUTANTS: readonly (readonly [string, string, string, string, string])[] = [
+  [
+    "checkpoint-outgrown",
+    "a host gives a path in a newer tree than the one that the sage signed",
+    "sessions/guests/checkpoints.ts",
+    "tree.path(place, size)",
+    "tree.path(place, tree.size)",
+  ],
+  [
+    "batch-paths-swapped",
+    "results that are signed together get each other's paths",
+    "sessions/evaluation/signing.ts",
+    "body: bodies[index] as",
+    "body: bodies.at(index - 1) as",
+  ],
+];
