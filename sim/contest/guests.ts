@@ -171,7 +171,7 @@ class Browser {
     for (const id of this.#unproven) {
       if (state.live?.ledger.submissions.get(id)?.verdict == null) continue;
       this.#unproven.delete(id);
-      world.command(host.index, { type: "request-checkpoint" } as never);
+      world.command(host.index, { type: "request-checkpoint" });
     }
     const incarnation = `${host.index}/${host.incarnation}`;
     if (incarnation === this.#entered || state.live === null) return;
