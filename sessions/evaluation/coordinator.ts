@@ -280,7 +280,8 @@ function advance(m: Machine, live: Live, held: CoordinatedTask): void {
   if (held.certificate !== null) return;
   const needed = held.quorum;
   const electors = electorsIn(live, held);
-  const agreed = largestAgreement([...held.results].filter(([member]) => electors.includes(member)));
+  const counted = [...held.results].filter(([member]) => electors.includes(member));
+  const agreed = largestAgreement(counted);
   if (agreed.length >= needed) {
     conclude(m, live, held, agreed);
     return;
@@ -297,7 +298,17 @@ function advance(m: Machine, live: Live, held: CoordinatedTask): void {
   }
   const possible = agreed.length + unrevealed + fresh;
   if (fresh > 0 && working === 0 && possible >= needed) freeze(m, live, held);
-  else if (possible + working < needed) askMore(m, live, held, needed - possible - working, true);
+  else if (possible + working < needed) {
+    const asked = held.asked.size;
+    askMore(m, live, held, needed - possible - working, true);
+    // The vote is split, and no one is left to break the tie. Waiting for the task's timeout would change nothing.
+    if (held.asked.size === asked && agreed.length < counted.length) reportStalled(m, live, held);
+  }
+}
+
+/** Asks the central leader to let the organizer's machines judge a cluster's task. */
+function reportStalled(m: Machine, { leader }: Live, { task }: CoordinatedTask): void {
+  if (task.cluster < DISPUTE_PANEL && leader !== null) send(m, leader.leader, "stalled", task);
 }
 
 /** From now on only these commitments count, and their evaluators may reveal their results. */
@@ -380,8 +391,7 @@ export function onTaskTimer(m: Machine, live: Live, id: string): void {
   remindLate(m, live, held);
   markHungMembers(m, live, held);
   advance(m, live, held);
-  if (held.task.cluster < DISPUTE_PANEL && live.leader !== null && isStalled(m, live, held))
-    send(m, live.leader.leader, "stalled", held.task);
+  if (isStalled(m, live, held)) reportStalled(m, live, held);
   reportNoVerdictReason(m, live, held);
   setTimer(m, TASK_TIMER_PREFIX + id, m.timing.evaluationSilentMs / CHECKS_PER_TIMEOUT);
 }
