@@ -8,6 +8,7 @@ import type {
   Signer,
   Verifier,
 } from "../src/model/index.ts";
+import type { PlacementRule } from "../src/ledger/scheduling/scheduler.ts";
 import type { Folding } from "./log/folding.ts";
 import type { Timing } from "./timing.ts";
 import type { KeyAgreement } from "../src/model/secrecy.ts";
@@ -61,6 +62,8 @@ export interface ParticipantConfig {
   readonly buggify?: (site: string) => boolean;
   /** Lets the simulator's nodes share ledgers. By default each node has its own. */
   readonly folding?: Folding;
+  /** For the simulator: replaces least-loaded scheduling. All nodes must have the same rule. */
+  readonly placementRule?: PlacementRule;
   /** For the simulator: suppresses notices about blocks and other nodes' submissions, which no observer reads. */
   readonly isUnattended?: boolean;
   /** Encrypts questions and private answers for their readers. Without it they are in the log as plain text. */

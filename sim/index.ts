@@ -25,6 +25,7 @@ export { Randomness, RandomStream } from "./engine/random.ts";
 export { TraceHash } from "./engine/trace.ts";
 export { TimingWheel } from "./engine/wheel.ts";
 export type { Fault, FaultType } from "./faults/fault.ts";
+export { FaultInjector } from "./faults/injector.ts";
 export { liar, LIAR_ROLES, type LiarRole } from "./byzantine/liar.ts";
 export { drawScenario } from "./randomized/generate.ts";
 export { campaignScenario, type WorldKind } from "./randomized/campaign.ts";
@@ -42,4 +43,4 @@ export { CALM_NETWORK, type Cut, type NetworkOptions, OVERHEAD_BYTES } from "./w
 export { type Observer, World, type WorldOptions } from "./world/world.ts";
 export { V8_FLAGS } from "./engine/v8-flags.ts";
 export { partsOf } from "./contest/batches.ts";
-export { nextJudgesOf } from "./contest/next-judges.ts";
+export { clusterMatesOf, nextJudgesOf } from "./contest/next-judges.ts";

@@ -13,7 +13,7 @@ import {
   supports,
   TRUSTED,
 } from "../../src/model/index.ts";
-import { chooseCluster, recordAssigned, recordDone } from "../../src/ledger/scheduling/scheduler.ts";
+import { chooseCluster, planAssigned } from "../../src/ledger/scheduling/scheduler.ts";
 import { isOverFor } from "../../src/contest/index.ts";
 import { endOf } from "../../src/ledger/chain.ts";
 import { councilByLot } from "../../src/ledger/clusters/attendance.ts";
@@ -223,12 +223,7 @@ function assign(
       : chooseCluster(scheduler, id, language, tried));
   // An assignment in the block that draws the clusters again would be void.
   if (cluster === undefined || draft.redraws) return;
-  const before = scheduler.assigned.get(id);
-  recordAssigned(scheduler, id, cluster, costOf(live.ledger, { problem, language }));
-  draft.undo.push(() => {
-    recordDone(scheduler, id);
-    if (before !== undefined) recordAssigned(scheduler, id, before.cluster, before.cost);
-  });
+  draft.undo.push(planAssigned(scheduler, id, cluster, costOf(live.ledger, { problem, language })));
   draft.assigned.add(id);
   draft.bytes += 2 * ENTRY_BYTES_GUESS * (abstentions?.length ?? 0);
   draft.entries.push({

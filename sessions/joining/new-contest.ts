@@ -21,6 +21,7 @@ export function newLive(
     roster: value,
     rosterHash: memberListHashOf(certificate),
     startsAt: value.startsAt as Instant,
+    ...(m.config.placementRule && { placementRule: m.config.placementRule }),
   };
   const idle = {
     session: -1,

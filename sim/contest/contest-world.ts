@@ -63,6 +63,8 @@ export class ContestWorld {
   readonly mishap: MishapInjector;
   /** Refusals by the submitter's own node, counted by code. */
   readonly failed = new Map<string, number>();
+  /** Whether a submitter prefers to wait for a better moment. It is asked again with each retry. */
+  holdsBack: ((planned: PlannedSubmission) => boolean) | undefined;
   #planned = 0;
 
   /** @param isPlain each node folds the log into a ledger of its own */
@@ -254,7 +256,7 @@ export class ContestWorld {
   #submit(planned: PlannedSubmission, serial: number): void {
     const again = (): void => this.retry(() => this.#submit(planned, serial));
     const host = this.world.hosts[planned.node];
-    if (host?.status !== "up") return again();
+    if (host?.status !== "up" || this.holdsBack?.(planned) === true) return again();
     const { incarnation } = host;
     const command = {
       type: "submit",

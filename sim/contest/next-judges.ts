@@ -9,3 +9,9 @@ export function nextJudgesOf(ledger: Ledger, submitter: NodeId): readonly NodeId
   const cluster = placeTask(ledger, { submitter, language: "cpp" }, ledger.blockAt);
   return mapOf(ledger.maps, ledger.scheduler.session)?.map.clusters[cluster ?? -1] ?? [];
 }
+
+/** The members of a node's own cluster. */
+export function clusterMatesOf(ledger: Ledger, node: NodeId): readonly NodeId[] {
+  const map = mapOf(ledger.maps, ledger.scheduler.session)?.map;
+  return map?.clusters[map.clusterOf.get(node) ?? -1] ?? [];
+}

@@ -97,6 +97,7 @@ function configOf(parts: NodeParts, boot: Boot, role: NodeRole): ParticipantConf
     timing: node in scenario.liars ? { ...scenario.timing, roundMaxMs: 0 } : scenario.timing,
     isUnattended: scenario.attended === "sages" && !isSage(scenario, node),
     ...(parts.ledgers === undefined ? {} : { folding: parts.ledgers.foldingOf(host) }),
+    ...(scenario.placementRule && { placementRule: scenario.placementRule }),
     ...(scenario.maybe > 0 ? { buggify: () => rarePaths.chance(scenario.maybe) } : {}),
   };
 }

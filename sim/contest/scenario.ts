@@ -1,5 +1,6 @@
 /** Everything that decides one run, as plain data: printed, stored, shrunk and replayed. */
 import type { Timing } from "../../sessions/index.ts";
+import type { PlacementRule } from "../../src/ledger/scheduling/scheduler.ts";
 import type { Action, Manifest, Verdict } from "../../src/model/index.ts";
 import type { LiarRole } from "../byzantine/liar.ts";
 import type { Fault } from "../faults/fault.ts";
@@ -152,6 +153,8 @@ export interface Scenario {
   readonly agenda?: Agenda;
   /** Fields that replace those of the generated manifest. */
   readonly manifest?: Partial<Manifest>;
+  /** A study's own scheduler. It is code, so a scenario that has one cannot be stored. */
+  readonly placementRule?: PlacementRule | undefined;
   /** When each late joiner is switched on, by node index. The contest starts without them. */
   readonly lateJoiners?: Readonly<Record<number, number>>;
   /** By the index of a participant, which then submits nothing in its own name. The organizer starts such a contest. */

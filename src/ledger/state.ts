@@ -26,7 +26,7 @@ import {
   type DisputePanel,
   newDisputeBook,
 } from "./disputes/state.ts";
-import { expectedCost, newScheduler, type Scheduler } from "./scheduling/scheduler.ts";
+import { expectedCost, newScheduler, type PlacementRule, type Scheduler } from "./scheduling/scheduler.ts";
 import { competes, type MapHistory, newMapHistory } from "./clusters/history.ts";
 import {
   type LoggedAdminCommand,
@@ -49,6 +49,8 @@ export interface LedgerBasis {
   readonly roster: MemberList;
   readonly rosterHash: Hash;
   readonly startsAt: Instant;
+  /** Only the simulator sets this. No manifest can name a rule, so real nodes reject its assignments as biased. */
+  readonly placementRule?: PlacementRule;
 }
 
 export interface Ledger {

@@ -2,7 +2,7 @@
  * A whole contest as its log would be, made without machines: real keys, real signatures, real certificates. For
  * audits: thousands of submissions in seconds.
  */
-import { recordAssigned, recordDone } from "../../src/ledger/scheduling/scheduler.ts";
+import { planAssigned } from "../../src/ledger/scheduling/scheduler.ts";
 import { mapOf } from "../../src/ledger/clusters/history.ts";
 import { auditCommitted, beginLogAudit, type LogAudit } from "../../sessions/index.ts";
 import { boardHashOf } from "../../src/ledger/administration/orders.ts";
@@ -223,8 +223,7 @@ export class ContestLogBuilder {
     const entries = waiting.map((submission): LogEntry => {
       const { id, assignments } = submission;
       const cluster = placeTask(ledger, submission, this.#at) ?? 0;
-      recordAssigned(ledger.scheduler, id, cluster, costOf(ledger, submission));
-      undo.push(() => recordDone(ledger.scheduler, id));
+      undo.push(planAssigned(ledger.scheduler, id, cluster, costOf(ledger, submission)));
       return { type: "assignment", submission: id, attempt: assignments.length + 1, session: 0, cluster };
     });
     for (const step of undo.reverse()) step();
@@ -287,8 +286,7 @@ export class ContestLogBuilder {
       const wanted = placeTask(ledger, { submitter: message.signer, language }, this.#at);
       if (wanted === undefined) throw new Error("no cluster");
       const cluster = this.#options.cluster?.(wanted) ?? wanted;
-      recordAssigned(scheduler, id, cluster, costOf(ledger, { problem, language }));
-      undo.push(() => recordDone(scheduler, id));
+      undo.push(planAssigned(scheduler, id, cluster, costOf(ledger, { problem, language })));
       entries.push({ type: "assignment", submission: id, attempt: 1, session: 0, cluster });
       this.#messages.set(id, message);
       this.#put(`session/body/${id}`, encodeMessage(message));

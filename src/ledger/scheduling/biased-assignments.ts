@@ -4,7 +4,7 @@
  */
 import { type Block, type EntryOf, type LogEntry, TRUSTED, type Verifier, supports } from "../../model/index.ts";
 import { hasFallback } from "../clusters/attendance.ts";
-import { chooseCluster, recordAssigned, recordDone } from "./scheduler.ts";
+import { chooseCluster, planAssigned } from "./scheduler.ts";
 import { costOf, type Ledger } from "../state.ts";
 import { reservedClusterFor } from "../secrecy/route.ts";
 import { isDeclined, type Placement, placementOf } from "./placement.ts";
@@ -58,12 +58,7 @@ export function biasedAssignments(
       continue;
     }
     if (choice !== undefined) choices?.set(entry, choice);
-    const before = scheduler.assigned.get(entry.submission);
-    recordAssigned(scheduler, entry.submission, entry.cluster, costOf(ledger, known));
-    undo.push(() => {
-      recordDone(scheduler, entry.submission);
-      if (before !== undefined) recordAssigned(scheduler, entry.submission, before.cluster, before.cost);
-    });
+    undo.push(planAssigned(scheduler, entry.submission, entry.cluster, costOf(ledger, known)));
   }
   for (const step of undo.reverse()) step();
   return favours;

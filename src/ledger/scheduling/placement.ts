@@ -66,7 +66,14 @@ function firstPlacement(ledger: Ledger, map: ClusterMap, task: Placed, start: nu
   const home = firstAble(ledger, map, task, start);
   const isByLoad = supports(basis.manifest, "leastLoaded") && basis.manifest.scheduling !== "lot";
   if (home === undefined || !isByLoad || scheduler.clusters.length === 1) return { cluster: home };
-  const cluster = leastLoadedFrom(scheduler, task.language, home, (index) => hasMajority(ledger, map, task, index));
+  const canJudge = (index: number): boolean => hasMajority(ledger, map, task, index);
+  let cluster = leastLoadedFrom(scheduler, task.language, home, canJudge);
+  if (cluster !== undefined && basis.placementRule !== undefined) {
+    const able = scheduler.clusters.flatMap(({ fit, languages }, index) =>
+      fit && languages.has(task.language) && canJudge(index) ? [index] : [],
+    );
+    cluster = basis.placementRule(scheduler, { submitter: task.submitter, home, able });
+  }
   if (cluster === undefined) return { cluster: home };
   const loadOf = (index: number): number => loadMsOf(scheduler.clusters[index] as SchedulerCluster);
   return { cluster, choice: { loadMs: loadOf(cluster), home, homeLoadMs: loadOf(home) } };

@@ -2,7 +2,7 @@
  * Which cluster gets a task: the least pending expected cost among the clusters that have a leader and the language
  * (protocol.md §6.3). A fold of the log, so that anyone can check every choice.
  */
-import { type Hash, hashOfText, invariant } from "../../model/index.ts";
+import { type Hash, hashOfText, invariant, type NodeId } from "../../model/index.ts";
 import { LeastLoaded } from "./least-loaded.ts";
 
 export interface SchedulerCluster {
@@ -38,9 +38,20 @@ export interface Scheduler {
   readonly expected: Map<string, number>;
   /** This session's unsettled tasks, with the cost to subtract from their cluster's load. */
   readonly assigned: Map<Hash, { readonly cluster: number; readonly cost: number }>;
+  /** The number of assignments to clusters so far. Only a {@link PlacementRule} reads it. */
+  turn: number;
   /** The clusters' loads by language, made when a task first asks for it. */
   readonly byLanguage: Map<string, LeastLoaded>;
 }
+
+/**
+ * An experimental choice of a task's first cluster, among those that can judge it. Every node checks the leader's
+ * choice, so the answer must depend on the arguments alone.
+ */
+export type PlacementRule = (
+  scheduler: Scheduler,
+  task: { readonly submitter: NodeId; readonly home: number; readonly able: readonly number[] },
+) => number;
 
 /** Counts as this many failed attempts, so that the cluster is chosen only if no other is left. */
 const UNFIT = 1_000_000;
@@ -59,6 +70,7 @@ export function newScheduler(ties: Ties = "placed"): Scheduler {
     arrivals: { groupAt: 0, rushAt: 0 },
     expected: new Map(),
     assigned: new Map(),
+    turn: 0,
     byLanguage: new Map(),
   };
 }
@@ -238,8 +250,21 @@ export function recordAssigned(scheduler: Scheduler, submission: Hash, cluster: 
   const entry = scheduler.clusters[cluster];
   if (entry === undefined) return;
   entry.tasks += 1;
+  scheduler.turn += 1;
   addLoad(scheduler, cluster, cost);
   scheduler.assigned.set(submission, { cluster, cost });
+}
+
+/** Records an assignment of a block that is only being built or checked, and returns a function that undoes it. */
+export function planAssigned(scheduler: Scheduler, submission: Hash, cluster: number, cost: number): () => void {
+  const { turn } = scheduler;
+  const before = scheduler.assigned.get(submission);
+  recordAssigned(scheduler, submission, cluster, cost);
+  return () => {
+    recordDone(scheduler, submission);
+    if (before !== undefined) recordAssigned(scheduler, submission, before.cluster, before.cost);
+    scheduler.turn = turn;
+  };
 }
 
 export function recordDone(scheduler: Scheduler, submission: Hash): void {
