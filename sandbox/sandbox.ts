@@ -114,6 +114,8 @@ export interface RunTask {
   readonly sources: readonly SourceFile[];
   /** Headers and modules that the program may use; none if absent. */
   readonly libraries?: readonly LibraryFile[];
+  /** As in `Problem`. */
+  readonly ignoresPrompts?: boolean;
   /** None if absent. */
   readonly args?: readonly string[];
   /** In the program's working directory, by name; none if absent. */

@@ -2,7 +2,13 @@
 import type { Command } from "commander";
 import { isFile, statOf } from "../../src/files/index.ts";
 import { formatBytes, formatMs, formatPoints } from "../../src/model/format.ts";
-import { formatWarning, type ProblemPackage, readContest, readPackage } from "../../src/packages/index.ts";
+import {
+  formatWarning,
+  type ProblemPackage,
+  readContest,
+  readPackage,
+  withContestPrompts,
+} from "../../src/packages/index.ts";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -144,7 +150,7 @@ async function packagesIn(
       throw new CommandError("DIKAST_NO_FOLDER", `the folder "${folder}" does not exist`);
     await generateAll(folder, options, signal);
     const isPackage = await isFile(join(folder, "problem.yaml"));
-    if (isPackage) return [await readPackage(folder)];
+    if (isPackage) return [await withContestPrompts(await readPackage(folder))];
     return (await readContest(folder)).problems.map((problem) => problem.package);
   } catch (error) {
     signal.throwIfAborted();

@@ -11,6 +11,8 @@ import { isSpace, parseFloatToken } from "./tokens.ts";
 export interface ComparisonRules {
   readonly caseSensitive: boolean;
   readonly spaceChangeSensitive: boolean;
+  /** Our own addition: white space must match, except at the end of a line and of the output. */
+  readonly lineByLine?: true;
   /**
    * −1 = not set. With either tolerance set, tokens of the answer that are floating-point numbers are compared as
    * numbers.
@@ -27,12 +29,14 @@ export type Comparison =
 export function parseComparisonRules(args: readonly string[]): ComparisonRules | undefined {
   let caseSensitive = false;
   let spaceChangeSensitive = false;
+  let lineByLine = false;
   let floatAbsoluteTolerance = -1;
   let floatRelativeTolerance = -1;
   for (let index = 0; index < args.length; index += 1) {
     const arg = args[index];
     if (arg === "case_sensitive") caseSensitive = true;
     else if (arg === "space_change_sensitive") spaceChangeSensitive = true;
+    else if (arg === "line_by_line") lineByLine = true;
     else {
       index += 1;
       const tolerance = parseFloatToken(args[index] ?? "");
@@ -43,7 +47,13 @@ export function parseComparisonRules(args: readonly string[]): ComparisonRules |
       else return undefined;
     }
   }
-  return { caseSensitive, spaceChangeSensitive, floatAbsoluteTolerance, floatRelativeTolerance };
+  return {
+    caseSensitive,
+    spaceChangeSensitive,
+    floatAbsoluteTolerance,
+    floatRelativeTolerance,
+    ...(lineByLine && { lineByLine }),
+  };
 }
 
 /**
@@ -79,7 +89,7 @@ class Comparer {
     const output = this.#output;
     const answer = this.#answer;
     for (;;) {
-      const spaceFault = this.#skipSpace();
+      const spaceFault = this.#rules.lineByLine ? this.#skipLayout() : this.#skipSpace();
       if (spaceFault !== undefined) return spaceFault;
       if (this.#answerAt === answer.length) break;
       const answerEnd = tokenEnd(answer, this.#answerAt);
@@ -114,6 +124,17 @@ class Comparer {
       this.#outputAt += 1;
     }
     return undefined;
+  }
+
+  /** As `#skipSpace`, but the next tokens must be equally many lines further, and follow the same spaces. */
+  #skipLayout(): Comparison | undefined {
+    const [outputFrom, answerFrom] = [this.#outputAt, this.#answerAt];
+    const fault = this.#skipSpace();
+    if (fault !== undefined || this.#outputAt === this.#output.length || this.#answerAt === this.#answer.length)
+      return fault;
+    const got = latin1(this.#output, outputFrom, this.#outputAt).split("\n");
+    const expected = latin1(this.#answer, answerFrom, this.#answerAt).split("\n");
+    return got.length === expected.length && got.at(-1) === expected.at(-1) ? undefined : this.#wrong("space-differs");
   }
 
   #compareToken(outputEnd: number, answerEnd: number): Comparison | undefined {

@@ -5,6 +5,7 @@ import type { LineMaps, RunOutcome, RunStatus } from "../engine.ts";
 import type { SourceFile } from "../sandbox.ts";
 import { isLibraryFile } from "./libraries.ts";
 import { readTraceback } from "./tracebacks.ts";
+import { LAUNCHER_FILE } from "./quiet-input.ts";
 
 const FRAMES_MAX = 20;
 const PROFILE_LINES_MAX = 500;
@@ -55,7 +56,8 @@ export function explainOutcome(
   const printed = mayHavePrinted ? readTraceback(program.language, outcome.stderr) : undefined;
   const frames = ownFrames(printed?.frames.length ? printed.frames : (observed.stack ?? []), program);
   const profile = observed.lines
-    ?.toSorted((a, b) => b.cost - a.cost)
+    ?.filter(({ file }) => file !== LAUNCHER_FILE)
+    .sort((a, b) => b.cost - a.cost)
     .slice(0, PROFILE_LINES_MAX)
     .map((each) => ({
       file: each.file,

@@ -6,6 +6,7 @@ import { explainMissingLibrary, missedFileHint } from "./hints.ts";
 import { withLibrary } from "./libraries.ts";
 import { FREE_RUN_COMPILE_LIMITS, freeLimits } from "./limits.ts";
 import { statusVerdict, WORKING_DIRECTORIES } from "./validation.ts";
+import { withQuietInput } from "./quiet-input.ts";
 
 /** CE and JE carry their reason in the log. @throws when the compiler itself fails. */
 export async function runFreely(
@@ -15,7 +16,8 @@ export async function runFreely(
 ): Promise<RunResult> {
   const nothing = new Uint8Array(0);
   const empty = { exitCode: undefined, cost: 0, virtualMs: 0, memoryBytes: 0, stdout: nothing, stderr: nothing };
-  const sources = withLibrary(task.language, task.sources, task.libraries);
+  const given = withLibrary(task.language, task.sources, task.libraries);
+  const sources = task.ignoresPrompts === true ? withQuietInput(task.language, given) : given;
   const compileLimits = { ...FREE_RUN_COMPILE_LIMITS, ...(task.build && { build: task.build }) };
   const compiled = await engine.compile(task.language, sources, compileLimits);
   if (compiled.type === "rejected") return { ...empty, verdict: "CE", compileLog: explainMissingLibrary(compiled.log) };

@@ -27,6 +27,7 @@ import { prepareValidator, runTest } from "./validation.ts";
 import { hiddenTestsOf } from "../../src/model/answers.ts";
 import { answerPoints, answerReport, checkAnswer, readAnswers, SKIPPED_SAMPLE } from "./answers.ts";
 import { gradeValues } from "./optimization.ts";
+import { withQuietInput } from "./quiet-input.ts";
 
 /**
  * Judges `task` with the programs and runner of `engine`. Verdict JE stands for "this judge could not decide"; the
@@ -95,6 +96,7 @@ async function judgeOrThrow(task: JudgeTask, engine: JudgeEngine, options: Judge
     const outcome = await runTest(
       {
         submission: compiled.program,
+        sources: task.sources,
         limits,
         test,
         packageDirectory: task.packageDirectory,
@@ -110,6 +112,8 @@ async function judgeOrThrow(task: JudgeTask, engine: JudgeEngine, options: Judge
     );
     // Only the first test counts, so that the hint reveals as little as possible about the secret ones.
     if (outcome.missedFile === true && results.length === 0) log = `${missedFileHint(problem.fileIo)}\n${log}`;
+    if (outcome.mismatch?.code === "prompt" && isJudged(task) && results.every(({ verdict }) => verdict === "AC"))
+      log = `hint: on a sample, ${outcome.remark}\n${log}`;
     if (recorder !== undefined) {
       const report = recorder.reportOf(test, outcome, validator.type === "interactive");
       options.onTest?.(task.verifies === true ? { ...report, judgeMessage: outcome.message } : report);
@@ -191,7 +195,10 @@ export async function compileSubmission(
   if (sizeBytes > problem.limits.codeKiB * 1024) {
     return { type: "rejected", log: `the source is longer than ${problem.limits.codeKiB} KiB` };
   }
-  const sources = withLibrary(language, await withIncludes(task), problem.libraries);
+  const files = withLibrary(language, await withIncludes(task), problem.libraries);
+  // In an interactive problem, `input(question)` is a way to ask the judge.
+  const isQuiet = problem.ignoresPrompts === true && problem.validator.type !== "interactive";
+  const sources = isQuiet ? withQuietInput(language, files) : files;
   const limits = { timeMs: problem.limits.compilationTimeMs, memoryMiB: problem.limits.compilationMemoryMiB };
   return await engine.compile(task.language, sources, { ...limits, ...(task.build && { build: task.build }) }, signal);
 }

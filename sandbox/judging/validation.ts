@@ -27,6 +27,8 @@ import { readPackageFile } from "./files.ts";
 import type { TestScore } from "./grading.ts";
 import type { TestOutcome, TestRecorder } from "./report.ts";
 import { compilePackageProgram, validatorLimits } from "./package-program.ts";
+import { blamePrompt } from "./prompts.ts";
+import type { SourceFile } from "../sandbox.ts";
 
 /** Where the validator finds its files; the programs of packages take them from their arguments. */
 const INPUT_PATH = "/judge/test.in";
@@ -104,6 +106,8 @@ export async function prepareValidator(
 
 export interface TestRun {
   readonly submission: Program;
+  /** With them, a sample that fails only because of a prompt says so. */
+  readonly sources?: readonly SourceFile[];
   readonly limits: RunLimits;
   readonly test: TestCase;
   readonly packageDirectory: string;
@@ -195,15 +199,18 @@ async function runPass(
   if (run.ownInput !== undefined && given === undefined)
     return { ...measured(outcome, ENDED_WELL), ...made, feedback: {} };
   const answer = given ?? markedToUtf8(await readPackageFile(packageDirectory, test.answerFile));
-  if (validator.type === "default") return { ...judgeByComparison(outcome, answer, test), feedback: {} };
-  const { program, limits } = required(validator);
-  const callInput = {
-    ...validatorInput(run, validator, input, answer, outcome.stdout),
-    writtenFiles: feedbackBefore,
+  const validate = async (stdout: Uint8Array): Promise<PassOutcome> => {
+    if (validator.type === "default")
+      return { ...judgeByComparison({ ...outcome, stdout }, answer, test), feedback: {} };
+    const { program, limits } = required(validator);
+    const callInput = { ...validatorInput(run, validator, input, answer, stdout), writtenFiles: feedbackBefore };
+    const validated = await engine.runner.run(program, callInput, limits);
+    const judged = judgeValidator(validated, validator.scoreMax);
+    return { ...measured(outcome, judged), ...made, feedback: validated.writtenFiles };
   };
-  const validated = await engine.runner.run(program, callInput, limits);
-  const judged = judgeValidator(validated, validator.scoreMax);
-  return { ...measured(outcome, judged), ...made, feedback: validated.writtenFiles };
+  const judged = await validate(outcome.stdout);
+  if (judged.verdict !== "WA" || !test.id.startsWith("sample/")) return judged;
+  return { ...judged, ...(await blamePrompt(run.sources ?? [], outcome.stdout, answer, validate)) };
 }
 
 /** A test of a communication task. `input.stdin` is the test's input, which only the manager sees. */

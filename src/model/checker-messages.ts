@@ -22,10 +22,13 @@ const SENTENCES = {
   "number-differs": ({ expected, got, difference }: Tokens) =>
     `expected ${expected}, got ${got}: they differ by ${difference}`,
   "token-differs": ({ expected, got }: Tokens) => `expected ${expected}, got ${got}`,
+  prompt: ({ got }: Tokens) =>
+    `the answer is right, but the prompt ${got} counts as output. Read the input without printing a prompt.`,
 };
 
 /** The English sentence, for terminals and `--json`. */
 export function describeCheckerMessage(message: CheckerMessage): string {
   const { code, line, answerLine } = message;
+  if (code === "prompt") return SENTENCES.prompt(message);
   return `line ${line} of the output (line ${answerLine} of the answer): ${SENTENCES[code](message)}`;
 }

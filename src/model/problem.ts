@@ -201,6 +201,8 @@ export interface Problem {
   readonly fileIo?: FileIo;
   /** Headers and Python modules that every submission may include or import; none if absent. */
   readonly libraries?: readonly LibraryFile[];
+  /** Python's `input` does not print its prompt. */
+  readonly ignoresPrompts?: true;
   /** Multiplies `limits.timeMs` for submissions in a language; 1 if absent. */
   readonly timeFactors?: Readonly<Partial<Record<Language, number>>>;
   /** Submissions may write files in their working directory; not if absent. */

@@ -94,6 +94,7 @@ export async function readContest(directory: string): Promise<Contest> {
           ...problem.package.problem,
           ...mergeJudgingSettings({ timeFactors: yaml.timeFactors ?? {} }, problem.package.problem),
           ...libraries,
+          ...(yaml.settings.ignorePrompts && { ignoresPrompts: true as const }),
         },
       },
     })),

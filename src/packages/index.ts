@@ -46,3 +46,4 @@ export { brokenTestRule, globMatches } from "./submissions-yaml.ts";
 export * from "../compat/packages.ts";
 export { IMAGE, type Move, straySolutions, strayStatement } from "./strays.ts";
 export { scanPackage } from "./tree.ts";
+export { contestIgnoresPrompts, withContestPrompts } from "./ignored-prompts.ts";

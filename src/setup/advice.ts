@@ -12,6 +12,8 @@ export const LICENSES = ["cc by-sa", "cc by", "cc0", "public domain", "education
 export const FIXES: Readonly<Record<string, Fix>> = {
   "time-limit-missing": BUTTON,
   "tolerance-missing": BUTTON,
+  "case-ignored": BUTTON,
+  "layout-ignored": BUTTON,
   "line-ends": BUTTON,
   "last-line": BUTTON,
   "byte-order-mark": BUTTON,
@@ -83,6 +85,8 @@ const ADVICE: Readonly<Record<string, string>> = {
   "language-unsolved": "allow another language, or add a solution in one of these",
   "unknown-entry": "no action needed; it is not distributed",
   "stray-file": "delete the file if contestants' machines do not need it",
+  "empty-passes": "add a test that needs an output, and check that the model solution prints its result",
+  "echo-passes": "add a test whose answer differs from its input",
   "test-twice": "delete one of the two tests",
   "image-missing": "put the image beside the statement, and drop the package again",
 };

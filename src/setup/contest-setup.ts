@@ -29,6 +29,7 @@ import type { SetupTools } from "./tools.ts";
 import { removeLeftUploads, Uploads } from "./uploads.ts";
 import { viewOf } from "./view.ts";
 import { freeId } from "./write-problem.ts";
+import { contestIgnoresPrompts } from "../packages/index.ts";
 
 /** Pages are notified at most this often. */
 const NOTIFY_INTERVAL_MS = 250;
@@ -67,6 +68,7 @@ export class ContestSetup implements EditorTarget {
     this.editor = new ProblemEditor({
       uploads: this.uploads,
       contest: () => this.#opened().reading.contest,
+      folder: () => this.#opened().folder,
       packageOf: (id) => this.#packageOf(id),
       sandbox: async () => await this.#verifier.sandbox(),
     });
@@ -120,7 +122,11 @@ export class ContestSetup implements EditorTarget {
       try {
         const found =
           this.#converted.get(upload) ??
-          (await findPackages(upload.directory, async () => await this.#verifier.sandbox()));
+          (await findPackages(
+            upload.directory,
+            async () => await this.#verifier.sandbox(),
+            await contestIgnoresPrompts(this.#opened().folder),
+          ));
         this.#converted.set(upload, found);
         const names = [...found.packages.keys()];
         const here = reading.packages.map(({ directory }) => path.basename(directory));

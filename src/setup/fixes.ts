@@ -19,7 +19,7 @@ import {
 import { LICENSES } from "./advice.ts";
 import { cannotFix } from "./errors.ts";
 import { USUAL_TOLERANCE } from "../model/tolerance.ts";
-import { setTolerance } from "./package-edits.ts";
+import { setTolerance, addCheckerFlag } from "./package-edits.ts";
 import { editedYaml, withValue } from "./yaml-edit.ts";
 
 export interface FixInput {
@@ -48,6 +48,8 @@ export const PACKAGE_FIXES: Readonly<Record<string, Edit>> = {
       bytes.toString("latin1", 0, 3) === "\u00EF\u00BB\u00BF" ? bytes.subarray(3) : bytes,
     ),
   "tolerance-missing": async (read) => void (await setTolerance(read, USUAL_TOLERANCE)),
+  "case-ignored": async (read) => void (await addCheckerFlag(read, "case_sensitive")),
+  "layout-ignored": async (read) => void (await addCheckerFlag(read, "line_by_line")),
   "uuid-missing": newUuid,
   "uuid-malformed": newUuid,
   "uuid-twice": newUuid,

@@ -50,6 +50,7 @@ const CLASS_SETTINGS = [
   [CONTEST_KEYS.freezeDuration, null],
   [CONTEST_KEYS.evaluators, "organizers"],
   [CONTEST_KEYS.pointsPerTest, true],
+  [CONTEST_KEYS.ignorePrompts, true],
   [CONTEST_KEYS.hideScoreboard, true],
   // Every installed language: no other machine has to download it.
   [CONTEST_KEYS.languages, null],

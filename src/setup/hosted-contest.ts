@@ -58,6 +58,7 @@ export class HostedContest implements EditorTarget {
     this.editor = new ProblemEditor({
       uploads: this.uploads,
       contest: () => this.#contest,
+      folder: async () => await this.#folder(),
       packageOf: (id) => this.#packageOf(id),
       sandbox: tools.sandbox ?? (async () => await Promise.reject(none)),
     });

@@ -26,10 +26,14 @@ export interface Found {
 }
 
 /** @throws SetupError if there is no usable problem. */
-export async function findPackages(directory: string, sandbox: () => Promise<Sandbox>): Promise<Found> {
+export async function findPackages(
+  directory: string,
+  sandbox: () => Promise<Sandbox>,
+  ignoresPrompts = false,
+): Promise<Found> {
   const work = await mkdtemp(path.join(directory, ".work-"));
   const { problems, contest, leftOut, unused } = await findProblems(directory, work, "problem", {
-    generation: { sandbox },
+    generation: { sandbox, ignoresPrompts },
   }).catch((error: unknown) => {
     throw error instanceof ImportError ? new SetupError(error.code, error.message, { cause: error }) : error;
   });

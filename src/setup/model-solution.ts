@@ -32,6 +32,7 @@ export function answererOf(
   solution: ModelSolution,
   sandbox: () => Promise<Sandbox>,
   libraries: Problem["libraries"] = [],
+  ignoresPrompts = false,
 ): Answerer {
   const { language, source } = solution;
   const sources = [{ name: solutionFileName(solution), bytes: Buffer.from(source) }];
@@ -39,7 +40,14 @@ export function answererOf(
     const judge = await sandbox();
     if (!judge.profile.languages.includes(language))
       throw failed(`is written in ${LANGUAGE_TABLE[language].name}, which this machine cannot run`, "");
-    const run = await judge.run({ language, sources, libraries, stdin: plainTestData(input), ...LIMITS });
+    const run = await judge.run({
+      language,
+      sources,
+      libraries,
+      ignoresPrompts,
+      stdin: plainTestData(input),
+      ...LIMITS,
+    });
     if (run.verdict === "AC") return run.stdout;
     if (run.verdict === "CE") throw failed("does not compile", run.compileLog.slice(0, LOG_CHARACTERS_MAX));
     const log = new TextDecoder().decode(run.stderr.subarray(-LOG_CHARACTERS_MAX));

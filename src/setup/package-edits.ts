@@ -46,10 +46,38 @@ export function toleranceOf({ validatorArgs }: TestCase): number | null {
 /** Gives every test this tolerance, or none. Other arguments of the default checker stay. @throws SetupError */
 export async function setTolerance(read: ProblemPackage, tolerance: number | null): Promise<Undo> {
   const own = tolerance === null ? [] : ["float_tolerance", String(tolerance)];
-  const changed = (given: unknown): readonly string[] => {
-    const args = [given ?? []].flat().flatMap((each: unknown) => String(each).split(/\s+/).filter(Boolean));
-    return [...args.filter((arg, at) => !TOLERANCE.test(arg) && !TOLERANCE.test(args[at - 1] ?? "")), ...own];
-  };
+  return await changeCheckerArgs(
+    read,
+    "the tolerance",
+    (args) => [...args.filter((arg, at) => !TOLERANCE.test(arg) && !TOLERANCE.test(args[at - 1] ?? "")), ...own],
+    (test) => toleranceOf(test) === tolerance,
+  );
+}
+
+/** In the order in which the problem editor writes them. */
+const FLAGS: readonly string[] = ["case_sensitive", "line_by_line"];
+
+/** @throws SetupError */
+export async function addCheckerFlag(read: ProblemPackage, flag: "case_sensitive" | "line_by_line"): Promise<Undo> {
+  return await changeCheckerArgs(
+    read,
+    `"${flag}"`,
+    (args) => [
+      ...FLAGS.filter((each) => each === flag || args.includes(each)),
+      ...args.filter((arg) => !FLAGS.includes(arg)),
+    ],
+    (test) => test.validatorArgs.includes(flag),
+  );
+}
+
+async function changeCheckerArgs(
+  read: ProblemPackage,
+  what: string,
+  change: (args: readonly string[]) => readonly string[],
+  isChanged: (test: TestCase) => boolean,
+): Promise<Undo> {
+  const changed = (given: unknown): readonly string[] =>
+    change([given ?? []].flat().flatMap((each: unknown) => String(each).split(/\s+/).filter(Boolean)));
   const isLegacy = read.format === "legacy";
   const set = (text: string, keys: readonly [string, ...string[]], given: unknown): string =>
     withValue(text, keys, isLegacy ? changed(given).join(" ") || null : changed(given));
@@ -70,7 +98,7 @@ export async function setTolerance(read: ProblemPackage, tolerance: number | nul
     });
   return await editFiles([...ofAll, ...ofSome], async () => {
     const { problem } = await readPackage(read.directory);
-    if (testsOf(problem.root).some((test) => toleranceOf(test) !== tolerance))
-      throw cannotFix(`the tolerance cannot be set for every test; edit the files in ${read.directory}`);
+    if (!testsOf(problem.root).every(isChanged))
+      throw cannotFix(`${what} cannot be set for every test; edit the files in ${read.directory}`);
   });
 }

@@ -16,6 +16,7 @@ import {
   type ProblemPackage,
   readPackage,
   TIME_LIMIT_DEFAULT_MS,
+  contestIgnoresPrompts,
 } from "../packages/index.ts";
 import { shownFiles } from "../packages/shown/index.ts";
 import { renderProblem } from "../statements/index.ts";
@@ -30,6 +31,7 @@ interface EditorParts {
   readonly uploads: Uploads;
   /** Undefined while the folder has errors. */
   readonly contest: () => Contest | undefined;
+  readonly folder: () => Promise<string> | string;
   /** @throws SetupError */
   readonly packageOf: (id: string) => ProblemPackage;
   readonly sandbox: () => Promise<Sandbox>;
@@ -117,7 +119,7 @@ export class ProblemEditor {
   }
 
   async answers({ solution, tests, ...sources }: Unanswered): Promise<readonly (string | null)[]> {
-    const [answerer, locate] = [this.#answerer(solution), this.#locator(sources)];
+    const [answerer, locate] = [await this.#answerer(solution), this.#locator(sources)];
     const answers = [];
     for (const { number, input } of tests)
       answers.push(shownText(await answerer(await readFile(locate(input)), number)));
@@ -140,14 +142,15 @@ export class ProblemEditor {
       answer: answer && locate(answer),
     }));
     const old = problem === null ? undefined : this.#parts.packageOf(problem);
-    const answerer = form.solution === null ? undefined : this.#answerer(form.solution);
+    const answerer = form.solution === null ? undefined : await this.#answerer(form.solution);
     const images = form.images.map(({ name, file }) => ({ name, file: locate(file) }));
     return await writeProblem(id, { ...form, tests, images }, old, answerer, work);
   }
 
-  #answerer(solution: ModelSolution): Answerer {
+  async #answerer(solution: ModelSolution): Promise<Answerer> {
+    const ignoresPrompts = await contestIgnoresPrompts(await this.#parts.folder());
     const [any] = this.#parts.contest()?.problems ?? [];
-    return answererOf(solution, this.#parts.sandbox, any?.package.problem.libraries);
+    return answererOf(solution, this.#parts.sandbox, any?.package.problem.libraries, ignoresPrompts);
   }
 
   /** Only uploaded files and the package's own tests can be named. */

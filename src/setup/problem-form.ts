@@ -9,19 +9,24 @@ import { GENERATION_RECORD } from "../packages/generate/index.ts";
 import { DEFAULT_LIMITS, type ProblemPackage, scanPackage } from "../packages/index.ts";
 import { SetupError } from "./errors.ts";
 
-export type Comparison = Pick<ProblemForm, "tolerance" | "isCaseSensitive">;
+export type Comparison = Pick<ProblemForm, "tolerance" | "isCaseSensitive" | "comparesLines">;
 
-export function validatorArgsOf({ tolerance, isCaseSensitive }: Comparison): readonly string[] {
+export function validatorArgsOf({ tolerance, isCaseSensitive, comparesLines }: Comparison): readonly string[] {
   return [
     ...(isCaseSensitive ? ["case_sensitive"] : []),
+    ...(comparesLines ? ["line_by_line"] : []),
     ...(tolerance === null ? [] : ["float_tolerance", String(tolerance)]),
   ];
 }
 
 function comparisonOf({ validatorArgs }: TestCase): Comparison | undefined {
-  const match = /^(case_sensitive ?)?(?:float_tolerance (\S+))?$/.exec(validatorArgs.join(" "));
+  const match = /^(case_sensitive ?)?(line_by_line ?)?(?:float_tolerance (\S+))?$/.exec(validatorArgs.join(" "));
   if (match === null) return undefined;
-  return { isCaseSensitive: match[1] !== undefined, tolerance: match[2] === undefined ? null : Number(match[2]) };
+  return {
+    isCaseSensitive: match[1] !== undefined,
+    comparesLines: match[2] !== undefined,
+    tolerance: match[3] === undefined ? null : Number(match[3]),
+  };
 }
 
 /** The editor rewrites `data/`, so it opens only packages of which the form can hold everything there. */

@@ -9,7 +9,8 @@ const short = (mine: string, expected: string): readonly string[] =>
 
 const CASES = [
   { id: "the same", mine: "1\n2\n", expected: "1\n2\n", rows: ["1=1", "2=2"] },
-  { id: "other space, as judges see it", mine: "1  2 \n", expected: "1 2\n", rows: ["1  2 =1 2"] },
+  { id: "other space, as judges see it", mine: "1  2 \n3", expected: "1 2\n4", rows: ["1  2 =1 2", "3|4"] },
+  { id: "only the layout is wrong", mine: "*\n*** \n", expected: " *\n***\n", rows: ["*| *", "*** =***"] },
   { id: "one line is wrong", mine: "1\n9\n3\n", expected: "1\n2\n3\n", rows: ["1=1", "9|2", "3=3"] },
   { id: "a line is missing", mine: "1\n3\n", expected: "1\n2\n3\n", rows: ["1=1", "-|2", "3=3"] },
   { id: "a line too many", mine: "1\n2\n3\n", expected: "1\n3\n", rows: ["1=1", "2|-", "3=3"] },

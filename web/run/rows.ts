@@ -18,7 +18,13 @@ function linesOf(text: string): readonly string[] {
   return lines.slice(0, LINES_MAX);
 }
 
+function hasSameLayout(a: string, b: string): boolean {
+  return a.trimEnd() === b.trimEnd();
+}
+
 export function rowsOf(mine: string, expected: string): readonly Row[] {
+  // If all the words agree, the spaces are what is left to show.
+  const isSame = hasSameTokens(mine, expected) ? hasSameLayout : hasSameTokens;
   const [left, right] = [linesOf(mine), linesOf(expected)];
   const pairs = (from: number, to: number, count: number): Row[] =>
     Array.from({ length: count }, (_, index) => {
@@ -26,10 +32,10 @@ export function rowsOf(mine: string, expected: string): readonly Row[] {
       return {
         mine: a ?? null,
         expected: b ?? null,
-        isSame: a !== undefined && b !== undefined && hasSameTokens(a, b),
+        isSame: a !== undefined && b !== undefined && isSame(a, b),
       };
     });
-  const parts = diffArrays([...left], [...right], { comparator: hasSameTokens, maxEditLength: EDITS_MAX });
+  const parts = diffArrays([...left], [...right], { comparator: isSame, maxEditLength: EDITS_MAX });
   if (parts === undefined) return pairs(0, 0, Math.max(left.length, right.length));
   const rows: Row[] = [];
   let [at, to] = [0, 0];

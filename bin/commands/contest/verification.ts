@@ -35,6 +35,7 @@ const MESSAGE_CHARACTERS_MAX = 200;
  */
 export async function verifyPackage(read: ProblemPackage, options: VerificationOptions): Promise<number | undefined> {
   await verifyInputs(read, options);
+  await verifyChecker(read, options);
   const { prefix, sandbox, signal, onFinding, onProgress } = options;
   const { id } = read.problem;
   onProgress(`${id}: measuring accepted submissions …`);
@@ -59,6 +60,41 @@ export async function verifyPackage(read: ProblemPackage, options: VerificationO
     onFinding({ severity: "warning", rule: "time-factor", file: `${prefix}problem.yaml`, message });
   const times = outcomes.flatMap(({ line }) => (line.verdict === "AC" ? (line.virtualMsMax ?? []) : []));
   return times.length === 0 ? undefined : Math.max(...times);
+}
+
+const WRONG_PROGRAMS = [
+  { rule: "empty-passes", does: "prints nothing", source: "\n" },
+  { rule: "echo-passes", does: "copies its input", source: 'process.stdout.write(require("fs").readFileSync(0));\n' },
+];
+
+/** For the default checker, the static check knows this without running anything. */
+async function verifyChecker(
+  read: ProblemPackage,
+  { prefix, sandbox, signal, onFinding }: VerificationOptions,
+): Promise<void> {
+  const { languages: _languages, fileIo: _fileIo, ...problem } = read.problem;
+  const { validator, includes, outputOnly, validatorScore } = problem;
+  // A checker that gives points may accept anything, for no points.
+  const isPlain = (includes ?? outputOnly) === undefined && validatorScore !== "required";
+  if (validator.type !== "custom" || !isPlain || sandbox.profile.sandbox === "fake") return;
+  const children = testsOf(problem.root).map((test) => ({ type: "test", test }) as const);
+  const root = { id: "", scoring: PASS_FAIL_SCORING, children };
+  for (const { rule, does, source } of WRONG_PROGRAMS) {
+    const sources = [{ name: "wrong.js", bytes: new TextEncoder().encode(source) }];
+    const { verdict, tests } = await sandbox.judge(
+      {
+        language: "javascript",
+        sources,
+        problem: { ...problem, root },
+        packageDirectory: read.directory,
+        tests: "all",
+      },
+      { signal },
+    );
+    if (verdict !== "AC" || tests.some(({ scoreMicros }) => scoreMicros !== undefined)) continue;
+    const message = `the checker accepts a program that ${does}, on every test`;
+    return onFinding({ severity: "warning", rule, file: `${prefix}${validator.program.files[0]}`, message });
+  }
 }
 
 async function verifyInputs(read: ProblemPackage, options: VerificationOptions): Promise<void> {

@@ -124,7 +124,10 @@ async function withOwnTester<T>(
   const found =
     folder === undefined
       ? undefined
-      : await (await import("../../../src/packages/index.ts")).readPackage(path.resolve(folder));
+      : await import("../../../src/packages/index.ts").then(
+          async ({ readPackage, withContestPrompts }) =>
+            await withContestPrompts(await readPackage(path.resolve(folder))),
+        );
   const { testRun } = await import("../../../src/node/test-runs/index.ts");
   return await withWarmSandbox(kind, program.language, (sandbox) => {
     const library = { latest: (id: string) => id, use: async () => ({ ...found!, release: () => undefined }) };

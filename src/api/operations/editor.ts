@@ -146,6 +146,7 @@ export const EDITOR_OPERATIONS = {
       /** New images. Those that the package has are kept. */
       images: v.optional(v.pipe(v.array(v.object({ name: imageName, file: testFile })), v.maxLength(IMAGES_MAX)), []),
       isCaseSensitive: flag,
+      comparesLines: flag,
       solution: v.nullable(solution),
       tests: v.pipe(
         v.array(

@@ -181,6 +181,7 @@ export interface ProblemForm {
   /** The absolute or relative error that numbers may have. Null compares them as text. */
   readonly tolerance: number | null;
   readonly isCaseSensitive: boolean;
+  readonly comparesLines: boolean;
   /** Null is the format's default. */
   readonly memoryMiB: number | null;
   readonly solution: ModelSolution | null;

@@ -206,6 +206,15 @@ export const CONTEST_SETTINGS = {
     help: "Each hidden test is worth an equal share of its problem's points. Packages with their own scoring keep it.",
     default: false,
   },
+  ignorePrompts: {
+    keys: ["ignore_prompts"],
+    section: "grades",
+    storedIn: "problems",
+    kind: { type: "boolean" },
+    label: "Ignore Python's prompts",
+    help: 'The text in input("Enter a number: ") is not part of the output, for contestants and model solutions alike.',
+    default: false,
+  },
   hideScoreboard: {
     keys: ["hide_scoreboard"],
     section: "grades",

@@ -130,7 +130,7 @@ async function stressTest(
 }
 
 function withCheckerNote(run: TestRun, problem: Problem | undefined): TestRun {
-  const isUnchecked = problem?.hasSecretValidator === true && run.verdict === "WA";
+  const isUnchecked = problem?.hasSecretValidator === true && run.verdict === "WA" && run.mismatch?.code !== "prompt";
   return isUnchecked ? { ...run, remark: COMPARED_WITHOUT_CHECKER, isWithoutChecker: true } : run;
 }
 

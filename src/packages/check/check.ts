@@ -20,6 +20,7 @@ import { checkMetadata } from "./rules/metadata.ts";
 import { checkStatements } from "./rules/statements.ts";
 import { checkTests } from "./rules/test-files.ts";
 import { type CheckOptions, keyLines, subjectOf } from "./subject.ts";
+import { checkWeakTests } from "./rules/weak-tests.ts";
 
 export interface CheckedContest {
   readonly findings: readonly Finding[];
@@ -112,6 +113,7 @@ export async function checkPackage(
     checkValidators(subject, report);
     await checkTests(subject, report);
     await checkDecimals(subject, report);
+    await checkWeakTests(subject, report);
     checkSubmissions(subject, report);
   }
   return { findings: sortedFindings(found.list()), package: read };

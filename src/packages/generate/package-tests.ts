@@ -23,6 +23,7 @@ import {
 } from "./generators-yaml.ts";
 import { cannotGenerate, filesNamedBy, folderOf, type GeneratorProgram, readGenerator } from "./programs.ts";
 import { Generation, type GenerationOptions, type ModelSolution } from "./runs.ts";
+import { packageIgnoresPrompts } from "../ignored-prompts.ts";
 
 export const GENERATION_RECORD = "generators/generated.json";
 const PLAN_BYTES_MAX = 4 * 1024 * 1024;
@@ -67,7 +68,8 @@ export async function generateTests(directory: string, options: GenerationOption
   if (inputs.length > 0 && (isComplete || isRenamed)) return 0;
   const needsAnswers =
     !yaml.interactive && !yaml.multiPass && (yaml.communication === undefined || tree.hasDirectory("output_validator"));
-  const writer = new TestWriter(tree, plan, yaml.constants, new Generation(options), await readRecord(tree));
+  const generation = new Generation({ ignoresPrompts: await packageIgnoresPrompts(directory), ...options });
+  const writer = new TestWriter(tree, plan, yaml.constants, generation, await readRecord(tree));
   return await writer.write(needsAnswers);
 }
 
@@ -248,7 +250,8 @@ class TestWriter {
       const sources = await Promise.all(
         files.map(async (file) => constantsInFile(await this.#tree.read(file, SOURCE_BYTES_MAX), this.#constants)),
       );
-      const recipe = hashOf((await this.#read(`${id}.in`)) ?? NOTHING, ...sources);
+      const settings = this.#generation.ignoresPrompts ? ["ignore_prompts"] : [];
+      const recipe = hashOf((await this.#read(`${id}.in`)) ?? NOTHING, ...sources, ...settings);
       this.#wanted.add(path);
       if (this.#tree.has(`data/${path}`) && this.#record.get(path)?.[0] === recipe) continue;
       stale.push({ id, recipe, submission });

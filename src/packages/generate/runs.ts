@@ -76,6 +76,8 @@ export interface GenerationOptions {
   readonly sandbox: () => Promise<GeneratingSandbox>;
   /** How many programs run at once. The default is 1. */
   readonly jobs?: number;
+  /** Whether the answers are for a contest with `ignore_prompts`. */
+  readonly ignoresPrompts?: boolean;
   readonly signal?: AbortSignal;
   readonly onProgress?: (text: string) => void;
 }
@@ -147,7 +149,8 @@ export class Generation {
       outputMiB: OUTPUT_MIB,
       codeKiB: SOURCE_BYTES_MAX / 1024,
     };
-    const task = { language, sources, problem: { ...rest, limits }, packageDirectory: tree.directory };
+    const prompts = this.ignoresPrompts && { ignoresPrompts: true as const };
+    const task = { language, sources, problem: { ...rest, limits, ...prompts }, packageDirectory: tree.directory };
     let [answer, log]: [Uint8Array, string] = [NOTHING, ""];
     const result = await sandbox.judge(
       { ...task, tests: "samples", ownInput: input, makesAnswer: true },
@@ -175,6 +178,10 @@ export class Generation {
     };
     await Promise.all(Array.from({ length: this.#options.jobs ?? 1 }, worker));
     if (failures.length > 0) throw failures[0];
+  }
+
+  get ignoresPrompts(): boolean {
+    return this.#options.ignoresPrompts === true;
   }
 
   get #signal(): { readonly signal?: AbortSignal } {

@@ -14,6 +14,7 @@ import { basename, join, resolve, sep } from "node:path";
 import { exists, replaceFile } from "../../files/index.ts";
 import type { ImportedProblem } from "../polygon/index.ts";
 import { findProblems, type FoundProblem, ImportError, nothingImported, type SearchOptions } from "./search.ts";
+import { contestIgnoresPrompts } from "../ignored-prompts.ts";
 
 export { listed } from "../leftovers.ts";
 export { Draft, type DraftTest } from "./draft.ts";
@@ -41,7 +42,14 @@ export async function importProblems(
   if (!isDryRun) await mkdir(contest, { recursive: true });
   const work = await realpath(await mkdtemp(join(isDryRun ? tmpdir() : contest, ".import-")));
   try {
-    const found = await findProblems(source, work, basename(resolve(source)), options);
+    const generation = options.generation && {
+      ...options.generation,
+      ignoresPrompts: await contestIgnoresPrompts(contest),
+    };
+    const found = await findProblems(source, work, basename(resolve(source)), {
+      ...options,
+      ...(generation && { generation }),
+    });
     const imported: (FoundProblem & ImportedProblem)[] = [];
     const leftOut = [...found.leftOut];
     for (const problem of found.problems) {

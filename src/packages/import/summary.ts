@@ -54,7 +54,7 @@ function checkerOf(problem: Problem, source: string | undefined): ProblemSummary
   return {
     type: "words",
     isCaseSensitive: args.includes("case_sensitive"),
-    isSpaceSensitive: args.includes("space_change_sensitive"),
+    isSpaceSensitive: args.includes("space_change_sensitive") || args.includes("line_by_line"),
     tolerance: at < 0 ? null : (args[at + 1] ?? null),
   };
 }

@@ -302,6 +302,8 @@ export const main: Translation<typeof t> = {
     "not-a-number": ({ line, got }) => `Zeile ${line}: Erwartet wurde eine Zahl, ausgegeben ${got}.`,
     "number-differs": ({ line, expected, got, difference }) =>
       `Zeile ${line}: Erwartet wurde ${expected}, ausgegeben ${got}. Die Abweichung ist ${difference}.`,
+    prompt: ({ got }) =>
+      `Deine Antwort stimmt, aber die Eingabeaufforderung ${got} zählt zur Ausgabe. Lies die Eingabe ohne Aufforderung.`,
     "token-differs": ({ line, expected, got }) => `Zeile ${line}: Erwartet wurde ${expected}, ausgegeben ${got}.`,
   },
   submissions: {

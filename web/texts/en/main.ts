@@ -295,6 +295,8 @@ export const t = translated("main", {
     "not-a-number": ({ line, got }: CheckerMessage) => `Line ${line}: expected a number, got ${got}.`,
     "number-differs": ({ line, expected, got, difference }: CheckerMessage) =>
       `Line ${line}: expected ${expected}, got ${got}, which differs by ${difference}.`,
+    prompt: ({ got }: CheckerMessage) =>
+      `Your answer is right, but the prompt ${got} counts as output. Read the input without printing a prompt.`,
     "token-differs": ({ line, expected, got }: CheckerMessage) => `Line ${line}: expected ${expected}, got ${got}.`,
   },
   submissions: {

@@ -12,6 +12,8 @@ export const main: Translation<typeof t> = {
     "not-a-number": ({ line, got }) => `Línea ${line}: se esperaba un número y se obtuvo ${got}.`,
     "number-differs": ({ line, expected, got, difference }) =>
       `Línea ${line}: se esperaba ${expected} y se obtuvo ${got}, con una diferencia de ${difference}.`,
+    prompt: ({ got }) =>
+      `Tu respuesta es correcta, pero el mensaje ${got} cuenta como salida. Lee la entrada sin mostrar ningún mensaje.`,
     "token-differs": ({ line, expected, got }) => `Línea ${line}: se esperaba ${expected} y se obtuvo ${got}.`,
   },
   frame: {

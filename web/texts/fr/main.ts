@@ -300,6 +300,8 @@ export const main: Translation<typeof t> = {
     "not-a-number": ({ line, got }) => `Ligne ${line} : nombre attendu, ${got} obtenu.`,
     "number-differs": ({ line, expected, got, difference }) =>
       `Ligne ${line} : ${expected} attendu, ${got} obtenu, soit un écart de ${difference}.`,
+    prompt: ({ got }) =>
+      `Votre réponse est juste, mais l’invite ${got} fait partie de la sortie. Lisez l’entrée sans afficher d’invite.`,
     "token-differs": ({ line, expected, got }) => `Ligne ${line} : ${expected} attendu, ${got} obtenu.`,
   },
   submissions: {

@@ -283,6 +283,8 @@ export const main: Translation<typeof t> = {
     "not-a-number": ({ line, got }) => `${line} 行目：数値が必要ですが、出力は ${got} でした。`,
     "number-differs": ({ line, expected, got, difference }) =>
       `${line} 行目：正解は ${expected}、出力は ${got} で、差は ${difference} です。`,
+    prompt: ({ got }) =>
+      `答えは合っていますが、プロンプト ${got} も出力とみなされます。プロンプトを表示せずに入力を読んでください。`,
     "token-differs": ({ line, expected, got }) => `${line} 行目：正解は ${expected}、出力は ${got} でした。`,
   },
   submissions: {

@@ -297,6 +297,8 @@ export const main: Translation<typeof t> = {
     "not-a-number": ({ line, got }) => `Linha ${line}: era esperado um número, mas veio ${got}.`,
     "number-differs": ({ line, expected, got, difference }) =>
       `Linha ${line}: era esperado ${expected}, mas veio ${got}, com diferença de ${difference}.`,
+    prompt: ({ got }) =>
+      `Sua resposta está certa, mas a mensagem ${got} conta como saída. Leia a entrada sem exibir mensagens.`,
     "token-differs": ({ line, expected, got }) => `Linha ${line}: era esperado ${expected}, mas veio ${got}.`,
   },
   submissions: {

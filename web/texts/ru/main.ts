@@ -289,6 +289,7 @@ export const main: Translation<typeof t> = {
     "not-a-number": ({ line, got }) => `Строка ${line}: ожидалось число, получено ${got}.`,
     "number-differs": ({ line, expected, got, difference }) =>
       `Строка ${line}: ожидалось ${expected}, получено ${got}, разница ${difference}.`,
+    prompt: ({ got }) => `Ответ верный, но приглашение ${got} считается частью вывода. Читайте ввод без приглашения.`,
     "token-differs": ({ line, expected, got }) => `Строка ${line}: ожидалось ${expected}, получено ${got}.`,
   },
   submissions: {

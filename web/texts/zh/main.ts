@@ -279,6 +279,7 @@ export const main: Translation<typeof t> = {
     "not-a-number": ({ line, got }) => `第 ${line} 行：期望一个数，实际为 ${got}。`,
     "number-differs": ({ line, expected, got, difference }) =>
       `第 ${line} 行：期望 ${expected}，实际为 ${got}，相差 ${difference}。`,
+    prompt: ({ got }) => `答案正确，但提示语 ${got} 也算作输出。读取输入时请不要输出提示语。`,
     "token-differs": ({ line, expected, got }) => `第 ${line} 行：期望 ${expected}，实际为 ${got}。`,
   },
   submissions: {

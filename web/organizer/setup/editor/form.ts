@@ -17,8 +17,8 @@ export type Data =
   | { readonly type: "typed"; readonly text: string; readonly isGenerated?: true }
   | { readonly type: "dropped"; readonly text: string | null; readonly file: File }
   | ({ readonly type: "stored" } & StoredTestFile)
-  /** An answer that is too large to show. It is generated again on saving. */
-  | { readonly type: "deferred"; readonly text: null };
+  /** An answer that is empty or too large to show. It is generated again on saving. */
+  | { readonly type: "deferred"; readonly text: null; readonly isEmpty: boolean };
 
 export interface TestRow {
   readonly key: number;
@@ -66,7 +66,14 @@ export function edit(change: (old: Form) => Partial<Form>): void {
 }
 
 export function openNew(): void {
-  const settings = { name: "", statement: "", timeMs: null, tolerance: null, isCaseSensitive: false };
+  const settings = {
+    name: "",
+    statement: "",
+    timeMs: null,
+    tolerance: null,
+    isCaseSensitive: false,
+    comparesLines: false,
+  };
   form.value = {
     ...settings,
     ...UNCHANGED,
@@ -178,7 +185,12 @@ export async function generateAnswers({ problem, solution, tests }: Form, rows: 
   const filled = (row: TestRow): TestRow => {
     const text = generated.get(row);
     if (text === undefined) return row;
-    return { ...row, answer: text ? { type: "typed", text, isGenerated: true } : { type: "deferred", text: null } };
+    return {
+      ...row,
+      answer: text
+        ? { type: "typed", text, isGenerated: true }
+        : { type: "deferred", text: null, isEmpty: text === "" },
+    };
   };
   edit((now) => (now.solution === solution ? { tests: now.tests.map(filled) } : {}));
 }

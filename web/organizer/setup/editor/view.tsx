@@ -13,6 +13,7 @@ import { Limits } from "./limits.tsx";
 import { ProgramEditor } from "./solution.tsx";
 import { StatementEditor } from "./statement.tsx";
 import { TestsEditor } from "./tests.tsx";
+import { ComparisonWarnings } from "./comparison.tsx";
 
 /** An answer with several decimals, or a whole number as Python prints it. */
 const DECIMAL = /(?:^|\s)-?\d+\.(?:\d{4,}|0)(?:\s|$)/;
@@ -80,11 +81,12 @@ export function ProblemEditor({ form }: { readonly form: Form }) {
 
 function Judging({ form }: { readonly form: Form }) {
   const text = editorTexts();
-  const { tolerance, isCaseSensitive, tests } = form;
+  const { tolerance, isCaseSensitive, comparesLines, tests } = form;
   return (
     <section class="card padded setup-section">
       <h2>{text.judging}</h2>
-      <p class="muted">{text.judgingMore}</p>
+      <p class="muted">{comparesLines ? text.judgingLines : text.judgingMore}</p>
+      <ComparisonWarnings form={form} />
       {tolerance === null && tests.some(({ answer }) => DECIMAL.test(answer.text ?? "")) && (
         <p class="message tone-slow">
           <span>{text.decimals}</span>
@@ -101,6 +103,14 @@ function Judging({ form }: { readonly form: Form }) {
           onChange={({ currentTarget: { checked } }) => edit(() => ({ isCaseSensitive: checked }))}
         />
         {text.caseSensitive}
+      </label>
+      <label class="setup-inline">
+        <input
+          type="checkbox"
+          checked={comparesLines}
+          onChange={({ currentTarget: { checked } }) => edit(() => ({ comparesLines: checked }))}
+        />
+        {text.compareLines}
       </label>
     </section>
   );

@@ -75,6 +75,15 @@ export const editor: Translation<typeof editorTexts> = {
   tolerance: "Tolerancia en los números",
   exact: "Ninguna: deben escribirse igual",
   within: (error) => `${error}, absoluta o relativa`,
+  judgingLines:
+    "La salida se compara línea por línea. Solo se ignoran los espacios al final de línea y las líneas vacías finales.",
+  compareLines: "Comparar línea por línea",
+  compareCase: "Distinguir mayúsculas",
+  layoutIgnored: "Las respuestas tienen formato, pero pasaría un programa que lo imprime todo en una línea.",
+  caseIgnored:
+    "Una respuesta solo difiere de su entrada en las mayúsculas, así que pasaría un programa que copia la entrada.",
+  emptyPasses: "Un programa que no imprime nada pasaría todas las pruebas ocultas.",
+  echoPasses: "Un programa que copia su entrada pasaría todas las pruebas ocultas.",
   caseSensitive: "Distinguir mayúsculas y minúsculas",
   timeLimit: "Límite de tiempo en segundos",
   automatic: "Automático",

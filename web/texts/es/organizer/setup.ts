@@ -116,6 +116,10 @@ export const setup: Translation<typeof setupTexts> = {
         name: "Puntos por prueba",
         more: "Cada prueba oculta vale la misma parte de los puntos del problema.",
       },
+      ignore_prompts: {
+        name: "Ignorar los mensajes de input en Python",
+        more: 'El texto de input("Escribe un número: ") no forma parte de la salida, tampoco en las soluciones modelo.',
+      },
       hide_scoreboard: {
         name: "Ocultar la clasificación",
         more: "Cada participante ve solo sus resultados hasta que descongeles la clasificación tras el final.",

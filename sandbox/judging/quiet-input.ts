@@ -1,0 +1,49 @@
+/**
+ * `ignore_prompts`: Python's `input` does not print its prompt. A launcher replaces the function and then runs the
+ * program unchanged, so line numbers stay the same, and it works in every sandbox. Running the launcher is part of a
+ * result's cost: any change to its text changes the results of stored contests.
+ */
+import type { Language } from "../../src/model/language.ts";
+import type { SourceFile } from "../sandbox.ts";
+import { LIBRARY_FOLDER } from "./libraries.ts";
+
+export const LAUNCHER_FILE = "_dikast_start.py";
+const MODULE = "_dikast_input";
+
+/** It is a library module, because the Python compiler is slower for a program whose own files use `exec`. */
+const MODULE_SOURCE = `import builtins, os, sys
+def run(launcher, name):
+    read, show = builtins.input, sys.excepthook
+    def input(prompt="", /):
+        return read()
+    def report(kind, error, trace):
+        kept = []
+        while trace:
+            if trace.tb_frame.f_code.co_filename not in (launcher, __file__):
+                kept.append(trace)
+            trace = trace.tb_next
+        for each in reversed(kept):
+            each.tb_next, trace = trace, each
+        show(kind, error.with_traceback(trace), trace)
+    input.__qualname__ = "input"
+    builtins.input, sys.excepthook, sys.argv[0] = input, report, name
+    main = sys.modules["__main__"]
+    main.__file__ = os.path.join(os.path.dirname(launcher), name)
+    with open(main.__file__, "rb") as file:
+        code = compile(file.read(), main.__file__, "exec")
+    exec(code, vars(main))
+`;
+
+/** The first source is the one that runs. */
+export function withQuietInput(language: Language, sources: readonly SourceFile[]): readonly SourceFile[] {
+  const [main] = sources;
+  if (language !== "python3" || main === undefined || sources.some(({ name }) => name === LAUNCHER_FILE))
+    return sources;
+  const encoder = new TextEncoder();
+  const launcher = `__import__("${MODULE}").run(__file__, ${JSON.stringify(main.name)})\n`;
+  return [
+    { name: LAUNCHER_FILE, bytes: encoder.encode(launcher) },
+    ...sources,
+    { name: `${LIBRARY_FOLDER}/${MODULE}.py`, bytes: encoder.encode(MODULE_SOURCE) },
+  ];
+}
