@@ -40,8 +40,8 @@ test("page: a standby joins, the key recovers the contest, and a backup continue
   const key = await page.locator(".recovery-key").innerText();
   await inspect(page, "standbys-key");
   await page.emulateMedia({ media: "print" });
-  assert.ok(await page.locator(".recovery-key").isVisible());
-  assert.ok(!(await page.locator(".standbys > h2").isVisible()));
+  await page.locator(".standbys > h2").waitFor({ state: "hidden" });
+  await page.locator(".recovery-key").waitFor();
   await laptop.kill();
 
   await other.getByRole("link", { name: "Network" }).click();
