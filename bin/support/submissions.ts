@@ -91,12 +91,15 @@ export function verdictLines(view: SubmissionView, info: NodeInfo, status: Statu
       ? signed
       : `set by the jury instead of ${override.judged.verdict}: ${printable(override.reason)}`;
   const lines = [`${verdictText(view.verdict ?? "JE")}  ${source}`];
-  if (view.verdict === "AC" && status.secrecy?.pretests.includes(view.problem) === true)
+  const isPretested = status.secrecy?.pretests.includes(view.problem) === true;
+  const isSamplesOnly = isPretested && status.secrecy?.samplesOnly === true && override === undefined;
+  if (isSamplesOnly) lines.push("only the samples were run; the hidden tests decide after the end");
+  else if (view.verdict === "AC" && isPretested)
     lines.push("these were only the pretests; the final tests decide after the end");
   const isAnswers = view.language === "text";
   const failed = isAnswers ? undefined : namedTests(view, status).find(({ verdict }) => verdict !== "AC");
   if (failed !== undefined) lines.push(`first failed test: ${printable(failed.id)} (${failed.verdict})`);
-  const points = pointsText(view, info);
+  const points = isSamplesOnly ? "" : pointsText(view, info);
   const isRelative = info.points?.some(({ id, optimization }) => id === view.problem && optimization) === true;
   if (points !== "")
     lines.push(
@@ -112,5 +115,6 @@ export function verdictLines(view: SubmissionView, info: NodeInfo, status: Statu
   const memory = (isRoundedUp(status) ? formatBytesBound : formatBytes)(view.memoryBytesMax ?? 0);
   if (time !== "") lines.push(`time ${time}, memory ${memory}`);
   if (view.verdict === "CE" && view.compileLog !== null) lines.push("", printable(view.compileLog).trimEnd());
+  else lines.push(...(view.compileLog?.match(/^hint: .*/gm) ?? []).map((hint) => printable(hint)));
   return lines;
 }

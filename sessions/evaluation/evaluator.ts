@@ -42,6 +42,7 @@ import {
   NO_KEY,
   protectStatement,
   publicReason,
+  hidesTests,
 } from "../secrecy/judging.ts";
 import type { UnsignedResult } from "./state.ts";
 import { keepsSecrets } from "../../src/ledger/secrecy/judges.ts";
@@ -195,7 +196,10 @@ export function onEvaluationProgressed(
   // A report after each hidden test would reveal its running time.
   if (keepsSecrets(live.ledger)) return;
   job.progressAt = m.now;
-  sendAll(m, new Set([job.leader, job.submitter]), "progress", { ...job.task, done: event.done, total: event.total });
+  // The leader still needs a sign of life.
+  if (hidesTests(live.ledger)) send(m, job.leader, "progress", { ...job.task, done: 0, total: 1 });
+  else
+    sendAll(m, new Set([job.leader, job.submitter]), "progress", { ...job.task, done: event.done, total: event.total });
 }
 
 /** A panel member tells the leader that it is still at work, on a timer that is independent of the tests. */

@@ -30,6 +30,7 @@ import { channelFor, entryOf, sourceKeyFor, testsKeyFor } from "./keyring.ts";
 import { awaitsMerge } from "../log/merging.ts";
 import { isFull } from "../../src/contest/index.ts";
 import { hasTestValues } from "../../src/model/messages/manifest.ts";
+import { verdictAlone } from "../../src/model/feedback.ts";
 
 /** This node's own submission as it travels: encrypted for the problem's judges, if it has any. */
 export function sealOwnSubmission(m: Machine, plain: Submission): Submission {
@@ -105,24 +106,31 @@ export function protectStatement(
   statement: Statement,
   limits: MeterLimits | undefined,
 ): Statement | undefined {
-  if (!isSecretLevel(basis.manifest)) return statement;
+  const { rules } = basis.manifest;
   const logged = ledger.submissions.get(statement.submission);
+  const problem = logged && entryOf(m, logged.problem);
+  const isRanked = problem !== undefined && problem.optimization === undefined && isFull(rules, problem, statement);
+  const ranked = isRanked ? logged?.measure : undefined;
+  const told = rules.feedback === "verdict" ? verdictAlone(statement, rules, ranked) : statement;
+  if (!isSecretLevel(basis.manifest)) return told;
   const sourceKey = logged && sourceKeyFor(m, logged.problem, logged.keyIndex ?? 0);
   if (logged === undefined || sourceKey === undefined) return undefined;
-  const { rules } = basis.manifest;
-  const problem = entryOf(m, logged.problem);
-  const isRanked = problem !== undefined && problem.optimization === undefined && isFull(rules, problem, statement);
-  const blurred = blurStatement(statement, sourceKey, limits, isRanked ? logged.measure : undefined);
+  const blurred = blurStatement(told, sourceKey, limits, ranked);
   const channel = logged.sealed === true ? channelFor(m, logged) : undefined;
   if (channel === undefined) return blurred;
   return sealStatement(blurred, resultKeyOf(channel, logged.id), rules.type, hasTestValues(problem));
 }
 
-/** At a secret level the submitter gets the results of the samples only. */
+/** Whether the feedback level forbids reports on hidden tests. */
+export function hidesTests({ basis, administration }: Live["ledger"]): boolean {
+  return basis.manifest.rules.feedback === "verdict" && administration.finalized === null;
+}
+
+/** At a secret level, or if tests are hidden, the submitter gets the results of the samples only. */
 export function protectDetail(m: Machine, { ledger }: Live, logged: LedgerSubmission, detail: Detail): Detail {
   const channel = channelFor(m, logged);
-  if (channel === undefined) return detail;
   const samples = { ...detail, tests: detail.tests.filter(({ id }) => id.startsWith("sample/")).slice(0, SAMPLES_MAX) };
+  if (channel === undefined) return hidesTests(ledger) ? samples : detail;
   return ledger.maps.guests.has(logged.submitter) ? sealDetail(channel, samples) : samples;
 }
 

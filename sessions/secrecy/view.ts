@@ -25,6 +25,7 @@ export function secrecyStatus(m: Machine): SecrecyStatus | undefined {
     level: manifest.evaluators,
     judge: isTrusted ? "trusted" : isWaiting ? "requested" : "no",
     pretests: ledger === undefined ? planned : problemsWithPretests(ledger),
+    ...(manifest.rules.feedback === "samples" && { samplesOnly: true as const }),
     ...(ledger?.secrecy.sourceKeys.size ? { sourceKeys: Object.fromEntries(ledger.secrecy.sourceKeys) } : {}),
     keys: isPublished ? "published" : ledger?.administration.finalized?.withholdKeys === true ? "withheld" : "secret",
   };

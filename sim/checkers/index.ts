@@ -11,6 +11,7 @@ import { disputes } from "./disputes.ts";
 import { draws } from "./draws.ts";
 import { electionsEnd } from "./elections-end.ts";
 import { equalBoards } from "./equal-boards.ts";
+import { feedback } from "./feedback.ts";
 import { finalTests } from "./final-tests.ts";
 import { guestsApart } from "./guests-apart.ts";
 import { keptPromises } from "./kept-promises.ts";
@@ -60,6 +61,7 @@ export const CHECKERS: readonly CheckerMaker[] = [
   secrecy,
   secrecyAcrossForks,
   finalTests,
+  feedback,
   lots,
   draws,
   quorums,

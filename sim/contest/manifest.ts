@@ -85,8 +85,11 @@ export function drawManifest(scenario: Scenario, signerOf: (node: number) => Sig
     nonce: new Randomness(scenario.seed).stream(-1, "manifest").bytes(32),
     ...scenario.manifest,
   });
-  const { freezeMs = value.rules.freezeMs } = scenario;
-  return signManifest(signerOf(0), { ...value, rules: { ...value.rules, freezeMs, ...scenario.scoring?.rules } });
+  const { freezeMs = value.rules.freezeMs, feedback } = scenario;
+  return signManifest(signerOf(0), {
+    ...value,
+    rules: { ...value.rules, freezeMs, ...(feedback && { feedback }), ...scenario.scoring?.rules },
+  });
 }
 
 /** The start of a contest with a given member list, in virtual time. */

@@ -106,7 +106,7 @@ export type ProblemKind = "program" | "max" | "min" | "answers" | "answers-max";
 
 /** How a contest of protocol 4 scores, if not by the plain rules of the ICPC. */
 export interface Scoring {
-  readonly rules: Pick<Manifest["rules"], "type" | "rankBy" | "tieBreak">;
+  readonly rules: Pick<Manifest["rules"], "type" | "rankBy" | "tieBreak"> & { readonly scoreMode?: "last" };
   /** By the problem's index. */
   readonly kinds: readonly ProblemKind[];
 }
@@ -144,6 +144,8 @@ export interface Scenario {
   readonly evaluators: Manifest["evaluators"];
   /** Whether every problem has final tests. */
   readonly finalTests?: boolean;
+  /** `samples` needs `finalTests`. */
+  readonly feedback?: "verdict" | "samples";
   readonly scoring?: Scoring;
   /** The scoreboard freezes this long before the end. */
   readonly freezeMs?: number;

@@ -9,6 +9,7 @@ import { ORGANIZED_MUTANTS } from "./organized.ts";
 import { PROOF_MUTANTS } from "./proofs.ts";
 import { SCORE_MUTANTS } from "./scores.ts";
 import { SECRECY_MUTANTS } from "./secrecy.ts";
+import { FEEDBACK_MUTANTS } from "./feedback.ts";
 
 export interface Edit {
   /** Relative to the repository. */
@@ -171,6 +172,7 @@ export const MUTANTS: readonly Mutant[] = [
   ),
   ...SECRECY_MUTANTS.map((mutant) => one(...mutant)),
   ...PROOF_MUTANTS.map((mutant) => one(...mutant)),
+  ...FEEDBACK_MUTANTS.map((mutant) => one(...mutant)),
   ...SCORE_MUTANTS.map((mutant) => one(...mutant)),
   one(
     "reserve-never-stands",

@@ -4,7 +4,7 @@ import { Randomness } from "../engine/random.ts";
 import { drawMishapScenario } from "./generate-mishap.ts";
 import { drawOrganizedScenario } from "./generate-organized.ts";
 import { drawScenario } from "./generate.ts";
-import { withDrawnScoring } from "./generate-scoring.ts";
+import { withDrawnOfficialRules, withDrawnScoring } from "./generate-scoring.ts";
 import { drawOverloadScenario } from "./generate-overload.ts";
 
 /**
@@ -26,7 +26,7 @@ const ORGANIZED_SHARE = 0.5;
 const PROTOCOL_3_SHARE = 0.1;
 
 export function campaignScenario(seed: number, worlds: WorldKind): Scenario {
-  const scenario = withDrawnScoring(drawWorld(seed, worlds));
+  const scenario = withDrawnOfficialRules(withDrawnScoring(drawWorld(seed, worlds)));
   const isByLot = assignsByLoad(scenario) && new Randomness(seed).stream(-1, "draw/scheduling").chance(LOT_SHARE);
   return isByLot ? { ...scenario, manifest: { ...scenario.manifest, scheduling: "lot" } } : scenario;
 }

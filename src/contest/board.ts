@@ -51,6 +51,8 @@ export interface Board {
     readonly name: string;
     /** Its points depend on the other teams' values. */
     readonly isRelative?: true;
+    /** A later submission can lower a team's points. */
+    readonly countsLast?: true;
   }[];
   readonly frozen: boolean;
   readonly rows: readonly BoardRow[];

@@ -22,6 +22,7 @@ export function cellOf(
 ): Omit<BoardCell, "first"> {
   const counted = countedOf(rules, submissions);
   const isHidden = (each: JudgedSubmission): boolean => hiddenFrom !== null && each.at >= hiddenFrom;
+  if (countsLast(rules, problem)) return lastCell(rules, problem, counted, isHidden);
   const cell =
     rules.type === "icpc" ? icpcCell(rules, problem.id, counted, isHidden) : ioiCell(rules, problem, counted, isHidden);
   if ((rules.rankBy ?? rules.tieBreak) === undefined || !cell.solved) return cell;
@@ -33,6 +34,27 @@ export function cellOf(
     !isHidden(each) && isFull(rules, problem, each) ? (each.measured ?? []) : [],
   );
   return { ...cell, pending, ...(figures.length === 0 ? {} : { measured: Math.min(...figures) }) };
+}
+
+/** In an output-only problem, a later submission adds answers and does not replace the earlier ones. */
+export function countsLast(
+  rules: Pick<ScoringRules, "type" | "scoreMode">,
+  { outputOnly }: Pick<ScoredProblem, "outputOnly">,
+): boolean {
+  return rules.type === "ioi" && rules.scoreMode === "last" && outputOnly === undefined;
+}
+
+/** Until the last attempt's result is known, the one before it is shown. */
+function lastCell(
+  rules: ScoringRules,
+  problem: ScoredProblem,
+  counted: readonly JudgedSubmission[],
+  isHidden: (each: JudgedSubmission) => boolean,
+): Omit<BoardCell, "first"> {
+  const { attempts, pending } = ioiCell(rules, problem, counted, isHidden);
+  const shown = counted.filter((each) => !isPending(each) && !isHidden(each));
+  const tries = shown.filter((each) => isTry(rules, each) || (each.awardedMicros ?? 0) > 0);
+  return { ...cellOf({ ...rules, scoreMode: "max" }, problem, tries.slice(-1), null), attempts, pending };
 }
 
 /** The submissions from a team's own time, oldest first. */

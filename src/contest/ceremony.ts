@@ -70,15 +70,19 @@ export function ceremonyOf(frozen: Board, whole: Board, awards: ReadonlyMap<Node
 }
 
 /**
- * Rows may only move up, but hidden values can lower everyone's relative points. So these start as they will end, or at
- * 0 where something is still to be revealed.
+ * Rows may only move up, but hidden values can lower everyone's relative points, and a last submission its own team's.
+ * So these start as they will end, or at 0 where something is still to be revealed.
  */
 function withFinalBests(frozen: Board, whole: Board, hidden: Ceremony["hidden"]): Board {
-  if (!whole.problems.some(({ isRelative }) => isRelative)) return frozen;
+  if (!whole.problems.some(({ isRelative, countsLast }) => isRelative ?? countsLast)) return frozen;
   const final = new Map(whole.rows.map(({ team, cells }) => [team, cells]));
   const rows = frozen.rows.map((row) => ({
     ...row,
     cells: row.cells.map((cell, problem) => {
+      if (whole.problems[problem]?.countsLast === true && hidden.get(row.team)?.has(problem) === true) {
+        const { measured: _measured, ...unmeasured } = cell;
+        return { ...unmeasured, solved: false, first: false, minutes: null, pointsMicros: 0 };
+      }
       if (whole.problems[problem]?.isRelative !== true) return cell;
       return hidden.get(row.team)?.has(problem)
         ? { ...cell, pointsMicros: 0 }

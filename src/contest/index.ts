@@ -65,3 +65,4 @@ export {
   partOf,
   type RowFilter,
 } from "./board-part.ts";
+export { countsLast } from "./cell.ts";

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from "../model/index.ts";
 import type { Board, BoardCell, BoardRow } from "./board.ts";
-import { cellOf, isFull, isPending } from "./cell.ts";
+import { cellOf, isFull, isPending, countsLast } from "./cell.ts";
 import type { Ranked, ScoredProblem, Team } from "./rules.ts";
 import { teamDetailsOf } from "./team-details.ts";
 import { isScored, ownElapsedMs } from "./windows.ts";
@@ -88,11 +88,12 @@ export function rank(ranked: Ranked, hiddenFrom: number | null, before?: Ranking
   const places = placesOf(order, rows, before);
   const board: Board = {
     ...order,
-    problems: rules.problems.map(({ id, label, name, optimization }) => ({
+    problems: rules.problems.map(({ id, label, name, optimization, outputOnly }) => ({
       id,
       label,
       name,
       ...(optimization && { isRelative: true as const }),
+      ...(countsLast(rules, { outputOnly }) && { countsLast: true as const }),
     })),
     frozen: hiddenFrom !== null,
     rows: places.board.rows,
@@ -154,7 +155,7 @@ function rowOf(
     const made = mine.length === 0 ? mine : mine.filter((each) => each.problem === problem.id);
     if (made.length === 0) return untried(problem);
     const cell = relative.get(problem.id)?.cells.get(id) ?? cellOf(rules, problem, made, hiddenFrom);
-    return { ...cell, first: first.get(problem.id) === id };
+    return { ...cell, first: first.get(problem.id) === id && (cell.solved || !countsLast(rules, problem)) };
   });
   return summed(team, cells);
 }

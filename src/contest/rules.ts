@@ -14,8 +14,8 @@ export interface ScoringRules extends Timeline {
   readonly compileErrorPenalty: boolean;
   /** Only for {@link signedBoardOf}. */
   readonly signed?: true;
-  /** IOI: `max` counts the best submission, `max_subtask` the best of each group over all submissions. */
-  readonly scoreMode: "max" | "max_subtask";
+  /** IOI: `max` counts the best submission, `last` the last, and `max_subtask` the best of each group. */
+  readonly scoreMode: "max" | "max_subtask" | "last";
   /** ICPC: among teams that solved as many problems, this decides before the penalty. */
   readonly rankBy?: Measure | undefined;
   /** Decides between teams with equal points, or with equal problems and penalty. */

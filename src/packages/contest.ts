@@ -18,7 +18,7 @@ import type { ProblemPackage } from "./model.ts";
 import { readPackage } from "./package.ts";
 import { withPointsPerTest } from "./points-per-test.ts";
 import { compareNames } from "./tree.ts";
-import { withFinalTests } from "./final-tests.ts";
+import { withFinalTests, withFeedback } from "./final-tests.ts";
 
 const badValue: Fail = (message, position) => {
   throw new ContestError("DIKAST_CONTEST_BAD_VALUE", message, position);
@@ -83,7 +83,7 @@ export async function readContest(directory: string): Promise<Contest> {
     stated,
     problemSettings: { ...yaml.problemSettings, ...Object.fromEntries(ownSettings) },
     problems: withFinalTests(problems, yaml.finalTests, (index) => entries?.[index]?.finalTests).map((problem) => ({
-      ...problem,
+      ...withFeedback(problem, yaml.settings.feedback),
       submissionsMax: problem.submissionsMax ?? yaml.settings.submissionsMax,
       ...(yaml.settings.interactiveSamples === "unless-secret"
         ? {}

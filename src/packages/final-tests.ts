@@ -76,3 +76,9 @@ export function withFinalTests(
     return finalTests.length === 0 ? problem : { ...problem, finalTests };
   });
 }
+
+/** `feedback: samples` makes every hidden test a final test. */
+export function withFeedback(problem: ContestProblem, feedback: string | undefined): ContestProblem {
+  const isWithheld = feedback === "samples" && problem.package.problem.outputOnly === undefined;
+  return isWithheld ? { ...problem, finalTests: ["secret"] } : problem;
+}

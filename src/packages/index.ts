@@ -47,3 +47,4 @@ export * from "../compat/packages.ts";
 export { IMAGE, type Move, straySolutions, strayStatement } from "./strays.ts";
 export { scanPackage } from "./tree.ts";
 export { contestIgnoresPrompts, withContestPrompts } from "./ignored-prompts.ts";
+export { withFeedback } from "./final-tests.ts";

@@ -134,18 +134,30 @@ function withView(views: readonly SubmissionView[], view: SubmissionView): reado
 /** The user's overall result on a problem. */
 export type ProblemResult = "solved" | "partial" | "tried" | "pending" | "unsent" | "upsolved" | "none";
 
+function decidingOf(problem: string, views: readonly SubmissionView[]): readonly SubmissionView[] {
+  const last = nodeInfo.value?.points?.find(({ id }) => id === problem)?.last;
+  const tries = views.filter(({ verdict }) => verdict !== "CE" || last === "submitted");
+  if (last === undefined || tries.length === 0) return views;
+  return [tries.reduce((a, b) => ((a.receivedAt ?? Infinity) > (b.receivedAt ?? Infinity) ? a : b))];
+}
+
 export function resultOf(problem: string): ProblemResult {
   const all = submissions.value?.filter((each) => each.problem === problem) ?? [];
-  const views = all.filter(({ practice }) => !practice);
+  const views = decidingOf(
+    problem,
+    all.filter(({ practice }) => !practice),
+  );
   const scored = nodeInfo.value?.points?.find(({ id }) => id === problem);
   const isSolved = ({ verdict, scoreMicros }: SubmissionView): boolean =>
     verdict === "AC" &&
     (scored === undefined || isFull({ type: "ioi" }, scored, { verdict, scoreMicros: scoreMicros ?? 0 }));
   if (views.some(isSolved)) return "solved";
-  if (all.some(isSolved)) return "upsolved";
+  if (all.some((view) => view.practice && isSolved(view))) return "upsolved";
   if (views.some(({ phase }) => phase === "queued")) return "unsent";
   // A judging error does not count as an attempt.
   if (views.some(({ verdict }) => verdict === null || verdict === "JE")) return "pending";
+  const { pretests, samplesOnly } = status.value?.secrecy ?? {};
+  if (samplesOnly && pretests?.includes(problem) && views.some(({ verdict }) => verdict === "AC")) return "pending";
   if (views.some(({ scoreMicros }) => (scoreMicros ?? 0) > 0)) return "partial";
   return views.length > 0 ? "tried" : "none";
 }

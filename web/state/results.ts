@@ -33,7 +33,10 @@ export function describeResult({
 } {
   const words = t().verdicts;
   if (verdict == null) return { text: words.pending, tone: "pending" };
-  const isProvisional = verdict === "AC" && status.value?.secrecy?.pretests.includes(problem) === true;
+  const { pretests = [], samplesOnly } = status.value?.secrecy ?? {};
+  if (samplesOnly === true && pretests.includes(problem) && (override ?? awardedMicros) === undefined)
+    return { text: verdict === "AC" ? t().submissions.samplesPassed : words[verdict], tone: toneOf(verdict) };
+  const isProvisional = verdict === "AC" && pretests.includes(problem);
   const plain = { text: isProvisional ? t().submissions.pretestsPassed : words[verdict], tone: toneOf(verdict) };
   if (verdict === "CE" || verdict === "JE") return plain;
   const scored = nodeInfo.value?.points?.find(({ id }) => id === problem);

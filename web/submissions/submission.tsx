@@ -171,7 +171,8 @@ function Tests({ submission }: { readonly submission: SubmissionView }) {
   const shown = chosen ?? (failed < 0 ? tests.length - 1 : failed);
   const test = tests[shown];
   if (test === undefined) return null;
-  const isSamplesOnly = tests.length < (testsDone ?? 0) && tests.every(({ id }) => isSample(id));
+  // With `feedback: verdict`, the number of tests is given as 0.
+  const isSamplesOnly = (testsDone === 0 || tests.length < (testsDone ?? 0)) && tests.every(({ id }) => isSample(id));
   const groups = [...new Set(tests.map(({ id }) => groupOf(id)))];
   const passed = tests.filter((each) => each.verdict === "AC").length;
   const isReleased = practice.value?.testsReleased === true;

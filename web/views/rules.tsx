@@ -90,24 +90,26 @@ function secrecyOf({ evaluators, problems, rules: of }: ReplyOf<"rules">): reado
     ...(evaluators === "solvers" || evaluators === "organizers"
       ? [
           words.levels[evaluators],
-          words.rounded,
+          ...(of.feedback === undefined ? [words.rounded] : []),
           ...((of.rankBy ?? of.tieBreak) === undefined ? [] : [kindsTexts().exact]),
           ...(problems.some(({ optimization, isOutputOnly }) => optimization && !isOutputOnly)
             ? [kindsTexts().ruleAverage]
             : []),
         ]
       : [words.levels.open]),
-    ...(pretested.length === 0 ? [] : [words.finalTests(pretested.join(", "))]),
+    ...(of.feedback === undefined ? [] : [words.feedback[of.feedback]]),
+    ...(pretested.length === 0 || of.feedback === "samples" ? [] : [words.finalTests(pretested.join(", "))]),
   ];
 }
 
 function sentencesOf(of: ReplyOf<"rules">["rules"]): readonly string[] {
   const words = rulesTexts();
   const ranking = of.rankBy === undefined ? words.icpc : kindsTexts()[of.rankBy === "time" ? "rankTime" : "rankMemory"];
+  const last = of.compileErrorPenalty ? words.lastSubmission : words.lastCompiled;
   const scoring =
     of.type === "icpc"
       ? [ranking, words.penalty(of.penaltyMinutes), of.compileErrorPenalty ? words.compileCosts : words.compileFree]
-      : [words.ioi, of.scoreMode === "max" ? words.bestSubmission : words.bestGroups];
+      : [words.ioi, { max: words.bestSubmission, max_subtask: words.bestGroups, last }[of.scoreMode]];
   return [
     ...scoring,
     ...measureOf(of),

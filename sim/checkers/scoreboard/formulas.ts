@@ -48,12 +48,16 @@ export function expectedCell(rules: Rules, kind: ProblemKind, made: readonly Att
   const accepted = made.find(({ verdict }) => verdict === "AC");
   const relevant = isIcpc && accepted !== undefined ? made.slice(0, made.indexOf(accepted) + 1) : made;
   const attempts = relevant.filter(({ verdict }) => verdict && (verdict !== "CE" || rules.compileErrorPenalty)).length;
-  const pointsMicros = isIcpc ? 0 : pointsOf(kind, made, best);
+  const tried = made.filter(
+    (each) => each.verdict && (each.verdict !== "CE" || rules.compileErrorPenalty || each.pointsMicros > 0),
+  );
+  const deciding = !isIcpc && rules.scoreMode === "last" && kind === "program" ? tried.slice(-1) : made;
+  const pointsMicros = isIcpc ? 0 : pointsOf(kind, deciding, best);
   const isValid = usedOf(kind, made).some(({ verdict }) => verdict === "AC") || !valuesOf(kind, made).includes(null);
   const solved = isIcpc ? accepted !== undefined : isRelative ? isValid : pointsMicros === FULL_MICROS;
   const isMeasured = solved && !isRelative && (rules.rankBy ?? rules.tieBreak) !== undefined;
   const figures =
-    kind === "answers" ? [0] : made.flatMap((each) => (each.verdict === "AC" ? (each.measured ?? []) : []));
+    kind === "answers" ? [0] : deciding.flatMap((each) => (each.verdict === "AC" ? (each.measured ?? []) : []));
   // Where a faster program ranks higher, submissions after the first solution still matter.
   const awaited = isMeasured && kind === "program" ? made : relevant;
   return {

@@ -7,6 +7,7 @@ import { formatInvite } from "../../node/config/index.ts";
 import type { RunningNode, TestRunHooks, TestRunRequest } from "../../node/runtime/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { NodeInfo } from "../views/index.ts";
+import { countsLast } from "../../contest/index.ts";
 
 export type ServiceNode = Pick<
   RunningNode,
@@ -124,12 +125,14 @@ export function archivedBy({ archived }: ServiceNode): NonNullable<ServiceNode["
 
 export function pointsOf(manifest: Manifest | null): NodeInfo["points"] {
   if (manifest?.rules.type !== "ioi") return null;
-  return manifest.problems.map(({ id, pointsMicros, fullScoreMicros, worstScoreMicros, optimization }) => ({
+  const last = manifest.rules.compileErrorPenalty ? "submitted" : "compiled";
+  return manifest.problems.map(({ id, pointsMicros, fullScoreMicros, worstScoreMicros, optimization, outputOnly }) => ({
     id,
     pointsMicros,
     fullScoreMicros,
     ...(worstScoreMicros === undefined ? {} : { worstScoreMicros }),
     ...(optimization && { optimization }),
+    ...(countsLast(manifest.rules, { outputOnly }) && { last }),
   }));
 }
 

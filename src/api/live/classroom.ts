@@ -32,7 +32,11 @@ import type { Context } from "./context.ts";
 export const CLASSROOM_HANDLERS: Handlers<typeof CLASSROOM_OPERATIONS, Context> = {
   classroom: async (context) => ({ type: "classroom", ...(await classroomOf(context)) }),
   presence: ({ node }) => ({ type: "presence", ...presenceAt(node) }),
-  "show-failed-tests": async ({ dataDirectory }, { when }) => await setFailedTests(dataDirectory, when),
+  "show-failed-tests": async ({ node, dataDirectory }, { when }) => {
+    if (when === "at-once" && node.manifest()?.rules.feedback !== undefined)
+      throw new ApiError("DIKAST_TESTS_HIDDEN", "this contest's feedback level hides the tests until the end");
+    await setFailedTests(dataDirectory, when);
+  },
   "failed-test": async (context, { submission }) => ({
     type: "failed-test",
     failed: await failedTestOf(context, context.guest ?? context.node.id, submission, context.signal),

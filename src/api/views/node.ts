@@ -27,6 +27,8 @@ export interface NodeInfo {
         readonly worstScoreMicros?: number;
         /** A submission's score is then its average value, and its points depend on the other teams. */
         readonly optimization?: "max" | "min";
+        /** With `score_mode: last`: which program counts. */
+        readonly last?: "submitted" | "compiled";
       }[]
     | null;
   /** A node judges only if its profile (64 hex digits) equals the contest's. */

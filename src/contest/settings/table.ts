@@ -170,6 +170,22 @@ export const CONTEST_SETTINGS = {
     default: "all",
     example: "solvers",
   },
+  feedback: {
+    keys: ["feedback"],
+    section: "secrecy",
+    storedIn: { manifest: "rules.feedback", optional: true },
+    kind: {
+      type: "choice",
+      choices: {
+        test: "the verdict, the first failing test, time and memory",
+        verdict: "the verdict and the points alone, as at the ICPC",
+        samples: "only the samples' results; the hidden tests run after the end",
+      },
+    },
+    label: "Feedback",
+    help: "What contestants learn about their submissions during the contest.",
+    default: "test",
+  },
   finalTests: {
     keys: ["final_tests"],
     section: "secrecy",
@@ -256,7 +272,11 @@ export const CONTEST_SETTINGS = {
     storedIn: { manifest: "rules.scoreMode" },
     kind: {
       type: "choice",
-      choices: { max: "the best submission", max_subtask: "the best result of each subtask, as at the IOI" },
+      choices: {
+        max: "the best submission",
+        max_subtask: "the best result of each subtask, as at the IOI",
+        last: "the last submission, even if it is worse; a compilation error counts only if it has a penalty",
+      },
     },
     label: "Score mode",
     help: "Which submissions count when a problem gives points.",

@@ -132,14 +132,16 @@ export const contestRules = struct({
   freezeMs: nullable(integer(0, DURATION_MS_MAX)),
   /** Whether a compile error costs a penalty. */
   compileErrorPenalty: boolean,
-  /** IOI: the best submission's points (`max`), or the best of each group over all submissions (`max_subtask`). */
-  scoreMode: oneOf(["max", "max_subtask"]),
+  /** IOI: the best submission's points (`max`), the last one's, or the best of each group (`max_subtask`). */
+  scoreMode: oneOf(["max", "max_subtask", "last"]),
   /** The minimum time between one participant's receipts, or 0. */
   submissionIntervalMs: integer(0, 24 * 3_600_000),
   /** ICPC: among teams that solved as many problems, this decides before the penalty. */
   rankBy: optional(oneOf(MEASURES)),
   /** Decides between teams with equal points, or with equal problems and penalty. */
   tieBreak: optional(oneOf(MEASURES)),
+  /** What a result tells about the hidden tests. Absent: the first one that fails. */
+  feedback: optional(oneOf(["verdict", "samples"])),
 });
 
 export const manifest = struct({
@@ -264,7 +266,17 @@ export function validateManifest(value: Manifest): string | undefined {
   if (value.beacon.some((entry) => !sages.has(entry.sage))) return "a beacon commitment names no sage";
   if (new Set(value.beacon.map((entry) => entry.sage)).size !== value.beacon.length) return "a sage has two beacons";
   if (value.registration.policy === "token" && value.registration.tokenHash === null) return "the token is missing";
-  return validateKinds(value) ?? validateMeasure(value) ?? validateSecrets(value);
+  return validateKinds(value) ?? validateMeasure(value) ?? validateSecrets(value) ?? validateOfficialRules(value);
+}
+
+function validateOfficialRules(value: Manifest): string | undefined {
+  const { feedback, scoreMode } = value.rules;
+  if ((feedback !== undefined || scoreMode === "last") && !supports(value, "officialRules"))
+    return 'feedback and "score_mode: last" need version 5 of the protocol';
+  const open = value.problems.find(({ finalTests, outputOnly }) => (finalTests ?? outputOnly) === undefined);
+  return feedback === "samples" && open !== undefined
+    ? `problem ${open.label} was not packed for "feedback: samples"`
+    : undefined;
 }
 
 function validateKinds(value: Manifest): string | undefined {

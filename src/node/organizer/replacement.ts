@@ -3,7 +3,7 @@ import { randomBytes } from "node:crypto";
 import path from "node:path";
 import { isFolder } from "../../files/index.ts";
 import { codec, fromHex, type Hash, manifest, MANIFEST_BYTES_MAX, toHex } from "../../model/index.ts";
-import { type ContestProblem, readContest } from "../../packages/index.ts";
+import { type ContestProblem, readContest, withFeedback } from "../../packages/index.ts";
 import type { BundleFiles } from "../bundles/index.ts";
 import { packContestProblem } from "../packing/index.ts";
 import { requireDockerProblem } from "./docker-problems.ts";
@@ -42,7 +42,10 @@ export async function replacementOf(
   const organized = dataDirectory === undefined ? undefined : await loadOrganized(dataDirectory);
   const running = organized && codec.decode(manifest, organized.manifest.body, MANIFEST_BYTES_MAX);
   if (running?.deterministic === false) requireDockerProblem(found.package.problem);
-  const problem = withTimeLimit(found, running?.problems.find(({ id }) => id === found.id)?.expectedCostMs);
+  const problem = withTimeLimit(
+    withFeedback(found, running?.rules.feedback),
+    running?.problems.find(({ id }) => id === found.id)?.expectedCostMs,
+  );
   const entry = running?.problems.find(({ id }) => id === problem.id) ?? { rootKeyHash: undefined };
   const hasSecrets = entry.rootKeyHash !== undefined;
   const root = hasSecrets ? organized?.problemKeys.find((each) => each.problem === problem.id)?.key : undefined;

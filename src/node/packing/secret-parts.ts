@@ -28,7 +28,18 @@ function isAmong(names: readonly string[], id: string): boolean {
 export function pretestsOf(problem: Problem, finalTests: readonly string[]): ProblemPart {
   if (finalTests.length === 0) return wholeProblem(problem);
   const root = withoutRequirements(pruned(problem.root, finalTests));
-  return { problem: { ...problem, root }, keeps: (path) => !path.startsWith("data/secret/") };
+  const pretests = finalTests.includes("secret") ? samplesOf(problem) : { ...problem, root };
+  return { problem: pretests, keeps: (path) => !path.startsWith("data/secret/") };
+}
+
+/** A problem with points usually ignores its samples. Here they decide the verdict, and give no points. */
+function samplesOf(problem: Problem): Problem {
+  const scoring = { ...PASS_FAIL_SCORING, acceptScoreMicros: 0 };
+  const children = testsOf(problem.root).flatMap((test): TestNode[] =>
+    test.id.startsWith("sample/") ? [{ type: "test", test }] : [],
+  );
+  const group = { id: "sample", scoring, children };
+  return { ...problem, validatorScore: "never", root: { id: "", scoring, children: [{ type: "group", group }] } };
 }
 
 function pruned(group: TestGroup, finalTests: readonly string[]): TestGroup {

@@ -188,6 +188,16 @@ const FAMILIES = {
     workload: work(3, 12).map((each) => ({ ...each, verdict: "WA" })),
   }),
   "first-time-counts": scored({ type: "icpc", rankBy: "time" }, "program"),
+  "best-beats-last": scored({ type: "ioi", scoreMode: "last" }, "program"),
+  "frozen-last-shown": scored({ type: "ioi", scoreMode: "last" }, "program", {
+    orders: [{ atMs: 5000, order: { type: "freeze" } }],
+  }),
+  "failing-test-logged": scored({ type: "icpc" }, "program", { feedback: "verdict", evaluators: "organizers" }),
+  "failing-test-reported": scored({ type: "icpc" }, "program", { feedback: "verdict" }),
+  "progress-counts-tests": scored({ type: "icpc" }, "program", {
+    feedback: "verdict",
+    workload: work(4, 2, 4000, 500, 3000),
+  }),
   "fold-differs": scored({ type: "icpc" }, "program"),
   "penalty-forgotten": scored({ type: "icpc" }, "program"),
   "penalty-unranked": scored({ type: "icpc" }, "program"),

@@ -317,6 +317,7 @@ export const main: Translation<typeof t> = {
     failedTestLater: "Nach dem Ende siehst du hier den ersten Testfall, an dem dieses Programm scheitert.",
     noDispute: "Gegen dieses Ergebnis ist hier kein Einspruch möglich. Frag die Jury, wenn es dir falsch erscheint.",
     overridden: (before) => `Die Jury hat dieses Ergebnis geändert. Die Bewertung hatte ergeben: ${before}. Grund:`,
+    samplesPassed: "Beispiele bestanden",
     pretestsPassed: "Vortests bestanden",
     title: "Einsendungen",
     none: "Noch keine Einsendungen",

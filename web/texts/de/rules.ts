@@ -9,6 +9,13 @@ export const rules: Translation<typeof rulesTexts> = {
   compileFree: "Ein Compilerfehler kostet keine Strafzeit.",
   ioi: "Die Rangfolge richtet sich nach der Gesamtpunktzahl.",
   bestSubmission: "Bei jeder Aufgabe zählt deine beste Einsendung.",
+  lastSubmission: "Bei jeder Aufgabe zählt deine letzte Einsendung, auch wenn eine frühere besser war.",
+  lastCompiled: "Bei jeder Aufgabe zählt deine letzte kompilierbare Einsendung, auch wenn eine frühere besser war.",
+  feedback: {
+    verdict: "Du siehst das Ergebnis, aber nicht, welcher geheime Test fehlschlug.",
+    samples:
+      "Während des Wettbewerbs laufen Programme nur auf den Beispielen. Die geheimen Tests entscheiden nach dem Ende.",
+  },
   bestGroups: "Bei jeder Teilaufgabe zählt dein bestes Ergebnis aus allen Einsendungen.",
   noFreeze: "Die Rangliste wird nicht eingefroren.",
   freeze: (minutes) => `Die Rangliste wird ${minutes} min vor dem Ende eingefroren.`,

@@ -310,6 +310,7 @@ export const t = translated("main", {
     failedTestLater: "After the end, you will see here the first test that this program fails.",
     noDispute: "This verdict cannot be disputed here. If it seems wrong, ask the organizers.",
     overridden: (before: string) => `The jury changed this result. The judges had found: ${before}. Reason:`,
+    samplesPassed: "Samples passed",
     pretestsPassed: "Pretests passed",
     title: "Submissions",
     none: "No submissions yet",

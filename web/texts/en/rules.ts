@@ -9,6 +9,12 @@ export const rulesTexts = translated("rules", {
   compileFree: "A compilation error costs no penalty.",
   ioi: "Teams are ranked by total points.",
   bestSubmission: "Your best submission to each problem counts.",
+  lastSubmission: "Your last submission to each problem counts, even if an earlier one was better.",
+  lastCompiled: "Your last submission that compiles counts for each problem, even if an earlier one was better.",
+  feedback: {
+    verdict: "You see the verdict, but not which hidden test failed.",
+    samples: "During the contest, programs run on the samples only. The hidden tests decide after the end.",
+  },
   bestGroups: "Your best result in each subtask counts, over all submissions.",
   noFreeze: "The scoreboard does not freeze.",
   freeze: (minutes: number) => `The scoreboard freezes ${minutes} min before the end.`,

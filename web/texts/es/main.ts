@@ -303,6 +303,7 @@ export const main: Translation<typeof t> = {
     failedTestLater: "Al terminar verás aquí el primer caso que este programa falla.",
     noDispute: "Este veredicto no se puede impugnar aquí. Si te parece incorrecto, pregunta a la organización.",
     overridden: (before: string) => `El jurado cambió este resultado. La evaluación había dado: ${before}. Motivo:`,
+    samplesPassed: "Ejemplos superados",
     pretestsPassed: "Pruebas previas superadas",
     title: "Envíos",
     none: "Aún no hay envíos",

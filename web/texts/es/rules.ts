@@ -9,6 +9,12 @@ export const rules: Translation<typeof rulesTexts> = {
   compileFree: "Un error de compilación no penaliza.",
   ioi: "Los equipos se ordenan por puntos totales.",
   bestSubmission: "Cuenta tu mejor envío de cada problema.",
+  lastSubmission: "Cuenta tu último envío de cada problema, aunque uno anterior fuera mejor.",
+  lastCompiled: "En cada problema cuenta tu último envío que compile, aunque uno anterior fuera mejor.",
+  feedback: {
+    verdict: "Ves el veredicto, pero no qué caso oculto falló.",
+    samples: "Durante el concurso solo se ejecutan los ejemplos. Los casos ocultos deciden al terminar.",
+  },
   bestGroups: "Cuenta tu mejor resultado en cada subtarea, entre todos tus envíos.",
   noFreeze: "La clasificación no se congela.",
   freeze: (minutes: number) => `La clasificación se congela ${minutes} min antes del final.`,

@@ -315,6 +315,7 @@ export const main: Translation<typeof t> = {
     failedTestLater: "Après la fin, vous verrez ici le premier test auquel ce programme échoue.",
     noDispute: "Ce verdict ne peut pas être contesté ici. S’il vous semble faux, demandez aux organisateurs.",
     overridden: (before) => `Le jury a modifié ce résultat. L’évaluation avait donné : ${before}. Motif :`,
+    samplesPassed: "Exemples réussis",
     pretestsPassed: "Prétests réussis",
     title: "Soumissions",
     none: "Aucune soumission",

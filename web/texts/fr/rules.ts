@@ -9,6 +9,13 @@ export const rules: Translation<typeof rulesTexts> = {
   compileFree: "Une erreur de compilation n’entraîne pas de pénalité.",
   ioi: "Les équipes sont classées par total de points.",
   bestSubmission: "Votre meilleure soumission à chaque problème compte.",
+  lastSubmission: "Votre dernière soumission à chaque problème compte, même si une précédente était meilleure.",
+  lastCompiled:
+    "Pour chaque problème, votre dernière soumission qui compile compte, même si une précédente était meilleure.",
+  feedback: {
+    verdict: "Vous voyez le verdict, mais pas le test caché qui a échoué.",
+    samples: "Pendant le concours, seuls les exemples sont exécutés. Les tests cachés décident après la fin.",
+  },
   bestGroups: "Votre meilleur résultat à chaque sous-tâche compte, toutes soumissions confondues.",
   noFreeze: "Le classement n’est pas gelé.",
   freeze: (minutes) => `Le classement est gelé ${minutes} min avant la fin.`,

@@ -298,6 +298,7 @@ export const main: Translation<typeof t> = {
     failedTestLater: "終了後、このプログラムが最初に失敗したテストケースがここに表示されます。",
     noDispute: "ここではこの結果に異議を申し立てられません。おかしいと思ったら運営に質問してください。",
     overridden: (before) => `審判がこの結果を変更しました。元のジャッジ結果：${before}。理由：`,
+    samplesPassed: "サンプル通過",
     pretestsPassed: "プレテスト通過",
     title: "提出一覧",
     none: "まだ提出がありません",

@@ -9,6 +9,12 @@ export const rules: Translation<typeof rulesTexts> = {
   compileFree: "コンパイルエラーにペナルティはありません。",
   ioi: "順位は合計得点で決まります。",
   bestSubmission: "各問題で最も良い提出が得点になります。",
+  lastSubmission: "以前の提出のほうが良くても、各問題の最後の提出が得点になります。",
+  lastCompiled: "以前の提出のほうが良くても、各問題でコンパイルできた最後の提出が得点になります。",
+  feedback: {
+    verdict: "判定は表示されますが、どの非公開テストで失敗したかは表示されません。",
+    samples: "コンテスト中はサンプルのみ実行されます。結果は終了後に非公開テストで決まります。",
+  },
   bestGroups: "小課題ごとに、すべての提出の中で最も良い結果が得点になります。",
   noFreeze: "順位表は凍結されません。",
   freeze: (minutes) => `順位表は終了の ${minutes} 分前に凍結されます。`,

@@ -312,6 +312,7 @@ export const main: Translation<typeof t> = {
     failedTestLater: "Após o fim, você verá aqui o primeiro teste em que este programa falha.",
     noDispute: "Este veredito não pode ser contestado aqui. Se parecer errado, pergunte à organização.",
     overridden: (before) => `O júri alterou este resultado. O julgamento tinha dado: ${before}. Motivo:`,
+    samplesPassed: "Passou nos exemplos",
     pretestsPassed: "Passou nos pré-testes",
     title: "Submissões",
     none: "Nenhuma submissão ainda",

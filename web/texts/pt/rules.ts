@@ -9,6 +9,12 @@ export const rules: Translation<typeof rulesTexts> = {
   compileFree: "Um erro de compilação não gera penalidade.",
   ioi: "As equipes são ordenadas pelo total de pontos.",
   bestSubmission: "Vale sua melhor submissão em cada problema.",
+  lastSubmission: "Vale sua última submissão em cada problema, mesmo que uma anterior seja melhor.",
+  lastCompiled: "Em cada problema vale sua última submissão que compila, mesmo que uma anterior seja melhor.",
+  feedback: {
+    verdict: "Você vê o veredito, mas não qual teste oculto falhou.",
+    samples: "Durante a competição, só os exemplos são executados. Os testes ocultos decidem após o fim.",
+  },
   bestGroups: "Vale seu melhor resultado em cada subtarefa, entre todas as submissões.",
   noFreeze: "O placar não congela.",
   freeze: (minutes) => `O placar congela ${minutes} min antes do fim.`,

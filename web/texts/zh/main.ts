@@ -293,6 +293,7 @@ export const main: Translation<typeof t> = {
     failedTestLater: "比赛结束后，这里会显示该程序未通过的第一个测试点。",
     noDispute: "这里不能对该结果申诉。如有疑问，请询问主办方。",
     overridden: (before) => `裁判修改了此结果。原评测结果：${before}。原因：`,
+    samplesPassed: "通过样例",
     pretestsPassed: "通过预测试",
     title: "提交记录",
     none: "暂无提交",

@@ -8,6 +8,12 @@ export const rules: Translation<typeof rulesTexts> = {
   compileFree: "编译错误不计罚时。",
   ioi: "队伍按总分排名。",
   bestSubmission: "每道题取最好的一次提交。",
+  lastSubmission: "每道题以最后一次提交为准，即使之前的提交更好。",
+  lastCompiled: "每道题以最后一次编译通过的提交为准，即使之前的提交更好。",
+  feedback: {
+    verdict: "你能看到评测结果，但看不到未通过的是哪个隐藏测试点。",
+    samples: "比赛期间只运行样例，结束后以隐藏测试点的结果为准。",
+  },
   bestGroups: "每个子任务取所有提交中的最高分。",
   noFreeze: "本场比赛不封榜。",
   freeze: (minutes) => `结束前 ${minutes} 分钟封榜。`,

@@ -3,6 +3,7 @@ import type { Contest } from "../../contest-model.ts";
 import type { Report } from "../finding.ts";
 import type { CheckOptions } from "../subject.ts";
 import { measureConflict } from "../../../model/messages/manifest.ts";
+import { checkFeedback } from "./feedback.ts";
 
 /** `lineOf`: of a top-level key of contest.yaml, by any of its spellings. */
 export function checkContestRules(
@@ -63,6 +64,14 @@ export function checkContestRules(
       at("scoreboard_type", "scoreboard-type", "rules"),
       `"${optimization.id}" is an optimization problem, which needs "scoreboard_type: score"`,
     );
+  if (rules === "pass-fail" && contest.settings.scoreMode === "last")
+    report(
+      "warning",
+      "score-mode-unused",
+      at("score_mode", "score-mode"),
+      '"score_mode: last" has no effect without "scoreboard_type: score"',
+    );
+  checkFeedback(contest, at("feedback"), report);
   checkPairs(contest, report);
 }
 

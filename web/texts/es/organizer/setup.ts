@@ -150,6 +150,10 @@ export const setup: Translation<typeof setupTexts> = {
       },
       languages: { name: "Lenguajes", more: "Los lenguajes en los que se puede enviar." },
       scoreboard_type: { name: "Clasificación", more: "Cómo se ordenan los equipos." },
+      feedback: {
+        name: "Información sobre los envíos",
+        more: "Lo que saben los participantes de sus envíos durante el concurso.",
+      },
       score_mode: { name: "Modo de puntuación", more: "Qué envíos cuentan para la puntuación de un problema." },
       rank_by: {
         name: "Gana la solución más rápida",
@@ -222,6 +226,10 @@ export const setup: Translation<typeof setupTexts> = {
       "pass-fail": "problemas resueltos, luego penalización (ICPC)",
       score: "puntos (IOI)",
       max: "el mejor envío",
+      last: "el último envío, aunque sea peor; un error de compilación solo cuenta si se penaliza",
+      test: "el veredicto, el primer caso fallido, el tiempo y la memoria",
+      verdict: "solo el veredicto y los puntos, como en el ICPC",
+      samples: "solo los ejemplos; los casos ocultos se ejecutan al terminar",
       max_subtask: "la mejor puntuación de cada subtarea",
       solvers:
         "la máquina de un participante solo evalúa problemas que él ya resolvió; las tuyas evalúan las primeras soluciones",
