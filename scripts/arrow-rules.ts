@@ -240,7 +240,17 @@ const RULES: Readonly<Record<string, FolderRule>> = {
   },
   // What other programs import as "dikast".
   "src/library": {
-    folders: ["src/model", "src/contest", "src/packages", "src/node", "src/archive", "src/api", "sandbox", "sim"],
+    folders: [
+      "src/model",
+      "src/contest",
+      "src/packages",
+      "src/node",
+      "src/archive",
+      "src/api",
+      "src/host",
+      "sandbox",
+      "sim",
+    ],
     packages: ["node:*"],
     pure: false,
   },

@@ -44,3 +44,4 @@ export { type Observer, World, type WorldOptions } from "./world/world.ts";
 export { V8_FLAGS } from "./engine/v8-flags.ts";
 export { partsOf } from "./contest/batches.ts";
 export { clusterMatesOf, nextJudgesOf } from "./contest/next-judges.ts";
+export { loadMsOf } from "../src/ledger/scheduling/scheduler.ts";

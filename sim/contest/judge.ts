@@ -58,7 +58,9 @@ export function claimOf(request: EvaluationRequest, verdict: Verdict, salt: stri
   return {
     verdict,
     scoreMicros,
-    tests: [{ id: "secret/1", verdict, cost: planOf(sourceIn(request)).costMs * 1000, memoryBytes: 1 << 20 }],
+    tests: [
+      { id: "secret/1", verdict, cost: Math.round(planOf(sourceIn(request)).costMs * 1000), memoryBytes: 1 << 20 },
+    ],
     compileLog: "",
     digest: hashOf(
       new TextEncoder().encode(`${request.problem}/${verdict}/${hashOf(sourceIn(request))}/${salt}${tests}`),

@@ -11,6 +11,11 @@ export {
   SandboxError,
   type SourceFile,
 } from "../../sandbox/index.ts";
+export type {
+  OwnMeasure as StudyMeasure,
+  OwnRole as StudyRole,
+  OwnScheduler as StudyScheduler,
+} from "../../sim/laboratory/index.ts";
 export { type ApiClient, ApiError } from "../api/client/index.ts";
 export type { Board } from "../contest/index.ts";
 export type { JudgeResult, Language, Problem, Verdict } from "../model/index.ts";
@@ -18,3 +23,4 @@ export { PackageError, type ProblemPackage, readPackage } from "../packages/inde
 export { audit, type AuditReport } from "./audit.ts";
 export { connectApi } from "./connect.ts";
 export { simulate, type SimulationReport } from "./simulate.ts";
+export { runStudy, type StudyEstimate, type StudyOptions, type StudyReport } from "./study.ts";

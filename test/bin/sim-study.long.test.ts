@@ -40,7 +40,10 @@ describe("bin: sim run", () => {
     assert.equal(sim("run", STUDY, "--jobs", "1", "--out", path.join(FOLDER, "other")).status, 0);
     const runs = read("study-results", "runs.csv");
     assert.equal(runs, read("other", "runs.csv"));
-    assert.match(runs, /^run,seed,clusterSize,verdictLatency\.p50,wrongVerdicts,traffic,trace\n1,1,3,\d/);
+    assert.match(
+      runs,
+      /^run,seed,clusterSize,verdictLatency\.p50,wrongVerdicts,traffic,trace,lowerBounds,incomplete\n1,1,3,\d/,
+    );
     writeFileSync(STUDY, SCENARIO.replace("seeds: 2", "seeds: 3"));
     assert.equal(sim("run", STUDY, "--json").lines.length, 3);
     assert.ok(read("study-results", "runs.csv").startsWith(runs));
@@ -61,7 +64,7 @@ describe("bin: sim run", () => {
       [Object.keys(rows[0] ?? {}).join(","), ...cells, ""].join("\n"),
       read("study-results", "runs.csv"),
     );
-    assert.match(read("study-results", "summary.csv"), /^3,verdictLatency\.p50,ms,\d+\.\d+,.*,3$/m);
+    assert.match(read("study-results", "summary.csv"), /^3,verdictLatency\.p50,ms,\d+\.\d+,.*,3,0,0,0,true$/m);
     assert.match(read("study-results", "comparisons.csv"), /^traffic,clusterSize,3,5,/m);
     assert.ok(read("study-results", "report.html").includes(read("study-results", "figure-1.svg").trim()));
   });

@@ -7,7 +7,7 @@ import * as library from "../../src/library/index.ts";
 import { releasedSample } from "../support/released.ts";
 
 test("library: it exports exactly the public names", () => {
-  const names = "ApiError PackageError SandboxError audit connectApi createWasmSandbox readPackage simulate";
+  const names = "ApiError PackageError SandboxError audit connectApi createWasmSandbox readPackage runStudy simulate";
   assert.deepEqual(Object.keys(library), names.split(" "));
 });
 

@@ -11,6 +11,7 @@ interface Options {
   readonly run: number;
   readonly replay?: string;
   readonly traffic?: string;
+  readonly submissions?: string;
   readonly json?: true;
 }
 
@@ -25,6 +26,7 @@ export function registerRerun(sim: Command): void {
     .requiredOption("--run <n>", "the run's number in runs.csv", parseCount)
     .option("--replay <file>", "write an HTML replay with a time slider and the transcript (up to 100 nodes)")
     .option("--traffic <file>", "write a CSV file of messages and bytes by node and message kind")
+    .option("--submissions <file>", "write a CSV file with the times and verdicts of each submission")
     .option("--json", "print JSON Lines")
     .action(async (manifest: string, options: Options) => {
       process.exitCode = await rerun(manifest, options);
@@ -32,7 +34,9 @@ export function registerRerun(sim: Command): void {
 }
 
 async function rerun(file: string, options: Options): Promise<number> {
-  const { amountText, codeHash, keptScenario, readManifest, unitOf } = await import("../../../sim/laboratory/index.ts");
+  const { amountText, codeHash, isMadeFrom, keptScenario, readManifest, unitOf } = await import(
+    "../../../sim/laboratory/index.ts"
+  );
   const { run, json } = options;
   const manifest = readManifest(file);
   if (manifest === undefined)
@@ -47,15 +51,29 @@ async function rerun(file: string, options: Options): Promise<number> {
   const inputs = await inputsIn(keptScenario(path.join(path.dirname(file), "inputs")), { ...(json && { json }) });
   if (inputs === undefined) return EXIT_USAGE;
   const record = await perform(inputs, options);
-  const isSame = record.trace === expected;
+  // A changed measure would leave the trace as it was.
+  const isOtherInput = !isMadeFrom(manifest, inputs);
+  const isSameTrace = record.trace === expected;
+  const isSame = isSameTrace && !isOtherInput;
   const isOtherCode = manifest.code !== codeHash();
-  if (json === true) printJson({ type: "rerun", ...record, expected, same: isSame, otherCode: isOtherCode });
+  if (json === true)
+    printJson({ type: "rerun", ...record, expected, same: isSame, otherCode: isOtherCode, otherInputs: isOtherInput });
   else {
     for (const name of inputs.study.measures) {
       const value = record.values[name] ?? null;
-      print(`${name}: ${value === null ? "nothing to measure" : amountText(rounded(value), unitOf(inputs, name))}`);
+      const caveat = record.lowerBounds?.includes(name)
+        ? " or more"
+        : record.incomplete?.includes(name)
+          ? " (incomplete)"
+          : "";
+      print(
+        `${name}: ${value === null ? "nothing to measure" : amountText(rounded(value), unitOf(inputs, name))}${caveat}`,
+      );
     }
-    print(isSame ? `the trace matches (${record.trace})` : `the trace differs: ${record.trace} instead of ${expected}`);
+    print(
+      isSameTrace ? `the trace matches (${record.trace})` : `the trace differs: ${record.trace} instead of ${expected}`,
+    );
+    if (isOtherInput) print("the files in inputs/ have changed since the study was run");
     if (!isSame && isOtherCode) print(`the results were made by version ${manifest.version} (${manifest.code})`);
   }
   return isSame ? 0 : EXIT_FAILURE;
@@ -64,7 +82,7 @@ async function rerun(file: string, options: Options): Promise<number> {
 /** Counts stay exact; `--json` has every digit. */
 const rounded = (value: number): number => (Number.isInteger(value) ? value : Number(value.toPrecision(3)));
 
-async function perform(inputs: Inputs, { run, replay, traffic }: Options): Promise<RunRecord> {
+async function perform(inputs: Inputs, { run, replay, traffic, submissions }: Options): Promise<RunRecord> {
   const { csvLine, recordRun, replayRun } = await import("../../../sim/laboratory/index.ts");
   if (replay !== undefined) {
     try {
@@ -75,6 +93,12 @@ async function perform(inputs: Inputs, { run, replay, traffic }: Options): Promi
     }
   }
   return recordRun(inputs, run, {
+    submissions(records, endedMs) {
+      if (submissions === undefined) return;
+      const columns = ["submitter", "madeMs", "verdictMs", "truth", "verdict", "lastVerdict", "cluster"] as const;
+      const rows = records.map((record) => csvLine([...columns.map((name) => record[name] ?? null), endedMs]));
+      writeFileSync(submissions, `${[csvLine([...columns, "runEndedMs"]), ...rows].join("\n")}\n`);
+    },
     traffic(byNode) {
       if (traffic === undefined) return;
       const rows = byNode.flatMap((kinds, node) =>

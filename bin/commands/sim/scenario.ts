@@ -40,7 +40,7 @@ export function registerScenario(sim: Command): void {
       const { pointCount, roundTripsOf, runCount } = await import("../../../sim/laboratory/index.ts");
       const inputs = await inputsIn(file, options);
       if (inputs === undefined) return;
-      const { study } = inputs;
+      const { study, warnings } = inputs;
       const [points, runs] = [pointCount(study), runCount(study)];
       const roundTrips = roundTripsOf(inputs);
       for (const { file: matrix, unit, medianMs, isPlausible } of options.json === true ? [] : roundTrips) {
@@ -49,7 +49,8 @@ export function registerScenario(sim: Command): void {
           `${printable(matrix)}: the median round trip is ${Number(medianMs.toPrecision(3))} ms with unit ${unit}${warning}`,
         );
       }
-      if (options.json === true) printJson({ type: "scenario", file, points, runs, roundTrips, ...study });
+      if (options.json !== true) for (const warning of warnings) print(printable(warning));
+      if (options.json === true) printJson({ type: "scenario", file, points, runs, roundTrips, warnings, ...study });
       else
         print(
           `${file}: ${counted(runs, "run")}: ${counted(points, "combination")} of values, ${counted(study.seeds, "seed")}`,

@@ -8,9 +8,10 @@ export interface StudyTask {
 export type StudyAnswer = { readonly record: RunRecord } | { readonly run: number; readonly failure: string };
 
 async function work(): Promise<void> {
-  const { loadInputs, recordRun } = await import("../../../sim/laboratory/index.ts");
+  const { identityOf, loadInputs, recordRun } = await import("../../../sim/laboratory/index.ts");
   const inputs = await loadInputs(process.env["DIKAST_SIM_SCENARIO"] ?? "");
-  if ("problems" in inputs) throw new Error("the scenario has changed");
+  if ("problems" in inputs || identityOf(inputs) !== process.env["DIKAST_SIM_IDENTITY"])
+    throw new Error("the scenario has changed");
   // Ctrl-C reaches the whole group of processes; the parent decides when its workers end.
   process.on("SIGINT", () => undefined);
   process.on("message", ({ run }: StudyTask) => {

@@ -3,7 +3,7 @@ import { availableParallelism, totalmem } from "node:os";
 import path from "node:path";
 import type { Command } from "commander";
 import type { Inputs, Results, Written } from "../../../sim/laboratory/index.ts";
-import { CommandError, counted, EXIT_FAILURE, print, printJson, table } from "../../support/output.ts";
+import { CommandError, counted, EXIT_FAILURE, print, printable, printJson, table } from "../../support/output.ts";
 import { version } from "../../../src/host/version.ts";
 import { CampaignProgress, INTERRUPTED_EXIT, workThrough } from "./pool.ts";
 import { parseCount } from "./testing.ts";
@@ -50,18 +50,14 @@ export function registerStudy(sim: Command): void {
     });
 }
 
-function resultsFolder(file: string, { out }: Pick<RunOptions, "out">): string {
-  return out ?? path.join(path.dirname(file), `${path.basename(file).replace(/\.ya?ml$/i, "")}-results`);
-}
-
 async function resultsOf(
   file: string,
   inputs: Inputs,
   options: Pick<RunOptions, "out">,
   mode: Parameters<Results["open"]>[0],
 ): Promise<Results> {
-  const { MixError, Results: Folder } = await import("../../../sim/laboratory/index.ts");
-  const results = new Folder(resultsFolder(file, options), inputs, version());
+  const { MixError, Results: Folder, resultsFolderOf } = await import("../../../sim/laboratory/index.ts");
+  const results = new Folder(options.out ?? resultsFolderOf(file), inputs, version());
   try {
     results.open(mode);
   } catch (error) {
@@ -76,7 +72,7 @@ async function reportAgain(file: string, inputs: Inputs, options: Omit<RunOption
   const results = await resultsOf(file, inputs, options, "report");
   results.write();
   const written = await report(inputs, results);
-  const { summary, files } = written;
+  const { summary, files, warnings } = written;
   if (options.json !== true) {
     print(counted(results.records.length, "run"));
     show(written, results.folder);
@@ -84,12 +80,12 @@ async function reportAgain(file: string, inputs: Inputs, options: Omit<RunOption
   }
   for (const finding of summary.findings) printJson({ type: "finding", ...finding });
   for (const comparison of summary.comparisons) printJson({ type: "comparison", ...comparison });
-  printJson({ type: "summary", folder: results.folder, runs: results.records.length, files });
+  printJson({ type: "summary", folder: results.folder, runs: results.records.length, files, warnings });
 }
 
 async function runStudy(file: string, inputs: Inputs, options: RunOptions): Promise<number> {
   const results = await resultsOf(file, inputs, options, options.fresh === true ? "fresh" : "run");
-  const { failed, isInterrupted } = await runMissing(file, results, options);
+  const { failed, isInterrupted } = await runMissing(file, inputs, results, options);
   results.write();
   const written = isInterrupted ? undefined : await report(inputs, results);
   const done = results.records.length;
@@ -103,6 +99,7 @@ async function runStudy(file: string, inputs: Inputs, options: RunOptions): Prom
       failed,
       interrupted: isInterrupted,
       files: written?.files ?? [],
+      warnings: written?.warnings ?? [],
     });
   else {
     print(`${counted(done, "run")} in ${path.join(results.folder, "runs.csv")}`);
@@ -116,8 +113,9 @@ async function runStudy(file: string, inputs: Inputs, options: RunOptions): Prom
 
 const ROWS_SHOWN_MAX = 40;
 
-function show({ table: rows }: Written, folder: string): void {
+function show({ table: rows, warnings }: Written, folder: string): void {
   if (rows.length <= ROWS_SHOWN_MAX) print(`\n${table(rows)}\n`);
+  for (const warning of warnings) print(printable(warning));
   print(`Open ${path.join(folder, "report.html")}`);
 }
 
@@ -128,9 +126,11 @@ async function report(inputs: Inputs, results: Results): Promise<Written> {
 
 async function runMissing(
   file: string,
+  inputs: Inputs,
   results: Results,
   { jobs = availableParallelism(), json }: RunOptions,
 ): Promise<{ readonly failed: number; readonly isInterrupted: boolean }> {
+  const { identityOf } = await import("../../../sim/laboratory/index.ts");
   const missing = results.missing();
   const progress = new CampaignProgress(missing.length, json === true);
   const stop = new AbortController();
@@ -145,7 +145,7 @@ async function runMissing(
   process.once("SIGINT", onInterrupt);
   await workThrough<StudyTask, StudyAnswer>({
     worker: "study-worker",
-    environment: { DIKAST_SIM_SCENARIO: path.resolve(file) },
+    environment: { DIKAST_SIM_SCENARIO: path.resolve(file), DIKAST_SIM_IDENTITY: identityOf(inputs) },
     jobs: Math.min(jobs, missing.length),
     secondsMax: RUN_SECONDS_MAX,
     memoryMax: Math.floor((MEMORY_SHARE * totalmem()) / 2 ** 20 / Math.max(1, Math.min(jobs, missing.length))),

@@ -17,7 +17,10 @@ const DECIDING = [
   "sim/contest",
   "sim/crypto",
   "sim/engine",
+  "sim/faults",
+  "sim/statistics",
   "sim/world",
+  "sim/laboratory/scenario",
   "sim/laboratory/run",
   "sim/laboratory/worlds",
 ];

@@ -1,15 +1,25 @@
 /** Campaigns of many runs: their inputs, their results folder, and their provenance. */
 export { codeHash } from "./code-hash.ts";
 export { csvLine } from "./csv.ts";
-export { InputError, type Inputs, keptScenario, loadInputs, roundTripsOf, surroundingsOf } from "./inputs.ts";
+export {
+  identityOf,
+  InputError,
+  type Inputs,
+  keptScenario,
+  loadInputs,
+  roundTripsOf,
+  surroundingsOf,
+} from "./inputs.ts";
 export { performRun, recordRun } from "./record.ts";
 export {
   type Column,
   columnsOf,
+  isMadeFrom,
   type Manifest,
   MixError,
   readManifest,
   Results,
+  resultsFolderOf,
   rowOf,
   type RunRecord,
 } from "./results.ts";

@@ -1,17 +1,35 @@
 /** Reads a scenario and the files that it names, and stores copies with its results. */
 import { createHash } from "node:crypto";
-import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, realpathSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { pathToFileURL } from "node:url";
 import { decodeText } from "../../../src/model/text.ts";
-import type { Extension, OwnMeasure, OwnRole, Surroundings } from "../run/index.ts";
+import type { Extension, Surroundings } from "../run/index.ts";
 import { NO_EXTENSION } from "../run/index.ts";
-import { KEY_OF, KEYS, MEASURE_OF, type OwnNames, type Problem, readStudy, type Study } from "../scenario/index.ts";
+import {
+  KEY_OF,
+  KEYS,
+  MEASURE_OF,
+  type OwnNames,
+  type Problem,
+  readStudy,
+  type Study,
+  UNITS,
+} from "../scenario/index.ts";
 import { medianRoundTripMs, readAvailability, readMatrix } from "../worlds/index.ts";
+import { type Imported, importTracked } from "./imports.ts";
 
 /** A file beside the scenario is missing or wrong. */
 export class InputError extends Error {
   override readonly name = "InputError";
+}
+
+/** A file that the study read, as it was then. */
+interface Source {
+  /** Its name in the scenario, or undefined if the extension imports it. */
+  readonly name: string | undefined;
+  /** Its path in `inputs/`, with forward slashes. */
+  readonly kept: string;
+  readonly bytes: Uint8Array;
 }
 
 export interface Inputs {
@@ -22,9 +40,16 @@ export interface Inputs {
   /** By the name that the scenario gives it: the text of each data file. */
   readonly files: ReadonlyMap<string, string>;
   readonly folder: string;
+  readonly sources: readonly Source[];
+  /** Whether all of the extension's own .js and .ts files are ES modules. */
+  readonly isModule: boolean;
+  /** Why the results may depend on something that is not stored with them. */
+  readonly warnings: readonly string[];
 }
 
 const NAME = "scenario.yaml";
+/** In `inputs/`, this file says where the copy of each file that the scenario names is. */
+const PLACES = "scenario.files.json";
 
 /** @throws InputError */
 export async function loadInputs(file: string): Promise<Inputs | { readonly problems: readonly Problem[] }> {
@@ -33,32 +58,86 @@ export async function loadInputs(file: string): Promise<Inputs | { readonly prob
   if ("problems" in first) return first;
   const folder = path.dirname(file);
   const named = first.study.extension;
-  const extension = named === null ? NO_EXTENSION : await loadExtension(placeOf(folder, named));
+  const placeOf = placesFor(file);
+  const imported = named === null ? undefined : await loadExtension(placeOf(named));
+  const extension = imported === undefined ? NO_EXTENSION : extensionOf(placeOf(named ?? ""), imported);
   // Parses again, now that the custom roles and measures are known.
   const reading = readStudy(text, ownNames(extension));
   if ("problems" in reading) return reading;
   const files = new Map<string, string>();
   for (const name of filesNamed(reading.study)) {
-    const content = readText(placeOf(folder, name));
+    const content = readText(placeOf(name));
     files.set(name, content);
     checked(name, content, reading.study);
   }
-  return { study: reading.study, text, extension, files, folder };
+  const { study } = reading;
+  const names = new Set([...files.keys(), ...(named === null ? [] : [named]), ...(study.files ?? [])]);
+  const sources = sourcesOf(folder, [
+    ...[...names].map((name) => ({ name, place: placeOf(name) })),
+    ...(imported?.files ?? []).map((place) => ({ name: undefined, place })),
+  ]);
+  const warnings = imported === undefined ? [] : extensionWarnings(study, imported);
+  return { study, text, extension, files, folder, sources, isModule: imported?.hasCommonJs !== true, warnings };
 }
 
-function isBeside(name: string): boolean {
-  return !path.isAbsolute(name) && !path.normalize(name).startsWith("..");
+function extensionWarnings(
+  { extension, files = [] }: Study,
+  { mayReadFiles, unportable }: Imported,
+): readonly string[] {
+  const reads = `${extension} can read files. List them under "files", or changes to them will not be noticed.`;
+  return [
+    ...(mayReadFiles && files.length === 0 ? [reads] : []),
+    ...unportable.map((name) => `Import "${name}" by a relative path, or the results cannot be rerun elsewhere.`),
+  ];
 }
 
-/** The path of a scenario's file. With stored results, the file is in their folder, wherever it came from. */
-function placeOf(folder: string, name: string): string {
-  const place = path.resolve(folder, name);
-  const kept = path.join(folder, path.basename(name));
-  return !existsSync(place) && existsSync(kept) ? kept : place;
+/** The copies keep their positions relative to each other, so that imports between them still work. */
+function sourcesOf(
+  folder: string,
+  read: readonly { readonly name: string | undefined; readonly place: string }[],
+): readonly Source[] {
+  const home = realpathSync(folder).split(path.sep);
+  const found = read.map(({ name, place }) => ({
+    name,
+    bytes: readBytes(place),
+    parts: realpathSync(place).split(path.sep),
+  }));
+  const fork = home.findIndex((part, depth) => found.some(({ parts }) => parts[depth] !== part));
+  // The folder `inputs/` has files of its own.
+  const collides = found.some(({ parts }) => [NAME, PLACES].includes(parts[home.length] ?? ""));
+  return found.map(({ name, bytes, parts }) => {
+    const inner = parts
+      .slice(fork === -1 ? home.length : fork)
+      .join("/")
+      .replace(/^(\w):/, "$1");
+    return { name, bytes, kept: fork === -1 && !collides ? inner : `files/${inner}` };
+  });
 }
 
-function ownNames({ roles, measures }: Extension): OwnNames {
-  return { roles: Object.keys(roles), measures: Object.keys(measures) };
+/** Finds a scenario's files. A scenario that is stored with results uses only the copies beside it. */
+function placesFor(scenario: string): (name: string) => string {
+  const folder = path.dirname(scenario);
+  const isKept = path.basename(scenario) === NAME;
+  const list = path.join(folder, PLACES);
+  const places = new Map(isKept && existsSync(list) ? readPlaces(list) : []);
+  return (name) => {
+    const place = path.resolve(folder, places.get(name) ?? name);
+    // Earlier versions stored a file from another folder under its base name.
+    const older = path.join(folder, path.basename(name));
+    return !places.has(name) && !existsSync(place) && existsSync(older) ? older : place;
+  };
+}
+
+function readPlaces(file: string): readonly (readonly [string, string])[] {
+  try {
+    return Object.entries(JSON.parse(readText(file)) as object).map(([name, place]) => [name, String(place)]);
+  } catch {
+    throw new InputError(`${file} is damaged`);
+  }
+}
+
+function ownNames({ roles, measures, schedulers = {} }: Extension): OwnNames {
+  return { roles: Object.keys(roles), measures: Object.keys(measures), schedulers: Object.keys(schedulers) };
 }
 
 function readText(file: string): string {
@@ -95,41 +174,56 @@ function checked(name: string, content: string, { fixed, axes }: Study): void {
   }
 }
 
-async function loadExtension(file: string): Promise<Extension> {
+async function loadExtension(file: string): Promise<Imported> {
   readText(file);
-  let loaded: { readonly roles?: unknown; readonly measures?: unknown };
   try {
-    loaded = (await import(pathToFileURL(file).href)) as typeof loaded;
+    return await importTracked(realpathSync(file));
   } catch (error) {
     throw new InputError(`${file} cannot be loaded: ${error instanceof Error ? error.message : String(error)}`);
   }
-  const { roles = {}, measures = {} } = loaded as {
-    roles?: Record<string, OwnRole>;
-    measures?: Record<string, OwnMeasure>;
-  };
+}
+
+/** Extensions for 0.4.0 were free to use these names, so theirs replace the built-in role and measures. */
+const REPLACEABLE = new Set(["cheating", "cheatsAccepted", "onTime", "unsent"]);
+
+function extensionOf(file: string, { exports }: Imported): Extension {
+  const { roles = {}, measures = {}, schedulers = {} } = exports as Partial<Extension>;
+  for (const [name, scheduler] of Object.entries(schedulers)) {
+    if (KEY_OF.get("scheduling")?.kind.includes(name))
+      throw new InputError(`${file}: the scheduler "${name}" is built in`);
+    if (typeof scheduler !== "function") throw new InputError(`${file}: the scheduler "${name}" is not a function`);
+  }
   for (const [name, role] of Object.entries(roles)) {
-    if (KEY_OF.has(name)) throw new InputError(`${file}: a role or key "${name}" is there already`);
-    if (typeof role !== "function") throw new InputError(`${file}: the role "${name}" is no function`);
+    if (KEY_OF.has(name) && !REPLACEABLE.has(name))
+      throw new InputError(`${file}: a role or key "${name}" is there already`);
+    if (typeof role !== "function") throw new InputError(`${file}: the role "${name}" is not a function`);
   }
   for (const [name, measure] of Object.entries(measures)) {
-    if (MEASURE_OF.has(name)) throw new InputError(`${file}: a measure "${name}" is there already`);
+    if (MEASURE_OF.has(name) && !REPLACEABLE.has(name))
+      throw new InputError(`${file}: a measure "${name}" is there already`);
     if (typeof measure?.watch !== "function") throw new InputError(`${file}: the measure "${name}" has no watch()`);
+    if (!UNITS.includes(measure.unit))
+      throw new InputError(`${file}: the unit of the measure "${name}" must be one of ${UNITS.join(", ")}`);
   }
-  return { roles, measures };
+  return { roles, measures, schedulers };
 }
 
 /** Copies all inputs next to the results, so that they can be reproduced anywhere. */
-export function keepInputs({ study, text, files, folder }: Inputs, into: string): void {
-  mkdirSync(into, { recursive: true });
-  writeFileSync(path.join(into, NAME), text);
-  const named = [...files.keys(), ...(study.extension === null ? [] : [study.extension])];
-  for (const name of named) {
-    const from = placeOf(folder, name);
-    const copy = isBeside(name) ? path.join(into, name) : path.join(into, path.basename(name));
-    if (path.resolve(from) === path.resolve(copy)) continue;
-    mkdirSync(path.dirname(copy), { recursive: true });
-    copyFileSync(from, copy);
-  }
+export function keepInputs({ study, text, sources, isModule }: Inputs, into: string): void {
+  const write = (name: string, content: string | Uint8Array): void => {
+    mkdirSync(path.dirname(path.join(into, name)), { recursive: true });
+    writeFileSync(path.join(into, name), content);
+  };
+  const places = sources.flatMap(({ name, kept }) => (name === undefined ? [] : [[name, kept] as const]));
+  write(NAME, text);
+  if (places.length > 0) write(PLACES, `${JSON.stringify(Object.fromEntries(places), null, 2)}\n`);
+  // Otherwise a package.json above the results would decide how Node reads the copies.
+  if (study.extension !== null) write("package.json", isModule ? '{ "type": "module" }\n' : "{}\n");
+  for (const { kept, bytes } of sources) write(kept, bytes);
+}
+
+export function digestsOf({ sources }: Pick<Inputs, "sources">): Readonly<Record<string, string>> {
+  return Object.fromEntries(sources.map(({ kept, bytes }) => [kept, createHash("sha256").update(bytes).digest("hex")]));
 }
 
 export function keptScenario(folder: string): string {
@@ -137,10 +231,15 @@ export function keptScenario(folder: string): string {
 }
 
 /** Two studies with the same identity may share results, even if their seeds, measures and plots differ. */
-export function identityOf({ study, extension, files, folder }: Inputs): string {
+export function identityOf({ study, files, sources }: Inputs): string {
   const hash = createHash("sha256").update(JSON.stringify([study.fixed, study.axes]));
   for (const [name, content] of files) hash.update(`\n${name}\n`).update(content);
-  if (study.extension !== null && extension !== NO_EXTENSION) hash.update(readText(placeOf(folder, study.extension)));
+  const entry = sources.find(({ name }) => name === study.extension);
+  const code = entry && decodeText(entry.bytes);
+  if (code?.type === "text") hash.update(code.text);
+  const others = sources.filter((source) => source !== entry && !files.has(source.name ?? ""));
+  // The paths are left out, so that a study can be moved.
+  for (const digest of Object.values(digestsOf({ sources: others }))) hash.update(`\n${digest}`);
   return hash.digest("hex").slice(0, 16);
 }
 

@@ -18,7 +18,14 @@ export function recordRun(inputs: Inputs, run: number, listeners?: RunListeners)
   return recordOf(run, performRun(inputs, run, listeners));
 }
 
-function recordOf(run: number, { values, traceHash, events }: Outcome): RunRecord {
+function recordOf(run: number, { values, traceHash, events, lowerBounds, incomplete }: Outcome): RunRecord {
   const finite = Object.entries(values).map(([name, value]) => [name, Number.isFinite(value) ? value : null]);
-  return { run, values: Object.fromEntries(finite) as RunRecord["values"], trace: traceHash, events };
+  return {
+    run,
+    values: Object.fromEntries(finite) as RunRecord["values"],
+    trace: traceHash,
+    events,
+    lowerBounds,
+    incomplete,
+  };
 }

@@ -16,7 +16,7 @@ import {
 } from "../scenario/index.ts";
 import { codeHash } from "./code-hash.ts";
 import { csvLine } from "./csv.ts";
-import { identityOf, type Inputs, keepInputs } from "./inputs.ts";
+import { digestsOf, identityOf, type Inputs, keepInputs } from "./inputs.ts";
 
 export interface RunRecord {
   readonly run: number;
@@ -24,6 +24,9 @@ export interface RunRecord {
   readonly values: Readonly<Record<string, number | null>>;
   readonly trace: string;
   readonly events: number;
+  /** The names of such measures, as in `Outcome`. Results of 0.4.0 and earlier have neither list. */
+  readonly lowerBounds?: readonly string[];
+  readonly incomplete?: readonly string[];
 }
 
 export interface Column {
@@ -42,6 +45,8 @@ export interface Manifest {
   readonly node: string;
   /** The hash of the scenario's settings and files. */
   readonly scenario: string;
+  /** The SHA-256 of each file in `inputs/` besides the scenario. Absent in results of 0.4.0 and earlier. */
+  readonly inputs?: Readonly<Record<string, string>>;
   readonly seeds: number;
   readonly runs: number;
   readonly columns: readonly Column[];
@@ -52,6 +57,11 @@ export interface Manifest {
 /** The existing results come from different inputs or code. */
 export class MixError extends Error {
   override readonly name = "MixError";
+}
+
+/** The default place of a scenario's results. */
+export function resultsFolderOf(scenario: string): string {
+  return path.join(path.dirname(scenario), `${path.basename(scenario).replace(/\.ya?ml$/i, "")}-results`);
 }
 
 export class Results {
@@ -87,8 +97,11 @@ export class Results {
         throw new MixError(
           `the results in ${this.folder} were made by other code (version ${known.version}, ${known.code}); this is ${codeHash()}`,
         );
-      if (known.scenario !== identityOf(this.#inputs))
-        throw new MixError(`the results in ${this.folder} were made from another scenario`);
+      if (!isMadeFrom(known, this.#inputs)) {
+        const changed = changedFiles(known, this.#inputs);
+        const detail = changed.length === 0 ? "" : ` (changed: ${changed.join(", ")})`;
+        throw new MixError(`the results in ${this.folder} were made from another scenario${detail}`);
+      }
     }
     mkdirSync(this.folder, { recursive: true });
     keepInputs(this.#inputs, path.join(this.folder, "inputs"));
@@ -114,7 +127,7 @@ export class Results {
   /** Writes `runs.csv` and the manifest for the runs that have finished. */
   write(): void {
     const { study } = this.#inputs;
-    const names = ["run", "seed", ...study.axes.map((axis) => axis.name), ...study.measures, "trace"];
+    const names = columnsOf(this.#inputs).map(({ name }) => name);
     const lines = this.records.map((record) => csvLine(rowOf(study, record)));
     writeFileSync(this.#path("runs.csv"), `${[csvLine(names), ...lines].join("\n")}\n`);
     this.#writeManifest();
@@ -145,6 +158,7 @@ export class Results {
       question: study.question,
       ...this.made,
       scenario: identityOf(this.#inputs),
+      inputs: digestsOf(this.#inputs),
       seeds: study.seeds,
       runs: runCount(study),
       columns: columnsOf(this.#inputs),
@@ -152,6 +166,17 @@ export class Results {
     };
     writeFileSync(this.#path("manifest.json"), `${JSON.stringify(manifest, null, 2)}\n`);
   }
+}
+
+/** Earlier versions did not hash what an extension imports. */
+export function isMadeFrom(manifest: Manifest, inputs: Inputs): boolean {
+  const sources = inputs.sources.filter(({ name }) => manifest.inputs !== undefined || name !== undefined);
+  return manifest.scenario === identityOf({ ...inputs, sources });
+}
+
+function changedFiles({ inputs: before }: Manifest, inputs: Inputs): readonly string[] {
+  const now = Object.entries(digestsOf(inputs));
+  return before === undefined ? [] : now.filter(([file, digest]) => before[file] !== digest).map(([file]) => file);
 }
 
 export function readManifest(file: string): Manifest | undefined {
@@ -168,12 +193,18 @@ function parsed(text: string): unknown {
   }
 }
 
-/** In the order of `runs.csv`: run, seed, the value on each axis, measures, trace. */
-export function rowOf(study: Study, { run, values, trace }: RunRecord): readonly (Value | null)[] {
+/** In the order of `runs.csv`: run, seed, the value on each axis, measures, trace, caveats. */
+export function rowOf(
+  study: Study,
+  { run, values, trace, lowerBounds = [], incomplete = [] }: RunRecord,
+): readonly (Value | null)[] {
   const { seed, point } = runOf(study, run);
   const places = coordinatesOf(study, point);
   const settings = study.axes.map((axis, index) => axis.values[places[index] ?? 0] ?? null);
-  return [run, seed, ...settings, ...study.measures.map((name) => values[name] ?? null), trace];
+  const caveats = [lowerBounds, incomplete].map((names) =>
+    study.measures.filter((name) => names.includes(name)).join(" "),
+  );
+  return [run, seed, ...settings, ...study.measures.map((name) => values[name] ?? null), trace, ...caveats];
 }
 
 export function columnsOf({ study, extension }: Pick<Inputs, "study" | "extension">): readonly Column[] {
@@ -183,7 +214,7 @@ export function columnsOf({ study, extension }: Pick<Inputs, "study" | "extensio
     return { name, unit, about: key?.about ?? (name === "arm" ? "the set of settings" : "share of the nodes") };
   });
   const measures = study.measures.map((name): Column => {
-    const measure = MEASURE_OF.get(name) ?? extension.measures[name];
+    const measure = extension.measures[name] ?? MEASURE_OF.get(name);
     return { name, unit: measure === undefined ? "" : baseOf(measure.unit), about: measure?.about ?? "" };
   });
   return [
@@ -192,5 +223,7 @@ export function columnsOf({ study, extension }: Pick<Inputs, "study" | "extensio
     ...axes,
     ...measures,
     { name: "trace", unit: "", about: "hash of everything that happened" },
+    { name: "lowerBounds", unit: "", about: "the measures that the end of the run cut off" },
+    { name: "incomplete", unit: "", about: "the measures that lack verdicts or disputes that were still open" },
   ];
 }

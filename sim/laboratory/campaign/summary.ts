@@ -11,17 +11,33 @@ import {
   type Unit,
   type Value,
 } from "../scenario/index.ts";
-import { difference, type Estimate, estimate } from "../statistics/index.ts";
+import { ANY, difference, type Estimate, estimate, NOT_NEGATIVE, type Range, SHARE } from "../statistics/index.ts";
 import type { Inputs } from "./inputs.ts";
 import type { RunRecord } from "./results.ts";
 
-export interface Finding {
+/** The numbers of an estimate's seeds that do not count in full. */
+export interface Caveats {
+  /** Their run failed, has not been made, or had nothing to measure. */
+  readonly missing: number;
+  /** Their value is a lower bound, which leaves the interval open on one side. */
+  readonly cutOff: number;
+  /** Their value lacks outcomes that were unknown when the run ended. */
+  readonly incomplete: number;
+}
+
+interface Sample {
+  readonly value: number;
+  readonly isCutOff: boolean;
+  readonly isIncomplete: boolean;
+}
+
+export interface Finding extends Caveats {
   readonly point: number;
   readonly measure: string;
   readonly estimate: Estimate;
 }
 
-export interface Comparison {
+export interface Comparison extends Caveats {
   readonly measure: string;
   readonly axis: string;
   readonly from: Value;
@@ -37,37 +53,76 @@ export interface Summary {
 }
 
 export function unitOf({ extension }: Pick<Inputs, "extension">, measure: string): Unit {
-  return (MEASURE_OF.get(measure) ?? extension.measures[measure])?.unit ?? "number";
+  return (extension.measures[measure] ?? MEASURE_OF.get(measure))?.unit ?? "number";
+}
+
+/** These shares are ratios, which can exceed 100 %. */
+const RATIOS = new Set(["processor", "busiestProcessor", "leaderProcessor", "trustedShare"]);
+
+function rangeOf(inputs: Pick<Inputs, "extension">, measure: string, samples: readonly Sample[]): Range {
+  const unit = unitOf(inputs, measure);
+  const isRatio = RATIOS.has(measure) && samples.some(({ value }) => value > 0);
+  if (unit === "share" && !isRatio) return SHARE;
+  return unit === "number" && !MEASURE_OF.has(measure) ? ANY : NOT_NEGATIVE;
+}
+
+/** A formula has the same value for every seed, and no sampling error. */
+export function isFormula(measure: string): boolean {
+  return MEASURE_OF.has(measure) && measure.endsWith(".formula");
+}
+
+function exactly({ mean, seeds }: Estimate): Estimate {
+  return { mean, low: mean, high: mean, seeds };
+}
+
+/** @param bySeed the one or two samples that each seed contributes */
+function caveatsOf({ seeds }: Study, bySeed: readonly (readonly Sample[])[]): Caveats {
+  return {
+    missing: seeds - bySeed.length,
+    cutOff: bySeed.filter((samples) => samples.some(({ isCutOff }) => isCutOff)).length,
+    incomplete: bySeed.filter((samples) => samples.some(({ isIncomplete }) => isIncomplete)).length,
+  };
 }
 
 export function summarize(inputs: Pick<Inputs, "study" | "extension">, records: readonly RunRecord[]): Summary {
   const { study } = inputs;
   /** By measure, point and seed. */
-  const samples = new Map<string, Map<number, number>>();
-  for (const { run, values } of records) {
+  const samples = new Map<string, Map<number, Sample>>();
+  for (const { run, values, lowerBounds = [], incomplete = [] } of records) {
     const { point, seed } = runOf(study, run);
     for (const measure of study.measures) {
       const value = values[measure];
       if (value === null || value === undefined) continue;
       const key = `${measure}/${point}`;
+      const sample = { value, isCutOff: lowerBounds.includes(measure), isIncomplete: incomplete.includes(measure) };
       const known = samples.get(key);
-      if (known === undefined) samples.set(key, new Map([[seed, value]]));
-      else known.set(seed, value);
+      if (known === undefined) samples.set(key, new Map([[seed, sample]]));
+      else known.set(seed, sample);
     }
   }
-  const samplesOf = (measure: string, point: number): ReadonlyMap<number, number> =>
+  const samplesOf = (measure: string, point: number): ReadonlyMap<number, Sample> =>
     samples.get(`${measure}/${point}`) ?? new Map();
   const points = Array.from({ length: pointCount(study) }, (_, point) => point);
   const findings = study.measures.flatMap((measure) =>
     points.flatMap((point): Finding[] => {
-      const isShare = unitOf(inputs, measure) === "share";
-      const found = estimate([...samplesOf(measure, point).values()], isShare);
-      return found === undefined ? [] : [{ point, measure, estimate: found }];
+      const own = [...samplesOf(measure, point).values()];
+      const range = rangeOf(inputs, measure, own);
+      const found = estimate(
+        own.map(({ value }) => value),
+        range,
+      );
+      if (found === undefined) return [];
+      const caveats = caveatsOf(
+        study,
+        own.map((sample) => [sample]),
+      );
+      const high = caveats.cutOff > 0 ? range[1] : found.high;
+      return [{ point, measure, estimate: isFormula(measure) ? exactly(found) : { ...found, high }, ...caveats }];
     }),
   );
   const comparisons = study.measures.flatMap((measure) =>
     comparedAxes(study).flatMap((axis) =>
-      points.flatMap((point) => comparison(study, axis, point, (at) => samplesOf(measure, at), measure)),
+      points.flatMap((point) => comparison(inputs, axis, point, (at) => samplesOf(measure, at), measure)),
     ),
   );
   return { findings, comparisons };
@@ -81,28 +136,36 @@ function comparedAxes({ axes, plots }: Study): readonly Axis[] {
 
 /** This point against the one that has the axis' first value and is otherwise equal. */
 function comparison(
-  study: Study,
+  inputs: Pick<Inputs, "study" | "extension">,
   axis: Axis,
   point: number,
-  samplesAt: (point: number) => ReadonlyMap<number, number>,
+  samplesAt: (point: number) => ReadonlyMap<number, Sample>,
   measure: string,
 ): readonly Comparison[] {
+  const { study } = inputs;
   const places = coordinatesOf(study, point);
   const index = study.axes.indexOf(axis);
   const place = places[index] ?? 0;
   if (place === 0) return [];
   const stride = study.axes.slice(index + 1).reduce((size, each) => size * each.values.length, 1);
   const [base, own] = [samplesAt(point - place * stride), samplesAt(point)];
+  const pairs = [...own].flatMap(([seed, sample]) => {
+    const other = base.get(seed);
+    return other === undefined ? [] : [[other, sample] as const];
+  });
   const found = difference(
-    [...own].flatMap(([seed, value]) => {
-      const other = base.get(seed);
-      return other === undefined ? [] : [[other, value] as const];
-    }),
+    pairs.map(([first, second]) => [first.value, second.value]),
+    rangeOf(inputs, measure, pairs.flat()),
   );
   if (found === undefined) return [];
+  const low = pairs.some(([first]) => first.isCutOff) ? ANY[0] : found.low;
+  const high = pairs.some(([, second]) => second.isCutOff) ? ANY[1] : found.high;
+  const change = isFormula(measure) ? exactly(found) : { ...found, low, high };
   const at = study.axes.flatMap((each, where) =>
     each === axis ? [] : [[each.name, each.values[places[where] ?? 0] ?? ""] as const],
   );
   const [from = "", to = ""] = [axis.values[0], axis.values[place]];
-  return [{ measure, axis: axis.name, from, to, at: Object.fromEntries(at), difference: found }];
+  return [
+    { measure, axis: axis.name, from, to, at: Object.fromEntries(at), difference: change, ...caveatsOf(study, pairs) },
+  ];
 }

@@ -9,6 +9,12 @@ export interface PlotPoint {
   readonly high: number;
   /** True if nothing was observed, so the interval only bounds what may have been missed. */
   readonly isUnseen?: boolean;
+  /** It is drawn with an arrow instead of the upper half of its interval. */
+  readonly isLowerBound?: boolean;
+  /** A few characters beside the marker. */
+  readonly label?: string;
+  /** The interval of `x`, if that is measured too. */
+  readonly across?: { readonly low: number; readonly high: number; readonly isUnseen?: boolean };
 }
 
 export interface Series {
@@ -27,6 +33,8 @@ export interface PlotData {
   /** Instead of numbers along x. */
   readonly categories?: readonly string[];
   readonly series: readonly Series[];
+  /** Lines under the plot, so that they stay with it wherever it is published. */
+  readonly notes?: readonly string[];
   readonly logX?: boolean;
   readonly logY?: boolean;
   readonly writeX: (value: number) => string;
@@ -48,13 +56,14 @@ const TICK_WIDTH = 62;
 /** Okabe and Ito's colours, which people with any colour vision can distinguish. */
 const COLORS = ["#0072b2", "#d55e00", "#009e73", "#cc79a7", "#b8860b", "#56b4e9", "#7f7f7f", "#332288"];
 
-const STYLE = `text{font:13px system-ui,sans-serif;fill:#222}.t{font-weight:600;font-size:15px}.g{stroke:#e3e3e3}.a{stroke:#888}.b{fill:#fff}
+const STYLE = `text{font:13px system-ui,sans-serif;fill:#222}.t{font-weight:600;font-size:15px}.n{font-size:12px;stroke:none}.g{stroke:#e3e3e3}.a{stroke:#888}.b{fill:#fff}
 @media(prefers-color-scheme:dark){text{fill:#ddd}.g{stroke:#3a3a3a}.a{stroke:#999}.b{fill:#1b1b1b}}`;
 
 export function plotSvg(data: PlotData): string {
-  const { series, categories, title, xLabel } = data;
+  const { series, categories, title, xLabel, notes = [] } = data;
   const isNamed = series.length > 1;
-  const height = HEIGHT + (isNamed ? 8 + Math.ceil(series.length / columnsOf(series)) * LEGEND_LINE : 0);
+  const notesTop = HEIGHT + (isNamed ? 8 + Math.ceil(series.length / columnsOf(series)) * LEGEND_LINE : 0);
+  const height = notesTop + notes.length * LEGEND_LINE;
   const [bottom, right] = [HEIGHT - BOTTOM, WIDTH - RIGHT];
   const points = series.flatMap((each) => each.points);
   const x = categories === undefined ? scaleX(data, points, right) : bandScale(categories.length, right);
@@ -72,6 +81,7 @@ export function plotSvg(data: PlotData): string {
     text((LEFT + right) / 2, bottom + 42, xLabel, "middle"),
     ...series.map((each, index) => seriesSvg(each, index, data, x, y)),
     ...(isNamed ? series.map((each, index) => legendSvg(each, index, columnsOf(series))) : []),
+    ...notes.map((note, index) => text(LEFT, notesTop + 12 + index * LEGEND_LINE, note, "start", "n")),
   ];
   return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${height}" role="img" aria-label="${escaped(title)}">
 <style>${STYLE}</style>
@@ -81,12 +91,14 @@ ${parts.join("\n")}
 }
 
 function scaleX({ logX }: PlotData, points: readonly PlotPoint[], right: number): Scale {
-  const values = points.map((point) => point.x);
+  const values = points
+    .flatMap(({ x, across }) => (across === undefined || across.isUnseen === true ? [x] : [x, across.low, across.high]))
+    .filter((value) => Number.isFinite(value));
   const [low, high] = [least(values), most(values)];
   const make = logX === true && low > 0 ? logScale : linearScale;
   const scale = make(low, high, LEFT + 16, right - 16);
   const distinct = [...new Set(values)].sort((a, b) => a - b);
-  if (distinct.length > scale.ticks.length + 2) return scale;
+  if (distinct.length > scale.ticks.length + 2 || points.some(({ across }) => across !== undefined)) return scale;
   // With few values, the ticks are the values themselves, as far as their labels fit.
   const ticks: number[] = [];
   for (const value of distinct) {
@@ -132,7 +144,8 @@ function seriesSvg(
   const shape = own ?? index;
   const color = COLORS[shape % COLORS.length] ?? "";
   // Series that stand beside each other, so that no interval hides another one.
-  const shift = (index - (data.series.length - 1) / 2) * DODGE;
+  const isScatter = points.some(({ across }) => across !== undefined);
+  const shift = isScatter ? 0 : (index - (data.series.length - 1) / 2) * DODGE;
   const [top, bottom] = [y.place(y.ticks.at(-1) ?? 1), y.place(y.ticks[0] ?? 0)];
   const clipped = (value: number): number =>
     Number.isFinite(value) ? Math.min(bottom, Math.max(top, y.place(value))) : value > 0 ? top : bottom;
@@ -141,12 +154,22 @@ function seriesSvg(
   const dash = isDashed === true ? ' stroke-dasharray="6 4"' : "";
   const marks = places.map(({ point, left, top: center }) => {
     const { y: mean, low, high } = point;
-    const label = `${name === "" ? "" : `${name}: `}${data.writeY(mean)} [${bound(data, low)}, ${bound(data, high)}]`;
+    const label = `${name === "" ? "" : `${name}: `}${point.isLowerBound === true ? "≥ " : ""}${data.writeY(mean)} [${bound(data, low)}, ${bound(data, high)}]`;
     const dots = point.isUnseen === true ? ' stroke-dasharray="1 5"' : "";
-    const bar = isDashed === true ? "" : `<path d="M${at(left)} ${at(clipped(low))}V${at(clipped(high))}"${dots}/>`;
-    return `<g>${bar}${mark(shape, left, center, isDashed === true)}<title>${escaped(label)}</title></g>`;
+    const end = point.isLowerBound === true ? `${at(center - 16)}m-4 5l4 -5l4 5` : at(clipped(high));
+    const bar = isDashed === true ? "" : `<path d="M${at(left)} ${at(clipped(low))}V${end}"${dots}/>`;
+    const beside = point.label ? text(left + 6, center - 6, point.label, "start", "n") : "";
+    return `<g>${bar}${barAcross(point, center, x)}${mark(shape, left, center, isDashed === true)}${beside}<title>${escaped(label)}</title></g>`;
   });
   return `<g stroke="${color}" fill="${color}" stroke-width="1.8"><path d="${line}" fill="none"${dash}/>${marks.join("")}</g>`;
+}
+
+function barAcross({ across }: PlotPoint, top: number, x: Scale): string {
+  if (across === undefined) return "";
+  const [from, to] = [across.low, across.high].map((value) =>
+    at(Math.min(WIDTH - RIGHT, Math.max(LEFT, x.place(value)))),
+  );
+  return `<path d="M${from} ${at(top)}H${to}"${across.isUnseen === true ? ' stroke-dasharray="1 5"' : ""}/>`;
 }
 
 function bound(data: PlotData, value: number): string {

@@ -7,6 +7,7 @@ export interface ReportTable {
   readonly about: string;
   readonly head: readonly string[];
   readonly rows: readonly (readonly string[])[];
+  readonly notes?: readonly string[];
 }
 
 export interface ReportData {
@@ -49,11 +50,11 @@ function row(cells: readonly string[], tag: string): string {
   return `<tr>${cells.map((cell) => `<${tag}>${escaped(cell)}</${tag}>`).join("")}</tr>`;
 }
 
-function tableHtml({ title, about, head, rows }: ReportTable): string {
+function tableHtml({ title, about, head, rows, notes = [] }: ReportTable): string {
   return `<h2>${escaped(title)}</h2>
 <p>${escaped(about)}</p>
 <div class="w"><table>
 ${row(head, "th")}
 ${rows.map((cells) => row(cells, "td")).join("\n")}
-</table></div>`;
+</table></div>${notes.map((note) => `\n<p>${escaped(note)}</p>`).join("")}`;
 }

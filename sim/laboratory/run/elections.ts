@@ -1,7 +1,8 @@
 /** Clusters and their leaders: who was drawn, how long elections take, how long a leader's crash is felt. */
 import type { Notice } from "../../../sessions/index.ts";
 import type { Host } from "../../index.ts";
-import { type Gauge, isMeasured, shareOf, spreadOf, type Watched } from "./gauge.ts";
+import type { Failures } from "./failures.ts";
+import { type Gauge, isMeasured, shareOf, spreadOf, type Wait, type Watched } from "./gauge.ts";
 
 interface Election {
   readonly startedMs: number;
@@ -26,7 +27,13 @@ export function electionGauge(watched: Watched): Gauge {
         elections.set(`${cluster}/${session}`, { startedMs: atMs, tookMs: undefined, round: 0 });
     }
   };
+  const waitOf = ({ startedMs, tookMs }: Election): Wait => ({
+    ms: tookMs ?? Math.min(contest.scenario.sessionMs, contest.world.now / 1000 - startedMs),
+    isCutOff: tookMs === undefined,
+  });
   return {
+    isWaiting: () =>
+      [...elections.values()].map(waitOf).some(({ ms, isCutOff }) => isCutOff && ms < contest.scenario.sessionMs),
     noticed(atMs, _host, notice) {
       if (notice.type === "session-started") return drawn(atMs, notice);
       if (notice.type !== "leader-elected" || notice.scope === "central") return;
@@ -36,71 +43,71 @@ export function electionGauge(watched: Watched): Gauge {
       election.round = notice.round;
     },
     read() {
-      const ended = [...elections.values()].filter((election) => election.tookMs !== undefined);
+      const all = [...elections.values()];
       return {
         badClusters: shareOf(clusters, (isBad) => isBad),
-        elections: ended.length,
-        lostRounds: shareOf(ended, (election) => election.round > 0),
-        ...spreadOf(
-          "electionTime",
-          ended.map((election) => election.tookMs ?? Number.NaN),
-        ),
+        elections: all.length,
+        lostRounds: shareOf(all, ({ round, tookMs }) => round > 0 || tookMs === undefined),
+        ...spreadOf("electionTime", all.map(waitOf)),
       };
     },
   };
 }
 
 export interface CrashPlan {
-  /** "none" or milliseconds. */
   readonly centralEveryMs: number | undefined;
   readonly clusterEveryMs: number | undefined;
   readonly downMs: number;
 }
 
-/** Leaders crash now and then; measured until another node leads in their place. */
-export function failOverGauge(watched: Watched, plan: CrashPlan): Gauge {
-  const { contest, fromMs, toMs } = watched;
+type Scope = "central" | "cluster";
+
+/** Crashes leaders until the run ends. Each crash in the measured time is timed until there is a leader again. */
+export function failOverGauge(watched: Watched, plan: CrashPlan, failures: Failures): Gauge {
+  const { contest, fromMs } = watched;
   const { world } = contest;
-  const times: number[] = [];
-  const leaders = new Map<"central" | "cluster", { readonly node: number; readonly order: number }>();
-  const open = new Map<"central" | "cluster", { readonly node: number; readonly atMs: number }>();
-  const random = world.randomness.stream(-1, "laboratory/crashes");
-  const crash = (scope: "central" | "cluster"): void => {
-    const leader = leaders.get(scope);
-    if (leader === undefined || world.hosts[leader.node]?.status !== "up") return;
-    const before = open.get(scope);
-    if (before !== undefined) times.push(Number.POSITIVE_INFINITY);
-    open.set(scope, { node: leader.node, atMs: world.now / 1000 });
-    world.crash(leader.node);
-    world.after(plan.downMs * 1000, () => world.start(leader.node));
+  const waits: Wait[] = [];
+  const leaders = new Map<Scope, number>();
+  const crashedMs = new Map<Scope, number>();
+  let lastElection = -1;
+  const crash = (scope: Scope): void => {
+    const node = leaders.get(scope);
+    if (node === undefined || world.hosts[node]?.status !== "up") return;
+    leaders.delete(scope);
+    if (isMeasured(watched, world.now / 1000)) crashedMs.set(scope, world.now / 1000);
+    failures.crash(node, plan.downMs);
   };
-  const schedule = (scope: "central" | "cluster", everyMs: number | undefined): void => {
+  const schedule = (scope: Scope, everyMs: number | undefined): void => {
     if (everyMs === undefined) return;
-    // Not aligned with heartbeats.
-    for (let atMs = fromMs; atMs < toMs; atMs += everyMs)
-      world.at((atMs + random.fraction() * Math.min(1000, everyMs / 2)) * 1000, () => crash(scope));
+    const random = world.randomness.stream(-1, `laboratory/crashes/${scope}`);
+    // The delay keeps crashes from being aligned with heartbeats.
+    failures.repeat(fromMs, everyMs, () =>
+      world.after(random.fraction() * Math.min(1000, everyMs / 2) * 1000, () => crash(scope)),
+    );
   };
   schedule("central", plan.centralEveryMs);
   schedule("cluster", plan.clusterEveryMs);
-  const replaced = (scope: "central" | "cluster", node: number, atMs: number): void => {
-    const crashed = open.get(scope);
-    if (crashed === undefined || crashed.node === node) return;
-    times.push(atMs - crashed.atMs);
-    open.delete(scope);
+  const led = (scope: Scope, node: number, atMs: number): void => {
+    const sinceMs = crashedMs.get(scope);
+    if (sinceMs !== undefined) waits.push({ ms: atMs - sinceMs, isCutOff: false });
+    crashedMs.delete(scope);
+    leaders.set(scope, node);
   };
   return {
+    isWaiting: () => crashedMs.size > 0,
     noticed(atMs, host: Host, notice) {
-      if (notice.type === "leading") {
-        replaced("central", host.index, atMs);
-        leaders.set("central", { node: host.index, order: notice.term });
-      } else if (notice.type === "leader-elected" && notice.scope === 0) {
+      if (notice.type === "leading") led("central", host.index, atMs);
+      else if (notice.type === "leader-elected" && notice.scope === 0) {
         const node = contest.nodeOf.get(notice.leader);
-        const order = notice.session * 65_536 + notice.round;
-        if (node === undefined || order <= (leaders.get("cluster")?.order ?? -1)) return;
-        replaced("cluster", node, atMs);
-        leaders.set("cluster", { node, order });
+        const election = notice.session * 65_536 + notice.round;
+        if (node === undefined || election <= lastElection || world.hosts[node]?.status === "down") return;
+        lastElection = election;
+        led("cluster", node, atMs);
       }
     },
-    read: () => spreadOf("failOver", times),
+    read() {
+      const open = [...crashedMs.values()].map((sinceMs) => ({ ms: world.now / 1000 - sinceMs, isCutOff: true }));
+      return spreadOf("failOver", [...waits, ...open]);
+    },
   };
 }

@@ -1,4 +1,4 @@
-/** Custom roles and measures, which a file next to the scenario exports. */
+/** Custom roles, measures and schedulers, which a file next to the scenario exports. */
 import type { Notice } from "../../../sessions/index.ts";
 import type { Effect, Event, Verdict } from "../../../src/model/index.ts";
 import type { RandomStream } from "../../index.ts";
@@ -43,7 +43,7 @@ export interface SubmissionRecord {
   readonly madeMs: number;
   readonly submitter: number;
   readonly truth: Verdict;
-  /** At the submitter; undefined while there is none. */
+  /** When the submitter had the verdict, or the log if the submitter had left for good. Undefined until then. */
   verdictMs: number | undefined;
   verdict: Verdict | undefined;
   /** After disputes and checks. */
@@ -59,6 +59,8 @@ export interface RunView {
   readonly fromMs: number;
   readonly toMs: number;
   readonly nodes: number;
+  /** The nodes that have each role. */
+  readonly roles: ReadonlyMap<string, readonly number[]>;
   /** Those made in the measured time, in order; complete when the run is over. */
   readonly submissions: readonly SubmissionRecord[];
   /** Subscribes to every node's notices (`sessions/notices.ts`). */
@@ -72,7 +74,36 @@ export interface OwnMeasure {
   readonly watch: (run: RunView) => () => number;
 }
 
+/** A cluster as the log shows it. */
+export interface ClusterLoad {
+  readonly index: number;
+  /** The number of its tasks without a verdict. */
+  readonly tasks: number;
+  /** The time that it is expected to need for them. */
+  readonly loadMs: number;
+  /** 1 is one slot at the usual speed on each member. */
+  readonly capacity: number;
+}
+
+export interface SchedulerContext {
+  /** The clusters that can judge the task, in order. There is at least one. */
+  readonly clusters: readonly ClusterLoad[];
+  /** The one of them that the lot gives the submitter. */
+  readonly home: ClusterLoad;
+  /** The submitter's index in the world. */
+  readonly submitter: number;
+  /** The number of earlier assignments in the contest. */
+  readonly turn: number;
+  /** Depends on the seed and the turn, so that every node draws the same numbers. */
+  readonly random: RandomStream;
+  readonly settings: Point;
+}
+
+/** Returns one of `clusters`. Every node repeats the call to check the leader, so it must not keep any state. */
+export type OwnScheduler = (context: SchedulerContext) => ClusterLoad | undefined;
+
 export interface Extension {
+  readonly schedulers?: Readonly<Record<string, OwnScheduler>>;
   readonly roles: Readonly<Record<string, OwnRole>>;
   readonly measures: Readonly<Record<string, OwnMeasure>>;
 }

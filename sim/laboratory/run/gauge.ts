@@ -6,14 +6,29 @@ export interface Watched {
   readonly contest: ContestWorld;
   readonly fromMs: number;
   readonly toMs: number;
+  /** The run ends by then, even if something is still waiting. */
+  readonly endMs: number;
   /** The nodes that judge differently from honest ones. */
   readonly dishonest: ReadonlySet<number>;
 }
 
+/** A number that the end of the run may have affected. */
+export interface Reading {
+  readonly value: number;
+  /** Something was still waiting, so the true value may be larger. */
+  readonly isLowerBound?: boolean;
+  /** It lacks outcomes that were not known, which could move it either way. */
+  readonly isIncomplete?: boolean;
+}
+
+export type Readings = Readonly<Record<string, number | Reading>>;
+
 export interface Gauge {
+  /** The run continues after the measured time while any gauge waits for something. */
+  readonly isWaiting?: () => boolean;
   readonly noticed?: (atMs: number, host: Host, notice: Notice) => void;
   /** Returns its measures by name after the run. A value is NaN if there was nothing to measure. */
-  readonly read: () => Readonly<Record<string, number>>;
+  readonly read: () => Readings;
 }
 
 export function isMeasured({ fromMs, toMs }: Pick<Watched, "fromMs" | "toMs">, atMs: number): boolean {
@@ -28,18 +43,24 @@ export function meanOf(values: readonly number[]): number {
   return values.length === 0 ? Number.NaN : values.reduce((sum, value) => sum + value, 0) / values.length;
 }
 
-/** Median, tail and mean of times; infinite ones are those that never ended. */
-export function spreadOf(name: string, times: readonly number[]): Readonly<Record<string, number>> {
-  const sorted = times.toSorted((a, b) => a - b);
-  const at = (share: number): number => {
-    const value = sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)] ?? Number.NaN;
-    return Number.isFinite(value) ? value : Number.NaN;
+export interface Wait {
+  readonly ms: number;
+  /** It had not ended after this time. */
+  readonly isCutOff: boolean;
+}
+
+/** The median, tail and mean of waits. Each is a lower bound if it could grow with the waits that were cut off. */
+export function spreadOf(name: string, waits: readonly Wait[]): Readings {
+  const least = waits.map(({ ms }) => ms).sort((a, b) => a - b);
+  const ended = waits.flatMap(({ ms, isCutOff }) => (isCutOff ? [] : [ms])).sort((a, b) => a - b);
+  const at = (share: number): Reading => {
+    const rank = Math.max(0, Math.ceil(share * least.length) - 1);
+    return { value: least[rank] ?? Number.NaN, isLowerBound: least[rank] !== ended[rank] };
   };
-  const mean = meanOf(times);
   return {
     [`${name}.p50`]: at(0.5),
     [`${name}.p95`]: at(0.95),
     [`${name}.p99`]: at(0.99),
-    [`${name}.mean`]: Number.isFinite(mean) ? mean : Number.NaN,
+    [`${name}.mean`]: { value: meanOf(least), isLowerBound: ended.length < least.length },
   };
 }

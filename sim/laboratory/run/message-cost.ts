@@ -35,9 +35,9 @@ const OTHER: readonly [number, number] = [100, 0];
 
 /** Returns undefined if messages cost nothing. */
 export function messageCost(point: Point): ((event: Event) => number) | undefined {
-  if (point["messageCost"] !== "measured") return undefined;
-  const factor = Number(point["slowdown"]);
-  return (event) => factor * measuredMicros(event);
+  const [cost, factor] = [point["messageCost"], Number(point["slowdown"])];
+  if (typeof cost === "number") return ({ type }) => (type === "message-received" ? factor * cost * 1000 : 0);
+  return cost === "measured" ? (event) => factor * measuredMicros(event) : undefined;
 }
 
 export function measuredMicros(event: Event): number {

@@ -1,29 +1,12 @@
-/** Machines that leave, and what that does to the contest. */
+/** Which machines are up, and what that does to the contest. */
 import type { Gauge, Watched } from "./gauge.ts";
 
 const SAMPLES_MAX = 2000;
 const INTERVAL_MIN_MS = 50;
 
-/** `share` of the contestants' nodes leave together, `afterMs` into the measured time. */
-export function scheduleDeparture(
-  { contest: { world, scenario }, fromMs }: Watched,
-  share: number,
-  afterMs: number,
-): void {
-  if (share === 0) return;
-  const nodes = Array.from({ length: scenario.participants }, (_, index) => scenario.sages + index);
-  const leaving = world.randomness
-    .stream(-1, "laboratory/departure")
-    .shuffle(nodes)
-    .slice(0, Math.round(share * nodes.length));
-  world.at((fromMs + afterMs) * 1000, () => {
-    for (const node of leaving) world.crash(node);
-  });
-}
-
 /** Samples who is up, and whether some leader could commit a block. */
 export function presenceGauge({ contest, fromMs, toMs }: Watched): Gauge {
-  const { hosts } = contest.world;
+  const { hosts, network } = contest.world;
   const { sages } = contest.scenario;
   const intervalMs = Math.max(INTERVAL_MIN_MS, (toMs - fromMs) / SAMPLES_MAX);
   const leaders = new Set<(typeof hosts)[number]>();
@@ -36,7 +19,8 @@ export function presenceGauge({ contest, fromMs, toMs }: Watched): Gauge {
       const live = host.status === "up" ? contest.stateOf(host)?.live : undefined;
       if (live?.leading?.status !== "active") return false;
       const { council } = live.ledger;
-      return 2 * council.filter((member) => isUp(contest.nodeOf.get(member))).length > council.length;
+      const nodes = council.flatMap((member) => contest.nodeOf.get(member) ?? []);
+      return 2 * nodes.filter((node) => isUp(node) && !network.severed(host.index, node)).length > council.length;
     });
     if (!isLed) leaderless += 1;
   };

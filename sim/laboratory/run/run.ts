@@ -4,18 +4,24 @@
 import type { Notice } from "../../../sessions/index.ts";
 import { ContestWorld, idealKeys, withShortCuts } from "../../index.ts";
 import { EVALUATOR_ROLES, KEYS, type Point } from "../scenario/index.ts";
-import { type Availability, type LatencyMatrix, livesFrom } from "../worlds/index.ts";
-import { freeRideGauge, playRoles } from "./cast.ts";
+import type { Availability, LatencyMatrix } from "../worlds/index.ts";
+import { type Cast, freeRideGauge, playRoles } from "./cast.ts";
+import { beginCentralJudge } from "./central-judge.ts";
+import { playCheaters } from "./cheating.ts";
 import { type CrashPlan, electionGauge, failOverGauge } from "./elections.ts";
 import type { Extension, RunView, SubmissionRecord } from "./extension.ts";
+import { Failures } from "./failures.ts";
 import { formulas } from "./formulas.ts";
-import type { Gauge, Watched } from "./gauge.ts";
+import type { Gauge, Reading, Watched } from "./gauge.ts";
 import { messageCost } from "./message-cost.ts";
-import { presenceGauge, scheduleDeparture } from "./presence.ts";
-import { castOf, measuredTime, number, scenarioOf } from "./scenario.ts";
+import { pendingGauge } from "./pending.ts";
+import { presenceGauge } from "./presence.ts";
+import { castOf, isSageAtRisk, measuredTime, number, optional, scenarioOf } from "./scenario.ts";
+import { placementRuleOf } from "./schedulers.ts";
+import { steeringGauge } from "./steering.ts";
+import { SubmissionBook } from "./submission-book.ts";
 import { submissionGauge } from "./submissions.ts";
 import { type NodeTraffic, trafficGauge } from "./traffic.ts";
-import { steeringGauge } from "./steering.ts";
 
 /** The contents of the files beside a scenario. */
 export interface Surroundings {
@@ -27,6 +33,10 @@ export interface Surroundings {
 export interface Outcome {
   /** All measures. A value is NaN if there was nothing to measure. */
   readonly values: Readonly<Record<string, number>>;
+  /** The measures whose true value may be larger, because the run ended while something was waiting. */
+  readonly lowerBounds: readonly string[];
+  /** The measures that lack an outcome, such as a verdict, which was unknown when the run ended. */
+  readonly incomplete: readonly string[];
   readonly traceHash: string;
   readonly events: number;
 }
@@ -34,6 +44,7 @@ export interface Outcome {
 export interface RunListeners {
   /** Before anything happens. */
   readonly prepared?: (contest: ContestWorld, cast: ReadonlyMap<string, readonly number[]>) => void;
+  readonly submissions?: (records: readonly SubmissionRecord[], endedMs: number) => void;
   readonly traffic?: (byNode: readonly NodeTraffic[]) => void;
 }
 
@@ -49,106 +60,113 @@ function run(point: Point, seed: number, around: Surroundings, listeners: RunLis
     ...KEYS.filter((key) => key.section === "roles").map((key) => key.name),
     ...Object.keys(extension.roles),
   ];
-  const cast = castOf(point, seed, roles);
+  const cast = castOf(point, seed, [...new Set(roles)]);
   // The built-in gauges need only a sage's or the submitter's notices. Custom code and replays may listen to any node.
   const isHeard =
     listeners.prepared !== undefined || Object.keys({ ...extension.measures, ...extension.roles }).length > 0;
-  const attended = isHeard ? "all" : "sages";
-  const contest = new ContestWorld({ ...scenarioOf(point, seed, cast, matrix), attended }, idealKeys(seed));
+  const attended = isHeard || isSageAtRisk(point) ? "all" : "sages";
+  const placementRule = placementRuleOf(point, seed, extension, (node) => contest.nodeOf.get(node) ?? -1);
+  const scenario = { ...scenarioOf(point, seed, cast, matrix), attended, placementRule } as const;
+  const contest: ContestWorld = new ContestWorld(scenario, idealKeys(seed));
   const { world } = contest;
+  const cheaters = Object.hasOwn(extension.roles, "cheating") ? [] : (cast.get("cheating") ?? []);
   playRoles(contest, cast, extension.roles);
+  playCheaters(contest, cheaters, number(point, "cheatersWait"));
   const dishonest = new Set(
     [...cast].flatMap(([role, nodes]) =>
       Object.hasOwn(EVALUATOR_ROLES, role) || Object.hasOwn(extension.roles, role) ? nodes : [],
     ),
   );
   const watched: Watched = { contest, ...measuredTime(point), dishonest };
-  const submissions: SubmissionRecord[] = [];
+  const failures = new Failures(watched, point);
+  failures.schedule(availability);
+  const book = new SubmissionBook(watched, failures.gone);
   const traffic = trafficGauge(watched, messageCost(point));
-  const gauges: readonly Gauge[] = [
-    submissionGauge(watched, submissions),
+  const isCentral = point["design"] === "central";
+  const protocolGauges = (): readonly Gauge[] => [
+    pendingGauge(watched, isSageAtRisk(point)),
     electionGauge(watched),
     steeringGauge(watched),
     presenceGauge(watched),
-    failOverGauge(watched, crashPlan(point)),
     freeRideGauge(cast),
     traffic,
+    { read: () => formulas(point, dishonest.size) },
+  ];
+  const gauges: readonly Gauge[] = [
+    isCentral
+      ? { isWaiting: () => book.isWaiting(), read: () => book.close(number(point, "deadline"), cheaters, false) }
+      : submissionGauge(watched, book, number(point, "deadline"), cheaters),
+    failOverGauge(watched, crashPlan(point), failures),
+    ...(isCentral ? [] : protocolGauges()),
+    ownMeasures(extension, watched, book.records, point, cast),
   ];
   const listening = gauges.filter((gauge) => gauge.noticed !== undefined);
-  const own = ownMeasures(extension, watched, submissions, point);
   world.observers.push({
-    noticed(host, given) {
-      const notice = given as Notice;
-      const atMs = world.now / 1000;
-      for (const gauge of listening) gauge.noticed?.(atMs, host, notice);
-      for (const listener of own.listeners) listener(atMs, host.index, notice);
+    noticed(host, notice) {
+      for (const gauge of listening) gauge.noticed?.(world.now / 1000, host, notice as Notice);
     },
   });
-  if (availability !== undefined) live(contest, availability, watched);
-  scheduleDeparture(watched, number(point, "departure"), number(point, "departureAfter"));
   listeners.prepared?.(contest, cast);
-  contest.begin();
+  if (isCentral) beginCentralJudge(watched, book);
+  else contest.begin();
   world.runUntil(watched.toMs * 1000);
-  // The last verdicts.
-  const deadline = (watched.toMs + number(point, "patience")) * 1000;
-  while (world.now < deadline && submissions.some((each) => each.verdict === undefined))
-    world.runUntil(Math.min(deadline, world.now + SLICE_MICROS));
+  world.runWhile(() => gauges.some((gauge) => gauge.isWaiting?.() === true), watched.endMs * 1000, SLICE_MICROS);
+  const outcome = { ...readAll(gauges), traceHash: world.trace.digest, events: world.counters.events };
   listeners.traffic?.(traffic.byNode());
+  listeners.submissions?.(book.records, world.now / 1000);
+  return outcome;
+}
+
+function readAll(gauges: readonly Gauge[]): Pick<Outcome, "values" | "lowerBounds" | "incomplete"> {
+  const readings = gauges
+    .flatMap((gauge) => Object.entries(gauge.read()))
+    .map(([name, read]): [string, Reading] => [name, typeof read === "number" ? { value: read } : read]);
   return {
-    values: Object.assign(
-      formulas(point, dishonest.size),
-      ...gauges.map((gauge) => gauge.read()),
-      own.read(),
-    ) as Outcome["values"],
-    traceHash: world.trace.digest,
-    events: world.counters.events,
+    values: Object.fromEntries(readings.map(([name, { value }]) => [name, value])),
+    lowerBounds: readings.filter(([, { isLowerBound }]) => isLowerBound === true).map(([name]) => name),
+    incomplete: readings.filter(([, { isIncomplete }]) => isIncomplete === true).map(([name]) => name),
   };
 }
 
 function crashPlan(point: Point): CrashPlan {
-  const every = (key: string): number | undefined => (point[key] === "none" ? undefined : number(point, key));
   return {
-    centralEveryMs: every("crashLeader"),
-    clusterEveryMs: every("crashClusterLeader"),
+    centralEveryMs: optional(point, "crashLeader"),
+    clusterEveryMs: optional(point, "crashClusterLeader"),
     downMs: number(point, "downtime"),
   };
 }
-
-/** Nodes come and go as the machines of a trace did. Sages stay. */
-function live({ world, scenario }: ContestWorld, availability: Availability, { fromMs, toMs }: Watched): void {
-  const random = world.randomness.stream(-1, "laboratory/availability");
-  const lives = livesFrom(availability, scenario.participants, toMs - fromMs, random);
-  for (const [index, sessions] of lives.entries()) {
-    const node = scenario.sages + index;
-    let upUntilMs = 0;
-    for (const session of sessions) {
-      if (session.fromMs > upUntilMs || upUntilMs === 0) {
-        if (session.fromMs > 0) world.at((fromMs + upUntilMs) * 1000, () => world.crash(node));
-        world.at((fromMs + session.fromMs) * 1000, () => world.start(node));
-      }
-      upUntilMs = session.toMs;
-    }
-    if (upUntilMs < toMs - fromMs) world.at((fromMs + upUntilMs) * 1000, () => world.crash(node));
-  }
-}
-
-type Listener = Parameters<RunView["onNotice"]>[0];
 
 function ownMeasures(
   { measures }: Extension,
   { contest, fromMs, toMs }: Watched,
   submissions: readonly SubmissionRecord[],
   settings: Point,
-): { readonly listeners: readonly Listener[]; readonly read: () => Readonly<Record<string, number>> } {
-  const listeners: Listener[] = [];
-  const view: RunView = {
-    settings,
-    fromMs,
-    toMs,
-    nodes: contest.world.hosts.length,
-    submissions,
-    onNotice: (listener) => void listeners.push(listener),
+  roles: Cast,
+): Gauge {
+  const listeners: Parameters<RunView["onNotice"]>[0][] = [];
+  const watching = Object.entries(measures).map(([name, measure]) => {
+    let usesSubmissions = false;
+    const read = measure.watch({
+      settings,
+      fromMs,
+      toMs,
+      nodes: contest.world.hosts.length,
+      roles,
+      get submissions() {
+        usesSubmissions = true;
+        return submissions;
+      },
+      onNotice: (listener) => void listeners.push(listener),
+    });
+    return (): [string, Reading] => [
+      name,
+      { value: read(), isIncomplete: usesSubmissions && submissions.some(({ verdictMs }) => verdictMs === undefined) },
+    ];
+  });
+  return {
+    noticed(atMs, host, notice) {
+      for (const listener of listeners) listener(atMs, host.index, notice);
+    },
+    read: () => Object.fromEntries(watching.map((read) => read())),
   };
-  const watching = Object.entries(measures).map(([name, measure]) => [name, measure.watch(view)] as const);
-  return { listeners, read: () => Object.fromEntries(watching.map(([name, read]) => [name, read()])) };
 }

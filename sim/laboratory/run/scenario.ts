@@ -14,10 +14,11 @@ import {
 } from "../../index.ts";
 import type { Point } from "../scenario/index.ts";
 import type { LatencyMatrix } from "../worlds/index.ts";
+import type { Watched } from "./gauge.ts";
 import { problemSetWorkload, SOLVED_SHARES } from "./problem-set.ts";
 
 /** A contest with a given member list has begun by then, and its workload starts. */
-const WORK_FROM_MS = 3000;
+export const WORK_FROM_MS = 3000;
 /** Slack after the last verdict, during which nothing is measured. */
 const SLACK_MS = 60_000;
 
@@ -26,9 +27,26 @@ export function number(point: Point, key: string): number {
   return typeof value === "number" ? value : 0;
 }
 
+/** Returns undefined for "none". */
+export function optional(point: Point, key: string): number | undefined {
+  const value = point[key];
+  return typeof value === "number" ? value : undefined;
+}
+
+/** The organizer's machines come first among the nodes: the sages, and then the standbys. */
+function organizerMachines(point: Point): number {
+  return number(point, "sages") + number(point, "standbys");
+}
+
+/** Whether the first sage may be down, frozen or cut off from the log. */
+export function isSageAtRisk(point: Point): boolean {
+  const keys = ["sageUp", "lostSages", "partitionEvery", "stallEvery"];
+  return keys.some((key) => number(point, key) > 0) || point["wrongSageClock"] === true;
+}
+
 /** Each role's nodes. All shares come from one ordering, so a larger share only adds nodes. */
 export function castOf(point: Point, seed: number, roles: readonly string[]): ReadonlyMap<string, readonly number[]> {
-  const [sages, nodes] = [number(point, "sages"), number(point, "nodes")];
+  const [sages, nodes] = [organizerMachines(point), number(point, "nodes")];
   const order = new Randomness(seed)
     .stream(-1, "laboratory/cast")
     .shuffle(Array.from({ length: nodes }, (_, index) => sages + index));
@@ -44,9 +62,10 @@ export function castOf(point: Point, seed: number, roles: readonly string[]): Re
   );
 }
 
-export function measuredTime(point: Point): { readonly fromMs: number; readonly toMs: number } {
+export function measuredTime(point: Point): Pick<Watched, "fromMs" | "toMs" | "endMs"> {
   const fromMs = number(point, "warmUp");
-  return { fromMs, toMs: fromMs + number(point, "duration") };
+  const toMs = fromMs + number(point, "duration");
+  return { fromMs, toMs, endMs: toMs + number(point, "patience") };
 }
 
 export function scenarioOf(
@@ -55,7 +74,7 @@ export function scenarioOf(
   cast: ReadonlyMap<string, readonly number[]>,
   matrix: LatencyMatrix | undefined,
 ): Scenario {
-  const { toMs } = measuredTime(point);
+  const { toMs, endMs } = measuredTime(point);
   const evaluatorRoles: Record<number, EvaluatorRole> = {};
   const liars: Record<number, LiarRole> = {};
   for (const [role, nodes] of cast) {
@@ -63,10 +82,13 @@ export function scenarioOf(
     else if (isLiarRole(role)) for (const node of nodes) liars[node] = role;
   }
   const regions = number(point, "regions");
+  const standbys = Array.from({ length: number(point, "standbys") }, (_, index) => number(point, "sages") + index);
   return plainScenario({
     seed,
-    joining: "given",
-    sages: number(point, "sages"),
+    // A standby announces itself through its sage machine, which a contest with a given member list does not run.
+    joining: standbys.length > 0 ? "sages" : "given",
+    sages: organizerMachines(point),
+    ...(standbys.length > 0 && { appointed: Object.fromEntries(standbys.map((node) => [node, "standby" as const])) }),
     participants: number(point, "nodes"),
     jurors: number(point, "jurors"),
     evaluators: point["evaluators"] as Scenario["evaluators"],
@@ -78,18 +100,36 @@ export function scenarioOf(
     ...(point["scheduling"] === "lot" ? { manifest: { scheduling: "lot" } } : {}),
     attemptsMax: number(point, "attempts"),
     sessionMs: number(point, "sessionLength"),
-    durationMs: toMs + number(point, "patience") + SLACK_MS,
+    durationMs: endMs + SLACK_MS,
     timing: timingOf(point),
     latency: latencyOf(point, seed, matrix),
     ...(regions > 1 ? { regions, keepRegions: point["keepRegions"] === true } : {}),
     loss: number(point, "loss"),
     uplinkBitsPerSecond: number(point, "uplink"),
     diskMicros: Math.round(number(point, "disk") * 1000),
+    clockOffsetMsMax: number(point, "clockSkew"),
+    clockDriftPpmMax: number(point, "clockDrift"),
+    machines: machinesOf(point, seed),
     evaluatorRoles,
     liars,
     disputers: point["disputes"] === "wronged" ? "wronged" : "none",
-    workload: workloadOf(point, seed, toMs),
+    workload: withCosts(point, seed, workloadOf(point, seed, toMs)),
   });
+}
+
+function machinesOf(point: Point, seed: number): NonNullable<Scenario["machines"]> {
+  const traits = new Randomness(seed);
+  const length = organizerMachines(point) + number(point, "nodes") + number(point, "jurors");
+  return Array.from({ length }, (_, node) => ({
+    slots: number(point, "slots"),
+    speed: 1 + 2 * number(point, "speedSpread") * (traits.stream(node, "speed").fraction() - 0.5),
+  }));
+}
+
+function withCosts(point: Point, seed: number, workload: readonly PlannedSubmission[]): readonly PlannedSubmission[] {
+  if (point["evaluationTimes"] !== "exponential") return workload;
+  const random = new Randomness(seed).stream(-1, "laboratory/costs");
+  return workload.map((each) => ({ ...each, costMs: Math.ceil(each.costMs * random.exponential() * 1000) / 1000 }));
 }
 
 const SIMULATED_ROLES: ReadonlySet<string> = new Set<EvaluatorRole>([
@@ -118,7 +158,7 @@ function timingOf(point: Point): Partial<Timing> {
 function latencyOf(point: Point, seed: number, matrix: LatencyMatrix | undefined): LatencyModel {
   const [far, sigma] = [number(point, "latency") * 1000, number(point, "jitter")];
   if (matrix !== undefined) {
-    const nodes = number(point, "sages") + number(point, "nodes") + number(point, "jurors");
+    const nodes = organizerMachines(point) + number(point, "nodes") + number(point, "jurors");
     const random = new Randomness(seed).stream(-1, "laboratory/places");
     // More nodes than places: some share one.
     const order = random.shuffle(Array.from({ length: matrix.micros.length }, (_, place) => place));
@@ -140,7 +180,7 @@ const WRONG_ANSWERS: readonly Verdict[] = ["WA", "WA", "TLE", "RE"];
 function workloadOf(point: Point, seed: number, toMs: number): PlannedSubmission[] {
   const rate = number(point, "submissions");
   const random = new Randomness(seed).stream(-1, "laboratory/arrivals");
-  const [sages, nodes, accepted] = [number(point, "sages"), number(point, "nodes"), number(point, "accepted")];
+  const [sages, nodes, accepted] = [organizerMachines(point), number(point, "nodes"), number(point, "accepted")];
   // Costs are whole microseconds.
   const costMs = Math.max(1, Math.round(number(point, "evaluation") * 1000)) / 1000;
   if (point["problems"] === "twelve") {

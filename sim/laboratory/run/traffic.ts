@@ -17,6 +17,8 @@ export function trafficGauge(watched: Watched, costOf: ((event: Event) => number
   const { world } = contest;
   const counts = world.hosts.map(() => new Map<string, { messages: number; bytes: number }>());
   const busyMicros = world.hosts.map(() => 0);
+  let leader: number | undefined;
+  let leaderMicros = 0;
   world.carried = (from, _to, { kind }, bytes) => {
     if (!isMeasured(watched, world.now / 1000)) return;
     const own = counts[from];
@@ -31,13 +33,14 @@ export function trafficGauge(watched: Watched, costOf: ((event: Event) => number
     for (const host of world.hosts) {
       host.costOf = (event) => {
         const cost = costOf(event);
-        if (isMeasured(watched, world.now / 1000)) busyMicros[host.index] = (busyMicros[host.index] ?? 0) + cost;
+        if (!isMeasured(watched, world.now / 1000)) return cost;
+        busyMicros[host.index] = (busyMicros[host.index] ?? 0) + cost;
+        if (host.index === leader) leaderMicros += cost;
         return cost;
       };
     }
   }
   const seconds = (toMs - fromMs) / 1000;
-  let leader: number | undefined;
   return {
     noticed(_atMs, host, notice) {
       if (notice.type === "leading") leader = host.index;
@@ -57,7 +60,7 @@ export function trafficGauge(watched: Watched, costOf: ((event: Event) => number
         traffic: meanOf(sums.map((sum) => sum.bits)),
         busiestTraffic: sums.reduce((most, sum) => Math.max(most, sum.bits), 0),
         processor: costOf === undefined ? Number.NaN : meanOf(busy),
-        leaderProcessor: costOf === undefined || leader === undefined ? Number.NaN : (busy[leader] ?? Number.NaN),
+        leaderProcessor: costOf === undefined || leader === undefined ? Number.NaN : leaderMicros / 1e6 / seconds,
         busiestProcessor: costOf === undefined ? Number.NaN : busy.reduce((most, each) => Math.max(most, each), 0),
       };
     },

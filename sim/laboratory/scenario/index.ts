@@ -14,7 +14,7 @@ export {
   type Study,
 } from "./study.ts";
 export { newScenario } from "./template.ts";
-export { amountText, baseOf, type Unit } from "./units.ts";
+export { amountText, baseOf, type Unit, UNITS } from "./units.ts";
 export type { Key, Value } from "./key.ts";
 export { EVALUATOR_ROLES } from "./role-keys.ts";
 export { KEY_OF, KEYS, SECTIONS } from "./vocabulary.ts";

@@ -15,6 +15,8 @@ export interface Key {
   readonly about: string;
   readonly min?: number;
   readonly max?: number;
+  /** Words that are values besides the amounts. */
+  readonly words?: readonly string[];
   /** The word "none" is a value, too. */
   readonly mayBeNone?: true;
 }

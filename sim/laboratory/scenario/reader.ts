@@ -1,6 +1,7 @@
 /** Reads a scenario file, and reports all mistakes at once, each with its line and column. */
 import { isSeq, type Node } from "yaml";
 import { nearestOf } from "../../../src/model/index.ts";
+import { failureConflict } from "./failure-keys.ts";
 import type { Key, Section, Value } from "./key.ts";
 import { MEASURE_OF, MEASURES } from "./measures.ts";
 import type { Axis, Plot, Study } from "./study.ts";
@@ -13,11 +14,12 @@ import { type Entry, type Problem, YamlText } from "./yaml-text.ts";
 export interface OwnNames {
   readonly roles: readonly string[];
   readonly measures: readonly string[];
+  readonly schedulers?: readonly string[];
 }
 
 export type Reading = { readonly study: Study } | { readonly problems: readonly Problem[] };
 
-const TOP = ["title", "question", "seeds", "extension", "measures", "plot", "arms"] as const;
+const TOP = ["title", "question", "seeds", "extension", "files", "measures", "plot", "arms"] as const;
 const PLOT = ["x", "y", "lines", "logX", "logY"] as const;
 export const SEEDS_MAX = 1_000_000;
 const POINTS_MAX = 10_000;
@@ -66,10 +68,14 @@ class Reader {
       measures,
       plots,
       extension,
+      files: this.#files(find("files")),
     };
     const points = pointCount(study);
     if (points > POINTS_MAX) this.#yaml.fail(top, `${points} combinations of values are more than ${POINTS_MAX}`);
-    else if (this.#yaml.problems.length === 0) this.#shares(study, find("roles")?.key ?? top);
+    else if (this.#yaml.problems.length === 0) {
+      this.#shares(study, find("roles")?.key ?? top);
+      this.#failures(study, find("failures")?.key ?? top);
+    }
     return this.#yaml.problems.length > 0 ? { problems: this.#yaml.problems } : { study };
   }
 
@@ -83,6 +89,19 @@ class Reader {
       if (sum <= 1 + 1e-9) continue;
       return this.#yaml.fail(at, `the roles add up to ${amountText(sum, "share")} of the nodes`);
     }
+  }
+
+  #failures(study: Study, at: Node): void {
+    for (let point = 0; point < pointCount(study); point += 1) {
+      const conflict = failureConflict(pointOf(study, point));
+      if (conflict !== undefined) return this.#yaml.fail(at, conflict);
+    }
+  }
+
+  #files(entry: Entry | undefined): readonly string[] {
+    if (entry === undefined) return [];
+    const items = isSeq(entry.value) ? (entry.value.items as Node[]) : [entry.value];
+    return items.flatMap((value) => this.#yaml.string({ ...entry, value }) ?? []);
   }
 
   #unknownTop({ name, key }: Entry): void {
@@ -118,6 +137,8 @@ class Reader {
   /** Also finds custom roles. Before the extension is loaded, any word may be one. */
   #keyNamed(name: string, section: Section | undefined): Key | undefined {
     const known = KEY_OF.get(name);
+    if (name === "scheduling" && typeof known?.kind === "object")
+      return { ...known, kind: [...known.kind, ...(this.#own?.schedulers ?? [])] };
     if (known !== undefined) return known;
     const mayBeOwn =
       this.#own === undefined ? this.#hasExtension && section === "roles" : this.#own.roles.includes(name);
@@ -143,7 +164,8 @@ class Reader {
 
   #value(key: Key, node: Node | null): Value | undefined {
     const text = this.#yaml.scalarText(node);
-    const value = text === undefined ? undefined : valueOf(key, text);
+    const mayBeOwn = key.name === "scheduling" && this.#hasExtension && this.#own === undefined;
+    const value = text === undefined || mayBeOwn ? text : valueOf(key, text);
     if (value === undefined) {
       this.#yaml.fail(
         node,
@@ -228,7 +250,8 @@ class Reader {
       const given = new Map(this.#yaml.map({ ...entry, value }).map((each) => [each.name, each]));
       for (const { name, key } of given.values())
         if (!(PLOT as readonly string[]).includes(name)) this.#unknown(key, name, PLOT);
-      const [x, lines] = [this.#axisNamed(given.get("x")), this.#axisNamed(given.get("lines"))];
+      const measured = measures.find((name) => name === this.#yaml.scalarText(given.get("x")?.value));
+      const [x, lines] = [measured ?? this.#axisNamed(given.get("x")), this.#axisNamed(given.get("lines"))];
       const y = this.#plotted(given.get("y"), entry.key, measures);
       const isOn = (name: string): boolean =>
         ["yes", "true"].includes(this.#yaml.scalarText(given.get(name)?.value) ?? "no");
@@ -281,5 +304,6 @@ function wanted(key: Key): string {
     count: "a whole number",
     number: "a number",
   }[key.kind];
-  return `${noun}, such as ${exampleOf(key.kind)}${key.mayBeNone === true ? ", or none" : ""}`;
+  const words = [...(key.words ?? []), ...(key.mayBeNone === true ? ["none"] : [])];
+  return [`${noun}, such as ${exampleOf(key.kind)}`, ...words].join(", or ");
 }

@@ -13,6 +13,7 @@ export const EVALUATOR_ROLES: Readonly<Record<string, string>> = {
   reforming: "err on the first submissions only",
   guessing: "run nothing, and claim the verdict that is most frequent",
   copying: "run nothing, and repeat what another evaluator found: what results without commitments allow",
+  cheating: "submit incorrect programs when their friends would judge them, and accept only those falsely",
 };
 
 const LIAR_ABOUT: Readonly<Record<Exclude<LiarRole, "copying">, string>> = {

@@ -15,6 +15,7 @@ export interface Axis {
 }
 
 export interface Plot {
+  /** An axis, or a measure to plot one measure against another. */
   readonly x: string;
   /** Measures. The first one is what the plot is about; the others, such as a formula, are drawn dashed beside it. */
   readonly y: readonly string[];
@@ -34,8 +35,10 @@ export interface Study {
   readonly axes: readonly Axis[];
   readonly measures: readonly string[];
   readonly plots: readonly Plot[];
-  /** A file with custom roles and measures. */
+  /** A file with custom roles, measures and schedulers. */
   readonly extension: string | null;
+  /** The data files that the extension reads. */
+  readonly files?: readonly string[];
 }
 
 export interface Run {

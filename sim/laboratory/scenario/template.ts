@@ -30,7 +30,8 @@ export function newScenario(): string {
 title: Wrong verdicts by cluster size
 question: How often does a cluster with colluding members judge wrong?
 seeds: 10 # the samples; take more later, and only the new ones are run
-# extension: my-roles.ts # roles and measures of your own, see docs/guides/researchers.md
+# extension: my-roles.ts # your own roles, measures and schedulers, see docs/guides/researchers.md
+# files: [costs.csv] # the data files that the extension reads
 
 ${sections.join("\n\n")}
 

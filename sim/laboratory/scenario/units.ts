@@ -28,6 +28,8 @@ const SCALES: Readonly<Record<Unit, Scale>> = {
   number: { base: "", factors: { "": 1 }, example: "0.2" },
 };
 
+export const UNITS: readonly string[] = Object.keys(SCALES);
+
 export function baseOf(unit: Unit): string {
   return SCALES[unit].base;
 }
@@ -76,7 +78,7 @@ export function amountText(value: number, unit: Unit): string {
   const fitting = Object.entries(factors)
     .filter(([name, factor]) => name !== "us" && Math.abs(value) >= factor)
     .sort(([, a], [, b]) => b - a);
-  const [name, factor] =
-    fitting.find(([, each]) => short(value / each).length <= 4) ?? fitting.at(-1) ?? ([base, 1] as const);
+  const exact = fitting.find(([, each]) => short(Math.abs(value) / each).length <= 4);
+  const [name, factor] = exact ?? fitting.find(([each]) => each !== "h" && each !== "min") ?? ([base, 1] as const);
   return `${short(value / factor)} ${name}`;
 }

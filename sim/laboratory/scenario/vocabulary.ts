@@ -3,6 +3,7 @@
  * in the docs are generated from this.
  */
 import { BASIC_KEYS } from "./basic-keys.ts";
+import { FAILURE_KEYS } from "./failure-keys.ts";
 import type { Key, Section, Value } from "./key.ts";
 import { ROLE_KEYS } from "./role-keys.ts";
 import { timingKeys } from "./timing-keys.ts";
@@ -19,13 +20,14 @@ export const SECTIONS: Readonly<Record<Section, string>> = {
   protocol: "the protocol's own constants",
 };
 
-export const KEYS: readonly Key[] = [...BASIC_KEYS, ...ROLE_KEYS, ...timingKeys()];
+export const KEYS: readonly Key[] = [...BASIC_KEYS, ...FAILURE_KEYS, ...ROLE_KEYS, ...timingKeys()];
 export const KEY_OF: ReadonlyMap<string, Key> = new Map(KEYS.map((key) => [key.name, key]));
 
 /** Parses a value for this key, or returns undefined if it is invalid. */
 export function valueOf(key: Key, text: string): Value | undefined {
   const word = text.trim();
   if (key.mayBeNone === true && word === "none") return "none";
+  if (key.words?.includes(word) === true) return word;
   if (key.kind === "file") return word === "" ? undefined : word;
   if (key.kind === "flag") {
     if (["yes", "true", "on"].includes(word)) return true;

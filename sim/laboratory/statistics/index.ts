@@ -11,7 +11,20 @@ export interface Estimate {
   readonly seeds: number;
   /** A share that was 0, or 1, with every seed. */
   readonly isUnseen?: true;
+  /** There are too few seeds for the skew of their values, so the interval may cover less than 95 %. */
+  readonly hasFewSeeds?: true;
 }
+
+/** The values that a measure can take. */
+export type Range = readonly [min: number, max: number];
+export const ANY: Range = [Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY];
+export const NOT_NEGATIVE: Range = [0, Number.POSITIVE_INFINITY];
+export const SHARE: Range = [0, 1];
+
+/** Fewer values say too little about their own skew. */
+const SEEDS_MIN = 10;
+/** The seeds needed per squared skewness. A mean that hangs on fewer than about five outliers fails this test. */
+const SEEDS_PER_SKEW = 5;
 
 /** Student's t, 97.5 %: degrees of freedom 1 to 30. */
 const T_975 = [
@@ -25,25 +38,55 @@ export function studentT(freedom: number): number {
   return T_975[freedom - 1] ?? NORMAL_975 * (1 + (NORMAL_975 ** 2 + 1) / (4 * freedom));
 }
 
-/** Undefined for no seeds; one alone has an interval without bounds. */
-export function estimate(values: readonly number[], mayBeShare = false): Estimate | undefined {
+/**
+ * The mean with Student's interval, whose side towards a long tail is extended by Hall's transformation. Returns
+ * undefined for no seeds, and an interval without bounds for one.
+ * @param range `true` stands for a share. A bound that some value exceeds, as a processor's load can, is ignored.
+ */
+export function estimate(values: readonly number[], range: Range | boolean = ANY): Estimate | undefined {
   const seeds = values.length;
-  // A processor's load can exceed 100 %.
-  const isShare = mayBeShare && values.every((value) => value >= 0 && value <= 1);
-  if (seeds === 0) return undefined;
+  const [first] = values;
+  if (first === undefined) return undefined;
+  if (seeds === 1) return { mean: first, low: ANY[0], high: ANY[1], seeds, hasFewSeeds: true };
+  const [least, most] = range === true ? SHARE : range === false ? ANY : range;
+  const min = values.every((value) => value >= least) ? least : ANY[0];
+  const max = values.every((value) => value <= most) ? most : ANY[1];
+  if (values.every((value) => value === first)) return ofEqualValues(first, seeds, [min, max]);
   const mean = values.reduce((sum, value) => sum + value, 0) / seeds;
-  if (seeds === 1) return { mean, low: Number.NEGATIVE_INFINITY, high: Number.POSITIVE_INFINITY, seeds };
-  const variance = values.reduce((sum, value) => sum + (value - mean) ** 2, 0) / (seeds - 1);
-  const half = studentT(seeds - 1) * Math.sqrt(variance / seeds);
-  if (!isShare) return { mean, low: mean - half, high: mean + half, seeds };
-  // An event that was never observed may still occur. This is the 97.5 % upper bound on its probability per seed.
-  const unseen = 1 - 0.025 ** (1 / seeds);
-  if (variance === 0 && mean === 0) return { mean, low: 0, high: unseen, seeds, isUnseen: true };
-  if (variance === 0 && mean === 1) return { mean, low: 1 - unseen, high: 1, seeds, isUnseen: true };
-  return { mean, low: Math.max(0, mean - half), high: Math.min(1, mean + half), seeds };
+  const sumOfPowers = (power: number): number => values.reduce((sum, value) => sum + (value - mean) ** power, 0);
+  const deviation = Math.sqrt(sumOfPowers(2) / (seeds - 1));
+  const skew = seeds === 2 ? 0 : (seeds * sumOfPowers(3)) / ((seeds - 1) * (seeds - 2) * deviation ** 3);
+  const [t, error] = [studentT(seeds - 1), deviation / Math.sqrt(seeds)];
+  return {
+    mean,
+    low: Math.max(min, mean - error * Math.max(t, skewedQuantile(t, skew, seeds))),
+    high: Math.min(max, mean + error * Math.max(t, -skewedQuantile(-t, skew, seeds))),
+    seeds,
+    ...(seeds < Math.max(SEEDS_MIN, SEEDS_PER_SKEW * skew ** 2) && { hasFewSeeds: true }),
+  };
 }
 
-/** How much more the second of each pair is than the first. */
-export function difference(pairs: readonly (readonly [number, number])[]): Estimate | undefined {
-  return estimate(pairs.map(([first, second]) => second - first));
+/** Inverts Hall's cubic t + at² + a²t³/3 + a/2, which removes the skew from the t statistic. */
+function skewedQuantile(quantile: number, skew: number, seeds: number): number {
+  const a = skew / (3 * Math.sqrt(seeds));
+  return Math.abs(a) < 1e-9 ? quantile : (Math.cbrt(1 + 3 * a * (quantile - a / 2)) - 1) / a;
+}
+
+function ofEqualValues(mean: number, seeds: number, [min, max]: Range): Estimate {
+  if (!Number.isFinite(max - min) || (mean !== 0 && mean !== 1))
+    return { mean, low: mean, high: mean, seeds, ...(seeds < SEEDS_MIN && { hasFewSeeds: true }) };
+  // An event that was never observed may still occur. This is the 97.5 % upper bound on its probability per seed.
+  const unseen = 1 - 0.025 ** (1 / seeds);
+  return { mean, low: mean + unseen * (min - mean), high: mean + unseen * (max - mean), seeds, isUnseen: true };
+}
+
+/** How much more the second of each pair is than the first. `range` is that of the values themselves. */
+export function difference(
+  pairs: readonly (readonly [number, number])[],
+  [min, max]: Range = ANY,
+): Estimate | undefined {
+  return estimate(
+    pairs.map(([first, second]) => second - first),
+    [min - max, max - min],
+  );
 }

@@ -16,6 +16,8 @@ export interface Session {
 }
 
 const MACHINES_MAX = 1_000_000;
+/** Bounds the memory for a very short trace. */
+const REPEATS_MAX = 10_000;
 
 /** @throws RangeError with a sentence that says what is wrong */
 export function readAvailability(text: string): Availability {
@@ -41,18 +43,28 @@ export function readAvailability(text: string): Availability {
   return { machines: machines.filter((sessions) => sessions.length > 0), lengthMs: (last - first) * 1000 };
 }
 
-/** Assigns a machine's trace to each node. All are cut from the same moment, and run from 0 to `lengthMs`. */
+/**
+ * Assigns a machine's trace to each node, from 0 to `untilMs`. All are cut from the same moment, which leaves room for
+ * `lengthMs` if possible. A trace that ends too early starts over, because its end is not a failure of its machines.
+ */
 export function livesFrom(
   { machines, lengthMs: traced }: Availability,
   nodes: number,
   lengthMs: number,
   random: RandomStream,
+  untilMs = lengthMs,
 ): readonly (readonly Session[])[] {
+  if (untilMs > REPEATS_MAX * traced) throw new RangeError(`the run is over ${REPEATS_MAX} times as long as its trace`);
   const offset = Math.floor(random.fraction() * Math.max(0, traced - lengthMs));
   const order = random.shuffle(machines);
-  return Array.from({ length: nodes }, (_, node) =>
-    (order[node % order.length] ?? [])
-      .map(({ fromMs, toMs }) => ({ fromMs: Math.max(0, fromMs - offset), toMs: Math.min(lengthMs, toMs - offset) }))
-      .filter(({ fromMs, toMs }) => toMs > fromMs),
-  );
+  return Array.from({ length: nodes }, (_, node) => {
+    const life: Session[] = [];
+    for (let shift = -offset; shift < untilMs; shift += traced) {
+      for (const session of order[node % order.length] ?? []) {
+        const [fromMs, toMs] = [Math.max(0, session.fromMs + shift), Math.min(untilMs, session.toMs + shift)];
+        if (toMs > fromMs) life.push({ fromMs, toMs });
+      }
+    }
+    return life;
+  });
 }

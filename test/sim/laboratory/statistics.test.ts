@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { Randomness } from "../../../sim/index.ts";
-import { difference, estimate, studentT } from "../../../sim/laboratory/statistics/index.ts";
+import { ANY, difference, estimate, NOT_NEGATIVE, SHARE, studentT } from "../../../sim/laboratory/statistics/index.ts";
 
 describe("laboratory: statistics", () => {
   it("Student's t: the tables' values, also beyond the built-in table", () => {
@@ -26,7 +26,7 @@ describe("laboratory: statistics", () => {
       bySeed += holds(means);
       bySubmission += holds(runs.flat());
     }
-    assert.ok(bySeed / STUDIES > 0.92 && bySeed / STUDIES < 0.98, `${bySeed / STUDIES}`);
+    assert.ok(bySeed / STUDIES > 0.92 && bySeed / STUDIES < 0.99, `${bySeed / STUDIES}`);
     assert.ok(bySubmission / STUDIES < 0.5, `${bySubmission / STUDIES}`);
   });
 
@@ -40,5 +40,54 @@ describe("laboratory: statistics", () => {
     const { low = 0, high = 0 } =
       difference([1, 50, 900, 7000].map((value, seed) => [value, value + 2 + seed / 10])) ?? {};
     assert.ok(low > 1.8 && high < 2.5, `${low} ${high}`);
+  });
+});
+
+/** The name, how to draw a value, the true mean, and the range. The guide shows the coverage that this test prints. */
+const KNOWN = [
+  ["normal", (random) => 10 + random.normal(), 10, NOT_NEGATIVE],
+  ["exponential", (random) => random.exponential(), 1, NOT_NEGATIVE],
+  ["lognormal", (random) => Math.exp(random.normal()), Math.exp(0.5), NOT_NEGATIVE],
+  ["a share that is mostly 0", (random) => (random.chance(0.2) ? 0.3 * random.fraction() : 0), 0.03, SHARE],
+  ["a skewed difference", (random) => 2 * random.exponential() - random.exponential(), 1, ANY],
+] as const;
+
+function studiesOf(draw, seeds, range) {
+  const random = new Randomness(seeds).stream(-1, "coverage");
+  return Array.from({ length: 2000 }, () =>
+    estimate(
+      Array.from({ length: seeds }, () => draw(random)),
+      range,
+    ),
+  );
+}
+
+const coverageOf = (found, truth) =>
+  found.filter(({ low, high }) => low <= truth && truth <= high).length / found.length;
+const rareDisaster = (random) => 1 + 0.1 * random.normal() + (random.chance(0.1) ? 50 : 0);
+
+describe("laboratory: coverage of the intervals", () => {
+  for (const [name, draw, truth, range] of KNOWN) {
+    it(`${name}: about 95 %, within the range`, (t) => {
+      for (const seeds of [10, 30, 100]) {
+        const found = studiesOf(draw, seeds, range);
+        const coverage = coverageOf(found, truth);
+        t.diagnostic(`${seeds} seeds: ${coverage}`);
+        assert.ok(coverage > (seeds === 10 ? 0.91 : 0.93) && coverage < 0.99, `${seeds} seeds: ${coverage}`);
+        assert.ok(found.every(({ low, high }) => low >= range[0] && high <= range[1]));
+      }
+    });
+  }
+
+  it("one run in ten takes 50 times as long: ten seeds warn if they have one or two of them, and thirty cover", (t) => {
+    const [few, more, many] = [10, 30, 100].map((seeds) => studiesOf(rareDisaster, seeds, NOT_NEGATIVE));
+    t.diagnostic([few, more, many].map((found) => coverageOf(found, 6)).join(" "));
+    assert.ok(few.filter(({ mean }) => mean > 2 && mean < 12).every(({ hasFewSeeds }) => hasFewSeeds));
+    assert.ok(coverageOf(more, 6) > 0.93);
+  });
+
+  it("fewer than ten seeds always warn, and ten symmetric ones do not", () => {
+    const values = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
+    assert.deepEqual([estimate(values.slice(1)).hasFewSeeds, estimate(values).hasFewSeeds], [true, undefined]);
   });
 });

@@ -1,0 +1,35 @@
+/** Settings and estimates as text for tables and plots. */
+import { amountText, KEY_OF, type Unit, type Value } from "../scenario/index.ts";
+import { marksOf } from "./caveats.ts";
+import type { Inputs } from "./inputs.ts";
+import { type Finding, isFormula, unitOf } from "./summary.ts";
+
+function unitOfAxis(name: string): Unit | undefined {
+  const kind = KEY_OF.get(name)?.kind;
+  return typeof kind === "string" && kind !== "flag" && kind !== "file" ? kind : undefined;
+}
+
+export function settingText(name: string, value: Value): string {
+  if (typeof value === "boolean") return value ? "yes" : "no";
+  return typeof value === "number" ? amountText(value, unitOfAxis(name) ?? "share") : value;
+}
+
+/** Three digits are more than most intervals justify. */
+function rounded(value: number): number {
+  return Number(value.toPrecision(3));
+}
+
+export function measureText(inputs: Inputs, measure: string, value: number): string {
+  return Number.isFinite(value) ? amountText(rounded(value), unitOf(inputs, measure)) : "?";
+}
+
+export function intervalText(inputs: Inputs, found: Omit<Finding, "point">): string {
+  const { measure, cutOff, estimate } = found;
+  const [middle, from, to] = [estimate.mean, estimate.low, estimate.high].map((value) =>
+    measureText(inputs, measure, value),
+  );
+  const isOneSeed = estimate.seeds === 1 && !isFormula(measure);
+  const interval = isOneSeed ? "(one seed)" : from === middle && to === middle ? "" : `[${from}, ${to}]`;
+  const cut = cutOff > 0 ? `(cut off in ${cutOff} of ${estimate.seeds})` : "";
+  return [middle, interval, cut, marksOf({ ...found, cutOff: 0 })].filter((part) => part !== "").join(" ");
+}

@@ -1,0 +1,82 @@
+/** Chooses the findings that a plot shows. */
+import type { PlotData, PlotPoint, Series } from "../figures/index.ts";
+import { type Axis, coordinatesOf, KEY_OF, MEASURE_OF, type Plot, pointCount, type Value } from "../scenario/index.ts";
+import { marksOf, notesOf } from "./caveats.ts";
+import type { Inputs } from "./inputs.ts";
+import { measureText, settingText } from "./labels.ts";
+import { type Finding, isFormula, type Summary } from "./summary.ts";
+
+/** If `x` is a measure, each line runs along the first other axis. Any further axes are held at their first values. */
+export function plotData(inputs: Inputs, plot: Plot, { findings }: Summary): PlotData {
+  const { study } = inputs;
+  const isScatter = study.measures.includes(plot.x) && !study.axes.some((axis) => axis.name === plot.x);
+  const lines = study.axes.find((axis) => axis.name === plot.lines);
+  const along = study.axes.find((axis) => (isScatter ? axis !== lines : axis.name === plot.x));
+  const isNumeric = isScatter || along?.values.every((value) => typeof value === "number") === true;
+  const byPoint = Map.groupBy(findings, ({ point }) => point);
+  const shown: Finding[] = [];
+  let absent = 0;
+  const pointAt = (point: number, place: number, measure: string): readonly PlotPoint[] => {
+    const [y, x] = [measure, plot.x].map((name) => byPoint.get(point)?.find((each) => each.measure === name));
+    if (y === undefined || (isScatter && x === undefined)) {
+      if (!isFormula(measure)) absent += 1;
+      return [];
+    }
+    shown.push(y);
+    const { mean, low, high, isUnseen = false } = y.estimate;
+    const common = { y: mean, low, high, isUnseen, isLowerBound: y.cutOff > 0, label: marksOf(y) };
+    if (!isScatter || x === undefined) return [{ ...common, x: isNumeric ? Number(along?.values[place]) : place }];
+    shown.push(x);
+    const setting = along === undefined ? "" : settingText(along.name, along.values[place] ?? "");
+    const label = [setting, marksOf(x) && `x${marksOf(x)}`, marksOf(y) && `y${marksOf(y)}`].join(" ").trim();
+    return [{ ...common, x: x.estimate.mean, across: x.estimate, label }];
+  };
+  const grid = Array.from({ length: pointCount(study) }, (_, point) => coordinatesOf(study, point));
+  const series = (lines?.values ?? [null]).flatMap((value, line) =>
+    plot.y.map((measure, index): Series => {
+      const points = grid.flatMap((places, point) => {
+        const isShown = study.axes.every(
+          (axis, each) => axis === along || places[each] === (axis === lines ? line : 0),
+        );
+        return isShown ? pointAt(point, (along && places[study.axes.indexOf(along)]) ?? 0, measure) : [];
+      });
+      const color = lines === undefined ? index : line;
+      return { name: seriesName(plot, lines, value, measure), points, isDashed: index > 0, color };
+    }),
+  );
+  const held = study.axes.filter((axis) => axis !== along && axis !== lines);
+  const [first = ""] = plot.y;
+  const axisLabel = [along?.name, KEY_OF.get(plot.x)?.about].filter((part) => part !== undefined).join(": ");
+  return {
+    title: titleOf(inputs, first),
+    xLabel: isScatter ? titleOf(inputs, plot.x) : axisLabel,
+    ...(isNumeric ? {} : { categories: (along?.values ?? [""]).map((value) => settingText(plot.x, value)) }),
+    series: series.filter((each) => each.points.length > 0),
+    notes: [
+      ...held.map(({ name, values: [value = ""] }) => `Only ${name} ${settingText(name, value)} is shown.`),
+      ...notesOf(shown),
+      ...(shown.some(({ estimate }) => estimate.isUnseen)
+        ? ["Dotted: every seed had this value, and the line shows what they may have missed."]
+        : []),
+      ...(absent > 0 ? [`Points without a value are not shown (${absent}).`] : []),
+    ],
+    logX: plot.logX,
+    logY: plot.logY,
+    writeX: (value) => (isScatter ? measureText(inputs, plot.x, value) : settingText(plot.x, value)),
+    writeY: (value) => measureText(inputs, first, value),
+  };
+}
+
+function titleOf({ extension }: Inputs, measure: string): string {
+  const about = extension.measures[measure]?.about ?? MEASURE_OF.get(measure)?.about ?? measure;
+  return about.charAt(0).toUpperCase() + about.slice(1);
+}
+
+/** The title already names the first measure. */
+function seriesName(plot: Plot, lines: Axis | undefined, value: Value | null, measure: string): string {
+  const setting = lines === undefined || value === null ? "" : settingText(lines.name, value);
+  const line = lines === undefined || lines.name === "arm" ? setting : `${lines.name} ${setting}`;
+  if (measure === plot.y[0]) return line === "" && plot.y.length > 1 ? measure : line;
+  const other = measure.endsWith(".formula") ? "formula" : measure;
+  return line === "" ? other : `${line}: ${other}`;
+}

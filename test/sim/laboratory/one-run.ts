@@ -1,0 +1,25 @@
+import assert from "node:assert/strict";
+import { NO_EXTENSION, perform, pointOf, readStudy } from "../../../sim/laboratory/index.ts";
+
+/** Runs a small scenario whose keys are given without their sections, and records its notices and crashes. */
+export function oneRun(keys, { seed = 3, schedulers = {}, availability, prepared } = {}) {
+  const text = `contest: { nodes: 9 }\ntime: { warmUp: 4 s, duration: 8 s }\narms: { only: { ${keys} } }`;
+  const reading = readStudy(text, { roles: [], measures: [], schedulers: Object.keys(schedulers) });
+  assert.equal(reading.problems, undefined);
+  const [notices, crashes] = [[], []];
+  const outcome = perform(
+    pointOf(reading.study, 0),
+    seed,
+    { extension: { ...NO_EXTENSION, schedulers }, availability },
+    {
+      prepared({ world }) {
+        world.observers.push({
+          noticed: ({ index }, notice) => notices.push({ ...notice, heardBy: index }),
+          crashed: ({ index }) => crashes.push({ node: index, atMs: world.now / 1000 }),
+        });
+        prepared?.(world);
+      },
+    },
+  );
+  return { ...outcome, notices, crashes };
+}
