@@ -10,10 +10,8 @@ import { FileSystem, readOnlyTree } from "./file-system.ts";
 import { COMPILING_BUILD, PLAIN_BUILD, type PythonBuild } from "./builds.ts";
 import { COMPILER_VERSION, METER_OPTIONS, PRICES } from "./compiler/prices.ts";
 import { Interpreter } from "./interpreter.ts";
-import { readOwnModules } from "./own-modules.ts";
-import { LIBRARY_DIRECTORY, PRELUDE } from "./prelude.ts";
-import { LIBRARY_ARCHIVE, readLibrary } from "./standard-library.ts";
-import { widenLong } from "./wide-long.ts";
+import { LIBRARY_DIRECTORY } from "./prelude.ts";
+import { LIBRARY_ARCHIVE } from "./standard-library.ts";
 import { installedHash, sha256OfParts } from "../sha256.ts";
 import { installedFile } from "../host/index.ts";
 
@@ -64,26 +62,26 @@ export function pythonParts(): Readonly<Record<string, string>> {
   const { numerator, denominator } = LANGUAGE_RATES.python;
   return {
     python: `cpython 3.14 (pyodide 314) ${sha256OfParts(...ingredients(PLAIN_BUILD))}`,
-    "python-compiler": `${COMPILER_VERSION} ${sha256OfParts(COMPILING_BUILD.version, JSON.stringify([METER_OPTIONS, PRICES]))}`,
+    "python-compiler": `${COMPILER_VERSION} ${sha256OfParts(...ingredients(COMPILING_BUILD), JSON.stringify([METER_OPTIONS, PRICES]))}`,
     "python-rate": `${numerator}/${denominator}`,
   };
 }
 
-function ingredients({ version }: PythonBuild): readonly string[] {
-  const modules = sha256OfParts(...[...readOwnModules()].flat());
+function ingredients({ version, prelude, ownModules }: PythonBuild): readonly string[] {
+  const modules = sha256OfParts(...[...ownModules()].flat());
   const files = [MODULE_FILE, LIBRARY_ARCHIVE].map((name) =>
     installedHash(name, () => sha256OfParts(installedFile(name))),
   );
-  return [version, ...files, modules, PRELUDE, ENVIRONMENT.join("\0")];
+  return [version, ...files, modules, prelude, ENVIRONMENT.join("\0")];
 }
 
 export function preparePython(cache: DiskCache, meter: MeterPort, build: PythonBuild): PreparedPython {
   const key = sha256OfParts(meter.version, ...ingredients(build));
   const own = Array.from(
-    readOwnModules(),
+    build.ownModules(),
     ([path, bytes]) => [path, { size: bytes.length, unpack: () => bytes }] as const,
   );
-  const library = readOnlyTree(new Map([...readLibrary(), ...own]));
+  const library = readOnlyTree(new Map([...build.library(), ...own]));
   const keepExport = (name: string): boolean => EXPORTS.has(name) || build.exports.includes(name);
   const metered = (): Uint8Array =>
     meter.instrument(slim(build.patch(installedFile(MODULE_FILE)), { keepExport, dropData: false }));
@@ -129,7 +127,6 @@ function boot(module: WebAssembly.Module, library: DirectoryNode, meter: MeterPo
     exit: (code) => fail(`exit ${code}`),
   });
   meter.gauge(interpreter.instance).reset(BOOT_FUEL, BOOT_MEMORY_BYTES);
-  widenLong(interpreter.guest.all());
   interpreter.call("emscripten_stack_init");
   build.prepare(interpreter, installedFile(MODULE_FILE));
   interpreter.call("Py_InitializeEx", 0);
@@ -138,7 +135,7 @@ function boot(module: WebAssembly.Module, library: DirectoryNode, meter: MeterPo
     const status = interpreter.call("PyRun_SimpleString", interpreter.allocateText(script));
     return status === 0 ? Buffer.concat(messages).toString() : fail(`status ${status}`);
   };
-  printed(PRELUDE);
+  printed(build.prelude);
   const state = {
     ...build.finish(interpreter, printed),
     stackPointer: interpreter.stackPointer,

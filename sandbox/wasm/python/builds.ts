@@ -11,7 +11,12 @@ import { Machine } from "./compiler/machine.ts";
 import { opcodeOf } from "./compiler/opcodes.ts";
 import type { Interpreter } from "./interpreter.ts";
 import { aritiesOf, patchInterpreter } from "./patches.ts";
+import { readOwnModules } from "./own-modules.ts";
+import { PRELUDE, preludeOf } from "./prelude.ts";
+import { type PackedFile, readLibrary } from "./standard-library.ts";
 import { installTrampoline } from "./trampoline.ts";
+import { widenLong, widenSizes } from "./wide-long.ts";
+import { enlargeSets, RECENT_HASHES_BYTES } from "./word-size/index.ts";
 
 export interface PythonBuild {
   /** The name of its way of metering, and of its entries in the disk cache. */
@@ -20,6 +25,9 @@ export interface PythonBuild {
   readonly version: string;
   /** The exports that it needs besides those of every build. */
   readonly exports: readonly string[];
+  readonly prelude: string;
+  readonly library: () => ReadonlyMap<string, PackedFile>;
+  readonly ownModules: () => ReadonlyMap<string, Uint8Array>;
   patch(wasm: Uint8Array): Uint8Array;
   /** Completes a new instance. */
   connect(instance: WebAssembly.Instance): Machine | undefined;
@@ -34,16 +42,23 @@ export interface PythonBuild {
 
 export const COMPILING_BUILD: PythonBuild = {
   name: "python",
-  version: `7 ${KNOWN_SCRIPT} ${CPYTHON_FUNCTIONS.join()}`,
+  version: `8 ${KNOWN_SCRIPT} ${CPYTHON_FUNCTIONS.join()}`,
   exports: [...CPYTHON_FUNCTIONS, "PyFloat_FromDouble"],
+  prelude: preludeOf(true),
+  library: () => readLibrary(true),
+  ownModules: () => readOwnModules(true),
   patch: patchInterpreter,
   connect: (instance) => new Machine(instance),
   prepare: (interpreter, wasm) => {
     const { guest } = interpreter;
+    widenSizes(guest.all());
+    widenLong(guest.all());
+    enlargeSets(guest);
     // Nothing is compiled until a session lowers this.
     guest.setU32(STATE.cStackFloor, 2 ** 32 - 1);
     interpreter.call("__wasm_call_ctors");
     guest.setU32(STATE.poolTable, interpreter.allocate(new Uint8Array(POOL_TABLE_BYTES)));
+    guest.setU32(STATE.recentHashes, interpreter.allocate(new Uint8Array(RECENT_HASHES_BYTES)));
     guest.setU32(STATE.continuation, opcodeOf("JUMP_BACKWARD_NO_JIT"));
     guest.setU32(STATE.arities, interpreter.allocate(aritiesOf(wasm)));
     guest.setU32(STATE.workspace, interpreter.allocate(new Uint8Array(WORKSPACE.bytes)));
@@ -53,6 +68,7 @@ export const COMPILING_BUILD: PythonBuild = {
       interpreter.guest.setU32(STATE.infinities + 4 * index, interpreter.call("PyFloat_FromDouble", value));
     const known = readKnown(new Heap(interpreter.guest), printed(KNOWN_SCRIPT));
     interpreter.guest.setU32(STATE.textFile, known.textFile);
+    interpreter.guest.setU32(STATE.fallbacks, known.fallbacks);
     return known;
   },
 };
@@ -64,12 +80,16 @@ export const PLAIN_BUILD: PythonBuild = {
   name: "plainPython",
   version: "3",
   exports: ["_PyRuntime", "_PyEM_EMSCRIPTEN_TRAMPOLINE_OFFSET"],
+  prelude: PRELUDE,
+  library: readLibrary,
+  ownModules: readOwnModules,
   patch: (wasm) => wasm,
   connect: (instance) => {
     installTrampoline(instance.exports["memory"] as WebAssembly.Memory, tableOf(instance), tableOf(instance).grow(1));
     return undefined;
   },
   prepare: (interpreter) => {
+    widenLong(interpreter.guest.all());
     const offset = interpreter.guest.u32(interpreter.address("_PyEM_EMSCRIPTEN_TRAMPOLINE_OFFSET"));
     interpreter.guest.setU32(interpreter.address("_PyRuntime") + offset, tableOf(interpreter.instance).length - 1);
     interpreter.call("__wasm_call_ctors");

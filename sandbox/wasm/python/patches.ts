@@ -32,9 +32,10 @@ import { ALLOCATION } from "./allocator.ts";
 import { CODE, COUNTER, FRAME, HOOK, IMMORTAL, LIST, STATE, THREAD } from "./compiler/layout.ts";
 import { untagged } from "./compiler/objects.ts";
 import { opcodeOf } from "./compiler/opcodes.ts";
-import { callHook, cStack, type Prefixes, TYPE_BY_ARITY, withPrefix } from "./prefix.ts";
+import { callHook, cStack, type Prefixes, skipLocals, TYPE_BY_ARITY, withPrefix } from "./prefix.ts";
 import { SHORTCUTS } from "./shortcuts.ts";
 import { watchIdentity, WATCHING } from "./watching.ts";
+import { addFunctions, redirectCalls, WORD_SIZE } from "./word-size/index.ts";
 
 const BUILD = "cc36e3cab04fdfc9a63ff13eb52eae2b911bf46c025cc7b281f394bd3de1d5e6";
 const FUNCTION = {
@@ -42,7 +43,7 @@ const FUNCTION = {
   pollSignals: 5208,
   trampoline: 5209,
 } as const;
-const PREFIXES: Prefixes = { ...ALLOCATION, ...SHORTCUTS, ...WATCHING };
+const PREFIXES: Prefixes = { ...ALLOCATION, ...SHORTCUTS, ...WATCHING, ...WORD_SIZE };
 /** The locals of `_PyEval_EvalFrameDefault`. */
 const [thread, frame, scratch, next, stack] = [local(0), local(1), local(2), local(3), local(4)];
 const [operand, stackAtError, word] = [local(6), local(9), local(11)];
@@ -54,14 +55,16 @@ export function patchInterpreter(wasm: Uint8Array): Uint8Array {
   const shape = readModuleShape(wasm);
   const assembler = new Assembler(wasm);
   assembler.add("export", exportEntry("callPointer", "function", FUNCTION.trampoline));
-  const code = assembler.bodies().map(({ bytes: body }, position) => {
+  const code = assembler.bodies().map(({ bytes }, position) => {
     const index = shape.importedFunctionCount + position;
+    const body = redirectCalls(bytes, index, shape);
     const [prefix, { params }] = [PREFIXES[index], shape.types[shape.functionTypes[index]!]!];
     if (index === FUNCTION.evaluate) return patchEvaluation(body, shape);
     if (prefix !== undefined) return withPrefix(body, params.length, prefix);
     return index === FUNCTION.trampoline ? trampoline() : body;
   });
-  return assembler.set({ code }).finish({ keepsCustom: true });
+  addFunctions(assembler.set({ code }));
+  return assembler.finish({ keepsCustom: true });
 }
 
 /** The number of parameters of each function in the table, for `trampoline`. */
@@ -116,10 +119,7 @@ function mayWait(body: Uint8Array, at: number): boolean {
  */
 function patchEvaluation(body: Uint8Array, shape: ModuleShape): Uint8Array {
   const reader = new Reader(body);
-  for (let groups = reader.u32(); groups > 0; groups--) {
-    reader.u32();
-    reader.byte();
-  }
+  skipLocals(reader);
   const out = new Writer(body.length + 1_024);
   out.range(body, 0, reader.offset);
   const hooks = new Map<number, (depth: number) => Code>();

@@ -9,7 +9,7 @@ export interface Prefix {
   /** A letter for each local of its own: `i` for i32 and `l` for i64. */
   readonly locals: string;
   /** It gets the function's parameters, and then its own locals. */
-  readonly write: (...all: [...Six, ...Six]) => Code;
+  readonly write: (...all: [...Six, ...Six, ...Six]) => Code;
 }
 /** By the index of the function. */
 export type Prefixes = Readonly<Record<number, Prefix>>;
@@ -27,6 +27,14 @@ const STACK_POINTER = leb(280);
 export const cStack: Code = [0x23, STACK_POINTER];
 export const moveCStack = (bytes: number): Code => [i32.add(cStack, bytes), 0x24, STACK_POINTER];
 
+/** Moves from the start of a function's body to its first instruction. */
+export function skipLocals(reader: Reader): void {
+  for (let groups = reader.u32(); groups > 0; groups--) {
+    reader.u32();
+    reader.byte();
+  }
+}
+
 export function withPrefix(body: Uint8Array, parameters: number, { locals, write }: Prefix): Uint8Array {
   const reader = new Reader(body);
   const groups = reader.u32();
@@ -36,12 +44,12 @@ export function withPrefix(body: Uint8Array, parameters: number, { locals, write
     count += reader.u32();
     reader.byte();
   }
-  const all = Array.from({ length: 12 }, (_, i) => local(i < parameters ? i : count + i - parameters));
+  const all = Array.from({ length: 18 }, (_, i) => local(i < parameters ? i : count + i - parameters));
   const out = encode([
     leb(groups + locals.length),
     [...body.subarray(start, reader.offset)],
     Array.from(locals, (letter) => [1, letter === "l" ? I64 : I32]),
-    write(...(all as [...Six, ...Six])),
+    write(...(all as [...Six, ...Six, ...Six])),
   ]);
   out.raw(body.subarray(reader.offset));
   return out.finish();

@@ -65,11 +65,14 @@ export const PREIMPORTED = [
   "weakref",
 ] as const;
 
-export const PRELUDE = String.raw`
+const COMPILE_FILE = `compile(file.read(), name, "exec", dont_inherit=True)`;
+
+/** @param reports whether it reports differences from a 64-bit Python. Without that, the text must never change. */
+export const preludeOf = (reports: boolean): string => String.raw`
 import ${PREIMPORTED.join(", ")}
 
 def _dikast():
-    import sys, os, io, mmap, threading, _thread, time, importlib.util, _deep_cache
+    import sys, os, io, mmap, threading, _thread, time, importlib.util, _deep_cache${reports ? ", _word_size" : ""}
 
     def run_threads_at_once():
         """A thread runs to its end when it is started: enough for programs that want one with a large stack."""
@@ -246,7 +249,7 @@ def _dikast():
                 continue
             try:
                 with open(os.path.join("${PROGRAM_DIRECTORY}", name), "rb") as file:
-                    compile(file.read(), name, "exec", dont_inherit=True)
+                    ${reports ? `_word_size.warn(${COMPILE_FILE})` : COMPILE_FILE}
             except (SyntaxError, ValueError) as error:
                 sys.excepthook(type(error), error.with_traceback(None), None)
                 status = ${SYNTAX_ERROR_EXIT_CODE}
@@ -321,7 +324,7 @@ def _dikast():
     def report(error):
         trace = error.__traceback__.tb_next
         try:
-            shorten(error)
+            shorten(error)${reports ? "; _word_size.explain(error)" : ""}
         except BaseException:
             pass
         try:
@@ -376,3 +379,5 @@ gc.collect()
 gc.freeze()
 del gc, _name
 `;
+
+export const PRELUDE = preludeOf(false);

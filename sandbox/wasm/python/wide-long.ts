@@ -11,6 +11,9 @@ const TABLES = [
   { entryBytes: 20, distance: 4 },
 ] as const;
 
+/** The address of the entry for `n` in the second table. */
+const STRUCT_TABLE = 3_612_640;
+
 const entryStart = (code: string, size: number): Buffer => Buffer.from([code.charCodeAt(0), 0, 0, 0, size, 0, 0, 0]);
 
 /** @throws RangeError unless each table is found exactly once. */
@@ -28,4 +31,13 @@ export function widenLong(memory: Uint8Array): void {
     for (const at of found.flatMap((first) => [first, first + entryBytes]))
       bytes.copyWithin(at + 4, at + wide + 4, at + wide + entryBytes);
   }
+}
+
+/** Does the same for the codes `n`, `N` and `P`, which only `struct` has. */
+export function widenSizes(memory: Uint8Array): void {
+  const bytes = Buffer.from(memory.buffer, memory.byteOffset, memory.length);
+  const { entryBytes } = TABLES[1];
+  const find = (code: string, size: number): number => bytes.indexOf(entryStart(code, size), STRUCT_TABLE);
+  for (const [code, wide] of Object.entries({ n: "q", N: "Q", P: "Q" }))
+    bytes.copyWithin(find(code, 4) + 4, find(wide, 8) + 4, find(wide, 8) + entryBytes);
 }

@@ -26,6 +26,12 @@ const magnitude = ({ code }: IntValue): Code => select(i64.lt(code, 0), i64.sub(
 /** A method's receiver has the type that its function needs, or a subclass of it. */
 const isExactly = (e: Emitter, depth: number, type: number): boolean => (typeAt(e, depth) ?? type) === type;
 
+/** For a result that is the argument's own object. That matters for a NaN, which is equal to no other. */
+function notNaN(e: Emitter, value: Code): Code {
+  e.guardNot(f64.ne(value, value));
+  return value;
+}
+
 /** Among equal values the first one wins. */
 const extreme =
   (better: "lt" | "gt"): Builtin =>
@@ -44,6 +50,8 @@ const extreme =
     const isFloat = (depth: number): boolean => e.peek(depth).kind !== "int" && isOnly(seenAt(e, depth), FLOATS);
     if (unboxes && depths(count).every(isFloat)) {
       const floats = depths(count).map((depth) => floatAt(e, depth));
+      // No other NaN than the first can be the result.
+      notNaN(e, floats[0]!);
       return { kind: "float", code: floats.reduce((a, b) => e.temporary(F64, select(f64[better](b, a), b, a))) };
     }
     const isSecond = count === 2 ? comparison(e, better === "lt" ? "gt" : "lt") : undefined;
@@ -247,6 +255,6 @@ export const CLASSES: Readonly<Record<number, Builtin>> = {
   },
   [TYPE.float]: (e, count) =>
     count === 1 && kindFor(seenAt(e, 0)) !== undefined && !e.around.program.keepsIdentity
-      ? float(e, floatAt(e, 0))
+      ? float(e, notNaN(e, floatAt(e, 0)))
       : undefined,
 };

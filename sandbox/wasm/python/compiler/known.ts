@@ -9,6 +9,7 @@ const EXPRESSIONS = {
   asciiIterator: "type(iter('a'))",
   textFile: "io.TextIOWrapper",
   emptyString: "''",
+  fallbacks: "_word_size.FALLBACKS",
   abs: "abs",
   chr: "chr",
   divmod: "divmod",
@@ -37,7 +38,7 @@ const EXPRESSIONS = {
 export type Known = Readonly<Record<keyof typeof EXPRESSIONS, number>>;
 
 /** It prints their addresses. */
-export const KNOWN_SCRIPT = `exec("""import collections, heapq, io, math, os
+export const KNOWN_SCRIPT = `exec("""import _word_size, collections, heapq, io, math, os
 os.write(1, " ".join(str(id(each)) for each in (${Object.values(EXPRESSIONS).join(", ")})).encode())""", {})`;
 
 export function readKnown(heap: Heap, printed: string): Known {

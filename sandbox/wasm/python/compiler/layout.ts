@@ -9,20 +9,29 @@ export const FLOAT = { value: 8 } as const;
 export const LIST = { items: 12, allocated: 16 } as const;
 /** `tracked` lies before the object. It is zero unless the collector follows it. */
 export const TUPLE = { tracked: -8, hash: 12, items: 16 } as const;
-export const BYTES = { data: 16 } as const;
+export const BYTES = { hash: 12, data: 16 } as const;
 export const BYTEARRAY = { start: 20 } as const;
 /** `asciiData` holds if `state` has both bits of `compactAscii`. An interned or static string has one of `kept`. */
-export const STRING = { hash: 12, state: 16, asciiData: 20, compactAscii: 0x60, kept: 0x83 } as const;
+export const STRING = {
+  hash: 12,
+  state: 16,
+  asciiData: 20,
+  otherData: 28,
+  compact: 0x20,
+  compactAscii: 0x60,
+  kept: 0x83,
+} as const;
 export const CELL = { value: 8 } as const;
 export const DICT = { keys: 24, values: 28 } as const;
 export const KEYS = { log2Size: 4, log2IndexBytes: 5, kind: 6, version: 8, entries: 16, indices: 20 } as const;
-export const SET = { used: 12, mask: 16, table: 20 } as const;
+export const SET = { fill: 8, used: 12, mask: 16, table: 20, hash: 24, smallTable: 32 } as const;
 export const MODULE = { dict: 8 } as const;
 export const METHOD = { function: 8, self: 12 } as const;
 /** A built-in function and a method descriptor both point to a definition. */
 export const BUILTIN = { definition: 8, self: 12 } as const;
 export const DESCRIPTOR = { owner: 8, definition: 20 } as const;
 export const DEFINITION = { name: 0, function: 4, flags: 8 } as const;
+export const RANGE = { length: 20 } as const;
 export const RANGE_ITERATOR = { next: 8, step: 12, left: 16, bytes: 20 } as const;
 export const ITERATOR = { index: 8, sequence: 12 } as const;
 export const ENUMERATE = { index: 8, iterator: 12 } as const;
@@ -37,7 +46,9 @@ export const FUNCTION = { globals: 8, builtins: 12, code: 24, defaults: 28, clos
 export const CLASS = {
   name: 12,
   basicSize: 16,
+  sequence: 52,
   mapping: 56,
+  hash: 60,
   flags: 84,
   weakReferences: 104,
   base: 128,
@@ -105,7 +116,7 @@ export const INTERPRETER = {
 export const FREE_LIST_MAX = 100;
 /** The free list for tuples of n items is the nth after that for integers. */
 export const FREE_TUPLES = { sizeMax: 20, countMax: 2_000 } as const;
-export const CLASS_FLAG = { immutable: 1 << 8, heap: 1 << 9, collected: 1 << 14 } as const;
+export const CLASS_FLAG = { immutable: 1 << 8, heap: 1 << 9, collected: 1 << 14, int: 1 << 24 } as const;
 
 export const TYPE = {
   int: 3_192_116,
@@ -119,6 +130,7 @@ export const TYPE = {
   tuple: 3_213_232,
   dict: 3_193_136,
   set: 3_210_736,
+  frozenset: 3_211_296,
   slice: 3_212_112,
   range: 3_209_184,
   rangeIterator: 3_209_456,
@@ -187,6 +199,13 @@ export const STATE = {
   pools: 640,
   /** The class `io.TextIOWrapper`. */
   textFile: 612,
+  /** For `word-size/`. The first three have two words each. */
+  lastHash: 768,
+  lastSize: 776,
+  castArguments: 784,
+  overflow: 792,
+  recentHashes: 796,
+  fallbacks: 800,
 } as const;
 
 /** Offsets in a block that is allocated at boot. */

@@ -124,7 +124,7 @@ const VALUE_TYPES: Readonly<Record<string, ValueType>> = { i: I32, l: I64, d: F6
 
 type Calls<Table> = Readonly<Record<keyof Table, (...args: readonly Code[]) => Code>>;
 
-function callsOf<Table extends object>(
+export function callsOf<Table extends object>(
   table: Table,
   make: (name: string, args: readonly Code[]) => Code,
 ): Calls<Table> {
@@ -155,7 +155,7 @@ export interface FunctionCode {
 /** All imports come from a module of this name. */
 export const IMPORT_MODULE = "python";
 
-const valueTypes = (letters: string): number[] => Array.from(letters, (letter) => VALUE_TYPES[letter]!);
+export const valueTypes = (letters: string): number[] => Array.from(letters, (letter) => VALUE_TYPES[letter]!);
 
 /** @param firstEntry where the functions go in the table. */
 export function writeModule(functions: readonly FunctionCode[], firstEntry: number): Uint8Array {

@@ -296,10 +296,12 @@ export const VARIABLES: Readonly<Record<string, Translation>> = {
   },
   COPY: (e, depth) => {
     const { kind } = e.peek(depth - 1);
-    if (e.around.program.keepsIdentity && (kind === "int" || kind === "float"))
+    if ((e.around.program.keepsIdentity || e.site.level > 0) && (kind === "int" || kind === "float"))
       e.replace(depth - 1, e.hold(e.peek(depth - 1)));
     const value = e.peek(depth - 1);
     if (value.kind === "slot") throw new Unsupported("a saved value is copied");
+    // A NaN is equal only to its own object, so both copies must be one.
+    if (value.kind === "float") e.guardNot(isAbsent(value));
     e.push(value.kind === "object" && value.isOwned ? borrowed(value.code, value.type) : value);
   },
   SWAP: (e, depth) => {

@@ -21,6 +21,7 @@ import {
   UNREACHABLE,
   when,
 } from "../../../binary/code.ts";
+import { HASH_MODULUS, narrowed, notAnError, upperOf, widened } from "../../word-size/narrow-hash.ts";
 import {
   ADDRESS,
   DICT,
@@ -61,13 +62,14 @@ import { define, type Definitions } from "./define.ts";
 /** The result of a comparison or a search that only CPython can decide. */
 export const UNKNOWN = 2;
 const unknown = ret(i32.of(UNKNOWN));
-const HASH_MODULUS = 2 ** 31 - 1;
 const SPARE_ITERATORS_MAX = 32;
 
-const hashOf = (key: Code, hash: Local): Code => [
-  set(hash, i32.wrap(i64.rem(key, HASH_MODULUS))),
-  set(hash, select(i32.eq(hash, -1), i32.of(-2), hash)),
-];
+const hashOf = (key: Code, narrow: Local, wide: Local): Code =>
+  either(i64.ltU(key, 2 ** 31), set(narrow, i32.wrap(tee(wide, key))), [
+    set(wide, i64.rem(key, HASH_MODULUS)),
+    set(wide, notAnError(wide)),
+    rarely(i32.eq(tee(narrow, narrowed(wide, narrow)), -2), set(wide, widened(narrow, upperOf(wide)))),
+  ]);
 
 /** For an entry whose hash is the key's. */
 const ifEqual = (stored: Code, key: Code, found: Code): Code => [
@@ -75,8 +77,8 @@ const ifEqual = (stored: Code, key: Code, found: Code): Code => [
   when(i64.eq(own.intValue(stored), key), ret(found)),
 ];
 
-const nextProbe = (index: Local, perturb: Local, mask: Code): Code =>
-  set(index, i32.and(i32.add(i32.add(i32.mul(index, 5), tee(perturb, i32.shrU(perturb, 5))), 1), mask));
+const nextProbe = (index: Local, perturb: Code, mask: Code): Code =>
+  set(index, i32.and(i32.add(i32.add(i32.mul(index, 5), perturb), 1), mask));
 
 const parentOf = (position: Code): Code => i32.shrU(i32.sub(position, 1), 1);
 
@@ -157,9 +159,9 @@ export const CONTAINERS = {
   }),
 
   /** The address of an integer key's value, 0 if it is missing, or `UNKNOWN`. It probes as dictobject.c does. */
-  findInDict: define("iiiiiii", (dict, key, keys, hash, perturb, mask, index, size, entry) => [
+  findInDict: define("iiiiiiil", (dict, key, keys, hash, perturb, mask, index, size, entry, wide) => [
     when(i32.load8(tee(keys, i32.load(dict, DICT.keys)), KEYS.kind), ret(i32.of(0))),
-    hashOf(key, hash),
+    hashOf(key, hash, wide),
     set(mask, i32.sub(i32.shl(i32.of(1), tee(size, i32.load8(keys, KEYS.log2Size))), 1)),
     set(index, i32.and(tee(perturb, hash), mask)),
     forever(() => [
@@ -184,14 +186,14 @@ export const CONTAINERS = {
           ifEqual(i32.load(entry, KEYS.indices + 4), key, i32.add(entry, KEYS.indices + 8)),
         ),
       ),
-      nextProbe(index, perturb, mask),
+      nextProbe(index, tee(perturb, i32.shrU(perturb, 5)), mask),
     ]),
   ]),
 
-  /** Whether a set has an integer: 0, 1 or `UNKNOWN`. It probes as setobject.c does. */
-  findInSet: define("iiiiii", (object, key, hash, perturb, mask, index, entry, last) => [
-    hashOf(key, hash),
-    set(index, i32.and(tee(perturb, hash), tee(mask, i32.load(object, SET.mask)))),
+  /** Whether a set has an integer: 0, 1 or `UNKNOWN`. It probes as `word-size/sets.ts` does. */
+  findInSet: define("iliiii", (object, key, hash, perturb, mask, index, entry, last) => [
+    hashOf(key, hash, perturb),
+    set(index, i32.and(i32.wrap(perturb), tee(mask, i32.load(object, SET.mask)))),
     forever(() => [
       set(entry, i32.add(i32.load(object, SET.table), i32.shl(index, 3))),
       set(last, i32.add(entry, select(i32.leU(i32.add(index, 9), mask), i32.of(72), i32.of(0)))),
@@ -201,7 +203,7 @@ export const CONTAINERS = {
         when(i32.eq(i32.load(entry, 4), hash), ifEqual(i32.load(entry), key, i32.of(1))),
         set(entry, i32.add(entry, 8)),
       ),
-      nextProbe(index, perturb, mask),
+      nextProbe(index, i32.wrap(tee(perturb, i64.shrU(perturb, 5))), mask),
     ]),
   ]),
 
