@@ -6,7 +6,11 @@ import { lazy } from "./parts/lazy.tsx";
 import { clearStorage } from "./sign-out.ts";
 import { guest } from "./state/guest.ts";
 import { t } from "./texts/index.ts";
-import { loginSignOutWarning } from "./guest-views/login.tsx";
+import { memory } from "./guest-views/contests.ts";
+import { draftState } from "./guest-views/drafts.ts";
+import { signOutGuest } from "./guest-views/leaving.tsx";
+import { hasLogin } from "./guest-views/login.tsx";
+import { loginTexts } from "./texts/en/login.ts";
 import { Install } from "./guest-views/install.tsx";
 
 const GuestKey = lazy(async () => (await import("./views/guest.tsx")).GuestKey);
@@ -16,9 +20,13 @@ export function Account({ name, onClose }: { readonly name: string; readonly onC
   const [isAsking, setAsking] = useState(false);
   const [fault, setFault] = useState<string | null>(null);
   const self = guest.value;
+  // With a login nothing is lost, so there is nothing to confirm.
+  const isSafe = self !== null && hasLogin();
+  const isWaiting = self !== null && memory.contests().some((contest) => memory.waitingIn(contest) > 0);
   const signOut = async (): Promise<void> => {
+    if (self !== null) return signOutGuest();
     try {
-      if (self === null) await call("sign-out", {});
+      await call("sign-out", {});
       clearStorage();
     } catch (error) {
       setFault(error instanceof Error ? error.message : String(error));
@@ -26,17 +34,23 @@ export function Account({ name, onClose }: { readonly name: string; readonly onC
   };
   return (
     <Dialog title={t().guest.you(name)} onClose={onClose}>
-      {self !== null && loginSignOutWarning() === undefined && <GuestKey />}
+      {self !== null && !isSafe && <GuestKey />}
+      {self !== null && <p role="status">{loginTexts().drafts[draftState.value]}</p>}
+      {isWaiting && <p class="message tone-slow">{loginTexts().undelivered}</p>}
       {self !== null && <Install />}
       {isAsking && (
         <p class="message tone-slow" role="alert">
-          {self === null ? words.nodeWarning : (loginSignOutWarning() ?? words.guestWarning)}{" "}
-          {self !== null && self.unsent.value.length > 0 && <strong>{words.unsentWarning}</strong>}
+          {self === null ? words.nodeWarning : words.guestWarning}
         </p>
       )}
       {fault !== null && <p class="message tone-bad">{fault}</p>}
       <div class="dialog-actions">
-        <button type="button" class="button" hidden={isAsking} onClick={() => setAsking(true)}>
+        <button
+          type="button"
+          class="button"
+          hidden={isAsking}
+          onClick={() => (isSafe ? signOutGuest() : setAsking(true))}
+        >
           {words.signOut}
         </button>
         {isAsking && (

@@ -8,7 +8,7 @@ import { Frame } from "./frame.tsx";
 import icon from "./icon.svg";
 import { startRouter } from "./router.ts";
 import { startAlerts } from "./state/alerts.ts";
-import { followTheme } from "./state/settings.ts";
+import { followTheme, isStorageBlocked } from "./state/settings.ts";
 import { startClock } from "./state/time.ts";
 import { loadTexts } from "./texts/index.ts";
 import { prepareView } from "./views.tsx";
@@ -24,9 +24,11 @@ startRestoring();
 prepareView();
 // The same page is served to guests and to a node's own user.
 const isGuests = document.documentElement.dataset["guest"] !== undefined;
-const guestHome = isGuests && GUEST_CONTEST === undefined ? import("./views/guest-home.tsx") : undefined;
+const blocked = isGuests && isStorageBlocked() ? import("./guest-views/blocked.tsx") : undefined;
+const guestHome =
+  isGuests && blocked === undefined && GUEST_CONTEST === undefined ? import("./views/guest-home.tsx") : undefined;
 const entered = isGuests
-  ? (guestHome ?? import("./views/guest.tsx").then(async (entry) => await entry.becomeGuest()))
+  ? (blocked ?? guestHome ?? import("./views/guest.tsx").then(async (entry) => await entry.becomeGuest()))
   : startEvents();
 startClock();
 startAlerts();
@@ -36,4 +38,5 @@ await loadTexts();
 await entered;
 const { GuestHome, loadGuestHome } = (await guestHome) ?? {};
 await loadGuestHome?.();
-if (root !== null) render(<Frame view={GuestHome && <GuestHome />} />, root);
+const View = (await blocked)?.StorageBlocked ?? GuestHome;
+if (root !== null) render(<Frame view={View && <View />} />, root);

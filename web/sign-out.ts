@@ -1,5 +1,6 @@
-/** Removes everything that the page has stored, in all of its tabs. */
+/** Removes everything that a node's own page has stored, in all of its tabs. */
 import { withBase } from "./base.ts";
+import { isStorageBlocked } from "./state/settings.ts";
 
 const channel = new BroadcastChannel("dikast-sign-out");
 
@@ -21,7 +22,6 @@ function clearAndReload(): void {
 }
 
 function clear(): void {
-  // A waiting submission is delivered when its author signs in again.
-  for (const name of Object.keys(localStorage))
-    if (name.startsWith("dikast") && !name.includes("/unlogged")) localStorage.removeItem(name);
+  if (isStorageBlocked()) return;
+  for (const name of Object.keys(localStorage)) if (name.startsWith("dikast")) localStorage.removeItem(name);
 }

@@ -33,6 +33,10 @@ import { CheckedVerdicts } from "./verdicts.ts";
 import { openedFiles, openedView, type SecretContext, withOwnVerdicts } from "./secrets.ts";
 import { isSecretLevel } from "../model/secrecy.ts";
 import { unlockKey } from "./login.ts";
+import { Drafts } from "./drafts.ts";
+import type { Login } from "./memory.ts";
+import { draftsIn, keeperFor, sendDrafts } from "./sending-drafts.ts";
+import { switchTo } from "./sign-out.ts";
 
 export type { Checked } from "./log-checker.ts";
 export type { HostStatus } from "./hosts.ts";
@@ -77,6 +81,12 @@ export interface Guest extends Transport {
   signIn(username: string, password: string): Promise<string>;
   /** Tries the login from another contest of this address, once. True if it works. Reload all data afterwards. */
   signInAgain(): Promise<boolean>;
+  /** The drafts of the current key in this browser. */
+  drafts(): Drafts;
+  /** The organizer's copies, for {@link Drafts.merge}. @throws NodeError */
+  fetchDrafts(): Promise<readonly string[]>;
+  /** Sends the drafts that wait. Returns false if one has been refused for good. @throws NodeError */
+  sendDrafts(drafts: Drafts): Promise<boolean>;
   /** Returns the secret key as text, for a file or a QR code. */
   exportKey(): string;
   /** Replaces the key. Reload all data afterwards. @throws NodeError if the text contains no key */
@@ -123,6 +133,8 @@ class BrowserGuest implements Guest {
   /** The guest's frozen verdicts, which only this browser can decrypt. */
   readonly #frozen = new Map<string, SubmissionView>();
   #secrets: Omit<SecretContext, "key"> | undefined;
+  /** The session in which drafts are saved, for each session with a host. */
+  readonly #draftHosts = new WeakMap<HostConnection, HostConnection>();
   /** The operations that are not simply forwarded to the host. */
   readonly #answers: { readonly [N in Name]?: Answer<N> };
 
@@ -242,10 +254,17 @@ class BrowserGuest implements Guest {
   }
 
   async signIn(username: string, password: string): Promise<string> {
+    return await this.#signIn({ username, password }, false);
+  }
+
+  async #signIn(login: Login, isRemembered: boolean): Promise<string> {
+    const [{ username, password }, { memory }] = [login, this.#store];
     const { key, name } = await this.#hosts.ask(
       async (host) => await unlockKey(host, this.#store.key(), username, password),
     );
-    this.#store.memory.saveLogin({ username, password });
+    if (isRemembered && !memory.isSignedInWith(login))
+      throw new NodeError("DIKAST_WRONG_LOGIN", "this login has signed out in the meantime");
+    switchTo(memory, login, this.#store.contest ?? "", key);
     await this.#useKey(key, username);
     if (this.isReset.peek())
       throw new NodeError("DIKAST_LOGIN_RESET", "this login is being reset; try again in a moment");
@@ -258,7 +277,7 @@ class BrowserGuest implements Guest {
     const login = this.#store.memory.login();
     if (login === null || !this.#store.isFirstTry(login.username)) return false;
     try {
-      await this.signIn(login.username, login.password);
+      await this.#signIn(login, true);
       this.#store.forgetTry();
       return true;
     } catch (error) {
@@ -388,6 +407,34 @@ class BrowserGuest implements Guest {
   #onSubmission(view: SubmissionView): void {
     if (view.receivedAt !== null && this.#store.received(view.submission)) this.#keeper.compare();
     if (this.#checks) this.#verdicts.handle(view);
+  }
+
+  drafts(): Drafts {
+    return new Drafts(this.#store.memory, this.#store.contest ?? "", this.#store.key());
+  }
+
+  async fetchDrafts(): Promise<readonly string[]> {
+    return await this.#atDraftHost(async (host) => (await host.ask("own-drafts", {})).drafts);
+  }
+
+  async sendDrafts(drafts: Drafts): Promise<boolean> {
+    const [{ memory }, { prefix }] = [this.#store, drafts];
+    if (drafts.isWaiting()) await this.#atDraftHost(async (host) => await sendDrafts(host, memory, prefix));
+    return draftsIn(memory, prefix, "refused").length === 0;
+  }
+
+  /** A failure leaves the guest's own connection alone, because it may be another host that has failed. */
+  async #atDraftHost<T>(work: (host: HostConnection) => Promise<T>): Promise<T> {
+    // A page that is closing has lost its stream already, and has no time to open another session.
+    const current = await this.#hosts.known();
+    if (current.invitation.keepsDrafts === true)
+      return await work(current).catch(async () => await this.#hosts.ask(work));
+    const host = this.#draftHosts.get(current) ?? (await keeperFor(current, this.#store.hosts, this.#store.key()));
+    if (host === undefined) throw new NodeError(UNREACHABLE, "the organizer's host does not answer");
+    this.#draftHosts.delete(current);
+    const result = await work(host);
+    this.#draftHosts.set(current, host);
+    return result;
   }
 
   exportKey(): string {

@@ -16,6 +16,8 @@ import { entryTo } from "./messages.ts";
 export const ENTER_MS_MAX = 20_000;
 /** The host sends a keepalive every few seconds. */
 const SILENCE_MS_MAX = 20_000;
+/** Browsers allow 64 KiB for all requests that outlive their page. */
+const KEEPALIVE_CHARACTERS_MAX = 30_000;
 
 type Invitation = GuestReplyOf<"invitation">;
 
@@ -175,10 +177,13 @@ async function post<N extends keyof GuestOperations>(
   onProgress: (progress: unknown) => void,
   signal?: AbortSignal,
 ): Promise<GuestReplyOf<N>> {
+  const body = JSON.stringify(request);
   const options: RequestInit = {
     method: "POST",
     headers: { "content-type": "application/json", ...(session === "" ? {} : { "x-dikast": session }) },
-    body: JSON.stringify(request),
+    body,
+    // The last edits are sent while their tab closes.
+    keepalive: name === "save-drafts" && body.length <= KEEPALIVE_CHARACTERS_MAX,
   };
   if (signal !== undefined) options.signal = signal;
   return await answerIn(await reading(fetch(urlOf(endpoint, name), options), signal), onProgress, signal);

@@ -2,12 +2,17 @@
  * What a guest's browser remembers across the contests of one address. Each contest has its own key, hosts and waiting
  * messages, so that one contest never disturbs another.
  */
+import type { SubmissionView } from "../../sessions/index.ts";
+import { asGeneratedPassword, usernameKey } from "../model/login.ts";
+import { keyIn } from "./key.ts";
 
 /** The part of a browser's `Storage` that the client uses. */
 export interface GuestStorage {
   getItem(name: string): string | null;
   setItem(name: string, text: string): void;
   removeItem(name: string): void;
+  /** The names of all items. The default is the object's own keys, which is right for `localStorage`. */
+  names?(): readonly string[];
 }
 
 export interface Login {
@@ -15,12 +20,17 @@ export interface Login {
   readonly password: string;
 }
 
+/** The same for all the ways in which a password may be typed. */
+export function passwordKey(password: string): string {
+  return asGeneratedPassword(password) ?? password;
+}
+
 /** The key that was used last. A contest that the browser has no name in yet starts with it. */
 export const LATEST_KEY = "dikast/guest-key";
 const LOGIN = "dikast/guest-login";
 const CONTESTS = "dikast/guest-contests";
 
-export type Field = "key" | "user" | "tried" | "hosts" | "history" | "unlogged" | `unlogged/${string}`;
+export type Field = "key" | "user" | "tried" | "hosts" | "history" | "overview" | "unlogged" | `unlogged/${string}`;
 
 export function nameIn(contest: string, field: Field): string {
   return `dikast/guest-in/${contest}/${field}`;
@@ -43,7 +53,13 @@ export class GuestMemory {
   }
 
   isLogin(username: string): boolean {
-    return this.login()?.username.toLowerCase() === username.toLowerCase();
+    const login = this.login();
+    return login !== null && usernameKey(login.username) === usernameKey(username);
+  }
+
+  /** Namesakes in two classes can have the same username, so only the password tells them apart. */
+  isSignedInWith({ username, password }: Login): boolean {
+    return this.isLogin(username) && passwordKey(this.login()?.password ?? "") === passwordKey(password);
   }
 
   saveLogin(login: Login): void {
@@ -76,8 +92,41 @@ export class GuestMemory {
     this.write(nameIn(contest, "history"), JSON.stringify({ key: this.keyIn(contest), rows }));
   }
 
+  /** How many of the guest's own submissions wait for that contest. */
   waitingIn(contest: string): number {
-    return this.list(nameIn(contest, "unlogged")).length;
+    const views = this.unloggedIn<{ view: SubmissionView | null }>(contest).flatMap(({ view }) => view ?? []);
+    const own = views.length === 0 ? undefined : keyIn(this.keyIn(contest) ?? "")?.signer.id;
+    return views.filter(({ submitter, refusal }) => submitter === own && refusal === null).length;
+  }
+
+  /** Everyone's messages that wait for the log of that contest. */
+  unloggedIn<Message>(contest: string): readonly Message[] {
+    const ids = this.list(nameIn(contest, "unlogged"));
+    return ids.flatMap((id) => (this.parsed(nameIn(contest, `unlogged/${id}`)) as Message | null) ?? []);
+  }
+
+  /** Returns false if it was not waiting. */
+  dropUnlogged(contest: string, id: string): boolean {
+    const ids = this.list(nameIn(contest, "unlogged"));
+    if (!ids.includes(id)) return false;
+    this.write(nameIn(contest, "unlogged"), ids.filter((other) => other !== id).join(" ") || null);
+    this.write(nameIn(contest, `unlogged/${id}`), null);
+    return true;
+  }
+
+  /** The contests that anyone has opened in this browser. */
+  visited(): readonly string[] {
+    return [...new Set(this.names("dikast/guest-in/").flatMap((name) => name.split("/")[2] || []))];
+  }
+
+  names(prefix: string): readonly string[] {
+    const names = new Set(this.#unsaved.keys());
+    try {
+      for (const name of this.#storage.names?.() ?? Object.keys(this.#storage)) names.add(name);
+    } catch {
+      // The storage is blocked.
+    }
+    return [...names].filter((name) => name.startsWith(prefix));
   }
 
   list(name: string): readonly string[] {

@@ -193,7 +193,7 @@ export class GuestOutbox {
       if (!(await this.giveBack(host, id, sealed))) await host.ask("present", { sealed });
       this.#acceptedBy(host).add(id);
     } catch (error) {
-      if (!(error instanceof NodeError && FINAL.has(error.code))) throw error;
+      if (!isFinal(error)) throw error;
       // The guest was told that the submission is saved, so it stays in the list with the reason.
       if (view === null) this.#store.logged(id);
       else if (this.#waiting().some((each) => each.id === id))
@@ -242,7 +242,11 @@ export class GuestOutbox {
   }
 }
 
-function timeOf({ view }: Unlogged): number {
+export function isFinal(error: unknown): error is NodeError {
+  return error instanceof NodeError && FINAL.has(error.code);
+}
+
+export function timeOf({ view }: Unlogged): number {
   return view?.sentAt ?? Number.MAX_SAFE_INTEGER;
 }
 

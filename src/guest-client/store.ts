@@ -9,6 +9,9 @@ import { type Field, GuestMemory, type GuestStorage, LATEST_KEY, nameIn } from "
 
 export type { GuestStorage };
 
+/** A wrong login must not be sent so often that it locks out a namesake in another class. */
+const TRY_AGAIN_MS = 15 * 60_000;
+
 /** Signed, and not seen in the log yet. */
 export interface Unlogged {
   readonly id: Hash;
@@ -59,10 +62,11 @@ export class GuestStore {
     this.memory.write(this.#name("user"), null);
   }
 
-  /** True the first time for each login, so that a wrong one is not sent again and again. */
+  /** True the first time for each login, and again after a while, because its owner may have been added since. */
   isFirstTry(username: string): boolean {
-    const isFirst = this.memory.read(this.#name("tried")) !== username;
-    this.memory.write(this.#name("tried"), username);
+    const attempt = `${username} ${Math.floor(Date.now() / TRY_AGAIN_MS)}`;
+    const isFirst = this.memory.read(this.#name("tried")) !== attempt;
+    this.memory.write(this.#name("tried"), attempt);
     return isFirst;
   }
 
@@ -78,12 +82,11 @@ export class GuestStore {
     this.memory.write(this.#name("hosts"), JSON.stringify(hosts));
   }
 
-  /** Messages that were signed with another key wait until its owner signs in again. */
+  /** Messages that were signed with another key are left to the courier. */
   unlogged(): readonly Unlogged[] {
     const { id: own } = this.key().signer;
     return this.memory
-      .list(this.#name("unlogged"))
-      .flatMap((id) => (this.memory.parsed(this.#name(`unlogged/${id}`)) as Unlogged | null) ?? [])
+      .unloggedIn<Unlogged>(this.contest ?? "")
       .filter(({ signer, view }) => (signer ?? view?.submitter ?? own) === own);
   }
 
@@ -121,10 +124,7 @@ export class GuestStore {
   }
 
   logged(id: string): void {
-    const ids = this.memory.list(this.#name("unlogged"));
-    if (!ids.includes(id)) return;
-    this.memory.write(this.#name("unlogged"), ids.filter((other) => other !== id).join(" ") || null);
-    this.memory.write(this.#name(`unlogged/${id}`), null);
+    if (!this.memory.dropUnlogged(this.contest ?? "", id)) return;
     this.revision.value = this.revision.peek() + 1;
   }
 

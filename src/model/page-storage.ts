@@ -14,8 +14,13 @@ export const PREFERENCES: readonly string[] = [
   "handed-out-address",
 ].map((name) => `dikast/${name}`);
 
-const OF_A_CONTEST = /^dikast\/(?:draft|versions|tests|input|language)\/([^/]+)/;
+const OF_A_CONTEST = /^dikast\/(?:draft|versions|tests|input|language|stress)\/([^/]+)/;
+
+/** Undefined unless the key is that of a draft, a custom test or other work in one contest. */
+export function contestOfKey(key: string): string | undefined {
+  return OF_A_CONTEST.exec(key)?.[1];
+}
 
 export function isKeptFor(contest: string, key: string): boolean {
-  return PREFERENCES.includes(key) || OF_A_CONTEST.exec(key)?.[1] === contest;
+  return PREFERENCES.includes(key) || contestOfKey(key) === contest;
 }

@@ -60,6 +60,7 @@ export function newStorage() {
   const items = new Map();
   return {
     items,
+    names: () => [...items.keys()],
     getItem: (name) => items.get(name) ?? null,
     setItem: (name, text) => void items.set(name, text),
     removeItem: (name) => void items.delete(name),

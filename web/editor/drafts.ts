@@ -2,7 +2,7 @@
 import type { Signal } from "@preact/signals";
 import { isLanguage, type Language } from "../../src/model/language.ts";
 import { personalTemplates } from "../state/editor-settings.ts";
-import { read, stored, write } from "../state/settings.ts";
+import { read, requestPersistence, stored, write } from "../state/settings.ts";
 import { isSame, type SourceFile } from "./files.ts";
 import { TEMPLATES } from "./templates.ts";
 
@@ -42,6 +42,7 @@ export function draftOf(id: DraftId, initial = templateOf(id.language)): readonl
 
 /** Returns false if the storage is full. Another contest's drafts are never deleted to make room. */
 export function saveDraft(id: DraftId, files: readonly SourceFile[]): boolean {
+  requestPersistence();
   return write(keyOf(id), JSON.stringify({ at: Date.now(), files } satisfies StoredDraft));
 }
 
@@ -60,7 +61,7 @@ export interface Version extends StoredDraft {
 }
 
 /** For each problem. The oldest one is dropped. */
-const VERSIONS_MAX = 10;
+export const VERSIONS_MAX = 10;
 
 /** The drafts of a problem that something else has replaced, newest first. */
 export function versionsOf(contest: string, problem: string): Signal<readonly Version[]> {

@@ -1,12 +1,21 @@
-/** The banner that tells a guest about a lost or changed host. */
+/** The banner that tells a guest about a lost or changed host, or about a key that could be lost. */
 import type { Guest } from "../../src/guest-client/index.ts";
 import { connection } from "../events.ts";
-import { ended } from "../state/contest.ts";
+import { ended, life } from "../state/contest.ts";
 import { nameOfHost } from "../state/guest.ts";
 import { t } from "../texts/index.ts";
+import { GUEST_CONTEST } from "../base.ts";
+import { stored } from "../state/settings.ts";
+import { loginTexts } from "../texts/en/login.ts";
 import { move } from "./failover.ts";
+import { SaveKey } from "./key.tsx";
+import { hasLogin } from "./login.tsx";
 
 const OFFERED_HOSTS_MAX = 3;
+/** Safari deletes a site's storage after seven days without a visit. A shorter contest may still be extended. */
+const LONG_CONTEST_MS = 5 * 24 * 3_600_000;
+
+const isReminded = stored(`key-reminder/${GUEST_CONTEST}`, false, (value) => value === true);
 
 export function HostBanner({ guest }: { readonly guest: Guest }) {
   const words = t().guest;
@@ -28,7 +37,7 @@ export function HostBanner({ guest }: { readonly guest: Guest }) {
         </button>
       </div>
     );
-  if (host !== null && connection.value !== "lost") return null;
+  if (host !== null && connection.value !== "lost") return <KeyReminder guest={guest} />;
   // An HTTPS page may not send requests to an HTTP host, but it may navigate there. That is the user's decision.
   const unencrypted =
     location.protocol === "https:" ? others.filter(({ addresses }) => addresses[0]?.startsWith("http:")) : [];
@@ -40,6 +49,20 @@ export function HostBanner({ guest }: { readonly guest: Guest }) {
           {words.continueUnencrypted(nameOfHost(other))}
         </button>
       ))}
+    </div>
+  );
+}
+
+function KeyReminder({ guest }: { readonly guest: Guest }) {
+  if (hasLogin() || isReminded.value || life.value === null || life.value.over) return null;
+  if (life.value.durationMs < LONG_CONTEST_MS) return null;
+  return (
+    <div class="banner tone-slow">
+      <span>{loginTexts().eviction}</span>
+      <SaveKey of={guest} class="button compact" />
+      <button type="button" class="button compact" onClick={() => (isReminded.value = true)}>
+        {t().common.dismiss}
+      </button>
     </div>
   );
 }

@@ -1,38 +1,65 @@
-/** A guest's contests at this address. Submissions that wait in one are delivered while the guest looks at another. */
-import { type Guest, GuestMemory, type GuestOptions, openGuest } from "../../src/guest-client/index.ts";
-import { GUEST_CONTEST, PROXY_BASE, scoped } from "../base.ts";
+/** A guest's contests at this address, and the delivery of whatever anyone has left waiting in this browser. */
+import { signal } from "@preact/signals";
+import { deliverAll, type Guest, GuestMemory, type GuestOptions, openGuest } from "../../src/guest-client/index.ts";
+import { answerIn } from "../../src/guest-client/transport.ts";
+import type { ListedContest } from "../../src/servers/guests/index.ts";
+import { GUEST_CONTEST, PROXY_BASE, scoped, unscoped } from "../base.ts";
+import { onEvent } from "../events.ts";
+import { guest } from "../state/guest.ts";
 
-const RETRY_MS = 10_000;
+const ADDRESS = location.origin + PROXY_BASE;
+const RETRY_MS = 3_000;
+/** Something may wait for good, for example for a contest that was deleted. */
+const RETRY_MS_MAX = 20_000;
+const LIST_MS_MAX = 20_000;
 
 const storage: GuestOptions["storage"] = {
   getItem: (name) => localStorage.getItem(scoped(name)),
   setItem: (name, text) => localStorage.setItem(scoped(name), text),
   removeItem: (name) => localStorage.removeItem(scoped(name)),
+  names: () => Object.keys(localStorage).flatMap((name) => unscoped(name) ?? []),
 };
 
 export const memory = new GuestMemory(storage);
 
+/** True from signing out until the next page loads, which needs the host. */
+export const hasLeft = signal(false);
+
 export async function guestIn(contest: string | undefined): Promise<Guest> {
-  return await openGuest({
-    address: location.origin + PROXY_BASE,
-    contest,
-    storage,
-    checks: contest === GUEST_CONTEST,
-    isPaged: true,
+  return await openGuest({ address: ADDRESS, contest, storage, checks: contest === GUEST_CONTEST, isPaged: true });
+}
+
+/** Null if the host does not answer. */
+export async function listContests(): Promise<readonly ListedContest[] | null> {
+  try {
+    const response = await fetch(`${ADDRESS}/guest/contests`, {
+      method: "POST",
+      signal: AbortSignal.timeout(LIST_MS_MAX),
+    });
+    return (await answerIn<{ readonly contests: readonly ListedContest[] }>(response, () => {})).contests;
+  } catch {
+    return null;
+  }
+}
+
+/** Makes one attempt. Returns false if nothing was waiting. */
+export async function deliverNow(): Promise<boolean> {
+  const own = hasLeft.peek() || guest.peek()?.name.peek() == null ? null : guest.peek()?.id;
+  return await deliverAll(ADDRESS, memory, (contest, signer) => contest === GUEST_CONTEST && signer === own);
+}
+
+/** Call once at startup. It keeps looking, because another tab may leave something behind at any time. */
+export async function keepDelivering(): Promise<void> {
+  let wake: (() => void) | undefined;
+  let pauseMs = RETRY_MS;
+  onEvent(({ type }) => {
+    if (type !== "hello") return;
+    pauseMs = RETRY_MS;
+    wake?.();
   });
-}
-
-/** Call once at startup. */
-export function deliverWaiting(): void {
-  for (const contest of memory.contests())
-    if (contest !== GUEST_CONTEST && memory.waitingIn(contest) > 0) void deliver(contest);
-}
-
-async function deliver(contest: string): Promise<void> {
-  const guest = await guestIn(contest);
-  while (guest.unsent.peek().some(({ refusal }) => refusal === null)) {
-    await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
-    // Connecting sends what waits, and the list shows what has arrived.
-    await guest.ask("submissions", {}, () => {}).catch(() => undefined);
+  for (;;) {
+    pauseMs = (await deliverNow()) ? Math.min(1.2 * pauseMs, RETRY_MS_MAX) : RETRY_MS;
+    const waitMs = pauseMs;
+    await new Promise<void>((resolve) => setTimeout((wake = resolve), waitMs));
   }
 }

@@ -6,6 +6,8 @@ import { effect, signal } from "@preact/signals";
 import { GUEST_CONTEST, scoped, unscoped, withoutBase } from "../base.ts";
 import { guest } from "../state/guest.ts";
 import { loadTexts } from "../texts/index.ts";
+import { deliverNow, hasLeft } from "./contests.ts";
+import { ownWork } from "./drafts.ts";
 import type { GuestHost } from "../../src/api/operations/guests.ts";
 
 /** The user counts as idle after this time without input. */
@@ -15,7 +17,8 @@ const URL_CHARACTERS_MAX = 900_000;
 const MIGRATED = /[#&]carried=([\w-]+)$/;
 const PREFIX = "dikast";
 /** Tab leases stay behind. The key travels separately, so that a link cannot replace it without a question. */
-const NOT_MIGRATED = /\/tab$|^dikast\/guest-(key|login|contests|in\/\w+\/(key|user|tried))$/;
+const NOT_MIGRATED =
+  /\/tab$|^dikast\/(work\/.*|guest-(key|login|locker\/.*|contests|in\/\w+\/(key|user|tried|overview)))$/;
 const OF_CONTEST = /^dikast\/guest-in\/(\w+)/;
 
 interface Migrated {
@@ -68,6 +71,11 @@ let isMoving = false;
 export async function move(host: GuestHost | null | undefined = guest.peek()?.status.peek().host): Promise<void> {
   if (host == null || isMoving) return;
   isMoving = true;
+  // Nobody is signed in, so the new host shows its own sign-in page. What waits here is delivered first.
+  if (hasLeft.peek()) {
+    await deliverNow();
+    return location.replace(`${host.addresses[0]}/?contest=${GUEST_CONTEST}`);
+  }
   try {
     const address = new URL(guest.peek()?.addressAt(host) ?? "");
     address.pathname += withoutBase(location.pathname).slice(1);
@@ -85,6 +93,7 @@ async function packedStorage(): Promise<string> {
     .map(([name, text]: [string, string]) => [unscoped(name) ?? "", text] as const)
     .filter(([name]) => name.startsWith(PREFIX) && !NOT_MIGRATED.test(name))
     .filter(([name]) => (OF_CONTEST.exec(name)?.[1] ?? GUEST_CONTEST) === GUEST_CONTEST)
+    .concat(ownWork())
     .toSorted(([, one], [, other]) => one.length - other.length);
   for (;;) {
     const packed = await packedText(JSON.stringify({ from: location.host, storage: Object.fromEntries(entries) }));

@@ -16,6 +16,8 @@ const show = (isComplete: boolean): void => {
 
 /** Shows what the browser has, and then asks one contest after the other, because each may have to be opened first. */
 export async function loadHistory(listed: readonly ListedContest[]): Promise<void> {
+  // It may still hold the previous person's.
+  history.value = null;
   for (const { contest, name, hasLogins } of listed) {
     show(false);
     const isOwn = memory.contests().includes(contest);

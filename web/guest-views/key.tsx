@@ -47,7 +47,6 @@ export function GuestKey() {
   const self = guest.value;
   if (self === null) return null;
   const { host } = self.status.value;
-  const name = self.name.value ?? "";
   return (
     <div class="setting">
       <p class="muted small">{words.keyMore}</p>
@@ -63,14 +62,7 @@ export function GuestKey() {
             {words.toDevice}
           </button>
         )}
-        <a
-          class="button"
-          download={`dikast-${name.replaceAll(/[^\p{L}\p{N}]+/gu, "-")}.key`}
-          href={`data:text/plain,${encodeURIComponent(`${self.exportKey()}\n`)}`}
-        >
-          <Icon name="download" />
-          {words.saveKey}
-        </a>
+        <SaveKey of={self} class="button" />
         <button type="button" class="button" onClick={() => file.current?.click()}>
           {words.openKey}
         </button>
@@ -90,5 +82,19 @@ export function GuestKey() {
         />
       </div>
     </div>
+  );
+}
+
+export function SaveKey({ of, class: classes }: { readonly of: Guest; readonly class: string }) {
+  const name = of.name.value ?? "";
+  return (
+    <a
+      class={classes}
+      download={`dikast-${name.replaceAll(/[^\p{L}\p{N}]+/gu, "-")}.key`}
+      href={`data:text/plain,${encodeURIComponent(`${of.exportKey()}\n`)}`}
+    >
+      <Icon name="download" />
+      {t().guest.saveKey}
+    </a>
   );
 }

@@ -3,33 +3,36 @@ import { effect, signal, useSignal } from "@preact/signals";
 import type { Guest } from "../../src/guest-client/index.ts";
 import { errorText } from "../error-text.ts";
 import { toast } from "../parts/announce.tsx";
-import { read, stored } from "../state/settings.ts";
+import { stored } from "../state/settings.ts";
 import { loginTexts } from "../texts/en/login.ts";
+import { memory } from "./contests.ts";
 import { registered } from "./key.tsx";
 
 /** The name under which this browser registers again at another host before the start. */
 export const guestName = stored("name", "", (value) => typeof value === "string");
 const username = stored("guest-username", "", (value) => typeof value === "string");
-const isBusy = signal(false);
+export const isSigningIn = signal(false);
 const fault = signal("");
 
-/** Undefined if this browser has not signed in with a login, so that signing out would lose its key. */
-export function loginSignOutWarning(): string | undefined {
-  return username.value === "" && read("dikast/guest-login") === null ? undefined : loginTexts().signOut;
+/** Without a login, signing out loses the guest's key. */
+export function hasLogin(): boolean {
+  return username.value !== "" || memory.login() !== null;
 }
 
 async function signIn(guest: Guest, typed: string, password: string): Promise<void> {
-  [isBusy.value, fault.value] = [true, ""];
+  [isSigningIn.value, fault.value] = [true, ""];
   try {
-    guestName.value = await guest.signIn(typed, password);
-    username.value = typed;
+    const name = await guest.signIn(typed, password);
+    // A namesake's values have just been erased, and only a change is stored.
+    [guestName.value, username.value] = ["", ""];
+    [guestName.value, username.value] = [name, typed];
     registered.value = `${guest.id}/${guest.contest.peek()}`;
     // All loaded data belongs to the previous key.
     location.reload();
   } catch (error) {
     const { code } = error as { readonly code?: string };
     fault.value = code === "DIKAST_WRONG_LOGIN" ? loginTexts().wrong : errorText(error);
-    isBusy.value = false;
+    isSigningIn.value = false;
     if (guest.name.peek() !== null) toast(fault.peek(), { tone: "bad" });
   }
 }
@@ -50,13 +53,14 @@ export function signInByLink(guest: Guest): void {
   const link = loginInLink();
   if (link === undefined) {
     return void effect(() => {
-      if (!guest.hasLogins.value || guest.name.peek() !== null || guest.isReset.peek()) return;
+      if (!guest.hasLogins.value || guest.name.peek() !== null) return;
       void guest.signInAgain().then((isIn) => isIn && location.reload());
     });
   }
   const { username: typed, password } = link;
-  const isOther = registered.peek() !== "" && username.peek().toLowerCase() !== typed.toLowerCase();
-  if (!isOther || confirm(loginTexts().other(guestName.peek(), typed))) void signIn(guest, typed, password);
+  const current = memory.login()?.username ?? username.peek();
+  const isOther = (registered.peek() !== "" || current !== "") && current.toLowerCase() !== typed.toLowerCase();
+  if (!isOther || confirm(loginTexts().other(guestName.peek() || current, typed))) void signIn(guest, typed, password);
 }
 
 export function LoginForm({ guest }: { readonly guest: Guest }) {
@@ -102,8 +106,8 @@ export function LoginForm({ guest }: { readonly guest: Guest }) {
           {fault.value}
         </p>
       )}
-      <button type="submit" class="button primary" disabled={isBusy.value}>
-        {isBusy.value ? words.signingIn : words.signIn}
+      <button type="submit" class="button primary" disabled={isSigningIn.value}>
+        {isSigningIn.value ? words.signingIn : words.signIn}
       </button>
     </form>
   );

@@ -6,7 +6,7 @@ import { tokenFor } from "../../src/guest-client/entry-code.ts";
 import type { Guest } from "../../src/guest-client/index.ts";
 import { errorText } from "../error-text.ts";
 import { Mark } from "../parts/icon.tsx";
-import { stored } from "../state/settings.ts";
+import { requestPersistence, stored } from "../state/settings.ts";
 import { loginTexts } from "../texts/en/login.ts";
 import { t } from "../texts/index.ts";
 import { Install } from "./install.tsx";
@@ -58,6 +58,7 @@ export function SignIn({ guest }: { readonly guest: Guest }) {
           : null;
       await guest.register(name.value.trim(), token);
       registered.value = self;
+      requestPersistence();
     });
   useEffect(() => void (contest !== null && registered.peek() === self && !guest.isReset.peek() && register()), [self]);
 

@@ -1,6 +1,7 @@
 /** Formats times and durations. */
 import type { NodeId } from "../../src/model/index.ts";
-import { contestTimeOf, now } from "../state/time.ts";
+import { isArchived } from "../state/contest.ts";
+import { contestTimeOf, now, timeline } from "../state/time.ts";
 import { humanLanguage, locale } from "../texts/index.ts";
 
 const SECOND_MS = 1000;
@@ -36,12 +37,22 @@ export function wallTime(at: number): string {
   }).format(at);
 }
 
-/** Shows contest time such as `0:42:10`, or the time of day while the start is unknown. */
+/** Formats a deadline, such as `Fri, Mar 5, 6:00 PM`. */
+export function calendarTime(at: number): string {
+  const date = { weekday: "short", month: "short", day: "numeric" } as const;
+  return new Intl.DateTimeFormat(locale(), { ...date, hour: "numeric", minute: "2-digit" }).format(at);
+}
+
+/** Nobody thinks of a longer contest, such as homework, in hours since its start. */
+const SITTING_MS_MAX = 12 * HOUR_MS;
+
+/** Shows contest time such as `0:42:10`. In homework, and while the start is unknown, it shows the date and time. */
 export function ContestTime({ at, team }: { readonly at: number; readonly team?: NodeId }) {
+  const isLong = !isArchived.value && (timeline.value?.durationMs ?? 0) > SITTING_MS_MAX;
   const elapsed = contestTimeOf(at, team);
   return (
     <time dateTime={new Date(at).toISOString()} title={wallTime(at)}>
-      {elapsed === null ? wallTime(at) : duration(elapsed, true)}
+      {isLong ? calendarTime(at) : elapsed === null ? wallTime(at) : duration(elapsed, true)}
     </time>
   );
 }

@@ -1,5 +1,6 @@
 /** Whether this device should run programs on its own, when a host could do it instead. */
 import type { Language } from "../../src/model/language.ts";
+import { isStorageBlocked } from "../state/settings.ts";
 
 /** Their compilers need about a gigabyte. */
 const LARGE: ReadonlySet<Language> = new Set(["c", "cpp", "java", "kotlin", "go"]);
@@ -9,8 +10,9 @@ const SCREEN_PIXELS_MIN = 600;
 /** The tab's storage has this while a language starts. If a new page finds it, the last one ran out of memory. */
 const STARTING = "dikast/sandbox-starting";
 
-const hasCrashed = sessionStorage.getItem(STARTING) !== null;
-if (!hasCrashed) addEventListener("pagehide", () => sessionStorage.removeItem(STARTING));
+const tab = isStorageBlocked() ? undefined : sessionStorage;
+const hasCrashed = tab?.getItem(STARTING) != null;
+if (!hasCrashed) addEventListener("pagehide", () => tab?.removeItem(STARTING));
 
 export function isTooSmallFor(language: Language): boolean {
   const { deviceMemory = Infinity, connection } = navigator as {
@@ -24,6 +26,6 @@ export function isTooSmallFor(language: Language): boolean {
 
 /** If the page does not survive `start`, this tab leaves programs to the host from then on. */
 export async function watchingForCrash<T>(start: () => Promise<T>): Promise<T> {
-  sessionStorage.setItem(STARTING, "1");
-  return await start().finally(() => sessionStorage.removeItem(STARTING));
+  tab?.setItem(STARTING, "1");
+  return await start().finally(() => tab?.removeItem(STARTING));
 }

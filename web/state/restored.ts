@@ -9,10 +9,12 @@ export const isRestored = signal(false);
 /** Call once at startup. */
 export function startRestoring(): void {
   onEvent((event) => {
-    if (event.type !== "hello" || event.state !== "contest") return;
-    // Only its own browser has a guest's drafts. Without the node's copy, the editor opens with the browser's.
-    const restored = guest.peek() === null ? restore() : Promise.resolve();
-    void restored.catch(() => undefined).then(() => (isRestored.value = true));
+    // A guest's drafts come from `guest-views/drafts.ts`.
+    if (event.type !== "hello" || event.state !== "contest" || guest.peek() !== null) return;
+    // Without the node's copy, the editor opens with the browser's.
+    void restore()
+      .catch(() => undefined)
+      .then(() => (isRestored.value = true));
   });
 }
 

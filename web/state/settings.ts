@@ -6,6 +6,19 @@ export type Theme = "system" | "light" | "dark";
 
 const isGuest = document.documentElement.dataset["guest"] !== undefined;
 
+/** Holds the values that belong to the person who is signed in, and not to the browser. */
+interface WorkStorage {
+  has(name: string): boolean;
+  read(name: string): string | null;
+  write(name: string, text: string): boolean;
+}
+
+let work: WorkStorage | undefined;
+
+export function useWorkStorage(storage: WorkStorage): void {
+  work = storage;
+}
+
 /** Ensures one signal per key. */
 const settings = new Map<string, Signal<unknown>>();
 
@@ -37,6 +50,7 @@ export function stored<T>(key: string, initial: T, isAllowed: (value: unknown) =
 
 /** The page keeps working if the storage is blocked or full. */
 export function read(name: string): string | null {
+  if (work?.has(name) === true) return work.read(name);
   try {
     return localStorage.getItem(scoped(name));
   } catch {
@@ -56,6 +70,7 @@ export function onWrite(next: (name: string) => void): void {
 
 /** `at` is given for a value that was changed elsewhere. */
 export function write(name: string, text: string | null, at?: number): boolean {
+  if (text !== null && work?.has(name) === true) return work.write(name, text);
   try {
     if (text === null) localStorage.removeItem(scoped(name));
     else if (localStorage.getItem(scoped(name)) !== text) {
@@ -67,6 +82,22 @@ export function write(name: string, text: string | null, at?: number): boolean {
   } catch {
     return false;
   }
+}
+
+export function isStorageBlocked(): boolean {
+  try {
+    return localStorage === null || sessionStorage === null;
+  } catch {
+    return true;
+  }
+}
+
+let hasRequested = false;
+
+/** Asks the browser not to evict this site's storage. Plain HTTP cannot ask, and a node has its own copy. */
+export function requestPersistence(): void {
+  if (!hasRequested && (isGuest || import.meta.site)) navigator.storage?.persist?.().catch(() => undefined);
+  hasRequested = true;
 }
 
 export const theme = stored<Theme>("theme", "system", (value) => ["system", "light", "dark"].includes(value as Theme));

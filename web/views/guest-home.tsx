@@ -1,78 +1,26 @@
 /** The guests' home page: the contests at this address, the guest's own first. */
-import { signal } from "@preact/signals";
-import { useEffect } from "preact/hooks";
-import { answerIn } from "../../src/guest-client/transport.ts";
+import { useEffect, useState } from "preact/hooks";
 import { contestPath } from "../../src/model/contest-path.ts";
 import type { ListedContest } from "../../src/servers/guests/index.ts";
-import { PROXY_BASE, urlAt, withoutBase } from "../base.ts";
+import { urlAt } from "../base.ts";
 import { History } from "../first-page/history.tsx";
-import { deliverWaiting, guestIn, memory } from "../guest-views/contests.ts";
+import { memory } from "../guest-views/contests.ts";
 import { history, loadHistory } from "../guest-views/history.ts";
-import { loginInLink } from "../guest-views/login.tsx";
+import { contests, fault, isBusy, isOnline, own, ownName, signIn } from "../guest-views/home.ts";
+import { signOutGuest } from "../guest-views/leaving.tsx";
+import { hasLogin } from "../guest-views/login.tsx";
+import type { Overview } from "../guest-views/overview.ts";
+import { Icon } from "../parts/icon.tsx";
+import { points } from "../parts/quantity.ts";
+import { calendarTime } from "../parts/time.tsx";
 import { route } from "../router.ts";
 import { homeTexts } from "../texts/en/home.ts";
 import { loginTexts } from "../texts/en/login.ts";
 import { t } from "../texts/index.ts";
 
-const contests = signal<readonly ListedContest[] | null>(null);
-/** The contests in which this browser has a name. */
-const own = signal<ReadonlySet<string>>(new Set());
-const fault = signal("");
-const isBusy = signal(false);
+export { loadGuestHome } from "../guest-views/home.ts";
+
 const STAGES = ["running", "upcoming", "finished"] as const;
-
-/** Call once, before the first render. */
-export async function loadGuestHome(): Promise<void> {
-  // A tab that is reloaded after a second contest has started returns to its own.
-  const [last, path] = [sessionStorage.getItem("dikast/guest-tab"), withoutBase(location.pathname)];
-  if (last !== null && path !== "/" && path !== "/history")
-    return location.replace(urlAt(contestPath(last), path + location.hash));
-  try {
-    const response = await fetch(`${PROXY_BASE}/guest/contests`, { method: "POST" });
-    ({ contests: contests.value } = await answerIn<{ readonly contests: readonly ListedContest[] }>(
-      response,
-      () => {},
-    ));
-  } catch {
-    fault.value = t().guest.noHost;
-  }
-  deliverWaiting();
-  own.value = new Set(memory.contests());
-  const link = loginInLink();
-  if (
-    link !== undefined &&
-    (memory.login() === null ||
-      memory.isLogin(link.username) ||
-      confirm(loginTexts().other(memory.login()?.username ?? "", link.username)))
-  )
-    void signIn(link.username, link.password);
-  else if (memory.login() !== null) void signInAgain();
-}
-
-/** Tries the login in every open contest that has logins. */
-async function signIn(username: string, password: string): Promise<void> {
-  [isBusy.value, fault.value] = [true, ""];
-  const entered: ListedContest[] = [];
-  for (const each of contests.value?.filter(({ hasLogins }) => hasLogins === true) ?? []) {
-    try {
-      await (await guestIn(each.contest)).signIn(username, password);
-      entered.push(each);
-    } catch (error) {
-      if ((error as { readonly code?: string }).code !== "DIKAST_WRONG_LOGIN") fault.value = (error as Error).message;
-    }
-  }
-  if (entered.length === 0) fault.value ||= loginTexts().wrong;
-  [isBusy.value, own.value] = [false, new Set(memory.contests())];
-  const [only, second] = entered.filter(({ stage }) => stage !== "finished");
-  if (only !== undefined && second === undefined) location.assign(urlAt(contestPath(only.contest)));
-}
-
-/** A class keeps its logins in the copies of a contest. */
-async function signInAgain(): Promise<void> {
-  for (const { contest, hasLogins } of contests.value ?? [])
-    if (hasLogins === true && !own.value.has(contest)) await (await guestIn(contest)).signInAgain();
-  own.value = new Set(memory.contests());
-}
 
 export function GuestHome() {
   return route.value[0] === "history" ? <GuestHistory /> : <Contests />;
@@ -80,18 +28,45 @@ export function GuestHome() {
 
 function GuestHistory() {
   // The login that is tried at the start may add contests.
-  useEffect(() => void loadHistory(contests.value ?? []), [own.value.size]);
-  return <History all={history.value} fault={fault.value} />;
+  useEffect(() => void loadHistory(contests.value), [own.value.size, ownName()]);
+  return <History all={history.value} fault={isOnline.value ? "" : t().guest.noHost} />;
 }
 
 function Contests() {
   const words = homeTexts();
-  const all = contests.value ?? [];
+  const all = contests.value;
   const others = all.filter((each) => !isOffered(each));
-  const needsLogin = others.some(({ hasLogins }) => hasLogins === true) && memory.login() === null;
+  const name = ownName();
+  const [isSwitching, setSwitching] = useState(false);
+  useEffect(() => setSwitching(false), [name]);
+  const needsLogin = isSwitching || (others.length > 0 && memory.login() === null);
   return (
     <div class="sheet guest-home">
+      {name !== null && (
+        <div class="card padded signed-in">
+          <Icon name="account" />
+          <strong>{t().guest.you(name)}</strong>
+          {hasLogin() && (
+            <button
+              type="button"
+              class="button plain"
+              aria-expanded={needsLogin}
+              onClick={() => setSwitching(!isSwitching)}
+            >
+              {loginTexts().notYou}
+            </button>
+          )}
+          <button type="button" class="button" onClick={signOut}>
+            {t().account.signOut}
+          </button>
+        </div>
+      )}
       <h1>{words.earlier}</h1>
+      {!isOnline.value && (
+        <p class="message tone-slow" role="status">
+          {t().guest.noHost} {t().guest.noHostMore}
+        </p>
+      )}
       {fault.value !== "" && (
         <p class="message tone-bad" role="alert">
           {fault.value}
@@ -118,6 +93,10 @@ function Contests() {
   );
 }
 
+function signOut(): void {
+  if (hasLogin() || confirm(t().account.guestWarning)) signOutGuest();
+}
+
 function isOffered({ contest, hasLogins }: ListedContest): boolean {
   return own.value.has(contest) || hasLogins === false;
 }
@@ -125,12 +104,13 @@ function isOffered({ contest, hasLogins }: ListedContest): boolean {
 function List({ contests: listed }: { readonly contests: readonly ListedContest[] }) {
   return (
     <ul class="contests">
-      {listed.map(({ contest, name }) => (
+      {listed.map(({ contest, name, stage }) => (
         <li key={contest}>
           {/* The fragment may carry an entry code or a key. */}
           <a href={urlAt(contestPath(contest), `/${location.hash}`)} data-leaves>
             {name}
           </a>
+          <Facts overview={own.value.get(contest) ?? null} stage={stage} />
           {memory.waitingIn(contest) > 0 && (
             <small class="muted">{homeTexts().waiting(memory.waitingIn(contest))}</small>
           )}
@@ -138,6 +118,23 @@ function List({ contests: listed }: { readonly contests: readonly ListedContest[
       ))}
     </ul>
   );
+}
+
+function Facts({ overview, stage }: { readonly overview: Overview | null; readonly stage: ListedContest["stage"] }) {
+  if (overview === null) return null;
+  const { result, startsAt, dueAt } = overview;
+  const at = stage === "upcoming" ? startsAt : dueAt;
+  return (
+    <>
+      {result !== null && <strong>{resultText(result)}</strong>}
+      {at !== null && <small class="muted">{loginTexts().dates[stage](calendarTime(at))}</small>}
+    </>
+  );
+}
+
+function resultText({ unit, got, of }: NonNullable<Overview["result"]>): string {
+  if (unit === "solved") return loginTexts().solved(`${got}/${of}`);
+  return t().problems.points(points(got) + (of === null ? "" : `/${points(of)}`));
 }
 
 function LoginForm() {

@@ -1,39 +1,49 @@
 /** The entry point for guests. It runs before the first render. */
-import { effect } from "@preact/signals";
+import { effect, untracked } from "@preact/signals";
 import { takeToken } from "../guest-views/sign-in.tsx";
 import { askForKey } from "../guest-views/key.tsx";
 import { followHost, movedFrom, importMigratedStorage } from "../guest-views/failover.ts";
-import { deliverWaiting, guestIn } from "../guest-views/contests.ts";
+import { guestIn, keepDelivering } from "../guest-views/contests.ts";
 import { GUEST_CONTEST } from "../base.ts";
 import { startEvents } from "../events.ts";
 import { type Transport, useTransport } from "../node.ts";
 import { toast } from "../parts/announce.tsx";
 import { guest } from "../state/guest.ts";
 import { t } from "../texts/index.ts";
-import { signInByLink } from "../guest-views/login.tsx";
+import { keepDrafts } from "../guest-views/drafts.ts";
+import { followKey, prepareBrowser } from "../guest-views/leaving.tsx";
+import { isSigningIn, signInByLink } from "../guest-views/login.tsx";
+import { prefetch } from "../guest-views/prefetch.ts";
 
 export { HostBanner } from "../guest-views/banner.tsx";
 export { SignIn } from "../guest-views/sign-in.tsx";
 export { GuestKey } from "../guest-views/key.tsx";
 
 export async function becomeGuest(): Promise<void> {
+  prepareBrowser();
   await askForKey();
   await importMigratedStorage();
   takeToken();
-  const self = await guestIn(GUEST_CONTEST);
+  // Signing out must work while the host is off.
+  const [self] = await Promise.all([guestIn(GUEST_CONTEST), import("../account.tsx").catch(() => undefined)]);
   // A host refuses the operations that only a node's own page has.
   useTransport(self as Transport);
   guest.value = self;
   followHost();
   signInByLink(self);
-  deliverWaiting();
+  void keepDelivering();
+  prefetch();
   if (GUEST_CONTEST !== undefined) sessionStorage.setItem("dikast/guest-tab", GUEST_CONTEST);
-  // A host sends events only to registered guests.
+  // A host sends events only to registered guests. While a card's link signs in, the name is the previous person's.
   let isListening = false;
   effect(() => {
-    if (self.name.value === null || isListening) return;
+    if (self.name.value === null || isSigningIn.value || isListening) return;
     isListening = true;
-    startEvents();
+    untracked(() => {
+      followKey();
+      keepDrafts(self);
+      startEvents();
+    });
   });
   if (movedFrom.peek() !== null)
     setTimeout(() => toast(t().guest.moved(movedFrom.peek() ?? ""), { tone: "good" }), 500);

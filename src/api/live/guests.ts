@@ -1,7 +1,9 @@
 /** Handlers for the operations that only guests use. */
 import { compareCopies, guestNameOf, type ParticipantCommand } from "../../../sessions/index.ts";
-import { decodeMessage, encodeMessage, sealPayload } from "../../model/index.ts";
-import { ApiError } from "../client/errors.ts";
+import { decodeMessage, encodeMessage, sealPayload, SUBMISSION_KIND, submissionIdOf } from "../../model/index.ts";
+import { START_KIND } from "../../model/messages/jury.ts";
+import { ApiError, malformed } from "../client/errors.ts";
+import { authorOf, draftsOf, saveDrafts } from "../handlers/guest-drafts.ts";
 import { closedReason, hostOf, logFrom, otherHosts, register, signedBy, toBase64, unseal } from "../handlers/guests.ts";
 import { hasLoginsAt, unlock } from "../handlers/logins.ts";
 import { askMachine } from "../handlers/machine.ts";
@@ -29,6 +31,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
       others: otherHosts(node),
       hasLogins,
       needsToken: manifest.registration.policy === "token",
+      keepsDrafts: node.organizing.isOrganizer,
       at: now,
       closed: closedReason(node),
     };
@@ -63,6 +66,25 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
       type: "present",
       message,
     });
+  },
+  deliver: async ({ node, signal }, request) => {
+    const message = decodeMessage(unseal(node, request.sealed));
+    // A start that arrived hours later would run down its author's time unnoticed.
+    if (message === undefined || message.kind === START_KIND) throw malformed("this message cannot be delivered");
+    const receipt = request.receipt === null ? undefined : decodeMessage(request.receipt);
+    const returned = { type: "return-receipt", guest: message.signer, submission: message, start: undefined } as const;
+    const isTaken = receipt && (await askMachine<"taken-back">({ node, signal }, { ...returned, receipt })).isTaken;
+    if (isTaken !== true) await askMachine({ node, signal }, { type: "present", message });
+    const logged = node.state.live?.ledger.submissions;
+    return {
+      type: "delivered",
+      isLogged: message.kind !== SUBMISSION_KIND || logged?.has(submissionIdOf(message)) === true,
+    };
+  },
+  "own-drafts": ({ dataDirectory, caller }) => ({ type: "own-drafts", drafts: draftsOf(dataDirectory, caller) }),
+  "save-drafts": async ({ node, dataDirectory }, { drafts }) => {
+    if (!node.organizing.isOrganizer) throw new ApiError("DIKAST_NO_SAGE", "only the organizer's host keeps drafts");
+    await saveDrafts(dataDirectory, authorOf(node, drafts), drafts);
   },
   "compare-copies": ({ node, caller }, { copies }) => {
     const { missing, receipts } = compareCopies(node.state, caller, copies);

@@ -5,6 +5,7 @@
  */
 import * as v from "valibot";
 import type { Hash, Instant, Problem } from "../../model/index.ts";
+import { DRAFT_CHARACTERS_MAX, DRAFTS_AT_ONCE } from "../../model/guest-draft.ts";
 import { LOGIN_BYTES_MAX } from "../../model/login.ts";
 import type { LogReply } from "../handlers/guests.ts";
 import type { MachineReply, Sent } from "../handlers/machine.ts";
@@ -33,6 +34,8 @@ interface Invitation extends Hosts {
   readonly authorities: readonly string[];
   readonly hasLogins: boolean;
   readonly needsToken: boolean;
+  /** True at an organizer's host. Hosts of 0.4.0 and earlier omit it. */
+  readonly keepsDrafts?: boolean;
 }
 
 interface RunKit {
@@ -87,6 +90,28 @@ export const GUEST_OPERATIONS = {
     request: sealedRequest,
     reply: typed<MachineReply<"submitted" | "started" | "asked" | "disputed" | "sent">>(),
     progress: typed<Sent>(),
+    allow: ["guest"],
+    when: "online",
+    isLarge: true,
+  },
+  /**
+   * Relays a submission, question or dispute that any guest has signed and left in this browser. `receipt` is given if
+   * the log had it once. The reply says nothing about the result.
+   */
+  deliver: {
+    request: v.object({ sealed: base64, receipt: v.nullable(base64) }),
+    reply: typed<{ type: "delivered"; isLogged: boolean }>(),
+    allow: ["guest"],
+    when: "online",
+    isLarge: true,
+  },
+  /** The caller's drafts, as they were saved (`src/model/guest-draft.ts`). */
+  "own-drafts": { reply: typed<{ type: "own-drafts"; drafts: readonly string[] }>(), allow: ["guest"] },
+  /** Stores one guest's signed drafts at an organizer's host. The caller need not be their author. */
+  "save-drafts": {
+    request: v.object({
+      drafts: v.pipe(v.array(v.pipe(v.string(), v.maxLength(DRAFT_CHARACTERS_MAX))), v.maxLength(DRAFTS_AT_ONCE)),
+    }),
     allow: ["guest"],
     when: "online",
     isLarge: true,

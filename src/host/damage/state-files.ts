@@ -12,7 +12,7 @@ const RELEASED = /^(membership|contest|resume|guests|helpers|login|classroom|app
 const GRANTS_ACCESS = /^(tokens|helpers|login)\.json$/;
 /** These belong to the data directory, and not to its first contest. */
 const OF_ROOT = /^(tokens|preferences|made|sage-card|deleted|backup-folder)\.json$/;
-const FOLDERS = ["editor", "upsolving"];
+const FOLDERS = ["editor", "guest-drafts", "upsolving"];
 
 const problemWith = (text: string | undefined): string => (text === undefined ? "is missing" : "is damaged");
 

@@ -181,12 +181,12 @@ export class GuestServer {
     if (operation === "enter") this.#limit("entriesOfAddress", address);
     if (operation === "register") this.#limit("registrationsOfAddress", address);
     if (operation === "login") this.#limit("loginsOfAddress", address);
-    if (operation === "present") {
+    const isMessage = operation === "present" || operation === "deliver";
+    if (isMessage) {
       this.#limit("messagesOfAddress", address);
       this.#limit("messagesOfGuest", session ?? address);
     }
-    const largeMax =
-      operation === "present" && desk.takesAnswers === true ? ANSWERS_REQUEST_BYTES_MAX : REQUEST_BYTES_MAX;
+    const largeMax = isMessage && desk.takesAnswers === true ? ANSWERS_REQUEST_BYTES_MAX : REQUEST_BYTES_MAX;
     const bytesMax = isLargeOperation(operation) ? largeMax : SMALL_BYTES_MAX;
     this.#reserve(Math.min(Number(request.headers["content-length"] ?? bytesMax) || 0, bytesMax), response);
     await answerOperation(

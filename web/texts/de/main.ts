@@ -65,8 +65,6 @@ export const main: Translation<typeof t> = {
       "Das löscht deine Entwürfe und Einstellungen aus diesem Browser. dikast läuft weiter und behält eine eigene Kopie. Führe dikast web aus, um dich wieder anzumelden.",
     guestWarning:
       "Das löscht deinen Schlüssel und deine Entwürfe aus diesem Browser. Speichere zuerst den Schlüssel, sonst kannst du dich unter diesem Namen nicht mehr anmelden.",
-    unsentWarning:
-      "Einige Einsendungen wurden noch nicht übermittelt. Sie warten, bis du dich in diesem Browser wieder anmeldest.",
   },
   guest: {
     looking: "Verbindung zum Wettbewerb wird hergestellt",

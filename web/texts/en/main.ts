@@ -66,7 +66,6 @@ export const t = translated("main", {
       "This erases your drafts and settings from this browser. dikast keeps running, and keeps its own copy of them. To sign in again, run dikast web.",
     guestWarning:
       "This erases your key and drafts from this browser. Save your key first, or you cannot sign in under this name again.",
-    unsentWarning: "Some submissions have not been delivered yet. They wait until you sign in again in this browser.",
   },
   guest: {
     looking: "Connecting to the contest",

@@ -79,7 +79,6 @@ export const main: Translation<typeof t> = {
       "Esto borra tus borradores y ajustes de este navegador. Tu nodo sigue en marcha. Para volver a entrar, ejecuta dikast web.",
     guestWarning:
       "Esto borra tu clave y tus borradores de este navegador. Guarda antes tu clave o no podrás volver a entrar con este nombre.",
-    unsentWarning: "Algunos envíos aún no se han entregado. Esperarán hasta que vuelvas a entrar en este navegador.",
   },
   guest: {
     closed: "La inscripción está cerrada. Si ya entraste antes, usa el mismo dispositivo, tu clave o tu usuario.",

@@ -65,8 +65,6 @@ export const main: Translation<typeof t> = {
       "Vos brouillons et paramètres seront effacés de ce navigateur. dikast continue et en garde une copie. Pour vous reconnecter, lancez dikast web.",
     guestWarning:
       "Votre clé et vos brouillons seront effacés de ce navigateur. Enregistrez d’abord votre clé, sinon vous ne pourrez plus vous connecter sous ce nom.",
-    unsentWarning:
-      "Certaines soumissions n’ont pas été transmises. Elles attendent votre prochaine connexion dans ce navigateur.",
   },
   guest: {
     looking: "Connexion au concours",

@@ -58,7 +58,6 @@ export const main: Translation<typeof t> = {
     nodeWarning:
       "このブラウザから下書きと設定を消去します。dikast は動き続け、自分のコピーを保持します。再びログインするには dikast web を実行してください。",
     guestWarning: "このブラウザから鍵と下書きを消去します。先に鍵を保存しないと、この名前で再びログインできません。",
-    unsentWarning: "まだ届いていない提出があります。このブラウザで再びログインするまで保留されます。",
   },
   guest: {
     looking: "コンテストに接続中",

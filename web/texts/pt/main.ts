@@ -63,8 +63,6 @@ export const main: Translation<typeof t> = {
       "Isso apaga seus rascunhos e configurações deste navegador. O dikast continua em execução e mantém uma cópia. Para entrar de novo, execute dikast web.",
     guestWarning:
       "Isso apaga sua chave e seus rascunhos deste navegador. Salve a chave antes, ou você não poderá mais entrar com este nome.",
-    unsentWarning:
-      "Algumas submissões ainda não foram entregues. Elas esperam até você entrar de novo neste navegador.",
   },
   guest: {
     looking: "Conectando à competição",

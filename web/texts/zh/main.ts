@@ -57,7 +57,6 @@ export const main: Translation<typeof t> = {
     confirm: "退出并清除",
     nodeWarning: "这将清除此浏览器中的草稿和设置。dikast 会继续运行并保留自己的副本。运行 dikast web 可再次登录。",
     guestWarning: "这将清除此浏览器中的密钥和草稿。请先保存密钥，否则无法再用这个名字登录。",
-    unsentWarning: "有些提交尚未送达。你在此浏览器再次登录后会继续发送。",
   },
   guest: {
     looking: "正在连接比赛",

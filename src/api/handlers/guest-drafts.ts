@@ -1,0 +1,117 @@
+/** The organizer's copy of the guests' drafts, with one file for each guest. This machine never decrypts them. */
+import { mkdir, readdir } from "node:fs/promises";
+import path from "node:path";
+import * as v from "valibot";
+import { guestNameOf } from "../../../sessions/index.ts";
+import { ifMissing, stateFile, statOf } from "../../files/index.ts";
+import { isCurrentLogin, LOGIN_RESET } from "../../ledger/administration/teams.ts";
+import { guestDraft, includesEdits, parseDraft } from "../../model/guest-draft.ts";
+import { countersignatureHolds, type NodeId, verifyMessage } from "../../model/index.ts";
+import { ApiError, malformed } from "../client/errors.ts";
+import type { ServiceNode } from "./node-info.ts";
+
+const FOLDER = "guest-drafts";
+/** About as much as a browser's storage holds. */
+const GUEST_CHARACTERS_MAX = 4_000_000;
+/** Twenty-six problems, each with drafts in several languages, earlier versions and custom tests. */
+const GUEST_DRAFTS_MAX = 500;
+/** Anyone may be able to register, and must not be able to fill the organizer's disk. */
+const CONTEST_BYTES_MAX = 512 * 1024 * 1024;
+/** A browser that is refused tries again. */
+const WAITING_MAX = 100;
+
+const storedDraft = v.object({
+  name: v.string(),
+  edits: v.pipe(v.array(v.object({ writer: v.string(), count: v.number() })), v.readonly()),
+  signed: v.string(),
+});
+type StoredDraft = v.InferOutput<typeof storedDraft>;
+const CONTENT = v.object({ drafts: v.array(storedDraft), isErased: v.optional(v.boolean()) });
+const fileOf = (guest: NodeId) => stateFile(path.join(FOLDER, `${guest}.json`), CONTENT);
+
+const bytesByDirectory = new Map<string, number>();
+let lastChange: Promise<unknown> = Promise.resolve();
+let waiting = 0;
+
+/** A name appears more than once if its versions are in conflict. */
+export function draftsOf(directory: string, guest: NodeId): readonly string[] {
+  return (fileOf(guest).read(directory)?.drafts ?? []).map(({ signed }) => signed);
+}
+
+/** Returns the guest who signed all of these drafts with their current login. @throws ApiError */
+export function authorOf({ state, contest }: ServiceNode, drafts: readonly string[]): NodeId {
+  const authors = drafts.map(parsed).map(({ message, body }) => {
+    const { verifier } = state.config;
+    if (guestNameOf(state, message.signer) === undefined)
+      throw new ApiError("DIKAST_NOT_REGISTERED", "register for the contest before you save drafts");
+    if (!verifyMessage(verifier, contest, message) || !countersignatureHolds(verifier, contest, guestDraft, body))
+      throw new ApiError("DIKAST_GUEST_FORGED", "this draft was not signed with the guest's key");
+    if (state.live !== null && !isCurrentLogin(state.live.ledger, message.signer, body.login?.key))
+      throw new ApiError("DIKAST_LOGIN_RESET", LOGIN_RESET);
+    return message.signer;
+  });
+  const [author, other] = new Set(authors);
+  if (author === undefined || other !== undefined) throw malformed("the drafts must have one author");
+  return author;
+}
+
+/** A version replaces only those that it was written on top of. Resolves when they are on disk. @throws ApiError */
+export async function saveDrafts(directory: string, guest: NodeId, added: readonly string[]): Promise<void> {
+  if (waiting >= WAITING_MAX) throw new ApiError("DIKAST_GUEST_PACE", "this host is busy with other drafts");
+  await inTurn(async () => {
+    const { drafts: before = [], isErased = false } = fileOf(guest).read(directory) ?? {};
+    if (isErased) throw new ApiError("DIKAST_NOT_A_GUEST", "the organizers have erased this contestant");
+    const drafts = added.reduce(withDraft, before);
+    const growth = sizeOf(drafts) - sizeOf(before);
+    const total = (bytesByDirectory.get(directory) ?? (await bytesIn(directory))) + growth;
+    const isFull = drafts.length > GUEST_DRAFTS_MAX || sizeOf(drafts) > GUEST_CHARACTERS_MAX;
+    if (isFull || (growth > 0 && total > CONTEST_BYTES_MAX))
+      throw new ApiError("DIKAST_TOO_MANY", "the organizer's machine has no room for more drafts");
+    await write(directory, guest, { drafts });
+    bytesByDirectory.set(directory, total);
+  });
+}
+
+/** A marker stays, so that a browser cannot bring its copies back. The contest need not be open. */
+export async function eraseDrafts(directory: string, guest: NodeId): Promise<void> {
+  await inTurn(async () => {
+    await write(directory, guest, { drafts: [], isErased: true });
+    bytesByDirectory.delete(directory);
+  });
+}
+
+function parsed(signed: string): NonNullable<ReturnType<typeof parseDraft>> {
+  const draft = parseDraft(signed);
+  if (draft === undefined) throw malformed("this is not a signed draft");
+  return draft;
+}
+
+function withDraft(drafts: StoredDraft[], signed: string): StoredDraft[] {
+  const { name, edits } = parsed(signed).body;
+  if (drafts.some((each) => each.name === name && includesEdits(each.edits, edits))) return drafts;
+  return [...drafts.filter((each) => each.name !== name || !includesEdits(edits, each.edits)), { name, edits, signed }];
+}
+
+function sizeOf(drafts: readonly StoredDraft[]): number {
+  return JSON.stringify(drafts).length;
+}
+
+async function bytesIn(directory: string): Promise<number> {
+  let total = 0;
+  for (const name of await readdir(path.join(directory, FOLDER)).catch(ifMissing([])))
+    if (name.endsWith(".json")) total += (await statOf(path.join(directory, FOLDER, name)))?.size ?? 0;
+  return total;
+}
+
+async function write(directory: string, guest: NodeId, content: v.InferOutput<typeof CONTENT>): Promise<void> {
+  await mkdir(path.join(directory, FOLDER), { recursive: true });
+  await fileOf(guest).write(directory, content);
+}
+
+/** One write at a time, so that a class that is typing cannot delay the log's writes. */
+async function inTurn(change: () => Promise<void>): Promise<void> {
+  waiting += 1;
+  const result = lastChange.then(change).finally(() => (waiting -= 1));
+  lastChange = result.catch(() => undefined);
+  await result;
+}

@@ -1,0 +1,90 @@
+/**
+ * Delivers everything that waits in a browser, in every contest and whoever is signed in. It is all signed, so the
+ * courier enters each host with a key of its own and learns nothing about the results.
+ */
+import type { GuestHost } from "../api/operations/guests.ts";
+import { fromBase64 } from "../model/base64.ts";
+import { Copies } from "./copies.ts";
+import { DRAFTS } from "./drafts.ts";
+import { ENTER_MS_MAX, HostConnection } from "./host.ts";
+import { newKey } from "./key.ts";
+import { type GuestMemory, nameIn } from "./memory.ts";
+import { isFinal, timeOf } from "./outbox.ts";
+import { draftsIn, keeperFor, sendDrafts } from "./sending-drafts.ts";
+import type { Unlogged } from "./store.ts";
+
+/** Whether an open page is sending this guest's messages and drafts already. */
+type IsHandled = (contest: string, guest: string | undefined) => boolean;
+
+/** Makes one attempt. Returns false if nothing was waiting. */
+export async function deliverAll(
+  address: string,
+  memory: GuestMemory,
+  isHandled: IsHandled = () => false,
+): Promise<boolean> {
+  const attempts = memory.visited().map(async (contest) => {
+    const messages = memory
+      .unloggedIn<Unlogged>(contest)
+      .filter((each) => each.view?.refusal == null && !isHandled(contest, signerOf(each)));
+    const prefix = `${DRAFTS}${contest}/`;
+    const authors = draftsIn(memory, prefix, "waiting")
+      .map((place) => place.slice(prefix.length).split("/")[0])
+      .filter((author) => !isHandled(contest, author));
+    if (messages.length + authors.length === 0) return false;
+    const known = (memory.parsed(nameIn(contest, "hosts")) ?? []) as readonly GuestHost[];
+    const host = await enterAny([address, ...known.flatMap(({ addresses }) => addresses)], contest);
+    if (host === undefined) return true;
+    await deliverInOrder(host, memory, messages);
+    const keeper = authors.length === 0 ? undefined : await keeperFor(host, known, newKey());
+    if (keeper === undefined) return true;
+    for (const author of new Set(authors))
+      await sendDrafts(keeper, memory, `${prefix}${author}/`).catch(() => undefined);
+    return true;
+  });
+  return (await Promise.all(attempts)).includes(true);
+}
+
+async function enterAny(
+  [first = "", ...others]: readonly string[],
+  contest: string,
+): Promise<HostConnection | undefined> {
+  const enter = async (address: string): Promise<HostConnection> =>
+    await HostConnection.enter(address, newKey, contest);
+  return await enter(first)
+    .catch(async () => await Promise.any(others.filter((each) => each !== first).map(enter)))
+    .catch(() => undefined);
+}
+
+function signerOf({ signer, view }: Unlogged): string | undefined {
+  return signer ?? view?.submitter;
+}
+
+/** A submission never overtakes an earlier one of its author for the same problem. */
+async function deliverInOrder(host: HostConnection, memory: GuestMemory, messages: readonly Unlogged[]): Promise<void> {
+  const stalled = new Set<string>();
+  for (const unlogged of messages.toSorted((a, b) => timeOf(a) - timeOf(b))) {
+    const queue = `${signerOf(unlogged)}/${unlogged.view?.problem ?? unlogged.id}`;
+    if (!stalled.has(queue)) await deliver(host, memory, unlogged).catch(() => stalled.add(queue));
+  }
+}
+
+/** It stays in the browser until the log has it. @throws if another attempt may succeed */
+async function deliver(host: HostConnection, memory: GuestMemory, unlogged: Unlogged): Promise<void> {
+  const [{ id, message, view }, contest] = [unlogged, host.contest.id];
+  const copies = new Copies(memory, () => `${contest}/${signerOf(unlogged)}`);
+  const { receipt = null, startedAt } = copies.find(id) ?? {};
+  // If the log has lost an individual window, only its owner's key can open it again.
+  if (startedAt != null) return;
+  const request = { sealed: host.sealed(fromBase64(message)), receipt };
+  try {
+    if (!(await host.ask("deliver", request, undefined, AbortSignal.timeout(ENTER_MS_MAX))).isLogged) return;
+    memory.dropUnlogged(contest, id);
+    if (view !== null) copies.add(id, JSON.stringify(unlogged));
+  } catch (error) {
+    if (!isFinal(error)) throw error;
+    // Its author was told that the submission is saved, and finds it in their list with the reason.
+    const refused = JSON.stringify({ ...unlogged, view: { ...view, refusal: error.message } });
+    if (view === null) memory.dropUnlogged(contest, id);
+    else memory.write(nameIn(contest, `unlogged/${id}`), refused);
+  }
+}

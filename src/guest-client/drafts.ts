@@ -1,0 +1,171 @@
+/**
+ * One guest's drafts in one contest. The browser stores them as the host does, encrypted and signed, so they are
+ * unreadable once the key has left the browser, and can still be delivered.
+ */
+import { toBase64 } from "../model/base64.ts";
+import { toHex } from "../model/bytes.ts";
+import {
+  type Edits,
+  editsAfter,
+  GUEST_DRAFT_KIND,
+  guestDraft,
+  includesEdits,
+  parseDraft,
+} from "../model/guest-draft.ts";
+import type { ContestId } from "../model/ids.ts";
+import { contestOfKey } from "../model/page-storage.ts";
+import { decryptDeterministic, deriveKey, encryptDeterministic } from "../model/secrecy.ts";
+import { encodeMessage, signMessage } from "../model/signing.ts";
+import { type GuestKey, keyIn, secretBytes } from "./key.ts";
+import { type GuestMemory, nameIn } from "./memory.ts";
+import { countersigned } from "./messages.ts";
+
+/** The contest, the guest and the draft's name follow. */
+export const DRAFTS = "dikast/work/";
+
+export interface DraftRecord {
+  /** This browser's name in the draft's version vector. */
+  readonly writer: string;
+  readonly signed: string;
+  readonly at: number;
+  /** A refused draft is not sent again until its author returns. */
+  readonly state: "waiting" | "saved" | "refused";
+}
+
+interface Version {
+  readonly name: string;
+  readonly text: string;
+  readonly edits: Edits;
+  readonly at: number;
+}
+
+export interface DraftChange {
+  readonly name: string;
+  /** The texts that did not become the draft. The caller keeps them. */
+  readonly others: readonly string[];
+  /** False if the draft was merely continued on another device. */
+  readonly isConflict: boolean;
+}
+
+export function recordIn(memory: GuestMemory, place: string): DraftRecord | undefined {
+  const record = memory.parsed(place) as DraftRecord | null;
+  return typeof record?.signed === "string" ? record : undefined;
+}
+
+export class Drafts {
+  /** The beginning of the names of this guest's records in the storage. */
+  readonly prefix: string;
+  readonly #memory: GuestMemory;
+  readonly #contest: ContestId;
+  readonly #key: GuestKey;
+
+  /** The key is fixed, so a tab that is still open after someone else has signed in cannot write into their drafts. */
+  constructor(memory: GuestMemory, contest: string, key: GuestKey) {
+    this.prefix = `${DRAFTS}${contest}/${key.signer.id}/`;
+    this.#memory = memory;
+    this.#contest = contest as ContestId;
+    this.#key = key;
+  }
+
+  names(): readonly string[] {
+    return this.#memory.names(this.prefix).map((place) => place.slice(this.prefix.length));
+  }
+
+  isWaiting(): boolean {
+    return this.names().some((name) => recordIn(this.#memory, this.prefix + name)?.state === "waiting");
+  }
+
+  read(name: string): string | null {
+    return this.#own(name)?.text ?? null;
+  }
+
+  /** Returns false if the storage is full. This tab then has the draft, and can still send it. */
+  write(name: string, text: string, at = Date.now()): boolean {
+    const own = this.#own(name);
+    if (own?.text !== text) this.#writeOver(own === undefined ? [] : [own], { name, text, at });
+    return !this.#memory.isUnsaved(this.prefix + name);
+  }
+
+  /** Takes over the drafts that are stored as plain text: those of 0.4.0 and earlier, and those from a fail-over. */
+  adoptPlain(): readonly DraftChange[] {
+    const names = this.#memory.names("dikast/").filter((name) => contestOfKey(name) === this.#contest);
+    return names.map((name) => {
+      const [text, before] = [this.#memory.read(name) ?? "", this.read(name)];
+      // A full storage may have room for one of the two forms only.
+      this.#memory.write(name, null);
+      if (!this.write(name, text, Number(/^\{"at":(\d{1,15})/.exec(text)?.[1] ?? 0))) this.#memory.write(name, text);
+      return { name, others: before === null || before === text ? [] : [before], isConflict: false };
+    });
+  }
+
+  /**
+   * Combines the host's drafts with this browser's. Of two versions in conflict, the later one becomes the draft. A draft
+   * for which `isInUse` is true stays as it is. Whatever the host lacks waits to be sent.
+   */
+  merge(signed: readonly string[], isInUse: (name: string) => boolean = () => false): readonly DraftChange[] {
+    const all = signed.flatMap((each) => this.#open(each) ?? []);
+    return [...new Set([...this.names(), ...all.map(({ name }) => name)])].flatMap((name) => {
+      const [own, held] = [this.#own(name), all.filter((each) => each.name === name)];
+      const unseen = held.filter(({ edits }) => own === undefined || !includesEdits(own.edits, edits));
+      const isHeld = own !== undefined && held.some(({ edits }) => includesEdits(edits, own.edits));
+      // It is signed again, because the login may have been reset.
+      if (own !== undefined && !isHeld) this.#store(own, "waiting");
+      const isContinued = own !== undefined && unseen.some(({ edits }) => includesEdits(edits, own.edits));
+      const rivals = [...(own === undefined || isContinued ? [] : [own]), ...unseen].toSorted((a, b) => b.at - a.at);
+      const [latest] = rivals;
+      if (unseen.length === 0 || latest === undefined) return [];
+      const kept = own !== undefined && isInUse(name) ? own : latest;
+      const others = rivals.map(({ text }) => text).filter((text) => text !== kept.text);
+      const isConflict = others.length > 0;
+      if (own !== undefined && isInUse(name)) return { name, others, isConflict };
+      if (rivals.length === 1) this.#store(latest, "saved");
+      else this.#writeOver(rivals, latest);
+      // Teammates share a login, so what was typed here may have been replaced by someone else.
+      const wasTypedHere = isContinued && own.edits.at(-1)?.writer === this.#writerOf(name) && own.text !== kept.text;
+      return { name, others: wasTypedHere ? [...others, own.text] : others, isConflict };
+    });
+  }
+
+  #own(name: string): Version | undefined {
+    return this.#open(recordIn(this.#memory, this.prefix + name)?.signed ?? "");
+  }
+
+  #open(signed: string): Version | undefined {
+    const body = parseDraft(signed)?.body;
+    const plain = body && decryptDeterministic(this.#keyFor(body.name), body.box);
+    return body && plain && { ...body, text: new TextDecoder().decode(plain) };
+  }
+
+  /** A record that was dropped starts again with a new writer, whose edits cannot be mistaken for the earlier ones. */
+  #writerOf(name: string): string {
+    return recordIn(this.#memory, this.prefix + name)?.writer ?? toHex(secretBytes(6));
+  }
+
+  #writeOver(earlier: readonly Version[], next: Omit<Version, "edits">): void {
+    const writer = this.#writerOf(next.name);
+    const seen = earlier.map(({ edits }) => edits);
+    this.#store({ ...next, edits: editsAfter(seen, writer) }, "waiting", writer);
+  }
+
+  #store({ name, text, edits, at }: Version, state: DraftRecord["state"], writer = this.#writerOf(name)): void {
+    const box = encryptDeterministic(this.#keyFor(name), new TextEncoder().encode(text));
+    const body = countersigned({ key: this.#key, contest: this.#contest }, guestDraft, { name, edits, at, box });
+    const signed = toBase64(encodeMessage(signMessage(this.#key.signer, this.#contest, GUEST_DRAFT_KIND, body)));
+    this.#memory.write(this.prefix + name, JSON.stringify({ writer, signed, at, state } satisfies DraftRecord));
+  }
+
+  #keyFor(name: string): Uint8Array {
+    return deriveKey(this.#key.secret, "draft", JSON.stringify([this.#contest, name]));
+  }
+}
+
+/**
+ * Up to 0.4.0, drafts named no owner. They go to the key that was last used in their contest. 0.3.0 and earlier
+ * remembered one contest only, and for the others `fallback` is used.
+ */
+export function migrateDrafts(memory: GuestMemory, fallback: string | null = null): void {
+  for (const contest of new Set(memory.names("dikast/").flatMap((name) => contestOfKey(name) ?? []))) {
+    const key = keyIn(memory.read(nameIn(contest, "key")) ?? fallback ?? "");
+    if (key !== undefined) new Drafts(memory, contest, key).adoptPlain();
+  }
+}

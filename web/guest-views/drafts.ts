@@ -1,0 +1,136 @@
+/** Stores a guest's work under their key, and keeps it in step with the copy at the organizer's host. */
+import { signal } from "@preact/signals";
+import type { DraftChange, Drafts, Guest } from "../../src/guest-client/index.ts";
+import { contestOfKey } from "../../src/model/page-storage.ts";
+import { GUEST_CONTEST } from "../base.ts";
+import { keepReplaced } from "../editor/replaced.ts";
+import { onEvent } from "../events.ts";
+import { toast } from "../parts/announce.tsx";
+import { contestNow } from "../state/contest.ts";
+import { isRestored } from "../state/restored.ts";
+import { read, useWorkStorage } from "../state/settings.ts";
+import { loginTexts } from "../texts/en/login.ts";
+import { hasLeft, memory } from "./contests.ts";
+
+const SEND_DELAY_MS = 1_500;
+const SEND_DELAY_MS_MAX = 30_000;
+/** After this time the editor opens with what the browser has. */
+const RESTORE_MS_MAX = 4_000;
+const FETCH_EVERY_MS_MIN = 2_000;
+/** A program that was edited in this tab so recently is not replaced, because teammates may work on one problem. */
+const IN_USE_MS = 10 * 60_000;
+/** These apply to all contests until the person signs out, and are saved with this contest's drafts as well. */
+const PERSONAL: ReadonlySet<string> = new Set(["dikast/templates", "dikast/question"]);
+
+export const draftState = signal<"saved" | "waiting" | "refused">("waiting");
+
+let drafts: Drafts | undefined;
+let timer: ReturnType<typeof setTimeout> | undefined;
+let delayMs = SEND_DELAY_MS;
+let fetchedMs = Number.NEGATIVE_INFINITY;
+let isClosing = false;
+let isFetchDue = true;
+const editedAt = new Map<string, number>();
+
+/** The guest's work in this contest, as plain text by storage key. */
+export function ownWork(): readonly (readonly [name: string, text: string])[] {
+  return (drafts?.names() ?? []).map((name) => [name, read(name) ?? ""]);
+}
+
+/** Call once, when the guest has a name. */
+export function keepDrafts(guest: Guest): void {
+  const own = (drafts = guest.drafts());
+  useWorkStorage({
+    has: (name) => PERSONAL.has(name) || contestOfKey(name) === GUEST_CONTEST,
+    read: (name) => (PERSONAL.has(name) ? memory.read(name) : null) ?? own.read(name),
+    write: (name, text) => {
+      if (PERSONAL.has(name) && !hasLeft.peek()) memory.write(name, text);
+      if (name.startsWith("dikast/draft/")) editedAt.set(name, Date.now());
+      if (draftState.peek() === "saved") draftState.value = "waiting";
+      // A hidden tab may be closing, and its timers would never fire.
+      if (document.hidden || isClosing) queueMicrotask(() => void send(guest, own));
+      sendSoon(guest, own);
+      return own.write(name, text, Math.round(contestNow()));
+    },
+  });
+  apply(own.adoptPlain());
+  for (const name of own.names()) announceChange(name);
+  for (const name of PERSONAL) if (own.read(name) === null && read(name) !== null) own.write(name, read(name) ?? "", 0);
+
+  addEventListener("storage", ({ key, oldValue, newValue }) => {
+    // Another tab may only have delivered the draft, and announcing that would undo the latest keystrokes.
+    if (key?.startsWith(own.prefix) === true && versionIn(oldValue) !== versionIn(newValue))
+      announceChange(key.slice(own.prefix.length));
+  });
+  const onReturn = (): void => void (performance.now() - fetchedMs > FETCH_EVERY_MS_MIN && synchronize(guest, own));
+  addEventListener("focus", onReturn);
+  addEventListener("pageshow", () => (isClosing = false));
+  addEventListener("pagehide", () => {
+    isClosing = true;
+    void send(guest, own);
+  });
+  document.addEventListener("visibilitychange", () => (document.hidden ? void send(guest, own) : onReturn()));
+  onEvent(({ type }) => {
+    if (type !== "hello") return;
+    setTimeout(() => (isRestored.value = true), RESTORE_MS_MAX);
+    void synchronize(guest, own);
+  });
+}
+
+async function synchronize(guest: Guest, own: Drafts): Promise<void> {
+  if (hasLeft.peek()) return;
+  fetchedMs = performance.now();
+  const held = await guest.fetchDrafts().catch(() => undefined);
+  isFetchDue = held === undefined;
+  if (held !== undefined) apply(own.merge(held, isInUse));
+  isRestored.value = true;
+  if (isFetchDue) retry(guest, own);
+  else await send(guest, own);
+}
+
+async function send(guest: Guest, own: Drafts): Promise<void> {
+  if (hasLeft.peek()) return;
+  const startedMs = performance.now();
+  try {
+    const isAccepted = await guest.sendDrafts(own);
+    if (!isAccepted && draftState.peek() !== "refused") toast(loginTexts().drafts.refused, { tone: "slow" });
+    draftState.value = !isAccepted ? "refused" : own.isWaiting() ? "waiting" : "saved";
+    // A slow host gets fewer requests.
+    delayMs = Math.min(Math.max(SEND_DELAY_MS, 5 * (performance.now() - startedMs)), SEND_DELAY_MS_MAX);
+  } catch {
+    retry(guest, own);
+  }
+}
+
+function retry(guest: Guest, own: Drafts): void {
+  delayMs = Math.min(2 * delayMs, SEND_DELAY_MS_MAX);
+  sendSoon(guest, own);
+}
+
+function sendSoon(guest: Guest, own: Drafts): void {
+  timer ??= setTimeout(() => {
+    timer = undefined;
+    void (isFetchDue ? synchronize(guest, own) : send(guest, own));
+  }, delayMs);
+}
+
+function isInUse(name: string): boolean {
+  return Date.now() - (editedAt.get(name) ?? 0) < IN_USE_MS;
+}
+
+function versionIn(record: string | null): string | undefined {
+  return /"at":\d+/.exec(record ?? "")?.[0];
+}
+
+function apply(changes: readonly DraftChange[]): void {
+  for (const { name } of changes) if (!isInUse(name)) announceChange(name);
+  let hasConflict = false;
+  for (const { name, others, isConflict } of changes)
+    for (const text of others) if (keepReplaced(name, text, isConflict) && isConflict) hasConflict = true;
+  if (hasConflict) toast(loginTexts().conflict, { tone: "slow" });
+}
+
+/** The editor and the settings then treat it like a change in another tab. */
+function announceChange(name: string): void {
+  dispatchEvent(new StorageEvent("storage", { key: name, newValue: read(name) }));
+}

@@ -1,0 +1,126 @@
+/** The state of the guests' home page. It asks the host again and again, so a new lesson appears without a reload. */
+import { signal } from "@preact/signals";
+import type { Guest } from "../../src/guest-client/index.ts";
+import { contestPath } from "../../src/model/contest-path.ts";
+import type { ListedContest } from "../../src/servers/guests/index.ts";
+import { urlAt, withoutBase } from "../base.ts";
+import { errorText } from "../error-text.ts";
+import { loginTexts } from "../texts/en/login.ts";
+import { t } from "../texts/index.ts";
+import { guestIn, hasLeft, keepDelivering, listContests, memory } from "./contests.ts";
+import { prepareBrowser } from "./leaving.tsx";
+import { loginInLink } from "./login.tsx";
+import { type Overview, overviewIn, updateOverview } from "./overview.ts";
+
+const LIST_EVERY_MS = 4_000;
+const OVERVIEW_EVERY_MS = { running: 20_000, upcoming: 20_000, finished: 300_000 } as const;
+/** The host must open a closed contest to answer, so only the latest few are asked. */
+const CLOSED_ASKED_MAX = 3;
+
+export const contests = signal<readonly ListedContest[]>([]);
+export const isOnline = signal(true);
+/** The contests in which this person has a name. */
+export const own = signal<ReadonlyMap<string, Overview | null>>(new Map());
+export const fault = signal("");
+export const isBusy = signal(false);
+
+const guests = new Map<string, { readonly key: string | null; readonly guest: Guest }>();
+const askedMs = new Map<string, number>();
+
+/** Call once, before the first render. */
+export async function loadGuestHome(): Promise<void> {
+  // A tab that is reloaded after a second contest has started returns to its own.
+  const [last, path] = [sessionStorage.getItem("dikast/guest-tab"), withoutBase(location.pathname)];
+  if (last !== null && path !== "/" && path !== "/history")
+    return location.replace(urlAt(contestPath(last), path + location.hash));
+  prepareBrowser();
+  await list();
+  void keepDelivering();
+  addEventListener("storage", ({ key }) => void (key?.startsWith("dikast/guest-") !== false && showOwn()));
+  addEventListener("pageshow", showOwn);
+  const link = loginInLink();
+  const isOther = link !== undefined && memory.login() !== null && !memory.isLogin(link.username);
+  if (link !== undefined && (!isOther || confirm(loginTexts().other(ownName() ?? "", link.username))))
+    void signIn(link.username, link.password).then(follow);
+  else void follow();
+}
+
+/** The name in the latest contest. Null if nobody is signed in. */
+export function ownName(): string | null {
+  const overviews = own.value;
+  const names = contests.value.map(({ contest }) => overviews.get(contest)?.name ?? "");
+  return names.find((name) => name !== "") ?? memory.login()?.username ?? null;
+}
+
+/** Tries the login in the contests that have logins. */
+export async function signIn(username: string, password: string): Promise<void> {
+  [isBusy.value, fault.value] = [true, ""];
+  const entered: ListedContest[] = [];
+  for (const each of asked()) {
+    if (each.hasLogins === false || (each.hasLogins === null && entered.length > 0)) continue;
+    try {
+      await (await guestIn(each.contest)).signIn(username, password);
+      entered.push(each);
+    } catch (error) {
+      const isWrong = (error as { readonly code?: string }).code === "DIKAST_WRONG_LOGIN";
+      if (!isWrong && each.hasLogins === true) fault.value = errorText(error);
+    }
+  }
+  if (entered.length === 0) fault.value ||= isOnline.peek() ? loginTexts().wrong : t().guest.noHost;
+  isBusy.value = false;
+  askedMs.clear();
+  showOwn();
+  const [only, second] = entered.filter(({ stage }) => stage !== "finished");
+  if (only !== undefined && second === undefined) location.assign(urlAt(contestPath(only.contest)));
+  else await updateAll();
+}
+
+async function follow(): Promise<void> {
+  while (!hasLeft.peek()) {
+    if (!document.hidden && isOnline.peek()) await updateAll();
+    await new Promise((resolve) => setTimeout(resolve, LIST_EVERY_MS));
+    if (!document.hidden) await list();
+  }
+}
+
+async function list(): Promise<void> {
+  const listed = await listContests();
+  isOnline.value = listed !== null;
+  if (listed !== null) contests.value = listed;
+  showOwn();
+}
+
+function showOwn(): void {
+  own.value = new Map(memory.contests().map((contest) => [contest, overviewIn(contest)]));
+}
+
+/** A contest that was opened for a guest counts too, or each round would open the next few. */
+function asked(): readonly ListedContest[] {
+  const latest = contests
+    .peek()
+    .filter(({ stage }) => stage === "finished")
+    .slice(0, CLOSED_ASKED_MAX);
+  return contests.peek().filter((each) => each.hasLogins !== null || latest.includes(each));
+}
+
+async function updateAll(): Promise<void> {
+  for (const each of asked()) {
+    const id = `${each.contest} ${each.stage} ${each.hasLogins === false}`;
+    const isFresh = performance.now() - (askedMs.get(id) ?? Number.NEGATIVE_INFINITY) < OVERVIEW_EVERY_MS[each.stage];
+    if (isFresh || isBusy.peek() || hasLeft.peek()) continue;
+    askedMs.set(id, performance.now());
+    await update(each).catch(() => undefined);
+    showOwn();
+  }
+}
+
+async function update({ contest, hasLogins }: ListedContest): Promise<void> {
+  const key = memory.keyIn(contest);
+  if (key === null && (hasLogins === false || memory.login() === null)) return;
+  const known = guests.get(contest);
+  const guest = known?.key === key ? known.guest : await guestIn(contest);
+  guests.set(contest, { key, guest });
+  // One login opens all contests of its class.
+  if ((key === null || guest.isReset.peek()) && !(await guest.signInAgain())) return;
+  await updateOverview(guest, contest);
+}

@@ -1,0 +1,76 @@
+/** Signing a guest out, in every tab and also while the host is off. */
+import { useSignal } from "@preact/signals";
+import { render } from "preact";
+import { useEffect } from "preact/hooks";
+import { keyIn, migrateDrafts, signOut } from "../../src/guest-client/index.ts";
+import { GUEST_CONTEST, urlAt, withBase } from "../base.ts";
+import { Mark } from "../parts/icon.tsx";
+import { loginTexts } from "../texts/en/login.ts";
+import { deliverNow, hasLeft, listContests, memory } from "./contests.ts";
+
+/** Whatever takes longer is delivered by the next page. */
+const DELIVER_MS_MAX = 2_000;
+const RETRY_MS = 2_000;
+
+const pause = async (ms: number): Promise<void> => await new Promise((resolve) => setTimeout(resolve, ms));
+
+/** Call once at startup, before anyone can sign in. */
+export function prepareBrowser(): void {
+  migrateDrafts(memory);
+  // A card's link may differ from the current address in its fragment only, and then no page would load.
+  addEventListener("hashchange", () => void (/[#&]login=/.test(location.hash) && location.reload()));
+}
+
+/** Call once the guest has a name. The page closes when another tab signs them out or signs someone else in. */
+export function followKey(): void {
+  const own = storedId();
+  const check = (): void => void (own !== undefined && storedId() !== own && closePage());
+  addEventListener("storage", ({ key }) => void ((key === null || key.includes("/key")) && check()));
+  // The Back button restores a page that has missed the storage's events.
+  addEventListener("pageshow", check);
+  document.addEventListener("visibilitychange", check);
+}
+
+function storedId(): string | undefined {
+  return keyIn(memory.keyIn(GUEST_CONTEST ?? "") ?? "")?.signer.id;
+}
+
+export function signOutGuest(): void {
+  // An open editor saves its draft as it closes.
+  closePage();
+  signOut(memory);
+}
+
+function closePage(): void {
+  if (hasLeft.peek()) return;
+  hasLeft.value = true;
+  document.title = "dikast";
+  render(<SignedOut />, document.getElementById("page") as HTMLElement);
+}
+
+/** Loading the next page while the host is off would end in the browser's error page, which delivers nothing. */
+function SignedOut() {
+  const isWaiting = useSignal(false);
+  const leave = async (): Promise<void> => {
+    setTimeout(() => (isWaiting.value = true), DELIVER_MS_MAX);
+    await Promise.race([deliverNow(), pause(DELIVER_MS_MAX)]);
+    for (; ; await pause(RETRY_MS)) {
+      const listed = await listContests();
+      if (listed === null) continue;
+      const isListed = listed.some(({ contest }) => contest === GUEST_CONTEST);
+      return location.replace(isListed ? withBase("/") : urlAt());
+    }
+  };
+  useEffect(() => void leave(), []);
+  return (
+    <main class="content">
+      <div class="sheet entrance" role="status">
+        <header>
+          <Mark />
+          <h1>{loginTexts().signedOut}</h1>
+          {isWaiting.value && <p>{loginTexts().signedOutMore}</p>}
+        </header>
+      </div>
+    </main>
+  );
+}

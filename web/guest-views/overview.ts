@@ -1,0 +1,51 @@
+/** A guest's name, deadline and points in one contest. The browser keeps them for when the contest is offline. */
+import { boardOf, hasMaximum, newStandings, record, unpacked } from "../../src/contest/index.ts";
+import { type Guest, nameIn } from "../../src/guest-client/index.ts";
+import { memory } from "./contests.ts";
+
+export interface Overview {
+  readonly name: string;
+  readonly startsAt: number | null;
+  /** The guest's own end, with any extra time. Null during a pause and before the start. */
+  readonly dueAt: number | null;
+  /** Null if there is nothing to count yet. `of` is null if there is no maximum. */
+  readonly result: { readonly unit: "micros" | "solved"; readonly got: number; readonly of: number | null } | null;
+}
+
+const ignore = (): void => {};
+
+export function overviewIn(contest: string): Overview | null {
+  const { key, overview } = (memory.parsed(nameIn(contest, "overview")) ?? {}) as { key?: string; overview?: Overview };
+  return key === memory.keyIn(contest) ? (overview ?? null) : null;
+}
+
+/** @throws NodeError */
+export async function updateOverview(guest: Guest, contest: string): Promise<void> {
+  const key = memory.keyIn(contest);
+  const { phase, startsAt, window } = (await guest.ask("status", {}, ignore)).status;
+  const hasBegun = phase === "running" || phase === "ended";
+  const overview: Overview = {
+    name: guest.name.peek() ?? "",
+    startsAt,
+    dueAt: hasBegun ? ((await guest.ask("life", {}, ignore)).life?.endsAt ?? null) : null,
+    result: hasBegun && window?.isClosed !== true ? await resultOf(guest) : null,
+  };
+  // Someone else may have signed in meanwhile.
+  if (key !== null && key === memory.keyIn(contest))
+    memory.write(nameIn(contest, "overview"), JSON.stringify({ key, overview }));
+}
+
+async function resultOf(guest: Guest): Promise<Overview["result"]> {
+  const { packed } = await guest.ask("standings", { packed: true, of: guest.id }, ignore);
+  if (packed == null) return null;
+  const standings = newStandings(packed.rules, packed.teams);
+  for (const submission of unpacked(packed)) record(standings, submission);
+  const { rules, rows, problems } = boardOf(standings, null);
+  const row = rows.find(({ team }) => team === guest.id);
+  // Relative points depend on the other teams.
+  if (row === undefined || problems.some(({ isRelative }) => isRelative)) return null;
+  if (rules !== "ioi") return { unit: "solved", got: row.solved, of: problems.length };
+  const worth = packed.rules.problems;
+  const of = worth.every(hasMaximum) ? worth.reduce((sum, { pointsMicros }) => sum + pointsMicros, 0) : null;
+  return { unit: "micros", got: row.pointsMicros, of };
+}
