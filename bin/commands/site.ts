@@ -27,6 +27,7 @@ import {
   writeSite,
 } from "../../src/site/index.ts";
 import { confirm } from "../support/confirm.ts";
+import { keysIn } from "../support/key-file.ts";
 import {
   CommandError,
   counted,
@@ -44,6 +45,8 @@ interface SiteOptions {
   readonly out: string;
   readonly anonymous?: true;
   readonly sources?: ArchiveChoices["sources"];
+  readonly problemsOnly?: true;
+  readonly keys?: string;
   readonly solutions?: true;
   readonly name?: string;
   readonly unfinished?: true;
@@ -68,6 +71,13 @@ export function registerSite(program: Command): void {
         "the contestants' submissions to publish (default: accepted, or none with --anonymous)",
       ).choices(SOURCE_CHOICES),
     )
+    .addOption(
+      new Option(
+        "--problems-only",
+        "publish an archive's problems and tests as a practice set, without any results",
+      ).conflicts("sources"),
+    )
+    .option("--keys <file>", "with --problems-only: the key file (dikast contest keys), if the tests were not released")
     .option("--solutions", "practice sets: also publish the editorials and the accepted reference solutions")
     .option("--name <name>", 'the name of the practice set that single packages form (default: "Practice")')
     .option("--unfinished", "publish a contest that has not ended, with its tests")
@@ -120,7 +130,17 @@ async function site(inputs: readonly string[], options: SiteOptions): Promise<vo
 async function read(inputs: readonly string[], work: string, options: SiteOptions): Promise<readonly Publication[]> {
   const isAnonymous = options.anonymous === true;
   const sources = options.sources ?? (isAnonymous ? "none" : "accepted");
-  const choices = { isAnonymous, sources, allowsRunning: options.unfinished === true, now: Date.now() };
+  const isProblemsOnly = options.problemsOnly === true;
+  if (options.keys !== undefined && !isProblemsOnly) throw usage("--keys needs --problems-only");
+  const keys = await keysIn(options.keys);
+  const choices = {
+    isAnonymous,
+    sources,
+    isProblemsOnly,
+    keys,
+    allowsRunning: options.unfinished === true,
+    now: Date.now(),
+  };
   const packs: readonly string[] = installedPacks().map(({ language }) => language);
   const languages = LANGUAGES.filter((language) => EMBEDDED_LANGUAGES.includes(language) || packs.includes(language));
   const practiceSet = async (contest: Contest, directory: string): Promise<Publication> =>
@@ -201,6 +221,12 @@ function remarkText(remark: SiteRemark): string {
       return `the scoreboard is still frozen or hidden, so the results of ${counted(remark.count, "submission")} are left out`;
     case "named-sources":
       return `${counted(remark.count, "source is", "sources are")} left out for containing a contestant's name`;
+    case "no-tests":
+      return `visitors cannot submit to ${remark.problems.join(", ")} without the tests; --problems-only publishes the tests without the results`;
+    case "suspected-names": {
+      const place = remark.problem === null ? remark.part : `${remark.part} of ${remark.problem}`;
+      return printable(`these words in the ${place} may be contestants' names: ${remark.words.join(", ")}`);
+    }
     case "no-compiler": {
       const advice =
         LANGUAGE_TABLE[remark.language].sandbox === "pack" ? `; run \`dikast languages add ${remark.language}\`` : "";

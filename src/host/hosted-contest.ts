@@ -46,7 +46,10 @@ export class HostedContestPage extends OrganizerBackend {
       ...forwarded(HOSTED_OPERATIONS, async (name, request) => await (await (hosted ??= load())).call(name, request)),
       ...forwarded(WEBSITE_OPERATIONS, async (name, request) => {
         const { WEBSITE_ROUTES } = await import("./website.ts");
-        return await route(WEBSITE_ROUTES, name, request, { roles: ["organizer"], target: { node, source: source() } });
+        return await route(WEBSITE_ROUTES, name, request, {
+          roles: ["organizer"],
+          target: { node, source: source(), dataDirectory: directory },
+        });
       }),
     };
   }

@@ -10,6 +10,7 @@ import { WEBSITE_OPERATIONS, type WebsiteChoices } from "../api/operations/websi
 import { auditDirectory } from "../archive/index.ts";
 import { fileNameOf } from "../contest/export/index.ts";
 import { isFolder, replaceFile } from "../files/index.ts";
+import { loadOrganized } from "../node/organizer/index.ts";
 import { zipFiles, type ZipInput } from "../packages/archive/index.ts";
 import { type Contest, readContest } from "../packages/index.ts";
 import type { PageBackend } from "../servers/page/index.ts";
@@ -19,6 +20,7 @@ import { version } from "./version.ts";
 
 interface WebsiteSource {
   readonly node: PageBackend;
+  readonly dataDirectory: string;
   /** The folder or file that the contest was created from, if it is known. */
   readonly source: string | null;
 }
@@ -40,7 +42,7 @@ export const WEBSITE_ROUTES: Routes<WebsiteSource> = implement(WEBSITE_OPERATION
 
 /** The site is made from the archive, as `dikast site` would make it. */
 async function withPlan<T>(
-  { node, source }: WebsiteSource,
+  { node, source, dataDirectory }: WebsiteSource,
   { hasSolutions, ...choices }: WebsiteChoices,
   use: (plan: SitePlan, work: string, downloads: string) => Promise<T>,
 ): Promise<T> {
@@ -48,14 +50,20 @@ async function withPlan<T>(
   const hooks = { signal: new AbortController().signal };
   const { file } = (await node.call("download", { what: "archive" }, hooks)) as ReplyOf<"download">;
   const archive = (await node.download?.(file)) ?? "";
+  const { teams } = (await node.call("roster", {}, hooks)) as ReplyOf<"roster">;
+  const { language } = (await node.call("classroom", {}, hooks)) as ReplyOf<"classroom">;
+  const keys = (await loadOrganized(dataDirectory))?.problemKeys;
   const { directory, cleanUp } = await auditDirectory();
   try {
     const publication = await publishArchive(archive, path.join(directory, "archive"), {
       ...choices,
       solutionsFrom,
+      keys: keys && new Map(keys.map(({ problem, key }) => [problem, key])),
+      names: teams.flatMap(({ name, members }) => [name, ...members]),
       now: Date.now(),
     });
-    return await use(await planSite([publication], installedPacks()), directory, path.dirname(archive));
+    const plan = await planSite([{ ...publication, language: language ?? publication.language }], installedPacks());
+    return await use(plan, directory, path.dirname(archive));
   } finally {
     await cleanUp();
   }

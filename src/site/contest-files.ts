@@ -40,7 +40,7 @@ export async function writeContest(
   publication: Publication,
   build: { readonly version: string; readonly profile: JudgeProfile },
 ): Promise<DataName> {
-  const { record, unpacked, judge } = publication;
+  const { record, unpacked, judge, language } = publication;
   const problems: Record<string, SiteProblem> = {};
   const testsByDirectory = new Map<string, DataName>();
   for (const { id, hasTests } of record.problems) {
@@ -62,7 +62,7 @@ export async function writeContest(
     const files = await sourcesOf(stored);
     submissions[stored.submission.id] = await data.addJson({ ...submission, files, tests } satisfies SiteSubmission);
   }
-  return await data.addJson({ ...build, record, judge, problems, submissions } satisfies SiteContest);
+  return await data.addJson({ ...build, record, judge, language, problems, submissions } satisfies SiteContest);
 }
 
 async function solutionsOf(

@@ -38,6 +38,8 @@ export interface SiteContest {
   /** The sandbox that the site carries, and the one that judged the contest. */
   readonly profile: JudgeProfile;
   readonly judge: JudgeRecord | null;
+  /** The language in which the editor opens for a new visitor. */
+  readonly language?: Language | undefined;
   readonly problems: Readonly<Record<string, SiteProblem>>;
   /** The {@link SiteSubmission} of each published submission, by its id. */
   readonly submissions: Readonly<Record<string, DataName>>;

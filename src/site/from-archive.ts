@@ -21,6 +21,7 @@ import {
   committed,
   decodeMessage,
   type Hash,
+  hashOf,
   LOG_RANGE_BYTES_MAX,
   MESSAGE_BYTES_MAX,
   type Statement,
@@ -30,10 +31,13 @@ import {
   type VerdictCertificate,
 } from "../model/index.ts";
 import { toUtf8 } from "../model/text.ts";
+import type { ProblemKeys } from "../node/packing/index.ts";
 import type { Contest } from "../packages/index.ts";
 import { SiteError } from "./errors.ts";
+import { practiceSetOf } from "./from-packages.ts";
 import { type NameFinder, Pseudonyms } from "./names.ts";
-import type { Publication, PublishedSubmission } from "./plan.ts";
+import { type Publication, type PublishedSubmission, usualLanguage } from "./plan.ts";
+import { suspectedNames } from "./suspected-names.ts";
 
 export interface ArchiveChoices {
   readonly isAnonymous: boolean;
@@ -43,12 +47,22 @@ export interface ArchiveChoices {
   readonly allowsRunning?: boolean;
   /** Its editorials and reference solutions replace those in the archive. */
   readonly solutionsFrom?: Contest | undefined;
+  /** Publishes the problems with all their tests as a practice set, and nothing about the contestants. */
+  readonly isProblemsOnly?: boolean | undefined;
+  /** For that, they open the tests that the contest has not released. */
+  readonly keys?: ProblemKeys | undefined;
+  /** More names to look for, because the log of a class has only pseudonyms. */
+  readonly names?: readonly string[];
   readonly now: number;
 }
 
 /** Unpacks the archive into `directory`, which is needed until the site is written. @throws SiteError, ApiError */
 export async function publishArchive(file: string, directory: string, choices: ArchiveChoices): Promise<Publication> {
-  const archived = await openArchivedContest(file, directory);
+  const archived = await openArchivedContest(
+    file,
+    directory,
+    choices.isProblemsOnly === true ? choices.keys : undefined,
+  );
   const { log, manifest } = archived;
   if (log.finalized === null && !isOverForAll(log.timeline, choices.now) && choices.allowsRunning !== true)
     throw new SiteError(
@@ -57,13 +71,46 @@ export async function publishArchive(file: string, directory: string, choices: A
     );
   const { solutionsFrom } = choices;
   const materials = solutionsFrom ? await storePackageMaterials(solutionsFrom, directory) : archived.materials;
-  const contest = { ...withoutWithheldTests(archived), materials };
+  const hasKeys = choices.isProblemsOnly === true && choices.keys !== undefined;
+  const contest = { ...(hasKeys ? archived : withoutWithheldTests(archived)), materials };
+  const pseudonyms =
+    choices.isAnonymous || choices.isProblemsOnly === true ? new Pseudonyms(contest, choices.names) : undefined;
+  const publication =
+    choices.isProblemsOnly === true ? problemsOf(contest) : await withResults(file, contest, choices, pseudonyms);
+  const suspected = pseudonyms === undefined ? [] : await suspectedNames(publication, pseudonyms.finder);
+  const language = usualLanguage(log.submissions.map((each) => each.language));
+  return { ...publication, language, remarks: [...publication.remarks, ...suspected] };
+}
+
+/** @throws SiteError */
+function problemsOf({ contest, manifest, problems, materials, packs }: ArchivedContest): Publication {
+  if (problems.size < manifest.problems.length)
+    throw new SiteError(
+      "DIKAST_SITE_INPUT",
+      `the tests of "${manifest.name}" are encrypted or not in its archive; save their keys with \`dikast contest keys --out FILE\`, and add --keys FILE`,
+    );
+  const unlimited = manifest.problems.map((entry) => ({ ...entry, submissionsMax: null }));
+  const unpacked = {
+    manifest: { ...manifest, startsAt: null, problems: unlimited },
+    problems,
+    statements: new Map(),
+    materials,
+  };
+  return { ...practiceSetOf(unpacked, hashOf(new TextEncoder().encode(`practice set\0${contest}`))), packs };
+}
+
+async function withResults(
+  file: string,
+  contest: ArchivedContest,
+  choices: ArchiveChoices,
+  pseudonyms: Pseudonyms | undefined,
+): Promise<Publication> {
+  const { log } = contest;
   const remarks: SiteRemark[] = log.finalized === null ? [{ type: "not-finalized" }] : [];
   const frozenFrom = hiddenFrom(contest.ledger, choices.now) ?? Number.POSITIVE_INFINITY;
   const record = publicRecordOf(contest, frozenFrom);
   const frozen = record.submissions.filter(({ at }) => at >= frozenFrom).length;
   if (frozen > 0) remarks.push({ type: "frozen", count: frozen });
-  const pseudonyms = choices.isAnonymous ? new Pseudonyms(contest) : undefined;
   const wanted = contest.kept.filter((each) => each.submission.at < frozenFrom && isWanted(contest, each, choices));
   const kept: StoredSubmission[] = [];
   for (const each of wanted) if (!(pseudonyms && (await mentions(each, pseudonyms.finder)))) kept.push(each);

@@ -1,7 +1,7 @@
 /** Turns problem packages into a practice set: a contest without teams, whose problems are all open. */
 import { randomBytes } from "node:crypto";
 import path from "node:path";
-import { problemIn, recordOfProblems } from "../api/archive/index.ts";
+import { problemIn, recordOfProblems, type UnpackedProblems } from "../api/archive/index.ts";
 import { storePackageMaterials } from "../archive/index.ts";
 import { type Hash, hashOf, type Instant, type Language, type Manifest, type ProblemEntry } from "../model/index.ts";
 import { BundleFiles } from "../node/bundles/index.ts";
@@ -10,7 +10,7 @@ import { openSealed, packContestProblem } from "../node/packing/index.ts";
 import type { OpenProblem } from "../node/practice/index.ts";
 import { type Contest, CONTEST_PROBLEMS_MAX, labelAt } from "../packages/index.ts";
 import { SiteError } from "./errors.ts";
-import type { Publication } from "./plan.ts";
+import { type Publication, usualLanguage } from "./plan.ts";
 
 export interface PackageChoices {
   /** Publishes the editorials and the accepted reference solutions. */
@@ -61,11 +61,20 @@ export async function publishPackages(
   const settings = manifestSettings(contest, contest.languages ?? choices.languages, 0);
   const manifest: Manifest = { ...settings, startsAt: null, problems: entries, judgeProfile: id };
   const materials = choices.hasSolutions ? await storePackageMaterials(contest, directory) : [];
-  const unpacked = { manifest, problems, statements: new Map(), materials };
+  const models = contest.problems
+    .flatMap((each) => each.package.submissions)
+    .filter((each) => each.path.startsWith("accepted/"));
+  const language = usualLanguage(models.map((each) => each.language));
+  return { ...practiceSetOf({ manifest, problems, statements: new Map(), materials }, id), language };
+}
+
+/** A contest without teams or results. The browser keeps the visitor's progress under `id`. */
+export function practiceSetOf(unpacked: UnpackedProblems, id: Hash): Publication {
+  const { manifest } = unpacked;
   const record = {
     ...recordOfProblems(unpacked),
     contest: id,
-    rules: { ...manifest.rules, startsAt: 0 as Instant, durationMs: manifest.durationMs, problems: entries },
+    rules: { ...manifest.rules, startsAt: 0 as Instant, durationMs: manifest.durationMs, problems: manifest.problems },
     teams: [],
     submissions: [],
     hiddenFrom: null,

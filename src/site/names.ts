@@ -6,16 +6,27 @@ import { fastSigner } from "../node/identity/index.ts";
 
 /** Shorter parts of a name, such as Max, are common in programs. They count only where they are capitalized. */
 const DISTINCT_LENGTH = 4;
+const ENDING_LENGTH_MAX = 3;
 /** `AdaLovelace` and `ada_lovelace` have two words each. */
 const WORD = /\p{Lu}[\p{Ll}\p{M}]+|\p{Lu}[\p{Lu}\p{M}]*(?!\p{Ll})|[\p{Ll}\p{Lo}\p{Lm}\p{M}]+/gu;
 /** These scripts have no spaces between words. */
 const UNSPACED = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]/u;
 /** Names such as "Team 7" share these with everyone. */
-const GENERIC: ReadonlySet<string> = new Set(["team", "the", "group", "contestant"]);
+const GENERIC: ReadonlySet<string> = new Set(["team", "the", "group", "contestant", "pupil"]);
+/** How people write these letters on a keyboard that lacks them. */
+const SPELLED_OUT: Readonly<Record<string, string>> = { ä: "ae", ö: "oe", ü: "ue", å: "aa", ø: "oe" };
+/** Unicode does not decompose these. */
+const PLAIN: Readonly<Record<string, string>> = { ß: "ss", æ: "ae", œ: "oe", ø: "o", ł: "l", đ: "d", ı: "i" };
 
 function folded(text: string): string {
-  return text.normalize("NFKD").replaceAll(/\p{M}/gu, "").toLowerCase();
+  return respelled(text.normalize("NFKD").replaceAll(/\p{M}/gu, ""), PLAIN);
 }
+
+function respelled(text: string, letters: Readonly<Record<string, string>>): string {
+  return text.toLowerCase().replaceAll(/[^a-z]/g, (letter) => letters[letter] ?? letter);
+}
+
+const isCapitalized = (word: string): boolean => !/^\p{Ll}/u.test(word);
 
 export class NameFinder {
   readonly #words = new Set<string>();
@@ -26,7 +37,7 @@ export class NameFinder {
       for (const [word] of name.normalize("NFC").matchAll(WORD)) {
         if (word.length < 2 || GENERIC.has(folded(word))) continue;
         if (UNSPACED.test(word)) this.#unspaced.add(word);
-        else this.#words.add(folded(word));
+        else this.#words.add(folded(word)).add(folded(respelled(word, SPELLED_OUT)));
       }
   }
 
@@ -42,9 +53,31 @@ export class NameFinder {
   without(text: string): string {
     let rest = text.normalize("NFC");
     for (const name of this.#unspaced) rest = rest.replaceAll(name, "…");
-    return rest.replaceAll(WORD, (word) =>
-      this.#words.has(folded(word)) && (word.length >= DISTINCT_LENGTH || !/^\p{Ll}/u.test(word)) ? "…" : word,
-    );
+    return rest.replaceAll(WORD, (word) => (this.#isName(word) ? "…" : word));
+  }
+
+  /** The names in a text, and the words that could be one with another ending, such as Adas, Kowalskiego or Ивану. */
+  suspectsIn(text: string): readonly string[] {
+    const composed = text.normalize("NFC");
+    const words = [...new Set(composed.match(WORD))].filter((word) => this.#isName(word) || this.#isInflected(word));
+    return [...words, ...[...this.#unspaced].filter((name) => composed.includes(name))];
+  }
+
+  #isName(word: string): boolean {
+    const spellings = [folded(word), folded(respelled(word, SPELLED_OUT))];
+    const owners = word.length > DISTINCT_LENGTH ? spellings.map((each) => each.replace(/s$/, "")) : [];
+    const isDistinct = word.length >= DISTINCT_LENGTH || isCapitalized(word);
+    return isDistinct && [...spellings, ...owners].some((each) => this.#words.has(each));
+  }
+
+  #isInflected(word: string): boolean {
+    if (word.length < DISTINCT_LENGTH || !isCapitalized(word)) return false;
+    const plain = folded(word);
+    return [...this.#words].some((name) => {
+      if (name.length < DISTINCT_LENGTH) return plain === `${name}s`;
+      const stem = name.length > DISTINCT_LENGTH ? name.slice(0, -1) : name;
+      return plain.startsWith(stem) && plain.length <= name.length + ENDING_LENGTH_MAX;
+    });
   }
 }
 
@@ -52,11 +85,12 @@ export class Pseudonyms {
   readonly finder: NameFinder;
   readonly #others = new Map<string, { readonly id: NodeId; readonly name: string }>();
 
-  constructor({ contest, log, ledger }: ArchivedContest) {
+  /** `names` are those that the log does not have. */
+  constructor({ contest, log, ledger }: ArchivedContest, names: readonly string[] = []) {
     const { teams } = ledger.standings;
     const everyone = new Set([...teams.keys(), ...ledger.administration.disqualified.keys()]);
     const members = [...teams.values()].flatMap((team) => [team.displayName, ...(team.members ?? [])]);
-    this.finder = new NameFinder([...members, ...[...everyone].flatMap((id) => log.names.get(id) ?? [])]);
+    this.finder = new NameFinder([...names, ...members, ...[...everyone].flatMap((id) => log.names.get(id) ?? [])]);
     // The order of the keys says nothing about the alphabet or the class list. Numbers on the scoreboard have no gaps.
     const order = (id: NodeId): string => `${teams.has(id) ? 0 : 1}${sha256(contest + id).toString("hex")}`;
     const sorted = [...everyone].map((id) => [order(id), id] as const).toSorted(([a], [b]) => (a < b ? -1 : 1));

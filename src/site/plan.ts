@@ -23,6 +23,8 @@ export interface Publication {
   readonly submissions: readonly PublishedSubmission[];
   readonly isAnonymous: boolean;
   readonly remarks: readonly SiteRemark[];
+  /** The language in which the editor opens for a new visitor. */
+  readonly language?: Language | undefined;
 }
 
 export interface PublishedSubmission extends Omit<SiteSubmission, "files" | "tests"> {
@@ -33,6 +35,11 @@ export interface SitePlan {
   readonly contests: readonly { readonly publication: Publication; readonly summary: ContestSummary }[];
   /** Also those of checkers and interactors. */
   readonly toolchains: readonly { readonly language: Language; readonly pack: PackReference | undefined }[];
+}
+
+/** Undefined unless more than three quarters of these are one language. */
+export function usualLanguage(used: readonly (Language | null | undefined)[]): Language | undefined {
+  return LANGUAGES.find((language) => used.filter((each) => each === language).length > 0.75 * used.length);
 }
 
 const RESERVED_FOLDERS = ["assets", "data", "toolchains"];
@@ -95,6 +102,7 @@ async function summaryOf(
       referenceSolutions: hasStatement ? referenceSolutionsOf(unpacked, id).length : 0,
     });
   }
+  const untested = problems.filter(({ tests }) => tests === null).map(({ label }) => label);
   const missing = languagesOf(publication).filter((language) => !isAvailable(language));
   return {
     name: record.manifest.name,
@@ -106,6 +114,10 @@ async function summaryOf(
     announcements: record.notices.length + record.questions.length,
     sources: submissions.length,
     languages: record.manifest.languages.filter(isAvailable),
-    remarks: [...remarks, ...missing.map((language) => ({ type: "no-compiler", language }) as const)],
+    remarks: [
+      ...remarks,
+      ...(untested.length === 0 ? [] : [{ type: "no-tests", problems: untested } as const]),
+      ...missing.map((language) => ({ type: "no-compiler", language }) as const),
+    ],
   };
 }

@@ -88,6 +88,8 @@ test("site: names in texts: found in any spelling, but not in ordinary code", ()
     "// by max muller",
     "# AdaLovelace",
     "LOVELACE_DEBUG",
+    "# Mueller",
+    "# Müllers Programm",
     "/* Max, 9b */",
     "//王小明的程序",
     "Mu\u0308ller",
@@ -99,6 +101,7 @@ test("site: names in texts: found in any spelling, but not in ordinary code", ()
     [true, false],
   );
   assert.equal(finder.without("Well done, Ada!"), "Well done, …!");
+  assert.deepEqual(finder.suspectsIn("Adas Karte, Müllerin, Maximum, 王小明的"), ["Adas", "Müllerin", "王小明"]);
 });
 
 test("site: a package: large tests are cut into parts, and only what judging or the statement needs is published", async (t) => {

@@ -13,6 +13,7 @@ import type {
 import { fileAddresses, publishedIds } from "./addresses.ts";
 import { loadJson, readTestFile } from "./data.ts";
 import { sourcesOf } from "./evidence.ts";
+import { siteFacts } from "./parts.ts";
 import { lazySandbox } from "./sandbox.ts";
 import { BrowserStore } from "./store.ts";
 
@@ -32,6 +33,11 @@ export async function siteContest(): Promise<OpenedContest> {
 async function open(): Promise<OpenedContest> {
   const site = await loadJson<SiteContest>(document.documentElement.dataset["file"] ?? "");
   for (const id of Object.keys(site.submissions)) publishedIds.add(id);
+  siteFacts.language = site.language;
+  const untested = site.record.manifest.problems.filter(
+    ({ id }) => !site.record.problems.some((each) => each.id === id && each.hasTests),
+  );
+  siteFacts.untested = untested.map(({ label }) => label);
   const store = new BrowserStore(site.record.contest);
   const sandbox = lazySandbox(site.profile);
   const training = new TrainingSession(publishedOf(site), store, async () => sandbox, Date.now);

@@ -3,9 +3,16 @@ import type { SiteIndex } from "../../src/site/index.ts";
 import { siteTexts } from "../texts/en/site.ts";
 import { locale } from "../texts/index.ts";
 import { siteUrl } from "./addresses.ts";
+import { siteFacts } from "./parts.ts";
 
 export function SiteIntro() {
-  return <p class="muted">{siteTexts().intro}</p>;
+  const { untested = [] } = siteFacts;
+  return (
+    <>
+      <p class="muted">{siteTexts().intro}</p>
+      {untested.length > 0 && <p class="message tone-slow">{siteTexts().untested(untested.join(", "))}</p>}
+    </>
+  );
 }
 
 export function SiteList() {

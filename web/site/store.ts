@@ -1,5 +1,6 @@
 /** A visitor's submissions and virtual participation in one contest, in the browser's database. */
 import type { TextStore } from "../../src/api/archive/training/index.ts";
+import { requestPersistence } from "../state/settings.ts";
 import { siteTexts } from "../texts/en/site.ts";
 
 const TABLE = "texts";
@@ -30,6 +31,7 @@ export class BrowserStore implements TextStore {
     await this.#use("readwrite", (table) => table.put(text, name)).catch((cause: unknown) => {
       throw new Error(siteTexts().notStored, { cause });
     });
+    requestPersistence();
     this.#tabs.postMessage(name);
   }
 

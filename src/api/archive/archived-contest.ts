@@ -8,7 +8,7 @@ import type { JudgedSubmission } from "../../contest/index.ts";
 import { judged } from "../../ledger/submission.ts";
 import type { Problem } from "../../model/index.ts";
 import { fastVerifier } from "../../node/identity/index.ts";
-import { PROBLEM_FILE } from "../../node/packing/index.ts";
+import { PROBLEM_FILE, type ProblemKeys } from "../../node/packing/index.ts";
 import type { OpenProblem } from "../../node/practice/index.ts";
 import { ApiError } from "../client/errors.ts";
 
@@ -25,8 +25,17 @@ export interface ArchivedContest extends AuditedArchive {
 export type UnpackedProblems = Pick<ArchivedContest, "manifest" | "problems" | "statements" | "materials">;
 
 /** Unpacks the archive into `directory`. @throws ApiError if it fails its audit; errors of the disk */
-export async function openArchivedContest(file: string, directory: string): Promise<ArchivedContest> {
-  const result = await auditArchive(createReadStream(file), { verifier: fastVerifier, directory, reexecute: "all" });
+export async function openArchivedContest(
+  file: string,
+  directory: string,
+  keys?: ProblemKeys,
+): Promise<ArchivedContest> {
+  const result = await auditArchive(createReadStream(file), {
+    verifier: fastVerifier,
+    directory,
+    keys,
+    reexecute: "all",
+  });
   if (!result.ok) throw new ApiError("DIKAST_ARCHIVE_INVALID", `${file} cannot be opened: ${result.fault.reason}`);
   const { audited } = result;
   const problems = new Map<string, OpenProblem>();

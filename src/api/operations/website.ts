@@ -8,6 +8,15 @@ export type SiteKind = "archive" | "problems";
 export type SiteRemark =
   | { readonly type: "not-finalized" }
   | { readonly type: "frozen" | "named-sources"; readonly count: number }
+  /** Visitors cannot submit to these problems, by their labels. */
+  | { readonly type: "no-tests"; readonly problems: readonly string[] }
+  | {
+      readonly type: "suspected-names";
+      readonly part: "title" | "announcements" | "statement" | "tests" | "solutions" | "submissions";
+      /** The problem's label. */
+      readonly problem: string | null;
+      readonly words: readonly string[];
+    }
   | { readonly type: "no-compiler"; readonly language: Language };
 
 /** What the organizer is shown. It is part of the output of `--json`. */
@@ -39,7 +48,13 @@ export interface ProblemSummary {
 
 export const SOURCE_CHOICES = ["accepted", "all", "none"] as const;
 
-const request = v.object({ isAnonymous: v.boolean(), sources: v.picklist(SOURCE_CHOICES), hasSolutions: v.boolean() });
+const request = v.object({
+  isAnonymous: v.boolean(),
+  sources: v.picklist(SOURCE_CHOICES),
+  hasSolutions: v.boolean(),
+  /** Publishes the problems with all their tests, and nothing about the contestants. */
+  isProblemsOnly: v.optional(v.boolean()),
+});
 
 export type WebsiteChoices = v.InferOutput<typeof request>;
 

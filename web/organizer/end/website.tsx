@@ -6,6 +6,7 @@ import { call, type ReplyOf, type RequestOf } from "../../node.ts";
 import { Dialog } from "../../parts/dialog.tsx";
 import { Icon } from "../../parts/icon.tsx";
 import { bytes } from "../../parts/quantity.ts";
+import { isClass } from "../../state/classroom.ts";
 import { life } from "../../state/contest.ts";
 import { websiteTexts } from "../../texts/en/organizer/website.ts";
 import { t } from "../../texts/index.ts";
@@ -34,7 +35,12 @@ export function Website() {
 
 function Form() {
   const words = websiteTexts();
-  const [choices, setChoices] = useState<Choices>({ isAnonymous: false, sources: "accepted", hasSolutions: false });
+  const [choices, setChoices] = useState<Choices>({
+    isAnonymous: false,
+    sources: "accepted",
+    hasSolutions: false,
+    isProblemsOnly: isClass.peek(),
+  });
   const [plan, setPlan] = useState<{ readonly choices: Choices; readonly summary: Summary | undefined } | null>(null);
   const [fault, setFault] = useState<string | null>(null);
   const [written, setWritten] = useState<"writing" | number | null>(null);
@@ -50,6 +56,7 @@ function Form() {
   }, [choices]);
   // Nothing can be downloaded that has not been listed.
   const summary = plan?.choices === choices ? plan.summary : undefined;
+  const hasResults = choices.isProblemsOnly !== true;
   const isWriting = written === "writing";
   const save = async (): Promise<void> => {
     setWritten("writing");
@@ -68,14 +75,25 @@ function Form() {
       <label class="ceremony-check">
         <input
           type="checkbox"
-          checked={choices.isAnonymous}
+          checked={!hasResults}
           disabled={isWriting}
-          onChange={({ currentTarget: { checked } }) =>
-            setChoices({ ...choices, isAnonymous: checked, sources: checked ? "none" : choices.sources })
-          }
+          onChange={(event) => setChoices({ ...choices, isProblemsOnly: event.currentTarget.checked })}
         />
-        {words.anonymous}
+        {words.problemsOnly}
       </label>
+      {hasResults && (
+        <label class="ceremony-check">
+          <input
+            type="checkbox"
+            checked={choices.isAnonymous}
+            disabled={isWriting}
+            onChange={({ currentTarget: { checked } }) =>
+              setChoices({ ...choices, isAnonymous: checked, sources: checked ? "none" : choices.sources })
+            }
+          />
+          {words.anonymous}
+        </label>
+      )}
       <label class="ceremony-check">
         <input
           type="checkbox"
@@ -85,21 +103,23 @@ function Form() {
         />
         {words.solutions}
       </label>
-      <label class="field">
-        {words.sources}
-        <select
-          class="input"
-          value={choices.sources}
-          disabled={isWriting}
-          onChange={(event) => setChoices({ ...choices, sources: event.currentTarget.value as Choices["sources"] })}
-        >
-          {Object.entries(words.sourceChoices).map(([value, text]) => (
-            <option key={value} value={value}>
-              {text}
-            </option>
-          ))}
-        </select>
-      </label>
+      {hasResults && (
+        <label class="field">
+          {words.sources}
+          <select
+            class="input"
+            value={choices.sources}
+            disabled={isWriting}
+            onChange={(event) => setChoices({ ...choices, sources: event.currentTarget.value as Choices["sources"] })}
+          >
+            {Object.entries(words.sourceChoices).map(([value, text]) => (
+              <option key={value} value={value}>
+                {text}
+              </option>
+            ))}
+          </select>
+        </label>
+      )}
       <h3>{words.contents}</h3>
       {summary === undefined ? fault === null && <span class="spinner" /> : <Contents summary={summary} />}
       <div role="status">
@@ -125,9 +145,12 @@ function Form() {
 
 function Contents({ summary }: { readonly summary: Summary }) {
   const words = websiteTexts();
-  const { problems, teams, isAnonymous, announcements, sources, remarks } = summary;
+  const { kind, problems, teams, isAnonymous, announcements, sources, remarks } = summary;
   const remarkText = (remark: Summary["remarks"][number]): string => {
     if (remark.type === "not-finalized") return words.notFinalized;
+    if (remark.type === "no-tests") return words.noTests(remark.problems.join(", "));
+    if (remark.type === "suspected-names")
+      return words.suspected(`${words.parts[remark.part]} ${remark.problem ?? ""}`.trim(), remark.words.join(", "));
     if (remark.type === "no-compiler") return words.noCompiler(t().editor.languages[remark.language]);
     return remark.type === "frozen" ? words.frozen(remark.count) : words.namedSources(remark.count);
   };
@@ -143,10 +166,15 @@ function Contents({ summary }: { readonly summary: Summary }) {
               `: ${[words.statement, tests === null ? words.samples : words.tests(tests), hasEditorial && words.editorial, referenceSolutions > 0 && words.references(referenceSolutions)].filter(Boolean).join(", ")}`}
           </li>
         ))}
-        <li>{isAnonymous ? words.numberedBoard(teams) : words.namedBoard(teams)}</li>
-        <li>{words.announcements(announcements)}</li>
-        <li>{words.published(sources)}</li>
+        {kind === "archive" && (
+          <>
+            <li>{isAnonymous ? words.numberedBoard(teams) : words.namedBoard(teams)}</li>
+            <li>{words.announcements(announcements)}</li>
+            <li>{words.published(sources)}</li>
+          </>
+        )}
       </ul>
+      {kind === "problems" && <p class="muted">{words.problemsOnlyMore}</p>}
       {isAnonymous && sources > 0 && <p class="message tone-slow">{words.recognizable}</p>}
       {remarks.map(remarkText).map((text) => (
         <p key={text} class="message tone-slow">

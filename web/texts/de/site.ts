@@ -6,7 +6,9 @@ const plural = /* @__PURE__ */ pluralOf("de");
 
 const texts: Translation<typeof siteTexts> = {
   contests: "Wettbewerbe",
-  intro: "Deine Lösungen werden in diesem Browser mit allen Testfällen bewertet. Nichts wird hochgeladen.",
+  intro: "Deine Lösungen werden in diesem Browser bewertet. Nichts wird hochgeladen.",
+  untested: (labels) =>
+    `Zu ${labels} kannst du nichts einsenden, weil die Testfälle nicht veröffentlicht wurden. Die Beispiele kannst du ausführen.`,
   practiceSet: "Übungsaufgaben",
   problems: (count) => plural(count, { one: "# Aufgabe", other: "# Aufgaben" }),
   teams: (count) => plural(count, { one: "# Team", other: "# Teams" }),

@@ -3,7 +3,9 @@ import { translated } from "../translated.ts";
 
 export const siteTexts = translated("site", {
   contests: "Contests",
-  intro: "Your solutions are judged in this browser, on the full tests. Nothing is uploaded.",
+  intro: "Your solutions are judged in this browser. Nothing is uploaded.",
+  untested: (labels: string) =>
+    `You cannot submit to ${labels}, because the tests were not published. You can still run the samples.`,
   practiceSet: "Practice set",
   problems: (count: number) => (count === 1 ? "1 problem" : `${count} problems`),
   teams: (count: number) => (count === 1 ? "1 team" : `${count} teams`),

@@ -6,7 +6,9 @@ const plural = /* @__PURE__ */ pluralOf("es");
 
 const texts: Translation<typeof siteTexts> = {
   contests: "Concursos",
-  intro: "Tus soluciones se evalúan en este navegador, con todos los casos de prueba. No se sube nada.",
+  intro: "Tus soluciones se evalúan en este navegador. No se sube nada.",
+  untested: (labels) =>
+    `No puedes enviar a ${labels} porque los casos no se publicaron. Sí puedes ejecutar los ejemplos.`,
   practiceSet: "Problemas de práctica",
   problems: (count) => plural(count, { one: "# problema", other: "# problemas" }),
   teams: (count) => plural(count, { one: "# equipo", other: "# equipos" }),

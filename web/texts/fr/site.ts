@@ -6,7 +6,9 @@ const plural = /* @__PURE__ */ pluralOf("fr");
 
 const texts: Translation<typeof siteTexts> = {
   contests: "Concours",
-  intro: "Vos solutions sont évaluées dans ce navigateur, sur tous les tests. Rien n’est envoyé.",
+  intro: "Vos solutions sont évaluées dans ce navigateur. Rien n’est envoyé.",
+  untested: (labels) =>
+    `Vous ne pouvez rien soumettre pour ${labels}, car les tests n’ont pas été publiés. Vous pouvez exécuter les exemples.`,
   practiceSet: "Problèmes d’entraînement",
   problems: (count) => plural(count, { one: "# problème", other: "# problèmes" }),
   teams: (count) => plural(count, { one: "# équipe", other: "# équipes" }),

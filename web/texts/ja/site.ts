@@ -3,7 +3,8 @@ import type { Translation } from "../translated.ts";
 
 const texts: Translation<typeof siteTexts> = {
   contests: "コンテスト",
-  intro: "解答はこのブラウザ内で、すべてのテストケースを使ってジャッジされます。何もアップロードされません。",
+  intro: "解答はこのブラウザ内でジャッジされます。何もアップロードされません。",
+  untested: (labels) => `テストが公開されていないため、${labels} には提出できません。サンプルは実行できます。`,
   practiceSet: "練習問題集",
   problems: (count) => `${count} 問`,
   teams: (count) => `${count} チーム`,

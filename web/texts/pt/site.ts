@@ -6,7 +6,9 @@ const plural = /* @__PURE__ */ pluralOf("pt");
 
 const texts: Translation<typeof siteTexts> = {
   contests: "Competições",
-  intro: "Suas soluções são julgadas neste navegador, com todos os testes. Nada é enviado.",
+  intro: "Suas soluções são julgadas neste navegador. Nada é enviado.",
+  untested: (labels) =>
+    `Não é possível submeter para ${labels}, porque os testes não foram publicados. Você pode executar os exemplos.`,
   practiceSet: "Problemas para praticar",
   problems: (count) => plural(count, { one: "# problema", other: "# problemas" }),
   teams: (count) => plural(count, { one: "# equipe", other: "# equipes" }),

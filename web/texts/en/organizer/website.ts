@@ -8,6 +8,21 @@ export const websiteTexts = translated("organizer/website", {
   notOver: "When the contest is over, you can publish it as a website.",
   open: "Publish as a website",
   title: "Publish as a website",
+  problemsOnly: "Only the problems and their tests, for practice",
+  problemsOnlyMore:
+    "No marks, contestants' programs or announcements are published. The hidden tests become public, so wait until any late work is in.",
+  noTests: (labels: string) =>
+    `Visitors cannot submit to ${labels}, because the tests are secret. To publish the tests without the results, choose “Only the problems and their tests”.`,
+  suspected: (place: string, words: string) =>
+    `These words in ${place} may be contestants' names: ${words}. They will be published as they are.`,
+  parts: {
+    title: "the contest's name",
+    announcements: "the announcements",
+    statement: "the statement of",
+    tests: "the tests of",
+    solutions: "the solutions of",
+    submissions: "the submissions to",
+  },
   anonymous: "Replace the contestants' names with numbers",
   solutions: "Include editorials and reference solutions",
   sources: "Contestants' source code",

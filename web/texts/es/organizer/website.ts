@@ -8,6 +8,21 @@ export const website: Translation<typeof websiteTexts> = {
   notOver: "Cuando termine el concurso, podrás publicarlo como sitio web.",
   open: "Publicar como sitio web",
   title: "Publicar como sitio web",
+  problemsOnly: "Solo los problemas y sus casos, para practicar",
+  problemsOnlyMore:
+    "No se publican notas, programas de participantes ni anuncios. Los casos ocultos se hacen públicos, así que espera a las entregas tardías.",
+  noTests: (labels) =>
+    `Los visitantes no pueden enviar a ${labels} porque los casos son secretos. Para publicarlos sin los resultados, elige «Solo los problemas y sus casos».`,
+  suspected: (place, words) =>
+    `Estas palabras en ${place} pueden ser nombres de participantes: ${words}. Se publicarán tal cual.`,
+  parts: {
+    title: "el nombre del concurso",
+    announcements: "los anuncios",
+    statement: "el enunciado de",
+    tests: "los casos de",
+    solutions: "las soluciones de",
+    submissions: "los envíos a",
+  },
   anonymous: "Sustituir los nombres de los concursantes por números",
   solutions: "Incluir editoriales y soluciones de referencia",
   sources: "Código de los concursantes",
