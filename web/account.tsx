@@ -6,8 +6,7 @@ import { lazy } from "./parts/lazy.tsx";
 import { clearStorage } from "./sign-out.ts";
 import { guest } from "./state/guest.ts";
 import { t } from "./texts/index.ts";
-import { memory } from "./guest-views/contests.ts";
-import { draftState } from "./guest-views/drafts.ts";
+import { draftState, memory } from "./guest-views/contests.ts";
 import { signOutGuest } from "./guest-views/leaving.tsx";
 import { hasLogin } from "./guest-views/login.tsx";
 import { loginTexts } from "./texts/en/login.ts";
@@ -16,7 +15,7 @@ import { Install } from "./guest-views/install.tsx";
 const GuestKey = lazy(async () => (await import("./views/guest.tsx")).GuestKey);
 
 export function Account({ name, onClose }: { readonly name: string; readonly onClose: () => void }) {
-  const words = t().account;
+  const words = loginTexts().erase;
   const [isAsking, setAsking] = useState(false);
   const [fault, setFault] = useState<string | null>(null);
   const self = guest.value;
@@ -51,7 +50,7 @@ export function Account({ name, onClose }: { readonly name: string; readonly onC
           hidden={isAsking}
           onClick={() => (isSafe ? signOutGuest() : setAsking(true))}
         >
-          {words.signOut}
+          {t().account.signOut}
         </button>
         {isAsking && (
           <button type="button" class="button danger" onClick={() => void signOut()}>

@@ -24,11 +24,11 @@ startRestoring();
 prepareView();
 // The same page is served to guests and to a node's own user.
 const isGuests = document.documentElement.dataset["guest"] !== undefined;
-const blocked = isGuests && isStorageBlocked() ? import("./guest-views/blocked.tsx") : undefined;
+// The home page also says why a contest cannot be opened without storage.
 const guestHome =
-  isGuests && blocked === undefined && GUEST_CONTEST === undefined ? import("./views/guest-home.tsx") : undefined;
+  isGuests && (GUEST_CONTEST === undefined || isStorageBlocked()) ? import("./views/guest-home.tsx") : undefined;
 const entered = isGuests
-  ? (blocked ?? guestHome ?? import("./views/guest.tsx").then(async (entry) => await entry.becomeGuest()))
+  ? (guestHome ?? import("./views/guest.tsx").then(async (entry) => await entry.becomeGuest()))
   : startEvents();
 startClock();
 startAlerts();
@@ -38,5 +38,4 @@ await loadTexts();
 await entered;
 const { GuestHome, loadGuestHome } = (await guestHome) ?? {};
 await loadGuestHome?.();
-const View = (await blocked)?.StorageBlocked ?? GuestHome;
-if (root !== null) render(<Frame view={View && <View />} />, root);
+if (root !== null) render(<Frame view={GuestHome && <GuestHome />} />, root);

@@ -36,7 +36,7 @@ test("work belongs to the login", { skip: NO_BROWSER }, async (t) => {
   const [lab, home] = [await newPage(browser), await newPage(browser)];
   for (const page of [lab, home]) {
     page.context().setDefaultTimeout(WAIT_MS);
-    page.context().on("weberror", (error) => errors.push(error.error().stack));
+    page.context().on("weberror", (error) => errors.push(error.error().message));
     page.context().on("dialog", (dialog) => void dialog.accept());
   }
   const ada = await guestAt(`http://${guests}`, homework.contest, newStorage());
@@ -125,6 +125,7 @@ test("work belongs to the login", { skip: NO_BROWSER }, async (t) => {
     await home.getByText("This program was also changed on another device").first().waitFor();
     await editorOf(home).getByText("continued at home").waitFor();
     await inspect(home, "conflict");
+    assert.doesNotMatch(await home.locator("body").innerText(), /team|jury|Stress test|GiB/i);
     await home.getByRole("button", { name: "Earlier versions" }).click();
     await home.getByRole("dialog").getByText("finished at school").waitFor();
     await home.goto(`http://${guests}/home/`);

@@ -23,9 +23,10 @@ function keyOf({ contest, problem, language }: DraftId): string {
   return `${PREFIX}${contest}/${problem}/${language}`;
 }
 
-export function templateOf(language: Language): readonly SourceFile[] {
+/** A pupil's first Python program needs no function around it. */
+export function templateOf(language: Language, isClass = false): readonly SourceFile[] {
   const { name, text } = TEMPLATES[language];
-  return [{ name, text: personalTemplates.peek()[language] ?? text }];
+  return [{ name, text: personalTemplates.peek()[language] ?? (isClass && language === "python3" ? "" : text) }];
 }
 
 export const LAST_LANGUAGE = "dikast/last-language";

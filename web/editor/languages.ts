@@ -16,8 +16,9 @@ const GRAMMARS: Readonly<Record<Language, () => Promise<LanguageSupport | Extens
   text: () => Promise.resolve([]),
 };
 
+/** While the page is offline, code is shown without colours. */
 export async function grammarOf(language: Language): Promise<Extension> {
-  return await GRAMMARS[language]();
+  return await GRAMMARS[language]().catch(() => []);
 }
 
 /** Detects the indentation from the first indented line. */

@@ -22,6 +22,7 @@ const SAVE_DELAY_MS = 250;
 interface Beginning {
   readonly starters?: Readonly<Partial<Record<Language, string>>> | undefined;
   readonly language?: Language | null | undefined;
+  readonly isClass?: boolean | undefined;
 }
 
 export class Workbench {
@@ -164,7 +165,10 @@ export class Workbench {
 
   #template(): readonly SourceFile[] {
     const language = this.language.peek();
-    return templateOf(language).map(({ name, text }) => ({ name, text: this.#beginning.starters?.[language] ?? text }));
+    return templateOf(language, this.#beginning.isClass).map(({ name, text }) => ({
+      name,
+      text: this.#beginning.starters?.[language] ?? text,
+    }));
   }
 
   save(): void {

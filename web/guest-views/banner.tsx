@@ -18,7 +18,7 @@ const LONG_CONTEST_MS = 5 * 24 * 3_600_000;
 const isReminded = stored(`key-reminder/${GUEST_CONTEST}`, false, (value) => value === true);
 
 export function HostBanner({ guest }: { readonly guest: Guest }) {
-  const words = t().guest;
+  const words = loginTexts().host;
   const { host, others, hasSwitchedHost } = guest.status.value;
   // The sign-in form explains a reset.
   if (guest.isReset.value) return null;
@@ -43,7 +43,7 @@ export function HostBanner({ guest }: { readonly guest: Guest }) {
     location.protocol === "https:" ? others.filter(({ addresses }) => addresses[0]?.startsWith("http:")) : [];
   return (
     <div class="banner tone-slow">
-      <strong>{words.noHost}</strong> <span>{words.noHostMore}</span>
+      <strong>{t().guest.noHost}</strong> <span>{words.noHostMore}</span>
       {unencrypted.slice(0, OFFERED_HOSTS_MAX).map((other) => (
         <button key={other.node} type="button" class="button compact" onClick={() => void move(other)}>
           {words.continueUnencrypted(nameOfHost(other))}

@@ -25,6 +25,9 @@ export const memory = new GuestMemory(storage);
 /** True from signing out until the next page loads, which needs the host. */
 export const hasLeft = signal(false);
 
+/** Whether the organizer's host has this contest's drafts. */
+export const draftState = signal<"saved" | "waiting" | "refused">("waiting");
+
 export async function guestIn(contest: string | undefined): Promise<Guest> {
   return await openGuest({ address: ADDRESS, contest, storage, checks: contest === GUEST_CONTEST, isPaged: true });
 }

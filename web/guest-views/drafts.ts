@@ -1,5 +1,4 @@
 /** Stores a guest's work under their key, and keeps it in step with the copy at the organizer's host. */
-import { signal } from "@preact/signals";
 import type { DraftChange, Drafts, Guest } from "../../src/guest-client/index.ts";
 import { contestOfKey } from "../../src/model/page-storage.ts";
 import { GUEST_CONTEST } from "../base.ts";
@@ -10,7 +9,7 @@ import { contestNow } from "../state/contest.ts";
 import { isRestored } from "../state/restored.ts";
 import { read, useWorkStorage } from "../state/settings.ts";
 import { loginTexts } from "../texts/en/login.ts";
-import { hasLeft, memory } from "./contests.ts";
+import { draftState, hasLeft, memory } from "./contests.ts";
 
 const SEND_DELAY_MS = 1_500;
 const SEND_DELAY_MS_MAX = 30_000;
@@ -21,8 +20,6 @@ const FETCH_EVERY_MS_MIN = 2_000;
 const IN_USE_MS = 10 * 60_000;
 /** These apply to all contests until the person signs out, and are saved with this contest's drafts as well. */
 const PERSONAL: ReadonlySet<string> = new Set(["dikast/templates", "dikast/question"]);
-
-export const draftState = signal<"saved" | "waiting" | "refused">("waiting");
 
 let drafts: Drafts | undefined;
 let timer: ReturnType<typeof setTimeout> | undefined;

@@ -5,6 +5,7 @@ import { contestPath } from "../../src/model/contest-path.ts";
 import type { ListedContest } from "../../src/servers/guests/index.ts";
 import { urlAt, withoutBase } from "../base.ts";
 import { errorText } from "../error-text.ts";
+import { isStorageBlocked } from "../state/settings.ts";
 import { loginTexts } from "../texts/en/login.ts";
 import { t } from "../texts/index.ts";
 import { guestIn, hasLeft, keepDelivering, listContests, memory } from "./contests.ts";
@@ -29,6 +30,7 @@ const askedMs = new Map<string, number>();
 
 /** Call once, before the first render. */
 export async function loadGuestHome(): Promise<void> {
+  if (isStorageBlocked()) return;
   // A tab that is reloaded after a second contest has started returns to its own.
   const [last, path] = [sessionStorage.getItem("dikast/guest-tab"), withoutBase(location.pathname)];
   if (last !== null && path !== "/" && path !== "/history")

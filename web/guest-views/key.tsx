@@ -8,7 +8,8 @@ import { Icon } from "../parts/icon.tsx";
 import { QrCode } from "../parts/qr-code.tsx";
 import { guest } from "../state/guest.ts";
 import { read, stored } from "../state/settings.ts";
-import { loadTexts, t } from "../texts/index.ts";
+import { loginTexts } from "../texts/en/login.ts";
+import { loadTexts } from "../texts/index.ts";
 
 const FILE_BYTES_MAX = 16 * 1024;
 
@@ -36,12 +37,12 @@ export async function askForKey(): Promise<void> {
   )
     return;
   await loadTexts();
-  if (!confirm(t().guest.otherKey)) history.replaceState(null, "", location.pathname);
+  if (!confirm(loginTexts().byName.otherKey)) history.replaceState(null, "", location.pathname);
 }
 
 /** A section of the account dialog. */
 export function GuestKey() {
-  const words = t().guest;
+  const words = loginTexts().byName;
   const [isShown, setShown] = useState(false);
   const file = useRef<HTMLInputElement>(null);
   const self = guest.value;
@@ -94,7 +95,7 @@ export function SaveKey({ of, class: classes }: { readonly of: Guest; readonly c
       href={`data:text/plain,${encodeURIComponent(`${of.exportKey()}\n`)}`}
     >
       <Icon name="download" />
-      {t().guest.saveKey}
+      {loginTexts().byName.saveKey}
     </a>
   );
 }

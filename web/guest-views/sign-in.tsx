@@ -8,7 +8,6 @@ import { errorText } from "../error-text.ts";
 import { Mark } from "../parts/icon.tsx";
 import { requestPersistence, stored } from "../state/settings.ts";
 import { loginTexts } from "../texts/en/login.ts";
-import { t } from "../texts/index.ts";
 import { Install } from "./install.tsx";
 import { registered, takeKeyFile } from "./key.tsx";
 import { guestName as name, LoginForm } from "./login.tsx";
@@ -28,7 +27,7 @@ export function takeToken(): void {
 }
 
 export function SignIn({ guest }: { readonly guest: Guest }) {
-  const words = t().guest;
+  const words = loginTexts().byName;
   const isBusy = useSignal(false);
   const fault = useSignal("");
   const file = useRef<HTMLInputElement>(null);

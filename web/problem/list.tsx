@@ -5,6 +5,7 @@ import { computed, signal } from "@preact/signals";
 import { bytes, milliseconds, points } from "../parts/quantity.ts";
 import { Table } from "../parts/table.tsx";
 import { duration } from "../parts/time.tsx";
+import { isClass } from "../state/classroom.ts";
 import { resultOf, hello, isArchived, nodeInfo, problems, status } from "../state/contest.ts";
 import { guest } from "../state/guest.ts";
 import { isHiddenBoard, rules } from "../state/rules.ts";
@@ -160,13 +161,17 @@ function Row({ problem, isBefore }: { readonly problem: ProblemView; readonly is
               <small class="muted">
                 {isOutputOnly
                   ? words.outputOnly
-                  : `${milliseconds(limits.timeMs)}, ${bytes(limits.memoryMiB * 2 ** 20)}`}
+                  : isClass.value
+                    ? milliseconds(limits.timeMs)
+                    : `${milliseconds(limits.timeMs)}, ${bytes(limits.memoryMiB * 2 ** 20)}`}
               </small>
             )}
           </span>
         </span>
       </td>
-      {!isBefore && !isHidden.value && <td class="number">{result && words.solvedBy(result.solvedBy)}</td>}
+      {!isBefore && !isHidden.value && (
+        <td class="number">{result && (isClass.value ? result.solvedBy : words.solvedBy(result.solvedBy))}</td>
+      )}
       <td>
         {state !== "open" ? (
           <span class="muted small">{stateOf(problem)}</span>

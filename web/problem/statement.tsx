@@ -5,6 +5,7 @@ import type { ProblemPage } from "../../src/api/operations/index.ts";
 import { withBase } from "../base.ts";
 import { bytes, milliseconds } from "../parts/quantity.ts";
 import { Icon } from "../parts/icon.tsx";
+import { isClass } from "../state/classroom.ts";
 import { stored } from "../state/settings.ts";
 import { humanLanguage, languageOf, locale, t } from "../texts/index.ts";
 import { placedSamples, Prose } from "./prose.tsx";
@@ -112,7 +113,8 @@ function Limits({ page }: { readonly page: ProblemPage }) {
           return factor !== 1 && ` (${t().editor.languages[language]}: ${milliseconds(timeMs * factor)})`;
         })}
       </li>
-      <li title={`${words.memory} · ${words.code(bytes(codeKiB * 1024))}`}>
+      {/* A beginner never reaches a generous limit. The rules still list it. */}
+      <li hidden={isClass.value && memoryMiB >= 1024} title={`${words.memory} · ${words.code(bytes(codeKiB * 1024))}`}>
         <span class="visually-hidden">{words.memory}: </span>
         {bytes(memoryMiB * 1024 * 1024)}
       </li>

@@ -1,7 +1,9 @@
 /** The Submit action, with the checks that save a contestant from a needless penalty. */
 import type { ComponentChildren } from "preact";
 import { useRef, useState } from "preact/hooks";
+import type { Language } from "../../src/model/language.ts";
 import { mistakenLanguage } from "../editor/files.ts";
+import { TEMPLATES } from "../editor/templates.ts";
 import type { Workbench } from "../editor/workbench.ts";
 import { announce, toast } from "../parts/announce.tsx";
 import { Dialog } from "../parts/dialog.tsx";
@@ -29,10 +31,21 @@ function fingerprintOf(bench: Workbench): string {
   return `${first}/${second}`;
 }
 
+function meantLanguage(bench: Workbench): Language | undefined {
+  return mistakenLanguage(bench.files.peek()[0] ?? { name: "", text: "" }, bench.language.peek());
+}
+
+/** Moves the code to another language. A draft that was there becomes an earlier version. */
+function moveTo(bench: Workbench, language: Language): void {
+  const files = bench.files.peek();
+  bench.choose(language);
+  bench.replace(files.map((file, index) => (index === 0 ? { ...file, name: TEMPLATES[language].name } : file)));
+}
+
 export function languageWarning(bench: Workbench): string | null {
   const words = t().editor;
   const [[main = { name: "", text: "" }], chosen] = [bench.files.peek(), bench.language.peek()];
-  const meant = mistakenLanguage(main, chosen);
+  const meant = meantLanguage(bench);
   return meant === undefined ? null : words.otherLanguage(main.name, words.languages[meant], words.languages[chosen]);
 }
 
@@ -74,6 +87,7 @@ export function useSubmit(bench: Workbench, onSending: () => void): readonly [()
     else setWarning(found);
   };
 
+  const meant = warning === null ? undefined : meantLanguage(bench);
   const dialog = warning !== null && (
     <Dialog title={words.confirmTitle} onClose={() => setWarning(null)}>
       <p>{warning}</p>
@@ -81,6 +95,18 @@ export function useSubmit(bench: Workbench, onSending: () => void): readonly [()
         <button type="button" class="button" onClick={() => setWarning(null)}>
           {t().common.cancel}
         </button>
+        {meant !== undefined && bench.allowed.includes(meant) && (
+          <button
+            type="button"
+            class="button"
+            onClick={() => {
+              moveTo(bench, meant);
+              setWarning(null);
+            }}
+          >
+            {words.switchTo(words.languages[meant])}
+          </button>
+        )}
         <button type="button" class="button primary" onClick={() => void (isRepeatedClick() || send())}>
           {words.submitAnyway}
         </button>

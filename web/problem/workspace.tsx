@@ -3,12 +3,14 @@ import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { ProblemPage, ProblemView } from "../../src/api/operations/index.ts";
 import { EditorPane } from "../editor/pane.tsx";
 import { Workbench } from "../editor/workbench.ts";
+import { connection } from "../events.ts";
 import { toast } from "../parts/announce.tsx";
 import { Split } from "../parts/split.tsx";
 import { go } from "../router.ts";
 import { customTestsOf } from "../run/custom-tests.tsx";
 import { RunPanel, type RunTab } from "../run/panel.tsx";
 import { Runner } from "../run/runner.ts";
+import { siteFacts } from "../site/parts.ts";
 import { classroom, classroomReply } from "../state/classroom.ts";
 import { isArchived, resultOf, problems, status } from "../state/contest.ts";
 import { guest } from "../state/guest.ts";
@@ -48,6 +50,7 @@ export function Workspace({ problem }: { readonly problem: ProblemView }) {
       </div>
       {page === undefined || contest === undefined || !isKnown || !isRestored.value ? (
         <div class="empty" aria-busy={answer.fault === null}>
+          {answer.fault === null && connection.value === "lost" && <strong>{t().frame.failed}</strong>}
           {answer.fault !== null && (
             <>
               <p class="message tone-bad">{answer.fault}</p>
@@ -99,7 +102,8 @@ function Solver({ page, contest }: { readonly page: ProblemPage; readonly contes
     () =>
       new Workbench(contest, page.id, page.languages, {
         starters: page.starters,
-        language: classroom.peek()?.language,
+        language: import.meta.site ? siteFacts.language : classroom.peek()?.language,
+        isClass: classroom.peek()?.isClass,
       }),
     [contest, page.id, page.languages.join()],
   );

@@ -5,6 +5,7 @@ import type { ProblemPage } from "../../src/api/operations/index.ts";
 import type { Workbench } from "../editor/workbench.ts";
 import { lazy } from "../parts/lazy.tsx";
 import { Tabs } from "../parts/tabs.tsx";
+import { isClass } from "../state/classroom.ts";
 import { submissions } from "../state/contest.ts";
 import { guest } from "../state/guest.ts";
 import { waitingHere } from "../state/outbox.ts";
@@ -55,7 +56,9 @@ export function RunPanel({ page, bench, runner, tab, onTab, tests }: PanelProps)
           { id: "samples", label: words.samples },
           // The node runs an interactive problem only on its samples.
           ...(page.interactive ? [] : [{ id: "own", label: words.own } as const]),
-          ...(page.interactive || page.passes > 1 ? [] : [{ id: "stress", label: words.stress } as const]),
+          ...(page.interactive || page.passes > 1 || isClass.value
+            ? []
+            : [{ id: "stress", label: words.stress } as const]),
           { id: "mine", label: mine.length === 0 ? words.mine : `${words.mine} (${mine.length})` },
         ]}
       />

@@ -12,6 +12,7 @@ import { Difference } from "./difference.tsx";
 import { Explained } from "./explained.tsx";
 import { withLinks } from "./line-link.tsx";
 import { compilerMarks } from "./places.ts";
+import { SandboxNote } from "./sandbox-note.tsx";
 import type { Runner, RunState, TestRun } from "./runner.ts";
 
 interface ResultsProps {
@@ -50,6 +51,7 @@ export function Results({ state, scrolls = true, runner }: ResultsProps) {
       {state.runs.map((run, index) => (
         <Run key={index} run={run} runner={runner} />
       ))}
+      {state.type === "done" && <SandboxNote files={runner?.files ?? []} />}
     </div>
   );
 }

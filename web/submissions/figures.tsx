@@ -4,14 +4,14 @@ import { formatBytesBound, formatMsBound } from "../../src/model/format.ts";
 import { bytes, milliseconds } from "../parts/quantity.ts";
 import { ContestTime, wallTime } from "../parts/time.tsx";
 import { status, virtualMs } from "../state/contest.ts";
-import { locale, t } from "../texts/index.ts";
+import { locale } from "../texts/index.ts";
 
 /** The time that counts. Until someone has confirmed it, there is none. */
 export function SubmittedAt({ submission }: { readonly submission: SubmissionView }) {
   const at = submission.receivedAt ?? submission.attestedAt;
   // Visitors practise years after a contest, and a practice set has no start at all.
   if (import.meta.site && submission.practice && at !== undefined) return <>{wallTime(at)}</>;
-  return at === undefined ? <>{t().submissions.timeOpen}</> : <ContestTime at={at} />;
+  return at === undefined ? <>–</> : <ContestTime at={at} />;
 }
 
 /** With secret tests, judges round both up to a tenth of the limit. Null if the program did not run. */

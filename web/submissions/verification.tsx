@@ -1,18 +1,18 @@
 /** The result of verifying a verdict in a guest's browser, which does not trust the host. */
 import { Icon } from "../parts/icon.tsx";
+import { isClass } from "../state/classroom.ts";
 import { guest } from "../state/guest.ts";
 import { t } from "../texts/index.ts";
 
 export function Verification({ submission }: { readonly submission: string }) {
   const words = t().guest;
   const found = guest.value?.checked.value.get(submission);
-  if (found === undefined) return <p class="message tone-pending">{words.checking}</p>;
+  if (isClass.value && found?.fault == null) return null;
+  if (found === undefined) return <p class="muted small">{words.checking}</p>;
   const { signed, of, fault } = found;
+  // A green tick would look like the verdict.
   return fault === null ? (
-    <p class="message tone-good">
-      <Icon name="check" />
-      {words.checked(signed, of)}
-    </p>
+    <p class="muted small">{words.checked(signed, of)}</p>
   ) : (
     <p class="message tone-bad" role="alert">
       <Icon name="warning" />

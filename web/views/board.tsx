@@ -9,6 +9,7 @@ import { hasPainted, isOnlyFavourites, isWhole, moment, search, useRows } from "
 import { Team } from "../board/team.tsx";
 import { Icon } from "../parts/icon.tsx";
 import { duration } from "../parts/time.tsx";
+import { isClass } from "../state/classroom.ts";
 import { status } from "../state/contest.ts";
 import { clock } from "../state/time.ts";
 import { t } from "../texts/index.ts";
@@ -52,11 +53,11 @@ export function BoardView() {
           <>
             <label class="search">
               <Icon name="search" />
-              <span class="visually-hidden">{words.search}</span>
+              <span class="visually-hidden">{isClass.value ? words.searchName : words.search}</span>
               <input
                 class="input"
                 type="search"
-                placeholder={words.search}
+                placeholder={isClass.value ? words.searchName : words.search}
                 value={search.value}
                 onInput={(event) => (search.value = event.currentTarget.value)}
               />
@@ -119,7 +120,7 @@ function Standing({ part, onOpen, isOnWall }: StandingProps) {
           <span class="visually-hidden">{words.rank}</span>#
         </span>
         <span role="columnheader" class="team">
-          {words.team}
+          {isClass.value ? words.name : words.team}
         </span>
         <span role="columnheader" class="score">
           {shown.rules === "icpc" ? words.solved : words.points}

@@ -11,6 +11,7 @@ import { Restore } from "../first-page/restore.tsx";
 import { call, type ReplyOf } from "../node.ts";
 import { Mark } from "../parts/icon.tsx";
 import { route } from "../router.ts";
+import { isChoosing } from "../state/setup.ts";
 import { homeTexts } from "../texts/en/home.ts";
 import { KeptBackup } from "../first-page/kept-backup.tsx";
 
@@ -29,6 +30,8 @@ export function FirstPageView() {
     }
   };
   useEffect(() => void ask(false), []);
+  // Opening a draft from this page must show that draft.
+  useEffect(() => void (isChoosing.value = false), []);
   // A search is visible to others on the network, so it runs only on request.
   const look = async (): Promise<void> => {
     fault.value = "";
@@ -87,7 +90,7 @@ export function FirstPageView() {
           <section class="card padded">
             <h2>{words.make}</h2>
             <p class="muted">{words.makeMore}</p>
-            <a class="button" href="/make">
+            <a class="button" href="/make" onClick={() => (isChoosing.value = true)}>
               {words.toMake}
             </a>
           </section>

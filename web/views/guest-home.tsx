@@ -4,6 +4,7 @@ import { contestPath } from "../../src/model/contest-path.ts";
 import type { ListedContest } from "../../src/servers/guests/index.ts";
 import { urlAt } from "../base.ts";
 import { History } from "../first-page/history.tsx";
+import { StorageBlocked } from "../guest-views/blocked.tsx";
 import { memory } from "../guest-views/contests.ts";
 import { history, loadHistory } from "../guest-views/history.ts";
 import { contests, fault, isBusy, isOnline, own, ownName, signIn } from "../guest-views/home.ts";
@@ -14,6 +15,7 @@ import { Icon } from "../parts/icon.tsx";
 import { points } from "../parts/quantity.ts";
 import { calendarTime } from "../parts/time.tsx";
 import { route } from "../router.ts";
+import { isStorageBlocked } from "../state/settings.ts";
 import { homeTexts } from "../texts/en/home.ts";
 import { loginTexts } from "../texts/en/login.ts";
 import { t } from "../texts/index.ts";
@@ -23,6 +25,7 @@ export { loadGuestHome } from "../guest-views/home.ts";
 const STAGES = ["running", "upcoming", "finished"] as const;
 
 export function GuestHome() {
+  if (isStorageBlocked()) return <StorageBlocked />;
   return route.value[0] === "history" ? <GuestHistory /> : <Contests />;
 }
 
@@ -64,7 +67,7 @@ function Contests() {
       <h1>{words.earlier}</h1>
       {!isOnline.value && (
         <p class="message tone-slow" role="status">
-          {t().guest.noHost} {t().guest.noHostMore}
+          {t().guest.noHost} {loginTexts().host.noHostMore}
         </p>
       )}
       {fault.value !== "" && (
@@ -94,7 +97,7 @@ function Contests() {
 }
 
 function signOut(): void {
-  if (hasLogin() || confirm(t().account.guestWarning)) signOutGuest();
+  if (hasLogin() || confirm(loginTexts().erase.guestWarning)) signOutGuest();
 }
 
 function isOffered({ contest, hasLogins }: ListedContest): boolean {

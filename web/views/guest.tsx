@@ -9,7 +9,7 @@ import { startEvents } from "../events.ts";
 import { type Transport, useTransport } from "../node.ts";
 import { toast } from "../parts/announce.tsx";
 import { guest } from "../state/guest.ts";
-import { t } from "../texts/index.ts";
+import { loginTexts } from "../texts/en/login.ts";
 import { keepDrafts } from "../guest-views/drafts.ts";
 import { followKey, prepareBrowser } from "../guest-views/leaving.tsx";
 import { isSigningIn, signInByLink } from "../guest-views/login.tsx";
@@ -46,5 +46,5 @@ export async function becomeGuest(): Promise<void> {
     });
   });
   if (movedFrom.peek() !== null)
-    setTimeout(() => toast(t().guest.moved(movedFrom.peek() ?? ""), { tone: "good" }), 500);
+    setTimeout(() => toast(loginTexts().host.moved(movedFrom.peek() ?? ""), { tone: "good" }), 500);
 }

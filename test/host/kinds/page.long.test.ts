@@ -135,7 +135,7 @@ test("answers, values and exact times in the page, at a secret level", { skip: N
     await go("Problems");
     await see(page, "Output only", "problems");
     await go("Rules");
-    await see(page, "your value ÷ the highest value of any team", "rules");
+    await see(page, "your value ÷ the highest value that anyone has reached", "rules");
   });
 
   await t.test("the jury sees the answers and each test", async () => {

@@ -46,7 +46,7 @@ test("guests behind nginx with TLS and a sub-path compete, fail over and sign ou
   await page.goto(first);
   await enter(page, "Ada");
   await page.getByRole("link", { name: "Rules" }).click();
-  await page.getByText("Teams are ranked by problems solved").waitFor();
+  await page.getByText("The ranking is by problems solved").waitFor();
   assert.equal(page.url(), `${first}/rules`);
   await page.getByRole("link", { name: "Problems" }).click();
 

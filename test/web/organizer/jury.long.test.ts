@@ -130,7 +130,7 @@ test("jury: the guide, from a failed test to an audited override", { skip: NO_BR
   await page.getByLabel("Reason").fill("half marks for the idea");
   await checkView(page, "override");
   await page.getByLabel("Reason").press("Enter");
-  await page.getByText("The jury changed this result").waitFor();
+  await page.getByText("The organizers changed this result").waitFor();
   const seen = async (api) => (await api.call("submission", { submission: second })).submission;
   await eventually("Ada sees it", async () => (await seen(ada)).override?.pointsMicros === 40_000_000, LONG_MS);
   assert.deepEqual([(await seen(grace)).verdict, (await seen(grace)).override], [null, undefined]);

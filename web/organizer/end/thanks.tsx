@@ -3,6 +3,7 @@ import { useEffect } from "preact/hooks";
 import { boardOf } from "../../../src/contest/index.ts";
 import { archiveNameOf } from "../../../src/contest/export/index.ts";
 import { CopyButton } from "../../parts/copy-button.tsx";
+import { isClass } from "../../state/classroom.ts";
 import { hello, status } from "../../state/contest.ts";
 import { refreshStandings, standings } from "../../state/standings.ts";
 import { thanksTexts } from "../../texts/en/thanks.ts";
@@ -20,7 +21,7 @@ export function ThanksView() {
   const { rows } = boardOf(known.fold, known.hiddenFrom);
   const judges = peers.value?.peers.filter(({ cluster }) => cluster !== null).length ?? 0;
   const numbers = [
-    { count: known.fold.teams.size, text: words.teams },
+    { count: isClass.value ? 0 : known.fold.teams.size, text: words.teams },
     { count: [...known.fold.submissions.values()].flat().length, text: words.submissions },
     { count: rows.reduce((sum, { solved }) => sum + solved, 0), text: words.solved },
     { count: judges, text: words.machines },

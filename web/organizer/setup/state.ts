@@ -8,8 +8,7 @@ import { hello } from "../../state/contest.ts";
 
 const reply = resource("making", {});
 
-/** True while the user chooses another contest. */
-export const isChoosing = signal(false);
+export { isChoosing } from "../../state/setup.ts";
 
 /** Whether warnings about a package's style are shown. */
 export const showsStyle = signal(false);

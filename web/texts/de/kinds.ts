@@ -29,11 +29,11 @@ export const kinds: Translation<typeof kindsTexts> = {
   ruleCombined: "Bei solchen Aufgaben zählt für jeden Test deine beste Antwort aus allen Einsendungen.",
   ruleAllAtOnce: "Bei solchen Aufgaben muss eine Einsendung alle Tests richtig beantworten.",
   ruleMax: (labels) =>
-    `${labels}: Jeder Test bringt einen gleichen Anteil der Punkte, multipliziert mit deinem Wert ÷ dem höchsten Wert aller Teams.`,
+    `${labels}: Jeder Test bringt einen gleichen Anteil der Punkte, multipliziert mit deinem Wert ÷ dem höchsten Wert aller Teilnehmenden.`,
   ruleMin: (labels) =>
-    `${labels}: Jeder Test bringt einen gleichen Anteil der Punkte, multipliziert mit dem niedrigsten Wert aller Teams ÷ deinem Wert.`,
+    `${labels}: Jeder Test bringt einen gleichen Anteil der Punkte, multipliziert mit dem niedrigsten Wert aller Teilnehmenden ÷ deinem Wert.`,
   ruleLast:
-    "Bei Optimierungsaufgaben bringt ein nicht bestandener Test nichts. Von deinen Programmen zählt das letzte, das kompiliert, auch wenn es schlechter ist. Deine Punkte ändern sich, wenn andere Teams besser werden, aber nicht durch Einsendungen, die die eingefrorene Rangliste verbirgt.",
+    "Bei Optimierungsaufgaben bringt ein nicht bestandener Test nichts. Von deinen Programmen zählt das letzte, das kompiliert, auch wenn es schlechter ist. Deine Punkte ändern sich, wenn andere besser werden, aber nicht durch Einsendungen, die die eingefrorene Rangliste verbirgt.",
   ruleAverage:
     "Bis zu den Abschlusstests wird nur der Durchschnitt deiner Werte verglichen, damit die Tests geheim bleiben.",
   rankTime: "Die Rangfolge richtet sich nach gelösten Aufgaben, dann nach der Gesamtlaufzeit, dann nach der Strafzeit.",

@@ -9,7 +9,47 @@ export const login: Translation<typeof loginTexts> = {
   signingIn: "Anmeldung läuft…",
   without: "Ohne Zugangsdaten teilnehmen",
   reset:
-    "Die Jury hat deinen Zugang zurückgesetzt. Melde dich mit dem neuen Passwort an. Deine Einsendungen bleiben erhalten.",
+    "Die Leitung hat deinen Zugang zurückgesetzt. Melde dich mit dem neuen Passwort an. Deine Einsendungen bleiben erhalten.",
+  byName: {
+    looking: "Verbindung zum Wettbewerb wird hergestellt",
+    lead: "Gib deinen Namen ein, um teilzunehmen. Du brauchst weder Konto noch Installation.",
+    name: "Dein Name in der Rangliste",
+    token: "Zugangscode",
+    tokenMore: "Frag die Leitung danach oder scanne ihren QR-Code.",
+    enter: "Teilnehmen",
+    closed:
+      "Die Registrierung ist geschlossen. Falls du schon beigetreten bist, nimm dasselbe Gerät, deinen Schlüssel oder deine Zugangsdaten.",
+    entering: "Beitritt läuft…",
+    elsewhere: "Ich bin schon auf einem anderen Gerät beigetreten",
+    elsewhereMore:
+      "Drücke dort oben auf deinen Namen oder das Personensymbol, wähle „Anderes Gerät verwenden“ und scanne den QR-Code mit diesem Gerät. Du kannst auch eine gespeicherte Schlüsseldatei laden.",
+    keyMore:
+      "Ein Schlüssel in diesem Browser weist dich aus. Wer ihn hat, kann in deinem Namen handeln. Speichere eine Kopie, wenn das Gerät geteilt oder unzuverlässig ist.",
+    toDevice: "Anderes Gerät verwenden",
+    scan: "Scanne diesen Code mit deinem anderen Gerät. Zeige ihn niemandem.",
+    code: "QR-Code deines Schlüssels",
+    saveKey: "Schlüssel speichern",
+    openKey: "Schlüssel laden…",
+    otherKey:
+      "Dieser Link meldet dich als jemand anderes an. Wenn du deinen jetzigen Schlüssel nicht gespeichert hast, verlierst du ihn. Fortfahren?",
+  },
+  host: {
+    ended: "Du nimmst nicht mehr an diesem Wettbewerb teil.",
+    noHostMore:
+      "Dein Code und deine Einsendungen sind in diesem Browser gespeichert. Die Seite verbindet sich automatisch neu.",
+    switched: (host) => `Dein Host antwortet nicht mehr. Du bist jetzt mit ${host} verbunden.`,
+    switchedMore: "Es ging nichts verloren.",
+    move: "Vom neuen Host neu laden",
+    moved: (host) => `${host} antwortet nicht mehr. Du wurdest mit deiner ganzen Arbeit hierher umgeleitet.`,
+    continueUnencrypted: (host) => `Weiter bei ${host} (unverschlüsselt)`,
+  },
+  erase: {
+    confirm: "Abmelden und löschen",
+    nodeWarning:
+      "Das löscht deine Entwürfe und Einstellungen aus diesem Browser. dikast läuft weiter und behält eine eigene Kopie. Führe dikast web aus, um dich wieder anzumelden.",
+    guestWarning:
+      "Das löscht deinen Schlüssel und deine Entwürfe aus diesem Browser. Speichere zuerst den Schlüssel, sonst kannst du dich unter diesem Namen nicht mehr anmelden.",
+  },
   drafts: {
     saved: "Deine Entwürfe sind gespeichert und auf jedem Gerät da, auf dem du dich anmeldest.",
     waiting:

@@ -13,7 +13,7 @@ export const outages: Translation<typeof outageTexts> = {
     "Die Rechner wechseln automatisch zu einer davon. Einsendungen behalten ihre Zeit, manche werden aber neu bewertet.",
   close: "Verstanden",
   ownDelayed: (claimed, received) =>
-    `Du hast um ${claimed} eingesendet, aber niemand konnte das bestätigen, daher gilt ${received}. Die Jury kann die frühere Zeit anerkennen.`,
+    `Du hast um ${claimed} eingesendet, aber niemand konnte das bestätigen, daher gilt ${received}. Die Leitung kann die frühere Zeit anerkennen.`,
   ownWork: (given, used) =>
     `Dein Rechner hat ${given} Bewertungszeit beigetragen, deine Einsendungen haben ${used} verbraucht. Bei hoher Last kommt zuerst dran, wer so viel beiträgt wie verbraucht. Auf die Punkte hat das keinen Einfluss.`,
 };

@@ -3,7 +3,7 @@ import type { Translation } from "../translated.ts";
 
 export const printing: Translation<typeof printingTexts> = {
   title: "Drucken",
-  more: "Die Jury druckt es aus und bringt es dir.",
+  more: "Die Leitung druckt es aus und bringt es dir.",
   what: "Was gedruckt wird",
   text: "Text zum Drucken",
   submission: (problem, time) => `Einsendung zu ${problem}, ${time}`,

@@ -29,14 +29,14 @@ export const kindsTexts = translated("kinds", {
   ruleCombined: "In an output-only problem, your best answer to each test counts, over all submissions.",
   ruleAllAtOnce: "In an output-only problem, one submission must answer all tests correctly.",
   ruleMax: (labels: string) =>
-    `${labels}: each test is worth an equal share of the points, multiplied by your value ÷ the highest value of any team.`,
+    `${labels}: each test is worth an equal share of the points, multiplied by your value ÷ the highest value that anyone has reached.`,
   ruleMin: (labels: string) =>
-    `${labels}: each test is worth an equal share of the points, multiplied by the lowest value of any team ÷ your value.`,
+    `${labels}: each test is worth an equal share of the points, multiplied by the lowest value that anyone has reached ÷ your value.`,
   ruleLast:
-    "In an optimization problem, a failed test earns nothing. If you submit programs, your last one that compiles counts, even if it is worse. Your points change as other teams improve, but not through submissions that the freeze hides.",
+    "In an optimization problem, a failed test earns nothing. If you submit programs, your last one that compiles counts, even if it is worse. Your points change as others improve, but not through submissions that the freeze hides.",
   ruleAverage: "Until the final tests, only the average of your values is compared, so that the tests stay secret.",
-  rankTime: "Teams are ranked by problems solved, then by total running time, then by penalty time.",
-  rankMemory: "Teams are ranked by problems solved, then by total memory, then by penalty time.",
+  rankTime: "The ranking is by problems solved, then by total running time, then by penalty time.",
+  rankMemory: "The ranking is by problems solved, then by total memory, then by penalty time.",
   tieTime: "Ties are broken by the number of fully solved problems, then by total running time.",
   tieMemory: "Ties are broken by the number of fully solved problems, then by total memory.",
   formulaTime:

@@ -1,4 +1,4 @@
-/** Signing in with a login of the roster. */
+/** Signing in and out, and what guests read about their host and their saved work. */
 import { translated } from "../translated.ts";
 
 export const loginTexts = translated("login", {
@@ -9,6 +9,45 @@ export const loginTexts = translated("login", {
   signingIn: "Signing in…",
   without: "Join without a login",
   reset: "The organizers have reset your login. Sign in with the new password. Your submissions are kept.",
+  byName: {
+    looking: "Connecting to the contest",
+    lead: "Enter your name to join. You don't need an account or an installation.",
+    name: "Your name on the scoreboard",
+    token: "Entry code",
+    tokenMore: "Ask the organizers for it, or scan their QR code.",
+    enter: "Join",
+    closed: "Registration is closed. If you have joined before, use the same device, your key or your login.",
+    entering: "Joining…",
+    elsewhere: "I already joined on another device",
+    elsewhereMore:
+      "On that device, press your name or the person icon at the top and choose “Use another device”, then scan the QR code with this device. You can also load a key file that you saved.",
+    keyMore:
+      "A key stored in this browser identifies you. Anyone with this key can act as you. Save a copy if this device is shared or unreliable.",
+    toDevice: "Use another device",
+    scan: "Scan this code with your other device. Don't show it to anyone else.",
+    code: "QR code of your key",
+    saveKey: "Save key",
+    openKey: "Load key…",
+    otherKey:
+      "This link signs you in as a different contestant. Unless you have saved your current key, you will lose it. Continue?",
+  },
+  host: {
+    ended: "You are no longer in this contest.",
+    noHostMore: "Your code and submissions are saved in this browser. The page will reconnect automatically.",
+    switched: (host: string) => `Your host stopped responding. Switched to ${host}.`,
+    switchedMore: "Nothing was lost.",
+    move: "Reload from the new host",
+    moved: (host: string) => `${host} stopped responding. You were moved here with all your work.`,
+
+    continueUnencrypted: (host: string) => `Continue at ${host} (not encrypted)`,
+  },
+  erase: {
+    confirm: "Sign out and erase",
+    nodeWarning:
+      "This erases your drafts and settings from this browser. dikast keeps running, and keeps its own copy of them. To sign in again, run dikast web.",
+    guestWarning:
+      "This erases your key and drafts from this browser. Save your key first, or you cannot sign in under this name again.",
+  },
   drafts: {
     saved: "Your drafts are saved, and will be there on any device where you sign in.",
     waiting:

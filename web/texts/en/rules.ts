@@ -2,12 +2,12 @@
 import { translated } from "../translated.ts";
 
 export const rulesTexts = translated("rules", {
-  icpc: "Teams are ranked by problems solved, then by penalty time.",
+  icpc: "The ranking is by problems solved, then by penalty time.",
   penalty: (minutes: number) =>
     `A solved problem's penalty is the minute it was solved, plus ${minutes} min for each rejected submission before it.`,
   compileCosts: "A compilation error counts as a rejected submission.",
   compileFree: "A compilation error costs no penalty.",
-  ioi: "Teams are ranked by total points.",
+  ioi: "The ranking is by total points.",
   bestSubmission: "Your best submission to each problem counts.",
   lastSubmission: "Your last submission to each problem counts, even if an earlier one was better.",
   lastCompiled: "Your last submission that compiles counts for each problem, even if an earlier one was better.",

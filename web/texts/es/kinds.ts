@@ -30,16 +30,16 @@ export const kinds: Translation<typeof kindsTexts> = {
   ruleCombined: "En un problema de solo salida cuenta tu mejor respuesta a cada caso, entre todos tus envíos.",
   ruleAllAtOnce: "En un problema de solo salida, un mismo envío debe responder bien a todos los casos.",
   ruleMax: (labels) =>
-    `${labels}: cada caso vale una parte igual de los puntos, multiplicada por tu valor ÷ el valor más alto de cualquier equipo.`,
+    `${labels}: cada caso vale una parte igual de los puntos, multiplicada por tu valor ÷ el valor más alto de cualquier participante.`,
   ruleMin: (labels) =>
-    `${labels}: cada caso vale una parte igual de los puntos, multiplicada por el valor más bajo de cualquier equipo ÷ tu valor.`,
+    `${labels}: cada caso vale una parte igual de los puntos, multiplicada por el valor más bajo de cualquier participante ÷ tu valor.`,
   ruleLast:
-    "En un problema de optimización, un caso fallido no da puntos. Si envías programas, cuenta el último que compile, aunque sea peor. Tus puntos cambian cuando otros equipos mejoran, pero no por los envíos que oculta la congelación.",
+    "En un problema de optimización, un caso fallido no da puntos. Si envías programas, cuenta el último que compile, aunque sea peor. Tus puntos cambian cuando otros mejoran, pero no por los envíos que oculta la congelación.",
   ruleAverage:
     "Hasta las pruebas finales solo se compara el promedio de tus valores, para que los casos sigan siendo secretos.",
   rankTime:
-    "Los equipos se ordenan por problemas resueltos, luego por tiempo de ejecución total y luego por penalización.",
-  rankMemory: "Los equipos se ordenan por problemas resueltos, luego por memoria total y luego por penalización.",
+    "La clasificación se ordena por problemas resueltos, luego por tiempo de ejecución total y luego por penalización.",
+  rankMemory: "La clasificación se ordena por problemas resueltos, luego por memoria total y luego por penalización.",
   tieTime:
     "Los empates se deciden por el número de problemas resueltos por completo y luego por el tiempo de ejecución total.",
   tieMemory: "Los empates se deciden por el número de problemas resueltos por completo y luego por la memoria total.",

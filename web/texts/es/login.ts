@@ -9,6 +9,45 @@ export const login: Translation<typeof loginTexts> = {
   signingIn: "Iniciando sesión…",
   without: "Participar sin usuario",
   reset: "La organización ha restablecido tu acceso. Inicia sesión con la contraseña nueva. Tus envíos se conservan.",
+  byName: {
+    closed: "La inscripción está cerrada. Si ya entraste antes, usa el mismo dispositivo, tu clave o tu usuario.",
+    looking: "Conectando con el concurso",
+    lead: "Escribe tu nombre para participar. No necesitas una cuenta ni instalar nada.",
+    name: "Tu nombre en la clasificación",
+    token: "Código de acceso",
+    tokenMore: "Pídeselo a la organización o escanea su código QR.",
+    enter: "Entrar",
+    entering: "Entrando…",
+    elsewhere: "Ya entré desde otro dispositivo",
+    elsewhereMore:
+      "En ese dispositivo, pulsa tu nombre o el icono de persona de arriba, elige «Usar otro dispositivo» y escanea el código QR con este. También puedes cargar un archivo de clave que hayas guardado.",
+    keyMore:
+      "Una clave guardada en este navegador te identifica. Cualquiera que la tenga puede actuar en tu nombre. Guarda una copia si el dispositivo es compartido o poco fiable.",
+    toDevice: "Usar otro dispositivo",
+    scan: "Escanea este código con tu otro dispositivo. No se lo muestres a nadie.",
+    code: "Código QR de tu clave",
+    saveKey: "Guardar clave",
+    openKey: "Cargar clave…",
+    otherKey:
+      "Este enlace inicia sesión como otro participante. Si no has guardado tu clave actual, la perderás. ¿Continuar?",
+  },
+  host: {
+    ended: "Ya no participas en este concurso.",
+    noHostMore: "Tu código y tus envíos están guardados en este navegador. La página se reconectará automáticamente.",
+    switched: (host: string) => `Tu servidor dejó de responder. Ahora usas ${host}.`,
+    switchedMore: "No se ha perdido nada.",
+    move: "Recargar desde el nuevo servidor",
+    moved: (host: string) => `${host} dejó de responder. Continúas aquí con todo tu trabajo.`,
+
+    continueUnencrypted: (host) => `Continuar en ${host} (sin cifrar)`,
+  },
+  erase: {
+    confirm: "Cerrar sesión y borrar",
+    nodeWarning:
+      "Esto borra tus borradores y ajustes de este navegador. Tu nodo sigue en marcha. Para volver a entrar, ejecuta dikast web.",
+    guestWarning:
+      "Esto borra tu clave y tus borradores de este navegador. Guarda antes tu clave o no podrás volver a entrar con este nombre.",
+  },
   drafts: {
     saved: "Tus borradores están guardados y aparecerán en cualquier dispositivo donde inicies sesión.",
     waiting:

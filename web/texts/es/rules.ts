@@ -2,12 +2,12 @@ import type { rulesTexts } from "../en/rules.ts";
 import type { Translation } from "../translated.ts";
 
 export const rules: Translation<typeof rulesTexts> = {
-  icpc: "Los equipos se ordenan por problemas resueltos y después por penalización.",
+  icpc: "La clasificación se ordena por problemas resueltos y después por penalización.",
   penalty: (minutes: number) =>
     `La penalización de un problema resuelto es el minuto en que se resolvió, más ${minutes} min por cada envío rechazado anterior.`,
   compileCosts: "Un error de compilación cuenta como envío rechazado.",
   compileFree: "Un error de compilación no penaliza.",
-  ioi: "Los equipos se ordenan por puntos totales.",
+  ioi: "La clasificación se ordena por puntos totales.",
   bestSubmission: "Cuenta tu mejor envío de cada problema.",
   lastSubmission: "Cuenta tu último envío de cada problema, aunque uno anterior fuera mejor.",
   lastCompiled: "En cada problema cuenta tu último envío que compile, aunque uno anterior fuera mejor.",

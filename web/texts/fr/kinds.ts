@@ -32,15 +32,15 @@ export const kinds: Translation<typeof kindsTexts> = {
     "Dans un problème à sortie seule, votre meilleure réponse à chaque test compte, toutes soumissions confondues.",
   ruleAllAtOnce: "Dans un problème à sortie seule, une même soumission doit répondre correctement à tous les tests.",
   ruleMax: (labels) =>
-    `${labels} : chaque test vaut une part égale des points, multipliée par votre valeur ÷ la plus haute valeur de toutes les équipes.`,
+    `${labels} : chaque test vaut une part égale des points, multipliée par votre valeur ÷ la plus haute valeur obtenue.`,
   ruleMin: (labels) =>
-    `${labels} : chaque test vaut une part égale des points, multipliée par la plus basse valeur de toutes les équipes ÷ votre valeur.`,
+    `${labels} : chaque test vaut une part égale des points, multipliée par la plus basse valeur obtenue ÷ votre valeur.`,
   ruleLast:
-    "Dans un problème d’optimisation, un test échoué ne rapporte rien. Si vous soumettez des programmes, le dernier qui compile compte, même s’il est moins bon. Vos points changent quand d’autres équipes progressent, mais pas avec les soumissions que le gel masque.",
+    "Dans un problème d’optimisation, un test échoué ne rapporte rien. Si vous soumettez des programmes, le dernier qui compile compte, même s’il est moins bon. Vos points changent quand d’autres progressent, mais pas avec les soumissions que le gel masque.",
   ruleAverage:
     "Jusqu’aux tests finaux, seule la moyenne de vos valeurs est comparée, afin que les tests restent secrets.",
-  rankTime: "Les équipes sont classées par problèmes résolus, puis par temps d’exécution total, puis par pénalité.",
-  rankMemory: "Les équipes sont classées par problèmes résolus, puis par mémoire totale, puis par pénalité.",
+  rankTime: "Le classement se fait par problèmes résolus, puis par temps d’exécution total, puis par pénalité.",
+  rankMemory: "Le classement se fait par problèmes résolus, puis par mémoire totale, puis par pénalité.",
   tieTime:
     "Les égalités sont départagées par le nombre de problèmes entièrement résolus, puis par le temps d’exécution total.",
   tieMemory:

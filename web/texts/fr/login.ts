@@ -10,6 +10,46 @@ export const login: Translation<typeof loginTexts> = {
   without: "Participer sans identifiants",
   reset:
     "Les organisateurs ont réinitialisé vos identifiants. Connectez-vous avec le nouveau mot de passe. Vos soumissions sont conservées.",
+  byName: {
+    looking: "Connexion au concours",
+    lead: "Saisissez votre nom pour participer. Ni compte ni installation ne sont nécessaires.",
+    name: "Votre nom au classement",
+    token: "Code d’accès",
+    tokenMore: "Demandez-le aux organisateurs, ou scannez leur code QR.",
+    enter: "Participer",
+    closed:
+      "Les inscriptions sont closes. Si vous êtes déjà inscrit, utilisez le même appareil, votre clé ou vos identifiants.",
+    entering: "Inscription…",
+    elsewhere: "Je suis déjà inscrit sur un autre appareil",
+    elsewhereMore:
+      "Sur cet appareil-là, appuyez en haut sur votre nom ou sur l’icône de profil, choisissez « Utiliser un autre appareil », puis scannez le code QR avec celui-ci. Vous pouvez aussi charger un fichier de clé enregistré.",
+    keyMore:
+      "Une clé enregistrée dans ce navigateur vous identifie. Quiconque la possède peut agir en votre nom. Gardez-en une copie si cet appareil est partagé ou peu fiable.",
+    toDevice: "Utiliser un autre appareil",
+    scan: "Scannez ce code avec votre autre appareil. Ne le montrez à personne.",
+    code: "Code QR de votre clé",
+    saveKey: "Enregistrer la clé",
+    openKey: "Charger une clé…",
+    otherKey:
+      "Ce lien vous connecte en tant qu’un autre participant. Si vous n’avez pas enregistré votre clé actuelle, vous la perdrez. Continuer ?",
+  },
+  host: {
+    ended: "Vous ne participez plus à ce concours.",
+    noHostMore:
+      "Votre code et vos soumissions sont enregistrés dans ce navigateur. La page se reconnectera automatiquement.",
+    switched: (host) => `Votre hôte ne répond plus. Vous êtes passé à ${host}.`,
+    switchedMore: "Rien n’a été perdu.",
+    move: "Recharger depuis le nouvel hôte",
+    moved: (host) => `${host} ne répond plus. Vous avez été redirigé ici avec tout votre travail.`,
+    continueUnencrypted: (host) => `Continuer sur ${host} (non chiffré)`,
+  },
+  erase: {
+    confirm: "Se déconnecter et effacer",
+    nodeWarning:
+      "Vos brouillons et paramètres seront effacés de ce navigateur. dikast continue et en garde une copie. Pour vous reconnecter, lancez dikast web.",
+    guestWarning:
+      "Votre clé et vos brouillons seront effacés de ce navigateur. Enregistrez d’abord votre clé, sinon vous ne pourrez plus vous connecter sous ce nom.",
+  },
   drafts: {
     saved: "Vos brouillons sont enregistrés et vous suivront sur tout appareil où vous vous connectez.",
     waiting:

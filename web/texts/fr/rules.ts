@@ -2,12 +2,12 @@ import type { rulesTexts } from "../en/rules.ts";
 import type { Translation } from "../translated.ts";
 
 export const rules: Translation<typeof rulesTexts> = {
-  icpc: "Les équipes sont classées par problèmes résolus, puis par pénalité.",
+  icpc: "Le classement se fait par problèmes résolus, puis par pénalité.",
   penalty: (minutes) =>
     `La pénalité d’un problème résolu est la minute de sa résolution, plus ${minutes} min par soumission rejetée auparavant.`,
   compileCosts: "Une erreur de compilation compte comme une soumission rejetée.",
   compileFree: "Une erreur de compilation n’entraîne pas de pénalité.",
-  ioi: "Les équipes sont classées par total de points.",
+  ioi: "Le classement se fait par total de points.",
   bestSubmission: "Votre meilleure soumission à chaque problème compte.",
   lastSubmission: "Votre dernière soumission à chaque problème compte, même si une précédente était meilleure.",
   lastCompiled:

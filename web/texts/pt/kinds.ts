@@ -32,15 +32,14 @@ export const kinds: Translation<typeof kindsTexts> = {
     "Em um problema somente de saída, vale a sua melhor resposta para cada teste, entre todas as submissões.",
   ruleAllAtOnce: "Em um problema somente de saída, uma mesma submissão deve acertar todos os testes.",
   ruleMax: (labels) =>
-    `${labels}: cada teste vale uma parte igual dos pontos, multiplicada pelo seu valor ÷ o maior valor de qualquer equipe.`,
+    `${labels}: cada teste vale uma parte igual dos pontos, multiplicada pelo seu valor ÷ o maior valor de qualquer participante.`,
   ruleMin: (labels) =>
-    `${labels}: cada teste vale uma parte igual dos pontos, multiplicada pelo menor valor de qualquer equipe ÷ o seu valor.`,
+    `${labels}: cada teste vale uma parte igual dos pontos, multiplicada pelo menor valor de qualquer participante ÷ o seu valor.`,
   ruleLast:
-    "Em um problema de otimização, um teste que falha não dá pontos. Se você envia programas, vale o último que compila, mesmo que seja pior. Seus pontos mudam quando outras equipes melhoram, mas não com submissões que o congelamento oculta.",
+    "Em um problema de otimização, um teste que falha não dá pontos. Se você envia programas, vale o último que compila, mesmo que seja pior. Seus pontos mudam quando outros melhoram, mas não com submissões que o congelamento oculta.",
   ruleAverage: "Até os testes finais, só a média dos seus valores é comparada, para que os testes continuem secretos.",
-  rankTime:
-    "As equipes são ordenadas por problemas resolvidos, depois pelo tempo de execução total e depois pela penalidade.",
-  rankMemory: "As equipes são ordenadas por problemas resolvidos, depois pela memória total e depois pela penalidade.",
+  rankTime: "A classificação é por problemas resolvidos, depois pelo tempo de execução total e depois pela penalidade.",
+  rankMemory: "A classificação é por problemas resolvidos, depois pela memória total e depois pela penalidade.",
   tieTime:
     "Empates são decididos pelo número de problemas totalmente resolvidos e depois pelo tempo de execução total.",
   tieMemory: "Empates são decididos pelo número de problemas totalmente resolvidos e depois pela memória total.",

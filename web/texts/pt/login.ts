@@ -9,6 +9,44 @@ export const login: Translation<typeof loginTexts> = {
   signingIn: "Entrando…",
   without: "Participar sem usuário",
   reset: "A organização redefiniu seu acesso. Entre com a nova senha. Suas submissões foram mantidas.",
+  byName: {
+    looking: "Conectando à competição",
+    lead: "Digite seu nome para participar. Não é preciso ter conta nem instalar nada.",
+    name: "Seu nome no placar",
+    token: "Código de acesso",
+    tokenMore: "Peça-o à organização ou leia o código QR dela.",
+    enter: "Participar",
+    closed:
+      "As inscrições estão encerradas. Se você já entrou antes, use o mesmo dispositivo, sua chave ou seu usuário.",
+    entering: "Entrando…",
+    elsewhere: "Já entrei em outro dispositivo",
+    elsewhereMore:
+      "Naquele dispositivo, toque no seu nome ou no ícone de pessoa no topo, escolha “Usar outro dispositivo” e leia o código QR com este. Você também pode carregar um arquivo de chave salvo.",
+    keyMore:
+      "Uma chave guardada neste navegador identifica você. Quem a tiver pode agir em seu nome. Salve uma cópia se o dispositivo for compartilhado ou pouco confiável.",
+    toDevice: "Usar outro dispositivo",
+    scan: "Leia este código com seu outro dispositivo. Não o mostre a ninguém.",
+    code: "Código QR da sua chave",
+    saveKey: "Salvar chave",
+    openKey: "Carregar chave…",
+    otherKey: "Este link conecta você como outro competidor. Se não salvou sua chave atual, você a perderá. Continuar?",
+  },
+  host: {
+    ended: "Você não está mais nesta competição.",
+    noHostMore: "Seu código e suas submissões estão salvos neste navegador. A página se reconectará automaticamente.",
+    switched: (host) => `Seu servidor parou de responder. Você passou para ${host}.`,
+    switchedMore: "Nada se perdeu.",
+    move: "Recarregar do novo servidor",
+    moved: (host) => `${host} parou de responder. Você foi trazido para cá com todo o seu trabalho.`,
+    continueUnencrypted: (host) => `Continuar em ${host} (sem criptografia)`,
+  },
+  erase: {
+    confirm: "Sair e apagar",
+    nodeWarning:
+      "Isso apaga seus rascunhos e configurações deste navegador. O dikast continua em execução e mantém uma cópia. Para entrar de novo, execute dikast web.",
+    guestWarning:
+      "Isso apaga sua chave e seus rascunhos deste navegador. Salve a chave antes, ou você não poderá mais entrar com este nome.",
+  },
   drafts: {
     saved: "Seus rascunhos estão salvos e aparecerão em qualquer dispositivo em que você entrar.",
     waiting:

@@ -2,12 +2,12 @@ import type { rulesTexts } from "../en/rules.ts";
 import type { Translation } from "../translated.ts";
 
 export const rules: Translation<typeof rulesTexts> = {
-  icpc: "As equipes são ordenadas por problemas resolvidos e depois por penalidade.",
+  icpc: "A classificação é por problemas resolvidos e depois por penalidade.",
   penalty: (minutes) =>
     `A penalidade de um problema resolvido é o minuto em que foi resolvido, mais ${minutes} min por submissão rejeitada antes.`,
   compileCosts: "Um erro de compilação conta como submissão rejeitada.",
   compileFree: "Um erro de compilação não gera penalidade.",
-  ioi: "As equipes são ordenadas pelo total de pontos.",
+  ioi: "A classificação é pelo total de pontos.",
   bestSubmission: "Vale sua melhor submissão em cada problema.",
   lastSubmission: "Vale sua última submissão em cada problema, mesmo que uma anterior seja melhor.",
   lastCompiled: "Em cada problema vale sua última submissão que compila, mesmo que uma anterior seja melhor.",

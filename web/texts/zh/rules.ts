@@ -2,11 +2,11 @@ import type { rulesTexts } from "../en/rules.ts";
 import type { Translation } from "../translated.ts";
 
 export const rules: Translation<typeof rulesTexts> = {
-  icpc: "队伍先按通过题数排名，再按罚时排名。",
+  icpc: "先按通过题数排名，再按罚时排名。",
   penalty: (minutes) => `每道通过题的罚时为通过时的分钟数，加上此前每次错误提交的 ${minutes} 分钟。`,
   compileCosts: "编译错误计为一次错误提交。",
   compileFree: "编译错误不计罚时。",
-  ioi: "队伍按总分排名。",
+  ioi: "按总分排名。",
   bestSubmission: "每道题取最好的一次提交。",
   lastSubmission: "每道题以最后一次提交为准，即使之前的提交更好。",
   lastCompiled: "每道题以最后一次编译通过的提交为准，即使之前的提交更好。",

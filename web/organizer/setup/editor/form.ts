@@ -148,6 +148,12 @@ export function isUsed({ input, answer }: TestRow): boolean {
   return !isBlank(input) || !isBlank(answer);
 }
 
+/** A program such as Hello World reads nothing, so with a model solution one blank row is a test. */
+export function usedTests({ tests, solution }: Pick<Form, "tests" | "solution">): readonly TestRow[] {
+  const used = tests.filter(isUsed);
+  return used.length > 0 || solution.source.trim() === "" ? used : tests.slice(0, 1);
+}
+
 /** Collects the files that a request has to upload. */
 class Attachments {
   readonly #files: Dropped[] = [];
@@ -207,7 +213,7 @@ export async function save({
   ...rest
 }: Form): Promise<void> {
   const files = new Attachments();
-  const used = tests.filter(isUsed);
+  const used = usedTests({ tests, solution });
   // The node's messages number the tests that it gets.
   edit(() => ({ tests: used.length > 0 ? used : tests }));
   const saved = used.map(({ isSample, subtask, input, answer }) => ({

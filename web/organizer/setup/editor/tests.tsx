@@ -14,6 +14,7 @@ import {
   generateAnswers,
   isBlank,
   isUsed,
+  usedTests,
   newRow,
   rowsOf,
   type TestRow,
@@ -29,7 +30,7 @@ export function TestsEditor({ form }: { readonly form: Form }) {
   const [error, setError] = useState("");
   const [note, setNote] = useState("");
   const [isBusy, setBusy] = useState(false);
-  const used = form.tests.filter(isUsed);
+  const used = usedTests(form);
   const unanswered = used.filter(({ answer }) => isBlank(answer));
   const obstacle = form.solution.source.trim() === "" ? text.needsSolution : used.length === 0 ? text.needsTests : null;
   const generate = async (): Promise<void> => {
