@@ -104,6 +104,6 @@ export { judgesView, type JudgesView, type JudgeView } from "./secrecy/view.ts";
 export { administrationView, noticesOf, questionsOf } from "./administration/view.ts";
 export { disputesOf } from "./disputes/command.ts";
 export { notStartedMessage } from "./submissions/outbox.ts";
-export { restoreDetail } from "./submissions/details.ts";
+export { forgetDetail, restoreDetail } from "./submissions/details.ts";
 export { REPAIRING } from "./repair/repair.ts";
 export type { RepairView } from "./repair/state.ts";

@@ -41,8 +41,7 @@ export function beginDetail(m: Machine, id: Hash, submitter: NodeId): void {
 
 /** Call this for the oldest submission first. */
 export function restoreDetail(m: Machine, id: Hash, isGuests: boolean, report: Report): void {
-  const known = m.details.get(id);
-  if (known !== undefined) forget(m, id, known);
+  forgetDetail(m, id);
   m.details.set(id, { isGuests, shortage: null, progress: null, early: NONE, ...report });
   const usage = usageOf(m, isGuests);
   usage.count += 1;
@@ -123,6 +122,11 @@ function forgetOldest(m: Machine, isGuests: boolean, isOver: () => boolean, isKe
     if (!isOver()) return;
     if (each.isGuests === isGuests && !isKept(id)) forget(m, id, each);
   }
+}
+
+export function forgetDetail(m: Machine, id: Hash): void {
+  const known = m.details.get(id);
+  if (known !== undefined) forget(m, id, known);
 }
 
 function forget(m: Machine, id: Hash, detail: SubmissionDetail): void {

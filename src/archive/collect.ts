@@ -215,7 +215,9 @@ async function* sourcesOf(
   received: readonly { readonly id: Hash }[],
 ): AsyncGenerator<NewRecord> {
   for (const { id } of received) {
-    const payload = await valueOf(store, BODY_PREFIX + id);
+    const stored = await valueOf(store, BODY_PREFIX + id);
+    // An erased source is empty.
+    const payload = stored?.length === 0 ? undefined : stored;
     if (payload === undefined) onMissing?.(id);
     yield { name: "source", payload: payload ?? fromHex(id) };
   }

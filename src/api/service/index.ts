@@ -12,4 +12,3 @@ export { readFolderRoster } from "../../node/roster/index.ts";
 export { previewOf, readUpload, type RosterUpload, rowsToImport } from "../handlers/roster.ts";
 export { askMachine } from "../handlers/machine.ts";
 export { nodeAddresses } from "../handlers/addresses.ts";
-export { eraseDrafts } from "../handlers/guest-drafts.ts";

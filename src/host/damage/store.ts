@@ -113,10 +113,11 @@ export async function fillFromBackup(checkup: Checkup, store: Store, isRequested
   if (isOldCopy) await setMark(store, { ...mark, isCopy: false });
   const isIncomplete = isOldCopy || mark?.isAccepted === false;
   records.delete(ORIGIN_KEY);
-  // Once the node has continued, its log may differ from the backup's. Sources fit any log.
+  // Once the node has continued, its log may differ from the backup's. Sources fit any log, but an erased
+  // one must not return.
   const isWanted = (key: string): boolean =>
     (isIncomplete || key.startsWith(MACHINE + STORED.body)) &&
-    (isNewer || !own.has(key)) &&
+    ((isNewer && !key.startsWith(MACHINE + STORED.body)) || !own.has(key)) &&
     !TEMPORARY.some((prefix) => key.startsWith(prefix));
   await writeInOrder(
     store,

@@ -25,3 +25,4 @@ export { openSandbox } from "./sandboxes.ts";
 export type { NetworkChanged } from "./network-watch.ts";
 export * from "../../compat/node-runtime.ts";
 export { DAMAGED_FOLDER, type Finding, FINDINGS_FILE, REPAIR_ADVICE } from "./damage.ts";
+export { RESULTS_PREFIX } from "./stored-results.ts";

@@ -8,7 +8,7 @@ import { type Event, fromHex, type Hash, type StoreWrite, type TestResult, toHex
 import type { Machine } from "../driver/index.ts";
 import { KEY_END, type Store } from "../store/index.ts";
 
-const PREFIX = "results/";
+export const RESULTS_PREFIX = "results/";
 
 interface StoredResult {
   readonly at: number;
@@ -30,9 +30,9 @@ export class StoredResults implements Machine {
 
   /** Call this before the first step. */
   async load(store: Store): Promise<void> {
-    const records = await store.read({ from: PREFIX, to: PREFIX + KEY_END });
+    const records = await store.read({ from: RESULTS_PREFIX, to: RESULTS_PREFIX + KEY_END });
     const results = records.map(({ key, value }) => ({
-      id: key.slice(PREFIX.length) as Hash,
+      id: key.slice(RESULTS_PREFIX.length) as Hash,
       ...(JSON.parse(new TextDecoder().decode(value)) as StoredResult),
     }));
     // The machine forgets the oldest first.
@@ -58,9 +58,9 @@ export class StoredResults implements Machine {
 
   #writeOf(id: Hash, at: number): StoreWrite {
     const detail = this.#machine.participant.details.get(id);
-    if (detail?.compileLog == null) return { key: PREFIX + id, value: undefined };
+    if (detail?.compileLog == null) return { key: RESULTS_PREFIX + id, value: undefined };
     const { isGuests, tests, compileLog, sealed, attempt } = detail;
     const result: StoredResult = { at, isGuests, tests, compileLog, attempt, sealed: sealed && toHex(sealed) };
-    return { key: PREFIX + id, value: new TextEncoder().encode(JSON.stringify(result)) };
+    return { key: RESULTS_PREFIX + id, value: new TextEncoder().encode(JSON.stringify(result)) };
   }
 }

@@ -13,6 +13,8 @@ export interface Store {
   read(range: RecordRange): Promise<readonly StoredRecord[]>;
   /** Releases the memory that long reads have used. No read may be in progress, and writes wait. @throws StoreError */
   release(): Promise<void>;
+  /** Removes all deleted and overwritten values from the files, if the store has any. @throws StoreError */
+  purge?(): Promise<void>;
   /** Waits for pending writes. Idempotent. */
   close(): Promise<void>;
 }
@@ -39,6 +41,7 @@ export function section(store: Store, prefix: string): Store {
       return records.map(({ key, value }) => ({ key: key.slice(prefix.length), value }));
     },
     release: () => store.release(),
+    purge: async () => await store.purge?.(),
     close: async () => {},
   };
 }

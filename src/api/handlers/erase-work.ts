@@ -1,0 +1,59 @@
+/** Removes what some contestants wrote from this machine. The log has only hashes of programs, so it still verifies. */
+import { rm } from "node:fs/promises";
+import path from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { forgetDetail } from "../../../sessions/index.ts";
+import { type Hash, type NodeId, STORED } from "../../model/index.ts";
+import { RESULTS_PREFIX } from "../../node/runtime/index.ts";
+import { ApiError } from "../client/errors.ts";
+import { eraseDrafts } from "./guest-drafts.ts";
+import type { ServiceNode, ServiceOptions } from "./node-info.ts";
+
+const JUDGING_WAIT_MS = 15_000;
+const POLL_MS = 100;
+
+/**
+ * Call it once their logins no longer work, and after any other records have been changed: it also removes all earlier
+ * values from the store's files. It can be repeated. @throws ApiError if one of their programs is still being judged
+ */
+export async function eraseWork(
+  { node, dataDirectory }: Pick<ServiceOptions, "node" | "dataDirectory">,
+  teams: readonly NodeId[],
+): Promise<void> {
+  for (const team of teams) await eraseDrafts(dataDirectory, team);
+  const untilMs = performance.now() + (node.isReadOnly === true ? 0 : JUDGING_WAIT_MS);
+  while (submissionsOf(node, teams).some((id) => isInUse(node, id)) && performance.now() < untilMs)
+    await delay(POLL_MS);
+  const all = submissionsOf(node, teams);
+  const erased = all.filter((id) => !isInUse(node, id));
+  for (const id of erased) {
+    forgetDetail(node.state, id);
+    node.state.live?.bodies.delete(id);
+    node.state.live?.uncollected.delete(id);
+  }
+  await node.archived?.store.write(
+    erased.flatMap((id) => [
+      // An empty record stays, so that the node does not fetch the source from another machine.
+      { key: STORED.body + id, value: new Uint8Array(0) },
+      ...[STORED.outbox, STORED.attested, RESULTS_PREFIX].map((prefix) => ({ key: prefix + id, value: undefined })),
+    ]),
+  );
+  await node.archived?.store.purge?.();
+  await rm(path.join(dataDirectory, "downloads"), { recursive: true, force: true, maxRetries: 5 });
+  if (erased.length < all.length)
+    throw new ApiError(
+      "DIKAST_UNJUDGED",
+      `a program in "${node.manifest()?.name}" is still waiting for its verdict, and can be erased once it has one`,
+    );
+}
+
+function submissionsOf({ state }: ServiceNode, teams: readonly NodeId[]): readonly Hash[] {
+  const logged = [...(state.live?.ledger.submissions.values() ?? [])].filter((each) => teams.includes(each.submitter));
+  return [...new Set([...logged.map(({ id }) => id), ...teams.flatMap((team) => [...state.outbox.of(team).keys()])])];
+}
+
+/** Without its source, it would wait for a verdict forever and keep the contest from being finalized. */
+function isInUse({ state: { live, outbox }, isReadOnly }: ServiceNode, id: Hash): boolean {
+  const isOpen = live !== null && (live.ledger.pending.has(id) || live.ledger.disputes.open.has(id));
+  return isReadOnly === true ? isOpen && live.ledger.administration.finalized === null : isOpen || outbox.has(id);
+}
