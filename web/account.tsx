@@ -2,17 +2,15 @@
 import { useState } from "preact/hooks";
 import { call } from "./node.ts";
 import { Dialog } from "./parts/dialog.tsx";
-import { lazy } from "./parts/lazy.tsx";
 import { clearStorage } from "./sign-out.ts";
 import { guest } from "./state/guest.ts";
 import { t } from "./texts/index.ts";
 import { draftState, memory } from "./guest-views/contests.ts";
+import { GuestKey } from "./guest-views/key.tsx";
 import { signOutGuest } from "./guest-views/leaving.tsx";
 import { hasLogin } from "./guest-views/login.tsx";
 import { loginTexts } from "./texts/en/login.ts";
 import { Install } from "./guest-views/install.tsx";
-
-const GuestKey = lazy(async () => (await import("./views/guest.tsx")).GuestKey);
 
 export function Account({ name, onClose }: { readonly name: string; readonly onClose: () => void }) {
   const words = loginTexts().erase;

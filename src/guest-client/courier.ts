@@ -1,6 +1,6 @@
 /**
- * Delivers everything that waits in a browser, in every contest and whoever is signed in. It is all signed, so the
- * courier enters each host with a key of its own and learns nothing about the results.
+ * Delivers everything that waits in a browser, in every contest, no matter who is signed in. It is all signed, so
+ * the courier enters each host with a key of its own and learns nothing about the results.
  */
 import type { GuestHost } from "../api/operations/guests.ts";
 import { fromBase64 } from "../model/base64.ts";
@@ -24,7 +24,7 @@ export async function deliverAll(
 ): Promise<boolean> {
   const attempts = memory.visited().map(async (contest) => {
     const messages = memory
-      .unloggedIn<Unlogged>(contest)
+      .unloggedIn(contest)
       .filter((each) => each.view?.refusal == null && !isHandled(contest, signerOf(each)));
     const prefix = `${DRAFTS}${contest}/`;
     const authors = draftsIn(memory, prefix, "waiting")

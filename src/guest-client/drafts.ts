@@ -99,8 +99,8 @@ export class Drafts {
   }
 
   /**
-   * Combines the host's drafts with this browser's. Of two versions in conflict, the later one becomes the draft. A draft
-   * for which `isInUse` is true stays as it is. Whatever the host lacks waits to be sent.
+   * Combines the host's drafts with this browser's. Of two versions in conflict, the later one becomes the draft.
+   * A draft for which `isInUse` is true stays as it is. Whatever the host lacks waits to be sent.
    */
   merge(signed: readonly string[], isInUse: (name: string) => boolean = () => false): readonly DraftChange[] {
     const all = signed.flatMap((each) => this.#open(each) ?? []);

@@ -3,6 +3,7 @@
  * messages, so that one contest never disturbs another.
  */
 import type { SubmissionView } from "../../sessions/index.ts";
+import type { Hash, NodeId } from "../model/ids.ts";
 import { asGeneratedPassword, usernameKey } from "../model/login.ts";
 import { keyIn } from "./key.ts";
 
@@ -13,6 +14,17 @@ export interface GuestStorage {
   removeItem(name: string): void;
   /** The names of all items. The default is the object's own keys, which is right for `localStorage`. */
   names?(): readonly string[];
+}
+
+/** Signed, and not seen in the log yet. */
+export interface Unlogged {
+  readonly id: Hash;
+  /** The signed message, in base64. */
+  readonly message: string;
+  /** For a submission, the view to show until a host reports it. */
+  readonly view: SubmissionView | null;
+  /** Absent in what 0.3.0 stored. */
+  readonly signer?: NodeId;
 }
 
 export interface Login {
@@ -94,15 +106,15 @@ export class GuestMemory {
 
   /** How many of the guest's own submissions wait for that contest. */
   waitingIn(contest: string): number {
-    const views = this.unloggedIn<{ view: SubmissionView | null }>(contest).flatMap(({ view }) => view ?? []);
+    const views = this.unloggedIn(contest).flatMap(({ view }) => view ?? []);
     const own = views.length === 0 ? undefined : keyIn(this.keyIn(contest) ?? "")?.signer.id;
     return views.filter(({ submitter, refusal }) => submitter === own && refusal === null).length;
   }
 
   /** Everyone's messages that wait for the log of that contest. */
-  unloggedIn<Message>(contest: string): readonly Message[] {
+  unloggedIn(contest: string): readonly Unlogged[] {
     const ids = this.list(nameIn(contest, "unlogged"));
-    return ids.flatMap((id) => (this.parsed(nameIn(contest, `unlogged/${id}`)) as Message | null) ?? []);
+    return ids.flatMap((id) => (this.parsed(nameIn(contest, `unlogged/${id}`)) as Unlogged | null) ?? []);
   }
 
   /** Returns false if it was not waiting. */

@@ -34,7 +34,7 @@ export function signOut(memory: GuestMemory): void {
   memory.write(name, toBase64(encryptDeterministic(key, new TextEncoder().encode(JSON.stringify(keys)))));
 }
 
-/** Remembers a login that has unlocked `key` in `contest`. Whoever else was signed in is signed out first. */
+/** Remembers a login that has unlocked `key` in `contest`. Any other login is signed out first. */
 export function switchTo(memory: GuestMemory, login: Login, contest: string, key: GuestKey): void {
   if (memory.isSignedInWith(login)) return;
   // 0.3.0 remembered only the username.

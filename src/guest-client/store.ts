@@ -1,27 +1,15 @@
 /** A guest's storage for one contest: the key, the hosts, the unlogged messages and copies of logged ones. */
 import { signal } from "@preact/signals-core";
-import type { SubmissionView } from "../../sessions/index.ts";
 import type { GuestHost } from "../api/operations/guests.ts";
-import type { Hash, NodeId } from "../model/ids.ts";
+import type { Hash } from "../model/ids.ts";
 import { Copies } from "./copies.ts";
 import { type GuestKey, keyIn, newKey } from "./key.ts";
-import { type Field, GuestMemory, type GuestStorage, LATEST_KEY, nameIn } from "./memory.ts";
+import { type Field, GuestMemory, type GuestStorage, LATEST_KEY, nameIn, type Unlogged } from "./memory.ts";
 
-export type { GuestStorage };
+export type { GuestStorage, Unlogged };
 
 /** A wrong login must not be sent so often that it locks out a namesake in another class. */
 const TRY_AGAIN_MS = 15 * 60_000;
-
-/** Signed, and not seen in the log yet. */
-export interface Unlogged {
-  readonly id: Hash;
-  /** The signed message, in base64. */
-  readonly message: string;
-  /** For a submission, the view to show until a host reports it. */
-  readonly view: SubmissionView | null;
-  /** Absent in what 0.3.0 stored. */
-  readonly signer?: NodeId;
-}
 
 export class GuestStore {
   /** Changes whenever this tab stores or drops a message. */
@@ -86,7 +74,7 @@ export class GuestStore {
   unlogged(): readonly Unlogged[] {
     const { id: own } = this.key().signer;
     return this.memory
-      .unloggedIn<Unlogged>(this.contest ?? "")
+      .unloggedIn(this.contest ?? "")
       .filter(({ signer, view }) => (signer ?? view?.submitter ?? own) === own);
   }
 

@@ -1,6 +1,6 @@
 /**
- * A guest's draft, as browsers and the organizer's host store it (protocol.md, "Guests"). It is encrypted for its author
- * and signed, so any browser can deliver it, and nobody else can read or replace it. It never enters the log.
+ * A guest's draft, as browsers and the organizer's host store it. It is encrypted for its author
+ * and signed, so any browser can deliver it, and no one else can read or replace it. It never enters the log.
  */
 import { fromBase64 } from "./base64.ts";
 import { bytes, decode, integer, list, type ShapeOf, struct, text } from "./codec.ts";

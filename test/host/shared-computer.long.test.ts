@@ -105,7 +105,7 @@ test("work belongs to the login", { skip: NO_BROWSER }, async (t) => {
     await home.goto("about:blank");
   });
 
-  await step("the host returns, and gets her submission and her draft although nobody is signed in", async () => {
+  await step("the host returns, and gets her submission and her draft although no one is signed in", async () => {
     await laptop.start(["web"], "page");
     await lab.getByLabel("Password").waitFor();
     const judged = async () => (await laptop.call(homework.contest, "jury-submissions")).submissions;

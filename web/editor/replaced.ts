@@ -6,8 +6,8 @@ import { keepStoredVersion, keepVersion, type Version, VERSIONS_MAX, versionsOf 
 import { TEMPLATES } from "./templates.ts";
 
 /**
- * `text` was stored under `key`. A program becomes an earlier version, and lists that are in conflict are joined. Returns
- * true if there is a new earlier version of a draft.
+ * `text` was stored under `key`. A program becomes an earlier version, and lists that are in conflict are joined.
+ * Returns true if there is a new earlier version of a draft.
  */
 export function keepReplaced(key: string, text: string, isConflict: boolean): boolean {
   const [, kind, contest = "", problem = ""] = key.split("/");

@@ -5,10 +5,11 @@ import { GUEST_CONTEST } from "../base.ts";
 import { keepReplaced } from "../editor/replaced.ts";
 import { onEvent } from "../events.ts";
 import { toast } from "../parts/announce.tsx";
-import { contestNow } from "../state/contest.ts";
+import { contestNow, labelOf } from "../state/contest.ts";
 import { isRestored } from "../state/restored.ts";
 import { read, useWorkStorage } from "../state/settings.ts";
 import { loginTexts } from "../texts/en/login.ts";
+import { t } from "../texts/index.ts";
 import { draftState, hasLeft, memory } from "./contests.ts";
 
 const SEND_DELAY_MS = 1_500;
@@ -121,10 +122,11 @@ function versionIn(record: string | null): string | undefined {
 
 function apply(changes: readonly DraftChange[]): void {
   for (const { name } of changes) if (!isInUse(name)) announceChange(name);
-  let hasConflict = false;
-  for (const { name, others, isConflict } of changes)
-    for (const text of others) if (keepReplaced(name, text, isConflict) && isConflict) hasConflict = true;
-  if (hasConflict) toast(loginTexts().conflict, { tone: "slow" });
+  for (const { name, others, isConflict } of changes) {
+    const kept = others.filter((text) => keepReplaced(name, text, isConflict));
+    if (!isConflict || kept.length === 0) continue;
+    toast(`${t().questions.problem(labelOf(name.split("/")[3] ?? ""))}: ${loginTexts().conflict}`, { tone: "slow" });
+  }
 }
 
 /** The editor and the settings then treat it like a change in another tab. */

@@ -71,7 +71,7 @@ let isMoving = false;
 export async function move(host: GuestHost | null | undefined = guest.peek()?.status.peek().host): Promise<void> {
   if (host == null || isMoving) return;
   isMoving = true;
-  // Nobody is signed in, so the new host shows its own sign-in page. What waits here is delivered first.
+  // No one is signed in, so the new host shows its own sign-in page. What waits here is delivered first.
   if (hasLeft.peek()) {
     await deliverNow();
     return location.replace(`${host.addresses[0]}/?contest=${GUEST_CONTEST}`);

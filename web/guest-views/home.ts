@@ -47,7 +47,7 @@ export async function loadGuestHome(): Promise<void> {
   else void follow();
 }
 
-/** The name in the latest contest. Null if nobody is signed in. */
+/** The name in the latest contest. Null if no one is signed in. */
 export function ownName(): string | null {
   const overviews = own.value;
   const names = contests.value.map(({ contest }) => overviews.get(contest)?.name ?? "");

@@ -43,7 +43,7 @@ export function calendarTime(at: number): string {
   return new Intl.DateTimeFormat(locale(), { ...date, hour: "numeric", minute: "2-digit" }).format(at);
 }
 
-/** Nobody thinks of a longer contest, such as homework, in hours since its start. */
+/** No one thinks of a longer contest, such as homework, in hours since its start. */
 const SITTING_MS_MAX = 12 * HOUR_MS;
 
 /** Shows contest time such as `0:42:10`. In homework, and while the start is unknown, it shows the date and time. */

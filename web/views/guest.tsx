@@ -17,7 +17,6 @@ import { prefetch } from "../guest-views/prefetch.ts";
 
 export { HostBanner } from "../guest-views/banner.tsx";
 export { SignIn } from "../guest-views/sign-in.tsx";
-export { GuestKey } from "../guest-views/key.tsx";
 
 export async function becomeGuest(): Promise<void> {
   prepareBrowser();
