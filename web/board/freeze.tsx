@@ -5,11 +5,11 @@ import { contestTimeOf } from "../state/time.ts";
 import { hello } from "../state/contest.ts";
 import { isHiddenBoard } from "../state/rules.ts";
 import { ownStandings } from "../state/standings.ts";
-import { t } from "../texts/index.ts";
+import { boardTexts } from "../texts/en/board.ts";
 import { showsUnfrozen } from "./state.ts";
 
 export function Freeze({ isFrozen, isOnWall }: { readonly isFrozen: boolean; readonly isOnWall: boolean }) {
-  const words = t().board;
+  const words = boardTexts();
   useEffect(() => {
     if (isOnWall) showsUnfrozen.value = false;
     return () => (showsUnfrozen.value = false);

@@ -3,10 +3,11 @@ import { computed } from "@preact/signals";
 import { isHiddenFreeze } from "../../src/model/hidden-scoreboard.ts";
 import { hello, status } from "../state/contest.ts";
 import { rules } from "../state/rules.ts";
+import { boardTexts } from "../texts/en/board.ts";
 import { t } from "../texts/index.ts";
 
 export function hiddenText(): string {
-  return t().board.hiddenBoard;
+  return boardTexts().hiddenBoard;
 }
 
 export const isHiddenFromViewer = computed(
@@ -23,7 +24,7 @@ export function HiddenBoard() {
       <h1 class="visually-hidden">{t().frame.board}</h1>
       <strong>{hiddenText()}</strong>
       <a class="button" href="/submissions">
-        {t().board.ownResults}
+        {boardTexts().ownResults}
       </a>
     </div>
   );

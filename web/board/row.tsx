@@ -3,6 +3,7 @@ import { memo } from "../parts/memo.ts";
 import { type Board, type BoardCell, type BoardRow, rankText } from "../../src/contest/index.ts";
 import { Icon } from "../parts/icon.tsx";
 import { measured, points } from "../parts/quantity.ts";
+import { boardTexts } from "../texts/en/board.ts";
 import { t } from "../texts/index.ts";
 import { toggleFavourite } from "./state.ts";
 import { affiliationOf } from "./affiliation.ts";
@@ -20,7 +21,7 @@ interface RowProps {
 }
 
 export const Row = memo(({ row, type, problems, measure, isOwn, isFavourite, onOpen }: RowProps) => {
-  const words = t().board;
+  const words = boardTexts();
   const affiliation = affiliationOf(row);
   return (
     <>
@@ -117,7 +118,7 @@ function resultOf({ solved, first, pending, attempts, pointsMicros }: BoardCell)
 }
 
 function wordsOf(cell: BoardCell, type: Board["rules"], label: string): string {
-  const words = t().board;
+  const words = boardTexts();
   const parts = [`${label}:`];
   if (cell.first) parts.push(words.first);
   else if (cell.solved) parts.push(words.solved);

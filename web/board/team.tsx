@@ -8,6 +8,7 @@ import { ResultBadge } from "../submissions/badge.tsx";
 import { ownStandings } from "../state/standings.ts";
 import { publishedIds } from "../site/addresses.ts";
 import { isArchived, status } from "../state/contest.ts";
+import { boardTexts } from "../texts/en/board.ts";
 import { t } from "../texts/index.ts";
 import { useAttempts } from "./state.ts";
 import { affiliationOf } from "./affiliation.ts";
@@ -26,8 +27,8 @@ export function Team({ row, board, onClose }: TeamProps) {
   const hiddenFrom = ownStandings.value?.hiddenFrom ?? null;
   const summary =
     board.rules === "icpc"
-      ? words.board.summary(row.rank, row.solved, row.penaltyMinutes)
-      : words.board.summaryPoints(row.rank, points(row.pointsMicros));
+      ? boardTexts().summary(row.rank, row.solved, row.penaltyMinutes)
+      : boardTexts().summaryPoints(row.rank, points(row.pointsMicros));
   return (
     <Dialog title={row.displayName} onClose={onClose}>
       {affiliationOf(row) !== "" && <p>{[affiliationOf(row), row.country].filter(Boolean).join(" · ")}</p>}
@@ -37,15 +38,15 @@ export function Team({ row, board, onClose }: TeamProps) {
       {attempts === null ? (
         <p aria-busy="true" />
       ) : attempts.length === 0 ? (
-        <p>{words.board.noAttempts}</p>
+        <p>{boardTexts().noAttempts}</p>
       ) : (
         <Table
-          caption={words.board.attempts}
+          caption={boardTexts().attempts}
           columns={[
             { label: columns.time },
             { label: columns.problem },
             { label: columns.verdict },
-            { label: words.board.proof, isQuiet: true },
+            { label: boardTexts().proof, isQuiet: true },
           ]}
         >
           {attempts.map(({ id, at, problem, verdict, scoreMicros }) => (
@@ -69,7 +70,7 @@ export function Team({ row, board, onClose }: TeamProps) {
                 )}
                 {!isArchived.value && (
                   <a href={`/network/${id}`} onClick={onClose}>
-                    {words.board.proof}
+                    {boardTexts().proof}
                   </a>
                 )}
               </td>

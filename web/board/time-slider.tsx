@@ -2,7 +2,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { Icon } from "../parts/icon.tsx";
 import { duration } from "../parts/time.tsx";
-import { t } from "../texts/index.ts";
+import { boardTexts } from "../texts/en/board.ts";
 import { moment, span } from "./state.ts";
 
 const STEP_MS = 60_000;
@@ -10,7 +10,7 @@ const PLAYED_MS = 30_000;
 const FRAME_MS = 250;
 
 export function TimeSlider() {
-  const words = t().board;
+  const words = boardTexts();
   const [isPlaying, setPlaying] = useState(false);
   useEffect(() => {
     if (!isPlaying) return;

@@ -12,6 +12,7 @@ import { duration } from "../parts/time.tsx";
 import { isClass } from "../state/classroom.ts";
 import { status } from "../state/contest.ts";
 import { clock } from "../state/time.ts";
+import { boardTexts } from "../texts/en/board.ts";
 import { t } from "../texts/index.ts";
 import { Filters } from "../board/filters.tsx";
 
@@ -25,7 +26,7 @@ const FEW = 7;
 const PAGE_PART = 0.8;
 
 export function BoardView() {
-  const words = t().board;
+  const words = boardTexts();
   const [opened, setOpened] = useState<BoardRow | null>(null);
   const hall = useRef<HTMLDivElement>(null);
   const isOnWall = useFullScreen(hall);
@@ -53,11 +54,11 @@ export function BoardView() {
           <>
             <label class="search">
               <Icon name="search" />
-              <span class="visually-hidden">{isClass.value ? words.searchName : words.search}</span>
+              <span class="visually-hidden">{isClass.value ? words.searchName : t().board.search}</span>
               <input
                 class="input"
                 type="search"
-                placeholder={isClass.value ? words.searchName : words.search}
+                placeholder={isClass.value ? words.searchName : t().board.search}
                 value={search.value}
                 onInput={(event) => (search.value = event.currentTarget.value)}
               />
@@ -101,7 +102,7 @@ interface StandingProps {
 
 function Standing({ part, onOpen, isOnWall }: StandingProps) {
   const shown = part.board;
-  const words = t().board;
+  const words = boardTexts();
   const element = useRef<HTMLDivElement>(null);
   const { isNarrow, em } = useRoom(element, shown.problems.length + (shown.measure ? 2 : 0), isOnWall);
   const solvedBy = isWhole.value ? part.solvedBy : [];
@@ -120,7 +121,7 @@ function Standing({ part, onOpen, isOnWall }: StandingProps) {
           <span class="visually-hidden">{words.rank}</span>#
         </span>
         <span role="columnheader" class="team">
-          {isClass.value ? words.name : words.team}
+          {isClass.value ? words.name : t().board.team}
         </span>
         <span role="columnheader" class="score">
           {shown.rules === "icpc" ? words.solved : words.points}
@@ -159,7 +160,7 @@ function Standing({ part, onOpen, isOnWall }: StandingProps) {
 }
 
 function Legend({ board: { rules } }: { readonly board: Board }) {
-  const words = t().board;
+  const words = boardTexts();
   return (
     <ul class="legend">
       <li>

@@ -1,4 +1,5 @@
 export { backup } from "./backup.ts";
+export { board } from "./board.ts";
 export { connections } from "./connections.ts";
 export { home } from "./home.ts";
 export { homework } from "./homework.ts";

@@ -1,5 +1,6 @@
 /** Chinese (simplified), for the contestant's views. It was translated by a machine and has not been reviewed. */
 export { backup } from "./backup.ts";
+export { board } from "./board.ts";
 export { connections } from "./connections.ts";
 export { errors } from "./errors.ts";
 export { explanations } from "./explanations.ts";

@@ -1,0 +1,46 @@
+import type { boardTexts } from "../en/board.ts";
+import { pluralOf } from "../plural.ts";
+import type { Translation } from "../translated.ts";
+
+const plural = pluralOf("de");
+
+export const board: Translation<typeof boardTexts> = {
+  hiddenBoard: "Die Rangliste ist verborgen, bis die Leitung sie freigibt.",
+  ownResults: "Eigene Ergebnisse ansehen",
+  provisional: "Diese Ergebnisse sind vorläufig. Die Abschlusstests laufen nach dem Ende.",
+  title: "Rangliste",
+  name: "Name",
+  searchName: "Namen suchen",
+  favourites: "Favoriten",
+  favourite: (team) => `Favorit: ${team}`,
+  wall: "Beamer",
+  rank: "Platz",
+  points: "Punkte",
+  nobody: "Keine Treffer.",
+  first: "Zuerst gelöst",
+  solved: "Gelöst",
+  after: (time) => `bei ${time},`,
+  tries: (count) => plural(count, { one: "# Versuch", other: "# Versuche" }),
+  pending: (count) => `${count} ausstehend`,
+  legendSolved: "Nach 1 Fehlversuch gelöst",
+  legendTried: "2 Fehlversuche",
+  legendNoPoints: "Versucht, keine Punkte",
+  legendPending: "Ausstehend oder eingefroren",
+  frozen: "Die Rangliste ist eingefroren. Spätere Ergebnisse bleiben verborgen, bis die Leitung sie freigibt.",
+  final: "Diese Ergebnisse sind endgültig. Danke für die Teilnahme!",
+  check: "So lassen sie sich prüfen",
+  moment: "Wettbewerbszeit",
+  now: "Live",
+  at: (time) => `Bei ${time}`,
+  backToNow: "Zurück zu live",
+  play: "Wettbewerb abspielen",
+  stop: "Stopp",
+  attempts: "Versuche",
+  noAttempts: "Noch nichts eingesendet.",
+  summary: (rank, solved, minutes) => `Platz ${rank} · ${solved} gelöst · Strafzeit ${minutes}`,
+  summaryPoints: (rank, points) => `Platz ${rank} · ${points} Punkte`,
+  proof: "Nachweis",
+  penalty: "Strafzeit",
+  frozenSince: (time) =>
+    `Die Rangliste wurde bei ${time} eingefroren. Spätere Ergebnisse bleiben verborgen, bis die Leitung sie freigibt.`,
+};

@@ -1,0 +1,47 @@
+import type { boardTexts } from "../en/board.ts";
+import type { Translation } from "../translated.ts";
+
+export const board: Translation<typeof boardTexts> = {
+  hiddenBoard: "La clasificación está oculta hasta que la organización la publique.",
+  ownResults: "Ver tus resultados",
+  provisional: "Estos resultados son provisionales. Las pruebas finales se ejecutan al terminar el concurso.",
+  title: "Clasificación",
+  name: "Nombre",
+  searchName: "Buscar un nombre",
+  favourites: "Favoritos",
+  favourite: (team) => `Favorito: ${team}`,
+  wall: "Proyector",
+  rank: "Puesto",
+  points: "Puntos",
+
+  nobody: "No hay coincidencias.",
+  first: "Primero en resolverlo",
+  solved: "Resuelto",
+  after: (time) => `en ${time},`,
+  tries: (count) => (count === 1 ? "1 intento" : `${count} intentos`),
+  pending: (count) => `${count} sin resultado`,
+  legendSolved: "Resuelto tras 1 intento fallido",
+  legendTried: "2 intentos fallidos",
+  legendNoPoints: "Intentado, sin puntos",
+  legendPending: "Pendiente u oculto por la congelación",
+  frozen:
+    "La clasificación está congelada. Los resultados posteriores quedan ocultos hasta que la organización los revele.",
+  final: "Estos resultados son definitivos. ¡Gracias por participar!",
+  check: "Cómo verificarlos",
+  behind: "Mostrar sin congelar",
+  behindMore: "Estás viendo la clasificación sin congelar. No dejes que los participantes vean esta pantalla.",
+  moment: "Tiempo de concurso",
+  now: "En directo",
+  at: (time) => `En ${time}`,
+  backToNow: "Volver al directo",
+  play: "Reproducir el concurso",
+  stop: "Detener",
+  attempts: "Intentos",
+  noAttempts: "Aún no hay envíos.",
+  summary: (rank, solved, minutes) => `Puesto ${rank} · ${solved} resueltos · penalización ${minutes}`,
+  summaryPoints: (rank, points) => `Puesto ${rank} · ${points} puntos`,
+  proof: "Comprobante",
+  penalty: "Penaliz.",
+  frozenSince: (time) =>
+    `La clasificación se congeló en ${time}. Los resultados posteriores quedan ocultos hasta que la organización los revele.`,
+};

@@ -1,0 +1,48 @@
+import type { boardTexts } from "../en/board.ts";
+import { pluralOf } from "../plural.ts";
+import type { Translation } from "../translated.ts";
+
+const plural = pluralOf("fr");
+
+export const board: Translation<typeof boardTexts> = {
+  hiddenBoard: "Le classement est masqué jusqu’à ce que les organisateurs le dévoilent.",
+  ownResults: "Voir vos résultats",
+  provisional: "Ces résultats sont provisoires. Les tests finaux ont lieu après la fin.",
+  title: "Classement",
+  name: "Nom",
+  searchName: "Chercher un nom",
+  favourites: "Favoris",
+  favourite: (team) => `Favori : ${team}`,
+  wall: "Projecteur",
+  rank: "Rang",
+  points: "Points",
+  nobody: "Aucun résultat.",
+  first: "Première résolution",
+  solved: "Résolu",
+  after: (time) => `à ${time},`,
+  tries: (count) => plural(count, { one: "# tentative", other: "# tentatives" }),
+  pending: (count) => `${count} en attente`,
+  legendSolved: "Résolu après 1 tentative rejetée",
+  legendTried: "2 tentatives rejetées",
+  legendNoPoints: "Tenté, aucun point",
+  legendPending: "En attente, ou masqué par le gel",
+  frozen:
+    "Le classement est gelé. Les résultats suivants restent masqués jusqu’à ce que les organisateurs les dévoilent.",
+  final: "Ces résultats sont définitifs. Merci d’avoir participé !",
+  check: "Comment les vérifier",
+  moment: "Temps du concours",
+  now: "En direct",
+  at: (time) => `À ${time}`,
+  backToNow: "Revenir au direct",
+  play: "Rejouer le concours",
+  stop: "Arrêter",
+  attempts: "Tentatives",
+  noAttempts: "Aucune soumission pour le moment.",
+  summary: (rank, solved, minutes) =>
+    `Rang ${rank} · ${plural(solved, { one: "# résolu", other: "# résolus" })} · pénalité ${minutes}`,
+  summaryPoints: (rank, points) => `Rang ${rank} · ${points} pts`,
+  proof: "Preuve",
+  penalty: "Pénalité",
+  frozenSince: (time) =>
+    `Le classement a été gelé à ${time}. Les résultats suivants restent masqués jusqu’à ce que les organisateurs les dévoilent.`,
+};

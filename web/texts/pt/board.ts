@@ -1,0 +1,47 @@
+import type { boardTexts } from "../en/board.ts";
+import { pluralOf } from "../plural.ts";
+import type { Translation } from "../translated.ts";
+
+const plural = pluralOf("pt");
+
+export const board: Translation<typeof boardTexts> = {
+  hiddenBoard: "O placar fica oculto até a organização revelá-lo.",
+  ownResults: "Ver seus resultados",
+  provisional: "Estes resultados são provisórios. Os testes finais rodam após o fim.",
+  title: "Placar",
+  name: "Nome",
+  searchName: "Buscar nome",
+  favourites: "Favoritas",
+  favourite: (team) => `Favorita: ${team}`,
+  wall: "Projetor",
+  rank: "Posição",
+  points: "Pontos",
+  nobody: "Nenhum resultado.",
+  first: "Primeira a resolver",
+  solved: "Resolvido",
+  after: (time) => `em ${time},`,
+  tries: (count) => plural(count, { one: "# tentativa", other: "# tentativas" }),
+  pending: (count) => plural(count, { one: "# pendente", other: "# pendentes" }),
+  legendSolved: "Resolvido após 1 tentativa rejeitada",
+  legendTried: "2 tentativas rejeitadas",
+  legendNoPoints: "Tentado, sem pontos",
+  legendPending: "Pendente, ou oculto pelo congelamento",
+  frozen: "O placar está congelado. Os resultados seguintes ficam ocultos até a organização revelá-los.",
+  final: "Estes resultados são finais. Obrigado por participar!",
+  check: "Como verificá-los",
+  moment: "Tempo de prova",
+  now: "Ao vivo",
+  at: (time) => `Em ${time}`,
+  backToNow: "Voltar ao vivo",
+  play: "Rever a competição",
+  stop: "Parar",
+  attempts: "Tentativas",
+  noAttempts: "Ainda não há submissões.",
+  summary: (rank, solved, minutes) =>
+    `Posição ${rank} · ${plural(solved, { one: "# resolvido", other: "# resolvidos" })} · penalidade ${minutes}`,
+  summaryPoints: (rank, points) => `Posição ${rank} · ${points} pontos`,
+  proof: "Prova",
+  penalty: "Penalidade",
+  frozenSince: (time) =>
+    `O placar foi congelado em ${time}. Os resultados seguintes ficam ocultos até a organização revelá-los.`,
+};
