@@ -7,11 +7,12 @@ import type { Operations, PageEvent } from "../src/api/operations/index.ts";
 import type { TypesOf } from "../src/api/operations/operation.ts";
 import type { GUEST_SERVING_OPERATIONS, HELPER_OPERATIONS, LINK_OPERATIONS } from "../src/api/operations/serving.ts";
 import type { WEBSITE_OPERATIONS } from "../src/api/operations/website.ts";
+import type { CLASS_OPERATIONS } from "../src/api/operations/classes.ts";
 
 export type AllOperations = Operations &
   Pick<GuestOperations, "run-kit"> &
   ArchiveOperations &
-  TypesOf<typeof FIRST_PAGE_OPERATIONS & typeof HOME_OPERATIONS> &
+  TypesOf<typeof FIRST_PAGE_OPERATIONS & typeof HOME_OPERATIONS & typeof CLASS_OPERATIONS> &
   TypesOf<typeof GUEST_SERVING_OPERATIONS & typeof HELPER_OPERATIONS & typeof LINK_OPERATIONS> &
   TypesOf<typeof DRAFT_OPERATIONS & Pick<typeof HOSTED_OPERATIONS, "copy-hosted"> & typeof WEBSITE_OPERATIONS> & {
     /** Stops the program with all of its contests. */

@@ -197,7 +197,9 @@ async function exportFile(
       const source = { ...stored, onMissing: (submission: string) => void missing.push(submission) };
       const { file, archive } = wanted;
       const bytes =
-        archive === null ? await exportSubmissions(source, file) : await exportArchive(source, file, archive);
+        archive === null
+          ? await exportSubmissions(source, file, await namesIn(options))
+          : await exportArchive(source, file, archive);
       return { bytes, missing };
     },
   );
@@ -278,4 +280,12 @@ async function standings(options: ExportOptions): Promise<ExportedStandings> {
     const { status } = checked(await api.request({ type: "status" }));
     return { contestName: status.name ?? "Contest", board };
   });
+}
+
+/** A class's log has only pseudonyms. */
+async function namesIn(options: SharedOptions): Promise<(team: string, logged: string) => string> {
+  const { GRADES_FILE } = await import("../../src/node/classes/index.ts");
+  const teams = GRADES_FILE.read(dataDirectory(options))?.grades.teams ?? [];
+  const names = new Map<string, string>(teams.map(({ team, name }) => [team, name]));
+  return (team, logged) => names.get(team) ?? logged;
 }

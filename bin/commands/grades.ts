@@ -1,4 +1,4 @@
-/** `dikast grades` and `dikast combine`: results as a table, a workbook or a CSV file. */
+/** `dikast grades`, `gradebook` and `combine`: results as a table, a workbook or a CSV file. */
 import path from "node:path";
 import process from "node:process";
 import { type Command, InvalidArgumentError } from "commander";
@@ -7,6 +7,7 @@ import { writeAtomic } from "../../src/files/index.ts";
 import { withReading } from "../support/api.ts";
 import { rootDirectory, type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { print, printable, printJson, styled, table } from "../support/output.ts";
+import { callClasses } from "./class/call.ts";
 
 interface Options extends SharedOptions {
   readonly out?: string;
@@ -42,6 +43,27 @@ Examples:
     });
 }
 
+export function registerGradeBook(program: Command): void {
+  withSharedOptions(program.command("gradebook"))
+    .description("list a class's points in all of its contests, or a club's standings")
+    .argument("[classes...]", "their names or ids (default: all)")
+    .option(...OUT, spreadsheetFile)
+    .option("--best <n>", "count only each person's n best contests", positive)
+    .addHelpText(
+      "after",
+      `
+No contest needs to run, and no archive is needed. In a class, the best contests are those with the highest percentage.
+
+Examples:
+  dikast gradebook 9A
+  dikast gradebook 9A 9B --best 5 --out term.xlsx
+`,
+    )
+    .action(async (classes: readonly string[], options: Options) => {
+      await output(await callClasses(options, "grade-book-sheet", { classes, best: options.best }), options);
+    });
+}
+
 export function registerCombine(program: Command): void {
   withSharedOptions(program.command("combine"))
     .description("add up the standings of several contest archives")
@@ -51,7 +73,8 @@ export function registerCombine(program: Command): void {
     .addHelpText(
       "after",
       `
-Each archive is audited first. Contestants are matched by name, ignoring letter case. Contests without points are added up
+Each archive is audited first. Contestants are matched by their key, and on the machine that hosted the contests also by
+their class, login or student ID. Each match that rests on a name alone is reported. Contests without points are added up
 by problems solved, then by penalty time. If any contest gives points, a problem solved in the others is worth 100.
 An archive of a scoreboard that is still hidden can be read only with the data directory that hosted its contest.
 

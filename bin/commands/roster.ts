@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { ApiClient } from "../../src/api/client/index.ts";
-import type { RosterPreview, RosterTeam } from "../../src/api/operations/index.ts";
+import type { RequestOf, RosterPreview, RosterTeam } from "../../src/api/operations/index.ts";
 import {
   guestAddressOf,
   ROSTER_COLUMNS,
@@ -18,7 +18,7 @@ import { oneNamed } from "../support/nodes.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { CommandError, counted, EXIT_USAGE, print, printable, printJson, styled, table } from "../support/output.ts";
 
-interface ImportOptions extends SharedOptions {
+export interface ImportOptions extends SharedOptions {
   readonly dryRun?: boolean;
   readonly columns?: readonly RosterColumn[];
   readonly header?: boolean;
@@ -48,20 +48,11 @@ export function registerRoster(program: Command): void {
 export function addRosterCommands(parent: Command): void {
   const command = (name: string, isDefault = false): Command => withSharedOptions(parent.command(name, { isDefault }));
   command("list", true).description("list all teams").option("--passwords", "show the passwords too").action(list);
-  command("import")
+  const importing = command("import")
     .description("import a class list (CSV, xlsx, ods) or DOMjudge's TSV and JSON files")
     .argument("<files...>", "a list, or files that belong together, such as teams.tsv and accounts.tsv")
-    .option("--dry-run", "show the columns and the teams, and change nothing")
-    .option(
-      "--columns <list>",
-      `what each column holds, separated by commas: ${ROSTER_COLUMNS.join(", ")}`,
-      parseColumns,
-    )
-    .option("--header", "the first row has headings (default: detected)")
-    .option("--no-header", "the first row is a team")
-    .option("--sheet <name>", "the sheet of a workbook")
-    .addOption(new Option("--encoding <name>", "the encoding of a file that is not UTF-8").choices(ROSTER_ENCODINGS))
-    .action(importFiles);
+    .option("--dry-run", "show the columns and the teams, and change nothing");
+  withListOptions(importing).action(importFiles);
   withDetails(command("add"))
     .description("add a team with a login")
     .argument("<name>", "the name on the scoreboard")
@@ -143,6 +134,20 @@ function changeOf({
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
 }
 
+/** The corrections of how a list is read. */
+export function withListOptions(command: Command): Command {
+  return command
+    .option(
+      "--columns <list>",
+      `what each column holds, separated by commas: ${ROSTER_COLUMNS.join(", ")}`,
+      parseColumns,
+    )
+    .option("--header", "the first row has headings (default: detected)")
+    .option("--no-header", "the first row is a team")
+    .option("--sheet <name>", "the sheet of a workbook")
+    .addOption(new Option("--encoding <name>", "the encoding of a file that is not UTF-8").choices(ROSTER_ENCODINGS));
+}
+
 function parseColumns(text: string): readonly RosterColumn[] {
   return text.split(",").map((part) => {
     const column = ROSTER_COLUMNS.find((each) => each === (part.trim() || "ignore"));
@@ -165,7 +170,7 @@ async function withTeams(
 }
 
 /** Leaves out the columns that are empty in every row. */
-function printTable(rows: readonly Readonly<Record<string, string>>[]): void {
+export function printTable(rows: readonly Readonly<Record<string, string>>[]): void {
   const headings = Object.keys(rows[0] ?? {}).filter((heading) => rows.some((row) => row[heading] !== ""));
   const cells = rows.map((row) => headings.map((heading) => printable(row[heading] ?? "")));
   print(table([headings.map((heading) => styled("bold", heading)), ...cells]));
@@ -196,8 +201,8 @@ async function list(options: SharedOptions & { readonly passwords?: boolean }): 
 }
 
 async function importFiles(names: readonly string[], options: ImportOptions): Promise<void> {
-  const { columns, header: hasHeader, sheet, encoding, dryRun = false } = options;
-  const upload = { files: await filesOf(names), columns, hasHeader, sheet, encoding } as never;
+  const { dryRun = false } = options;
+  const upload = await uploadOf(names, options);
   const reply = await withApi(
     options,
     async (api) => await api.call(dryRun ? "roster-preview" : "import-roster", upload),
@@ -207,6 +212,11 @@ async function importFiles(names: readonly string[], options: ImportOptions): Pr
   const { added, updated } = reply;
   if (dryRun) print(`Nothing was changed. The import would add ${counted(added, "team")} and update ${updated}.`);
   else print(`Added ${counted(added, "team")} and updated ${updated}. Print their logins with: dikast team cards`);
+}
+
+export async function uploadOf(names: readonly string[], options: ImportOptions): Promise<RequestOf<"import-roster">> {
+  const { columns, header: hasHeader, sheet, encoding } = options;
+  return { files: await filesOf(names), columns, hasHeader, sheet, encoding } as never;
 }
 
 async function filesOf(

@@ -22,6 +22,7 @@ export function registerSage(program: Command): void {
     )
     .option("--keys <file>", "the key file of a packed contest (default: its name plus .keys.json)")
     .option("--open-at <n>", "start the contest automatically once this many nodes have registered", wholeNumber)
+    .addOption(new Option("--rehearsal", "ignore the contest's class and due date").hideHelp())
     .addOption(
       new Option("--lead <seconds>", "delay between the end of registration and the start")
         .argParser(secondsOrDuration)

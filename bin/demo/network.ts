@@ -99,6 +99,7 @@ export class DemoNetwork {
       options.contest.directory,
       "--listen",
       `/ip4/127.0.0.1/tcp/${options.port}`,
+      "--rehearsal",
       "--open-at",
       `${participants}`,
       "--lead",

@@ -22,7 +22,11 @@ export async function exportArchive(source: ArchiveSource, file: string, parts: 
 }
 
 /** All submissions as a zip, with `submissions.csv`; equal stores give equal bytes. @throws as {@link exportArchive} */
-export async function exportSubmissions(source: ArchiveSource, file: string): Promise<number> {
+export async function exportSubmissions(
+  source: ArchiveSource,
+  file: string,
+  nameFor = (_team: string, logged: string): string => logged,
+): Promise<number> {
   const { manifest, contents, open } = await contestIn(source);
   const details = new Map(contents.board.rows.map((row) => [row.team, teamDetailsOf(row)]));
   const exported = contents.submissions.map((submission): ExportedSubmission => {
@@ -31,7 +35,7 @@ export async function exportSubmissions(source: ArchiveSource, file: string): Pr
     return {
       id,
       submitter,
-      displayName: contents.names.get(submitter) ?? "",
+      displayName: nameFor(submitter, contents.names.get(submitter) ?? ""),
       ...details.get(submitter),
       label: labelOf(manifest, problem),
       problem,

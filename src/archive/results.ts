@@ -2,7 +2,18 @@
 import { createReadStream } from "node:fs";
 import path from "node:path";
 import { isFile } from "../files/index.ts";
-import { combinedSheet, type ContestResults, gradeSheet, type ListedTeam } from "../contest/grades/index.ts";
+import {
+  bookSheet,
+  type CombinedContest,
+  combinedSheet,
+  contestantsIn,
+  type ContestGrades,
+  contestGradesOf,
+  type ContestResults,
+  gradeSheet,
+  mergedBy,
+  pointsFrom,
+} from "../contest/grades/index.ts";
 import { type Caveat, caveatsOf } from "../ledger/administration/caveats.ts";
 import { counted } from "../model/words.ts";
 import { contestsIn } from "../node/config/index.ts";
@@ -10,6 +21,10 @@ import { fastVerifier } from "../node/identity/index.ts";
 import { type AuditedArchive, auditArchive, auditDirectory, type AuditOptions } from "./audit.ts";
 import { caveatText } from "./caveat-text.ts";
 import { type Spreadsheet, spreadsheetOf } from "./spreadsheet.ts";
+import { loginKeysOf, type RosterRow } from "../contest/roster/index.ts";
+import { resultsIn } from "../ledger/grading.ts";
+import { bookOf, GRADES_FILE, isPseudonym, personBehind, readRegistry } from "../node/classes/index.ts";
+import { asGeneratedPassword } from "../model/login.ts";
 
 /** A contest on every school day of a year. */
 const ARCHIVES_MAX = 200;
@@ -32,8 +47,11 @@ export async function gradesOf(
 /** `home` is the data directory. @throws ResultsError */
 export async function gradesInArchive(file: string, home: string): Promise<Spreadsheet> {
   const audited = await audit(file, home);
-  const classList = await classListOf(audited, home);
-  const results = { ...resultsOf(audited), classList };
+  const rows = await rosterOf(audited, home);
+  const classList = new Map(
+    rows.map(({ name, listed }, position) => [name, { headings: [], rows: [], ...listed, position }]),
+  );
+  const results = { ...resultsOf(audited, home), classList };
   const hadList = [...audited.ledger.administration.teams.values()].some(({ enrolled }) => enrolled === true);
   const warnings = [...archiveWarnings(audited, results), ...(hadList && classList.size === 0 ? [NO_CLASS_LIST] : [])];
   return await spreadsheetOf(`${results.name} grades`, gradeSheet(results), warnings);
@@ -43,11 +61,10 @@ const NO_CLASS_LIST =
   "the rows are in alphabetical order, because only the machine that hosted the contest, or its backup, has the class list";
 
 /** Archives are handed out to contestants, so a list's private columns stay in the host's data directory. */
-async function classListOf({ contest }: AuditedArchive, home: string): Promise<ReadonlyMap<string, ListedTeam>> {
+async function rosterOf({ contest }: AuditedArchive, home: string): Promise<readonly RosterRow[]> {
   const directory = hostedDirectory(contest, home);
   const { readFolderRoster } = await import("../node/roster/index.ts");
-  const rows = directory === undefined ? [] : ((await readFolderRoster(directory))?.rows ?? []);
-  return new Map(rows.map(({ name, listed }, position) => [name, { headings: [], rows: [], ...listed, position }]));
+  return directory === undefined ? [] : ((await readFolderRoster(directory))?.rows ?? []);
 }
 
 function hostedDirectory(id: string, home: string): string | undefined {
@@ -57,20 +74,68 @@ function hostedDirectory(id: string, home: string): string | undefined {
 /** With `best`, only so many contests count for each contestant. @throws ResultsError */
 export async function combineArchives(files: readonly string[], home: string, best?: number): Promise<Spreadsheet> {
   if (files.length > ARCHIVES_MAX) throw new ResultsError(`at most ${ARCHIVES_MAX} archives can be combined`);
-  const contests = new Map<string, Pick<ContestResults, "name" | "board"> & { file: string; startsAt: number }>();
+  const contests = new Map<string, CombinedContest & { file: string; startsAt: number; grades: ContestGrades }>();
   const warnings: string[] = [];
   for (const file of files) {
     const audited = await audit(file, home);
     const twin = contests.get(audited.contest)?.file;
     if (twin !== undefined)
       throw new ResultsError(`"${path.basename(twin)}" and "${path.basename(file)}" are archives of the same contest`);
-    const results = resultsOf(audited);
-    const { name, board } = results;
-    contests.set(audited.contest, { file, name, board, startsAt: audited.log.startsAt });
+    const results = resultsOf(audited, home);
+    const { name } = results;
+    const grades = contestGradesOf(audited.contest, results);
+    contests.set(audited.contest, {
+      ...standingsOf(results, grades, await rosterOf(audited, home)),
+      file,
+      grades,
+      startsAt: audited.log.startsAt,
+    });
     warnings.push(...archiveWarnings(audited, results).map((warning) => `${name}: ${warning}`));
   }
   const ordered = [...contests.values()].toSorted((a, b) => a.startsAt - b.startsAt);
+  const registry = readRegistry(home);
+  const classes = ordered.flatMap(
+    ({ grades }) => registry.classes.get(registry.contests.get(grades.contest) ?? "") ?? [],
+  );
+  if (classes.length > 0 && classes.length === ordered.length) {
+    const book = bookOf(
+      registry,
+      [...new Set(classes)],
+      ordered.map(({ grades }) => grades),
+      best ?? null,
+    );
+    return await spreadsheetOf("combined standings", bookSheet(book), warnings);
+  }
+  warnings.push(...contestantsIn(ordered).guesses);
   return await spreadsheetOf("combined standings", combinedSheet(ordered, best), warnings);
+}
+
+/** The scoreboard with the teacher's marks, and what identifies its contestants. */
+function standingsOf(
+  { name, board }: ContestResults,
+  { teams }: ContestGrades,
+  roster: readonly RosterRow[],
+): CombinedContest {
+  const grades = new Map(mergedBy(teams, ({ team, person }) => person ?? team).map((grade) => [grade.team, grade]));
+  const lists = new Map(roster.map((row) => [row.name, row]));
+  const rows = board.rows.flatMap((row) => {
+    const grade = grades.get(row.team);
+    if (grade === undefined || grade.isErased === true) return [];
+    const micros = grade.cells.reduce((sum, cell) => sum + cell.micros, 0);
+    return {
+      ...row,
+      displayName: grade.name,
+      ...(board.rules === "ioi" ? { pointsMicros: micros } : { solved: pointsFrom(micros) }),
+    };
+  });
+  const cluesOf: CombinedContest["cluesOf"] = ({ team, displayName }) => {
+    const row = lists.get(displayName);
+    const person = grades.get(team)?.person ?? (isPseudonym(displayName) ? displayName : undefined);
+    // A password that someone chose, such as that of a lab's computer, may serve a different person each time.
+    const logins = row !== undefined && asGeneratedPassword(row.password) !== undefined ? loginKeysOf(row) : [];
+    return { keys: person === undefined ? logins : [person, ...logins], listed: row?.listed };
+  };
+  return { name, board: { ...board, rows }, cluesOf };
 }
 
 function warningsOf({ submissions }: ContestResults, isRunning: boolean): readonly string[] {
@@ -90,14 +155,18 @@ function archiveWarnings({ log, ledger }: AuditedArchive, { board }: ContestResu
   ];
 }
 
-function resultsOf({ manifest, log, ledger }: AuditedArchive): ContestResults {
-  return {
-    name: manifest.name,
-    rules: ledger.standings.rules,
-    board: log.board,
-    submissions: [...ledger.standings.submissions.values()].flat(),
-    disqualified: [...ledger.administration.disqualified.keys()].flatMap((id) => log.names.get(id) ?? []),
-  };
+/** Marks and a class's names are private, so only the host's data directory has them. */
+function resultsOf({ contest, log, ledger }: AuditedArchive, home: string): ContestResults {
+  const directory = hostedDirectory(contest, home);
+  const saved = directory === undefined ? undefined : GRADES_FILE.read(directory)?.grades;
+  const registry = readRegistry(home);
+  const entrants = new Map(
+    saved?.teams.map(({ team, name, person, isErased }) => [
+      team,
+      { name, isErased, person: personBehind(registry, team, person)?.id ?? person },
+    ]),
+  );
+  return { ...resultsIn(ledger, entrants), board: log.board, marks: saved?.marks };
 }
 
 /**

@@ -6,8 +6,11 @@ import type { HOME_OPERATIONS } from "../api/operations/home.ts";
 import type { TypesOf } from "../api/operations/operation.ts";
 import type { PROCESS_OPERATIONS, RunProgress } from "../api/operations/process.ts";
 import { socketIn } from "../platform/index.ts";
+import type { CLASS_OPERATIONS } from "../api/operations/classes.ts";
 
-type Offered = TypesOf<typeof PROCESS_OPERATIONS & Omit<typeof HOME_OPERATIONS, keyof typeof PROCESS_OPERATIONS>>;
+type Offered = TypesOf<
+  typeof PROCESS_OPERATIONS & typeof CLASS_OPERATIONS & Omit<typeof HOME_OPERATIONS, keyof typeof PROCESS_OPERATIONS>
+>;
 
 export type ControlRequest = {
   [Name in keyof Offered]: { readonly type: Name } & Offered[Name]["request"];

@@ -17,7 +17,7 @@ export function keepNotices(node: RunningNode): { readonly follow: Follow; reado
   return {
     follow(given) {
       // A listener prints to the terminal of the command that started the contest, whatever caused the notice.
-      const listener = AsyncLocalStorage.bind(given);
+      const listener = AsyncLocalStorage.bind((notice: NodeNotice) => given(node.named(notice)));
       for (const notice of missed) listener(notice);
       node.subscribe(listener);
     },

@@ -13,8 +13,9 @@ import { deleteContest, lossesOf } from "./removal.ts";
 import { historyIn } from "./summary.ts";
 import { TAKEOVER_HANDLERS } from "./takeover/operations.ts";
 import { version } from "./version.ts";
+import { CLASS_ROUTES } from "./classes/operations.ts";
 
-export const HOME_ROUTES: Routes<{ readonly host: PageHost }> = implement(HOME_OPERATIONS, {
+const OWN_ROUTES: Routes<{ readonly host: PageHost }> = implement(HOME_OPERATIONS, {
   ...BACKUP_HANDLERS,
   ...TAKEOVER_HANDLERS,
   history: async ({ host: { opener, runs } }) => {
@@ -56,6 +57,8 @@ export const HOME_ROUTES: Routes<{ readonly host: PageHost }> = implement(HOME_O
   },
 });
 
+export const HOME_ROUTES: typeof OWN_ROUTES = { ...OWN_ROUTES, ...CLASS_ROUTES };
+
 export class Home implements HomeBackend {
   readonly #host: PageHost;
   readonly #page: FirstPage;
@@ -69,7 +72,7 @@ export class Home implements HomeBackend {
   }
 
   async call(name: string, request: unknown): Promise<unknown> {
-    if (!Object.hasOwn(HOME_OPERATIONS, name)) return await this.#page.call(name, request);
+    if (!Object.hasOwn(HOME_ROUTES, name)) return await this.#page.call(name, request);
     return await route(HOME_ROUTES, name, request, { roles: ["owner"], target: { host: this.#host } });
   }
 

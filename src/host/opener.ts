@@ -15,6 +15,7 @@ import type { ContestPlan, ContestRun } from "./contest-run.ts";
 import { onFreePorts, storedPlan, whileReading } from "./reading.ts";
 import { isRestored } from "./restored.ts";
 import { besideOthers, keptSettings, savedSettings } from "./saved-settings.ts";
+import type { RunningNode } from "../node/runtime/index.ts";
 
 /** What the opener needs of the process. */
 export interface OpeningHost {
@@ -39,6 +40,7 @@ export class Opener {
   readonly #host: OpeningHost;
   readonly #opening = new Map<string, Promise<ContestRun>>();
   readonly #summarizing = new Map<string, Promise<void>>();
+  readonly #reading = new Map<string, Promise<unknown>>();
 
   constructor(host: OpeningHost) {
     this.#host = host;
@@ -73,6 +75,22 @@ export class Opener {
     return await opening;
   }
 
+  /** A contest that is not open is read without a network for as long as `use` takes, and opens only after that. */
+  async withNode<T>(known: KnownContest, use: (node: RunningNode) => Promise<T>): Promise<T> {
+    const { directory } = known;
+    await this.#summarizing.get(directory)?.catch(() => undefined);
+    const run = this.#host.runIn(directory);
+    const busy =
+      this.#reading.get(directory) ?? this.#opening.get(directory) ?? (run?.isEnding ? run.ended : undefined);
+    if (busy !== undefined) return await busy.catch(() => undefined).then(async () => await this.withNode(known, use));
+    if (run !== undefined) return await run.ready.then(async () => await use(run.node as RunningNode));
+    const reading = whileReading(known, this.#host.options.settings, use).finally(() =>
+      this.#reading.delete(directory),
+    );
+    this.#reading.set(directory, reading);
+    return await reading;
+  }
+
   /** Takes a contest offline, even while it starts. */
   async stop(directory: string): Promise<void> {
     await this.#opening.get(directory)?.catch(() => undefined);
@@ -99,7 +117,7 @@ export class Opener {
   /** Resumes every contest that is not over. One that fails is reported, and does not hold up the others. */
   async resumeAll(): Promise<void> {
     for (const known of this.contests()) {
-      if (known.isRunning && !this.#summarizing.has(known.directory)) continue;
+      if (known.isRunning && !this.#summarizing.has(known.directory) && !this.#reading.has(known.directory)) continue;
       try {
         await this.#summarize(known);
         if (isStillOn(known, Date.now())) await this.open(known);
@@ -158,6 +176,7 @@ export class Opener {
 
   async #open(known: KnownContest, isForGuests: boolean): Promise<ContestRun> {
     await this.#summarizing.get(known.directory)?.catch(() => undefined);
+    await this.#reading.get(known.directory)?.catch(() => undefined);
     const running = this.#host.runIn(known.directory);
     if (running?.isEnding === false) return await running.ready.then(() => running);
     await running?.ended.catch(() => undefined);

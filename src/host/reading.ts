@@ -4,6 +4,7 @@ import { loadOrganized } from "../node/organizer/index.ts";
 import { type ContestPlan, ContestRun, type Shared } from "./contest-run.ts";
 import { savedSettings, withFreePorts } from "./saved-settings.ts";
 import { SharedSandboxes } from "./shared-sandboxes.ts";
+import type { RunningNode } from "../node/runtime/index.ts";
 
 /** Opens the contest as it is stored, without printing anything. */
 export async function storedPlan(known: KnownContest, settings: Settings, isReadOnly: boolean): Promise<ContestPlan> {
@@ -35,7 +36,7 @@ export function onFreePorts(plan: ContestPlan): ContestPlan {
 export async function whileReading<T>(
   known: KnownContest,
   given: Settings,
-  use: () => Promise<T>,
+  use: (node: RunningNode) => Promise<T>,
   onDamage?: ContestPlan["onDamage"],
 ): Promise<T> {
   const settings: Settings = { ...given, ...(await savedSettings(known.directory)), web: "off", evaluator: "" };
@@ -50,7 +51,7 @@ export async function whileReading<T>(
   const run = new ContestRun({ ...(await storedPlan(known, settings, true)), onDamage }, shared);
   try {
     await run.ready;
-    return await use();
+    return await use(run.node as RunningNode);
   } finally {
     run.end("read");
     await run.ended.catch(() => undefined);

@@ -1,10 +1,12 @@
-/** Keeps a contest's schedule and its owner's submissions in small files, from which the home page is built. */
+/** Keeps a contest's schedule, grades and own submissions in small files, for the home page and the grade book. */
 import * as v from "valibot";
+import { gradesAt, lastEditOfGrades } from "../api/classes/index.ts";
 import type { NodeService } from "../api/service/index.ts";
 import { type PastSubmission, pastSubmissionOf } from "../contest/index.ts";
 import { stateFile, type StateFile } from "../files/index.ts";
 import { type Schedule, SCHEDULE_FILE } from "../node/config/index.ts";
 import type { RunningNode } from "../node/runtime/index.ts";
+import { GRADES_FILE } from "../node/classes/index.ts";
 
 const pastSubmission = v.custom<PastSubmission>((value) => v.is(v.object({ problem: v.string() }), value));
 const HISTORY_FILE = stateFile("history.json", v.array(pastSubmission), { hasSpare: false });
@@ -17,11 +19,21 @@ export async function historyIn(directory: string): Promise<readonly PastSubmiss
   return HISTORY_FILE.read(directory) ?? [];
 }
 
+/** Only organizers have grades. If they cannot be computed, no file must claim to have them. */
+export async function saveGrades(node: RunningNode, isCurrent: boolean): Promise<void> {
+  const { dataDirectory } = node.settings;
+  const grades = node.organizing.isOrganizer ? await gradesAt(node).catch(() => undefined) : undefined;
+  if (grades === undefined) GRADES_FILE.remove(dataDirectory);
+  else await GRADES_FILE.write(dataDirectory, { isCurrent, grades });
+}
+
 export class SummaryKeeper {
   readonly #node: RunningNode;
   readonly #service: NodeService;
   readonly #written = new Map<string, string>();
   readonly #stops: readonly (() => void)[];
+  /** While the contest is open, the saved grades serve only to give its archives their names and marks. */
+  #gradedAt: number | undefined;
   #timer: NodeJS.Timeout | undefined;
   #last: Promise<void> = Promise.resolve();
 
@@ -45,6 +57,7 @@ export class SummaryKeeper {
   async close(): Promise<void> {
     for (const stop of this.#stops) stop();
     await this.save();
+    await saveGrades(this.#node, true);
   }
 
   async #save(): Promise<void> {
@@ -54,6 +67,9 @@ export class SummaryKeeper {
     const { startsAt, endsAt, final } = node.status();
     const schedule: Schedule = { startsAt, endsAt: node.state.live === null ? null : endsAt, isFinal: final };
     await this.#write(SCHEDULE_FILE, schedule);
+    const editedAt = lastEditOfGrades(node);
+    if (editedAt !== this.#gradedAt) await saveGrades(node, false);
+    this.#gradedAt = editedAt;
     if (node.state.config.role === "sage") return;
     // After a login, the submissions are the team's.
     const { node: of, points } = await this.#service.ask("node", {});

@@ -67,6 +67,8 @@ export const CAPABILITIES = {
   batches: 5,
   /** The organizer can settle disputes, unjudged submissions and failed final tests, in order to finalize. */
   settling: 5,
+  /** A login can be reset after finalizing, because late work can still be submitted and counted then. */
+  finalLogins: 5,
   /** In a rush, a retry carries only the ids of submissions. */
   reminders: 5,
   /** A task goes to the least-loaded cluster, unless the manifest asks for the lot. */

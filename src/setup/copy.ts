@@ -14,6 +14,8 @@ export interface CopyOptions {
   readonly keepsProblems: boolean;
   /** The text of roster.csv. If it is undefined, the folder's own roster.csv is copied, if there is one. */
   readonly roster: string | undefined;
+  /** The class that the contest has joined, if its contest.yaml does not say. */
+  readonly classId?: string | undefined;
 }
 
 /** These belong to one occasion. Another sage's beacon must never be used twice. */
@@ -22,6 +24,7 @@ const NOT_COPIED = [
   "formalName",
   "start",
   "end",
+  "due",
   "freezeTime",
   "registrationOpens",
   "registrationCloses",
@@ -56,7 +59,9 @@ export async function copyContest(from: string, to: string, options: CopyOptions
   const libraries = writtenIn(text, CONTEST_KEYS.libraries);
   if (typeof libraries === "string") await cp(path.join(from, libraries), path.join(to, libraries), COPY);
   const rosterFile = path.join(to, ROSTER_FILE);
-  if (roster !== undefined) await writeFile(rosterFile, roster, { mode: 0o600 });
+  const classId = options.classId ?? contest.settings.class;
+  if (classId !== undefined) text = withValue(text, CONTEST_KEYS.class, classId);
+  else if (roster !== undefined) await writeFile(rosterFile, roster, { mode: 0o600 });
   else await cp(path.join(from, ROSTER_FILE), rosterFile).catch(ifMissing(undefined));
   await writeAtomic(path.join(to, "contest.yaml"), text);
 }

@@ -10,6 +10,7 @@ import { copyContest, type CopyOptions } from "./copy.ts";
 import { SetupError } from "./errors.ts";
 import { withValue, writtenIn } from "./yaml-edit.ts";
 import { DRAFTS_FILE } from "./drafts/index.ts";
+import { classOfFolder } from "../api/classes/index.ts";
 
 const MADE_FOLDER = "made";
 const LISTED_MAX = 50;
@@ -65,7 +66,11 @@ export async function newFolder(home: string, name: string, isClass: boolean): P
 }
 
 export async function copiedFolder(home: string, from: string, options: CopyOptions): Promise<string> {
-  return await createFolder(home, options.name, async (to, name) => await copyContest(from, to, { ...options, name }));
+  return await createFolder(
+    home,
+    options.name,
+    async (to, name) => await copyContest(from, to, { ...options, name, classId: classOfFolder(home, from) }),
+  );
 }
 
 async function createFolder(

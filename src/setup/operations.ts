@@ -23,7 +23,10 @@ const ROUTES: Routes<{ setup: ContestSetup; folder: EditorTarget }> = implement(
     ...(await setup.endUpload(upload, replace, preview)),
   }),
   "draft-roster": async ({ setup }) => ({ type: "draft-roster", ...(await draftRosterOf(await folderOf(setup))) }),
-  "draft-roster-preview": async (_, upload) => ({ type: "roster-preview", ...(await previewDraftRoster(upload)) }),
+  "draft-roster-preview": async ({ setup }, upload) => ({
+    type: "roster-preview",
+    ...(await previewDraftRoster(upload, (await setup.view())?.folder)),
+  }),
   "save-draft-roster": async ({ setup }, upload) => await saveDraftRoster(await folderOf(setup), upload),
   "draft-roster-remove": async ({ setup }) => await removeDraftRoster(await folderOf(setup)),
   "set-setting": ({ setup }, { key, value }) => setup.set(key, value),

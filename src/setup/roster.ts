@@ -2,7 +2,7 @@
 import { rm } from "node:fs/promises";
 import path from "node:path";
 import { previewOf, readFolderRoster, readUpload, type RosterUpload, rowsToImport } from "../api/service/index.ts";
-import { ROSTER_FILE, rosterCsv } from "../contest/roster/index.ts";
+import { loginKeysOf, matchPeople, ROSTER_FILE, rosterCsv, type RosterRow } from "../contest/roster/index.ts";
 import { writeAtomic } from "../files/index.ts";
 import type { ContestSetup } from "./contest-setup.ts";
 import { SetupError } from "./errors.ts";
@@ -21,13 +21,29 @@ export async function draftRosterOf(folder: string): Promise<{ count: number; no
 }
 
 /** @throws RosterError */
-export async function previewDraftRoster(upload: RosterUpload): Promise<ReturnType<typeof previewOf>> {
-  return previewOf(await readUpload(upload));
+export async function previewDraftRoster(upload: RosterUpload, folder?: string): Promise<ReturnType<typeof previewOf>> {
+  const read = await readUpload(upload);
+  return previewOf(folder === undefined ? read : { ...read, rows: await withKeptLogins(folder, read.rows) });
+}
+
+/** Those who were on the list that is being replaced keep their login, because their cards may be printed. */
+async function withKeptLogins(folder: string, rows: readonly RosterRow[]): Promise<readonly RosterRow[]> {
+  // A list that cannot be read must still be replaceable.
+  const before = (await readFolderRoster(folder).catch(() => undefined))?.rows ?? [];
+  const [known = [], given = []] = [before, rows].map((list) =>
+    list.map((row) => ({ ...row, keys: loginKeysOf(row) })),
+  );
+  const matches = matchPeople(known, given, (one, other) => one.organization === other.organization);
+  return rows.map((row, index) => {
+    const { username = "", password = "" } = matches[index]?.known ?? {};
+    return { ...row, username: row.username || username, password: row.password || password };
+  });
 }
 
 /** Replaces the file. It may contain passwords, so only its owner can read it. @throws RosterError */
 export async function saveDraftRoster(folder: string, upload: RosterUpload): Promise<void> {
-  await writeAtomic(path.join(folder, ROSTER_FILE), rosterCsv(rowsToImport(await readUpload(upload))), { mode: 0o600 });
+  const rows = await withKeptLogins(folder, rowsToImport(await readUpload(upload)));
+  await writeAtomic(path.join(folder, ROSTER_FILE), rosterCsv(rows), { mode: 0o600 });
 }
 
 export async function removeDraftRoster(folder: string): Promise<void> {

@@ -36,8 +36,10 @@ Example:
       if ((await readdir(to).catch(ifMissing([]))).length > 0)
         throw new CommandError("DIKAST_CONTEST_NOT_EMPTY", `${to} is not empty; choose a new folder`);
       const roster = await rosterOfFolder(rootDirectory(options), path.resolve(from));
+      const { classOfFolder } = await import("../../../src/node/classes/index.ts");
+      const classId = classOfFolder(rootDirectory(options), path.resolve(from));
       const name = options.name ?? path.basename(path.resolve(to));
-      await copyContest(from, to, { name, keepsProblems: options.problems, roster });
+      await copyContest(from, to, { name, keepsProblems: options.problems, roster, classId });
       if (options.json === true) printJson({ type: "contest-copied", directory: to, name });
       else print(`copied to ${to}; host it with: dikast sage --contest ${to}`);
     });

@@ -1,4 +1,5 @@
 /** How `dikast sage` creates or resumes its contest, and what it prints. */
+import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import path from "node:path";
 import { inviteOf } from "../../../src/api/service/index.ts";
@@ -9,6 +10,7 @@ import { BundleFiles } from "../../../src/node/bundles/index.ts";
 import { fastVerifier } from "../../../src/node/identity/index.ts";
 import { type Invite, membershipIn, rootOf, type Settings } from "../../../src/node/config/index.ts";
 import {
+  keepDueDate,
   keepOrganized,
   loadCard,
   loadOrganized,
@@ -34,6 +36,7 @@ import { sageFolder } from "./place.ts";
 import { withRequestedAddresses, reportChanges } from "./restart.ts";
 import { describeLevel } from "../../../src/contest/index.ts";
 import { keepInitialRoster } from "../../../src/node/roster/index.ts";
+import { keepInitialClass } from "../../../src/node/classes/index.ts";
 
 const WARNINGS_SHOWN_MAX = 12;
 export const LEAD_MS = 5_000;
@@ -46,6 +49,7 @@ export interface SageOptions extends DaemonOptions {
   readonly lead?: number;
   readonly sessionLength?: number;
   readonly clusterSize?: number;
+  readonly rehearsal?: true;
   readonly new?: true;
   readonly verbose?: true;
   readonly stopWithInput?: true;
@@ -165,7 +169,12 @@ async function organizeFrom(
   const read = source.type === "folder" ? await readContest(source.directory) : source.contest;
   if ("warnings" in read) printWarnings(read.warnings);
   const folder = source.type === "folder" ? source.directory : null;
-  for (const note of await keepInitialRoster(folder, settings.dataDirectory))
+  const { class: className = null, due } = options.rehearsal === true ? {} : read.settings;
+  await keepInitialClass(className, settings.dataDirectory);
+  const untilDue = await keepDueDate(due, read.start, settings.dataDirectory);
+  if (className !== null && folder !== null && existsSync(path.join(folder, "roster.csv")))
+    printNote("note: roster.csv is not used, because the contest belongs to a class\n");
+  for (const note of await keepInitialRoster(className === null ? folder : null, settings.dataDirectory))
     printNote(`${styled("yellow", printable(`note: ${note}`))}\n`);
   const judging = await sandbox();
   const { profile } = judging;
@@ -191,7 +200,7 @@ async function organizeFrom(
     listen: settings.listen,
     announce: settings.announce,
     nowMs: Date.now(),
-    overrides: overridesOf(options),
+    overrides: { ...overridesOf(options), ...untilDue },
   });
 }
 

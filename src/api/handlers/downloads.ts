@@ -15,7 +15,7 @@ import type { Hash } from "../../model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { DownloadKind } from "../views/index.ts";
 import { askMachine } from "./machine.ts";
-import { archivedBy, type ServiceNode, type ServiceOptions } from "./node-info.ts";
+import { namedAt, archivedBy, type ServiceNode, type ServiceOptions } from "./node-info.ts";
 
 const FOLDER = "downloads";
 const STANDINGS = { html: standingsHtml, csv: standingsCsv, json: standingsJson, tsv: standingsTsv } as const;
@@ -77,7 +77,7 @@ async function write(
   if (isStandings(what)) {
     const { board } = await askMachine<"board">({ node }, { type: "board", full });
     if (board === null) throw new ApiError("DIKAST_NO_BOARD", "the contest has no scoreboard yet");
-    const text = STANDINGS[what]({ contestName, board });
+    const text = STANDINGS[what]({ contestName, board: namedAt(node, board) });
     await writeAtomic(target, text, { mode: 0o600 });
     return { bytes: Buffer.byteLength(text), missing: [], isFrozen: board.frozen };
   }
@@ -99,7 +99,10 @@ export async function writeArchive(
   const { exportArchive, exportSubmissions } = await import("../../archive/index.ts");
   const missing: Hash[] = [];
   const source = { ...archivedBy(node), onMissing: (submission: Hash): void => void missing.push(submission) };
-  const bytes = parts === null ? await exportSubmissions(source, target) : await exportArchive(source, target, parts);
+  const bytes =
+    parts === null
+      ? await exportSubmissions(source, target, (_team, name) => namedAt(node, name))
+      : await exportArchive(source, target, parts);
   return { bytes, missing };
 }
 

@@ -1,12 +1,94 @@
-/** Judges the submissions that still wait for a verdict on this machine, for the grades. Nothing is logged. */
+/** The grades of a live contest. */
 import { logOf } from "../../../sessions/index.ts";
-import { type Board, boardOf, newStandings, record } from "../../contest/index.ts";
+import { type Board, boardOf, endOf, newStandings, ownTimeline, record } from "../../contest/index.ts";
 import type { Ledger } from "../../ledger/state.ts";
 import { judged, type LedgerSubmission } from "../../ledger/submission.ts";
-import type { Hash } from "../../model/index.ts";
+import type { Hash, NodeId } from "../../model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import { judgeHere, loggedSubmissions } from "./jury.ts";
 import type { ServiceNode } from "./node-info.ts";
+import { caveatsOf } from "../../ledger/administration/caveats.ts";
+import {
+  type ContestResults,
+  contestGradesOf,
+  emptyGrade,
+  type Entrant,
+  mergedBy,
+  pointsFrom,
+  totalOf,
+} from "../../contest/grades/index.ts";
+import { resultsIn } from "../../ledger/grading.ts";
+import type { SavedGrades } from "../../node/classes/index.ts";
+import { RETIRED, type TeamRecord } from "../../node/roster/index.ts";
+import type { OwnGrade } from "../views/index.ts";
+import { assertComplete } from "./machine.ts";
+import { marksAt } from "./marks.ts";
+
+/** In the order of the class list. */
+function entrantsOf(teams: readonly TeamRecord[]): ReadonlyMap<NodeId, Entrant> {
+  return new Map(
+    teams
+      .toSorted((a, b) => position(a) - position(b) || isFurther(a) - isFurther(b))
+      .map(({ id, name, person, pseudonym, login, isErased }) => {
+        const isNameless = (pseudonym !== undefined && login !== null) || undefined;
+        return [id, { name, person, isNameless, isErased }];
+      }),
+  );
+}
+
+/** Null before the start. */
+export async function resultsAt(node: ServiceNode): Promise<ContestResults | null> {
+  const teams = await node.organizing.roster.teams();
+  const ledger = logOf(node.state)?.ledger;
+  if (ledger === undefined) return null;
+  const classList = new Map(teams.flatMap(({ name, listed }) => (listed == null ? [] : [[name, listed] as const])));
+  return { ...resultsIn(ledger, entrantsOf(teams)), classList, marks: marksAt(node) };
+}
+
+/** @throws ApiError if a part of the log is missing */
+export async function gradesAt(node: ServiceNode): Promise<SavedGrades> {
+  assertComplete(node);
+  const results = await resultsAt(node);
+  const [ledger, marks] = [logOf(node.state)?.ledger, marksAt(node)];
+  if (results === null || ledger === undefined) {
+    const entrants = entrantsOf(await node.organizing.roster.teams());
+    const teams = Array.from(entrants, ([team, entrant]) => ({ ...entrant, ...emptyGrade(team, 0) }));
+    const unstarted = { startsAt: null, endsAt: null, hasPoints: false, problems: [], warnings: [] };
+    return { ...unstarted, contest: node.contest, name: node.manifest()?.name ?? "", teams, marks };
+  }
+  const warnings: string[] = [];
+  for (const each of caveatsOf(ledger, node.state.now).filter(({ type }) => type !== "running"))
+    warnings.push((await import("../../archive/index.ts")).caveatText(each, results.board.problems));
+  return { ...contestGradesOf(node.contest, results), endsAt: endOf(results.rules), marks, warnings };
+}
+
+/** A whole class asks for its points again and again, so they are computed once for each change. */
+const latestGrades = new WeakMap<ServiceNode, { readonly key: string; readonly grades: Promise<SavedGrades> }>();
+
+/** Null before the start, and on a machine that is not an organizer's. It ignores the freeze. */
+export async function ownGrade(node: ServiceNode, team: NodeId): Promise<OwnGrade | null> {
+  const { live } = node.state;
+  if (live === null || !node.organizing.isOrganizer || node.damage?.view()?.missing != null) return null;
+  const key = `${live.chain.committed.head.hash} ${node.organizing.desk.digest()}`;
+  const known = latestGrades.get(node);
+  const grades = known?.key === key ? known.grades : gradesAt(node);
+  latestGrades.set(node, { key, grades });
+  const points = pointsIn(await grades, team);
+  return points && { ...points, dueAt: endOf(ownTimeline(live.ledger.administration.timeline, team)) };
+}
+
+/** Null if the team did not take part. */
+export function pointsIn({ teams, problems }: SavedGrades, team: NodeId): Omit<OwnGrade, "dueAt"> | null {
+  const person = teams.find((each) => each.team === team)?.person;
+  const own = teams.filter((each) => each.team === team || (person !== undefined && each.person === person));
+  const [grade] = mergedBy(own, () => "");
+  if (grade === undefined) return null;
+  const { micros, possibleMicros, ...flags } = totalOf(
+    grade.cells,
+    problems.map(({ maxMicros }) => maxMicros),
+  );
+  return { points: pointsFrom(micros), possible: possibleMicros && pointsFrom(possibleMicros), ...flags };
+}
 
 type LocalResults = ReadonlyMap<Hash, Awaited<ReturnType<typeof judgeHere>>>;
 
@@ -54,4 +136,12 @@ function isWaiting({ verdict, phase, practice }: LedgerSubmission): boolean {
 function unlessMissing(error: unknown): undefined {
   if (error instanceof ApiError && error.code === "DIKAST_NO_SOURCE") return undefined;
   throw error;
+}
+
+function position({ listed }: TeamRecord): number {
+  return listed?.position ?? Number.MAX_SAFE_INTEGER;
+}
+
+function isFurther({ login }: TeamRecord): number {
+  return Number(login === null || login.issue === RETIRED);
 }

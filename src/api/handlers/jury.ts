@@ -8,7 +8,7 @@ import type { Hash, Language, NodeId, Verdict } from "../../model/index.ts";
 import { testsOf } from "../../model/problem.ts";
 import { inspectTest, type TestDetail } from "../../node/practice/index.ts";
 import { ApiError } from "../client/errors.ts";
-import type { ServiceNode } from "./node-info.ts";
+import { namedAt, type ServiceNode } from "./node-info.ts";
 import { sourceFiles, sourceOf, type SourceReply, waitForSource } from "./source.ts";
 
 export interface JurySubmission extends SubmissionView {
@@ -224,8 +224,9 @@ export function logged({ state }: ServiceNode, id: Hash): LedgerSubmission {
   return found;
 }
 
-export function nameOf({ state: { live } }: ServiceNode, team: NodeId): string {
-  return (live && displayNameOf(live.ledger.maps, team)) ?? "";
+export function nameOf(node: ServiceNode, team: NodeId): string {
+  const { live } = node.state;
+  return namedAt(node, (live && displayNameOf(live.ledger.maps, team)) ?? "");
 }
 
 export function viewOf(node: ServiceNode, { id, submitter, at }: LedgerSubmission): JurySubmission {

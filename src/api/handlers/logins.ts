@@ -16,8 +16,9 @@ export async function hasLoginsAt(node: ServiceNode): Promise<boolean> {
 
 /** @throws ApiError */
 export async function unlock(node: ServiceNode, locator: Hash | null, request: Uint8Array): Promise<Unlocked> {
-  for (const { vault } of node.state.live?.ledger.administration.teams.values() ?? [])
-    if (vault?.locator === locator) return { from: "vault", box: vault.box };
+  for (const team of node.state.live?.ledger.administration.teams.values() ?? [])
+    if (team.vault?.locator === locator && !node.organizing.logins.isOutdated(team))
+      return { from: "vault", box: team.vault.box };
   const answer = await node.organizing.logins.signIn(request);
   if (answer?.type === "accepted") return { from: "organizer", box: answer.box };
   if (answer?.type === "wrong") throw new ApiError("DIKAST_WRONG_LOGIN", "the username or the password is wrong");

@@ -36,6 +36,7 @@ export type ServiceNode = Pick<
   readonly library: Pick<RunningNode["library"], "openCount">;
   readonly archived?: Omit<RunningNode["archived"], "appearance" | "rootKeys" | "open"> &
     Partial<RunningNode["archived"]>;
+  readonly named?: RunningNode["named"];
   readonly damage?: RunningNode["damage"];
   readonly isReadOnly?: boolean;
   readonly testRun?: RunningNode["testRun"];
@@ -118,6 +119,11 @@ export function nodeInfo({ node, dataDirectory, version }: ServiceOptions): Node
 }
 
 /** @throws ApiError */
+/** Puts the names of a class in place of the log's pseudonyms. */
+export function namedAt<T>(node: Pick<ServiceNode, "named">, value: T): T {
+  return node.named?.(value) ?? value;
+}
+
 export function archivedBy({ archived }: ServiceNode): NonNullable<ServiceNode["archived"]> {
   if (archived === undefined) throw new ApiError("DIKAST_FAILURE", "this node stores nothing that could be exported");
   return archived;

@@ -1,10 +1,18 @@
 /** Reads uploaded rosters, and describes teams. */
 import type { RosterRow } from "../../contest/roster/index.ts";
 import type { ReadRoster, RosterFile, RosterOptions } from "../../packages/roster/index.ts";
-import { type ImportPlan, lookAlikesAmong, planImport, type Roster, type TeamRecord } from "../../node/roster/index.ts";
+import {
+  type ImportPlan,
+  lookAlikesAmong,
+  planImport,
+  RETIRED,
+  type Roster,
+  type TeamRecord,
+} from "../../node/roster/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { RosterPreview, RosterTeam } from "../views/index.ts";
 import type { ServiceNode } from "./node-info.ts";
+import type { RosterEditor } from "../../node/classes/editing/index.ts";
 
 export type RosterUpload = RosterOptions & { readonly files: readonly RosterFile[] };
 
@@ -12,6 +20,13 @@ const PREVIEW_ROWS = 50;
 
 export function rosterOf({ organizing }: ServiceNode): Roster {
   return organizing.roster;
+}
+
+/** In a class's contest, an edit changes the class. */
+export async function editorOf({ organizing: { roster, classLink } }: ServiceNode): Promise<RosterEditor> {
+  const { record } = classLink;
+  if (record === undefined) return roster;
+  return (await import("../../node/classes/editing/index.ts")).classRoster(roster, classLink, record);
 }
 
 /** The spreadsheet readers load on first use. @throws RosterError */
@@ -41,7 +56,8 @@ export function previewOf(read: ReadRoster, plan: ImportPlan = planImport([], re
 
 export function teamViews(teams: readonly TeamRecord[]): readonly RosterTeam[] {
   const alike = lookAlikesAmong(teams.map(({ name }) => name));
-  return teams.map(({ id, name, login, members, category, organization, country, unofficial, listed }) => ({
+  const present = teams.filter(({ login, isErased }) => login?.issue !== RETIRED && isErased !== true);
+  return present.map(({ id, name, login, members, category, organization, country, unofficial, listed }) => ({
     id,
     name,
     username: login?.username ?? null,

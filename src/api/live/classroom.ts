@@ -1,14 +1,5 @@
 /** Handlers for a class: the teacher's choices, grades, individual windows and extra time. */
-import {
-  blockersAt,
-  blockerText,
-  boardOf,
-  finalTestsOrder,
-  logOf,
-  membersOf,
-  settlingCommands,
-  standingsView,
-} from "../../../sessions/index.ts";
+import { blockersAt, blockerText, finalTestsOrder, logOf, settlingCommands } from "../../../sessions/index.ts";
 import { extraTimeFromNow, isOver } from "../../contest/index.ts";
 import { type Caveat, caveatsOf } from "../../ledger/administration/caveats.ts";
 import { hasFallback } from "../../ledger/clusters/attendance.ts";
@@ -18,13 +9,12 @@ import { orderOf } from "../../model/order-request.ts";
 import { keptBackupIn, rootOf } from "../../node/config/index.ts";
 import { ApiError } from "../client/errors.ts";
 import { classroomOf, failedTestOf, setFailedTests } from "../handlers/classroom.ts";
-import { boardWith, judgeWaiting } from "../handlers/grades.ts";
+import { boardWith, judgeWaiting, resultsAt } from "../handlers/grades.ts";
 import { timeOf } from "../handlers/jury-summaries.ts";
 import { nameOf } from "../handlers/jury.ts";
 import { askMachine, problemId, sendToLog } from "../handlers/machine.ts";
 import { presenceAt } from "../handlers/presence.ts";
 import { rejudgeAndApply } from "../handlers/rejudging.ts";
-import { rosterOf } from "../handlers/roster.ts";
 import type { CLASSROOM_OPERATIONS } from "../operations/classroom.ts";
 import type { Handlers } from "../operations/router.ts";
 import type { Context } from "./context.ts";
@@ -82,26 +72,19 @@ export const CLASSROOM_HANDLERS: Handlers<typeof CLASSROOM_OPERATIONS, Context> 
   },
   grades: async ({ node, signal }, { judgeHere }) => {
     const local = judgeHere ? await judgeWaiting(node, signal) : undefined;
+    const results = await resultsAt(node);
     const { state } = node;
-    const [standings, logged, log] = [standingsView(state), boardOf(state, true), logOf(state)];
-    if (standings === null || logged === null || log === null)
-      throw new ApiError("DIKAST_NO_BOARD", "the contest has not started");
+    const log = logOf(state);
+    if (results === null || log === null) throw new ApiError("DIKAST_NO_BOARD", "the contest has not started");
     const open = caveatsOf(log.ledger, state.now);
     const here = local && boardWith(log.ledger, local);
-    const board = here?.board ?? logged;
+    const board = here?.board ?? results.board;
     const caveats = open.flatMap((each): readonly Caveat[] => {
       if (each.type !== "unjudged" || here === undefined) return [each];
       return here.left === 0 ? [] : [{ type: "unjudged", count: here.left }];
     });
-    const { rules, submissions } = standings;
-    const disqualified = (membersOf(state) ?? []).flatMap((each) =>
-      each.disqualified === null ? [] : each.displayName,
-    );
-    const teams = await rosterOf(node).teams();
-    const classList = new Map(teams.flatMap(({ name, listed }) => (listed == null ? [] : [[name, listed] as const])));
-    const results = { name: node.manifest()?.name ?? "Contest", rules, board, submissions, disqualified, classList };
     const { gradesOf } = await import("../../archive/index.ts");
-    return await gradesOf(results, !isOver(rules, state.now), caveats);
+    return await gradesOf({ ...results, board }, !isOver(results.rules, state.now), caveats);
   },
   "start-window": async (context) => await askMachine<"started">(context, { type: "start" }),
   "reopen-time": async ({ node, state: { live, now } }, { team, fromNowMs, reason }) => {

@@ -11,11 +11,13 @@ import { ROSTER_HANDLERS } from "./roster.ts";
 import { STANDBY_HANDLERS } from "./standbys.ts";
 import { SUBMISSION_HANDLERS } from "./submissions.ts";
 import { VENUE_HANDLERS } from "./venue.ts";
+import { MARK_HANDLERS } from "./marks.ts";
 
 export const LIVE_ROUTES: Routes<Context> = implement(OPERATIONS, {
   ...CLASSROOM_HANDLERS,
   ...CONTEST_HANDLERS,
   ...JURY_HANDLERS,
+  ...MARK_HANDLERS,
   ...NODE_HANDLERS,
   ...ORGANIZER_HANDLERS,
   ...ROSTER_HANDLERS,

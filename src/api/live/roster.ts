@@ -1,7 +1,7 @@
 /** Handlers for the roster of teams. */
 import { teamSeatStatus } from "../../../sessions/index.ts";
 import { ApiError } from "../client/errors.ts";
-import { previewOf, readUpload, rosterOf, rowsToImport, teamView, teamViews } from "../handlers/roster.ts";
+import { editorOf, previewOf, readUpload, rosterOf, rowsToImport, teamView, teamViews } from "../handlers/roster.ts";
 import type { ROSTER_OPERATIONS } from "../operations/roster.ts";
 import type { Handlers } from "../operations/router.ts";
 import type { Context } from "./context.ts";
@@ -15,23 +15,23 @@ export const ROSTER_HANDLERS: Handlers<typeof ROSTER_OPERATIONS, Context> = {
   "roster-file": async ({ node }) => ({ type: "roster-file", text: await rosterOf(node).file() }),
   "roster-preview": async ({ node }, upload) => {
     const read = await readUpload(upload);
-    return { type: "roster-preview", ...previewOf(read, await rosterOf(node).plan(read.rows)) };
+    return { type: "roster-preview", ...previewOf(read, await (await editorOf(node)).plan(read.rows)) };
   },
   "import-roster": async ({ node }, upload) => {
     const read = await readUpload(upload);
-    return { type: "roster-imported", ...previewOf(read, await rosterOf(node).import(rowsToImport(read))) };
+    return { type: "roster-imported", ...previewOf(read, await (await editorOf(node)).import(rowsToImport(read))) };
   },
   "roster-add": async (
     { node },
     { members = [], category = "", organization = "", country = "", unofficial, ...login },
   ) => {
     const row = { ...login, members, category, organization, country, unofficial: unofficial ?? null };
-    return { type: "team", team: await teamView(node, await rosterOf(node).add(row)) };
+    return { type: "team", team: await teamView(node, await (await editorOf(node)).add(row)) };
   },
-  "roster-edit": async ({ node }, { teams, ...change }) => await rosterOf(node).change(teams, change),
+  "roster-edit": async ({ node }, { teams, ...change }) => await (await editorOf(node)).change(teams, change),
   "roster-reset": async ({ node }, request) => ({
     type: "team",
-    team: await teamView(node, await rosterOf(node).reset(request.team, request.password)),
+    team: await teamView(node, await (await editorOf(node)).reset(request.team, request.password)),
   }),
   "team-sign-in": async ({ node, teamLogin }, request) => {
     if (teamLogin === undefined || node.organizing.isOrganizer)
@@ -40,5 +40,5 @@ export const ROSTER_HANDLERS: Handlers<typeof ROSTER_OPERATIONS, Context> = {
     return { type: "signed-in", name, teamSeat: teamSeatStatus(node.state) };
   },
   "team-sign-out": ({ teamLogin }) => teamLogin?.signOut(),
-  "roster-remove": async ({ node }, { team }) => await rosterOf(node).remove(team),
+  "roster-remove": async ({ node }, { team }) => await (await editorOf(node)).remove(team),
 };

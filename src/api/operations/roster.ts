@@ -21,7 +21,7 @@ import { base64, nodeId, text } from "./schemas.ts";
 const FILES_MAX = 20;
 
 /** One line, which may be empty. */
-function line(lengthMax: number) {
+export function line(lengthMax: number) {
   return v.pipe(
     text(lengthMax),
     v.trim(),
@@ -29,8 +29,8 @@ function line(lengthMax: number) {
   );
 }
 
-const name = v.pipe(line(DISPLAY_NAME_CHARACTERS_MAX), v.minLength(1));
-const password = v.optional(
+export const name = v.pipe(line(DISPLAY_NAME_CHARACTERS_MAX), v.minLength(1));
+export const password = v.optional(
   v.pipe(line(PASSWORD_CHARACTERS_MAX), v.normalize("NFC"), v.description("Generated if empty.")),
   "",
 );

@@ -9,6 +9,7 @@ import { ROSTER_OPERATIONS } from "./roster.ts";
 import { STANDBY_OPERATIONS } from "./standbys.ts";
 import { SUBMISSION_OPERATIONS } from "./submissions.ts";
 import { VENUE_OPERATIONS } from "./venue.ts";
+import { MARK_OPERATIONS } from "./marks.ts";
 
 export const OPERATIONS = {
   ...JURY_OPERATIONS,
@@ -20,6 +21,7 @@ export const OPERATIONS = {
   ...STANDBY_OPERATIONS,
   ...ROSTER_OPERATIONS,
   ...CLASSROOM_OPERATIONS,
+  ...MARK_OPERATIONS,
 };
 
 export type OperationName = keyof typeof OPERATIONS;

@@ -12,7 +12,7 @@ import type { OperationHooks } from "../client/wire.ts";
 import { otherHosts } from "../handlers/guests.ts";
 import { hasLoginsAt } from "../handlers/logins.ts";
 import { askMachine } from "../handlers/machine.ts";
-import type { ServiceOptions } from "../handlers/node-info.ts";
+import { namedAt, type ServiceOptions } from "../handlers/node-info.ts";
 import { noteSeen } from "../handlers/presence.ts";
 import { guestFolderOf } from "../handlers/problem-page.ts";
 import type { Context, Hosting } from "../live/context.ts";
@@ -141,7 +141,8 @@ export class GuestService {
       around: async (run, { when, isCached }, parsed) => {
         if (when === "window-open" && isClosed(target.state))
           throw new ApiError("DIKAST_NOT_STARTED", "your time has not started; press Start first");
-        return await (isCached === true ? this.#cached(JSON.stringify([name, parsed]), run) : run());
+        const reply = await (isCached === true ? this.#cached(JSON.stringify([name, parsed]), run) : run());
+        return namedAt(this.#options.node, reply);
       },
     });
   }
@@ -154,7 +155,11 @@ export class GuestService {
     const send = (event: PageEvent): void => {
       if (hasEnded) return;
       hasEnded = this.#isReset(session);
-      listener(hasEnded ? { type: "ended", code: "DIKAST_LOGIN_RESET", message: LOGIN_RESET } : event);
+      listener(
+        hasEnded
+          ? { type: "ended", code: "DIKAST_LOGIN_RESET", message: LOGIN_RESET }
+          : namedAt(this.#options.node, event),
+      );
     };
     const stop = this.#events.listen(guest, isPaged ? (event) => this.#paged.deliver(guest, send, event) : send);
     return () => {

@@ -3,7 +3,7 @@ import { seenBy } from "../../../sessions/index.ts";
 import type { NodeId } from "../../model/index.ts";
 import type { OperationHooks } from "../client/wire.ts";
 import { assertComplete, assertOnline } from "../handlers/machine.ts";
-import type { ServiceNode, ServiceOptions } from "../handlers/node-info.ts";
+import { namedAt, type ServiceNode, type ServiceOptions } from "../handlers/node-info.ts";
 import type { Context } from "../live/context.ts";
 import { LIVE_ROUTES } from "../live/index.ts";
 import type { Role } from "../operations/operation.ts";
@@ -30,7 +30,8 @@ export class NodeService {
   /** Sends `hello` before it returns, then every event until the returned function is called. */
   listen(listener: (event: PageEvent) => void): () => void {
     const { node, teamLogin } = this.#options;
-    const own = (each: typeof listener): (() => void) => this.#events.listen(node.id, each);
+    const own = (each: typeof listener): (() => void) =>
+      this.#events.listen(node.id, (event) => each(namedAt(node, event)));
     return teamLogin === undefined ? own(listener) : listenAsTeam(teamLogin, own, listener);
   }
 
@@ -55,7 +56,7 @@ export class NodeService {
       roles: [...ownerRoles(node), ...(extraRole === undefined ? [] : [extraRole])],
       target: contextOf(this.#options, null),
       around: async (run, contract) => {
-        if (team === null) return await run();
+        if (team === null) return namedAt(node, await run());
         const reply = await (isForTeam(contract, node) ? callAsTeam(team, name, request, hooks) : run());
         if (name === "node") return infoAsTeam(reply as NodeInfo, team);
         if (name !== "status") return reply;

@@ -5,3 +5,4 @@ export type * from "./practice.ts";
 export type * from "./problems.ts";
 export type * from "./submissions.ts";
 export type * from "./roster.ts";
+export type * from "./classes.ts";

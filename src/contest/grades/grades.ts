@@ -1,29 +1,27 @@
 /** A row for each contestant, as a grade book has them: in the order of the class list, or else alphabetically. */
-import type { NodeId } from "../../model/index.ts";
-import type { BoardRow } from "../board.ts";
 import { teamColumns } from "../export/index.ts";
+import { mergedBy, percentOf, type ProblemGrade, type TeamGrade, totalOf } from "./marks.ts";
 import { compareNames, type ContestResults, type ListedTeam, pointsFrom, type Sheet } from "./sheet.ts";
-import { hasMaximum } from "../cell.ts";
+import { contestGradesOf } from "./summary.ts";
 
-interface Graded {
+interface Line {
   readonly name: string;
+  readonly listed: Omit<ListedTeam, "position"> | undefined;
+  readonly results: Sheet[number];
+}
+
+interface Graded extends Line {
   readonly listed: ListedTeam | undefined;
   readonly details: readonly string[];
-  readonly results: Sheet[number];
 }
 
 const position = ({ listed }: Graded): number => listed?.position ?? Number.MAX_SAFE_INTEGER;
 
-export function gradeSheet({ rules, board, submissions, disqualified, classList }: ContestResults): Sheet {
-  const hasPoints = board.rules === "ioi";
-  const submitted = new Map<NodeId, number>();
-  for (const { submitter } of submissions) submitted.set(submitter, (submitted.get(submitter) ?? 0) + 1);
-  const isBounded = rules.problems.every(hasMaximum);
-  const fullMicros = isBounded ? rules.problems.reduce((sum, { pointsMicros }) => sum + pointsMicros, 0) : 0;
-  const percentOf = (row: BoardRow): number | "" => {
-    const [got, full] = hasPoints ? [row.pointsMicros, fullMicros] : [row.solved, board.problems.length];
-    return full === 0 ? "" : Math.round((1000 * got) / full) / 10;
-  };
+export function gradeSheet(contest: ContestResults): Sheet {
+  const { board, disqualified, classList } = contest;
+  const { hasPoints, problems, teams } = contestGradesOf("", contest);
+  const maxima = problems.map(({ maxMicros }) => maxMicros);
+  const rows = new Map(board.rows.map((row) => [row.team, row]));
   const details = teamColumns(board.rows);
   const resultHeadings = [
     ...board.problems.map(({ label, name }) => `${label}. ${name}`),
@@ -32,17 +30,20 @@ export function gradeSheet({ rules, board, submissions, disqualified, classList 
     "Submissions",
     "Note",
   ];
-  const ranked = board.rows.map((row): Graded => {
-    const count = submitted.get(row.team) ?? 0;
-    const pending = row.cells.reduce((sum, cell) => sum + cell.pending, 0);
+  const present = teams.flatMap((grade) => {
+    const row = rows.get(grade.team);
+    return row === undefined || grade.isErased === true ? [] : [{ ...grade, row }];
+  });
+  const ranked = mergedBy(present, ({ team, person }) => person ?? team).map((grade): Graded => {
+    const { name, cells, row } = grade;
+    const total = totalOf(cells, maxima);
     const results = [
-      ...row.cells.map((cell) => (hasPoints ? pointsFrom(cell.pointsMicros) : Number(cell.solved))),
-      hasPoints ? pointsFrom(row.pointsMicros) : row.solved,
-      percentOf(row),
-      count,
-      count === 0 ? "No submissions" : pending > 0 ? `${pending} not judged yet` : "",
+      ...cells.map(({ micros, source }) => (source === "excused" ? "" : pointsFrom(micros))),
+      total.isExcused ? "" : pointsFrom(total.micros),
+      percentOf(total) ?? "",
+      grade.submissions,
+      noteOn(grade, problems),
     ];
-    const name = row.displayName;
     return { name, listed: classList?.get(name), details: details.map((column) => column.of(row)), results };
   });
   const removed = disqualified.map((name): Graded => {
@@ -57,12 +58,28 @@ export function gradeSheet({ rules, board, submissions, disqualified, classList 
   ];
 }
 
-function hasCells({ listed }: Graded): boolean {
+const NOTES: Readonly<Record<string, (cell: ProblemGrade) => boolean>> = {
+  Late: ({ late, source }) => late !== undefined && (source === "late" || source === "mark"),
+  "Late, not counted": ({ late, source }) => late !== undefined && source === undefined,
+  "Marked by the teacher": ({ source }) => source === "mark",
+  Excused: ({ source }) => source === "excused",
+};
+
+function noteOn({ cells, submissions, pending }: TeamGrade, problems: readonly { readonly label: string }[]): string {
+  const notes = Object.entries(NOTES).flatMap(([note, applies]) => {
+    const labels = cells.flatMap((cell, index) => (applies(cell) ? [problems[index]?.label] : []));
+    return labels.length === 0 ? [] : [`${note}: ${labels.join(", ")}`];
+  });
+  if (pending > 0) notes.push(`${pending} not judged yet`);
+  return notes.length === 0 && submissions === 0 ? "No submissions" : notes.join("; ");
+}
+
+function hasCells({ listed }: Line): boolean {
   return listed !== undefined && listed.rows.length > 0;
 }
 
 /** Each row of the list comes back with its results, so every member of a team gets the team's. */
-function withListColumns(all: readonly Graded[], resultHeadings: readonly string[]): Sheet {
+export function withListColumns(all: readonly Line[], resultHeadings: readonly string[]): Sheet {
   const columns = new Map<string, string>();
   const rows = all.flatMap(({ name, listed, results }) => {
     const seen: string[] = [];
@@ -81,7 +98,7 @@ function withListColumns(all: readonly Graded[], resultHeadings: readonly string
     });
   });
   // Those who joined without being on the list have only their name.
-  const named = all.every(hasCells) ? [] : ["Name in the contest"];
+  const named = all.every(hasCells) ? [] : [columns.size === 0 ? "Name" : "Name in the contest"];
   return [
     [...columns.values(), ...named, ...resultHeadings],
     ...rows.map(({ name, cells, results }) => [

@@ -1,4 +1,16 @@
-/** Tables for spreadsheets: the grades of one contest, and the standings of several contests added up. */
-export { combinedSheet } from "./combined.ts";
+/** The grades of one contest, the grade book of a class, and the standings of several contests added up. */
+export { type BookCell, type BookPerson, type BookRow, bookSheet, type GradeBook, gradeBookOf } from "./book.ts";
+export { type CombinedContest, combinedSheet, contestantsIn } from "./combined.ts";
 export { gradeSheet } from "./grades.ts";
-export type { ContestResults, ListedTeam, Sheet } from "./sheet.ts";
+export { decisionKey, mergedBy, percentOf, type ProblemGrade, totalOf } from "./marks.ts";
+export {
+  type ContestResults,
+  type Decision,
+  type Entrant,
+  type ListedTeam,
+  type Marks,
+  MICROS,
+  pointsFrom,
+  type Sheet,
+} from "./sheet.ts";
+export { type ContestGrades, contestGradesOf, emptyGrade, type EntrantGrade } from "./summary.ts";

@@ -1,3 +1,4 @@
+import type { NodeId } from "../../model/index.ts";
 import type { Board } from "../board.ts";
 import type { JudgedSubmission, ScoringRules } from "../rules.ts";
 
@@ -11,6 +12,32 @@ export interface ListedTeam {
   readonly rows: readonly (readonly string[])[];
 }
 
+/** What a teacher has decided about one person's work on one problem. */
+export type Decision =
+  | { readonly type: "mark"; readonly points: number }
+  /** This submission's override is the mark, for as long as it has one. */
+  | { readonly type: "override"; readonly submission: string }
+  /** Late work counts, less this many percent. */
+  | { readonly type: "late"; readonly deduction: number }
+  /** The problem is left out of the person's points and maximum. */
+  | { readonly type: "excused" };
+
+export interface Marks {
+  /** The deduction in percent with which all late work counts. Null if it does not count. */
+  readonly lateDeduction: number | null;
+  /** By `decisionKey`. */
+  readonly decisions: Readonly<Record<string, Decision>>;
+}
+
+/** What the organizer knows about a team today, which may be newer than the log. */
+export interface Entrant {
+  readonly name: string;
+  readonly person?: string | undefined;
+  /** True if the log has only a pseudonym. */
+  readonly isNameless?: true | undefined;
+  readonly isErased?: true | undefined;
+}
+
 export interface ContestResults {
   readonly name: string;
   readonly rules: ScoringRules;
@@ -21,9 +48,16 @@ export interface ContestResults {
   readonly disqualified: readonly string[];
   /** By the name on the scoreboard, which is unique. */
   readonly classList?: ReadonlyMap<string, ListedTeam>;
+  /** Submissions from after their team's time, oldest first. */
+  readonly late?: readonly JudgedSubmission[];
+  /** The ids of the submissions that have an override. */
+  readonly overridden?: ReadonlySet<string>;
+  readonly marks?: Marks | undefined;
+  /** A person's main team comes before their others. */
+  readonly entrants?: ReadonlyMap<NodeId, Entrant> | undefined;
 }
 
-const MICROS = 1_000_000;
+export const MICROS = 1_000_000;
 
 /** Rounded to two decimals. */
 export function pointsFrom(micros: number): number {

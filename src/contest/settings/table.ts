@@ -57,6 +57,18 @@ export const CONTEST_SETTINGS = {
     help: "Another way to give the duration. It is used only if duration is omitted.",
     example: "5:00:00",
   },
+  due: {
+    keys: ["due_date"],
+    section: "basics",
+    storedIn: "folder",
+    kind: { type: "time" },
+    label: "Due date",
+    help:
+      "For homework: the contest ends at this time, whenever it starts, and the duration is not used. " +
+      "Once registration is open, change the end in the running contest instead.",
+    ifOmitted: "the duration decides",
+    example: "2027-01-22 18:00 Europe/Amsterdam",
+  },
   window: {
     keys: ["individual_window"],
     section: "basics",
@@ -92,6 +104,17 @@ export const CONTEST_SETTINGS = {
     example: "4:00:00",
   },
 
+  class: {
+    keys: ["class"],
+    section: "people",
+    storedIn: "folder",
+    kind: { type: "text" },
+    control: "none",
+    label: "Class",
+    help: "The name or ID of the class or club whose people take part, with their own logins. It is read when registration opens.",
+    ifOmitted: "the contest has its own roster",
+    example: "9A",
+  },
   registration: {
     keys: ["registration"],
     section: "people",

@@ -41,7 +41,7 @@ import { applyRejudging, cancelRejudging, replayable, requeue, revive, startReju
 import { type LoggedAdminCommand, type AdminCommandError, REQUESTS_MAX, unansweredOf } from "./state.ts";
 import { applySecrecyCommand, validateAgainstSecrecy, validateSecrecyCommand } from "../secrecy/orders.ts";
 import { rotateSourceKey } from "../secrecy/source-keys.ts";
-import { applyTeams, describedTeamsOf, validateTeams } from "./teams.ts";
+import { applyLogins, applyTeams, isFinalReset, describedTeamsOf, validateTeams } from "./teams.ts";
 import { applyOverride, validateOverride } from "./overrides.ts";
 import { applyExtraTime, applyRestart, setTimeline, validateExtraTime, validateRestart } from "./windows.ts";
 import { afterExtension, afterUnfreeze, hiddenFrom, isScheduled } from "./hidden-from.ts";
@@ -85,7 +85,9 @@ export function validateAdminCommand(ledger: Ledger, action: Action, at: number)
   // Contestants' questions must not use up the commands that finalizing needs.
   const requestsMax = supports(ledger.basis.manifest, "settling") ? 3 * REQUESTS_MAX : REQUESTS_MAX;
   if (administration.requests.size >= requestsMax) return "too-many";
-  if (administration.finalized !== null && !AFTER_FINALIZING.has(action.type)) return "finalized";
+  const staysPossible =
+    action.type === "teams" ? isFinalReset(ledger, action.teams) : AFTER_FINALIZING.has(action.type);
+  if (administration.finalized !== null && !staysPossible) return "finalized";
   return validateAction(ledger, action, at) ?? validateAgainstSecrecy(ledger, action);
 }
 
@@ -323,6 +325,7 @@ export function carryOut(ledger: Ledger, order: LoggedAdminCommand): void {
       return;
     }
     case "teams":
+      if (administration.finalized !== null) return applyLogins(ledger, action.teams);
       applyTeams(ledger, action.teams);
       setTeams(ledger.standings, teamsOf(ledger));
       return;

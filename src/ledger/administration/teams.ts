@@ -62,6 +62,27 @@ export function applyTeams(ledger: Ledger, teams: readonly TeamEntry[]): void {
   maps.guests = guests;
 }
 
+export function isNewLogin({ administration }: Ledger, { id, login }: TeamEntry): boolean {
+  const known = administration.teams.get(id);
+  return known?.enrolled === true && login !== undefined && login !== known.login;
+}
+
+/** Whether the command may follow finalizing. */
+export function isFinalReset(ledger: Ledger, teams: readonly TeamEntry[]): boolean {
+  return supports(ledger.basis.manifest, "finalLogins") && teams.every((team) => isNewLogin(ledger, team));
+}
+
+/** After finalizing only the logins change, so the signed scoreboard stays as it is. */
+export function applyLogins(ledger: Ledger, teams: readonly TeamEntry[]): void {
+  for (const { id, revision, login, vault } of teams) {
+    const known = ledger.administration.teams.get(id);
+    if (known === undefined || login === undefined || revision <= known.revision) continue;
+    const { vault: _replaced, ...details } = known;
+    vacateSeat(ledger, id);
+    ledger.administration.teams.set(id, { ...details, revision, login, ...(vault && { vault }) });
+  }
+}
+
 /** All competing teams with their details, including disqualified ones. */
 export function describedTeamsOf({ maps, administration }: Ledger): readonly Team[] {
   return rankedOf(maps).map((team) => {

@@ -87,6 +87,7 @@ function manifestChanges({ manifest, contest, languages, overrides }: ComparedCo
     const { storedIn, keys, remedy } = row;
     if (typeof storedIn === "string" || name === "problems") return [];
     if (name === "start" && contest.start.type === "relative") return [];
+    if (name === "duration" && contest.settings?.due !== undefined) return [];
     if (name === "sages") return changed(keys[0], others(manifest.sages), others(contest.network.sages));
     return changed(keys[0], textOf(manifest, row, storedIn), textOf(planned, row, storedIn), remedy);
   });

@@ -30,3 +30,4 @@ export { reachableFrom, withFixedPort } from "./addresses.ts";
 export { APPEARANCE_FILE, appearanceIn, keepAppearance } from "./appearance.ts";
 export { hostedProblems, unpackHostedProblem } from "./hosted-problems.ts";
 export { manifestSettings } from "./manifest-settings.ts";
+export { keepDueDate } from "./due-date.ts";

@@ -120,7 +120,7 @@ export interface OrganizeOptions {
   readonly announce: readonly string[];
   readonly nowMs: number;
   /** For the demo and tests. These override the contest's file. */
-  readonly overrides?: Partial<Pick<Manifest, "sessionMs" | "clusterSize" | "councilSize" | "startsAt">>;
+  readonly overrides?: Partial<Pick<Manifest, "sessionMs" | "clusterSize" | "councilSize" | "startsAt" | "durationMs">>;
 }
 
 /** @throws OrganizerError if the contest cannot be run as described. */

@@ -3,9 +3,19 @@
  * that organizers' machines share. `Roster` edits it, and carries every change to the sage and into the log.
  */
 export { type LoginAnswer, Logins } from "./logins.ts";
-export { type ImportPlan, lookAlikesAmong, planImport } from "./plan.ts";
+export { type ImportPlan, lookAlikesAmong, newUsername, planImport } from "./plan.ts";
 export { keepInitialRoster, readFolderRoster } from "./files.ts";
-export type { TeamRecord } from "./records.ts";
+export {
+  defaultDetails,
+  type Details,
+  idOfKey,
+  type Login,
+  newSecretKey,
+  passwordFields,
+  RETIRED,
+  TeamError,
+  type TeamRecord,
+} from "./records.ts";
 export type { RosterNode } from "./publisher.ts";
 export { TeamStore } from "./store.ts";
 export { Roster, type TeamChange } from "./roster.ts";

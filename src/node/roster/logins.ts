@@ -4,13 +4,21 @@
  */
 import { timingSafeEqual } from "node:crypto";
 import type { Connection, Stream } from "@libp2p/interface";
-import { codec, type ContestId, fromHex, hashBytesOf, type NodeId, type SealingBox } from "../../model/index.ts";
+import {
+  codec,
+  type ContestId,
+  fromHex,
+  hashBytesOf,
+  type NodeId,
+  type SealingBox,
+  type TeamEntry,
+} from "../../model/index.ts";
 import { asGeneratedPassword, LOGIN_BYTES_MAX, loginRequest, teamSecrets, usernameKey } from "../../model/login.ts";
 import { encryptDeterministic } from "../../model/secrecy.ts";
 import { framesOf } from "../network/frames.ts";
 import type { Host } from "../network/host.ts";
 import { peerIdOf } from "../network/peer-ids.ts";
-import type { Login } from "./records.ts";
+import { type Login, RETIRED, vaultOf } from "./records.ts";
 import type { TeamStore } from "./store.ts";
 
 const LOGIN_PROTOCOL = "/dikast/login/1";
@@ -79,6 +87,14 @@ export class Logins {
     return await this.#ask(box, TIMEOUT_MS);
   }
 
+  /** Whether this machine knows a newer login than the one that the log's vault opens with. */
+  isOutdated({ id, revision, vault }: TeamEntry): boolean {
+    const { store, contest } = this.#options;
+    const stored = store.all().get(id);
+    if (stored?.record == null || stored.revision <= revision) return false;
+    return vaultOf(contest, stored.record.login).vault?.locator !== vault?.locator;
+  }
+
   /** Whether the sign-in form should ask for a login first. */
   async areOffered(): Promise<boolean> {
     if (this.#hasLogins) return true;
@@ -124,9 +140,13 @@ export class Logins {
     const request = plain && codec.decode(loginRequest, plain, LOGIN_BYTES_MAX);
     if (request === undefined) return { type: "wrong" };
     const username = usernameKey(request.username);
-    const team = store.records().find(({ login }) => login !== null && usernameKey(login.username) === username);
+    // Someone who has come from another class may have a namesake's username.
+    const named = store
+      .records()
+      .filter(({ login }) => login !== null && login.issue !== RETIRED && usernameKey(login.username) === username);
+    const team = named.find(({ login }) => login !== null && isPasswordOf(login, request.password)) ?? named[0];
     if (team?.login == null) return { type: "wrong" };
-    const { login, id, name } = team;
+    const { login, id } = team;
     const known = this.#forgivenAt.get(id);
     const debtMs = known?.password === login.password ? Math.max(0, known.atMs - now()) : 0;
     const waitMs = debtMs - (FREE_GUESSES - 1) * GUESS_INTERVAL_MS;
@@ -138,7 +158,8 @@ export class Logins {
       return { type: "wrong" };
     }
     const secrets = {
-      name,
+      // The browser registers with this name, which is then signed.
+      name: team.pseudonym ?? team.name,
       key: fromHex(login.key),
       loginKey: login.loginKey === null ? null : fromHex(login.loginKey),
     };

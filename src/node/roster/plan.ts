@@ -86,7 +86,7 @@ function shortened(words: readonly string[]): string {
 }
 
 /** `Zoë Müller` becomes `zoe.muller`. A name in another script gets `team1`, which any keyboard can type. */
-function newUsername(name: string, taken: Set<string>, counts: Map<string, number>): string {
+export function newUsername(name: string, taken: Set<string>, counts: Map<string, number>): string {
   const letters = name
     .toLowerCase()
     .normalize("NFKD")

@@ -8,10 +8,18 @@ import type { ParticipantCommand, ParticipantReply } from "../../../sessions/ind
 import type { Appearance } from "../../contest/index.ts";
 import type { NodeMachine } from "../../core/index.ts";
 import { rankedOf, takesPart } from "../../ledger/clusters/history.ts";
-import { codec, ORDER_BYTES_MAX, type TeamEntry, teamEntry, TEAMS_IN_COMMAND_MAX } from "../../model/index.ts";
+import {
+  codec,
+  ORDER_BYTES_MAX,
+  supports,
+  type TeamEntry,
+  teamEntry,
+  TEAMS_IN_COMMAND_MAX,
+} from "../../model/index.ts";
 import { orderOf } from "../../model/order-request.ts";
 import { defaultDetails, entryOf, TeamError, vaultOf } from "./records.ts";
 import type { StoredTeam, TeamStore } from "./store.ts";
+import { isNewLogin } from "../../ledger/administration/teams.ts";
 
 export interface RosterNode {
   readonly machine: NodeMachine;
@@ -44,8 +52,9 @@ export async function publishToSage(node: RosterNode, store: TeamStore): Promise
   }
   const due = teams.flatMap(([id, { record }]) => {
     const name = registered.get(id)?.displayName;
-    const isDue = record !== null && name !== record.name && (name !== undefined || record.login !== null);
-    return isDue ? [{ id, displayName: record.name }] : [];
+    const displayName = record?.pseudonym ?? record?.name ?? "";
+    const isDue = record !== null && name !== displayName && (name !== undefined || record.login !== null);
+    return isDue ? [{ id, displayName }] : [];
   });
   for (let from = 0; from < due.length; from += ENROLLED_AT_ONCE)
     await node.command({ type: "enroll", teams: due.slice(from, from + ENROLLED_AT_ONCE) });
@@ -54,7 +63,9 @@ export async function publishToSage(node: RosterNode, store: TeamStore): Promise
 /** Resolves when the log has everything. @throws TeamError if the log refuses a command */
 export async function publishToLog(node: RosterNode, store: TeamStore): Promise<void> {
   const ledger = node.machine.participant.live?.ledger;
-  if (ledger === undefined || ledger.administration.finalized !== null) return;
+  if (ledger === undefined) return;
+  const isFinal = ledger.administration.finalized !== null;
+  if (isFinal && !supports(ledger.basis.manifest, "finalLogins")) return;
   const appearance = await node.appearance();
   const teams = new Map<string, StoredTeam>(store.all());
   for (const { id, displayName: name } of appearance === null ? [] : rankedOf(ledger.maps)) {
@@ -72,6 +83,7 @@ export async function publishToLog(node: RosterNode, store: TeamStore): Promise<
   for (const { record, revision } of due) {
     if (record === null) continue;
     if (!takesPart(ledger.maps, record.id) && (record.login === null || banned.has(record.id))) continue;
+    if (isFinal && !isNewLogin(ledger, entryOf(record, revision))) continue;
     // A vault takes a millisecond or two, and a leader must keep answering meanwhile.
     await setImmediate();
     const entry = { ...entryOf(record, revision), ...vaultOf(ledger.basis.contest, record.login) };

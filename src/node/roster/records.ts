@@ -24,7 +24,12 @@ export interface Login {
   readonly key: string;
   /** The secret key that countersigns after a reset, in hex. */
   readonly loginKey: string | null;
+  /** In a class: changes with each reset of the person's login, or is {@link RETIRED}. */
+  readonly issue?: string;
 }
+
+/** The login of someone who was merged or erased. No password opens it. */
+export const RETIRED = "retired";
 
 export interface Details {
   readonly members: readonly string[];
@@ -41,6 +46,11 @@ export interface TeamRecord extends Details {
   readonly login: Login | null;
   /** Where an imported team stood in its list. Later imports follow earlier ones. This never goes into the log. */
   readonly listed?: (ListedRows & { readonly position: number }) | undefined;
+  /** In a class: the id of the person. */
+  readonly person?: string | undefined;
+  /** What is signed and logged in place of the name and the members. */
+  readonly pseudonym?: string | undefined;
+  readonly isErased?: true;
 }
 
 /** A roster operation was refused. docs/reference/errors.md lists the codes. */
@@ -88,12 +98,12 @@ function labelOf(text = ""): string {
 
 /** The public part of a record, without its vault. */
 export function entryOf(record: TeamRecord, revision: number): TeamEntry {
-  const { id, name, members, category, organization, country, unofficial, login } = record;
+  const { id, name, members, category, organization, country, unofficial, login, pseudonym } = record;
   return {
     id,
     revision,
-    displayName: name,
-    ...(members.length === 0 ? {} : { members }),
+    displayName: pseudonym ?? name,
+    ...(members.length === 0 || pseudonym !== undefined ? {} : { members }),
     ...(category === "" ? {} : { category }),
     ...(organization === "" ? {} : { organization }),
     ...(country === "" ? {} : { country }),

@@ -15,6 +15,7 @@ import {
   type Login,
   newSecretKey,
   passwordFields,
+  RETIRED,
   TeamError,
   type TeamRecord,
 } from "./records.ts";
@@ -53,7 +54,7 @@ export class Roster {
   #isLoggingQueued = false;
   #timer: NodeJS.Timeout | undefined;
   #isStopped = false;
-  #copy: string | null = null;
+  #copy: string | null | undefined;
 
   constructor(options: RosterOptions) {
     this.#options = options;
@@ -110,7 +111,9 @@ export class Roster {
 
   /** The teams with logins, as a file that can be imported again. Null if there are none. */
   async file(): Promise<string | null> {
-    const rows = (await this.teams()).flatMap(({ login, ...team }) => (login === null ? [] : [{ ...team, ...login }]));
+    const rows = (await this.teams()).flatMap(({ login, ...team }) =>
+      login === null || login.issue === RETIRED ? [] : [{ ...team, ...login }],
+    );
     return rows.length === 0 ? null : rosterCsv(rows.sort((a, b) => positionOf(a) - positionOf(b)));
   }
 
@@ -179,6 +182,22 @@ export class Roster {
         );
       await this.#options.store.write([], [id]);
     });
+  }
+
+  /** Stores what a class makes of the teams, even in a contest that is final or open only for reading. */
+  async rewrite(
+    work: (
+      teams: readonly TeamRecord[],
+      hasStarted: boolean,
+    ) => Promise<{ readonly records: readonly TeamRecord[]; readonly removed: readonly NodeId[] }>,
+  ): Promise<void> {
+    const isChanged = await this.#inTurn(async () => {
+      const { records, removed } = await work(await this.teams(), this.#hasStarted());
+      if (!(await this.#options.store.write(this.#storable(records), removed))) return false;
+      await this.#publishLocally();
+      return true;
+    });
+    if (isChanged && !this.#isStopped) await Promise.race([this.#log(), delay(LOGGED_MS, undefined, { ref: false })]);
   }
 
   #plan(teams: readonly TeamRecord[], rows: readonly RosterRow[]): ImportPlan {
@@ -265,7 +284,7 @@ export class Roster {
   async #publishLocally(): Promise<void> {
     const { store, dataDirectory } = this.#options;
     if (store.all().size === 0) return;
-    await publishToSage(this.#options, store);
+    if (!this.#isStopped) await publishToSage(this.#options, store);
     const text = await this.file();
     if (text !== this.#copy) await keepRosterCopy(dataDirectory, text);
     this.#copy = text;

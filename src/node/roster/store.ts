@@ -42,12 +42,14 @@ export class TeamStore {
     return [...this.all().values()].flatMap(({ record }) => record ?? []);
   }
 
-  /** Records that are unchanged keep their revision. */
-  async write(records: readonly TeamRecord[], removed: readonly NodeId[] = []): Promise<void> {
+  /** Records that are unchanged keep their revision. Returns whether anything changed. */
+  async write(records: readonly TeamRecord[], removed: readonly NodeId[] = []): Promise<boolean> {
     const values = [
       ...removed.map((id) => [PREFIX + id, "null"] as const),
       ...records.map((record) => [PREFIX + record.id, JSON.stringify(record)] as const),
     ];
-    await this.#desk.writeAll(new Map(values.filter(([key, value]) => this.#desk.get(key)?.value !== value)), "");
+    const changed = new Map(values.filter(([key, value]) => this.#desk.get(key)?.value !== value));
+    await this.#desk.writeAll(changed, "");
+    return changed.size > 0;
   }
 }

@@ -160,7 +160,7 @@ export class RunningNode {
     this.escrow = services.escrow;
     this.successors = new SuccessorSearch(machine, network);
     this.#authority = services.authority;
-    this.subscribe((notice) => this.organizing.roster.onNotice(notice));
+    this.subscribe((notice) => this.organizing.onNotice(notice));
   }
 
   /** Answers the network's requests to this node as a sage. */
@@ -207,7 +207,7 @@ export class RunningNode {
     void this.#authority.takeOver();
     if (this.organized?.authorities !== undefined) await this.organizing.introduce();
     await this.practice.submissions.load();
-    await this.organizing.roster.start();
+    await this.organizing.resume();
   }
 
   async #startReading(): Promise<void> {
@@ -217,6 +217,12 @@ export class RunningNode {
     this.#problems.expect();
     this.#packs.expect();
     await this.practice.submissions.load();
+    await this.organizing.classLink.start();
+  }
+
+  /** Puts the names of a class in place of the log's pseudonyms. */
+  named<T>(value: T): T {
+    return this.organizing.classLink.named(value);
   }
 
   /** Set if this node is, or has been, a sage. */

@@ -11,6 +11,9 @@ import { speaksForContest } from "./authority.ts";
 import type { ProblemView } from "./problem-text.ts";
 import { appearanceIn } from "../organizer/appearance.ts";
 import { Logins, Roster, type RosterNode, TeamStore } from "../roster/index.ts";
+import { ClassLink } from "../classes/index.ts";
+import { takeMoveToDueDate } from "../organizer/due-date.ts";
+import { orderOf } from "../../model/order-request.ts";
 
 export interface OrganizingOptions {
   readonly contest: ContestId;
@@ -37,10 +40,12 @@ export function nameKeyOf(node: NodeId): string {
 export class Organizing {
   readonly desk: LwwMap;
   readonly roster: Roster;
+  readonly classLink: ClassLink;
   readonly logins: Logins;
   readonly #options: OrganizingOptions;
   readonly #sharing: LwwMapSync;
   readonly #machines: OtherMachines;
+  #isOnline = false;
 
   constructor(options: OrganizingOptions) {
     const { machine, network, contest } = options;
@@ -51,6 +56,8 @@ export class Organizing {
     const appearance = async (): ReturnType<typeof appearanceIn> => await appearanceIn(dataDirectory);
     const isOrganizer = (): boolean => this.isOrganizer;
     this.roster = new Roster({ machine, store, dataDirectory, command, appearance, isOrganizer, onError });
+    const { desk, roster } = this;
+    this.classLink = new ClassLink({ contest, dataDirectory, machine, desk, store, roster, isOrganizer, onError });
     this.logins = new Logins({
       contest,
       self: network.id,
@@ -109,6 +116,30 @@ export class Organizing {
   stop(): void {
     this.#sharing.stop();
     this.roster.stop();
+    this.classLink.stop();
+    this.#isOnline = false;
+  }
+
+  /** Call this once the node's machines run. */
+  async resume(): Promise<void> {
+    await this.roster.start();
+    await this.classLink.start();
+    this.#isOnline = true;
+    this.#moveToDueDate();
+  }
+
+  onNotice(notice: { readonly type: string }): void {
+    this.roster.onNotice(notice);
+    this.classLink.onNotice(notice);
+    // Deferred, because the machine is in the middle of a step.
+    if (notice.type === "roster") setImmediate(() => this.#moveToDueDate());
+  }
+
+  #moveToDueDate(): void {
+    const { machine, dataDirectory, command, onError } = this.#options;
+    const ledger = machine.participant.live?.ledger;
+    const byMs = ledger === undefined || !this.#isOnline ? 0 : takeMoveToDueDate(ledger, dataDirectory);
+    if (byMs !== 0) command(orderOf({ type: "extend", byMs })).catch(onError);
   }
 
   /** Fetches other organizers' changes immediately, until the returned function is called. */

@@ -7,3 +7,4 @@
  */
 export { RosterError } from "./errors.ts";
 export { readRoster, type ReadRoster, type RosterFile, type RosterOptions } from "./read.ts";
+export { columnsOfHeadings } from "./headings.ts";

@@ -53,6 +53,25 @@ test("teams: contests before protocol 3 refuse the command", () => {
   assert.equal(network.order({ type: "teams", teams: [entry(1)] }).code, "no-rosters");
 });
 
+test("teams: after finalizing, a reset locks the old login out and changes nothing else", () => {
+  for (const protocol of [4, 5]) {
+    const { network, entry, submission, present, ledger, firstLogin } = contest(protocol);
+    network.order({ type: "teams", teams: [entry(1)] });
+    const { startsAt, durationMs } = ledger.administration.timeline;
+    network.order({ type: "extend", byMs: network.now + 10_000 - startsAt - durationMs });
+    network.wait(90_000);
+    assert.equal(network.order({ type: "finalize" }).type, "ordered");
+    const board = structuredClone(network.board(1));
+    const renamed = entry(2, { displayName: "Eve", unofficial: true });
+    assert.equal(network.order({ type: "teams", teams: [renamed] }).code, "finalized");
+    const reset = network.order({ type: "teams", teams: [{ ...renamed, login: firstLogin.id }] });
+    assert.equal(reset.code, protocol === 4 ? "finalized" : undefined);
+    assert.deepEqual(network.board(1), board);
+    assert.equal(present(submission("old")).type === "failed", protocol === 5);
+    assert.equal(present(submission("new", firstLogin)).type === "failed", protocol === 4);
+  }
+});
+
 test("teams: an unofficial team is shown, but takes no rank, medal or first solve", () => {
   const { network, team, entry, submission, present } = contest();
   network.order({ type: "teams", teams: [entry(1, { unofficial: true })] });

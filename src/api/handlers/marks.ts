@@ -1,0 +1,79 @@
+/** A teacher's decisions are kept in the organizers' shared map, so they stay private and reach the standbys. */
+import { type Decision, decisionKey, type Marks, MICROS } from "../../contest/grades/index.ts";
+import type { Hash, NodeId } from "../../model/index.ts";
+import type { SavedGrades } from "../../node/classes/index.ts";
+import { ApiError, malformed } from "../client/errors.ts";
+import type { ServiceNode } from "./node-info.ts";
+
+const PREFIX = "mark/";
+const LATE_KEY = "late-work";
+
+export function marksAt({ organizing: { desk } }: ServiceNode): Marks {
+  const decisions = desk
+    .entries()
+    .filter(({ key, value }) => key.startsWith(PREFIX) && value !== "")
+    .map(({ key, value }) => [key.slice(PREFIX.length), JSON.parse(value) as Decision] as const);
+  const lateDeduction = JSON.parse(desk.get(LATE_KEY)?.value ?? "null") as number | null;
+  return { lateDeduction, decisions: Object.fromEntries(decisions) };
+}
+
+export async function setLateWork({ organizing: { desk } }: ServiceNode, deduction: number | null): Promise<void> {
+  await desk.write(LATE_KEY, JSON.stringify(deduction), "");
+}
+
+interface Marking {
+  readonly team: NodeId;
+  /** Null means all problems. */
+  readonly problem: string | null;
+  readonly decision: Decision | null;
+}
+
+/** @throws ApiError */
+export async function setMark(
+  node: ServiceNode,
+  grades: SavedGrades,
+  { team, problem, decision }: Marking,
+): Promise<void> {
+  if (grades.startsAt === null) throw new ApiError("DIKAST_NOT_STARTED", "the contest has not started");
+  const own = grades.teams.find((each) => each.team === team);
+  if (own === undefined) throw new ApiError("DIKAST_UNKNOWN_TEAM", "there is no such contestant");
+  if (own.isDisqualified === true) throw new ApiError("DIKAST_UNKNOWN_TEAM", `${own.name} is disqualified`);
+  const problems = grades.problems.filter(({ id }) => problem === null || id === problem);
+  if (problems.length === 0) throw new ApiError("DIKAST_NOT_FOUND", `there is no problem ${problem}`);
+  if (decision?.type === "mark") {
+    if (problems.length > 1) throw malformed("a mark is for one problem; say which");
+    const max = (problems[0]?.maxMicros ?? Number.POSITIVE_INFINITY) / MICROS;
+    if (decision.points > max) throw malformed(`the mark must be between 0 and ${max}`);
+  }
+  if (decision?.type === "override") {
+    const made = node.state.live?.ledger.submissions.get(decision.submission as Hash);
+    if (made?.submitter !== team || made.problem !== problem)
+      throw new ApiError("DIKAST_UNKNOWN_SUBMISSION", `${own.name} has no such submission to this problem`);
+  }
+  // Someone who took part twice has one mark.
+  const teams = grades.teams.filter((each) => each === own || (own.person !== undefined && each.person === own.person));
+  const keys = teams.flatMap((each) => problems.map(({ id }) => PREFIX + decisionKey(each.team, id)));
+  await node.organizing.desk.writeAll(
+    new Map(keys.map((key) => [key, decision === null ? "" : JSON.stringify(decision)])),
+    "",
+  );
+}
+
+/** Removes the marks of these teams, and the addresses of their devices. */
+export async function eraseNotes({ organizing: { desk } }: ServiceNode, teams: readonly NodeId[]): Promise<void> {
+  const own = desk
+    .entries()
+    .filter(({ key }) =>
+      teams.some((team) => [PREFIX, "device/", "refused/"].some((prefix) => key.startsWith(prefix + team))),
+    );
+  await desk.writeAll(new Map(own.map(({ key }) => [key, ""])), "");
+}
+
+/** When a mark or a team was last edited. The shared map also holds balloons, which change all the time. */
+export function lastEditOfGrades({ organizing: { desk } }: ServiceNode): number {
+  return desk.entries().reduce((latest, { key, at }) => (at > latest && affectsGrades(key) ? at : latest), 0);
+}
+
+function affectsGrades(key: string): boolean {
+  return key === LATE_KEY || key.startsWith(PREFIX) || key.startsWith("team/");
+}

@@ -1,0 +1,20 @@
+/** Handlers for marks and late work. */
+import { gradesAt } from "../handlers/grades.ts";
+import { problemId } from "../handlers/machine.ts";
+import { setLateWork, setMark } from "../handlers/marks.ts";
+import type { MARK_OPERATIONS } from "../operations/marks.ts";
+import type { Handlers } from "../operations/router.ts";
+import type { Context } from "./context.ts";
+
+export const MARK_HANDLERS: Handlers<typeof MARK_OPERATIONS, Context> = {
+  marks: async ({ node }) => {
+    const { record } = node.organizing.classLink;
+    return { type: "marks", grades: await gradesAt(node), class: record ? { id: record.id, name: record.name } : null };
+  },
+  mark: async ({ node }, { problem, ...request }) =>
+    await setMark(node, await gradesAt(node), {
+      ...request,
+      problem: problem === null ? null : problemId(node, problem),
+    }),
+  "late-work": async ({ node }, { deduction }) => await setLateWork(node, deduction),
+};

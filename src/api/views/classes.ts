@@ -1,0 +1,64 @@
+/** Classes, their people and their marks. */
+import type { ListedRows } from "../../contest/roster/index.ts";
+import type { RosterPreview } from "./roster.ts";
+
+export interface ClassView {
+  readonly id: string;
+  readonly name: string;
+  readonly kind: "class" | "club";
+  readonly best: number | null;
+  readonly members: number;
+  readonly contests: readonly string[];
+}
+
+export interface PersonView {
+  readonly id: string;
+  readonly name: string;
+  readonly username: string;
+  readonly password: string;
+  readonly listed: ListedRows | null;
+  /** True if they are no longer in the class that was asked for. */
+  readonly hasLeft: boolean;
+}
+
+/** One difference between a class and its new list. `from` is the earlier name or class. */
+export interface ListChange {
+  readonly type: "added" | "joined" | "moved" | "renamed" | "changed" | "left";
+  readonly name: string;
+  readonly from?: string;
+}
+
+/** What importing a list into a class would do, or did. */
+export interface ClassImport extends RosterPreview {
+  readonly class: { readonly id: string; readonly name: string; readonly isNew: boolean };
+  readonly changes: readonly ListChange[];
+}
+
+/** Earlier contests that become part of one class. */
+export interface ContestGroup {
+  readonly name: string;
+  readonly isNew: boolean;
+  readonly members: number;
+  readonly contests: readonly string[];
+  readonly notes: readonly string[];
+}
+
+/** What stays on this machine when a person is erased. */
+export interface Erasure {
+  readonly name: string;
+  /** The contests that they took part in. */
+  readonly contests: readonly string[];
+  /** The contests whose signed log has their name. */
+  readonly namedIn: readonly string[];
+  /** The user's own lists, those of contests outside the classes, and damaged files that were set aside. */
+  readonly files: readonly string[];
+}
+
+/** One team's points in a contest, with marks and late work. */
+export interface OwnGrade {
+  readonly points: number;
+  readonly possible: number | null;
+  readonly isLate: boolean;
+  readonly isExcused: boolean;
+  readonly dueAt: number | null;
+}

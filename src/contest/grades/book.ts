@@ -1,0 +1,151 @@
+/** The grade book: people by contests. For a club, it is the season's standings. */
+import { byRank, ranksOf, SOLVED_POINTS } from "./combined.ts";
+import { withListColumns } from "./grades.ts";
+import { mergedBy, percentOf, sumOfMaxima, totalOf } from "./marks.ts";
+import { type ListedTeam, pointsFrom, type Sheet } from "./sheet.ts";
+import type { ContestGrades, EntrantGrade } from "./summary.ts";
+
+export interface BookPerson {
+  readonly id: string;
+  readonly name: string;
+  readonly listed: Omit<ListedTeam, "position"> | undefined;
+  readonly status: "member" | "left" | "unlisted";
+  readonly unofficial: boolean;
+}
+
+export interface BookCell {
+  readonly points: number;
+  readonly possible: number | null;
+  /** `dropped` means that the contest is not among this person's best. */
+  readonly flags: readonly ("late" | "excused" | "missing" | "disqualified" | "dropped")[];
+}
+
+export interface BookRow extends BookPerson {
+  /** Null where the person did not take part. */
+  readonly cells: readonly (BookCell | null)[];
+  readonly total: number;
+  readonly possible: number | null;
+  readonly percent: number | null;
+  readonly penalty: number;
+  readonly rank: number | null;
+}
+
+export interface GradeBook {
+  readonly isRanked: boolean;
+  readonly hasPoints: boolean;
+  readonly contests: readonly { readonly contest: string; readonly name: string; readonly possible: number | null }[];
+  readonly rows: readonly BookRow[];
+}
+
+export interface BookOptions {
+  /** Standings are sorted by rank, and a person's best contests have the most points, not the highest percentage. */
+  readonly isRanked: boolean;
+  readonly best: number | null;
+  readonly personOf: (grade: EntrantGrade) => string;
+}
+
+/** `people` are in the order of their list. Those who have left without a result are left out. */
+export function gradeBookOf(
+  people: readonly BookPerson[],
+  all: readonly ContestGrades[],
+  { isRanked, best, personOf }: BookOptions,
+): GradeBook {
+  const started = all.filter(({ startsAt }) => startsAt !== null).sort((a, b) => (a.startsAt ?? 0) - (b.startsAt ?? 0));
+  const hasPoints = started.some((each) => each.hasPoints);
+  const columns = started.map((each) => {
+    const scale = hasPoints && !each.hasPoints ? SOLVED_POINTS : 1;
+    const maxima = each.problems.map(({ maxMicros }) => maxMicros && maxMicros * scale);
+    const grades = new Map(mergedBy(each.teams, personOf).map((grade) => [personOf(grade), grade]));
+    return { contest: each.contest, name: each.name, scale, maxima, grades };
+  });
+  const rowOf = (person: BookPerson): BookRow => {
+    const results = columns.map(({ grades, maxima, scale }) => {
+      const grade = grades.get(person.id);
+      if (grade === undefined) return null;
+      const total = totalOf(grade.cells, maxima);
+      return { grade, total, score: total.micros * scale, penalty: hasPoints ? 0 : grade.penalty };
+    });
+    const due = results.flatMap((each) => (each === null || each.total.isExcused ? [] : [each]));
+    const isByShare = !isRanked && due.every(({ total }) => total.possibleMicros !== null);
+    const shareOf = ({ score, total }: (typeof due)[number]): number =>
+      isByShare ? score / (total.possibleMicros || 1) : 0;
+    const counted = due.toSorted((a, b) => shareOf(b) - shareOf(a) || byRank(a, b));
+    const dropped = new Set(counted.splice(best ?? counted.length));
+    const micros = counted.reduce((sum, { score }) => sum + score, 0);
+    const possibleMicros = sumOfMaxima(counted.map(({ total }) => total.possibleMicros));
+    const cells = results.map((each): BookCell | null => {
+      if (each === null) return null;
+      const { grade, total, score } = each;
+      const flags: BookCell["flags"][number][] = [];
+      if (grade.isDisqualified === true) flags.push("disqualified");
+      else if (total.isExcused) flags.push("excused");
+      else if (total.isLate) flags.push("late");
+      else if (grade.submissions === 0 && score === 0) flags.push("missing");
+      if (dropped.has(each)) flags.push("dropped");
+      return { points: pointsFrom(score), possible: pointsOrNull(total.possibleMicros), flags };
+    });
+    return {
+      ...person,
+      cells,
+      total: pointsFrom(micros),
+      possible: pointsOrNull(possibleMicros),
+      percent: percentOf({ micros, possibleMicros }),
+      penalty: counted.reduce((sum, { penalty }) => sum + penalty, 0),
+      rank: null,
+    };
+  };
+  const rows = people.map(rowOf).filter(({ status, cells }) => status === "member" || cells.some(Boolean));
+  const contests = columns.map(({ contest, name, maxima }) => ({
+    contest,
+    name,
+    possible: pointsOrNull(sumOfMaxima(maxima)),
+  }));
+  return { isRanked, hasPoints, contests, rows: isRanked ? ranked(rows) : rows };
+}
+
+function pointsOrNull(micros: number | null): number | null {
+  return micros === null ? null : pointsFrom(micros);
+}
+
+function ranked(rows: readonly BookRow[]): readonly BookRow[] {
+  const sorted = rows.map((row) => ({ ...row, row, score: row.total })).sort(byRank);
+  const ranks = ranksOf(sorted);
+  return sorted.map(({ row }, index) => ({ ...row, rank: ranks[index] ?? null }));
+}
+
+const STATUS_NOTES = { member: "", left: "Has left", unlisted: "Not on the list" } as const;
+const FLAG_NOTES = [
+  ["late", "Late"],
+  ["disqualified", "Disqualified"],
+  ["dropped", "Not counted"],
+] as const;
+
+export function bookSheet({ isRanked, hasPoints, contests, rows }: GradeBook): Sheet {
+  const hasPenalty = isRanked && !hasPoints;
+  const headings = [
+    ...contests.map(({ name }) => name),
+    "Total",
+    "Possible",
+    "Percent",
+    ...(hasPenalty ? ["Penalty"] : []),
+    ...(isRanked ? ["Rank"] : []),
+    "Note",
+  ];
+  const lines = rows.map(({ name, listed, status, cells, total, possible, percent, penalty, rank }) => {
+    const notes = FLAG_NOTES.map(([flag, label]) => {
+      const names = contests.flatMap((contest, index) => (cells[index]?.flags.includes(flag) ? [contest.name] : []));
+      return names.length === 0 ? "" : `${label}: ${names.join(", ")}`;
+    });
+    const results = [
+      ...cells.map((cell) => (cell?.flags.includes("excused") ? "Excused" : (cell?.points ?? ""))),
+      total,
+      possible ?? "",
+      percent ?? "",
+      ...(hasPenalty ? [penalty] : []),
+      ...(isRanked ? [rank ?? ""] : []),
+      [STATUS_NOTES[status], ...notes].filter(Boolean).join("; "),
+    ];
+    return { name, listed, results };
+  });
+  return withListColumns(lines, headings);
+}

@@ -1,0 +1,152 @@
+/** What counts for each person and problem: the scoreboard's points, late work, and the teacher's own decisions. */
+import type { NodeId } from "../../model/index.ts";
+import type { Board, BoardCell } from "../board.ts";
+import { hasMaximum, isPending } from "../cell.ts";
+import type { JudgedSubmission, ScoredProblem, ScoringRules } from "../rules.ts";
+import { boardOf, newStandings, record } from "../standings.ts";
+import { type ContestResults, type Decision, MICROS } from "./sheet.ts";
+
+/** Points are in millionths. Under ICPC rules, a solved problem is one point. */
+export interface ProblemGrade {
+  readonly micros: number;
+  /** Where the points come from, unless that is the scoreboard. */
+  readonly source?: "mark" | "late" | "excused";
+  /** Present if late work is the only work, or is better. `micros` is its worth without a deduction. */
+  readonly late?: { readonly micros: number; readonly submission: string; readonly at: number };
+  readonly decision?: Decision;
+}
+
+export interface TeamGrade {
+  readonly team: NodeId;
+  /** In the order of the problems. */
+  readonly cells: readonly ProblemGrade[];
+  readonly submissions: number;
+  readonly pending: number;
+  readonly penalty: number;
+}
+
+export function decisionKey(team: string, problem: string): string {
+  return `${team}/${problem}`;
+}
+
+/** Null if the problem has no maximum. */
+export function maximumOf({ type }: Pick<ScoringRules, "type">, problem: ScoredProblem): number | null {
+  if (type === "icpc") return MICROS;
+  return hasMaximum(problem) ? problem.pointsMicros : null;
+}
+
+/** In the order of the scoreboard. */
+export function teamGradesOf(results: ContestResults): readonly TeamGrade[] {
+  const { board, submissions, late = [], overridden, marks } = results;
+  const microsOf = (cell: BoardCell | undefined): number =>
+    board.rules === "ioi" ? (cell?.pointsMicros ?? 0) : Number(cell?.solved === true) * MICROS;
+  const isOverridden = ({ id }: JudgedSubmission): boolean => overridden?.has(id) === true;
+  const onTimeBy = Map.groupBy(submissions, ({ submitter }) => submitter);
+  const lateBy = Map.groupBy(late, ({ submitter }) => submitter);
+  const lateRows = new Map(late.length === 0 ? [] : boardWithLateWork(results).rows.map((row) => [row.team, row]));
+  return board.rows.map(({ team, cells, penaltyMinutes }) => {
+    const ownLate = lateBy.get(team) ?? [];
+    const own = [...(onTimeBy.get(team) ?? []), ...ownLate];
+    const gradeOf = (cell: BoardCell, index: number): ProblemGrade => {
+      const decision = marks?.decisions[decisionKey(team, cell.problem)];
+      const made = ownLate.filter(({ problem }) => problem === cell.problem);
+      const [onTime, withLate, last] = [microsOf(cell), microsOf(lateRows.get(team)?.cells[index]), made.at(-1)];
+      const isLate = last !== undefined && (withLate > onTime || cell.attempts + cell.pending === 0);
+      const facts = {
+        ...(isLate && { late: { micros: withLate, submission: last.id, at: last.at } }),
+        ...(decision && { decision }),
+      };
+      if (decision?.type === "excused") return { ...facts, micros: 0, source: "excused" };
+      if (decision?.type === "mark") return { ...facts, micros: Math.round(decision.points * MICROS), source: "mark" };
+      const chosen = decision?.type === "override" ? own.find(({ id }) => id === decision.submission) : undefined;
+      if (chosen !== undefined && isOverridden(chosen)) return { ...facts, micros: awardOf(chosen), source: "mark" };
+      const deduction = decision?.type === "late" ? decision.deduction : (marks?.lateDeduction ?? null);
+      // Points that the teacher gave to a late submission count in full, unless this work has its own deduction.
+      const counted = decision?.type === "late" ? [] : made.filter(isOverridden).map(awardOf);
+      if (deduction !== null) counted.push(Math.round((withLate * (100 - deduction)) / 100));
+      if (!isLate || counted.length === 0) return { ...facts, micros: onTime };
+      return { ...facts, micros: Math.max(onTime, ...counted), source: "late" };
+    };
+    const grades = cells.map(gradeOf);
+    const shownLate = ownLate.filter(
+      (each) => grades[cells.findIndex(({ problem }) => problem === each.problem)]?.late !== undefined,
+    );
+    const pending = cells.reduce((sum, cell) => sum + cell.pending, shownLate.filter(isPending).length);
+    const count = own.length - ownLate.length + shownLate.length;
+    return { team, cells: grades, submissions: count, pending, penalty: penaltyMinutes };
+  });
+}
+
+function boardWithLateWork({ rules, board, submissions, late = [] }: ContestResults): Board {
+  const teams = board.rows.map((row) => ({ ...row, id: row.team }));
+  const standings = newStandings(rules, teams);
+  for (const each of submissions) record(standings, each);
+  for (const each of late) record(standings, { ...each, afterEnd: true });
+  return boardOf(standings, null);
+}
+
+/** One person took part twice. In each problem the teacher's decision counts, or else the better result. */
+export function mergedGrade<Grade extends TeamGrade>(first: Grade, second: TeamGrade): Grade {
+  const cells = first.cells.map((cell, index) => {
+    const other = second.cells[index] ?? cell;
+    const better = (isFixed(other) - isFixed(cell) || other.micros - cell.micros) > 0 ? other : cell;
+    const late = better.late ?? cell.late ?? other.late;
+    return late === undefined || late.micros < better.micros ? better : { ...better, late };
+  });
+  return {
+    ...first,
+    cells,
+    submissions: first.submissions + second.submissions,
+    pending: first.pending + second.pending,
+    penalty: first.penalty + second.penalty,
+  };
+}
+
+/** Merges the grades that have the same key, at the place of the first. */
+export function mergedBy<Grade extends TeamGrade>(
+  grades: readonly Grade[],
+  keyOf: (grade: Grade) => string,
+): readonly Grade[] {
+  const merged = new Map<string, Grade>();
+  for (const grade of grades) {
+    const key = keyOf(grade);
+    const first = merged.get(key);
+    merged.set(key, first === undefined ? grade : mergedGrade(first, grade));
+  }
+  return [...merged.values()];
+}
+
+export interface Total {
+  readonly micros: number;
+  /** Without the excused problems. Null if a problem has no maximum. */
+  readonly possibleMicros: number | null;
+  readonly isLate: boolean;
+  readonly isExcused: boolean;
+}
+
+export function totalOf(cells: readonly ProblemGrade[], maxima: readonly (number | null)[]): Total {
+  const due = maxima.filter((_, index) => cells[index]?.source !== "excused");
+  return {
+    micros: cells.reduce((sum, { micros }) => sum + micros, 0),
+    possibleMicros: sumOfMaxima(due),
+    isLate: cells.some(({ late }) => late !== undefined),
+    isExcused: due.length === 0,
+  };
+}
+
+export function sumOfMaxima(maxima: readonly (number | null)[]): number | null {
+  return maxima.includes(null) ? null : maxima.reduce<number>((sum, each) => sum + (each ?? 0), 0);
+}
+
+/** Rounded to one decimal. Null if there is nothing to compare with. */
+export function percentOf({ micros, possibleMicros }: Pick<Total, "micros" | "possibleMicros">): number | null {
+  return possibleMicros === null || possibleMicros === 0 ? null : Math.round((1000 * micros) / possibleMicros) / 10;
+}
+
+function awardOf({ awardedMicros, verdict }: JudgedSubmission): number {
+  return awardedMicros ?? Number(verdict === "AC") * MICROS;
+}
+
+function isFixed({ source }: ProblemGrade): number {
+  return Number(source === "mark" || source === "excused");
+}

@@ -1,0 +1,155 @@
+/** Brings a class up to date with a list. A preview does the same to a copy of the registry. */
+import type { ListChange } from "../../../api/views/index.ts";
+import { loginKeysOf, type Match, matchPeople, plainNameOf, type RosterRow } from "../../../contest/roster/index.ts";
+import { distinctName, nameKey } from "../../../model/index.ts";
+import { newSecretKey, passwordFields } from "../../roster/index.ts";
+import {
+  afterLeaving,
+  CLASS_PEOPLE_MAX,
+  createClass,
+  nextPosition,
+  personMaker,
+  savePerson,
+  sharedCategory,
+  withPlace,
+} from "./people.ts";
+import { type ClassRecord, everyoneIn, isMember, membersOf, type Person, refuse, type Registry } from "../records.ts";
+
+export interface Imported {
+  /** The person of each row. */
+  readonly people: readonly Person[];
+  readonly changes: readonly ListChange[];
+  /** What was guessed or ignored, in full sentences. */
+  readonly notes: readonly string[];
+}
+
+/**
+ * - `replace`: those who are not on the list leave the class.
+ * - `add`: they stay.
+ * - `replay`: as `replace`, for the roster of a contest whose passwords were handed out, and so count.
+ * - `past`: an earlier contest joins a class that is in use. No one changes, and strangers are former members.
+ */
+export type ImportMode = "replace" | "add" | "replay" | "past";
+
+function matchesIn(
+  registry: Registry,
+  classId: string,
+  rows: readonly RosterRow[],
+): readonly (Match<Person> | undefined)[] {
+  const positionOf = ({ places }: Person): number => places[classId]?.position ?? 0;
+  const people = everyoneIn(registry)
+    .toSorted((a, b) => positionOf(a) - positionOf(b))
+    .map((person) => ({ ...person, person, keys: keysOf(person) }));
+  const clues = rows.map((row) => ({ ...row, keys: keysOf(row) }));
+  return matchPeople(people, clues, ({ places }) => places[classId] !== undefined).map(
+    (match) => match && { ...match, known: match.known.person },
+  );
+}
+
+/** Two classes may both use logins such as pc1 with one password, so a login counts only with its name. */
+function keysOf(each: Person | RosterRow): readonly string[] {
+  return loginKeysOf(each).map((key) => `${key}\n${plainNameOf(each.name)}`);
+}
+
+/** The class that this list is a version of: most people of each are in the other. */
+export function classLike(registry: Registry, rows: readonly RosterRow[]): ClassRecord | undefined {
+  const shares = Array.from(registry.classes.values(), (record) => {
+    const shared = matchesIn(registry, record.id, rows).filter(
+      (match, index) =>
+        match !== undefined &&
+        isMember(match.known, record.id) &&
+        (match.by !== "username" || plainNameOf(match.known.name) === plainNameOf(rows[index]?.name ?? "")),
+    );
+    return { record, share: shared.length / Math.max(rows.length, membersOf(registry, record.id).length) };
+  });
+  return shares.filter(({ share }) => share > 0.5).sort((a, b) => b.share - a.share)[0]?.record;
+}
+
+/** It is named after the list's class column, if that has one value. */
+export function createClassFor(
+  registry: Registry,
+  rows: readonly RosterRow[],
+  otherwise: string,
+  kind: ClassRecord["kind"],
+): ClassRecord {
+  const taken = new Set(Array.from(registry.classes.values(), ({ name }) => nameKey(name)));
+  return createClass(registry, distinctName(taken, sharedCategory(rows) || otherwise), kind);
+}
+
+/** @throws TeamError */
+export function importList(
+  registry: Registry,
+  target: ClassRecord,
+  rows: readonly RosterRow[],
+  mode: ImportMode,
+): Imported {
+  const before = membersOf(registry, target.id);
+  const isWhole = mode === "replace" || mode === "replay";
+  if (rows.length + (isWhole ? 0 : before.length) > CLASS_PEOPLE_MAX)
+    throw refuse("DIKAST_TOO_MANY", `a class can have at most ${CLASS_PEOPLE_MAX} people`);
+  const matches = matchesIn(registry, target.id, rows);
+  const matched = new Set(matches.map((match) => match?.known.id));
+  const others = everyoneIn(registry).filter(({ id }) => !matched.has(id));
+  const namesakes = new Map(others.map((person) => [plainNameOf(person.name), person]));
+  const [make, next] = [personMaker(registry, rows), nextPosition(registry, target.id)];
+  const changes: ListChange[] = [];
+  const notes = new Set<string>();
+  const people = rows.map((row, index): Person => {
+    const { name } = row;
+    const { known, by } = matches[index] ?? {};
+    const held = known?.places[target.id];
+    const place = { position: isWhole ? index : (held?.position ?? next + index), hasLeft: mode === "past" };
+    if (known === undefined) {
+      const namesake = namesakes.get(plainNameOf(name))?.username;
+      if (namesake !== undefined)
+        notes.add(`${name} is added beside the namesake ${namesake}. If they are one person, merge them.`);
+      changes.push({ type: "added", name });
+      return savePerson(registry, withPlace(make(row), target.id, place));
+    }
+    if (by === "order") notes.add(`Several people are called ${name}, so they are matched in the order of the list.`);
+    const hasOtherPassword = row.password !== "" && row.password !== known.password;
+    if (hasOtherPassword && mode === "replay") notes.add(`${name} has several passwords. Only the latest will work.`);
+    else if (hasOtherPassword) notes.add(`${name} keeps the present password, although this list has another one.`);
+    if (mode === "past") return savePerson(registry, withPlace(known, target.id, held ?? place));
+    let person = updated(known, row);
+    if (known.name !== name) changes.push({ type: "renamed", name, from: known.name });
+    if (!isMember(known, target.id)) {
+      const from = classLeft(registry, known, row, target);
+      changes.push(from === undefined ? { type: "joined", name } : { type: "moved", name, from: from.name });
+      if (from !== undefined) person = afterLeaving(person, from.id);
+    } else if (known.name === name && JSON.stringify(person) !== JSON.stringify(known))
+      changes.push({ type: "changed", name });
+    if (hasOtherPassword && mode === "replay")
+      person = { ...person, ...passwordFields(row.password), secret: newSecretKey() };
+    return savePerson(registry, withPlace(person, target.id, place));
+  });
+  for (const person of isWhole ? before.filter(({ id }) => !matched.has(id)) : []) {
+    savePerson(registry, afterLeaving(person, target.id));
+    changes.push({ type: "left", name: person.name });
+  }
+  if (changes.some(({ type }) => type === "left") && changes.some(({ type }) => type === "added"))
+    notes.add("If someone who leaves is on the new list with another spelling, merge the two afterwards.");
+  return { people, changes, notes: [...notes] };
+}
+
+/** Empty cells leave a field as it is. */
+function updated(known: Person, row: RosterRow): Person {
+  return {
+    ...known,
+    name: row.name,
+    username: row.username || known.username,
+    members: row.members.length > 0 ? row.members : known.members,
+    category: row.category || known.category,
+    organization: row.organization || known.organization,
+    country: row.country || known.country,
+    unofficial: row.unofficial ?? known.unofficial,
+    listed: row.listed ?? known.listed,
+  };
+}
+
+/** A pupil whose class column has changed has moved. Anyone else takes a second course. */
+function classLeft(registry: Registry, known: Person, row: RosterRow, target: ClassRecord): ClassRecord | undefined {
+  if (target.kind === "club" || row.category === "" || [row.category, ""].includes(known.category)) return undefined;
+  const own = [...registry.classes.values()].filter(({ id, kind }) => kind === "class" && isMember(known, id));
+  return own.length === 1 ? own[0] : undefined;
+}

@@ -1,0 +1,99 @@
+/** Works out a contest's teams from its class. Two organizers' machines get the same result, keys included. */
+import { createHmac } from "node:crypto";
+import { distinctName, nameKey, type NodeId } from "../../model/index.ts";
+import { defaultDetails, idOfKey, type Login, newSecretKey, RETIRED, type TeamRecord } from "../roster/index.ts";
+import { isErased, isMember, isPerson, membersOf, type Person, personBehind, type Registry } from "./records.ts";
+import { pseudonymOf } from "./pseudonyms.ts";
+
+export interface Situation {
+  readonly contest: string;
+  readonly classId: string;
+  readonly hidesNames: boolean;
+  readonly hasStarted: boolean;
+  readonly takesNewcomers: boolean;
+  /** False if the log can no longer take a new login key. A reset then changes only the password. */
+  readonly canSignOut: boolean;
+  readonly hasDropped: (team: NodeId) => boolean;
+}
+
+/** Returns the teams that belong to people. Those that registered themselves and were not merged stay as they are. */
+export function teamsFor(
+  registry: Registry,
+  teams: readonly TeamRecord[],
+  situation: Situation,
+): { readonly records: readonly TeamRecord[]; readonly removed: readonly NodeId[] } {
+  const { classId, hasStarted, hidesNames } = situation;
+  const byPerson = Map.groupBy(teams, ({ id, person }) => personBehind(registry, id, person));
+  for (const member of situation.takesNewcomers ? membersOf(registry, classId) : [])
+    byPerson.set(member, byPerson.get(member) ?? []);
+  const names = new Set(byPerson.get(undefined)?.map(({ name }) => nameKey(name)));
+  const [records, owned]: [TeamRecord[], TeamRecord[]] = [[], []];
+  const retired = (team: TeamRecord): TeamRecord => withoutLogin(team, situation);
+  for (const [person, own] of byPerson) {
+    if (person === undefined) continue;
+    if (isErased(person) || isPerson(person)) owned.push(...own);
+    if (isErased(person) && hasStarted) records.push(...own.map((team) => erased(retired(team), person.id)));
+    if (!isPerson(person) || !(hasStarted || isMember(person, classId))) continue;
+    const withLogin = own.filter(({ login }) => login !== null && login.issue !== RETIRED);
+    const main = withLogin.find((team) => (team.person ?? registry.teams.get(team.id)) === person.id) ?? withLogin[0];
+    const needsLogin = main !== undefined || (situation.takesNewcomers && isMember(person, classId));
+    const further = own.filter((team) => team !== main && (hasStarted || team.login === null)).map(retired);
+    for (const team of [...(needsLogin ? [withLoginOf(person, main, situation)] : []), ...further]) {
+      const { members, category, organization, country, unofficial, listed, places } = person;
+      const ownName = team.login === null ? derived(team.id, "pseudonym") : person.id;
+      records.push({
+        id: team.id,
+        name: distinctName(names, person.name),
+        members,
+        category,
+        organization,
+        country,
+        unofficial,
+        login: team.login,
+        listed: { headings: [], rows: [], ...listed, position: places[classId]?.position ?? 0 },
+        person: person.id,
+        pseudonym: team.pseudonym ?? (hidesNames ? pseudonymOf(ownName) : undefined),
+      });
+    }
+  }
+  const kept = new Set(records.map(({ id }) => id));
+  return { records, removed: owned.flatMap(({ id }) => (kept.has(id) ? [] : [id])) };
+}
+
+function derived(secret: string, purpose: string): string {
+  return createHmac("sha256", secret).update(`dikast/class/${purpose}`).digest("hex");
+}
+
+/** Before the start there is nothing to keep, so a reset gives a new key. Afterwards it gives a new login key. */
+function withLoginOf(
+  { username, password, isGenerated, secret }: Person,
+  team: TeamRecord | undefined,
+  { contest, hasStarted, canSignOut, hasDropped }: Situation,
+): Pick<TeamRecord, "id" | "login" | "pseudonym"> {
+  const fields = { username, password, isGenerated, issue: derived(secret, "issue").slice(0, 16) };
+  if (team?.login != null) {
+    const { login } = team;
+    const isReset = login.password !== password || (login.issue ?? fields.issue) !== fields.issue;
+    const loginKey = isReset && canSignOut ? derived(secret, `login/${team.id}`) : login.loginKey;
+    // A password that an earlier contest generated keeps its vault there.
+    const kept = { ...login, ...fields, isGenerated: isReset ? isGenerated : login.isGenerated, loginKey };
+    if (!isReset || hasStarted) return { ...team, login: kept };
+  }
+  let key = derived(secret, `team/${contest}`);
+  // The key of someone who left and came back has been banned.
+  while (hasDropped(idOfKey(key))) key = derived(secret, key);
+  return { id: idOfKey(key), login: { ...fields, key, loginKey: null } };
+}
+
+function withoutLogin(team: TeamRecord, { canSignOut }: Situation): TeamRecord {
+  if (team.login === null || team.login.issue === RETIRED) return team;
+  const { key, issue = "" } = team.login;
+  const loginKey = canSignOut ? (issue === "" ? newSecretKey() : derived(issue, key)) : team.login.loginKey;
+  const login: Login = { username: "", password: "", isGenerated: false, issue: RETIRED, key, loginKey };
+  return { ...team, login };
+}
+
+function erased({ id, login, pseudonym }: TeamRecord, person: string): TeamRecord {
+  const name = `Erased ${id.slice(-6)}`;
+  return { id, name, ...defaultDetails(name, null), login, person, pseudonym, isErased: true };
+}

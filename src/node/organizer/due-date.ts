@@ -1,0 +1,38 @@
+/** `due_date:` of contest.yaml. A manifest has only a duration, so a contest that starts by hand moves its end once. */
+import * as v from "valibot";
+import { CONTEST_DURATION_MAX_MS } from "../../contest/settings/index.ts";
+import { stateFile } from "../../files/index.ts";
+import type { Ledger } from "../../ledger/state.ts";
+import type { ContestPlan } from "../../packages/index.ts";
+import { OrganizerError } from "./errors.ts";
+
+const FILE = stateFile("due-date.json", v.object({ at: v.number() }));
+const DURATION_MIN_MS = 1_000;
+
+/** Call this before the contest is created. Returns the duration for its manifest. @throws OrganizerError */
+export async function keepDueDate(
+  dueAt: number | undefined,
+  start: ContestPlan["start"],
+  dataDirectory: string,
+): Promise<{ readonly durationMs?: number }> {
+  FILE.remove(dataDirectory);
+  if (dueAt === undefined) return {};
+  const now = Date.now();
+  const startsAt = start.type === "absolute" ? start.epochMs : now + (start.type === "relative" ? start.inMs : 0);
+  const durationMs = dueAt - Math.max(now, startsAt);
+  if (durationMs < DURATION_MIN_MS || durationMs > CONTEST_DURATION_MAX_MS)
+    throw new OrganizerError(
+      "DIKAST_SETTING",
+      "the due date must be in the future, and within 31 days after the start",
+    );
+  await FILE.write(dataDirectory, { at: dueAt });
+  return { durationMs };
+}
+
+/** How far the end must move, the first time that this is called after the start. Afterwards it is 0. */
+export function takeMoveToDueDate({ administration: { timeline } }: Ledger, dataDirectory: string): number {
+  const dueAt = FILE.read(dataDirectory)?.at;
+  if (dueAt === undefined) return 0;
+  FILE.remove(dataDirectory);
+  return dueAt - timeline.startsAt - timeline.durationMs;
+}
