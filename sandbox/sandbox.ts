@@ -8,6 +8,7 @@ import type { Language } from "../src/model/language.ts";
 import type { LibraryFile, Problem } from "../src/model/problem.ts";
 import type { JudgeResult, Verdict } from "../src/model/verdict.ts";
 import type { EarlyStop } from "./judging/early-stop.ts";
+import type { CallReport } from "../src/model/functions/call-report.ts";
 
 /**
  * A build that explains a run and is never judged. Each knows the line of every instruction. `lines` stops at the first
@@ -79,6 +80,8 @@ export interface TestReport {
   readonly scoreMicros?: number;
   /** What the default checker found, which `remark` says in English. */
   readonly mismatch?: CheckerMessage;
+  /** In a function problem, where the output is the result as text. */
+  readonly call?: CallReport;
   /** Why the program failed, as far as this run shows it. `explainRun` finds out more. */
   readonly explanation?: Explanation;
   /** In words for judges; of tasks that verify a package only. */

@@ -229,6 +229,7 @@ async function showTests(api: ApiClient, submission: string, { json, test: named
     section("first difference", differenceOf(detail.output, detail.expected));
   if (detail.explanation?.cause != null) section("explanation", explanationText(detail.explanation, []));
   if (detail.verdict === "WA" || detail.explanation === undefined) section("checker", detail.checkerMessage);
+  section("printed (not judged)", detail.call?.printed ?? "");
   section("standard error", detail.errors);
   if (detail.truncated) print("\nlong texts are cut off after 64 KiB");
 }

@@ -62,7 +62,7 @@ async function limitsOf(problems: readonly ProblemView[], options: SharedOptions
   });
 }
 
-function limitsText({ limits, timeFactors = {}, fileIo, answers }: Omit<ProblemText, "files">): string {
+function limitsText({ limits, timeFactors = {}, fileIo, answers, function: task }: Omit<ProblemText, "files">): string {
   if (answers !== undefined) return `output-only, ${answers.length} inputs in attachments/inputs`;
   const seconds = (factor: number): string => `${Math.round(limits.timeMs * factor) / 1000} s`;
   const others = Object.entries(timeFactors).flatMap(([language, factor]) =>
@@ -71,6 +71,7 @@ function limitsText({ limits, timeFactors = {}, fileIo, answers }: Omit<ProblemT
   return [
     `time limit ${seconds(1)}${others.length === 0 ? "" : ` (${others.join(", ")})`}`,
     `memory limit ${limits.memoryMiB} MiB`,
+    ...(task === undefined ? [] : [`write the function ${printable(task.signature)}`]),
     ...(fileIo?.input === undefined ? [] : [`input from ${printable(fileIo.input)}`]),
     ...(fileIo?.output === undefined ? [] : [`output to ${printable(fileIo.output)}`]),
   ].join(", ");

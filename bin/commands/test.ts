@@ -1,6 +1,6 @@
 /** `dikast test FILE --problem P`: runs a solution on the samples, or against an interactor played by the user. */
 import process from "node:process";
-import type { Command } from "commander";
+import { type Command, Option } from "commander";
 import { expandPatterns } from "../../src/platform/index.ts";
 import { runOnEverySave } from "./judging/watch.ts";
 import type { TestRunResult } from "../../src/api/views/index.ts";
@@ -18,13 +18,14 @@ import {
   withWarmSandbox,
 } from "./judging/sandbox-choice.ts";
 import { interactByHand, interactFromFile } from "./judging/talk.ts";
-import { printTestRun, printTestRunJson } from "./judging/tried.ts";
+import { idOf, printTestRun, printTestRunJson } from "./judging/tried.ts";
 import { findCause, type Program, type Tester, withTester } from "./judging/test-run.ts";
 import { CHECKS_ARE_OFF, explanationText } from "./judging/explanation.ts";
 
 interface TestOptions extends SharedOptions {
   readonly problem?: string;
   readonly jury?: string | true;
+  readonly input?: string;
   readonly watch?: true;
   readonly language?: Language;
   readonly sandbox: SandboxKind;
@@ -47,6 +48,12 @@ For a wrong answer, the start of your output is shown with the expected output. 
       "--jury [file]",
       "play the interactor of an interactive problem, by hand or from a file (a < line is sent, a > line waits for your program)",
     )
+    .addOption(
+      new Option(
+        "--input <text>",
+        "run a custom test instead of the samples; for a function, give its arguments",
+      ).conflicts("jury"),
+    )
     .option("-w, --watch", "run the samples again whenever you save the source")
     .addOption(languageOption())
     .addOption(sandboxOption())
@@ -59,6 +66,7 @@ Examples:
   dikast test sum.cpp --problem A
   dikast test sum.cpp --problem A --watch
   dikast test sum.cpp --problem packages/sum
+  dikast test two-sum.py --problem A --input "[3, 2, 4], 6"
   dikast test guess.py --jury                # you play the interactor
   dikast test guess.py --jury talk.txt
 `,
@@ -100,18 +108,19 @@ async function testSamples(program: Program, options: SampleOptions, signal: Abo
   const status = new Progress();
   try {
     await withTester(program, options, signal, async (tester) => {
-      const tried = await tester.run({ input: null }, (text) => status.show(text));
+      const input = options.input === undefined ? null : `${options.input}\n`;
+      const tried = await tester.run({ input }, (text) => status.show(text));
       status.clear();
       await report(tried, options, tester);
       const failed = tried.runs.find((run) => run.verdict !== "AC");
       if (failed === undefined) return;
       if (options.json !== true) status.show("looking for the cause …");
       const { verdict, sample } = failed;
-      const more = await findCause(tester, null, { verdict, sample: sample ?? "" });
+      const more = await findCause(tester, input, { verdict, sample: sample ?? "" });
       status.clear();
       const explanation = more.explanation ?? failed.explanation;
       if (options.json === true) {
-        if (explanation?.cause != null) printJson({ type: "explanation", id: `sample/${sample}`, ...explanation });
+        if (explanation?.cause != null) printJson({ type: "explanation", id: idOf(sample), ...explanation });
         return;
       }
       if (explanation?.cause != null) print(`\n${explanationText(explanation, program.sources).trimEnd()}`);

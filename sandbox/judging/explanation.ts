@@ -6,6 +6,7 @@ import type { SourceFile } from "../sandbox.ts";
 import { isLibraryFile } from "./libraries.ts";
 import { readTraceback } from "./tracebacks.ts";
 import { LAUNCHER_FILE } from "./quiet-input.ts";
+import { GRADER_NAME } from "../../src/model/functions/grader-contract.ts";
 
 const FRAMES_MAX = 20;
 const PROFILE_LINES_MAX = 500;
@@ -56,7 +57,7 @@ export function explainOutcome(
   const printed = mayHavePrinted ? readTraceback(program.language, outcome.stderr) : undefined;
   const frames = ownFrames(printed?.frames.length ? printed.frames : (observed.stack ?? []), program);
   const profile = observed.lines
-    ?.filter(({ file }) => file !== LAUNCHER_FILE)
+    ?.filter(({ file }) => file !== LAUNCHER_FILE && !file.startsWith(GRADER_NAME))
     .sort((a, b) => b.cost - a.cost)
     .slice(0, PROFILE_LINES_MAX)
     .map((each) => ({

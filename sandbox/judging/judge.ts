@@ -28,6 +28,8 @@ import { hiddenTestsOf } from "../../src/model/answers.ts";
 import { answerPoints, answerReport, checkAnswer, readAnswers, SKIPPED_SAMPLE } from "./answers.ts";
 import { gradeValues } from "./optimization.ts";
 import { withQuietInput } from "./quiet-input.ts";
+import { calleeOf } from "./functions/call.ts";
+import { compileFunction } from "./functions/compile.ts";
 
 /**
  * Judges `task` with the programs and runner of `engine`. Verdict JE stands for "this judge could not decide"; the
@@ -103,6 +105,7 @@ async function judgeOrThrow(task: JudgeTask, engine: JudgeEngine, options: Judge
         passesMax: problem.passesMax ?? 1,
         fileWriting: problem.fileWriting === true,
         fileIo: problem.fileIo,
+        callee: calleeOf(problem.function, task.language),
         recorder,
         ownInput: task.ownInput,
         makesAnswer: task.makesAnswer === true,
@@ -112,7 +115,17 @@ async function judgeOrThrow(task: JudgeTask, engine: JudgeEngine, options: Judge
     );
     // Only the first test counts, so that the hint reveals as little as possible about the secret ones.
     if (outcome.missedFile === true && results.length === 0) log = `${missedFileHint(problem.fileIo)}\n${log}`;
-    if (outcome.mismatch?.code === "prompt" && isJudged(task) && results.every(({ verdict }) => verdict === "AC"))
+    // A checker may be secret, so what it says stays out of the log.
+    const isWrongCall =
+      outcome.call !== undefined &&
+      outcome.call.advice?.code !== "rejected" &&
+      outcome.verdict === "WA" &&
+      test.id.startsWith("sample/");
+    if (
+      (isWrongCall || outcome.mismatch?.code === "prompt") &&
+      isJudged(task) &&
+      results.every(({ verdict }) => verdict === "AC")
+    )
       log = `hint: on a sample, ${outcome.remark}\n${log}`;
     if (recorder !== undefined) {
       const report = recorder.reportOf(test, outcome, validator.type === "interactive");
@@ -198,9 +211,11 @@ export async function compileSubmission(
   const files = withLibrary(language, await withIncludes(task), problem.libraries);
   // In an interactive problem, `input(question)` is a way to ask the judge.
   const isQuiet = problem.ignoresPrompts === true && problem.validator.type !== "interactive";
-  const sources = isQuiet ? withQuietInput(language, files) : files;
   const limits = { timeMs: problem.limits.compilationTimeMs, memoryMiB: problem.limits.compilationMemoryMiB };
-  return await engine.compile(task.language, sources, { ...limits, ...(task.build && { build: task.build }) }, signal);
+  const compile = (sources: JudgeTask["sources"]): Promise<CompileOutcome> =>
+    engine.compile(language, sources, { ...limits, ...(task.build && { build: task.build }) }, signal);
+  if (problem.function !== undefined) return await compileFunction(problem.function, language, files, compile);
+  return await compile(isQuiet ? withQuietInput(language, files) : files);
 }
 
 /** Whether this is a contest submission, of which only the result leaves the judge. */

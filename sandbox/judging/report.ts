@@ -6,6 +6,7 @@ import type { Verdict } from "../../src/model/verdict.ts";
 import type { RunOutcome } from "../engine.ts";
 import type { TestReport, Turn } from "../sandbox.ts";
 import type { TestScore } from "./grading.ts";
+import type { CallReport } from "../../src/model/functions/call-report.ts";
 
 /** The number of bytes of each stream that are shown. */
 export const SHOWN_BYTES_MAX = 64 * 1024;
@@ -45,7 +46,7 @@ export class TestRecorder {
 
   reportOf(
     test: TestCase,
-    { verdict, cost, memoryBytes, remark, mismatch, answer, score }: TestOutcome,
+    { verdict, cost, memoryBytes, remark, mismatch, call, answer, score }: TestOutcome,
     isInteractive: boolean,
   ): TestReport {
     const { status, stdout = NOTHING, stderr = NOTHING } = this.#outcome ?? {};
@@ -65,6 +66,7 @@ export class TestRecorder {
       remark,
       ...(score.type === "score" && { scoreMicros: score.micros }),
       ...(mismatch && { mismatch }),
+      ...(call && { call }),
       ...(explanation && { explanation }),
       ...(answer && { answer }),
     };
@@ -86,6 +88,8 @@ export interface TestOutcome {
   /** For contestants: the validator's message to the team, or how the program ended. */
   readonly remark: string;
   readonly mismatch?: CheckerMessage;
+  /** In a function problem, where the output is the result as text. */
+  readonly call?: CallReport;
   /** If the run was to make the test's answer. */
   readonly answer?: Uint8Array;
 }

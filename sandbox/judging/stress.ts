@@ -16,6 +16,9 @@ import { withLibrary } from "./libraries.ts";
 import { FREE_RUN_COMPILE_LIMITS, freeLimits } from "./limits.ts";
 import { SHOWN_BYTES_MAX, TestRecorder } from "./report.ts";
 import { type PreparedValidator, prepareValidator, runTest, statusVerdict } from "./validation.ts";
+import { describeCall } from "../../src/model/functions/call-report.ts";
+import { mistakeInArguments } from "../../src/model/functions/test-mistakes.ts";
+import { calleeOf, callFunction } from "./functions/call.ts";
 
 /** In real time. The first failure is followed by a search of the same length for a smaller one. */
 const BATCH_MS = 1_500;
@@ -86,7 +89,8 @@ async function prepareCases(task: RunTask, stress: StressTask, engine: JudgeEngi
   const compile = async (role: Role, { language, sources }: StressProgram): Promise<Compiled> => {
     // The brute force gets the problem's grader files too.
     const submitted = role === "generator" ? undefined : judgeTaskOf({ language, sources });
-    const needsProblem = submitted !== undefined && problem?.languages?.includes(language) !== false;
+    const needsProblem =
+      submitted !== undefined && (problem?.function !== undefined || problem?.languages?.includes(language) !== false);
     const outcome = await (needsProblem
       ? compileSubmission(submitted, engine, undefined)
       : engine.compile(language, withLibrary(language, sources, problem?.libraries), FREE_RUN_COMPILE_LIMITS));
@@ -117,6 +121,22 @@ async function prepareCases(task: RunTask, stress: StressTask, engine: JudgeEngi
     const stderr = outcome.stderr.slice(0, SHOWN_BYTES_MAX);
     throw new Fault({ type: "run", role, seed, input, stderr, explanation: explain(helper)(outcome) });
   };
+  const answerOf = async (seed: number, input: Uint8Array): Promise<Uint8Array> => {
+    const callee = calleeOf(problem?.function, brute.language);
+    if (callee === undefined) return (await runHelper("brute", brute, seed, input)).stdout;
+    const mistake = mistakeInArguments(input, callee.signature);
+    const failure = { type: "run", seed, input, explanation: undefined } as const;
+    if (mistake !== undefined)
+      throw new Fault({ ...failure, role: "generator", stderr: new TextEncoder().encode(mistake) });
+    const run = { program: brute.program, input: { args, stdin: input }, limits: helperLimits(brute, engine) };
+    const { outcome, result, report } = await callFunction(callee, run, engine.runner);
+    if (result !== undefined) return outcome.stdout;
+    const endedWell = statusVerdict(outcome.status) === undefined;
+    const stderr = endedWell
+      ? new TextEncoder().encode(describeCall(report))
+      : outcome.stderr.slice(0, SHOWN_BYTES_MAX);
+    throw new Fault({ ...failure, role: "brute", stderr, explanation: explain(brute)(outcome) });
+  };
   return {
     generate: inputsOf({
       program: generator.program,
@@ -125,7 +145,7 @@ async function prepareCases(task: RunTask, stress: StressTask, engine: JudgeEngi
       runAlone: (seed) => runHelper("generator", generator, seed),
     }),
     judge: async (seed, input) => {
-      const { stdout: answer } = await runHelper("brute", brute, seed, input);
+      const answer = await answerOf(seed, input);
       const recorder = new TestRecorder(explain(solution));
       const submission: Program = solution.program;
       const run = {
@@ -134,6 +154,7 @@ async function prepareCases(task: RunTask, stress: StressTask, engine: JudgeEngi
         test,
         packageDirectory,
         passesMax: 1,
+        callee: calleeOf(problem?.function, solution.language),
         fileWriting: problem?.fileWriting === true,
       };
       const outcome = await runTest(

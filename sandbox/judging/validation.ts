@@ -29,6 +29,8 @@ import type { TestOutcome, TestRecorder } from "./report.ts";
 import { compilePackageProgram, validatorLimits } from "./package-program.ts";
 import { blamePrompt } from "./prompts.ts";
 import type { SourceFile } from "../sandbox.ts";
+import { type CallReport, describeCall } from "../../src/model/functions/call-report.ts";
+import { type Callee, callFunction, checkerFiles, compareResult } from "./functions/call.ts";
 
 /** Where the validator finds its files; the programs of packages take them from their arguments. */
 const INPUT_PATH = "/judge/test.in";
@@ -116,6 +118,8 @@ export interface TestRun {
   /** Whether the submission may write files beside it; the embedded sandbox alone can let it. */
   readonly fileWriting: boolean;
   readonly fileIo?: FileIo | undefined;
+  /** Present in a function problem. */
+  readonly callee?: Callee | undefined;
   readonly recorder?: TestRecorder | undefined;
   /** A custom input that replaces the test's files. Without `ownAnswer`, any output is accepted. */
   readonly ownInput?: Uint8Array | undefined;
@@ -163,6 +167,8 @@ async function runPass(
 ): Promise<PassOutcome> {
   const { test, packageDirectory } = run;
   const submissionInput = { args: test.args ?? [], stdin: input, ...(await submissionFiles(run)) };
+  if (run.callee !== undefined)
+    return { ...(await runCall(run, run.callee, submissionInput, validator, engine)), feedback: {} };
   if (validator.communication !== undefined)
     return { ...(await runManaged(run, submissionInput, validator, validator.communication, engine)), feedback: {} };
   if (validator.type === "interactive" && !(PLAIN_PASS in feedbackBefore)) {
@@ -211,6 +217,45 @@ async function runPass(
   const judged = await validate(outcome.stdout);
   if (judged.verdict !== "WA" || !test.id.startsWith("sample/")) return judged;
   return { ...judged, ...(await blamePrompt(run.sources ?? [], outcome.stdout, answer, validate)) };
+}
+
+/** A test of a function problem. A checker sees only results of the right type. */
+async function runCall(
+  run: TestRun,
+  callee: Callee,
+  input: RunInput,
+  validator: PreparedValidator,
+  engine: JudgeEngine,
+): Promise<TestOutcome> {
+  const call = await callFunction(callee, { program: run.submission, input, limits: run.limits }, engine.runner);
+  const { outcome, report } = call;
+  run.recorder?.ran(outcome);
+  const failed = statusVerdict(outcome.status);
+  if (failed !== undefined) return { ...stopped(outcome, failed), call: report };
+  const right = { ...measured(outcome, ENDED_WELL), call: report };
+  const wrong = (said: CallReport): TestOutcome => ({
+    ...right,
+    verdict: "WA",
+    message: describeCall(said),
+    remark: describeCall(said),
+    call: said,
+  });
+  const answer =
+    run.ownInput === undefined
+      ? markedToUtf8(await readPackageFile(run.packageDirectory, run.test.answerFile))
+      : run.ownAnswer;
+  if (answer !== undefined && validator.type === "default") {
+    const mismatch = compareResult(call, answer, run.test.validatorArgs);
+    return mismatch === undefined ? right : wrong(mismatch);
+  }
+  if (call.result === undefined) return wrong(report);
+  if (answer === undefined) return run.makesAnswer === true ? { ...right, answer: outcome.stdout } : right;
+  const { program, limits } = required(validator);
+  const given = validatorInput(run, validator, ...checkerFiles(call, answer), outcome.stdout);
+  const judged = judgeValidator(await engine.runner.run(program, given, limits), validator.scoreMax);
+  if (judged.verdict === "AC") return { ...right, ...judged };
+  const rejected = wrong({ ...report, advice: { code: "rejected", remark: judged.remark } });
+  return { ...rejected, score: judged.score, message: judged.message || rejected.message };
 }
 
 /** A test of a communication task. `input.stdin` is the test's input, which only the manager sees. */

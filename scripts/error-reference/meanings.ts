@@ -29,6 +29,7 @@ export const MEANINGS: Readonly<Record<string, string>> = {
   API_MALFORMED: "The request is invalid. The message names the field.",
   API_TOO_LARGE: "The request is too large.",
   BAD_FILENAME: "A file name is not allowed in a submission.",
+  BAD_FUNCTION: "A function's signature is invalid, or a test does not fit it.",
   BAD_INVITE: "The text is not a valid invite.",
   BAD_LIBRARY: "A library that the contest or problem offers is missing or invalid.",
   BAD_POINTS: "The points are outside the problem's range, or the contest is not ranked by points.",

@@ -5,6 +5,7 @@
  */
 import type { Constants } from "./constants.ts";
 import type { Language } from "./language.ts";
+import type { FunctionTask } from "./functions/grader-contract.ts";
 
 /** Every limit in the unit of its name; all positive integers. */
 export interface ProblemLimits {
@@ -197,6 +198,8 @@ export interface Problem {
   readonly grader?: PackageProgram;
   /** Files added to every submission of a language (`include/<language>/`), relative to the package's directory; none if absent. */
   readonly includes?: readonly IncludedFiles[];
+  /** Present if contestants write a function. Each test is then its arguments and its result. */
+  readonly function?: FunctionTask;
   /** The files that submissions read and write; absent if they use standard input and output only. */
   readonly fileIo?: FileIo;
   /** Headers and Python modules that every submission may include or import; none if absent. */

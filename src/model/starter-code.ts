@@ -1,6 +1,8 @@
 /** Starter code is an attachment such as `attachments/starter.py`, so other judges offer it for download. */
 import { type Language, languageOfFile } from "./language.ts";
 import { toUtf8, withPlainLineEnds } from "./text.ts";
+import type { FunctionTask } from "./functions/grader-contract.ts";
+import { LANGUAGE_TABLE, LANGUAGES } from "./language-table.ts";
 
 export const STARTER_BYTES_MAX = 64 * 1024;
 
@@ -18,4 +20,16 @@ export function startersIn(
       starters[language] ??= withPlainLineEnds(new TextDecoder().decode(toUtf8(bytes)));
   }
   return starters;
+}
+
+/** A function's starter code as attachments, for the languages that have none among the package's own `files`. */
+export function generatedStarters(
+  { code }: FunctionTask,
+  files: readonly { readonly path: string }[],
+): { readonly path: string; readonly bytes: Uint8Array }[] {
+  const own = new Set(files.map(({ path }) => starterLanguageOf(path)));
+  return LANGUAGES.filter((language) => language in code && !own.has(language)).map((language) => ({
+    path: `attachments/starter.${LANGUAGE_TABLE[language].extensions[0]}`,
+    bytes: new TextEncoder().encode(code[language]?.starter),
+  }));
 }

@@ -19,6 +19,7 @@ import { hasLegacyGrading, readLegacyTestData, readModernTestData, readSamples }
 import { type PackageTree, scanPackage } from "./tree.ts";
 import { findGrader, findValidator } from "./validators.ts";
 import { kindOf } from "./kinds.ts";
+import { FUNCTION_LANGUAGES } from "./functions/index.ts";
 
 const SAMPLE_HEAD_BYTES = 4096;
 const GRADER = /^grader\.(?:py|js|ts|java|kt)$/;
@@ -97,7 +98,7 @@ export async function readPackage(directory: string, { withoutTests = false } = 
   });
   const root = yaml.scoring && yaml.format === "legacy" ? rootWithPoints(data.root, submissions, warn) : data.root;
   const grader = hasCustomGrading(data.root) ? await findGrader(tree, warn) : undefined;
-  const languages = yaml.outputOnly ? undefined : allowedLanguages(yaml);
+  const languages = yaml.outputOnly ? undefined : allowedLanguages(yaml, yaml.function && FUNCTION_LANGUAGES);
   const problem: Problem = {
     id,
     name: yaml.legacyName ?? mainName(statements, yaml.names) ?? ini.get("name") ?? id,
@@ -111,6 +112,7 @@ export async function readPackage(directory: string, { withoutTests = false } = 
     root,
     ...(grader === undefined ? {} : { grader }),
     ...(includes.length === 0 ? {} : { includes }),
+    ...(yaml.function && { function: yaml.function }),
     ...yaml.judging,
     ...(yaml.fileWriting ? { fileWriting: true } : {}),
     ...(languages === undefined ? {} : { languages }),
@@ -164,9 +166,11 @@ async function readTestData(
 }
 
 /** Codes of the format's languages table, without those of languages that dikast has nowhere. */
-function allowedLanguages({ languages }: ProblemYaml): readonly Language[] | undefined {
-  if (languages === "all") return undefined;
-  const known = new Set(languages.flatMap((code) => languageNamed(code) ?? []));
+function allowedLanguages({ languages }: ProblemYaml, possible?: readonly Language[]): readonly Language[] | undefined {
+  if (languages === "all") return possible;
+  const known = new Set(
+    languages.flatMap((code) => languageNamed(code) ?? []).filter((each) => possible?.includes(each) !== false),
+  );
   if (known.size === 0)
     badValue(`"languages" lists no language that dikast supports (${languages.join(", ")})`, { file: "problem.yaml" });
   return [...known];

@@ -9,6 +9,9 @@ import { LEGACY_LIMIT_KEYS, MODERN_LIMIT_KEYS, OLD_MULTIPLIERS, readLimits, type
 import type { PackageFormat, Person } from "./model.ts";
 import { readFlags, words } from "./scoring.ts";
 import { parseYaml, type YamlMap, type YamlValue } from "./yaml.ts";
+import type { FunctionTask } from "../model/functions/grader-contract.ts";
+import { EXAMPLE_SIGNATURE, NotationError, orMistake } from "../model/functions/signature.ts";
+import { functionTaskOf } from "./functions/index.ts";
 
 export interface ProblemYaml {
   readonly format: PackageFormat;
@@ -42,6 +45,7 @@ export interface ProblemYaml {
 /** Keys that dikast adds to every version of the format. */
 interface Extensions {
   readonly judging: JudgingSettings;
+  readonly function: FunctionTask | undefined;
   readonly communication: Communication | undefined;
   readonly optimization: "max" | "min" | undefined;
   /** The file name that a submission gets, so that the grader of its language can import or include it. */
@@ -92,6 +96,9 @@ const KEYS: Readonly<Record<PackageFormat, readonly string[]>> = {
 };
 
 export function readProblemYaml(text: string, fail: Fail, warn: Warn): ProblemYaml & Extensions {
+  const unquoted = text.split("\n").findIndex((line) => /^function: +\w[^#]*: /.test(line));
+  if (unquoted >= 0)
+    fail(`put the signature in quotes: function: "${EXAMPLE_SIGNATURE}"`, { file: "problem.yaml", line: unquoted + 1 });
   const map = parseYaml(text, "problem.yaml", fail, warn);
   if (text.trim() === "")
     warn({ file: "problem.yaml", message: "is empty, so every setting has its default; was it saved?" });
@@ -103,6 +110,7 @@ export function readProblemYaml(text: string, fail: Fail, warn: Warn): ProblemYa
     "submission_names",
     "communication",
     "optimization",
+    "function",
   ])) {
     warn({ ...unknown.position, message: unknown.message });
   }
@@ -126,9 +134,22 @@ export function readProblemYaml(text: string, fail: Fail, warn: Warn): ProblemYa
     communication,
     ...(goal && ({ scoring: true, validatorScore: "required", objective: "max" } as const)),
     optimization: goal && (goal === "maximize" ? "max" : "min"),
+    function: readFunction(map, yaml, communication !== undefined),
     judging: readJudgingSettings(map, warn),
     submissionNames: readSubmissionNames(map.get("submission_names")),
   };
+}
+
+function readFunction(map: YamlMap, yaml: ProblemYaml, hasManager: boolean): FunctionTask | undefined {
+  const value = map.get("function");
+  if (value === undefined) return undefined;
+  if (yaml.interactive || yaml.multiPass || yaml.outputOnly || hasManager)
+    value.fail("a function problem cannot be interactive, multi-pass, output-only or a communication task");
+  for (const key of ["input_file", "output_file", "submission_names"])
+    map.get(key)?.fail(`a function problem has no "${key}"`);
+  const allowed = yaml.languages === "all" ? undefined : yaml.languages.flatMap((code) => languageNamed(code) ?? []);
+  const task = orMistake(() => functionTaskOf(value.string(), allowed));
+  return task instanceof NotationError ? value.fail(task.message) : task;
 }
 
 function readSubmissionNames(value: YamlValue | undefined): ReadonlyMap<string, string> {

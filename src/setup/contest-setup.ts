@@ -30,6 +30,7 @@ import { removeLeftUploads, Uploads } from "./uploads.ts";
 import { viewOf } from "./view.ts";
 import { freeId } from "./write-problem.ts";
 import { contestIgnoresPrompts } from "../packages/index.ts";
+import { formatSignature } from "../model/functions/signature.ts";
 
 /** Pages are notified at most this often. */
 const NOTIFY_INTERVAL_MS = 250;
@@ -260,6 +261,7 @@ export class ContestSetup implements EditorTarget {
       interactive: problem.validator.type === "interactive",
       passes: problem.passesMax ?? 1,
       limits: problem.limits,
+      ...(problem.function && { function: { signature: formatSignature(problem.function.signature), comparison: [] } }),
       languages: problem.languages ?? contest?.languages ?? [],
       ...renderProblem({ id, name: shown?.name ?? problem.name, files }),
     };

@@ -66,6 +66,10 @@ export const EDITOR_HANDLERS: Handlers<typeof EDITOR_OPERATIONS, EditorContext> 
     type: "answers",
     answers: await folder.editor.answers(request),
   }),
+  "function-starter": ({ folder }, { problem, signature, language }) => ({
+    type: "starter",
+    source: folder.editor.starter(problem, signature, language),
+  }),
   "generate-input": async ({ folder }, request) => ({
     type: "input",
     text: await folder.editor.input(request.generator, request.line),

@@ -11,6 +11,7 @@ export async function judgingDigestOf({ directory, problem }: ProblemPackage): P
       problem.type,
       problem.limits,
       problem.validator,
+      ...(problem.function ? [problem.function.signature] : []),
       ...(problem.communication ? [problem.communication] : []),
     ]),
   );

@@ -1,13 +1,15 @@
 /** Generates tests in the sandbox: inputs by running a generator, and answers by running the model solution. */
 import { isUtf8 } from "node:buffer";
-import type { Sandbox } from "../../sandbox/index.ts";
+import type { Sandbox, TestReport } from "../../sandbox/index.ts";
 import type { ModelSolution } from "../api/operations/types.ts";
 import { LANGUAGE_TABLE } from "../model/language-table.ts";
-import type { Problem } from "../model/problem.ts";
+import { PASS_FAIL_SCORING, type Problem } from "../model/problem.ts";
 import { Generation, shellWords } from "../packages/generate/index.ts";
 import { plainTestData } from "../packages/import/index.ts";
-import { PackageError } from "../packages/index.ts";
+import { DEFAULT_LIMITS, PackageError } from "../packages/index.ts";
 import { SetupError } from "./errors.ts";
+import type { FunctionTask } from "../model/functions/grader-contract.ts";
+import { checkTest } from "./function-problem.ts";
 
 /** Generous, because the time limit is usually derived from this solution later. */
 const LIMITS = { timeLimitMs: 20_000, memoryLimitMiB: 2048, outputLimitMiB: 64 };
@@ -19,6 +21,7 @@ const FAILURES: Readonly<Record<string, string>> = {
   MLE: "used too much memory",
   OLE: `printed more than ${LIMITS.outputLimitMiB} MiB`,
   RE: "crashed",
+  WA: "gave no valid result",
 };
 
 /** `number` is the test's position in the form, for messages. @throws SetupError */
@@ -37,9 +40,7 @@ export function answererOf(
   const { language, source } = solution;
   const sources = [{ name: solutionFileName(solution), bytes: Buffer.from(source) }];
   return async (input, number) => {
-    const judge = await sandbox();
-    if (!judge.profile.languages.includes(language))
-      throw failed(`is written in ${LANGUAGE_TABLE[language].name}, which this machine cannot run`, "");
+    const judge = await sandboxFor(solution, sandbox);
     const run = await judge.run({
       language,
       sources,
@@ -53,6 +54,51 @@ export function answererOf(
     const log = new TextDecoder().decode(run.stderr.subarray(-LOG_CHARACTERS_MAX));
     throw failed(`${FAILURES[run.verdict] ?? "could not be run"} on test ${number}`, log || (run.trap ?? ""));
   };
+}
+
+/** Calls the model solution's function. `folder` is the contest's; nothing is read from it. */
+export function callerOf(
+  solution: ModelSolution,
+  sandbox: () => Promise<Sandbox>,
+  task: FunctionTask,
+  folder: string,
+  libraries: Problem["libraries"] = [],
+): Answerer {
+  const problem: Problem = {
+    id: "new",
+    name: "",
+    type: "pass-fail",
+    limits: { ...DEFAULT_LIMITS, timeMs: LIMITS.timeLimitMs, outputMiB: LIMITS.outputLimitMiB },
+    validator: { type: "default" },
+    validatorScore: "never",
+    root: { id: "", scoring: PASS_FAIL_SCORING, children: [] },
+    function: task,
+    libraries,
+  };
+  const sources = [{ name: solutionFileName(solution), bytes: Buffer.from(solution.source) }];
+  const program = { language: solution.language, sources, problem, packageDirectory: folder };
+  return async (input, number) => {
+    checkTest(task, number, input);
+    const judge = await sandboxFor(solution, sandbox);
+    let report: TestReport | undefined;
+    const { verdict, compileLog } = await judge.judge(
+      { ...program, tests: "samples", ownInput: plainTestData(input), makesAnswer: true },
+      { onTest: (each) => (report = each) },
+    );
+    if (report?.answer !== undefined) return report.answer;
+    if (verdict === "CE") throw failed("does not compile", compileLog.slice(0, LOG_CHARACTERS_MAX));
+    const errors = new TextDecoder().decode(report?.stderr.subarray(-LOG_CHARACTERS_MAX));
+    throw failed(
+      `${FAILURES[verdict] ?? "could not be run"} on test ${number}`,
+      `${report?.remark ?? compileLog}\n${errors}`,
+    );
+  };
+}
+
+async function sandboxFor({ language }: ModelSolution, sandbox: () => Promise<Sandbox>): Promise<Sandbox> {
+  const judge = await sandbox();
+  if (judge.profile.languages.includes(language)) return judge;
+  throw failed(`is written in ${LANGUAGE_TABLE[language].name}, which this machine cannot run`, "");
 }
 
 export function generatorFileName({ language }: ModelSolution): string {

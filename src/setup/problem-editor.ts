@@ -21,11 +21,15 @@ import {
 import { shownFiles } from "../packages/shown/index.ts";
 import { renderProblem } from "../statements/index.ts";
 import { SetupError } from "./errors.ts";
-import { type Answerer, answererOf, generatedInput } from "./model-solution.ts";
+import { type Answerer, answererOf, callerOf, generatedInput } from "./model-solution.ts";
 import { basicsOf } from "./problem-basics.ts";
 import { formOf, shownText, statementOf } from "./problem-form.ts";
 import type { Uploads } from "./uploads.ts";
 import { NEW_STATEMENT, writeProblem } from "./write-problem.ts";
+import type { FunctionTask } from "../model/functions/grader-contract.ts";
+import type { Language } from "../model/language.ts";
+import { taskOf } from "./function-problem.ts";
+import { formatSignature } from "../model/functions/signature.ts";
 
 interface EditorParts {
   readonly uploads: Uploads;
@@ -43,7 +47,7 @@ interface Sources {
   readonly upload: string | null;
 }
 
-interface Previewed extends Pick<ProblemForm, "name" | "statement" | "timeMs"> {
+interface Previewed extends Pick<ProblemForm, "name" | "statement" | "timeMs" | "signature"> {
   readonly problem: string | null;
   readonly images: readonly string[];
   readonly samples: readonly { readonly input: string; readonly answer: string }[];
@@ -51,6 +55,7 @@ interface Previewed extends Pick<ProblemForm, "name" | "statement" | "timeMs"> {
 
 interface Unanswered extends Sources {
   readonly solution: ModelSolution;
+  readonly signature: string | null;
   readonly tests: readonly { readonly number: number; readonly input: TestFileReference }[];
 }
 
@@ -87,7 +92,8 @@ export class ProblemEditor {
     return { ...(await basicsOf(this.#parts.packageOf(id))), isEditable };
   }
 
-  async preview({ problem, name, statement, timeMs, images, samples }: Previewed): Promise<ProblemPage> {
+  async preview({ problem, name, statement, timeMs, images, samples, signature }: Previewed): Promise<ProblemPage> {
+    const task = this.#taskOf(problem, signature);
     const old = problem === null ? undefined : this.#parts.packageOf(problem);
     const file = (old && statementOf(old)) ?? NEW_STATEMENT;
     const saved = old === undefined ? [] : await shownFiles(old.directory, old.problem);
@@ -114,16 +120,22 @@ export class ProblemEditor {
       passes: 1,
       limits: { ...DEFAULT_LIMITS, ...old?.problem.limits, timeMs: timeMs ?? TIME_LIMIT_DEFAULT_MS },
       languages: [],
+      ...(task && { function: { signature: formatSignature(task.signature), comparison: [] } }),
       ...renderProblem({ id, name, files }),
     };
   }
 
-  async answers({ solution, tests, ...sources }: Unanswered): Promise<readonly (string | null)[]> {
-    const [answerer, locate] = [await this.#answerer(solution), this.#locator(sources)];
+  async answers({ solution, signature, tests, ...sources }: Unanswered): Promise<readonly (string | null)[]> {
+    const answerer = await this.#answerer(solution, this.#taskOf(sources.problem, signature));
+    const locate = this.#locator(sources);
     const answers = [];
     for (const { number, input } of tests)
       answers.push(shownText(await answerer(await readFile(locate(input)), number)));
     return answers;
+  }
+
+  starter(problem: string | null, signature: string, language: Language): string | null {
+    return this.#taskOf(problem, signature)?.code[language]?.starter ?? null;
   }
 
   async input(generator: ModelSolution, line: string): Promise<string> {
@@ -142,14 +154,21 @@ export class ProblemEditor {
       answer: answer && locate(answer),
     }));
     const old = problem === null ? undefined : this.#parts.packageOf(problem);
-    const answerer = form.solution === null ? undefined : await this.#answerer(form.solution);
+    const answerer =
+      form.solution === null ? undefined : await this.#answerer(form.solution, taskOf(form.signature, old));
     const images = form.images.map(({ name, file }) => ({ name, file: locate(file) }));
     return await writeProblem(id, { ...form, tests, images }, old, answerer, work);
   }
 
-  async #answerer(solution: ModelSolution): Promise<Answerer> {
+  #taskOf(problem: string | null, signature: string | null): FunctionTask | undefined {
+    return taskOf(signature, problem === null ? undefined : this.#parts.packageOf(problem));
+  }
+
+  async #answerer(solution: ModelSolution, task: FunctionTask | undefined): Promise<Answerer> {
     const ignoresPrompts = await contestIgnoresPrompts(await this.#parts.folder());
     const [any] = this.#parts.contest()?.problems ?? [];
+    if (task !== undefined)
+      return callerOf(solution, this.#parts.sandbox, task, await this.#parts.folder(), any?.package.problem.libraries);
     return answererOf(solution, this.#parts.sandbox, any?.package.problem.libraries, ignoresPrompts);
   }
 

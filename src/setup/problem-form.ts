@@ -8,21 +8,28 @@ import { toUtf8 } from "../model/text.ts";
 import { GENERATION_RECORD } from "../packages/generate/index.ts";
 import { DEFAULT_LIMITS, type ProblemPackage, scanPackage } from "../packages/index.ts";
 import { SetupError } from "./errors.ts";
+import { RESULT_ORDERS } from "../model/functions/comparison.ts";
+import { formatSignature } from "../model/functions/signature.ts";
 
-export type Comparison = Pick<ProblemForm, "tolerance" | "isCaseSensitive" | "comparesLines">;
+export type Comparison = Pick<ProblemForm, "tolerance" | "isCaseSensitive" | "comparesLines" | "order">;
 
-export function validatorArgsOf({ tolerance, isCaseSensitive, comparesLines }: Comparison): readonly string[] {
+export function validatorArgsOf({ tolerance, isCaseSensitive, comparesLines, order }: Comparison): readonly string[] {
   return [
     ...(isCaseSensitive ? ["case_sensitive"] : []),
     ...(comparesLines ? ["line_by_line"] : []),
+    ...(order === "any_order" || order === "any_order_nested" ? [order] : []),
     ...(tolerance === null ? [] : ["float_tolerance", String(tolerance)]),
   ];
 }
 
 function comparisonOf({ validatorArgs }: TestCase): Comparison | undefined {
-  const match = /^(case_sensitive ?)?(line_by_line ?)?(?:float_tolerance (\S+))?$/.exec(validatorArgs.join(" "));
+  const order = RESULT_ORDERS.find((each) => validatorArgs.includes(each)) ?? "exact";
+  const match = /^(case_sensitive ?)?(line_by_line ?)?(?:float_tolerance (\S+))?$/.exec(
+    validatorArgs.filter((arg) => arg !== order).join(" "),
+  );
   if (match === null) return undefined;
   return {
+    order,
     isCaseSensitive: match[1] !== undefined,
     comparesLines: match[2] !== undefined,
     tolerance: match[3] === undefined ? null : Number(match[3]),
@@ -136,6 +143,7 @@ export async function formOf(read: ProblemPackage): Promise<Omit<ProblemForm, "n
   const { memoryMiB } = read.problem.limits;
   return {
     ...comparison,
+    signature: read.problem.function === undefined ? null : formatSignature(read.problem.function.signature),
     memoryMiB: memoryMiB === DEFAULT_LIMITS.memoryMiB ? null : memoryMiB,
     subtasks: subtasks.map(({ points }) => points),
     starter: starter === undefined ? null : { language: starter.language, source: await textOf(starter.file) },

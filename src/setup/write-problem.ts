@@ -8,6 +8,8 @@ import { SetupError } from "./errors.ts";
 import { type Answerer, generatorFileName, solutionFileName } from "./model-solution.ts";
 import { generatorOf, solutionOf, starterOf, statementOf, validatorArgsOf } from "./problem-form.ts";
 import { editedYaml, entryIn, withValue } from "./yaml-edit.ts";
+import { formatSignature } from "../model/functions/signature.ts";
+import { checkTest, taskOf } from "./function-problem.ts";
 
 export const NEW_STATEMENT = "statement/problem.en.md";
 
@@ -47,13 +49,19 @@ export async function writeProblem(
   const draft = new Draft(id);
   draft.name = form.name;
   draft.timeMs = form.timeMs ?? undefined;
-  draft.comparison = validatorArgsOf(form);
+  const task = taskOf(form.signature, old);
+  draft.signature = task && formatSignature(task.signature);
+  // The form keeps the choices of both kinds of problem.
+  draft.comparison = validatorArgsOf(
+    task === undefined ? { ...form, order: "exact" } : { ...form, isCaseSensitive: false, comparesLines: false },
+  );
   draft.memoryMiB = form.memoryMiB ?? undefined;
   const hidden: (DraftTest & { readonly subtask: number })[] = [];
   for (const [index, test] of form.tests.entries()) {
     const input = await readFile(test.input);
     const answer = test.answer === null ? await answerer?.(input, index + 1) : await readFile(test.answer);
     if (answer === undefined) throw incomplete(`test ${index + 1} has no answer; type one, or add a model solution`);
+    if (task !== undefined) checkTest(task, index + 1, input, answer);
     if (test.isSample) draft.samples.push({ name: "", input, answer });
     else hidden.push({ name: "", input, answer, subtask: Math.min(test.subtask, form.subtasks.length - 1) });
   }
@@ -77,17 +85,22 @@ export async function writeProblem(
     draft.files.set(file, form.solution.source);
   }
   const { directory } = await writeDraft(draft, work);
-  if (old !== undefined) await keepRest(old, directory, form);
+  if (old !== undefined) await keepRest(old, directory, { ...form, signature: draft.signature ?? null });
   await readPackage(directory);
   return directory;
 }
 
-async function keepRest(old: ProblemPackage, directory: string, { name, subtasks }: WrittenProblem): Promise<void> {
+async function keepRest(
+  old: ProblemPackage,
+  directory: string,
+  { name, subtasks, signature }: WrittenProblem,
+): Promise<void> {
   const settings = path.join(directory, "problem.yaml");
   const limits = entryIn(await readFile(settings, "utf8"), ["limits"]) as Readonly<Record<string, number>>;
   let text = await readFile(path.join(old.directory, "problem.yaml"), "utf8");
   if (name !== old.problem.name) text = withValue(text, ["name"], name);
   text = withValue(text, ["type"], subtasks.length > 0 ? "scoring" : "pass-fail");
+  if (signature !== null || old.problem.function !== undefined) text = withValue(text, ["function"], signature);
   text = editedYaml(text, ["limits"], (entry, key) => {
     if (entry.get(key) == null) entry.set(key, entry.createNode({}));
     for (const limit of ["time_limit", "time_resolution", "memory"])

@@ -207,8 +207,9 @@ export class Workbench {
   #firstLanguage(): Language {
     const { starters = {}, language } = this.#beginning;
     const last = read(LAST_LANGUAGE) ?? "";
-    const withStarter = Object.hasOwn(starters, last) ? [] : Object.keys(starters);
-    const wanted = [read(this.#languageKey()), ...withStarter, last, language, "cpp", "python3", ...LANGUAGES];
+    const usual = [last, language ?? "", "cpp", "python3", ...LANGUAGES];
+    const withStarter = usual.filter((each) => Object.hasOwn(starters, each));
+    const wanted = [read(this.#languageKey()), ...withStarter, ...usual];
     const found = wanted.find((each) => this.allowed.includes(each as Language));
     return (found as Language | undefined) ?? this.allowed[0] ?? "cpp";
   }

@@ -60,7 +60,7 @@ export function Prose({ page, html }: ProseProps) {
       const index = Number(place.dataset["sample"]);
       const sample = page.samples[index];
       place.lang = humanLanguage.peek();
-      if (sample !== undefined) render(<SampleView sample={sample} number={index + 1} />, place);
+      if (sample !== undefined) render(<SampleView page={page} sample={sample} number={index + 1} />, place);
     }
     const drawings = [...root.querySelectorAll<HTMLElement>("[data-pdf]")];
     // The link inside stays until the figure is drawn, or if drawing fails.

@@ -11,25 +11,31 @@ export function Samples({ page, placed }: { readonly page: ProblemPage; readonly
     <section class="samples" lang={humanLanguage.value}>
       <h2>{words.samples}</h2>
       {page.samples.map((sample, index) =>
-        placed.has(index) ? null : <SampleView key={sample.name} sample={sample} number={index + 1} />,
+        placed.has(index) ? null : <SampleView key={sample.name} page={page} sample={sample} number={index + 1} />,
       )}
     </section>
   );
 }
 
-export function SampleView({ sample, number }: { readonly sample: Sample; readonly number: number }) {
+interface SampleProps<Shown = Sample> {
+  readonly page: ProblemPage;
+  readonly sample: Shown;
+  readonly number: number;
+}
+
+export function SampleView({ page, sample, number }: SampleProps) {
   return (
     <div class="sample">
-      {sample.type === "run" ? <Run sample={sample} number={number} /> : <Interaction sample={sample} />}
+      {sample.type === "run" ? <Run page={page} sample={sample} number={number} /> : <Interaction sample={sample} />}
     </div>
   );
 }
 
-function Run({ sample, number }: { readonly sample: Extract<Sample, { type: "run" }>; readonly number: number }) {
+function Run({ page, sample, number }: SampleProps<Extract<Sample, { type: "run" }>>) {
   const words = t().problems;
   const parts = [
-    { title: words.input, text: sample.input },
-    { title: words.output, text: sample.answer },
+    { title: page.function ? words.arguments : words.input, text: sample.input },
+    { title: page.function ? words.result : words.output, text: sample.answer },
   ];
   return (
     <>

@@ -34,9 +34,10 @@ export function Statement({ page, children }: StatementProps) {
       page.statements.find(({ language }) => languageOf(language) === each),
   );
   const statement = found.find((each) => each !== undefined) ?? page.statements[0];
-  // The inputs of an output-only problem are listed beside its answers.
+  // The inputs of an output-only problem are listed beside its answers, and a function's starters are in the editor.
   const attachments = page.attachments.filter(
-    ({ name }) => !page.answers?.some((test) => name === `inputs/${test}.in`),
+    ({ name }) =>
+      !page.answers?.some((test) => name === `inputs/${test}.in`) && !(page.function && name.startsWith("starter.")),
   );
   const placed = placedSamples(statement?.format === "html" ? statement.html : "");
   return (
@@ -118,6 +119,11 @@ function Limits({ page }: { readonly page: ProblemPage }) {
         <span class="visually-hidden">{words.memory}: </span>
         {bytes(memoryMiB * 1024 * 1024)}
       </li>
+      {page.function && (
+        <li>
+          {words.function}: <code>{page.function.signature}</code>
+        </li>
+      )}
       {input !== undefined && (
         <li>
           {words.input}: <code>{input}</code>

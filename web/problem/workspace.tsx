@@ -122,7 +122,13 @@ function Solver({ page, contest }: { readonly page: ProblemPage; readonly contes
     setTab(wanted);
     const warning = languageWarning(bench);
     if (warning !== null) toast(warning, { tone: "slow" });
-    void runner.run(page.id, bench.language.peek(), bench.files.peek(), wanted === "own" ? tests.peek() : null);
+    void runner.run(
+      page.id,
+      bench.language.peek(),
+      bench.files.peek(),
+      wanted === "own" ? tests.peek() : null,
+      page.function,
+    );
   };
   const [submit, submitDialog] = useSubmit(bench, () => setTab("mine"));
   const send = page.answers === undefined ? submit : undefined;

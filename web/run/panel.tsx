@@ -12,12 +12,12 @@ import { waitingHere } from "../state/outbox.ts";
 import { Delay, SubmissionBadge } from "../submissions/badge.tsx";
 import { SubmittedAt } from "../submissions/figures.tsx";
 import { t } from "../texts/index.ts";
-import { CustomTests } from "./custom-tests.tsx";
 import type { CustomTest, Runner } from "./runner.ts";
 
 export type RunTab = "samples" | "own" | "stress" | "mine";
 
 const Results = lazy(async () => (await import("./results.tsx")).Results);
+const CustomTests = lazy(async () => (await import("./custom-test-editor.tsx")).CustomTests);
 const Stress = lazy(async () => (await import("./stress.tsx")).Stress);
 
 const guestRuns = signal<typeof import("../sandbox/guest-runs.tsx") | null>(null);
@@ -64,11 +64,11 @@ export function RunPanel({ page, bench, runner, tab, onTab, tests }: PanelProps)
       />
       <div class="run-body" role="tabpanel" aria-label={words[tab]} tabIndex={0}>
         {tab === "samples" && !hasSamples && <p class="muted">{words.noSamples}</p>}
-        {tab === "own" && <CustomTests tests={tests} />}
+        {tab === "own" && <CustomTests tests={tests} signature={page.function?.signature} />}
         {tab === "mine" ? (
           <Mine problem={page.id} />
         ) : tab === "stress" ? (
-          <Stress bench={bench} tests={tests} />
+          <Stress page={page} bench={bench} tests={tests} />
         ) : (state.type === "idle" || isOtherTabs) && (tab === "own" || hasSamples) ? (
           <p class="muted">
             <span class="with-keyboard">

@@ -14,6 +14,8 @@ import { withLinks } from "./line-link.tsx";
 import { compilerMarks } from "./places.ts";
 import { SandboxNote } from "./sandbox-note.tsx";
 import type { Runner, RunState, TestRun } from "./runner.ts";
+import { type CallReport, describeCall } from "../../src/model/functions/call-report.ts";
+import { functionTexts } from "../texts/en/functions.ts";
 
 interface ResultsProps {
   readonly state: RunState;
@@ -99,7 +101,10 @@ export function Run({
   const isPlain = run.remark === null || run.remark === "" || (run.explanation !== undefined && run.verdict !== "WA");
   const errors = run.errors !== "" && <Output title={words.errors} text={run.errors} files={runner?.files} />;
   return (
-    <details class={run.verdict === "AC" ? "run" : "run failed"} open={isOwn || run.verdict !== "AC"}>
+    <details
+      class={run.verdict === "AC" ? "run" : "run failed"}
+      open={isOwn || run.verdict !== "AC" || Boolean(run.call?.printed)}
+    >
       <summary>
         <strong>
           {title ?? (run.sample === null ? words.test(run.custom ?? 1) : t().problems.sample(run.sample))}
@@ -115,11 +120,16 @@ export function Run({
           {run.exitCode !== null && run.exitCode !== 0 && ` · ${words.exitCode(run.exitCode)}`}
         </span>
       </summary>
-      {!isPlain && <p class="remark">{checkerText(run, run.remark ?? "")}</p>}
+      {run.call && <CallLine call={run.call} />}
+      {!isPlain && (run.call === undefined || run.isWithoutChecker) && (
+        <p class="remark">{checkerText(run, run.remark ?? "")}</p>
+      )}
       {explained && <Explained {...explained} files={runner?.files} />}
       {/* After a crash, standard error matters more than the output. */}
       {run.verdict === "RE" && errors}
-      {run.turns !== null ? (
+      {run.call ? (
+        <CallOutput call={run.call} result={run.output} />
+      ) : run.turns !== null ? (
         <Turns turns={run.turns} />
       ) : isWrong && run.expected !== null ? (
         <Difference mine={run.output} expected={run.expected} />
@@ -129,6 +139,20 @@ export function Run({
       {run.verdict !== "RE" && errors}
       {run.cut && <p class="muted small">{words.cut}</p>}
     </details>
+  );
+}
+
+export function CallLine({ call }: { readonly call: CallReport }) {
+  return <p class="remark call">{describeCall(call, functionTexts())}</p>;
+}
+
+/** What a function printed, and its result if that was too long for the sentence. */
+export function CallOutput({ call, result }: { readonly call: CallReport; readonly result: string }) {
+  return (
+    <>
+      {result.trim() !== call.returned && <Output title={t().problems.result} text={result} />}
+      {call.printed !== "" && <Output title={functionTexts().printed} text={call.printed} />}
+    </>
   );
 }
 

@@ -8,6 +8,7 @@ import { base64Of, type SourceFile } from "../editor/files.ts";
 import { marks, NO_MARKS } from "../editor/marks.ts";
 import type { ExplanationProps } from "./explanation.tsx";
 import { hasSameTokens } from "./tokens.ts";
+import type { FunctionView } from "../../src/api/views/index.ts";
 
 type Progress = Extract<ProgressOf<"try">, { readonly type: "try-progress" }>;
 export interface CustomTest {
@@ -74,6 +75,7 @@ export class Runner {
     language: Language,
     files: readonly SourceFile[],
     tests: readonly CustomTest[] | null,
+    called?: FunctionView,
   ): Promise<void> {
     this.stop();
     const running = new AbortController();
@@ -86,7 +88,11 @@ export class Runner {
     const runs: TestRun[] = [];
     try {
       for (const [index, test] of (tests ?? [null]).entries()) {
-        const checked = (run: TestRun): TestRun => (test === null ? run : checkedRun(run, test, index + 1));
+        const checkCall = called && test && (await import("./function-tests.ts")).checkerOf(called, test, index + 1);
+        const checked = (run: TestRun): TestRun => {
+          if (checkCall) return { ...checkCall(run), custom: index + 1 };
+          return test === null ? run : checkedRun(run, test, index + 1);
+        };
         const onProgress = (progress: ProgressOf<"try">): void =>
           this.#onProgress(
             progress.type === "try-run" ? { ...progress, run: checked(progress.run) } : progress,

@@ -15,8 +15,11 @@ import { TESTS_MAX } from "./custom-tests.tsx";
 import { Explained } from "./explained.tsx";
 import { Output, Run } from "./results.tsx";
 import { type CustomTest, encoded, Runner, testRun } from "./runner.ts";
+import type { ProblemPage } from "../../src/api/operations/index.ts";
+import { argumentGenerator } from "./argument-generator.ts";
 
 export interface StressProps {
+  readonly page: ProblemPage;
   readonly bench: Workbench;
   readonly tests: Signal<readonly CustomTest[]>;
 }
@@ -39,10 +42,14 @@ print(*(random.randint(1, 10) for _ in range(n)))
 
 type Search = { readonly isRunning: boolean; readonly error?: string; readonly note?: string } & StressView;
 
-export function Stress({ bench, tests }: StressProps) {
+export function Stress({ page, bench, tests }: StressProps) {
   const words = stressTexts();
-  const brute = helperOf(bench, "brute", "");
-  const generator = helperOf(bench, "generator", GENERATOR);
+  const brute = helperOf(bench, "brute", (page.function && page.starters?.python3) ?? "");
+  const generator = helperOf(
+    bench,
+    "generator",
+    page.function ? argumentGenerator(page.function.signature) : GENERATOR,
+  );
   const [search, setSearch] = useState<Search | null>(null);
   const running = useRef<AbortController | undefined>(undefined);
   const runner = useMemo(() => new Runner(), [bench]);

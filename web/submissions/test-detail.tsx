@@ -7,8 +7,9 @@ import { Turns } from "../problem/samples.tsx";
 import { useResource } from "../use-resource.ts";
 import { Difference } from "../run/difference.tsx";
 import { ExplainedTest } from "../run/explained.tsx";
-import { Output } from "../run/results.tsx";
+import { CallLine, CallOutput, Output } from "../run/results.tsx";
 import { t } from "../texts/index.ts";
+import { describeCall } from "../../src/model/functions/call-report.ts";
 
 interface TestDetailProps {
   readonly submission: SubmissionView["submission"];
@@ -29,17 +30,22 @@ export function TestDetail({ submission, test }: TestDetailProps) {
 }
 
 export function TestView({ detail }: Pick<ReplyOf<"test-detail">, "detail">) {
+  const { call } = detail;
+  const isRepeated = call !== undefined && detail.checkerMessage === describeCall(call);
   return (
     <div class="results test-detail">
-      <Output title={practiceTexts().input} text={detail.input} />
-      {detail.turns !== null ? (
+      {call && <CallLine call={call} />}
+      <Output title={call ? t().problems.arguments : practiceTexts().input} text={detail.input} />
+      {call ? (
+        <CallOutput call={call} result={detail.output} />
+      ) : detail.turns !== null ? (
         <Turns turns={detail.turns} />
       ) : detail.verdict === "AC" ? (
         <Output title={t().run.output} text={detail.output} />
       ) : (
         <Difference mine={detail.output} expected={detail.expected} />
       )}
-      {detail.checkerMessage !== "" && (detail.explanation === undefined || detail.verdict === "WA") && (
+      {detail.checkerMessage !== "" && !isRepeated && (detail.explanation === undefined || detail.verdict === "WA") && (
         <Output title={practiceTexts().checker} text={checkerText(detail, detail.checkerMessage)} />
       )}
       {detail.errors !== "" && <Output title={t().run.errors} text={detail.errors} />}

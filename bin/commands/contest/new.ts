@@ -13,7 +13,7 @@ export function registerNew(contest: Command): void {
     .argument("<dir>", "a new or empty folder")
     .option(
       "--example <kind>",
-      "start from an example instead: output-only, communication, generated, optimization, fastest, or all",
+      "start from an example instead: function, output-only, communication, generated, optimization, fastest, or all",
     )
     .option("--json", "print JSON Lines")
     .action(async (directory: string, options: { readonly json?: true; readonly example?: string }) => {

@@ -200,10 +200,14 @@ async function verifyOutput(
   const printed = asSource ? { ...plain, args: [asSource.name] } : { ...plain, args: [name], extraFiles: [outputFile] };
   const limits = asSource ? { ...problem.limits, codeKiB: Number.MAX_SAFE_INTEGER } : problem.limits;
   const root = { id: "", scoring: PASS_FAIL_SCORING, children: [{ type: "test", test: printed }] } as const;
+  const returner =
+    problem.function &&
+    `import json, sys\ndef ${problem.function.signature.name}(*_):\n    return json.load(open(sys.argv[1], "rb"))\n`;
+  const source = { name: returner ? "return.py" : "print.js", bytes: new TextEncoder().encode(returner ?? PRINTER) };
   const result = await sandbox.judge(
     {
-      language: "javascript",
-      sources: [{ name: "print.js", bytes: new TextEncoder().encode(PRINTER) }, ...(asSource ? [asSource] : [])],
+      language: returner ? "python3" : "javascript",
+      sources: [source, ...(asSource ? [asSource] : [])],
       problem: { ...rest, limits, type: "pass-fail", root },
       packageDirectory: directory,
       tests: "all",

@@ -5,14 +5,15 @@ import type { TestRun } from "../../../src/api/operations/index.ts";
 import type { TestRunResult } from "../../../src/api/views/index.ts";
 import { type Column, formatHeader, formatRow } from "../../support/figures.ts";
 import { print, printable, printJson, styled } from "../../support/output.ts";
+import { type CallReport, describeCall } from "../../../src/model/functions/call-report.ts";
 
 const LINES_SHOWN_MAX = 20;
 const TURNS_SHOWN_MAX = 40;
 
 export function printTestRunJson({ verdict, compileLog, runs }: TestRunResult, costPerVirtualMs: number): void {
-  for (const { sample, verdict: found, virtualMs, memoryBytes, valueMicros } of runs) {
+  for (const { sample, verdict: found, virtualMs, memoryBytes, valueMicros, call } of runs) {
     const cost = Math.round(virtualMs * costPerVirtualMs);
-    printJson({ type: "test", id: idOf(sample), verdict: found, cost, virtualMs, memoryBytes, valueMicros });
+    printJson({ type: "test", id: idOf(sample), verdict: found, cost, virtualMs, memoryBytes, valueMicros, call });
   }
   const right = runs.filter((run) => run.verdict === "AC").length;
   printJson({ type: "summary", verdict, tests: runs.length, right, compileLog });
@@ -34,10 +35,22 @@ export function printTestRun({ verdict, compileLog, runs }: TestRunResult): void
     if (valueMicros !== undefined) print(`${idOf(sample)}: value ${formatExactPoints(valueMicros)}`);
   const failed = runs.find((run) => run.verdict !== "AC");
   if (failed !== undefined) printFailed(failed);
+  // A custom test is always shown, and so is what a right function printed.
+  else
+    for (const run of runs)
+      if (run.sample === null || (run.call !== undefined && run.call.printed + run.errors !== "")) printFailed(run);
+}
+
+function printCall({ errors, remark, isWithoutChecker }: TestRun, call: CallReport, label: string): void {
+  print(`\n${label}${printable(describeCall(call))}`);
+  if (isWithoutChecker === true) print(printable(remark ?? ""));
+  if (call.printed !== "") print(`\n${label}printed (not judged)\n${beginning(call.printed)}`.trimEnd());
+  if (errors !== "") print(`\n${label}standard error\n${beginning(errors)}`.trimEnd());
 }
 
 /** The explanation follows separately, because finding it takes a moment. */
 export function printFailed(run: TestRun, label = `${idOf(run.sample)}: `): void {
+  if (run.call !== undefined) return printCall(run, run.call, label);
   const { output, errors, expected, turns, remark, explanation } = run;
   if (turns !== null) {
     print(`\n${label}interaction (${INTERACTION_LEGEND})`);
@@ -66,7 +79,7 @@ export function printTurns(
   for (const line of lines.slice(-TURNS_SHOWN_MAX)) print(`  ${line}`);
 }
 
-function idOf(sample: string | null): string {
+export function idOf(sample: string | null): string {
   return sample === null ? "custom input" : `sample/${sample}`;
 }
 

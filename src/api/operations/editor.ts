@@ -7,6 +7,7 @@ import type { ProblemPage } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { flag, integer, language, text } from "./schemas.ts";
 import type { ProblemBasics, ProblemForm, TestChanges } from "./setup.ts";
+import { RESULT_ORDERS } from "../../model/functions/comparison.ts";
 
 export const FORM_TESTS_MAX = 500;
 /** A larger test is listed with its size, and can be replaced but not typed into. */
@@ -41,6 +42,8 @@ const imageName = v.pipe(
   text(100),
   v.regex(/^\w[\w-]*\.(?:png|jpe?g|gif|svg|webp)$/i, "must be a PNG, JPEG, GIF, SVG or WebP file with a plain name"),
 );
+/** Null unless contestants write a function. */
+const signature = v.nullish(line, null);
 const typedTest = v.pipe(v.string(), v.maxLength(TYPED_BYTES_MAX));
 
 export const UPLOAD_OPERATIONS = {
@@ -104,6 +107,7 @@ export const EDITOR_OPERATIONS = {
     request: v.object({
       problem,
       name: line,
+      signature,
       statement: source,
       timeMs,
       /** Images that have not been saved yet. The page shows its own copies. */
@@ -119,9 +123,16 @@ export const EDITOR_OPERATIONS = {
       problem,
       upload,
       solution,
+      signature,
       tests: v.pipe(v.array(v.object({ number: integer(1), input: testFile })), v.maxLength(FORM_TESTS_MAX)),
     }),
     reply: typed<{ type: "answers"; answers: readonly (string | null)[] }>(),
+    allow: ["organizer"],
+  },
+  /** The starter code that is generated for a function. It is null if the language has none. */
+  "function-starter": {
+    request: v.object({ problem, signature: line, language }),
+    reply: typed<{ type: "starter"; source: string | null }>(),
     allow: ["organizer"],
   },
   /** Runs the generator once. `line` has its arguments, separated by spaces. */
@@ -146,6 +157,8 @@ export const EDITOR_OPERATIONS = {
       /** New images. Those that the package has are kept. */
       images: v.optional(v.pipe(v.array(v.object({ name: imageName, file: testFile })), v.maxLength(IMAGES_MAX)), []),
       isCaseSensitive: flag,
+      signature,
+      order: v.optional(v.picklist(RESULT_ORDERS), "exact"),
       comparesLines: flag,
       solution: v.nullable(solution),
       tests: v.pipe(

@@ -2,6 +2,7 @@
 
 import type { ImportSummary } from "../../model/problem-summary.ts";
 import type { Language } from "../../model/index.ts";
+import type { ResultOrder } from "../../model/functions/comparison.ts";
 
 /** How a finding can be fixed on the page. */
 export type Fix =
@@ -181,6 +182,10 @@ export interface ProblemForm {
   /** The absolute or relative error that numbers may have. Null compares them as text. */
   readonly tolerance: number | null;
   readonly isCaseSensitive: boolean;
+  /** The function that contestants write. Null if they write a program. */
+  readonly signature: string | null;
+  /** Whether a function may return a list in another order. */
+  readonly order: ResultOrder;
   readonly comparesLines: boolean;
   /** Null is the format's default. */
   readonly memoryMiB: number | null;

@@ -39,6 +39,7 @@ export interface ProblemPage {
   readonly timeFactors?: Problem["timeFactors"];
   /** Present if solutions read or write named files. */
   readonly fileIo?: Problem["fileIo"];
+  readonly function?: FunctionView;
   /** Output-only problems: the names of the tests. Their inputs are among the attachments. */
   readonly answers?: readonly string[];
   /** Optimization problems: which values are better. */
@@ -88,4 +89,12 @@ export interface ContestRulesView {
     readonly limits: ProblemLimits | null;
     readonly timeFactors: Readonly<Partial<Record<Language, number>>>;
   }[];
+}
+
+/** The function that contestants write. */
+export interface FunctionView {
+  /** As in `twoSum(nums: int[], target: int): int[]`. */
+  readonly signature: string;
+  /** How the first sample's result is compared, such as `any_order`. Empty if a checker decides. */
+  readonly comparison: readonly string[];
 }

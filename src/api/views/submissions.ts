@@ -2,6 +2,7 @@ import type { StandingsView, SubmissionView } from "../../../sessions/index.ts";
 import type { CheckerMessage } from "../../model/checker-messages.ts";
 import type { Explanation, StressFault } from "../../model/explanation.ts";
 import type { Hash, NodeId, Verdict } from "../../model/index.ts";
+import type { CallReport } from "../../model/functions/call-report.ts";
 
 /** One run of the operation `try`. */
 export interface TestRun {
@@ -26,6 +27,8 @@ export interface TestRun {
   readonly remark: string | null;
   /** What the default checker found, which `remark` says in English. */
   readonly mismatch?: CheckerMessage;
+  /** In a function problem, where the output is the result as text. */
+  readonly call?: CallReport;
   /** The problem's checker is secret, so the output was only compared with the sample's answer. */
   readonly isWithoutChecker?: true;
   /** Why the program failed, as far as this run shows it. A request with `explain` finds out more. */

@@ -44,6 +44,7 @@ export async function packContestProblem(
 ): Promise<ProblemEntry> {
   const { id, label, package: read, finalTests = [] } = problem;
   const { limits, languages, optimization, outputOnly } = read.problem;
+  await checkFunctionTests(problem);
   const name = problem.name.slice(0, 200);
   const packing = (part: ProblemPart): PackOptions => ({
     ...options,
@@ -97,6 +98,15 @@ export async function packContestProblem(
     }),
     ...secrets,
   };
+}
+
+/** A test that does not fit the signature would give every submission a judge error. @throws PackageError */
+async function checkFunctionTests({ id, package: read }: ContestProblem): Promise<void> {
+  if (read.problem.function === undefined) return;
+  const { mistakesInTests } = await import("../../packages/functions/index.ts");
+  const [mistake] = await mistakesInTests(read);
+  if (mistake !== undefined)
+    throw new PackageError("DIKAST_PACKAGE_BAD_VALUE", mistake.message, { file: `${id}/${mistake.file}` });
 }
 
 /** CSS writes "light blue" as one word. A name in another alphabet is left out. */

@@ -5,6 +5,7 @@ import type { CheckerMessage } from "../../model/checker-messages.ts";
 import type { Explanation } from "../../model/explanation.ts";
 import type { Problem, Verdict } from "../../model/index.ts";
 import { testsOf } from "../../model/problem.ts";
+import type { CallReport } from "../../model/functions/call-report.ts";
 
 /** A problem with all its tests, unpacked in `directory`. */
 export interface OpenProblem {
@@ -33,6 +34,8 @@ export interface TestDetail {
   readonly checkerMessage: string;
   /** The same as a code with parameters, if the default checker said it. */
   readonly mismatch?: CheckerMessage;
+  /** In a function problem, where the output is the result as text. */
+  readonly call?: CallReport;
   /** Why the program failed. It has the reruns' findings only if they were asked for. */
   readonly explanation?: Explanation;
   /** True if any of the texts is only the beginning. */
@@ -77,6 +80,7 @@ export async function inspectTest(
     turns: report.turns?.map(({ bytes, ...turn }) => ({ ...turn, text: textOf(bytes) })) ?? null,
     checkerMessage: report.judgeMessage || report.remark,
     ...(report.mismatch && { mismatch: report.mismatch }),
+    ...(report.call && { call: report.call }),
     ...(explanation && { explanation }),
     truncated: report.isCut || input.truncated || expected.truncated,
   };

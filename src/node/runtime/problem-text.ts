@@ -1,9 +1,11 @@
 /** What a contestant reads of an open problem: statements, limits, samples, attachments. */
 import type { Problem, ProblemLimits } from "../../model/index.ts";
-import type { ProblemView } from "../../api/views/index.ts";
+import type { FunctionView, ProblemView } from "../../api/views/index.ts";
 import { shownFiles } from "../../packages/shown/index.ts";
 import type { ProblemLibrary } from "./problem-library.ts";
 import { StatementError } from "./statement-error.ts";
+import { testsOf } from "../../model/problem.ts";
+import { formatSignature } from "../../model/functions/signature.ts";
 
 const READ_MS_MAX = 5_000;
 
@@ -20,6 +22,7 @@ export interface ProblemText {
   readonly limits: ProblemLimits;
   readonly timeFactors?: Problem["timeFactors"];
   readonly fileIo?: Problem["fileIo"];
+  readonly function?: FunctionView;
   /** Output-only problems: the names of the tests. Their inputs are among the attachments. */
   readonly answers?: readonly string[];
   /** Optimization problems: which values are better. */
@@ -58,11 +61,18 @@ export async function problemTextOf(
     passes: problem.passesMax ?? 1,
     limits: problem.limits,
     ...(problem.timeFactors === undefined ? {} : { timeFactors: problem.timeFactors }),
-    ...(problem.fileIo === undefined ? {} : { fileIo: problem.fileIo }),
+    ...(problem.function === undefined
+      ? problem.fileIo && { fileIo: problem.fileIo }
+      : { function: { signature: formatSignature(problem.function.signature), comparison: comparisonOf(problem) } }),
     ...(problem.outputOnly && { answers: problem.outputOnly.map((test) => test.name) }),
     ...(problem.optimization && { optimization: problem.optimization.objective }),
     files: await shownFiles(directory, problem),
   };
+}
+
+function comparisonOf({ root, validator }: Problem): readonly string[] {
+  const sample = testsOf(root).find(({ id }) => id.startsWith("sample/"));
+  return validator.type === "default" ? (sample?.validatorArgs ?? []) : [];
 }
 
 /** @throws StatementError unless there is such a problem, and it is open. */

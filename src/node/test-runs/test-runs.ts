@@ -7,6 +7,7 @@ import type { Language, Problem } from "../../model/index.ts";
 import { testsOf } from "../../model/problem.ts";
 import { StatementError } from "../runtime/statement-error.ts";
 import { COMPARED_WITHOUT_CHECKER, needsSecretValidator, secretInteractorError } from "./secret-validator.ts";
+import { mistakeInArguments } from "../../model/functions/test-mistakes.ts";
 
 export interface TestRunRequest {
   /** The short name of an open problem, or null for no problem and the default limits. */
@@ -58,6 +59,9 @@ export async function testRun<Reference>(
     if (request.stress !== undefined) return await stressTest(sandbox, opened, request, request.stress, hooks);
     const usable = opened === undefined || needsSecretValidator(opened.problem) ? undefined : opened;
     if (usable !== opened && request.input === null) throw secretInteractorError();
+    const signature = usable?.problem.function?.signature;
+    const mistake = signature && request.input && mistakeInArguments(request.input, signature);
+    if (mistake) throw new StatementError("DIKAST_BAD_FUNCTION", mistake);
     if (request.explain !== undefined) {
       const { verdict, sample } = request.explain;
       const task = usable === undefined ? freeTask(request) : oneTestTask(usable, request, sample);
@@ -130,6 +134,8 @@ async function stressTest(
 }
 
 function withCheckerNote(run: TestRun, problem: Problem | undefined): TestRun {
+  // No checker accepts a function that returns nothing, or another type.
+  if (run.call !== undefined && (run.call.ending !== "returned" || run.call.advice?.code === "type")) return run;
   const isUnchecked = problem?.hasSecretValidator === true && run.verdict === "WA" && run.mismatch?.code !== "prompt";
   return isUnchecked ? { ...run, remark: COMPARED_WITHOUT_CHECKER, isWithoutChecker: true } : run;
 }
@@ -178,6 +184,7 @@ function testRunOf(
     turns: turns?.map(({ bytes, ...turn }) => ({ ...turn, text: textOf(bytes) })) ?? null,
     remark: remark === "" ? null : remark,
     ...(report.mismatch && { mismatch: report.mismatch }),
+    ...(report.call && { call: report.call }),
     ...(explanation && { explanation }),
   };
 }

@@ -21,6 +21,7 @@ import { checkStatements } from "./rules/statements.ts";
 import { checkTests } from "./rules/test-files.ts";
 import { type CheckOptions, keyLines, subjectOf } from "./subject.ts";
 import { checkWeakTests } from "./rules/weak-tests.ts";
+import { checkFunctionTests } from "./rules/functions.ts";
 
 export interface CheckedContest {
   readonly findings: readonly Finding[];
@@ -112,8 +113,10 @@ export async function checkPackage(
     checkLimits(subject, report);
     checkValidators(subject, report);
     await checkTests(subject, report);
-    await checkDecimals(subject, report);
-    await checkWeakTests(subject, report);
+    if (read.problem.function === undefined) {
+      await checkDecimals(subject, report);
+      await checkWeakTests(subject, report);
+    } else await checkFunctionTests(subject, report);
     checkSubmissions(subject, report);
   }
   return { findings: sortedFindings(found.list()), package: read };

@@ -232,6 +232,10 @@ class TestWriter {
   async #answers(tests: readonly PlannedTest[], needsAnswers: boolean): Promise<void> {
     const stale: { readonly id: string; readonly recipe: string; readonly submission: ModelSolution["submission"] }[] =
       [];
+    // The same solution gives another answer if the function's types change.
+    const yaml = await this.#tree.readText("problem.yaml", YAML_BYTES_MAX);
+    const task = readProblemYaml(yaml, cannotGenerate, () => {}).function;
+    const signature = task === undefined ? [] : [JSON.stringify(task.signature)];
     for (const { id, solution } of tests) {
       const path = `${id}.ans`;
       if (!needsAnswers) await this.#put(path, "empty", NOTHING);
@@ -251,7 +255,7 @@ class TestWriter {
         files.map(async (file) => constantsInFile(await this.#tree.read(file, SOURCE_BYTES_MAX), this.#constants)),
       );
       const settings = this.#generation.ignoresPrompts ? ["ignore_prompts"] : [];
-      const recipe = hashOf((await this.#read(`${id}.in`)) ?? NOTHING, ...sources, ...settings);
+      const recipe = hashOf((await this.#read(`${id}.in`)) ?? NOTHING, ...sources, ...settings, ...signature);
       this.#wanted.add(path);
       if (this.#tree.has(`data/${path}`) && this.#record.get(path)?.[0] === recipe) continue;
       stale.push({ id, recipe, submission });

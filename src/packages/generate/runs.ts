@@ -11,6 +11,7 @@ import { clashingNames, systemHeaders, UNNAMED_TESTLIB } from "../polygon/testli
 import type { PackageTree } from "../tree.ts";
 import { withGccArgumentOrder } from "./argument-order.ts";
 import { cannotGenerate, type GeneratorProgram, type NamedFile, nameOf } from "./programs.ts";
+import { mistakeInArguments } from "../../model/functions/test-mistakes.ts";
 
 /** These are generous, because the tools that packages come from set no limits or only loose ones. */
 const TIME_MS = 60_000;
@@ -131,6 +132,8 @@ export class Generation {
 
   /** The answer to a test. @throws PackageError that names the solution and the test. */
   async answer({ problem, tree, submission }: ModelSolution, input: Uint8Array, test: string): Promise<Uint8Array> {
+    const mistake = problem.function && mistakeInArguments(input, problem.function.signature);
+    if (mistake !== undefined) return cannotGenerate(mistake, { file: `data/${test}.in` });
     const { files, language } = submission;
     const path = files[0] ?? "submissions";
     if (language === undefined) return cannotGenerate("is not in a supported language", { file: path });

@@ -60,6 +60,8 @@ export class Draft {
   memoryMiB: number | undefined;
   outputMiB: number | undefined;
   fileIo: FileIo = {};
+  /** The function that contestants write, if any. */
+  signature: string | undefined;
   /** The languages that have a grader. If there are any, submissions in other languages are refused. */
   readonly graderLanguages = new Set<Language>();
   /** Contestants get the inputs and submit the answers. */

@@ -117,6 +117,7 @@ class Writer {
         concurrent: communication.isSequential && false,
       },
       name: name ?? id,
+      function: this.#draft.signature,
       source,
       keywords: keywords.length === 0 ? undefined : keywords,
       limits: {

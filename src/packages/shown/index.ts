@@ -10,6 +10,7 @@ import type { Problem } from "../../model/problem.ts";
 import { ROOT_STATEMENTS } from "../../model/statement-files.ts";
 import { markedToUtf8, toUtf8 } from "../../model/text.ts";
 import { INPUTS_FOLDER } from "../../model/answers.ts";
+import { generatedStarters } from "../../model/starter-code.ts";
 
 /** A larger statement, sample or image is omitted. */
 export const SHOWN_LIMITS = "8 MiB per file, and 500 files or 32 MiB in total";
@@ -38,10 +39,16 @@ export interface ShownFile {
 /** `onTooLarge` gets each file that is left out because of the limits. */
 export async function shownFiles(
   directory: string,
-  { constants, validator, outputOnly = [] }: Pick<Problem, "constants" | "validator" | "outputOnly">,
+  {
+    constants,
+    validator,
+    outputOnly = [],
+    function: task,
+  }: Pick<Problem, "function" | "constants" | "validator" | "outputOnly">,
   onTooLarge: (path: string) => void = () => {},
 ): Promise<readonly ShownFile[]> {
   const files = await filesIn(directory, constants, onTooLarge);
+  if (task !== undefined) files.push(...generatedStarters(task, files));
   let total = files.reduce((sum, { bytes }) => sum + bytes.length, 0);
   for (const { name, inputFile } of outputOnly) {
     const file = path.join(directory, inputFile);

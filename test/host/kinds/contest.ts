@@ -16,7 +16,7 @@ export const EXAMPLES = path.join(ROOT, "examples/kinds");
 export const LARGE_ANSWER = `${createHash("shake256", { outputLength: 3_900_000 }).digest("base64").replaceAll(/.{76}/g, "$&\n")}\n`;
 
 /** The problems are A output-only, B optimization, C fastest, D communication, and E, which asks for `LARGE_ANSWER`. */
-export async function startContest(t, { settings, names, options = {} }) {
+export async function startContest(t, { settings, names, options = {}, files = {} }) {
   const directory = await temporaryDirectory(t);
   const folder = path.join(directory, "contest");
   await createContest(folder, await readExample(EXAMPLES, "all"));
@@ -26,6 +26,7 @@ export async function startContest(t, { settings, names, options = {} }) {
     "large/statement/problem.en.md": "Guess.",
     "large/data/secret/1.in": "1\n",
     "large/data/secret/1.ans": LARGE_ANSWER,
+    ...files,
   });
   const running = process.env["DIKAST_TEST_EVALUATOR"];
   const socket = running ?? path.join(directory, "evaluator.sock");

@@ -30,6 +30,7 @@ import { useReply } from "./reply.ts";
 import { Similar } from "./similar.tsx";
 import { juryTexts } from "../../texts/en/organizer/jury.ts";
 import { TestValues } from "../../submissions/test-values.tsx";
+import { functionTexts } from "../../texts/en/functions.ts";
 
 type Submission = ReplyOf<"jury-submission">["submission"];
 
@@ -172,14 +173,14 @@ function Test(request: RequestOf<"jury-test">) {
         {fault ?? juryTexts().running}
       </p>
     );
-  const { test, verdict, input, output, expected, turns, checkerMessage, errors, truncated } = reply.detail;
+  const { test, verdict, input, output, expected, turns, checkerMessage, errors, truncated, call } = reply.detail;
   return (
     <>
       <h2>
         {juryTexts().test} {test} <VerdictBadge verdict={verdict} />
       </h2>
       <ExplainedTest operation="jury-test" submission={request.submission} detail={reply.detail} />
-      <Output title={juryTexts().input} text={input} />
+      <Output title={call ? t().problems.arguments : juryTexts().input} text={input} />
       {turns !== null ? (
         <Turns turns={turns} />
       ) : verdict === "AC" ? (
@@ -193,6 +194,7 @@ function Test(request: RequestOf<"jury-test">) {
       {checkerMessage !== "" && (reply.detail.explanation === undefined || verdict === "WA") && (
         <Output title={juryTexts().checker} text={checkerText(reply.detail, checkerMessage)} />
       )}
+      {call?.printed && <Output title={functionTexts().printed} text={call.printed} />}
       {errors !== "" && <Output title={t().run.errors} text={errors} />}
       {truncated && <p class="muted small">{juryTexts().truncated}</p>}
     </>

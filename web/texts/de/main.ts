@@ -133,6 +133,9 @@ export const main: Translation<typeof t> = {
     statementLanguage: "Sprache der Aufgabenstellung",
     time: "Zeitlimit",
     memory: "Speicherlimit",
+    function: "Funktion",
+    arguments: "Argumente",
+    result: "Ergebnis",
     outputOnly: "Nur Ausgabe",
     maximize: "Optimierung: höher ist besser",
     minimize: "Optimierung: niedriger ist besser",
@@ -251,6 +254,7 @@ export const main: Translation<typeof t> = {
     test: (number) => `Test ${number}`,
     addTest: "Test hinzufügen",
     removeTest: (number) => `Test ${number} löschen`,
+    expectedResult: "Erwartetes Ergebnis (optional)",
     expectedLabel: "Erwartete Ausgabe (optional)",
     someTestsWrong: (wrong, total) =>
       `${wrong} von ${total} ${plural(total, { one: "Test", other: "Tests" })} fehlgeschlagen.`,

@@ -1,6 +1,7 @@
 export { backup } from "./backup.ts";
 export { board } from "./board.ts";
 export { connections } from "./connections.ts";
+export { functions } from "./functions.ts";
 export { home } from "./home.ts";
 export { homework } from "./homework.ts";
 export { install } from "./install.ts";

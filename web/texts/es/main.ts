@@ -144,6 +144,9 @@ export const main: Translation<typeof t> = {
     statementLanguage: "Idioma del enunciado",
     time: "Límite de tiempo",
     memory: "Límite de memoria",
+    function: "Función",
+    arguments: "Argumentos",
+    result: "Resultado",
     outputOnly: "Solo salida",
     maximize: "Optimización: más alto es mejor",
     minimize: "Optimización: más bajo es mejor",
@@ -254,6 +257,7 @@ export const main: Translation<typeof t> = {
     test: (number) => `Caso ${number}`,
     addTest: "Añadir caso",
     removeTest: (number) => `Eliminar caso ${number}`,
+    expectedResult: "Resultado esperado (opcional)",
     expectedLabel: "Salida esperada (opcional)",
     someTestsWrong: (wrong, total) => `${wrong} de ${total} casos ${wrong === 1 ? "falló" : "fallaron"}.`,
     nothingRan:

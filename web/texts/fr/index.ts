@@ -4,6 +4,7 @@ export { board } from "./board.ts";
 export { connections } from "./connections.ts";
 export { errors } from "./errors.ts";
 export { explanations } from "./explanations.ts";
+export { functions } from "./functions.ts";
 export { home } from "./home.ts";
 export { homework } from "./homework.ts";
 export { install } from "./install.ts";

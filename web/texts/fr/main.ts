@@ -133,6 +133,9 @@ export const main: Translation<typeof t> = {
     statementLanguage: "Langue de l’énoncé",
     time: "Limite de temps",
     memory: "Limite de mémoire",
+    function: "Fonction",
+    arguments: "Arguments",
+    result: "Résultat",
     outputOnly: "Sortie seule",
     maximize: "Optimisation : plus haut est meilleur",
     minimize: "Optimisation : plus bas est meilleur",
@@ -249,6 +252,7 @@ export const main: Translation<typeof t> = {
     test: (number) => `Test ${number}`,
     addTest: "Ajouter un test",
     removeTest: (number) => `Supprimer le test ${number}`,
+    expectedResult: "Résultat attendu (facultatif)",
     expectedLabel: "Sortie attendue (facultatif)",
     someTestsWrong: (wrong, total) =>
       `${plural(wrong, { one: `# test sur ${total} a échoué`, other: `# tests sur ${total} ont échoué` })}.`,

@@ -126,6 +126,9 @@ export const main: Translation<typeof t> = {
     statementLanguage: "問題文の言語",
     time: "実行時間制限",
     memory: "メモリ制限",
+    function: "関数",
+    arguments: "引数",
+    result: "戻り値",
     outputOnly: "出力のみ",
     maximize: "最適化：大きいほど良い",
     minimize: "最適化：小さいほど良い",
@@ -239,6 +242,7 @@ export const main: Translation<typeof t> = {
     test: (number) => `テスト ${number}`,
     addTest: "テストを追加",
     removeTest: (number) => `テスト ${number} を削除`,
+    expectedResult: "期待する戻り値（省略可）",
     expectedLabel: "期待される出力（任意）",
     someTestsWrong: (wrong, total) => `${total} 個中 ${wrong} 個のテストで不正解でした。`,
     nothingRan:

@@ -131,6 +131,9 @@ export const main: Translation<typeof t> = {
     statementLanguage: "Idioma do enunciado",
     time: "Tempo limite",
     memory: "Limite de memória",
+    function: "Função",
+    arguments: "Argumentos",
+    result: "Resultado",
     outputOnly: "Somente saída",
     maximize: "Otimização: maior é melhor",
     minimize: "Otimização: menor é melhor",
@@ -248,6 +251,7 @@ export const main: Translation<typeof t> = {
     test: (number) => `Teste ${number}`,
     addTest: "Adicionar teste",
     removeTest: (number) => `Excluir o teste ${number}`,
+    expectedResult: "Resultado esperado (opcional)",
     expectedLabel: "Saída esperada (opcional)",
     someTestsWrong: (wrong, total) =>
       `${wrong} de ${total} ${plural(total, { one: "teste", other: "testes" })} ${plural(wrong, { one: "falhou", other: "falharam" })}.`,

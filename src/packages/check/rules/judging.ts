@@ -65,6 +65,8 @@ export function checkValidators(subject: PackageSubject, report: Report): void {
       );
       break;
     case "default":
+      // A function's results have their own arguments, which are checked with its tests.
+      if (subject.package.problem.function !== undefined) break;
       for (const test of tests) {
         if (options.acceptsValidatorArgs?.(test.validatorArgs) === false)
           report(

@@ -38,9 +38,12 @@ export async function checkTests(subject: PackageSubject, report: Report): Promi
   for (const test of tests) {
     const input = await factsOf(subject, test.inputFile);
     const answer = await factsOf(subject, test.answerFile);
-    checkContent(test.inputFile, input, report);
-    if (!interactive) checkContent(test.answerFile, answer, report);
-    if (input.bytes === 0) report("warning", "input-empty", { file: test.inputFile }, "the input is empty");
+    // No program reads the files of a function's test.
+    if (read.problem.function === undefined) {
+      checkContent(test.inputFile, input, report);
+      if (!interactive) checkContent(test.answerFile, answer, report);
+      if (input.bytes === 0) report("warning", "input-empty", { file: test.inputFile }, "the input is empty");
+    }
     if (answer.bytes === 0 && read.problem.validator.type === "default")
       report(
         "warning",

@@ -78,6 +78,8 @@ export function openNew(): void {
     ...settings,
     ...UNCHANGED,
     problem: null,
+    signature: null,
+    order: "exact",
     memoryMiB: null,
     subtasks: [],
     starter: NO_SOLUTION,
@@ -182,10 +184,19 @@ export async function generateTest(generator: Form["generator"], line: string): 
 }
 
 /** Fills in the answers of these rows. @throws NodeError */
-export async function generateAnswers({ problem, solution, tests }: Form, rows: readonly TestRow[]): Promise<void> {
+export async function generateAnswers(
+  { problem, solution, signature, tests }: Form,
+  rows: readonly TestRow[],
+): Promise<void> {
   const files = new Attachments();
   const wanted = rows.map((row) => ({ number: tests.indexOf(row) + 1, input: files.add(row.input) }));
-  const { answers } = await call("generate-answers", { problem, solution, tests: wanted, upload: await files.send() });
+  const { answers } = await call("generate-answers", {
+    problem,
+    solution,
+    signature,
+    tests: wanted,
+    upload: await files.send(),
+  });
   const generated = new Map(rows.map((row, at) => [row, answers[at] ?? null]));
   // Rows that were edited in the meantime are new objects, so they are left alone.
   const filled = (row: TestRow): TestRow => {
@@ -198,7 +209,7 @@ export async function generateAnswers({ problem, solution, tests }: Form, rows: 
         : { type: "deferred", text: null, isEmpty: text === "" },
     };
   };
-  edit((now) => (now.solution === solution ? { tests: now.tests.map(filled) } : {}));
+  edit((now) => (now.solution === solution && now.signature === signature ? { tests: now.tests.map(filled) } : {}));
 }
 
 /** @throws NodeError */

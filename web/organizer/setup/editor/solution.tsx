@@ -7,6 +7,8 @@ import { CodeEditor } from "../../../editor/code-editor.ts";
 import { toast } from "../../../parts/announce.tsx";
 import { editorTexts } from "../../../texts/en/organizer/editor.ts";
 import { edit, type Form, textOf, withoutGenerated } from "./form.ts";
+import { call } from "../../../node.ts";
+import { messageOf } from "../state.ts";
 
 const SOURCE_BYTES_MAX = 256 * 1024;
 
@@ -43,6 +45,12 @@ export function ProgramEditor({ form, kind, children }: ProgramEditorProps) {
     change({ source: loaded, language: languageOfFile(chosen.name) ?? language });
     setLoads((count) => count + 1);
   };
+  const insertStarter = async (): Promise<void> => {
+    const reply = await call("function-starter", { problem: form.problem, signature: form.signature ?? "", language });
+    if (reply.source === null) return toast(text.function.noStarter(LANGUAGE_NAMES[language]), { tone: "bad" });
+    change({ source: reply.source });
+    setLoads((count) => count + 1);
+  };
   return (
     <section class="card padded setup-section">
       <h2>{text.solution}</h2>
@@ -63,6 +71,15 @@ export function ProgramEditor({ form, kind, children }: ProgramEditorProps) {
         <button type="button" class="button compact" onClick={() => file.current?.click()}>
           {text.load}
         </button>
+        {form.signature !== null && kind !== "generator" && source.trim() === "" && (
+          <button
+            type="button"
+            class="button compact"
+            onClick={() => void insertStarter().catch((error: unknown) => toast(messageOf(error), { tone: "bad" }))}
+          >
+            {text.function.insertStarter}
+          </button>
+        )}
         <input
           ref={file}
           type="file"

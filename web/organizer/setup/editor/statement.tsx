@@ -9,6 +9,7 @@ import { messageOf } from "../state.ts";
 import { editorTexts } from "../../../texts/en/organizer/editor.ts";
 import { base64Of } from "../upload.ts";
 import { edit, type Form, isRunning, isUsed, TYPED_BYTES_MAX } from "./form.ts";
+import { signatureOf } from "./function.tsx";
 
 const Statement = lazy(async () => (await import("../../../problem/statement.tsx")).Statement);
 
@@ -59,6 +60,7 @@ export function StatementEditor({ form }: { readonly form: Form }) {
   const text = editorTexts();
   const [page, setPage] = useState<ProblemPage | string | null>(null);
   const { problem, name, statement, timeMs, tests, images } = form;
+  const signature = signatureOf(form) === undefined ? null : form.signature;
   const field = useRef<HTMLTextAreaElement>(null);
   const chooser = useRef<HTMLInputElement>(null);
   const takeImages = (event: Event, files: FileList | null | undefined): void => {
@@ -76,7 +78,7 @@ export function StatementEditor({ form }: { readonly form: Form }) {
     const timer = setTimeout(() => {
       call(
         "preview-form",
-        { problem, name, statement, timeMs, samples, images: images.map((each) => each.name) },
+        { problem, name, statement, timeMs, signature, samples, images: images.map((each) => each.name) },
         outdated.signal,
       ).then(
         (reply) => setPage(withImages(reply.page, images)),
@@ -87,7 +89,7 @@ export function StatementEditor({ form }: { readonly form: Form }) {
       clearTimeout(timer);
       outdated.abort();
     };
-  }, [problem, name, statement, timeMs, tests, images]);
+  }, [problem, name, statement, timeMs, signature, tests, images]);
   return (
     <div class="setup-statement">
       <div class="card padded setup-section">
@@ -111,7 +113,7 @@ export function StatementEditor({ form }: { readonly form: Form }) {
             ref={field}
             onPaste={(event) => takeImages(event, event.clipboardData?.files)}
             onDrop={(event) => takeImages(event, event.dataTransfer?.files)}
-            placeholder={text.statementExample}
+            placeholder={form.signature === null ? text.statementExample : text.function.statementExample}
             value={statement}
             onInput={({ currentTarget: { value } }) => edit(() => ({ statement: value }))}
           />

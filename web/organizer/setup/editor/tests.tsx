@@ -21,6 +21,9 @@ import {
   TESTS_MAX,
   withoutGenerated,
 } from "./form.ts";
+import { formatParameters, formatType, type Signature } from "../../../../src/model/functions/signature.ts";
+import { mistakeInArguments, mistakeInResult } from "../../../../src/model/functions/test-mistakes.ts";
+import { signatureOf } from "./function.tsx";
 
 const UNUSED_LISTED_MAX = 5;
 const ROWS = { min: 2, max: 8 };
@@ -31,6 +34,7 @@ export function TestsEditor({ form }: { readonly form: Form }) {
   const [note, setNote] = useState("");
   const [isBusy, setBusy] = useState(false);
   const used = usedTests(form);
+  const signature = signatureOf(form);
   const unanswered = used.filter(({ answer }) => isBlank(answer));
   const obstacle = form.solution.source.trim() === "" ? text.needsSolution : used.length === 0 ? text.needsTests : null;
   const generate = async (): Promise<void> => {
@@ -52,11 +56,14 @@ export function TestsEditor({ form }: { readonly form: Form }) {
   return (
     <section class="card padded setup-section">
       <h2>{text.tests}</h2>
-      <p class="muted">{text.testsMore}</p>
+      <p class="muted">
+        {text.testsMore}
+        {form.signature !== null && ` ${text.function.testsMore}`}
+      </p>
       <Subtasks subtasks={form.subtasks} />
       <ol class="setup-tests">
         {form.tests.map((row, at) => (
-          <Test key={row.key} row={row} number={at + 1} subtasks={form.subtasks.length} />
+          <Test key={row.key} row={row} number={at + 1} subtasks={form.subtasks.length} signature={signature} />
         ))}
       </ol>
       <div class="setup-buttons">
@@ -145,7 +152,9 @@ function Test({
   row,
   number,
   subtasks,
+  signature,
 }: {
+  readonly signature: Signature | undefined;
   readonly row: TestRow;
   readonly number: number;
   readonly subtasks: number;
@@ -183,12 +192,21 @@ function Test({
         )}
       </div>
       <Field
-        name={text.input}
+        name={signature ? t().problems.arguments : text.input}
+        placeholder={signature && formatParameters(signature)}
+        mistakeIn={(typed) => signature && mistakeInArguments(typed, signature)}
         title={title}
         data={row.input}
         onChange={(input) => change(withoutGenerated({ ...row, input }))}
       />
-      <Field name={text.answer} title={title} data={row.answer} onChange={(answer) => change({ ...row, answer })} />
+      <Field
+        name={signature ? t().problems.result : text.answer}
+        placeholder={signature && formatType(signature.result)}
+        mistakeIn={(typed) => signature && mistakeInResult(typed, signature)}
+        title={title}
+        data={row.answer}
+        onChange={(answer) => change({ ...row, answer })}
+      />
       <button
         type="button"
         class="button plain icon compact"
@@ -206,15 +224,18 @@ interface FieldProps {
   readonly name: string;
   readonly title: string;
   readonly data: Data;
+  readonly placeholder: string | undefined;
+  readonly mistakeIn: (typed: string) => string | undefined;
   readonly onChange: (data: Data) => void;
 }
 
-function Field({ name, title, data, onChange }: FieldProps) {
+function Field({ name, title, data, placeholder = name, mistakeIn, onChange }: FieldProps) {
   const text = editorTexts();
   if (data.text === null) {
     const size = data.type === "dropped" ? data.file.size : data.type === "stored" ? data.bytes : null;
     return <p class="muted small setup-large">{size === null ? text.deferred : text.large(name, bytes(size))}</p>;
   }
+  const mistake = data.text === "" ? undefined : mistakeIn(data.text);
   return (
     <div>
       <small class="muted setup-column" aria-hidden="true">
@@ -223,13 +244,15 @@ function Field({ name, title, data, onChange }: FieldProps) {
       <textarea
         class="input"
         aria-label={`${title}: ${name}`}
-        placeholder={name}
+        placeholder={placeholder}
+        aria-invalid={mistake !== undefined}
         spellcheck={false}
         wrap="off"
         rows={Math.max(ROWS.min, data.text.split("\n", ROWS.max).length)}
         value={data.text}
         onInput={(event) => onChange({ type: "typed", text: event.currentTarget.value })}
       />
+      {mistake !== undefined && <small class="setup-mistake">{mistake}</small>}
     </div>
   );
 }

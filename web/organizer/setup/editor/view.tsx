@@ -14,6 +14,7 @@ import { ProgramEditor } from "./solution.tsx";
 import { StatementEditor } from "./statement.tsx";
 import { TestsEditor } from "./tests.tsx";
 import { ComparisonWarnings } from "./comparison.tsx";
+import { FunctionJudging, KindChoice } from "./function.tsx";
 
 /** An answer with several decimals, or a whole number as Python prints it. */
 const DECIMAL = /(?:^|\s)-?\d+\.(?:\d{4,}|0)(?:\s|$)/;
@@ -52,11 +53,12 @@ export function ProblemEditor({ form }: { readonly form: Form }) {
       }}
     >
       <h1>{form.problem === null ? text.write : text.edit}</h1>
+      <KindChoice form={form} />
       <StatementEditor form={form} />
       <ProgramEditor form={form} kind="solution" />
       <GeneratorEditor form={form} />
       <TestsEditor form={form} />
-      <Judging form={form} />
+      {form.signature === null ? <Judging form={form} /> : <FunctionJudging form={form} />}
       <details open={hasStarter} onToggle={(event) => setHasStarter(event.currentTarget.open)} class="class-folded">
         <summary>{text.starter.solution}</summary>
         {hasStarter && <ProgramEditor form={form} kind="starter" />}

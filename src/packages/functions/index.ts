@@ -1,0 +1,53 @@
+/** Function problems: generates the starter code and the grader of each language from a signature. */
+import type { FunctionCode, FunctionTask } from "../../model/functions/grader-contract.ts";
+import { NotationError, parseSignature, type Signature } from "../../model/functions/signature.ts";
+import { type Language, LANGUAGE_NAMES } from "../../model/language-table.ts";
+import { cCode } from "./c.ts";
+import { cppCode } from "./cpp.ts";
+import { goCode } from "./go.ts";
+import { javaCode } from "./java.ts";
+import { javaScriptCode, typeScriptCode } from "./javascript.ts";
+import { kotlinCode } from "./kotlin.ts";
+import { pythonCode } from "./python.ts";
+import { KEYWORDS, LIBRARY_NAMES } from "./reserved-words.ts";
+
+export { mistakesInTests } from "./tests.ts";
+
+const GENERATORS = {
+  c: cCode,
+  cpp: cppCode,
+  python3: pythonCode,
+  javascript: javaScriptCode,
+  typescript: typeScriptCode,
+  java: javaCode,
+  kotlin: kotlinCode,
+  go: goCode,
+};
+
+type FunctionLanguage = keyof typeof GENERATORS;
+export const FUNCTION_LANGUAGES = Object.keys(GENERATORS) as readonly FunctionLanguage[];
+
+/** @param allowed the problem's languages. The name may be reserved in others. @throws NotationError */
+export function functionTaskOf(text: string, allowed: readonly Language[] = FUNCTION_LANGUAGES): FunctionTask {
+  const signature = parseSignature(text);
+  const { name } = signature;
+  if (/^(?:main$|Solution$|dikast)/.test(name)) throw new NotationError(`the function cannot be named "${name}"`);
+  const isReserved = (language: FunctionLanguage): boolean =>
+    KEYWORDS[language].has(name) || LIBRARY_NAMES[language]?.has(name) === true;
+  const clashing = FUNCTION_LANGUAGES.filter((language) => allowed.includes(language) && isReserved(language));
+  if (clashing.length > 0) {
+    const names = clashing.map((language) => LANGUAGE_NAMES[language]).join(", ");
+    throw new NotationError(`"${name}" is reserved in ${names}; give the function another name`);
+  }
+  const usable = FUNCTION_LANGUAGES.filter((language) => !isReserved(language));
+  return { signature, code: Object.fromEntries(usable.map((language) => [language, codeOf(signature, language)])) };
+}
+
+/** Arguments are passed by position, so a parameter that is named like a keyword can be renamed. */
+function codeOf(signature: Signature, language: FunctionLanguage): FunctionCode {
+  const parameters = signature.parameters.map(({ name, type }) => ({
+    name: KEYWORDS[language].has(name) ? `${name}_` : name,
+    type,
+  }));
+  return GENERATORS[language]({ ...signature, parameters });
+}

@@ -1,0 +1,115 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { bind, outlined } from "../../../sandbox/judging/functions/binding.ts";
+import { compareResult } from "../../../sandbox/judging/functions/call.ts";
+import { encodeArguments, splitOutput } from "../../../sandbox/judging/functions/wire.ts";
+import { isSameResult, parseResultRules } from "../../../src/model/functions/comparison.ts";
+import { CALLEE, REPLY, REPLY_MARK } from "../../../src/model/functions/grader-contract.ts";
+import { formatSignature, parseSignature } from "../../../src/model/functions/signature.ts";
+import { formatBriefly, formatValue, parseArguments, parseValue } from "../../../src/model/functions/values.ts";
+import { fc } from "../../support/properties.ts";
+import { BOUNDARIES, valueOf } from "./arbitraries.ts";
+
+const types = fc.record({ scalar: fc.constantFrom(...Object.keys(BOUNDARIES)), depth: fc.nat(4) });
+const typedValues = types.chain((type) => valueOf(type).map((value) => [type, value]));
+const replyWith = (bytes) => Buffer.from([...REPLY_MARK, REPLY.value, ...bytes]);
+
+test("function values: text and bytes keep every value, and printed text stays apart", () => {
+  fc.assert(
+    fc.property(typedValues, ([type, value]) => {
+      assert.deepEqual(parseValue(formatValue(value, type), type), value);
+      const whole = replyWith(encodeArguments({ parameters: [{ type }] }, [value]).subarray(4));
+      const { reply, printed } = splitOutput(Buffer.from([97, 255, ...whole, 98]), type, 1e6);
+      assert.deepEqual([reply.value, [...printed]], [value, [97, 255, 98]]);
+      assert.equal(splitOutput(whole.subarray(0, -1), type, 1e6).reply.type, "absent");
+    }),
+  );
+});
+
+test("function values: a reply that claims a huge list is refused unread", () => {
+  assert.equal(splitOutput(replyWith([255, 255, 255, 127]), { scalar: "int", depth: 1 }, 1e6).reply.type, "too-large");
+});
+
+test("function signatures: Python's spelling is read, and mistakes are named", () => {
+  assert.equal(
+    formatSignature(parseSignature("def f(a: list[List[str]],b:double) -> bool:")),
+    "f(a: string[][], b: float): bool",
+  );
+  for (const [text, message] of [
+    ["f(a: int)", /the result's type/],
+    ["f(int a): int", /as a name and a type/],
+    ["f(a: int, a: int): int", /two parameters/],
+    ["größe(): int", /not a valid name/],
+    ["f(): void", /not a type/],
+    ["f(): int[][][][][]", /nested 4 deep/],
+  ])
+    assert.throws(() => parseSignature(text), message);
+});
+
+test("function arguments: mistakes are named", () => {
+  const signature = parseSignature("f(a: int[], s: string): int");
+  for (const [text, message] of [
+    ["[1]", /s is missing/],
+    ['[1], "", 3', /there are more/],
+    ['[1 2], ""', /a: expected a comma or \]/],
+    ['[1.5], ""', /an integer/],
+    ['[2147483648], ""', /32 bits/],
+    ["[], “a”", /straight quotes/],
+    ['[], "a', /no closing quote/],
+    ['[], "\\u0000"', /U\+0000/],
+    ['[], "\\ud800"', /surrogate/],
+    ['[], "\\d"', /not an escape/],
+    ['s = "", a = []', /comes next, not s/],
+    ["[", /found nothing/],
+  ])
+    assert.throws(() => parseArguments(text, signature), message);
+});
+
+test("function results: order and tolerance", () => {
+  for (const [args, got, expected, isSame] of [
+    ["", "[1, 2]", "[2, 1]", false],
+    ["", "-0", "0", true],
+    ["", "0.30000000000000004", "0.3", false],
+    ["any_order", "[10, 9]", "[9, 10]", true],
+    ["any_order", "[1, 1, 2]", "[1, 2, 2]", false],
+    ["any_order", "[[1, 2]]", "[[2, 1]]", false],
+    ["any_order_nested", "[[1, 2], []]", "[[], [2, 1]]", true],
+    ["float_tolerance 0.01", "1005", "1000", true],
+    ["float_absolute_tolerance 0.01", "1005", "1000", false],
+    ["float_tolerance 0.01", "1", "1e999", false],
+    ["any_order float_tolerance 0.01", "[[1.001, 2], [1, 3]]", "[[1, 2], [1, 3]]", true],
+    ["any_order float_tolerance 0.01", "[[1.001, 2], [1, 2]]", "[[1, 2], [1, 3]]", false],
+  ]) {
+    const rules = parseResultRules(args.split(" ").filter(Boolean));
+    assert.equal(isSameResult(JSON.parse(got), JSON.parse(expected), rules, true), isSame, `${args}: ${got}`);
+  }
+  assert.equal(isSameResult(1005, 1000, parseResultRules(["float_tolerance", "0.01"]), false), false);
+});
+
+test("function results: a difference that the shortened list hides is named", () => {
+  const signature = parseSignature("f(): int[][]");
+  const row = Array.from({ length: 500 }, () => 0);
+  const result = [row, row.with(400, 7)];
+  const report = { ending: "returned", returned: formatBriefly(result, signature.result), printed: "" };
+  const { advice } = compareResult({ signature, result, report }, Buffer.from(JSON.stringify([row, row])), []);
+  assert.deepEqual(advice, { code: "element", index: "[1][400]", got: "7", expected: "0" });
+});
+
+test("function binding: the function is found wherever it is declared", () => {
+  for (const [language, source, callee] of [
+    ["cpp", "struct Dsu { int f(int) { return 0; } };\nauto f(int a) -> int { return a; }", "::f"],
+    ["cpp", "namespace mine { int f(int a) { return '}'; } }", "::mine::f"],
+    ["cpp", "struct Solution { int f(int); };\nint Solution::f(int a) { return a; }", "(new ::Solution())->f"],
+    [
+      "java",
+      "class A { int f() { return 0; } }\nclass Solution { /* static */ int f() throws Exception { return 1; } }",
+      "new Solution().f",
+    ],
+    ["java", 'class Übung { String s = "}"; static int f()\n{ if (f() > 0) { } return 1; } }', "Übung.f"],
+    ["kotlin", "data class P(val x: Int)\nobject Solution { fun f() = 1 }", "Solution.f"],
+    ["kotlin", "class Solution { companion object { fun f(): Int { return 1 } } }", "Solution.f"],
+  ]) {
+    const [{ bytes }] = bind(language, outlined({ name: "a", bytes: Buffer.from(source) }, language), "f", CALLEE);
+    assert.equal(String(bytes).split("\n").at(-1), callee, source);
+  }
+});
