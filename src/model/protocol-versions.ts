@@ -69,6 +69,8 @@ export const CAPABILITIES = {
   settling: 5,
   /** A login can be reset after finalizing, because late work can still be submitted and counted then. */
   finalLogins: 5,
+  /** Rejudgings and final tests skip a team whose programs the organizers have erased. */
+  erasedTeams: 5,
   /** In a rush, a retry carries only the ids of submissions. */
   reminders: 5,
   /** A task goes to the least-loaded cluster, unless the manifest asks for the lot. */

@@ -17,7 +17,7 @@ export function startRejudging(ledger: Ledger, selection: Selection): readonly L
   const found: LedgerSubmission[] = [];
   for (const submission of from) {
     if (found.length >= REJUDGED_MAX) break;
-    if (isSelected(selection, submission)) found.push(submission);
+    if (isSelected(ledger, selection, submission)) found.push(submission);
   }
   return found;
 }
@@ -29,7 +29,7 @@ export function rejudgeable(
   const groups = new Map<string, ReturnType<typeof rejudgeable>[number]>();
   for (const submission of ledger.submissions.values()) {
     const verdict = submission.verdict?.statement.verdict;
-    if (verdict === undefined || !isSelected(ALL, submission)) continue;
+    if (verdict === undefined || !isSelected(ledger, ALL, submission)) continue;
     const { problem, language } = submission;
     const key = `${problem} ${language} ${verdict}`;
     const group = groups.get(key) ?? { problem, language, verdict, submissions: 0 };
@@ -41,7 +41,13 @@ export function rejudgeable(
 
 const ALL: Selection = { submission: null, problem: null, language: null, verdict: null };
 
-function isSelected(selection: Selection, submission: LedgerSubmission): boolean {
+/** Judging it again would wait for its source forever. */
+export function isErased({ administration }: Ledger, { submitter }: LedgerSubmission): boolean {
+  return administration.teams.get(submitter)?.erased === true;
+}
+
+function isSelected(ledger: Ledger, selection: Selection, submission: LedgerSubmission): boolean {
+  if (isErased(ledger, submission)) return false;
   const { verdict, practice, dismissed, phase, rejudging } = submission;
   if (verdict === null || phase !== "settled" || practice || dismissed || rejudging !== null) return false;
   return (

@@ -29,6 +29,7 @@ export type TeamsError = "no-rosters" | "unknown-node" | "too-many";
 export function validateTeams(ledger: Ledger, teams: readonly TeamEntry[]): TeamsError | undefined {
   const { maps, basis, administration } = ledger;
   if (!supports(basis.manifest, "teams")) return "no-rosters";
+  if (teams.some(({ erased }) => erased) && !supports(basis.manifest, "erasedTeams")) return "no-rosters";
   for (const { id, enrolled, login } of teams) {
     // A machine signs with its one key, so it can have no login.
     const isMachine = maps.members.has(id) || administration.seats.wasSage(id);

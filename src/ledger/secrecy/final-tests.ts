@@ -2,7 +2,7 @@
 import { isOverForAll, type JudgedSubmission, lastCounted } from "../../contest/index.ts";
 import { type Action, type Hash, hashOf, type NodeId } from "../../model/index.ts";
 import { isSecretLevel } from "../../model/secrecy.ts";
-import { requeue } from "../administration/rejudging.ts";
+import { isErased, requeue } from "../administration/rejudging.ts";
 import type { LoggedAdminCommand, AdminCommandError, Rejudging } from "../administration/state.ts";
 import type { Ledger } from "../state.ts";
 import { isSealed, type LedgerSubmission } from "../submission.ts";
@@ -19,7 +19,9 @@ function pretested(ledger: Ledger, problem: string): readonly LedgerSubmission[]
     if (isSealed(submission)) return true;
     return ledger.basis.manifest.rules.type === "icpc" ? verdict === "AC" : verdict !== "CE";
   };
-  const made = [...ledger.submissions.values()].filter((each) => each.problem === problem && !each.practice);
+  const made = [...ledger.submissions.values()].filter(
+    (each) => each.problem === problem && !each.practice && !isErased(ledger, each),
+  );
   const replaced = problemOf(ledger, problem)?.optimization === undefined ? undefined : replacedAmong(ledger, made);
   const due = made.filter((each) => isPretested(ledger, each) && mayScore(each) && replaced?.has(each.id) !== true);
   const tried = due.length === 0 ? undefined : triedOnFinalTests(ledger, problem);

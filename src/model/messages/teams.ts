@@ -31,6 +31,8 @@ export const teamEntry = struct({
   login: optional(nodeId),
   /** The team's keys, encrypted with a generated password, so that it can sign in while no organizer is online. */
   vault: optional(struct({ locator: hash, box: bytes(VAULT_BYTES_MAX) })),
+  /** Its sources may be gone, so its verdicts stay as they are. Since protocol 5. */
+  erased: optional(literal(true)),
 });
 export type TeamEntry = ShapeOf<typeof teamEntry>;
 

@@ -86,7 +86,12 @@ export async function publishToLog(node: RosterNode, store: TeamStore): Promise<
     if (isFinal && !isNewLogin(ledger, entryOf(record, revision))) continue;
     // A vault takes a millisecond or two, and a leader must keep answering meanwhile.
     await setImmediate();
-    const entry = { ...entryOf(record, revision), ...vaultOf(ledger.basis.contest, record.login) };
+    const erased = supports(ledger.basis.manifest, "erasedTeams") ? record.isErased : undefined;
+    const entry = {
+      ...entryOf(record, revision),
+      ...vaultOf(ledger.basis.contest, record.login),
+      ...(erased && { erased }),
+    };
     const { length } = codec.encode(teamEntry, entry);
     if (bytes + length > ENTRIES_BYTES_MAX || entries.length === TEAMS_IN_COMMAND_MAX) {
       await send(node, entries);

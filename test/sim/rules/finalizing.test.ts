@@ -104,6 +104,21 @@ for (const freezeMs of [null, 60_000]) {
   });
 }
 
+test("finalizing: a team was erased: neither a rejudging nor the final tests need its programs", () => {
+  const s = contest({ finalTests: true });
+  const other = s.submit(2);
+  wait(s, 2);
+  s.order({ type: "teams", teams: [{ id: s.id(1), revision: 1, displayName: "Erased", erased: true }] });
+  s.order({ type: "rejudge", selection: ALL, reason: "" });
+  s.until(70);
+  finish(s);
+  const runs = [...s.ledger(2).administration.rejudgings.values()];
+  assert.deepEqual(
+    runs.map(({ submissions }) => submissions.map(({ id }) => id)),
+    [[other], [other]],
+  );
+});
+
 test("finalizing: a dispute can be closed, but only after the end", () => {
   const s = contest();
   assert.equal(send(s, { type: "close-disputes" }).code, "cannot-settle");
