@@ -9,6 +9,8 @@ import { readContest, readPackage } from "../../src/packages/index.ts";
 import { shownFiles } from "../../src/packages/shown/index.ts";
 import { writeTree } from "../support/trees.ts";
 import { setupRig } from "./rig.ts";
+import { testsOf } from "../../src/model/problem.ts";
+import { temporaryDirectory } from "../support/directories.ts";
 
 async function saved(t, first = {}) {
   const rig = await setupRig(t);
@@ -77,4 +79,15 @@ test("function problem: mistakes in problem.yaml are named with their line", asy
   assert.deepEqual((await read('function: "double(): int"\nlanguages: [python3, rust]')).problem.languages, [
     "python3",
   ]);
+});
+
+test("function problem: a contestant's download compares the samples as the judges do", async (t) => {
+  const example = await readPackage(path.join(import.meta.dirname, "../../examples/kinds/function"));
+  const files = await shownFiles(example.directory, example.problem);
+  const copy = await temporaryDirectory(t);
+  await writeTree(copy, Object.fromEntries(files.map((file) => [file.path, file.bytes])));
+  assert.deepEqual(
+    testsOf((await readPackage(copy)).problem.root).map(({ validatorArgs }) => validatorArgs),
+    [["any_order"], ["any_order"]],
+  );
 });

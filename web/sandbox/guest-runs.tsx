@@ -88,7 +88,12 @@ async function getReady(page: ProblemPage, language: Language, left: AbortSignal
   const languages = new Set([language, ...checkerLanguagesOf(kit)]);
   if (![...languages].every(isPossible)) return;
   // These could not be loaded once the host is off.
-  await Promise.all([import("../run/results.tsx"), import("../run/stress.tsx")]);
+  await Promise.all([
+    import("../run/results.tsx"),
+    import("../run/stress.tsx"),
+    import("../run/custom-test-editor.tsx"),
+    import("../run/function-tests.ts"),
+  ]);
   for (const each of languages) {
     if (states.peek()[each] !== undefined) continue;
     await sandbox.download([each], { signal: left });

@@ -166,7 +166,7 @@ const GRADER_FRAME = new RegExp(
   [
     String.raw`^ {2}File ".{0,200}${GRADER_NAME}.*\n(?: {4}.*\n){0,9}`,
     String.raw`^main\..{0,200}\n\t.{0,200}${GRADER_NAME}.*\n`,
-    String.raw`^[ \t]{1,9}at .{0,200}${GRADER_NAME}.*\n?`,
+    String.raw`^[ \t]{1,9}at .{0,200}(?:${GRADER_NAME}|\(node:internal|call \(native\)).*\n?`,
   ].join("|"),
   "gm",
 );

@@ -39,10 +39,12 @@ export async function compileFunction(
   const outcome = await compile([...bind(language, file, name, generated.grader), ...others]);
   const log = outcome.log.replaceAll(RENAMED_MAIN, "main");
   if (outcome.type === "compiled") return { ...outcome, log: log.includes(GRADER_NAME) ? "" : log };
-  if (!log.includes(GRADER_NAME) && !UNTYPED.includes(language)) return { ...outcome, log };
+  if (!log.includes(GRADER_NAME) && !log.includes("return 0;}") && !UNTYPED.includes(language))
+    return { ...outcome, log };
   // A missing brace shows up as errors in the grader, and excerpts would show the judge's edits.
   const alone = await compile(sources);
   if (alone.type === "rejected" && (UNTYPED.includes(language) || LOCATED_ERROR.test(alone.log))) return alone;
+  if (!log.includes(GRADER_NAME)) return { ...outcome, log };
   return rejected(`The judge cannot call ${name}. Check its parameters and the type of its result.`, declareIt);
 }
 

@@ -113,6 +113,9 @@ def call():
         if error.__traceback__.tb_next is not None or "argument" not in str(error):
             raise
         return ${REPLY.uncallable}, ""
+    except EOFError as error:
+        error.args = ("there is no input to read; use the function's parameters",)
+        raise
     except NameError as error:
         # The statement that should have defined the name is the cause.
         raise next((cause for cause, used in errors if error.name in used), error) from None

@@ -6,7 +6,7 @@ import { readdir, readFile, stat } from "node:fs/promises";
 import path from "node:path";
 import { ifMissing } from "../../files/index.ts";
 import { type Constants, constantsInFile } from "../../model/constants.ts";
-import type { Problem } from "../../model/problem.ts";
+import { type Problem, type TestGroup, testsOf } from "../../model/problem.ts";
 import { ROOT_STATEMENTS } from "../../model/statement-files.ts";
 import { markedToUtf8, toUtf8 } from "../../model/text.ts";
 import { INPUTS_FOLDER } from "../../model/answers.ts";
@@ -39,16 +39,14 @@ export interface ShownFile {
 /** `onTooLarge` gets each file that is left out because of the limits. */
 export async function shownFiles(
   directory: string,
-  {
-    constants,
-    validator,
-    outputOnly = [],
-    function: task,
-  }: Pick<Problem, "function" | "constants" | "validator" | "outputOnly">,
+  problem: Pick<Problem, "function" | "constants" | "validator" | "outputOnly"> & Partial<Pick<Problem, "root">>,
   onTooLarge: (path: string) => void = () => {},
 ): Promise<readonly ShownFile[]> {
+  const { constants, validator, outputOnly = [], function: task, root } = problem;
   const files = await filesIn(directory, constants, onTooLarge);
   if (task !== undefined) files.push(...generatedStarters(task, files));
+  if (task !== undefined && root !== undefined && validator.type === "default")
+    files.push(...sampleSettings(root, files));
   let total = files.reduce((sum, { bytes }) => sum + bytes.length, 0);
   for (const { name, inputFile } of outputOnly) {
     const file = path.join(directory, inputFile);
@@ -60,6 +58,14 @@ export async function shownFiles(
     }
   }
   return validator.type === "interactive" ? files.filter((file) => !INTERACTOR_INPUT.test(file.path)) : files;
+}
+
+/** The samples may inherit `any_order` from a file that is not shown, and a downloaded problem needs it too. */
+function sampleSettings(root: TestGroup, files: readonly ShownFile[]): readonly ShownFile[] {
+  const file = "data/sample/test_group.yaml";
+  const args = testsOf(root).find(({ id }) => id.startsWith("sample/"))?.validatorArgs ?? [];
+  if (args.length === 0 || files.some((each) => each.path === file)) return [];
+  return [{ path: file, bytes: new TextEncoder().encode(`output_validator_args: ${JSON.stringify(args)}\n`) }];
 }
 
 /** Converts text files to UTF-8, and returns other files unchanged. */

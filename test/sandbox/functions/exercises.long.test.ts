@@ -16,7 +16,7 @@ describe("function exercises", () => {
         assert.notEqual(verdict, "JE", said);
         assert.equal(scoreMicros / 1e6, mark, said);
         assert.match(said, message);
-        assert.doesNotMatch(said, /dikast|m4in/i);
+        assert.doesNotMatch(said, /dikast|m4in|node:internal/i);
       });
 });
 

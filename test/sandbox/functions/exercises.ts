@@ -15,6 +15,13 @@ export const EXERCISES = [
     ],
     attempts: [
       [
+        "ignores its parameters",
+        "python3",
+        "def add(a, b):\n    return int(input()) + int(input())",
+        0,
+        /use the function's parameters/,
+      ],
+      [
         "asks for input first",
         "python3",
         'x = int(input("x? "))\ndef add(a, b):\n    return a + b\nprint(add(x, 1))',

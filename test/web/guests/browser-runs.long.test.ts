@@ -109,6 +109,7 @@ test("page: a guest runs programs in their own browser", { skip: NO_BROWSER }, a
     await run("print(4)", "1 of 1 samples failed.");
     await run(DEEP, "This browser cannot finish the run exactly");
     await ada.getByRole("tab", { name: "Custom tests" }).click();
+    await ada.getByLabel("Input for your program").waitFor();
     await run("print(6 * 7)", "42");
     await checkView(ada, "host-off");
   });
