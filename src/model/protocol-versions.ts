@@ -83,6 +83,8 @@ export const CAPABILITIES = {
   memberRecovery: 5,
   /** A result names its language's profile, and the log says which sandbox the members judge with. */
   profiles: 5,
+  /** Every judge can call a submitted function. */
+  functions: 5,
   /** A feedback level, `score_mode: last`, and limits on where a login works. */
   officialRules: 5,
 } as const;

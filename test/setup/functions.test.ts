@@ -11,6 +11,8 @@ import { writeTree } from "../support/trees.ts";
 import { setupRig } from "./rig.ts";
 import { testsOf } from "../../src/model/problem.ts";
 import { temporaryDirectory } from "../support/directories.ts";
+import { replacementOf } from "../../src/node/organizer/replacement.ts";
+import { releasedSample } from "../support/released.ts";
 
 async function saved(t, first = {}) {
   const rig = await setupRig(t);
@@ -90,4 +92,11 @@ test("function problem: a contestant's download compares the samples as the judg
     testsOf((await readPackage(copy)).problem.root).map(({ validatorArgs }) => validatorArgs),
     [["any_order"], ["any_order"]],
   );
+});
+
+test("function problem: a contest of 0.4.0, whose judges may not know them, cannot get one", async () => {
+  using sample = releasedSample("7d256bc");
+  const [contest, sage] = ["contest", "sage"].map((name) => path.join(sample.directory, name));
+  await writeTree(contest, { "sum/problem.yaml": 'function: "add(a: int, b: int): int"\n' });
+  await assert.rejects(replacementOf(contest, "A", "", undefined, sage), /cannot become a function problem/);
 });

@@ -12,6 +12,7 @@ import type { LockedBundle } from "../../model/messages/manifest.ts";
 import { loadOrganized } from "./organizer.ts";
 import { revisedKeyOf, statementKeyOf } from "../../model/secrecy.ts";
 import type { ProblemEntry } from "../../model/messages/manifest.ts";
+import { supports } from "../../model/protocol-versions.ts";
 
 export interface Replacement {
   readonly label: string;
@@ -53,6 +54,11 @@ export async function replacementOf(
     throw new OrganizerError(
       "DIKAST_CONTEST_INVALID",
       `${problem.label} started without final tests, so it cannot get any now`,
+    );
+  if (problem.package.problem.function !== undefined && running && !supports(running, "functions"))
+    throw new OrganizerError(
+      "DIKAST_CONTEST_INVALID",
+      `${problem.label} cannot become a function problem, because an earlier version of dikast created this contest`,
     );
   // The running contest's level applies, even if the folder now has another.
   const statementKey = revisedKeyOf(running ?? {}, fromHex(key), root && statementKeyOf(root, entry));
