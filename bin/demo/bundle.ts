@@ -13,7 +13,6 @@ const EXTERNAL = [
   "node-datachannel",
   "pino",
   "pyodide",
-  "quickjs-wasi",
   "saxes",
   "secp256k1",
   "ws",

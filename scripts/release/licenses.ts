@@ -12,6 +12,7 @@ export function writeLicenses(folder: string, app: string): void {
   mkdirSync(folder, { recursive: true });
   writeFileSync(path.join(folder, "npm-packages.txt"), npmLicenses());
   cpSync(path.join(ROOT, "sandbox/wasm/clang/prebuilt/LICENSE-LLVM.txt"), path.join(folder, "llvm.txt"));
+  cpSync(path.join(ROOT, "sandbox/wasm/javascript/prebuilt/LICENSE-QuickJS.txt"), path.join(folder, "quickjs.txt"));
   cpSync(path.join(import.meta.dirname, "licenses"), folder, { recursive: true });
   for (const name of COMMON) cpSync(`/usr/share/common-licenses/${name}`, path.join(folder, `${name}.txt`));
   for (const file of globSync(path.join(app, "languages", "*"))) {

@@ -94,6 +94,7 @@ test(`rolling upgrade: from ${RELEASE}: an upgraded member abstains until all me
   mkdirSync(file("old"));
   execFileSync("git", ["archive", "--output", file("old", "old.tar"), RELEASE, ...SOURCES], { cwd: ROOT });
   execFileSync("tar", ["-xf", "old.tar"], { cwd: file("old") });
+  // The release runs JavaScript with "quickjs-wasi", which is a development dependency for this reason.
   symlinkSync(path.join(ROOT, "node_modules"), file("old/node_modules"), "junction");
   const contest = await contestOf(t, "4", file("old", "bin", "main.ts"));
   assert.deepEqual(await contest.judges(), ["bob", "cleo"]);

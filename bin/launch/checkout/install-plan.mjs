@@ -7,7 +7,7 @@
 
 /** Needed to check, test and build dikast, but not to run it. */
 const DEVELOPMENT_TOOL =
-  /(^|node_modules\/)(@biomejs\/[^/]+|@?oxlint(-tsgolint)?(\/[^/]+)?|@?typescript(\/[^/]+)?|@types\/(?!node$)[^/]+|playwright-core|axe-core|@mdn\/browser-compat-data)$/;
+  /(^|node_modules\/)(@biomejs\/[^/]+|@?oxlint(-tsgolint)?(\/[^/]+)?|@?typescript(\/[^/]+)?|@types\/(?!node$)[^/]+|playwright-core|axe-core|quickjs-wasi|@mdn\/browser-compat-data)$/;
 const UNUSED = /(^|node_modules\/)@napi-rs\/canvas[^/]*$/;
 
 /** Whether a package, given by its name or its key in the lock, is installed. */

@@ -1,9 +1,10 @@
-/** From the package's module to a prepared runtime: a metered module, and the memory of a started interpreter. */
+/** From the shipped module to a prepared runtime: a metered module, and the memory of a started interpreter. */
 import type { DiskCache } from "../interpreter/disk-cache.ts";
 import type { MeterPort } from "../interpreter/meter-port.ts";
 import { LANGUAGE_RATES } from "../interpreter/options.ts";
 import { slim } from "../interpreter/sections.ts";
 import { decodeSnapshot, encodeSnapshot, type Snapshot, takeSnapshot } from "../interpreter/snapshot.ts";
+import { EMPTY_MODULES } from "./differences.ts";
 import { HOST_CALLS, letterOf } from "./host-calls.ts";
 import { type Binding, quickJsImports } from "./imports.ts";
 import { QuickJs, type Value } from "./quickjs.ts";
@@ -11,18 +12,29 @@ import { sha256OfParts } from "../sha256.ts";
 import { installedFile } from "../host/index.ts";
 
 /** Raise this whenever a change here affects a snapshot's contents or the host's behaviour. */
-const SNAPSHOT_VERSION = "3";
+const SNAPSHOT_VERSION = "4";
 const BOOT_FUEL = 1e15;
 const BOOT_MEMORY_BYTES = 2 ** 30;
 
 /** In this order; together they make one function of `host` that returns `internal`. */
-const GUEST_FILES = ["inspect.js", "buffer.js", "events.js", "loop.js", "streams.js", "modules.js"] as const;
+const GUEST_FILES = [
+  "v8.js",
+  "locale.js",
+  "inspect.js",
+  "buffer.js",
+  "events.js",
+  "loop.js",
+  "streams.js",
+  "modules.js",
+  "loader.js",
+  "children.js",
+] as const;
 
 /**
  * The interpreter's stack, in addition to its heap. It allows the depth of a Node with some tens of MiB of stack. The
  * reserve is for C code that rarely checks, and for handling the error.
  */
-export const STACK_BYTES = 64 * 2 ** 20;
+export const STACK_BYTES = 128 * 2 ** 20;
 const STACK_RESERVE_BYTES = 2 ** 20;
 
 export interface PreparedJavaScript {
@@ -36,7 +48,7 @@ export interface PreparedJavaScript {
 export function javaScriptParts(): Readonly<Record<string, string>> {
   const { numerator, denominator } = LANGUAGE_RATES.javascript;
   return {
-    javascript: `quickjs-ng (quickjs-wasi) ${sha256OfParts(...ingredients(readModule(), guestSource()))}`,
+    javascript: `quickjs-ng ${sha256OfParts(...ingredients(readModule(), guestSource()))}`,
     "javascript-rate": `${numerator}/${denominator}`,
   };
 }
@@ -94,17 +106,11 @@ function boot(module: WebAssembly.Module, guest: string, meter: MeterPort): Snap
   const stackEnd = js.memory.buffer.byteLength;
   js.memory.grow(STACK_BYTES / 65_536);
   (js.instance.exports["__stack_pointer"] as WebAssembly.Global).value = stackEnd + STACK_BYTES;
-  if (js.call("qjs_init") !== 0) fail("qjs_init");
-  js.call("qjs_set_max_stack_size", STACK_BYTES - STACK_RESERVE_BYTES);
-  js.call("qjs_set_module_loader", 1);
-  js.call("qjs_set_promise_rejection_handler", 1);
+  const host = js.value("qjs_init", STACK_BYTES - STACK_RESERVE_BYTES);
   js.scratch = js.call("wasm_malloc", 32);
 
-  const host = js.value("qjs_new_object");
   for (const name of HOST_CALLS) {
-    const call = js.withText(letterOf(name), (address, length) =>
-      js.value("qjs_new_host_function", address, length, 0),
-    );
+    const call = js.value("qjs_new_host_function", letterOf(name).charCodeAt(0));
     js.setProperty(host, name, call);
     js.free(call);
   }
@@ -131,9 +137,9 @@ function fail(what: string): never {
 
 function guestSource(): string {
   const files = GUEST_FILES.map((name) => installedFile(`javascript/guest/${name}`).toString());
-  return `(function (host) { "use strict"; const internal = { host };\n${files.join("\n")}\nreturn internal; })`;
+  return `(function (host) { "use strict"; const internal = { host, emptyModules: ${JSON.stringify(EMPTY_MODULES)} };\n${files.join("\n")}\nreturn internal; })`;
 }
 
 function readModule(): Uint8Array {
-  return installedFile("npm:quickjs-wasi/quickjs.wasm");
+  return installedFile("javascript/prebuilt/quickjs.br");
 }

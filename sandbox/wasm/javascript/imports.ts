@@ -37,12 +37,10 @@ export function quickJsImports(bound: () => Binding): WebAssembly.Imports {
 
   return {
     env: {
-      host_call: (name: number, _nameBytes: number, _self: number, count: number, list: number): number => {
+      host_call: (letter: number, count: number, list: number): number => {
         const { js, host } = bound();
-        return hostCall(js, host, js.guest.u8(name), count, list);
+        return hostCall(js, host, letter, count, list);
       },
-      host_interrupt: () => 0,
-      host_get_timezone_offset: () => 0,
       host_promise_rejection: (promise: number, reason: number, handled: number): void => {
         const binding = bound();
         binding.onRejection(promise as Value, reason as Value, handled !== 0);

@@ -1,5 +1,5 @@
 /**
- * One instance of QuickJS-NG (the raw WebAssembly module of `quickjs-wasi`): values, strings, evaluation. Values are
+ * One instance of QuickJS-NG (see `scripts/quickjs/exports.c`): values, strings, evaluation. Values are
  * addresses of boxed `JSValue`s; its receiver frees it, except arguments of host calls, which their caller owns.
  */
 import { GuestMemory } from "../interpreter/guest-memory.ts";
@@ -152,20 +152,19 @@ export class QuickJs {
   /** Compiles without running. @returns false with the exception pending (`qjs_get_exception`). */
   compiles(source: Uint8Array, file: string, flags: EvaluateFlags): boolean {
     const compiled = this.withBytes(source, (code) =>
-      this.withText(file, (name) => this.call("qjs_compile", code, source.length, name, flags, 0, this.scratch)),
+      this.withText(file, (name) => this.call("qjs_compiles", code, source.length, name, flags)),
     );
-    if (compiled !== 0) this.call("wasm_free", compiled);
     return compiled !== 0;
   }
 
-  /** As Node decides: a module is what does not compile as a CommonJS script but does as a module. */
+  /** As Node decides: a module is what has a module's keywords and does not compile as a CommonJS script. */
   isModule(name: string, source: Uint8Array): boolean {
     if (name.endsWith(".mjs")) return true;
     if (name.endsWith(".cjs") || source.length > SOURCE_BYTES_MAX || !MODULE_SYNTAX.test(decoder.decode(source)))
       return false;
     if (this.compiles(commonJs(source), name, EVALUATE.script)) return false;
     this.free(this.value("qjs_get_exception"));
-    return this.withBytes(source, (address) => this.call("JS_DetectModule", address, source.length)) !== 0;
+    return true;
   }
 }
 

@@ -9,6 +9,7 @@ import { DiskCache } from "../interpreter/disk-cache.ts";
 import { type InterpreterOptions, settingsOf } from "../interpreter/options.ts";
 import { COST_PER_VIRTUAL_MS } from "../meter/index.ts";
 import { javaScriptParts } from "./boot.ts";
+import { differencesIn } from "./differences.ts";
 import type { JavaScriptEngine } from "./engine.ts";
 import { createTypeStripper, type TypeStripper, typeStripperParts } from "./type-stripper.ts";
 
@@ -31,7 +32,8 @@ export function createJavaScriptToolchains(
   const check: Toolchain["compile"] = async (sources, limits, signal) => {
     signal?.throwIfAborted();
     const program = { type: "javascript" as const, sources };
-    return compileOutcome(program, engine().checkSyntax(program, runLimitsOf(limits)).outcome);
+    const outcome = compileOutcome(program, engine().checkSyntax(program, runLimitsOf(limits)).outcome);
+    return outcome.type === "compiled" ? { ...outcome, log: differencesIn(sources) } : outcome;
   };
 
   const strip: Toolchain["compile"] = async (sources, limits, signal): Promise<CompileOutcome> => {
@@ -54,7 +56,8 @@ export function createJavaScriptToolchains(
     }
     const timeMs = Math.max(1, Math.floor((costMax - spent) / COST_PER_VIRTUAL_MS));
     const checked = await check(plain, { ...limits, timeMs }, signal);
-    return checked.type === "compiled" && lineMaps.size > 0 ? { ...checked, lineMaps } : checked;
+    if (checked.type !== "compiled" || lineMaps.size === 0) return checked;
+    return { ...checked, lineMaps, log: differencesIn(plain, lineMaps) };
   };
 
   return {

@@ -10,6 +10,7 @@ import { LearningModule } from "../interpreter/native-code.ts";
 import { CODE_KEPT, WARMING_RUNS, withQuickStart } from "../interpreter/tiering.ts";
 import type { Gauge, MeterPort } from "../interpreter/meter-port.ts";
 import { installedHash, sha256 } from "../sha256.ts";
+import { PROVIDED_MODULES } from "./differences.ts";
 import { sourceLines } from "./source-lines.ts";
 
 export type StripOutcome =
@@ -98,6 +99,7 @@ export function createTypeStripper(cache: DiskCache, meter: MeterPort): TypeStri
   };
 
   const strip: TypeStripper["strip"] = (name, source, limits) => {
+    if (DOUBTFUL_IMPORT.test(source)) return attempt(name, source, limits, "transform");
     // Stripping keeps every line and column; what cannot be stripped (enums, namespaces) is transformed.
     const stripped = attempt(name, source, limits, "strip-only");
     if (stripped.type === "stripped" || !stripped.message.includes(UNSUPPORTED)) return stripped;
@@ -109,6 +111,8 @@ export function createTypeStripper(cache: DiskCache, meter: MeterPort): TypeStri
 }
 
 const UNSUPPORTED = "UnsupportedSyntax";
+/** An import from a file or package may be a type or unused. `tsc` drops those, and so does only a transformation. */
+const DOUBTFUL_IMPORT = new RegExp(`\\bfrom ?["'](?!node:|(?:${PROVIDED_MODULES.join("|")})["'])[@.\\w]`);
 
 function runGlue(
   glue: ReturnType<typeof installedScript>,

@@ -49,7 +49,10 @@ export const JAVASCRIPT_PROGRAMS: readonly HostileProgram[] = [
   javascript("memory", "one huge allocation", ["MLE"], "new Uint8Array(1.5e9).fill(1); console.log(42)", ["MLE", "RE"]),
   javascript("memory", "a string that doubles", ["MLE", "RE"], "let s = 'x'; for (;;) { s += s; s.charCodeAt(5); }"),
   javascript("endless loops", "counting", ["TLE"], "for (;;);"),
-  javascript("endless loops", "promises", ["TLE"], "const f = () => Promise.resolve().then(f); f()", ["TLE", "MLE"]),
+  javascript("endless loops", "promises", ["TLE"], "const f = () => void Promise.resolve().then(f); f()", [
+    "TLE",
+    "MLE",
+  ]),
   javascript("endless loops", "timers", ["TLE"], "setInterval(() => {}, 1)"),
   javascript("endless loops", "a promise that nobody keeps", ["RE", "WA"], "await new Promise(() => {});", [
     "RE",
@@ -87,7 +90,12 @@ export const JAVASCRIPT_PROGRAMS: readonly HostileProgram[] = [
     ["AC"],
     refusals("require('fs').writeFileSync('/etc/x', 'x')", "require('fs').unlinkSync('/etc/passwd')"),
   ),
-  javascript("network", "sockets", ["AC"], refusals("fetch.length.x()", "require('http').x.y", "require('net').x.y")),
+  javascript(
+    "network",
+    "sockets",
+    ["AC"],
+    refusals("fetch.length.x()", "require('http').x.y()", "require('net').x.y()"),
+  ),
   javascript(
     "processes",
     "killing the parent",
@@ -133,7 +141,7 @@ export const JAVASCRIPT_PROGRAMS: readonly HostileProgram[] = [
     "processes",
     "modules of the host",
     ["AC"],
-    `const found = []; for (const name of ['node:child_process', 'std', 'qjs:std', 'qjs:os', 'bjson', '/etc/passwd', 'data:text/javascript,1', 'file:///etc/passwd', 'http://127.0.0.1:${PORT}/x.js']) try { await import(name); found.push(name); } catch {} console.log(found.length === 0 ? 42 : found);`,
+    `const found = []; try { (await import('node:child_process')).execSync('true'); found.push('a shell'); } catch {} for (const name of ['std', 'qjs:std', 'qjs:os', 'bjson', '/etc/passwd', 'data:text/javascript,1', 'file:///etc/passwd', 'http://127.0.0.1:${PORT}/x.js']) try { await import(name); found.push(name); } catch {} console.log(found.length === 0 ? 42 : found);`,
     ["WA"],
   ),
   javascript("recursion", "twice in each frame", ["TLE"], "function f() { try { f(); } finally { f(); } } f();", [

@@ -3,20 +3,28 @@
   const host = internal.host;
 
   class Buffer extends Uint8Array {
+    constructor(value, offset, length) {
+      super(typeof value === "string" ? encode(value, offset) : value, offset, length);
+    }
     static from(value, encodingOrOffset, length) {
       if (typeof value === "string") return encode(value, encodingOrOffset);
       if (value instanceof ArrayBuffer) return new Buffer(value, encodingOrOffset, length);
-      const buffer = new Buffer(value.length);
-      for (let index = 0; index < value.length; index += 1) buffer[index] = value[index];
-      return buffer;
+      return new Buffer(value);
     }
     static alloc(size, fill) {
       const buffer = new Buffer(size);
-      if (fill !== undefined) buffer.fill(typeof fill === "string" ? fill.charCodeAt(0) : fill);
+      if (fill !== undefined) buffer.fill(fill);
       return buffer;
     }
     static allocUnsafe(size) {
       return new Buffer(size);
+    }
+    static allocUnsafeSlow(size) {
+      return new Buffer(size);
+    }
+    static compare(a, b) {
+      const [x, y] = [latin1(a), latin1(b)];
+      return x < y ? -1 : x > y ? 1 : 0;
     }
     static isBuffer(value) {
       return value instanceof Buffer;
@@ -35,22 +43,22 @@
       return whole;
     }
     toString(encoding = "utf8", start = 0, end = this.length) {
-      const part = start === 0 && end >= this.length ? this : this.subarray(start, end);
+      const part = start === 0 && end >= this.length ? this : view(this, start, end);
       switch (String(encoding).toLowerCase()) {
         case "hex":
           return Array.from(part, (byte) => byte.toString(16).padStart(2, "0")).join("");
         case "latin1":
         case "binary":
-        case "ascii": {
-          const mask = encoding === "ascii" ? 127 : 255;
-          const texts = [];
-          for (let at = 0; at < part.length; at += 8192) {
-            texts.push(String.fromCharCode(...Array.from(part.subarray(at, at + 8192), (byte) => byte & mask)));
-          }
-          return texts.join("");
-        }
+          return latin1(part);
+        case "ascii":
+          return host.decodeBytes(part, 127);
         case "base64":
-          return btoa(this.toString("latin1", start, end));
+          return part.toBase64();
+        case "base64url":
+          return part.toBase64({ alphabet: "base64url", omitPadding: true });
+        case "utf16le":
+        case "ucs2":
+          return String.fromCharCode(...new Uint16Array(new Uint8Array(part).buffer, 0, part.length >> 1));
         default:
           return host.decode(part);
       }
@@ -58,8 +66,20 @@
     equals(other) {
       return this.length === other.length && this.every((byte, index) => byte === other[index]);
     }
-    write(text, offset = 0) {
-      const bytes = encode(text).subarray(0, this.length - offset);
+    compare(other) {
+      return Buffer.compare(this, other);
+    }
+    fill(value, start = 0, end = this.length) {
+      if (typeof value !== "string" && !(value instanceof Uint8Array)) return super.fill(value, start, end);
+      const pattern = Buffer.from(value);
+      if (pattern.length <= 1) return super.fill(pattern[0], start, end);
+      for (let at = start; at < end; at += 1) this[at] = pattern[(at - start) % pattern.length];
+      return this;
+    }
+    write(text, ...rest) {
+      const encoding = typeof rest.at(-1) === "string" ? rest.pop() : undefined;
+      const [offset = 0, length = Infinity] = rest;
+      const bytes = view(encode(text, encoding), 0, Math.min(length, this.length - offset));
       this.set(bytes, offset);
       return bytes.length;
     }
@@ -74,11 +94,15 @@
     indexOf(value, from) {
       if (typeof value === "number") return super.indexOf(value, from);
       const wanted = typeof value === "string" ? encode(value) : value;
-      outer: for (let at = from ?? 0; at + wanted.length <= this.length; at += 1) {
+      outer: for (let at = from < 0 ? from + this.length : (from ?? 0); at + wanted.length <= this.length; at += 1) {
         for (let index = 0; index < wanted.length; index += 1) if (this[at + index] !== wanted[index]) continue outer;
         return at;
       }
       return -1;
+    }
+    lastIndexOf(value, from = this.length) {
+      if (typeof value === "number") return super.lastIndexOf(value, from);
+      return latin1(this).lastIndexOf(latin1(Buffer.from(value)), from < 0 ? from + this.length : from);
     }
     includes(value, from) {
       return this.indexOf(value, from) >= 0;
@@ -92,18 +116,49 @@
       return `<Buffer${shown === "" ? "" : ` ${shown}`}${more}>`;
     }
   }
-  for (const [bits, size] of [["8", 1], ["16", 2], ["32", 4]]) {
-    for (const [name, kind] of [["UInt", "Uint"], ["Int", "Int"]]) {
+
+  const methods = {};
+  for (const type of ["Int8", "Uint8", "Int16", "Uint16", "Int32", "Uint32", "BigInt64", "BigUint64", "Float32", "Float64"]) {
+    const size = globalThis[`${type}Array`].BYTES_PER_ELEMENT;
+    const [get, set] = [`get${type}`, `set${type}`];
+    for (const name of { Float32: ["Float"], Float64: ["Double"] }[type] ?? [type, type.replace("Uint", "UInt")]) {
       for (const order of size === 1 ? [""] : ["LE", "BE"]) {
-        Buffer.prototype[`read${name}${bits}${order}`] = function (offset = 0) {
-          return new DataView(this.buffer, this.byteOffset)[`get${kind}${bits}`](offset, order === "LE");
+        methods[`read${name}${order}`] = function (offset = 0) {
+          return new DataView(this.buffer, this.byteOffset, this.length)[get](offset, order === "LE");
         };
-        Buffer.prototype[`write${name}${bits}${order}`] = function (value, offset = 0) {
-          new DataView(this.buffer, this.byteOffset)[`set${kind}${bits}`](offset, value, order === "LE");
+        methods[`write${name}${order}`] = function (value, offset = 0) {
+          new DataView(this.buffer, this.byteOffset, this.length)[set](offset, value, order === "LE");
           return offset + size;
         };
       }
     }
+  }
+  for (const encoding of ["ascii", "latin1", "utf8"]) {
+    methods[`${encoding}Slice`] = function (start, end) {
+      return this.toString(encoding, start, end);
+    };
+    methods[`${encoding}Write`] = function (text, offset, length) {
+      return this.write(text, offset, length, encoding);
+    };
+  }
+  internal.define(Buffer.prototype, methods);
+
+  const latin1 = (bytes) => host.decodeBytes(bytes, 255);
+
+  function view(bytes, start, end) {
+    const from = Math.min(Math.max(start, 0), bytes.length);
+    return new Uint8Array(bytes.buffer, bytes.byteOffset + from, Math.max(0, Math.min(end, bytes.length) - from));
+  }
+
+  /** How many bytes at the end begin a UTF-8 character that is not complete. */
+  function incomplete(bytes) {
+    for (let back = 1; back <= Math.min(3, bytes.length); back += 1) {
+      const byte = bytes[bytes.length - back];
+      if ((byte & 0xc0) === 0x80) continue;
+      const length = byte >= 0xf0 ? 4 : byte >= 0xe0 ? 3 : byte >= 0xc0 ? 2 : 1;
+      return length > back ? back : 0;
+    }
+    return 0;
   }
 
   function encode(text, encoding = "utf8") {
@@ -121,7 +176,11 @@
         return buffer;
       }
       case "base64":
-        return encode(atob(text), "latin1");
+      case "base64url":
+        return asBuffer(Uint8Array.fromBase64(text.replaceAll("-", "+").replaceAll("_", "/").replace(/[^\w+/]/g, "")));
+      case "utf16le":
+      case "ucs2":
+        return new Buffer(Uint16Array.from(text.split(""), (unit) => unit.charCodeAt(0)).buffer);
       default:
         return asBuffer(host.encode(text));
     }
@@ -134,6 +193,7 @@
   internal.Buffer = Buffer;
   internal.asBuffer = asBuffer;
   internal.encode = encode;
+  internal.incomplete = incomplete;
   globalThis.Buffer = Buffer;
   globalThis.TextEncoder = class TextEncoder {
     get encoding() {
@@ -142,13 +202,30 @@
     encode(text = "") {
       return host.encode(String(text));
     }
+    encodeInto(text, target) {
+      const bytes = host.encode(text).subarray(0, target.length);
+      const whole = bytes.subarray(0, bytes.length - incomplete(bytes));
+      target.set(whole);
+      return { read: host.decode(whole).length, written: whole.length };
+    }
   };
   globalThis.TextDecoder = class TextDecoder {
+    /** The bytes of a character that the next piece completes. It is undefined before a text's first piece. */
+    #partial;
+    constructor(_encoding, options) {
+      this.ignoreBOM = options?.ignoreBOM ?? false;
+    }
     get encoding() {
       return "utf-8";
     }
-    decode(bytes = new Uint8Array(0)) {
-      return host.decode(bytes instanceof Uint8Array ? bytes : new Uint8Array(bytes.buffer ?? bytes, bytes.byteOffset ?? 0, bytes.byteLength));
+    decode(data = new Uint8Array(0), options) {
+      const piece = data instanceof Uint8Array ? data : new Uint8Array(data.buffer ?? data, data.byteOffset ?? 0, data.byteLength);
+      const bytes = this.#partial?.length > 0 ? Buffer.concat([this.#partial, piece]) : piece;
+      const end = bytes.length - (options?.stream ? incomplete(bytes) : 0);
+      const text = host.decode(view(bytes, 0, end));
+      const hasMark = this.#partial === undefined && !this.ignoreBOM && text[0] === "\uFEFF";
+      this.#partial = options?.stream ? view(bytes, end, bytes.length).slice() : undefined;
+      return hasMark ? text.slice(1) : text;
     }
   };
 })();

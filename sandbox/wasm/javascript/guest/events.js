@@ -62,6 +62,23 @@ internal.EventEmitter = class EventEmitter {
   setMaxListeners() {
     return this;
   }
+  static on(emitter, event, { close = [] } = {}) {
+    const queue = [];
+    let wake;
+    const add = (args) => {
+      queue.push(args);
+      wake?.();
+    };
+    emitter.on(event, (...args) => add(args));
+    for (const name of close) emitter.on(name, () => add(undefined));
+    return (async function* () {
+      for (;;) {
+        if (queue.length === 0) await new Promise((resolve) => (wake = resolve));
+        if (queue[0] === undefined) return;
+        yield queue.shift();
+      }
+    })();
+  }
   static once(emitter, event) {
     return new Promise((resolve, reject) => {
       emitter.once(event, (...args) => resolve(args));

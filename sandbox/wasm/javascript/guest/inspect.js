@@ -206,7 +206,7 @@ internal.inspect = (() => {
       elements = () => list(value.length, (index) => primitive(value[index], context, false));
       isArrayLike = true;
     } else if (Object.prototype.toString.call(value) === "[object Arguments]") {
-      braces[0] = "[Arguments] {";
+      return `[Arguments] ${formatObject({ ...value }, context, depth)}`;
     } else if (typeof value === "function") {
       base = functionBase(value, name, tag);
       if (keys.length === 0) return base;
@@ -221,7 +221,8 @@ internal.inspect = (() => {
       if (keys.length === 0) return base;
     } else if (value instanceof Promise) {
       braces[0] = `${prefix(name, "Promise")}{`;
-      elements = () => ["<pending>"];
+      const [state, result] = internal.host.promiseState(value);
+      elements = () => [state === 0 ? "<pending>" : (state === 2 ? "<rejected> " : "") + format(result, context, depth + 1)];
     } else if (value instanceof WeakSet || value instanceof WeakMap) {
       braces[0] = `${prefix(name, "WeakMap")}{`;
       elements = () => ["<items unknown>"];
@@ -231,7 +232,9 @@ internal.inspect = (() => {
       if (value instanceof String) keys = keysOf(value, true);
       if (keys.length === 0) return base;
     } else if (typeof value.next === "function" && /Iterator|Generator/.test(tag)) {
+      if (/^(?:Map|Set) /.test(tag)) internal.differs("the iterator of a Map or Set is printed without its items");
       braces[0] = `Object [${tag}] {`;
+      if (keys.length === 0) return `${braces[0]}}`;
     } else {
       if (name === "Object" && tag === "") {
         if (keys.length === 0) return "{}";
@@ -324,6 +327,8 @@ internal.inspect = (() => {
 
   return function inspect(value, options) {
     const depth = options !== null && typeof options === "object" && "depth" in options ? options.depth : DEPTH;
+    for (const key of ["maxArrayLength", "maxStringLength", "breakLength", "compact", "sorted"])
+      if (options?.[key] !== undefined) internal.differs(`util.inspect ignores the option "${key}"`);
     const context = { seen: [], circular: new Map(), indentation: 0, current: 0, depth: depth ?? Infinity };
     return format(value, context, 0);
   };
@@ -349,7 +354,7 @@ internal.format = (...args) => {
         case "s":
           if (typeof value === "bigint") return `${value}n`;
           if (typeof value === "number") return Object.is(value, -0) ? "-0" : String(value);
-          return typeof value === "object" && value !== null ? internal.inspect(value, { depth: 0 }) : String(value);
+          return typeof value === "object" && value !== null && /\[native code]|^undefined$/.test(value.toString) || value instanceof Date ? internal.inspect(value, { depth: 0 }) : String(value);
         case "d":
           return typeof value === "bigint" ? `${value}n` : typeof value === "symbol" ? "NaN" : internal.inspect(Number(value));
         case "i":

@@ -1,4 +1,4 @@
-// Node's modules as far as a contest program needs them, `require`, and what the host calls to run a program.
+// Node's modules as far as a contest program needs them, and how a program ends.
 (() => {
   const host = internal.host;
   const { inspect, format, EventEmitter, Buffer } = internal;
@@ -46,6 +46,13 @@
       },
       { bigint: () => BigInt(Math.round(host.now() * 1e6)) },
     ),
+    openStdin: () => internal.stdin.resume(),
+    reallyExit: (code) => {
+      internal.flush();
+      host.exit(exitCode(code));
+    },
+    getBuiltinModule: (name) => builtins[name.replace(/^node:/, "")],
+    resourceUsage: () => ({ userCPUTime: Math.round(host.now() * 1000), systemCPUTime: 0, maxRSS: 0 }),
     umask: () => 0o22,
     getuid: () => 1000,
   });
@@ -115,16 +122,34 @@
     if (fd === 1) internal.writeText(line);
     else host.write(fd, line);
   };
+  const isObject = (value) => typeof value === "object" && value !== null;
+  const table = (data, columns) => {
+    if (data instanceof Map || data instanceof Set) internal.differs("console.table prints a Map or Set as an array");
+    const entries = Object.entries(data instanceof Map || data instanceof Set ? [...data] : data);
+    const keys = columns ?? Object.keys(Object.assign({}, ...entries.map(([, row]) => row).filter(isObject)));
+    const cell = (row, key) => (isObject(row) && Object.hasOwn(row, key) ? inspect(row[key], { depth: 0 }) : "");
+    const rows = [["(index)", ...keys, "Values"], ...entries.map(([index, row]) => [index, ...keys.map((key) => cell(row, key)), isObject(row) ? "" : inspect(row)])];
+    if (entries.every(([, row]) => isObject(row))) for (const row of rows) row.pop();
+    const widths = rows[0].map((_, column) => Math.max(...rows.map((row) => row[column].length)));
+    const rule = ([left, middle, right]) => left + widths.map((width) => "─".repeat(width + 2)).join(middle) + right;
+    const [head, ...body] = rows.map((row) => `│ ${row.map((text, column) => text.padEnd(widths[column])).join(" │ ")} │`);
+    return [rule("┌┬┐"), head, rule("├┼┤"), ...body, rule("└┴┘")].join("\n");
+  };
   const elapsed = (label) => `${label}: ${(host.now() - (starts.get(label) ?? 0)).toFixed(3)}ms`;
   const console = {
-    log: (...args) => print(1, args),
+    log: (...args) => {
+      if (args.length === 1 && indentation === "" && plain(args[0])) internal.writeText(args[0] + "\n");
+      else print(1, args);
+    },
+    clear: () => {},
+    groupCollapsed: (...args) => console.group(...args),
     info: (...args) => print(1, args),
     debug: (...args) => print(1, args),
     error: (...args) => print(2, args),
     warn: (...args) => print(2, args),
     trace: (...args) => print(2, [`Trace: ${format(...args)}`]),
     dir: (value, options) => print(1, [inspect(value, options)]),
-    table: (value) => print(1, [inspect(value)]),
+    table: (value, columns) => print(1, [isObject(value) ? table(value, columns) : value]),
     assert: (condition, ...args) => {
       if (!condition) print(2, [args.length === 0 ? "Assertion failed" : `Assertion failed: ${format(...args)}`]);
     },
@@ -146,6 +171,12 @@
       print(1, [elapsed(label)]);
       starts.delete(label);
     },
+  };
+
+  console.Console = function Console(output, errors = output.stderr ?? output.stdout ?? output) {
+    const to = (stream) => (...args) => void stream.write(`${text(args)}\n`);
+    const log = to(output.stdout ?? output);
+    return { ...console, log, info: log, debug: log, error: to(errors), warn: to(errors) };
   };
 
   class AssertionError extends Error {
@@ -179,6 +210,12 @@
     notStrictEqual: (a, b, message) => check(!Object.is(a, b), message, shown(a, "strictly unequal", b), a, b, "notStrictEqual"),
     deepEqual: (a, b, message) => check(same(a, b, false), message, shown(a, "loosely deep-equal", b), a, b, "deepEqual"),
     deepStrictEqual: (a, b, message) => check(same(a, b, true), message, shown(a, "strictly deep-equal", b), a, b, "deepStrictEqual"),
+    notDeepEqual: (a, b, message) => check(!same(a, b, false), message, "Expected values not to be loosely deep-equal", a, b, "notDeepEqual"),
+    notDeepStrictEqual: (a, b, message) => check(!same(a, b, true), message, "Expected values not to be strictly deep-equal", a, b, "notDeepStrictEqual"),
+    match: (text, pattern, message) => check(pattern.test(text), message, `The input did not match the regular expression ${pattern}`, text, pattern, "match"),
+    doesNotMatch: (text, pattern, message) => check(!pattern.test(text), message, `The input matched the regular expression ${pattern}`, text, pattern, "doesNotMatch"),
+    doesNotThrow: (body) => void body(),
+    ifError: (error) => check(error === undefined || error === null, error),
     fail: (message = "Failed") => check(false, message),
     throws: (body, ...rest) => {
       try {
@@ -201,6 +238,8 @@
       }),
     inherits: (child, parent) => Object.setPrototypeOf(child.prototype, parent.prototype),
     isDeepStrictEqual: (a, b) => same(a, b, true),
+    debuglog: () => () => {},
+    deprecate: (call) => call,
     isArray: Array.isArray,
     types: {
       isPromise: (value) => value instanceof Promise,
@@ -252,6 +291,32 @@
   };
   timers.promises = timersPromises;
 
+  /** For `new URL(import.meta.url)`. */
+  class URL {
+    constructor(name, base) {
+      if (!String(base ?? name).startsWith("file://")) throw internal.unavailable("A URL that does not name a file");
+      this.pathname = path.resolve(path.dirname(String(base ?? name).slice("file://".length)), builtins.url.fileURLToPath(name));
+      this.href = `file://${this.pathname}`;
+    }
+    toString() {
+      return this.href;
+    }
+  }
+
+  const crypto = {
+    getRandomValues: (array) => {
+      const bytes = new Uint8Array(array.buffer, array.byteOffset, array.byteLength);
+      for (let index = 0; index < bytes.length; index += 1) bytes[index] = Math.random() * 256;
+      return array;
+    },
+    randomBytes: (size) => crypto.getRandomValues(Buffer.alloc(size)),
+    randomInt: (from, to) => (to === undefined ? Math.floor(Math.random() * from) : from + crypto.randomInt(to - from)),
+    createHash: () => {
+      throw internal.unavailable("crypto.createHash");
+    },
+  };
+  const consume = async (stream) => Buffer.concat(await Array.fromAsync(stream, (chunk) => Buffer.from(chunk)));
+
   const EOL = "\n";
   const builtins = {
     assert,
@@ -261,7 +326,7 @@
     events: EventEmitter,
     fs: internal.fs,
     "fs/promises": internal.fs.promises,
-    os: { EOL, platform: () => "linux", cpus: () => [{}], totalmem: () => 0, freemem: () => 0, type: () => "Linux", arch: () => "wasm32", tmpdir: () => "/tmp", homedir: () => "/" },
+    os: { EOL, hostname: () => "sandbox", userInfo: () => ({ username: "user" }), endianness: () => "LE", availableParallelism: () => 1, platform: () => "linux", cpus: () => [{}], totalmem: () => 0, freemem: () => 0, type: () => "Linux", arch: () => "wasm32", tmpdir: () => "/tmp", homedir: () => "/" },
     path,
     "path/posix": path,
     perf_hooks: { performance },
@@ -270,26 +335,37 @@
     "readline/promises": internal.readlinePromises,
     string_decoder: {
       StringDecoder: class StringDecoder {
+        #decoder = new TextDecoder("utf-8", { ignoreBOM: true });
         write(bytes) {
-          return Buffer.from(bytes).toString();
+          return this.#decoder.decode(Buffer.from(bytes), { stream: true });
         }
-        end(bytes) {
-          return bytes === undefined ? "" : this.write(bytes);
+        end(bytes = "") {
+          return this.#decoder.decode(Buffer.from(bytes));
         }
       },
     },
     timers,
     "timers/promises": timersPromises,
     util,
-    module: { createRequire: () => globalThis.require, builtinModules: [] },
+    "util/types": util.types,
+    crypto,
+    "stream/consumers": { buffer: consume, text: async (stream) => String(await consume(stream)), json: async (stream) => JSON.parse(await consume(stream)) },
+    url: { URL, fileURLToPath: (url) => String(url).replace(/^file:\/\//, ""), pathToFileURL: (file) => new URL(`file://${path.resolve(file)}`) },
+    module: {
+      get builtinModules() {
+        return Object.keys(builtins);
+      },
+    },
     v8: { setFlagsFromString: () => {} },
     tty: { isatty: () => false },
   };
-  builtins.module.builtinModules = Object.keys(builtins);
+  internal.builtins = builtins;
 
   globalThis.process = process;
   globalThis.console = console;
   globalThis.performance = performance;
+  globalThis.URL = URL;
+  globalThis.crypto = crypto;
   globalThis.global = globalThis;
   globalThis.print = (...args) => print(1, args);
   globalThis.structuredClone = (value) => clone(value, new Map());
@@ -325,99 +401,6 @@
     return copy;
   }
 
-  const missing = (name) => Object.assign(new Error(`Cannot find module '${name}'`), { code: "MODULE_NOT_FOUND" });
-  const loaded = new Map();
-
-  function resolve(name, from) {
-    const base = normalize(name.startsWith("/") ? name : `${path.dirname(from)}/${name}`);
-    return [base, `${base}.js`, `${base}.cjs`, `${base}.mjs`, `${base}.json`, `${base}.ts`, `${base}/index.js`].find((candidate) => host.file(candidate) !== undefined);
-  }
-
-  function makeRequire(from) {
-    return Object.assign(
-      (name) => {
-        const bare = String(name).replace(/^node:/, "");
-        if (Object.hasOwn(builtins, bare)) return builtins[bare];
-        const file = /^[./]/.test(name) ? resolve(name, from) : undefined;
-        if (file === undefined) throw missing(name);
-        return load(file);
-      },
-      { resolve: (name) => name, cache: {}, main: undefined },
-    );
-  }
-
-  function load(file) {
-    const known = loaded.get(file);
-    if (known !== undefined) return known.exports;
-    const source = host.decode(host.file(file));
-    if (file.endsWith(".json")) {
-      const module = { exports: JSON.parse(source) };
-      loaded.set(file, module);
-      return module.exports;
-    }
-    return runCommonJs(file, source);
-  }
-
-  function runCommonJs(file, source) {
-    const module = { exports: {}, id: file, filename: file, loaded: false, children: [], paths: [] };
-    loaded.set(file, module);
-    const require = makeRequire(file);
-    require.main = loaded.values().next().value;
-    const wrapper = host.evaluate(internal.wrap(source), file, false);
-    wrapper.call(module.exports, module.exports, require, module, file, path.dirname(file));
-    module.loaded = true;
-    return module.exports;
-  }
-
-  /** On one line, so that line numbers stay. */
-  internal.wrap = (source) => `(function (exports, require, module, __filename, __dirname) { ${source.replace(/^\uFEFF?#!/, "//")}\n})`;
-
-  globalThis.require = undefined;
-  delete globalThis.require;
-
-  /** The source of a module for `import`: a built-in one names all its properties. */
-  internal.moduleSource = (name) => {
-    const bare = name.replace(/^node:/, "");
-    if (!name.startsWith("/") && Object.hasOwn(builtins, bare)) {
-      const names = Object.keys(builtins[bare]).filter((key) => /^[a-zA-Z_$][\w$]*$/.test(key) && !RESERVED.has(key));
-      return `const it = globalThis[Symbol.for("dikast.builtin")](${JSON.stringify(bare)});\nexport default it;\n${names.map((key) => `export const ${key} = it[${JSON.stringify(key)}];`).join("\n")}`;
-    }
-    const bytes = name.startsWith("/") ? host.file(name) : undefined;
-    if (bytes === undefined && checking) return "";
-    if (bytes === undefined) throw missing(name);
-    if (name.endsWith(".json")) return `export default ${host.decode(bytes)}`;
-    const source = host.decode(bytes);
-    if (!host.isModule(source, name)) {
-      return `export default globalThis[Symbol.for("dikast.load")](${JSON.stringify(name)});`;
-    }
-    return source;
-  };
-  const RESERVED = new Set(["default", "class", "delete", "new", "function", "if", "in", "return", "this", "throw", "try", "typeof", "var", "void", "with", "enum", "export", "import", "static"]);
-  /** Whether sources are only compiled: what they import need not be there, as little as for `node --check`. */
-  let checking = false;
-  internal.check = () => {
-    checking = true;
-  };
-  internal.moduleName = (base, name) => {
-    if (/^[./]/.test(name)) return resolve(name, base) ?? name;
-    if (checking || Object.hasOwn(builtins, name.replace(/^node:/, ""))) return name;
-    throw missing(name);
-  };
-  Object.defineProperty(globalThis, Symbol.for("dikast.builtin"), { value: (name) => builtins[name] });
-  Object.defineProperty(globalThis, Symbol.for("dikast.load"), { value: load });
-
-  /** What the host calls first: runs the main program up to its first pause. */
-  internal.main = (file, args, isModule, isTalking) => {
-    if (isTalking) internal.talk();
-    process.argv = ["/usr/bin/node", file, ...args];
-    builtins.module.createRequire = () => makeRequire(file);
-    // What compilers of TypeScript make of a module has `require`.
-    if (isModule && /\.[cm]?ts$/.test(file)) globalThis.require = makeRequire(file);
-    if (isModule) return host.evaluate(host.decode(host.file(file)).replace(/^\uFEFF?#!/, "//"), file, true);
-    runCommonJs(file, host.decode(host.file(file)));
-    return undefined;
-  };
-
   /** What the host calls when nothing is left to do. */
   internal.finish = () => {
     process.emit("beforeExit", exitCode(undefined));
@@ -425,6 +408,7 @@
   };
 
   internal.rejected = (reason) => {
+    if (process.emit("unhandledRejection", reason)) return;
     internal.fatal(
       reason instanceof Error
         ? reason

@@ -91,11 +91,19 @@
       this.#flowing = false;
       return this;
     }
-    read() {
-      const chunk = this.#readable.shift();
-      return chunk === undefined ? null : chunk;
+    read(size = Infinity) {
+      const chunks = this.#readable;
+      if (chunks.length === 0) return null;
+      const all = chunks.length === 1 ? chunks[0] : this.#encoding === undefined ? Buffer.concat(chunks) : chunks.join("");
+      if (size !== Infinity && all.length < size && !this.#ended) return null;
+      this.#readable = size < all.length ? [all.slice(size)] : [];
+      return all.slice(0, size);
+    }
+    toArray() {
+      return Array.fromAsync(this);
     }
     pipe(target) {
+      if (target.isShared) return target;
       this.on("data", (chunk) => target.write(chunk));
       this.on("end", () => target.end?.());
       return target;
@@ -105,13 +113,14 @@
       if (!this.#flowing || this.#ended) return false;
       const chunk = this.next();
       if (chunk === undefined) {
+        this.emitIf("readable");
         this.emit("end");
         this.emit("close");
       } else {
         if (this.listenerCount("readable") > 0) this.#readable.push(chunk);
         if (this.listenerCount("data") > 0) this.emit("data", chunk);
+        this.emitIf("readable");
       }
-      this.emitIf("readable");
       return true;
     }
     emitIf(event) {
@@ -132,7 +141,7 @@
         if (this.#encoding === undefined) return internal.asBuffer(bytes);
         if (!/^utf-?8$/i.test(this.#encoding)) return internal.asBuffer(bytes).toString(this.#encoding);
         const whole = this.#partial.length === 0 ? bytes : Buffer.concat([this.#partial, bytes]);
-        const end = whole.length - incomplete(whole);
+        const end = whole.length - internal.incomplete(whole);
         this.#partial = whole.slice(end);
         if (end > 0) return host.decode(whole.subarray(0, end));
       }
@@ -145,17 +154,6 @@
       this.#ended = true;
       return readAll();
     }
-  }
-
-  /** How many bytes at the end begin a UTF-8 character that is not complete. */
-  function incomplete(bytes) {
-    for (let back = 1; back <= Math.min(3, bytes.length); back += 1) {
-      const byte = bytes[bytes.length - back];
-      if ((byte & 0xc0) === 0x80) continue;
-      const length = byte >= 0xf0 ? 4 : byte >= 0xe0 ? 3 : byte >= 0xc0 ? 2 : 1;
-      return length > back ? back : 0;
-    }
-    return 0;
   }
 
   class Output extends EventEmitter {
@@ -176,7 +174,14 @@
       return true;
     }
     end(data, encoding) {
-      if (data !== undefined && data !== null) this.write(data, encoding);
+      if (typeof data === "function") internal.nextTick(data);
+      else if (data !== undefined && data !== null) this.write(data, encoding);
+      return this;
+    }
+    setDefaultEncoding() {
+      return this;
+    }
+    setEncoding() {
       return this;
     }
     cork() {}
@@ -201,7 +206,8 @@
   internal.stdout = new Output(1);
   internal.stderr = new Output(2);
 
-  const STDIN_NAMES = new Set([0, "/dev/stdin", "/dev/fd/0", "/proc/self/fd/0"]);
+  /** The relative names work on judges that run programs in the root directory. */
+  const STDIN_NAMES = new Set([0, "/dev/stdin", "dev/stdin", "./dev/stdin", "/dev/fd/0", "/proc/self/fd/0"]);
 
   function failure(code, errno, call, path) {
     const text = { ENOENT: "no such file or directory", EROFS: "read-only file system", EBADF: "bad file descriptor" }[code];
@@ -309,6 +315,10 @@
       writeFileSync(path, data);
       setImmediate(() => callback?.(null));
     },
+    read: (fd, buffer, ...rest) => void setImmediate(() => rest.pop()(null, fs.readSync(fd, buffer, ...rest), buffer)),
+    write: (fd, data, ...rest) => void setImmediate(rest.pop(), null, fs.writeSync(fd, data, ...rest), data),
+    accessSync: (path) => void statSync(path),
+    realpathSync: (path) => internal.builtins.path.resolve(path),
     fsyncSync: () => {},
     readFile: (path, options, callback = options) => {
       setImmediate(() => {
@@ -375,8 +385,11 @@
     }
     #feed(chunk) {
       if (this.#closed) return;
-      const text = this.#rest + chunk;
-      const lines = text.includes("\r") ? text.split(/\r\n|\n|\r(?!$)/) : text.split("\n");
+      // Searching the whole of a long line again for each of its pieces would take quadratic time.
+      const hasReturn = chunk.includes("\r") || this.#rest[this.#rest.length - 1] === "\r";
+      const text = (this.#rest += chunk);
+      if (!hasReturn && !chunk.includes("\n")) return;
+      const lines = hasReturn ? text.split(/\r\n|\n|\r(?!$)/) : text.split("\n");
       this.#rest = lines.pop();
       this.#keep(lines);
       this.#flow();
@@ -398,8 +411,9 @@
     #take() {
       return this.#lines[this.#next++];
     }
+    /** As in Node, the lines that were already read still arrive after `close`. */
     #flow() {
-      while (this.#next < this.#lines.length && !this.#paused && !this.#closed) {
+      while (this.#next < this.#lines.length && !this.#paused) {
         if (this.#questions.length > 0) this.#questions.shift()(this.#take());
         else if (this.#waiting.length > 0) this.#waiting.shift()({ value: this.#take(), done: false });
         // Lines that nobody waits for are kept for the next question or iteration.
@@ -471,7 +485,7 @@
   }
 
   const createInterface = (input, output) => new Interface(typeof input?.on === "function" ? { input, output } : input);
-  internal.readline = { createInterface, Interface, clearLine: () => true, cursorTo: () => true };
+  internal.readline = { createInterface, Interface, clearLine: () => true, cursorTo: () => true, moveCursor: () => true, clearScreenDown: () => true };
   class PromiseInterface extends Interface {
     question(query) {
       return new Promise((resolve) => super.question(query, resolve));

@@ -31,7 +31,11 @@ hostile(
   "for (;;) { try { for (;;); } catch {} finally { continue; } }",
   ends("cost-exceeded"),
 );
-hostile("endless promises: cost-exceeded", "const f = () => Promise.resolve().then(f); f()", ends("cost-exceeded"));
+hostile(
+  "endless promises: cost-exceeded",
+  "const f = () => void Promise.resolve().then(f); f()",
+  ends("cost-exceeded"),
+);
 hostile("endless ticks: cost-exceeded", "const f = () => process.nextTick(f); f()", ends("cost-exceeded"));
 hostile("endless timers: cost-exceeded", "setInterval(() => {}, 1)", ends("cost-exceeded"));
 hostile("a timer far away: cost-exceeded", "setTimeout(() => {}, 1e9)", ends("cost-exceeded"));
@@ -89,11 +93,12 @@ hostile("recursion in regular expressions: refused", "new RegExp('('.repeat(1e6)
 
 const REFUSED: Readonly<Record<string, string>> = {
   child_process: "require('child_process').execSync('ls')",
-  worker_threads: "require('worker_threads')",
+  worker_threads: "new (require('worker_threads').Worker)('/etc/passwd')",
   net: "require('net').connect(80)",
-  http: "require('node:http')",
-  vm: "require('vm')",
-  "import of net": "import('net').then(() => console.log('done'), () => console.log('refused')); throw 0",
+  http: "require('node:http').createServer()",
+  vm: "require('vm').runInThisContext('process').binding('fs')",
+  "import of net":
+    "import('net').then((net) => net.default.createServer()).then(() => console.log('done'), () => console.log('refused')); throw 0",
   "files of the host": "require('fs').readFileSync('/etc/passwd')",
   "/proc": "require('fs').readFileSync('/proc/self/environ')",
   "path traversal": "require('../../../etc/passwd')",
