@@ -35,6 +35,8 @@ function valueText({ kind }: Setting): string {
     case "text":
     case "time":
       return kind.type;
+    case "addresses":
+      return "list of IP addresses and ranges";
     case "boolean":
       return "`true` or `false`";
     case "integer":

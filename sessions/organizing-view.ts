@@ -11,6 +11,7 @@ import type { Machine } from "./state.ts";
 import type { Ruling } from "../src/model/messages/jury.ts";
 import { openRuling } from "../src/model/sealed-ruling.ts";
 import { resultKeyFor } from "./secrecy/readable.ts";
+import { textOf } from "./administration/requests.ts";
 
 export interface AdminCommandView {
   readonly id: Hash;
@@ -20,8 +21,10 @@ export interface AdminCommandView {
   /** The team that the command concerns. */
   readonly team: string | null;
   readonly problem: string | null;
-  /** The reason, or the text of an announcement. */
+  /** The reason, or the text of an announcement or an answer. */
   readonly text: string;
+  /** The submission, if the answer is a comment. */
+  readonly commentOn?: Hash;
   /** Overrides: the submission, and the ruling if this node can read it. A null verdict removes the override. */
   readonly override?: { readonly submission: Hash } & Partial<Pick<Ruling, "verdict" | "pointsMicros">>;
   /** By how much an extension moves the end, or a team's total extra time. */
@@ -56,7 +59,19 @@ export function ordersOf(m: Machine): readonly AdminCommandView[] {
     .filter(({ action }) => action.type !== "open-verdicts")
     .slice(-COMMANDS_SHOWN_MAX)
     .toReversed()
-    .map((order) => ({ ...adminCommandView(live.ledger, order), ...overrideIn(m, live.ledger, order.action) }));
+    .map((order) => ({
+      ...adminCommandView(live.ledger, order),
+      ...overrideIn(m, live.ledger, order.action),
+      ...answerIn(m, live.ledger, order.action),
+    }));
+}
+
+function answerIn(m: Machine, ledger: Ledger, action: Action): Partial<AdminCommandView> {
+  if (action.type !== "answer") return {};
+  return {
+    text: textOf(m, action.content) ?? "",
+    ...(ledger.submissions.has(action.question) && { commentOn: action.question }),
+  };
 }
 
 function overrideIn(m: Machine, ledger: Ledger, action: Action): Partial<AdminCommandView> {

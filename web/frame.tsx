@@ -131,7 +131,7 @@ export function Frame({ view }: { readonly view?: ComponentChildren }) {
             ))}
           </nav>
           {(import.meta.site ? hasContest && siteKind() === "archive" : hasContest) && <ContestClock />}
-          {hasContest && !isArchived.value && <AccountButton />}
+          {(hasContest || guest.value?.refusal.value != null) && !isArchived.value && <AccountButton />}
           <SettingsButton />
           {!import.meta.site && <QuitButton hasLabel={!hasContest} />}
         </div>

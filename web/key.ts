@@ -1,6 +1,7 @@
 /**
  * The key that authorizes this page's requests. It arrives once in the URL fragment and is stored per origin. The
  * cookie alone is not enough, because browsers send it to every port of this machine.
+ * In a helper's encrypted link, a dot and the link's secret follow it. That part is never sent.
  */
 const NAME = "dikast-key";
 
@@ -14,7 +15,7 @@ export function pageKey(): string {
 }
 
 function fromAddress(): string | undefined {
-  const key = /^#key=([\w-]{43})$/.exec(location.hash)?.[1];
+  const key = /^#key=([\w-]{43}(?:\.\w{64})?)$/.exec(location.hash)?.[1];
   if (key === undefined) return undefined;
   history.replaceState(null, "", location.pathname + location.search);
   try {

@@ -65,13 +65,26 @@ async function askNode<N extends Name>(
   onProgress: (progress: ProgressOf<N>) => void,
   signal?: AbortSignal,
 ): Promise<ReplyOf<N>> {
-  return await answerIn(await post(name, request, signal), (progress) => onProgress(progress as ProgressOf<N>), signal);
+  const [key = "", secret] = pageKey().split(".");
+  const send = async <Reply>(operation: Name, body: object): Promise<Reply> =>
+    await answerIn(
+      await post(operation, body, key, signal),
+      (progress) => onProgress(progress as ProgressOf<N>),
+      signal,
+    );
+  if (secret === undefined) return await send(name, request);
+  const { askSealed } = await import("./sealed-link.ts");
+  return (await askSealed(
+    secret,
+    { operation: name, request },
+    async (box) => await send("sealed-call", box),
+  )) as ReplyOf<N>;
 }
 
-async function post(name: Name, request: object, signal: AbortSignal | undefined): Promise<Response> {
+async function post(name: Name, request: object, key: string, signal: AbortSignal | undefined): Promise<Response> {
   const options: RequestInit = {
     method: "POST",
-    headers: { "content-type": "application/json", "x-dikast": pageKey() },
+    headers: { "content-type": "application/json", "x-dikast": key },
     body: JSON.stringify(request),
   };
   if (signal !== undefined) options.signal = signal;

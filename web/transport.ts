@@ -5,7 +5,12 @@ import type { GuestOperations } from "../src/api/operations/guests.ts";
 import type { FIRST_PAGE_OPERATIONS, HOME_OPERATIONS } from "../src/api/operations/home.ts";
 import type { Operations, PageEvent } from "../src/api/operations/index.ts";
 import type { TypesOf } from "../src/api/operations/operation.ts";
-import type { GUEST_SERVING_OPERATIONS, HELPER_OPERATIONS, LINK_OPERATIONS } from "../src/api/operations/serving.ts";
+import type {
+  GUEST_SERVING_OPERATIONS,
+  HELPER_OPERATIONS,
+  LINK_OPERATIONS,
+  SEALED_OPERATIONS,
+} from "../src/api/operations/serving.ts";
 import type { WEBSITE_OPERATIONS } from "../src/api/operations/website.ts";
 import type { CLASS_OPERATIONS } from "../src/api/operations/classes.ts";
 
@@ -13,7 +18,9 @@ export type AllOperations = Operations &
   Pick<GuestOperations, "run-kit"> &
   ArchiveOperations &
   TypesOf<typeof FIRST_PAGE_OPERATIONS & typeof HOME_OPERATIONS & typeof CLASS_OPERATIONS> &
-  TypesOf<typeof GUEST_SERVING_OPERATIONS & typeof HELPER_OPERATIONS & typeof LINK_OPERATIONS> &
+  TypesOf<
+    typeof GUEST_SERVING_OPERATIONS & typeof HELPER_OPERATIONS & typeof LINK_OPERATIONS & typeof SEALED_OPERATIONS
+  > &
   TypesOf<typeof DRAFT_OPERATIONS & Pick<typeof HOSTED_OPERATIONS, "copy-hosted"> & typeof WEBSITE_OPERATIONS> & {
     /** Stops the program with all of its contests. */
     readonly quit: { readonly request: object; readonly reply: { readonly type: "stopping" } };

@@ -52,7 +52,8 @@ export function prepareView(): void {
 /** Views read the rest of their path from `route`. */
 export function Views() {
   if (import.meta.site && siteKind() === "list") return <siteParts.List />;
-  if (guest.value !== null && guest.value.name.value === null) return <SignIn guest={guest.value} />;
+  if (guest.value !== null && (guest.value.name.value === null || guest.value.refusal.value !== null))
+    return <SignIn guest={guest.value} />;
   if (hello.value === null) return <div class="empty" aria-busy="true" />;
   if (hello.value.state === "starting") return <Starting />;
   if (hello.value.state === "first-page") return route.value[0] === "make" ? <ORGANIZER_VIEWS.make /> : <FirstPage />;

@@ -45,6 +45,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, Row>>>> = {
     "recovery-key": ["print the key that recovers a contest", async () => (await import("./recover.ts")).registerRecoveryKey],
     recover: ["take a contest over with its recovery key", async () => (await import("./recover.ts")).registerRecover],
     judges: ["list, add or remove trusted judges", async () => (await import("./judges.ts")).registerJudges],
+    helpers: ["create links for the jury and other helpers", async () => (await import("./helpers.ts")).registerHelpers],
     notice: ["post an announcement", async () => (await import("./notice.ts")).registerNotice],
     jury: ["show all submissions with sources and tests", async () => (await import("./jury.ts")).registerJury],
     rejudge: ["rejudge submissions", async () => (await import("./rejudge.ts")).registerRejudge],

@@ -7,6 +7,7 @@ import { showTeam } from "./jury-summaries.ts";
 import { registerBan } from "./registration.ts";
 import { addRosterCommands } from "./roster.ts";
 import { registerDisqualify } from "./team/disqualify.ts";
+import { registerDevices } from "./team/devices.ts";
 
 export function registerTeam(program: Command): void {
   const team = program.command("team").description("manage teams, their logins and their time (organizers)");
@@ -22,6 +23,7 @@ export function registerTeam(program: Command): void {
     });
   registerExtraTime(team);
   registerRestartWindow(team);
+  registerDevices(team);
   registerDisqualify(team);
   team.addHelpText(
     "after",

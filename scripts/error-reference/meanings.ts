@@ -43,6 +43,8 @@ export const MEANINGS: Readonly<Record<string, string>> = {
   RECOVERY_KEY: "The recovery key is mistyped or belongs to another contest, or this machine has none.",
   DIRECTORY: "The contest directory could not be read or refused the request.",
   DISK_FULL: "The disk is full. Existing data is intact.",
+  LOGIN_REFUSED:
+    "The contest limits its logins, and this device, address or host is not allowed. See `dikast team devices`.",
   LOGIN_RESET: "The organizers have reset the team's login. Sign in with the new password.",
   LOGIN_LOCKED: "Too many wrong passwords were tried for this login. Wait, or ask the organizers to reset it.",
   NEWER_FILE: "A newer version of dikast wrote a file in the data directory.",

@@ -196,7 +196,7 @@ export function onEvaluationProgressed(
   // A report after each hidden test would reveal its running time.
   if (keepsSecrets(live.ledger)) return;
   job.progressAt = m.now;
-  // The leader still needs a sign of life.
+  // The leader must still hear that the judging continues.
   if (hidesTests(live.ledger)) send(m, job.leader, "progress", { ...job.task, done: 0, total: 1 });
   else
     sendAll(m, new Set([job.leader, job.submitter]), "progress", { ...job.task, done: event.done, total: event.total });

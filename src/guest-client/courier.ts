@@ -32,10 +32,10 @@ export async function deliverAll(
       .filter((author) => !isHandled(contest, author));
     if (messages.length + authors.length === 0) return false;
     const known = (memory.parsed(nameIn(contest, "hosts")) ?? []) as readonly GuestHost[];
-    const host = await enterAny([address, ...known.flatMap(({ addresses }) => addresses)], contest);
+    const host = await enterAny([address, ...known.flatMap(({ addresses }) => addresses)], contest, memory.device());
     if (host === undefined) return true;
     await deliverInOrder(host, memory, messages);
-    const keeper = authors.length === 0 ? undefined : await keeperFor(host, known, newKey());
+    const keeper = authors.length === 0 ? undefined : await keeperFor(host, known, newKey(), memory.device());
     if (keeper === undefined) return true;
     for (const author of new Set(authors))
       await sendDrafts(keeper, memory, `${prefix}${author}/`).catch(() => undefined);
@@ -47,9 +47,10 @@ export async function deliverAll(
 async function enterAny(
   [first = "", ...others]: readonly string[],
   contest: string,
+  device: string,
 ): Promise<HostConnection | undefined> {
   const enter = async (address: string): Promise<HostConnection> =>
-    await HostConnection.enter(address, newKey, contest);
+    await HostConnection.enter(address, newKey, contest, device);
   return await enter(first)
     .catch(async () => await Promise.any(others.filter((each) => each !== first).map(enter)))
     .catch(() => undefined);

@@ -1,7 +1,7 @@
 /** A guest's client. It fails over to another host without losing anything that the guest signed. */
 import { computed, type ReadonlySignal, signal } from "@preact/signals-core";
 import type { GuestHost } from "../api/operations/guests.ts";
-import type { PageEvent } from "../api/operations/index.ts";
+import type { LoginRefusal, PageEvent } from "../api/operations/index.ts";
 import { encodePrintRequest, packed, unpacked } from "../contest/index.ts";
 import { fromHex } from "../model/bytes.ts";
 import type { Hash, NodeId } from "../model/ids.ts";
@@ -68,6 +68,8 @@ export interface Guest extends Transport {
   readonly hasLogins: ReadonlySignal<boolean>;
   /** True after the organizers have reset the login that this browser used. */
   readonly isReset: ReadonlySignal<boolean>;
+  /** Why this device may not use its login, or null. It clears when the event stream connects again. */
+  readonly refusal: ReadonlySignal<LoginRefusal | null>;
   /** The reason why registration is closed, or null if it is open. */
   readonly closed: ReadonlySignal<string | null>;
   readonly status: ReadonlySignal<HostStatus>;
@@ -118,6 +120,7 @@ class BrowserGuest implements Guest {
   readonly needsToken = signal(false);
   readonly hasLogins = signal(false);
   readonly isReset = signal(false);
+  readonly refusal = signal<LoginRefusal | null>(null);
   readonly closed = signal<string | null>(null);
   readonly unsent = computed((): readonly SubmissionView[] => {
     void this.#store.revision.value;
@@ -219,6 +222,8 @@ class BrowserGuest implements Guest {
     this.#secrets = { contest: contest.id, manifest: contest.manifest };
     this.needsToken.value = invitation.needsToken;
     this.isReset.value = connection.isReset;
+    this.refusal.value = connection.refusal;
+    if (connection.refusal?.reason === "host") this.#hosts.moveOn();
     this.closed.value = invitation.closed;
     if (name !== null) this.#store.bindKey();
     this.name.value = name;
@@ -389,6 +394,8 @@ class BrowserGuest implements Guest {
   }
 
   #onEvent(event: PageEvent, host: HostConnection): PageEvent {
+    // This ends the stream, and entering again brings the reason.
+    if (event.type === "ended" && event.code === "DIKAST_LOGIN_REFUSED") throw new NodeError(event.code, event.message);
     this.#outbox.handle(event, host);
     if (event.type === "status") this.#keeper.onPhase(event.status.phase);
     if (event.type === "ended" && event.code === "DIKAST_LOGIN_RESET") {
@@ -429,7 +436,9 @@ class BrowserGuest implements Guest {
     const current = await this.#hosts.known();
     if (current.invitation.keepsDrafts === true)
       return await work(current).catch(async () => await this.#hosts.ask(work));
-    const host = this.#draftHosts.get(current) ?? (await keeperFor(current, this.#store.hosts, this.#store.key()));
+    const host =
+      this.#draftHosts.get(current) ??
+      (await keeperFor(current, this.#store.hosts, this.#store.key(), this.#store.memory.device()));
     if (host === undefined) throw new NodeError(UNREACHABLE, "the organizer's host does not answer");
     this.#draftHosts.delete(current);
     const result = await work(host);

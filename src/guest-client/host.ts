@@ -1,6 +1,6 @@
 /** A guest's session with one host. */
 import type { GuestOperations, GuestReplyOf, GuestRequestOf } from "../api/operations/guests.ts";
-import type { PageEvent } from "../api/operations/index.ts";
+import type { LoginRefusal, PageEvent } from "../api/operations/index.ts";
 import { type ContestId, type NodeId, parseHash } from "../model/ids.ts";
 import { sealPayload } from "../model/sealed-box.ts";
 import { authority, AUTHORITY_BYTES_MAX, Seats } from "../model/messages/authority.ts";
@@ -37,6 +37,8 @@ export class HostConnection {
   readonly name: string | null;
   /** True if the key belongs to a login that has been reset. */
   readonly isReset: boolean;
+  /** Null unless the contest limits its logins, and this device may not use the key. */
+  readonly refusal: LoginRefusal | null;
   readonly #session: string;
 
   private constructor(
@@ -52,6 +54,7 @@ export class HostConnection {
     this.offsetMs = offsetMs;
     this.name = entered.name;
     this.isReset = entered.isReset;
+    this.refusal = entered.refusal ?? null;
     this.#session = entered.session;
   }
 
@@ -60,6 +63,7 @@ export class HostConnection {
     address: string,
     keyFor: (contest: string) => GuestKey,
     wanted: string | null,
+    device = "",
   ): Promise<HostConnection> {
     const endpoint = { address, contest: wanted };
     const timeout = AbortSignal.timeout(ENTER_MS_MAX);
@@ -74,7 +78,7 @@ export class HostConnection {
       const entry = toBase64(
         encodeMessage(entryTo({ key: keyFor(contest.id), contest: contest.id, at }, invitation.host.node)),
       );
-      const entered = await post({ address, contest: contest.id }, "", "enter", { entry }, () => {}, timeout);
+      const entered = await post({ address, contest: contest.id }, "", "enter", { entry, device }, () => {}, timeout);
       return new HostConnection(address, invitation, contest, offsetMs, entered);
     } catch (error) {
       if (timeout.aborted) throw new NodeError(UNREACHABLE, "the host does not answer");

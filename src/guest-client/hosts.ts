@@ -117,12 +117,16 @@ export class Hosts {
   /** Connects to a second host. Returns undefined if none is known. @throws NodeError */
   async another(): Promise<HostConnection | undefined> {
     const address = this.#otherAddress();
-    return address === undefined ? undefined : await HostConnection.enter(address, this.#keyFor, this.#store.contest);
+    return address === undefined ? undefined : await this.#enter(address);
   }
 
   /** Makes the next connection begin with another host, because this one is full. */
   moveOn(): void {
     this.#last = this.#otherAddress() ?? this.#last;
+  }
+
+  async #enter(address: string): Promise<HostConnection> {
+    return await HostConnection.enter(address, this.#keyFor, this.#store.contest, this.#store.memory.device());
   }
 
   #otherAddress(): string | undefined {
@@ -141,14 +145,13 @@ export class Hosts {
     const shuffled = others.sort((a, b) => a.at - b.at);
     const attempts: Promise<HostConnection>[] = [];
     for (const address of new Set([this.#last, this.#home, ...shuffled.map((each) => each.address)])) {
-      const attempt = HostConnection.enter(address, this.#keyFor, this.#store.contest);
+      const attempt = this.#enter(address);
       attempts.push(attempt);
       const entered = await this.#within(attempt);
       if (entered !== undefined) return this.#entered(entered);
     }
-    const enterLast = async (address: string): Promise<HostConnection> =>
-      await HostConnection.enter(address, this.#keyFor, this.#store.contest);
-    if (this.#lastResort !== undefined) attempts.push(this.#lastResort().then(enterLast));
+    if (this.#lastResort !== undefined)
+      attempts.push(this.#lastResort().then(async (address) => await this.#enter(address)));
     try {
       return this.#entered(await Promise.any(attempts));
     } catch (error) {

@@ -5,7 +5,8 @@
 import type { SubmissionView } from "../../sessions/index.ts";
 import type { Hash, NodeId } from "../model/ids.ts";
 import { asGeneratedPassword, usernameKey } from "../model/login.ts";
-import { keyIn } from "./key.ts";
+import { keyIn, secretBytes } from "./key.ts";
+import { toHex } from "../model/bytes.ts";
 
 /** The part of a browser's `Storage` that the client uses. */
 export interface GuestStorage {
@@ -40,6 +41,7 @@ export function passwordKey(password: string): string {
 /** The key that was used last. A contest that the browser has no name in yet starts with it. */
 export const LATEST_KEY = "dikast/guest-key";
 const LOGIN = "dikast/guest-login";
+const DEVICE = "dikast/guest-device";
 const CONTESTS = "dikast/guest-contests";
 
 export type Field = "key" | "user" | "tried" | "hosts" | "history" | "overview" | "unlogged" | `unlogged/${string}`;
@@ -62,6 +64,13 @@ export class GuestMemory {
   login(): Login | null {
     const { username, password } = (this.parsed(LOGIN) ?? {}) as Partial<Login>;
     return typeof username === "string" && typeof password === "string" ? { username, password } : null;
+  }
+
+  /** A random id of this browser. It stays after signing out, and moves along in a fail-over. */
+  device(): string {
+    const id = this.read(DEVICE) ?? toHex(secretBytes(16));
+    this.write(DEVICE, id);
+    return id;
   }
 
   isLogin(username: string): boolean {

@@ -20,13 +20,14 @@ export async function keeperFor(
   host: HostConnection,
   known: readonly GuestHost[],
   key: GuestKey,
+  device: string,
 ): Promise<HostConnection | undefined> {
   if (host.invitation.keepsDrafts === true) return host;
   const readers = host.readers();
   const sages =
     known.length > HOSTS_MAX ? [] : known.filter(({ node }) => node !== host.host && readers.includes(node));
   const enter = async (address: string): Promise<HostConnection> =>
-    await HostConnection.enter(address, () => key, host.contest.id);
+    await HostConnection.enter(address, () => key, host.contest.id, device);
   const entered = await Promise.any(sages.flatMap(({ addresses }) => addresses).map(enter)).catch(() => undefined);
   return entered?.invitation.keepsDrafts === true ? entered : undefined;
 }

@@ -241,7 +241,7 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
   const teamLogin = await openTeamLogin(node, directory);
   const onStop = (): void => shared.onStop(run);
   const options = { node, dataDirectory: directory, version: version() };
-  parts.api = await serveApi({ ...options, teamLogin, pageAddress: () => page, onStop });
+  parts.api = await serveApi({ ...options, teamLogin, pageAddress: () => page, helpers: () => parts.helpers, onStop });
   const { service } = parts.api;
   if (!isReadOnly) {
     await keepSpareKey(root);

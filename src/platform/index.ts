@@ -22,3 +22,4 @@ export {
   usualStackMib,
 } from "./threads.ts";
 export { otherDrives } from "./drives.ts";
+export { ADDRESS_RANGES_SYNTAX, AddressRanges } from "./address-ranges.ts";

@@ -25,6 +25,10 @@ test("table: guests and helpers: they get no operation that acts as the node", (
   assert.deepEqual(namesFor("visitor"), []);
   assert.deepEqual(namesFor("helper:balloons"), ["balloons", "tick-balloon"]);
   assert.deepEqual(namesFor("helper:printing"), ["print-done", "print-pages", "prints"]);
+  assert.deepEqual(
+    namesFor("helper:jury").filter((name) => !name.startsWith("jury-")),
+    ["clarifications", "life", "node", "problems", "rules", "source", "status"],
+  );
 });
 
 test("table: a change of the freeze: the submissions are stale, too", () => {

@@ -20,8 +20,8 @@ const isReminded = stored(`key-reminder/${GUEST_CONTEST}`, false, (value) => val
 export function HostBanner({ guest }: { readonly guest: Guest }) {
   const words = loginTexts().host;
   const { host, others, hasSwitchedHost } = guest.status.value;
-  // The sign-in form explains a reset.
-  if (guest.isReset.value) return null;
+  // The sign-in form explains a reset and a refusal.
+  if (guest.isReset.value || guest.refusal.value !== null) return null;
   if (ended.value !== null)
     return (
       <div class="banner tone-bad">

@@ -11,6 +11,7 @@ import { loginTexts } from "../texts/en/login.ts";
 import { Install } from "./install.tsx";
 import { registered, takeKeyFile } from "./key.tsx";
 import { guestName as name, LoginForm } from "./login.tsx";
+import { Refused } from "./refused.tsx";
 
 const NAME_CHARACTERS_MAX = 60;
 /** The entry code in the fragment of the guests' URL. */
@@ -27,6 +28,11 @@ export function takeToken(): void {
 }
 
 export function SignIn({ guest }: { readonly guest: Guest }) {
+  const refusal = guest.refusal.value;
+  return refusal === null ? <Entrance guest={guest} /> : <Refused contest={guest.contest.value} refusal={refusal} />;
+}
+
+function Entrance({ guest }: { readonly guest: Guest }) {
   const words = loginTexts().byName;
   const isBusy = useSignal(false);
   const fault = useSignal("");

@@ -2,6 +2,7 @@
 import type { AdminCommand } from "../../sessions/index.ts";
 import type { Hash } from "../../src/model/index.ts";
 import { stream } from "../node.ts";
+import { isJuryLink } from "../state/contest.ts";
 
 /** Without a leader nothing is logged. The node then queues the command until one is elected. */
 const LOGGED_MS = 4_000;
@@ -17,11 +18,14 @@ export async function order(
 ): Promise<"done" | "kept"> {
   return await new Promise((resolve, reject) => {
     let timer: ReturnType<typeof setTimeout> | undefined;
-    stream("order", { wish: command, force }, ({ id }) => {
+    const onProgress = ({ id }: { readonly id: Hash }): void => {
       onSent?.(id);
       timer = setTimeout(() => resolve("kept"), LOGGED_MS);
-    })
-      .then(() => resolve("done"), reject)
-      .finally(() => clearTimeout(timer));
+    };
+    const sent =
+      isJuryLink.peek() && command.type === "answer"
+        ? stream("jury-answer", { ...command, by: "" }, onProgress)
+        : stream("order", { wish: command, force }, onProgress);
+    sent.then(() => resolve("done"), reject).finally(() => clearTimeout(timer));
   });
 }

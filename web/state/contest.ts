@@ -18,6 +18,9 @@ export const hello = signal<Hello | null>(null);
 /** True if the page shows a contest's archive, without a network or organizers behind it. */
 export const isArchived = computed(() => hello.value?.archived === true);
 
+/** True if the page was opened with a link that can only read submissions, answer and comment. */
+export const isJuryLink = computed(() => hello.value?.isJury === true);
+
 /** The view that `/` shows. */
 export const home = computed(() => {
   if (isArchived.value) return "practice";
@@ -47,7 +50,7 @@ const clarificationsReply = resource("clarifications", {});
 export const nodeInfo = resource("node", {});
 
 export const status = computed<Status | null>(() =>
-  hello.value?.state !== "contest" ? null : (statusReply.value?.status ?? null),
+  hello.value?.state !== "contest" && !isJuryLink.value ? null : (statusReply.value?.status ?? null),
 );
 /** The error if the node does not accept this browser. */
 export const refusal = computed(() => (status.value === null ? statusReply.fault : null));

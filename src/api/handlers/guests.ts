@@ -9,6 +9,7 @@ import type { GuestHost } from "../views/index.ts";
 import { askMachine } from "./machine.ts";
 import type { ServiceNode } from "./node-info.ts";
 import { logKey } from "./proof.ts";
+import { Devices } from "./devices.ts";
 
 /** Decrypts a payload that a guest encrypted for this host. @throws ApiError */
 export function unseal(node: ServiceNode, sealed: Uint8Array): Uint8Array {
@@ -72,7 +73,10 @@ export function hostOf({ state: { live } }: ServiceNode, node: NodeId, addresses
 }
 
 export function otherHosts(node: ServiceNode): readonly GuestHost[] {
-  return hostsOf(node.state).map((host) => hostOf(node, host.node, host.pages));
+  const only = new Devices(node).areLimited ? node.organizing.organizers() : undefined;
+  return hostsOf(node.state)
+    .filter((host) => only?.includes(host.node) ?? true)
+    .map((host) => hostOf(node, host.node, host.pages));
 }
 
 /** The size of one reply. */

@@ -2,6 +2,7 @@
 import type { ParticipantState } from "../../../sessions/index.ts";
 import type { NodeId } from "../../model/index.ts";
 import type { ServiceOptions } from "../handlers/node-info.ts";
+import type { LoginRefusal } from "../views/index.ts";
 
 export interface Context extends ServiceOptions {
   /** The calling guest. Null if the caller acts as this node. */
@@ -17,11 +18,17 @@ export interface Hosting {
   /** The calling guest. Only operations that allow visitors run without one. */
   readonly caller: NodeId;
   readonly addresses: readonly string[];
-  readonly enter: (entry: Uint8Array) => {
+  readonly enter: (
+    entry: Uint8Array,
+    device: string,
+  ) => {
     readonly guest: NodeId;
     readonly session: string;
     readonly isReset: boolean;
+    readonly refusal: LoginRefusal | undefined;
   };
+  /** @throws ApiError unless the limits on logins let this guest work from the calling device */
+  readonly admit: (guest: NodeId) => void;
   /** Runs a guest's program when its turn comes. */
   readonly queueRun: <T>(run: () => Promise<T>) => Promise<T>;
   /** Runs one log read at a time, so that a whole class reading at once does not starve the node's own reads. */

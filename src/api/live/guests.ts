@@ -47,9 +47,15 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
       closed: closedReason(node),
     };
   },
-  enter: ({ node, enter }, { entry }) => {
-    const { guest, session, isReset } = enter(entry);
-    return { type: "entered", session, isReset, name: isReset ? null : (guestNameOf(node.state, guest) ?? null) };
+  enter: ({ node, enter }, { entry, device }) => {
+    const { guest, session, isReset, refusal } = enter(entry, device);
+    return {
+      type: "entered",
+      session,
+      isReset,
+      name: isReset ? null : (guestNameOf(node.state, guest) ?? null),
+      ...(refusal && { refusal }),
+    };
   },
   login: async ({ node }, { sealed }) => {
     const request = parseRequest(loginAttempt, JSON.parse(new TextDecoder().decode(unseal(node, sealed))));
@@ -67,10 +73,11 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
       message,
     });
   },
-  deliver: async ({ node, signal }, request) => {
+  deliver: async ({ node, signal, admit }, request) => {
     const message = decodeMessage(unseal(node, request.sealed));
     // A start that arrived hours later would run down its author's time unnoticed.
     if (message === undefined || message.kind === START_KIND) throw malformed("this message cannot be delivered");
+    admit(message.signer);
     const receipt = request.receipt === null ? undefined : decodeMessage(request.receipt);
     const returned = { type: "return-receipt", guest: message.signer, submission: message, start: undefined } as const;
     const isTaken = receipt && (await askMachine<"taken-back">({ node, signal }, { ...returned, receipt })).isTaken;
@@ -82,9 +89,11 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
     };
   },
   "own-drafts": ({ dataDirectory, caller }) => ({ type: "own-drafts", drafts: draftsOf(dataDirectory, caller) }),
-  "save-drafts": async ({ node, dataDirectory }, { drafts }) => {
+  "save-drafts": async ({ node, dataDirectory, admit }, { drafts }) => {
     if (!node.organizing.isOrganizer) throw new ApiError("DIKAST_NO_SAGE", "only the organizer's host keeps drafts");
-    await saveDrafts(dataDirectory, authorOf(node, drafts), drafts);
+    const author = authorOf(node, drafts);
+    admit(author);
+    await saveDrafts(dataDirectory, author, drafts);
   },
   "compare-copies": ({ node, caller }, { copies }) => {
     const { missing, receipts } = compareCopies(node.state, caller, copies);

@@ -7,6 +7,7 @@ import { problemId } from "../handlers/machine.ts";
 import type { JURY_OPERATIONS } from "../operations/jury.ts";
 import type { Handlers } from "../operations/router.ts";
 import type { Context } from "./context.ts";
+import { orderAs } from "../handlers/authors.ts";
 
 export const JURY_HANDLERS: Handlers<typeof JURY_OPERATIONS, Context> = {
   "jury-submissions": ({ node }, filter) => ({
@@ -29,6 +30,8 @@ export const JURY_HANDLERS: Handlers<typeof JURY_OPERATIONS, Context> = {
     type: "jury-problem",
     ...problemSummary(node, problemId(node, request.problem)),
   }),
+  "jury-answer": async ({ node, emit }, { by, ...answer }) =>
+    await orderAs(node, by, { type: "answer", ...answer }, emit),
   "jury-tests": async ({ node, signal }, { submission }) => ({
     type: "jury-tests",
     ...(await rerun(node, submission, signal)),

@@ -1,13 +1,6 @@
 /** Handlers for running the contest: registration, admin commands, rejudging, authority and trusted judges. */
 import path from "node:path";
-import {
-  type AdminCommand,
-  cutOffOf,
-  judgesView,
-  logOf,
-  ordersOf,
-  type ParticipantState,
-} from "../../../sessions/index.ts";
+import { type AdminCommand, cutOffOf, judgesView, logOf, type ParticipantState } from "../../../sessions/index.ts";
 import { rejudgeable } from "../../ledger/administration/rejudging.ts";
 import { type NodeId, protocolOf, toHex } from "../../model/index.ts";
 import { isIrreversible } from "../../model/messages/orders.ts";
@@ -21,6 +14,7 @@ import { inviteOf, type ServiceNode } from "../handlers/node-info.ts";
 import { type ORGANIZER_OPERATIONS, REASON_LENGTH_MAX } from "../operations/organizer.ts";
 import type { Handlers } from "../operations/router.ts";
 import type { Context } from "./context.ts";
+import { auditLogOf } from "../handlers/authors.ts";
 
 function withProblemIds(node: ServiceNode, command: AdminCommand): AdminCommand {
   if (command.type === "rejudge")
@@ -75,7 +69,7 @@ export const ORGANIZER_HANDLERS: Handlers<typeof ORGANIZER_OPERATIONS, Context> 
     if (!force) refuseIfCutOff(context.state, command);
     return await askMachine<"ordered">(context, orderOf(withProblemIds(context.node, command)));
   },
-  orders: ({ state }) => ({ type: "orders", orders: ordersOf(state) }),
+  orders: ({ node }) => ({ type: "orders", orders: auditLogOf(node) }),
   rejudgings: async (context) => await askMachine<"rejudgings">(context, { type: "rejudgings" }),
   rejudging: async (context, request) => await askMachine<"rejudging">(context, { type: "rejudging", ...request }),
   rejudgeable: ({ state }) => {

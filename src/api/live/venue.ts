@@ -6,8 +6,12 @@ import { markPrinted, pagesOf, printsOf } from "../handlers/printing.ts";
 import type { Handlers } from "../operations/router.ts";
 import type { VENUE_OPERATIONS } from "../operations/venue.ts";
 import type { Context } from "./context.ts";
+import { Devices } from "../handlers/devices.ts";
 
 export const VENUE_HANDLERS: Handlers<typeof VENUE_OPERATIONS, Context> = {
+  devices: ({ node }) => ({ type: "devices", ...new Devices(node).view() }),
+  "move-team": async ({ node }, { team, device }) => await new Devices(node).move(team, device),
+  "set-login-addresses": async ({ node }, { addresses }) => await new Devices(node).setAddresses(addresses),
   "name-desk": async ({ node }, request) => {
     await node.organizing.desk.write(`name/${node.id}`, request.name, request.name);
   },

@@ -39,11 +39,11 @@ const rowFilter = v.object({
 });
 
 export const CONTEST_OPERATIONS = {
-  status: { reply: typed<MachineReply<"status">>(), allow: ["owner", "guest"] },
+  status: { reply: typed<MachineReply<"status">>(), allow: ["owner", "guest", "helper:jury"] },
   /** The contest's timeline, freeze and unfinished work. */
   life: {
     reply: typed<MachineReply<"life">>(),
-    allow: ["owner", "guest"],
+    allow: ["owner", "guest", "helper:jury"],
     invalidatedBy: [
       "caught-up",
       "contest-changed",
@@ -62,7 +62,7 @@ export const CONTEST_OPERATIONS = {
   },
   problems: {
     reply: typed<{ type: "problems"; problems: readonly ProblemView[] }>(),
-    allow: ["owner", "guest"],
+    allow: ["owner", "guest", "helper:jury"],
     invalidatedBy: [
       "contest-known",
       "roster",
@@ -81,7 +81,7 @@ export const CONTEST_OPERATIONS = {
   /** Scoring, limits and compilers. */
   rules: {
     reply: typed<ContestRulesView>(),
-    allow: ["owner", "guest"],
+    allow: ["owner", "guest", "helper:jury"],
     isCached: true,
     invalidatedBy: ["contest-known", "keys-released", "problem-changed", "problem-replaced"],
   },
@@ -157,7 +157,7 @@ export const CONTEST_OPERATIONS = {
   },
   clarifications: {
     reply: typed<MachineReply<"clarifications">>(),
-    allow: ["owner", "guest"],
+    allow: ["owner", "guest", "helper:jury"],
     // After `authority-passed`, open questions are encrypted again for the new organizer.
     invalidatedBy: [
       "caught-up",

@@ -9,9 +9,9 @@ import { DRAFT_CHARACTERS_MAX, DRAFTS_AT_ONCE } from "../../model/guest-draft.ts
 import { LOGIN_BYTES_MAX } from "../../model/login.ts";
 import type { LogReply } from "../handlers/guests.ts";
 import type { MachineReply, Sent } from "../handlers/machine.ts";
-import type { GuestHost, TestRunProgress, TestRunResult } from "../views/index.ts";
+import type { GuestHost, LoginRefusal, TestRunProgress, TestRunResult } from "../views/index.ts";
 import { type Contracts, typed, type TypesOf } from "./operation.ts";
-import { base64, hash, integer, ofSubmission, problem } from "./schemas.ts";
+import { base64, hash, integer, ofSubmission, problem, text } from "./schemas.ts";
 import type { IssuedReceipt } from "../../../sessions/index.ts";
 import { COPIES_MAX } from "../../model/messages/guests.ts";
 import type { VerdictProofReply } from "../handlers/verdict-proof.ts";
@@ -61,10 +61,11 @@ export const GUEST_OPERATIONS = {
   /**
    * Trades a signed `guest-entry` for a session, which goes in the header `x-dikast`. After `DIKAST_GUEST_UNKNOWN` the
    * browser enters again. `name` is null until a sage has admitted the key. A session with `isReset` is of no use.
+   * `device` is the browser's random id, for a contest that limits its logins.
    */
   enter: {
-    request: v.object({ entry: base64 }),
-    reply: typed<{ type: "entered"; session: string; isReset: boolean; name: string | null }>(),
+    request: v.object({ entry: base64, device: v.optional(text(64), "") }),
+    reply: typed<{ type: "entered"; session: string; isReset: boolean; name: string | null; refusal?: LoginRefusal }>(),
     allow: ["visitor"],
     when: "online",
   },

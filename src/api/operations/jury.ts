@@ -4,9 +4,10 @@ import { VERDICTS } from "../../model/index.ts";
 import type { Similar } from "../handlers/jury-similar.ts";
 import type { ProblemSummary, TeamSummary } from "../handlers/jury-summaries.ts";
 import type { JuryDetails, JurySubmission, Rerun } from "../handlers/jury.ts";
+import type { MachineReply, Sent } from "../handlers/machine.ts";
 import type { TestDetailReply } from "../handlers/test-detail.ts";
 import { type Contracts, typed } from "./operation.ts";
-import { hash, integer, ofSubmission, problem, submissionLanguage, text } from "./schemas.ts";
+import { hash, integer, ofSubmission, problem, submissionLanguage, text, anyText, flag, name } from "./schemas.ts";
 
 const CHANGES = ["standings-changed", "caught-up", "contest-changed"] as const;
 
@@ -22,35 +23,39 @@ export const JURY_OPERATIONS = {
       limit: v.optional(integer(1, 10_000), 100),
     }),
     reply: typed<{ type: "jury-submissions"; total: number; submissions: readonly JurySubmission[] }>(),
-    allow: ["organizer"],
+    allow: ["organizer", "helper:jury"],
     invalidatedBy: CHANGES,
   },
   /** A submission with its source and the changes since the team's previous attempt. */
   "jury-submission": {
     request: ofSubmission,
     reply: typed<{ type: "jury-submission" } & JuryDetails>(),
-    allow: ["organizer"],
+    allow: ["organizer", "helper:jury"],
     invalidatedBy: ["standings-changed", "contest-changed"],
   },
   /** The other teams' solutions that resemble a submission, or the most similar pairs of a problem. */
   "jury-similar": {
     request: v.object({ submission: v.optional(hash), problem: v.optional(problem) }),
     reply: typed<{ type: "jury-similar" } & Similar>(),
-    allow: ["organizer"],
+    allow: ["organizer", "helper:jury"],
   },
   "jury-team": {
     request: v.object({ team: v.pipe(text(100), v.description("A node id, or a team's name.")) }),
     reply: typed<{ type: "jury-team" } & TeamSummary>(),
-    allow: ["organizer"],
+    allow: ["organizer", "helper:jury"],
     invalidatedBy: [...CHANGES, "window-opened"],
   },
   "jury-problem": {
     request: v.object({ problem }),
     reply: typed<{ type: "jury-problem" } & ProblemSummary>(),
-    allow: ["organizer"],
+    allow: ["organizer", "helper:jury"],
     invalidatedBy: CHANGES,
   },
-  "jury-tests": { request: ofSubmission, reply: typed<{ type: "jury-tests" } & Rerun>(), allow: ["organizer"] },
+  "jury-tests": {
+    request: ofSubmission,
+    reply: typed<{ type: "jury-tests" } & Rerun>(),
+    allow: ["organizer", "helper:jury"],
+  },
   "jury-test": {
     request: v.object({
       ...ofSubmission.entries,
@@ -58,6 +63,14 @@ export const JURY_OPERATIONS = {
       explain: v.pipe(v.optional(v.boolean(), false), v.description("Repeats a failed run to find the line.")),
     }),
     reply: typed<{ type: "jury-test"; detail: TestDetailReply["detail"] }>(),
-    allow: ["organizer"],
+    allow: ["organizer", "helper:jury"],
+  },
+  /** Answers a question, or comments on the submission with that id. The helpers' server fills in `by`. */
+  "jury-answer": {
+    request: v.object({ question: hash, toAll: flag, quote: flag, text: anyText, by: name }),
+    reply: typed<MachineReply<"ordered">>(),
+    progress: typed<Sent>(),
+    allow: ["organizer", "helper:jury"],
+    when: "online",
   },
 } satisfies Contracts;

@@ -16,7 +16,7 @@ const version = v.picklist(API_VERSIONS);
 export const NODE_OPERATIONS = {
   node: {
     reply: typed<NodeInfo>(),
-    allow: ["owner", "guest"],
+    allow: ["owner", "guest", "helper:jury"],
     team: "local",
     invalidatedBy: ["contest-known", "disk-changed", "damage-changed", "repair"],
   },

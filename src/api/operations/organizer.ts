@@ -1,6 +1,6 @@
 /** Operations for running the contest: registration, admin commands, rejudging, authority and trusted judges. */
 import * as v from "valibot";
-import type { AdminCommand, AdminCommandView, JudgesView } from "../../../sessions/index.ts";
+import type { AdminCommand, JudgesView } from "../../../sessions/index.ts";
 import type { rejudgeable } from "../../ledger/administration/rejudging.ts";
 import { action, fromHex } from "../../model/index.ts";
 import { OVERRIDE_VERDICTS, REASON_CHARACTERS_MAX } from "../../model/messages/jury.ts";
@@ -10,6 +10,7 @@ import type { MachineReply, Sent } from "../handlers/machine.ts";
 import type { MachineView, OrganizerView } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { absolutePath, anyText, flag, hash, integer, nodeId, problem, text } from "./schemas.ts";
+import type { AuditEntry } from "../handlers/authors.ts";
 
 export const REASON_LENGTH_MAX = 200;
 
@@ -114,9 +115,9 @@ export const ORGANIZER_OPERATIONS = {
   },
   /** The audit log of admin commands, newest first. */
   orders: {
-    reply: typed<{ type: "orders"; orders: readonly AdminCommandView[] }>(),
+    reply: typed<{ type: "orders"; orders: readonly AuditEntry[] }>(),
     allow: ["organizer"],
-    invalidatedBy: ["contest-changed", "notice-posted", "question-answered"],
+    invalidatedBy: ["contest-changed", "notice-posted", "question-answered", "desk-changed"],
   },
   rejudgings: {
     reply: typed<MachineReply<"rejudgings">>(),

@@ -2,7 +2,7 @@
 import * as v from "valibot";
 import { type GuestHost, HELPER_SCOPES, type HelperScope } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
-import { name, text } from "./schemas.ts";
+import { flag, name, text } from "./schemas.ts";
 
 export interface GuestsReply {
   readonly type: "guests";
@@ -34,13 +34,13 @@ export interface HelperLink {
   readonly scopes: readonly HelperScope[];
 }
 
-/** `place` says where links work: on this machine or in its network. A link is `http://HOST:PORT/?token=TOKEN`. */
+/** `place` says where links work: on this machine or in its network. */
 export interface HelpersReply {
   readonly type: "helpers";
   readonly place: v.InferOutput<typeof exposure>;
   readonly hosts: readonly string[];
   readonly port: number;
-  readonly links: readonly (HelperLink & { readonly token: string })[];
+  readonly links: readonly (HelperLink & { readonly token: string; readonly url: string })[];
 }
 
 /** Room for a long chain of certificates. */
@@ -63,9 +63,9 @@ export const GUEST_SERVING_OPERATIONS = {
 
 export const HELPER_OPERATIONS = {
   helpers: { reply: typed<HelpersReply>(), allow: ["organizer"] },
-  /** `place` applies to all links from now on. */
+  /** `place` applies to all links from now on. A link for the jury is always encrypted. */
   "invite-helper": {
-    request: v.object({ name, scopes, place: exposure }),
+    request: v.object({ name, scopes, place: exposure, isEncrypted: flag }),
     reply: typed<HelpersReply>(),
     allow: ["organizer"],
   },
@@ -75,4 +75,25 @@ export const HELPER_OPERATIONS = {
 export const LINK_OPERATIONS = {
   /** Tells a helper's page whose link it is and what it may do. */
   helper: { reply: typed<{ type: "helper" } & Omit<HelperLink, "id">>(), allow: ["visitor"] },
+} satisfies Contracts;
+
+/** With `epoch`, the call was not made, and must be encrypted again for that epoch. */
+export type SealedReply =
+  | { readonly type: "sealed"; readonly box: string }
+  | { readonly type: "epoch"; readonly epoch: string };
+
+/** The largest request is an answer. */
+const BOX_CHARACTERS_MAX = 64 * 1024;
+
+export const SEALED_OPERATIONS = {
+  /** Carries any other operation of an encrypted link (`src/model/sealed-call.ts`). */
+  "sealed-call": {
+    request: v.object({
+      epoch: text(32),
+      nonce: v.pipe(v.string(), v.regex(/^[\da-f]{32}$/)),
+      box: v.config(v.pipe(text(BOX_CHARACTERS_MAX), v.base64()), { abortPipeEarly: true }),
+    }),
+    reply: typed<SealedReply>(),
+    allow: ["visitor"],
+  },
 } satisfies Contracts;

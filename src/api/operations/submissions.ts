@@ -49,7 +49,7 @@ export const SUBMISSION_OPERATIONS = {
     team: "signs",
   },
   /** The files of one of the caller's submissions. Organizers can read any source that their node has collected. */
-  source: { request: ofSubmission, reply: typed<SourceReply>(), allow: ["owner"], team: "signs" },
+  source: { request: ofSubmission, reply: typed<SourceReply>(), allow: ["owner", "helper:jury"], team: "signs" },
   proof: {
     request: ofSubmission,
     reply: typed<{ type: "proof"; proof: Proof }>(),

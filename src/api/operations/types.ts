@@ -32,6 +32,8 @@ export type PageEvent =
       readonly at: number;
       /** True if this node may issue admin commands. `hello` is sent again when that changes. */
       readonly organizes?: boolean;
+      /** True if a helper's link is for the jury. */
+      readonly isJury?: boolean;
       /** True if the page shows an archive, and there is no network behind it. */
       readonly archived?: boolean;
       /** The path below which this contest's page lives, if the server has a home page with several contests. */

@@ -1,7 +1,7 @@
-/** Operations for an on-site contest: seats, balloons and printing. */
+/** Operations for an on-site contest: seats, devices, balloons and printing. */
 import * as v from "valibot";
-import { BALLOON_COLOUR } from "../../model/messages/manifest.ts";
-import type { BalloonView, PrintView } from "../views/index.ts";
+import { BALLOON_COLOUR, LOGIN_ADDRESSES_CHARACTERS_MAX } from "../../model/messages/manifest.ts";
+import type { BalloonView, DevicesView, PrintView } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { flag, hash, name, nodeId, problem, text } from "./schemas.ts";
 
@@ -49,4 +49,22 @@ export const VENUE_OPERATIONS = {
   },
   /** Tells the contestant that the printout is ready. This cannot be undone. */
   "print-done": { request: v.object({ id: hash, by }), allow: ["organizer", "helper:printing"], when: "online" },
+  /** With `one_device` or `login_addresses`: where each team works, and the attempts that were refused. */
+  devices: {
+    reply: typed<{ type: "devices" } & DevicesView>(),
+    allow: ["organizer"],
+    invalidatedBy: ["desk-changed", "phase-changed", "contest-changed"],
+  },
+  /** Lets in the device of a refused attempt, at its address. With null, the next other device gets the login. */
+  "move-team": {
+    request: v.object({ team: nodeId, device: v.nullable(text(64)) }),
+    allow: ["organizer"],
+    when: "online",
+  },
+  /** Replaces `login_addresses`. An empty text allows every address. */
+  "set-login-addresses": {
+    request: v.object({ addresses: text(LOGIN_ADDRESSES_CHARACTERS_MAX) }),
+    allow: ["organizer"],
+    when: "online",
+  },
 } satisfies Contracts;

@@ -28,14 +28,21 @@ import { GuestRuns } from "./guest-runs.ts";
 import { GuestSessions } from "./guest-sessions.ts";
 import { contextOf, type ProblemFile, problemFile } from "./service.ts";
 import { PagedStreams } from "./paged-streams.ts";
+import { LoginGate } from "./login-gate.ts";
+import type { Origin } from "../handlers/devices.ts";
 
 export interface GuestCall extends OperationHooks {
   readonly signal: AbortSignal;
   /** The value of the header `x-dikast`, if any. */
   readonly session: string | null;
+  /** The client's IP address. */
+  readonly address?: string;
 }
 
 const ROUTES: Routes<Context & Hosting> = { ...LIVE_ROUTES, ...implement(GUEST_OPERATIONS, GUEST_HANDLERS) };
+
+/** The limits on logins do not apply to the caller of these. The last two check the author of what they carry. */
+const UNLIMITED: ReadonlySet<string> = new Set(["register", "hosts", "deliver", "save-drafts"]);
 
 /** More than any contest has problems. */
 const CACHED_PAGES_MAX = 200;
@@ -50,6 +57,7 @@ export class GuestService {
   readonly #options: ServiceOptions;
   readonly #isAnnounced: boolean;
   readonly #sessions: GuestSessions;
+  readonly #gate: LoginGate;
   readonly #events: EventHub;
   readonly #runs: GuestRuns;
   readonly #paged = new PagedStreams();
@@ -64,6 +72,7 @@ export class GuestService {
     const { node } = options;
     this.#options = options;
     this.#sessions = new GuestSessions(node.contest, node.id, fastVerifier);
+    this.#gate = new LoginGate(node);
     this.#events = new EventHub(node, guestAudience(options));
     this.#runs = new GuestRuns(() => {
       const { evaluating, queued } = node.status();
@@ -133,7 +142,10 @@ export class GuestService {
     this.#assertOpen();
     const isPublic = routeNamed(ROUTES, name)?.allow.includes("visitor") === true;
     const guest = isPublic ? ANYONE : this.#guestOf(call.session);
-    const target = { ...contextOf(this.#options, guest), ...this.#hosting(guest, call.signal) };
+    const origin = { device: this.#sessions.deviceOf(call.session), address: call.address ?? "" };
+    const isWork = name === "present" || routeNamed(ROUTES, name)?.when === "window-open";
+    if (!isPublic && !UNLIMITED.has(name)) this.#gate.admit(guest, origin, isWork);
+    const target = { ...contextOf(this.#options, guest), ...this.#hosting(guest, origin, call.signal) };
     return await route(ROUTES, name, request, {
       ...call,
       roles: [isPublic ? "visitor" : "guest"],
@@ -148,7 +160,7 @@ export class GuestService {
   }
 
   /** Sends `hello` before it returns, then every event until the returned function is called. @throws ApiError */
-  listen(session: string | null, listener: (event: PageEvent) => void, isPaged = false): () => void {
+  listen(session: string | null, listener: (event: PageEvent) => void, isPaged = false, address = ""): () => void {
     this.#assertOpen();
     let hasEnded = false;
     const guest = this.#guestOf(session);
@@ -161,9 +173,20 @@ export class GuestService {
           : namedAt(this.#options.node, event),
       );
     };
+    const origin = { device: this.#sessions.deviceOf(session), address };
+    const unwatch = this.#gate.watch(
+      guest,
+      origin,
+      () => this.#isReset(session),
+      ({ code, message }) => {
+        send({ type: "ended", code, message });
+        hasEnded = true;
+      },
+    );
     const stop = this.#events.listen(guest, isPaged ? (event) => this.#paged.deliver(guest, send, event) : send);
     return () => {
       stop();
+      unwatch();
       this.#paged.remove(send);
     };
   }
@@ -197,14 +220,19 @@ export class GuestService {
     if (this.#addresses.length === 0) throw new ApiError("DIKAST_GUESTS_OFF", "this node does not serve guests");
   }
 
-  #hosting(caller: NodeId, signal: AbortSignal): Hosting {
+  #hosting(caller: NodeId, origin: Origin, signal: AbortSignal): Hosting {
     const { node } = this.#options;
     return {
       caller,
       addresses: this.#addresses,
-      enter: (entry) => {
-        const entered = this.#sessions.enter(entry, (node.stateNow?.() ?? node.state).now);
-        return { ...entered, isReset: this.#isReset(entered.session) };
+      admit: (guest) => this.#gate.admit(guest, origin, false),
+      enter: (entry, device) => {
+        const entered = this.#sessions.enter(entry, (node.stateNow?.() ?? node.state).now, device);
+        const refusal = this.#gate.refusalOf(entered.guest, {
+          ...origin,
+          device: this.#sessions.deviceOf(entered.session),
+        });
+        return { ...entered, refusal, isReset: this.#isReset(entered.session) };
       },
       queueRun: async (run) => await this.#runs.run(caller, signal, run),
       queueRead: async (read) => {

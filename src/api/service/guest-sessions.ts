@@ -7,6 +7,7 @@ import {
   decodeMessage,
   GUEST_ENTRY_KIND,
   guestEntry,
+  hashOfText,
   type NodeId,
   type SignedMessage,
   type Verifier,
@@ -23,10 +24,14 @@ const LATE_MS_MAX = 60_000;
 /** A guest counts as present for this long after a request. */
 const PRESENT_MS = 120_000;
 
+/** The length of the hash that stands for a device. */
+const DEVICE_CHARACTERS = 32;
+
 interface Session {
   readonly guest: NodeId;
   /** The login key that countersigned the entry. */
   readonly login: NodeId | undefined;
+  readonly device: string;
   usedMs: number;
 }
 
@@ -43,7 +48,7 @@ export class GuestSessions {
   }
 
   /** @throws ApiError */
-  enter(entry: Uint8Array, now: number): { readonly guest: NodeId; readonly session: string } {
+  enter(entry: Uint8Array, now: number, device = ""): { readonly guest: NodeId; readonly session: string } {
     const { message, body } = this.#decode(entry);
     if (Math.abs(body.at - now) > LATE_MS_MAX)
       throw new ApiError("DIKAST_GUEST_CLOCK", "this entry was signed too long ago; reload the page");
@@ -53,7 +58,12 @@ export class GuestSessions {
     )
       throw new ApiError("DIKAST_GUEST_FORGED", "this entry was not signed with the guest's key");
     const session = randomBytes(24).toString("base64url");
-    this.#sessions.set(session, { guest: message.signer, login: body.login?.key, usedMs: performance.now() });
+    this.#sessions.set(session, {
+      guest: message.signer,
+      login: body.login?.key,
+      device: device && hashOfText(`${this.#contest}/${device}`).slice(0, DEVICE_CHARACTERS),
+      usedMs: performance.now(),
+    });
     const [oldest] = this.#sessions.keys();
     if (this.#sessions.size > SESSIONS_MAX && oldest !== undefined) this.#sessions.delete(oldest);
     return { guest: message.signer, session };
@@ -77,6 +87,11 @@ export class GuestSessions {
     this.#sessions.delete(session);
     this.#sessions.set(session, known);
     return known.guest;
+  }
+
+  /** Empty if the client has named no device. */
+  deviceOf(session: string | null): string {
+    return this.#sessions.get(session ?? "")?.device ?? "";
   }
 
   /** Whether the session was opened with a login that has been reset since. */

@@ -6,3 +6,4 @@ export type * from "./problems.ts";
 export type * from "./submissions.ts";
 export type * from "./roster.ts";
 export type * from "./classes.ts";
+export * from "./devices.ts";

@@ -63,7 +63,7 @@ export interface PrintView {
 }
 
 /** What a helper's link may be used for. */
-export const HELPER_SCOPES = ["balloons", "printing"] as const;
+export const HELPER_SCOPES = ["balloons", "printing", "jury"] as const;
 export type HelperScope = (typeof HELPER_SCOPES)[number];
 
 /** The files that the operation `download` can write. They match those of `dikast export`. */

@@ -27,6 +27,7 @@ const USUAL_CONTROLS: Readonly<Record<SettingKind["type"], SettingControl>> = {
   choice: "choice",
   duration: "text",
   time: "time",
+  addresses: "lines",
   custom: "none",
 };
 

@@ -20,6 +20,8 @@ export type SettingKind =
     }
   /** A date and time with a time zone, parsed to milliseconds since 1970. */
   | { readonly type: "time" }
+  /** IP addresses and ranges, as a list or a text. Parsed to one text with commas. */
+  | { readonly type: "addresses" }
   /** `readContestYaml` parses it with a reader of its own. `syntax` describes the value in the reference. */
   | { readonly type: "custom"; readonly syntax: string };
 
@@ -90,7 +92,7 @@ export interface Setting {
 }
 
 /** The type of a parsed value. */
-export type ValueOf<Kind> = Kind extends { readonly type: "text" }
+export type ValueOf<Kind> = Kind extends { readonly type: "text" | "addresses" }
   ? string
   : Kind extends { readonly type: "boolean" }
     ? boolean

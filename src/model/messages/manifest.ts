@@ -35,6 +35,8 @@ export const DURATION_MS_MAX = 366 * 24 * 3_600_000;
 /** Short names are safe as file names and store keys. */
 export const SHORT_NAME = /^[A-Za-z0-9][A-Za-z0-9._-]*$/;
 export const BALLOON_COLOUR = /^(?:#[\da-f]{6}|[a-z]{3,20})$/i;
+/** Room for about a hundred ranges. */
+export const LOGIN_ADDRESSES_CHARACTERS_MAX = 2_000;
 export const MULTIADDR_CHARACTERS_MAX = 256;
 
 /** The highest possible limit on one participant's submissions to one problem. */
@@ -207,6 +209,9 @@ export const manifest = struct({
      * session.
      */
     fillsClusters: optional(boolean),
+    /** Limits that the organizers' hosts put on their guests. With either, no other host serves guests. */
+    oneDevice: optional(boolean),
+    loginAddresses: optional(text(LOGIN_ADDRESSES_CHARACTERS_MAX)),
   }),
   /** Tips of the sages' hash chains (§3), sorted by sage. */
   beacon: list(struct({ sage: nodeId, tip: hash }), SAGES_MAX),
@@ -271,8 +276,12 @@ export function validateManifest(value: Manifest): string | undefined {
 
 function validateOfficialRules(value: Manifest): string | undefined {
   const { feedback, scoreMode } = value.rules;
-  if ((feedback !== undefined || scoreMode === "last") && !supports(value, "officialRules"))
-    return 'feedback and "score_mode: last" need version 5 of the protocol';
+  const { oneDevice, loginAddresses } = value.registration;
+  if (
+    ((feedback ?? oneDevice ?? loginAddresses) !== undefined || scoreMode === "last") &&
+    !supports(value, "officialRules")
+  )
+    return 'feedback, limits on logins and "score_mode: last" need version 5 of the protocol';
   const open = value.problems.find(({ finalTests, outputOnly }) => (finalTests ?? outputOnly) === undefined);
   return feedback === "samples" && open !== undefined
     ? `problem ${open.label} was not packed for "feedback: samples"`

@@ -4,6 +4,8 @@ import { expectedDuration, formatDurationText, numberWithoutUnit, parseDurationM
 import type { Warn } from "../errors.ts";
 import { parseInstant } from "../instants.ts";
 import type { YamlMap, YamlValue } from "../yaml.ts";
+import { ADDRESS_RANGES_SYNTAX, AddressRanges } from "../../platform/index.ts";
+import { LOGIN_ADDRESSES_CHARACTERS_MAX } from "../../model/messages/manifest.ts";
 
 type DurationKind = Omit<Extract<SettingKind, { type: "duration" }>, "type">;
 
@@ -55,9 +57,21 @@ function readValue(value: YamlValue, kind: SettingKind, warn: Warn): string | nu
       return readDuration(value, kind, warn);
     case "time":
       return readInstant(value, TIME_EXAMPLE);
+    case "addresses":
+      return readAddresses(value);
     case "custom":
       return undefined;
   }
+}
+
+function readAddresses(value: YamlValue): string | undefined {
+  const { text, invalid } = new AddressRanges(
+    (value.isList ? value.list() : [value]).map((item) => item.string()).join(),
+  );
+  if (invalid !== undefined) value.fail(`"${value.path}" takes ${ADDRESS_RANGES_SYNTAX}, not "${invalid}"`);
+  if (text.length > LOGIN_ADDRESSES_CHARACTERS_MAX)
+    value.fail(`"${value.path}" is longer than ${LOGIN_ADDRESSES_CHARACTERS_MAX} characters; use ranges`);
+  return text === "" ? undefined : text;
 }
 
 export function readDuration(value: YamlValue, { minMs, maxMs, unit }: DurationKind, warn: Warn): number {

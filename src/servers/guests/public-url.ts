@@ -32,8 +32,13 @@ export function isLocalProxy(remoteAddress = ""): boolean {
   return /^(?:::1$|(?:::ffff:)?127\.)/.test(remoteAddress);
 }
 
-/** The key for per-address limits. The proxy appends the last entry; the client can have written all earlier ones. */
-export function forwardedClient({ socket, headers }: IncomingMessage): string {
+/** The key for per-address limits. */
+export function forwardedClient(request: IncomingMessage): string {
+  return clientOf(forwardedAddress(request));
+}
+
+/** The proxy appends the last entry; the client can have written all earlier ones. */
+export function forwardedAddress({ socket, headers }: IncomingMessage): string | undefined {
   const last = String(headers["x-forwarded-for"]).split(",").at(-1)?.trim() ?? "";
-  return clientOf(isLocalProxy(socket.remoteAddress) && isIP(last) !== 0 ? last : socket.remoteAddress);
+  return isLocalProxy(socket.remoteAddress) && isIP(last) !== 0 ? last : socket.remoteAddress;
 }

@@ -32,7 +32,7 @@ import { type ClosedContests, type Desk, notOnline, type ServedContest, ServedCo
 import { Downloads } from "./downloads.ts";
 import { EntryCodes } from "./entry-code.ts";
 import { GUEST_LIMITS, type GuestLimits, RATE_MESSAGES } from "./limits.ts";
-import { forwardedClient, isLocalProxy, PublicUrl } from "./public-url.ts";
+import { forwardedAddress, forwardedClient, isLocalProxy, PublicUrl } from "./public-url.ts";
 import { Toolchains } from "./toolchains.ts";
 
 export interface GuestServerOptions extends Pick<HttpServerOptions, "port" | "tls"> {
@@ -193,7 +193,7 @@ export class GuestServer {
       async (body, hooks) =>
         operation === "entry-code"
           ? codes.redeem(body, address, Date.now())
-          : await desk.call(operation, body, { session, ...hooks }),
+          : await desk.call(operation, body, { session, address: this.#addressOf(request), ...hooks }),
       request,
       response,
       bytesMax,
@@ -210,6 +210,7 @@ export class GuestServer {
       session,
       (event) => (write ??= openStream(response, STREAM))(serverSentEvent(event)),
       isPaged,
+      this.#addressOf(response.req),
     );
     const release = this.#streamsOfAddress.add(address);
     this.#streams.set(response, { session, desk });
@@ -264,6 +265,12 @@ export class GuestServer {
 
   #clientOf(request: IncomingMessage): string {
     return this.#url === undefined ? clientOf(request.socket.remoteAddress) : forwardedClient(request);
+  }
+
+  /** The whole address, where `#clientOf` has only the network of an IPv6 address. */
+  #addressOf(request: IncomingMessage): string {
+    const address = this.#url === undefined ? request.socket.remoteAddress : forwardedAddress(request);
+    return address?.replaceAll(/^::ffff:(?=.*\.)|%.*/g, "") ?? "";
   }
 
   /** Stops DNS rebinding. */

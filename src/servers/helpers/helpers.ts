@@ -1,6 +1,6 @@
 /**
- * Links for helpers who deliver balloons and printouts. Each link has its own token. They use a server separate from
- * the organizer's page, which enforces each link's scopes and runs only while there are links.
+ * Links for the jury, and for helpers who deliver balloons and printouts. Each has its own token. They use a server
+ * separate from the organizer's page, which enforces each link's scopes and runs only while there are links.
  */
 import { randomBytes } from "node:crypto";
 import * as v from "valibot";
@@ -16,17 +16,25 @@ import {
   scopes,
 } from "../../api/operations/serving.ts";
 import { stateFile } from "../../files/index.ts";
-import { newAccess, TOKEN } from "../page/access.ts";
+import { newAccess, pageKeyOf, TOKEN } from "../page/access.ts";
 import { OrganizerBackend, type PageBackend, type Visitor } from "../page/backend.ts";
 import type { Client } from "../page/client-build.ts";
 import { ownAddresses } from "../page/own-addresses.ts";
 import { type PageServer, servePage } from "../page/page-server.ts";
 import { ScopedBackend } from "./scoped-backend.ts";
+import { SealedBackend } from "./sealed-backend.ts";
 
 const LINKS_MAX = 20;
 const ID_BYTES = 6;
 
-const savedLink = v.object({ id: v.string(), name: v.string(), scopes, token: v.pipe(v.string(), v.regex(TOKEN)) });
+const savedLink = v.object({
+  id: v.string(),
+  name: v.string(),
+  scopes,
+  token: v.pipe(v.string(), v.regex(TOKEN)),
+  /** Present if the link's calls are encrypted. */
+  secret: v.optional(v.pipe(v.string(), v.regex(/^[\da-f]{64}$/))),
+});
 const savedFile = v.object({ port: integer(0, 65_535), place: exposure, links: v.array(savedLink) });
 const FILE = stateFile("helpers.json", savedFile, { grantsAccess: true });
 
@@ -53,7 +61,14 @@ export class Helpers extends OrganizerBackend {
       const { links } = this.#saved;
       if (links.length >= LINKS_MAX) throw malformed(`there are already ${LINKS_MAX} links; revoke one first`);
       const id = randomBytes(ID_BYTES).toString("hex");
-      const link = { id, name: wanted.name, scopes: [...new Set(wanted.scopes)], token: newAccess().token };
+      const isEncrypted = wanted.isEncrypted || wanted.scopes.includes("jury");
+      const link = {
+        id,
+        name: wanted.name,
+        scopes: [...new Set(wanted.scopes)],
+        token: newAccess().token,
+        ...(isEncrypted && { secret: randomBytes(32).toString("hex") }),
+      };
       await this.#apply({ ...this.#saved, place, links: [...links, link] });
       return this.#reply();
     },
@@ -87,9 +102,7 @@ export class Helpers extends OrganizerBackend {
     const before = this.#saved;
     const { directory, node } = this.#options;
     const known = new Map(this.#visitors.map((visitor) => [visitor.id, visitor]));
-    this.#visitors = next.links.map(
-      (link) => known.get(link.id) ?? { id: link.id, token: link.token, backend: new ScopedBackend(link, node) },
-    );
+    this.#visitors = next.links.map((link) => known.get(link.id) ?? { id: link.id, ...visitorOf(link, node) });
     for (const { id, token } of before.links)
       if (!next.links.some((link) => link.id === id)) this.#server?.forget(token);
     const isNeeded = next.links.length > 0;
@@ -116,6 +129,18 @@ export class Helpers extends OrganizerBackend {
 
   #reply(): HelpersReply {
     const { place, port, links } = this.#saved;
-    return { type: "helpers", place, port, hosts: place === "network" ? ownAddresses() : ["127.0.0.1"], links };
+    const hosts = place === "network" ? ownAddresses() : ["127.0.0.1"];
+    const listed = links.map(({ secret, ...link }) => {
+      const fragment = secret === undefined ? "" : `#key=${pageKeyOf(link.token)}.${secret}`;
+      return { ...link, url: `http://${hosts[0] ?? "127.0.0.1"}:${port}/?token=${link.token}${fragment}` };
+    });
+    return { type: "helpers", place, port, hosts, links: listed };
   }
+}
+
+function visitorOf({ token, secret, ...link }: Saved["links"][number], node: PageBackend): Visitor {
+  const backend = new ScopedBackend(link, node);
+  return secret === undefined
+    ? { token, backend }
+    : { token, backend: new SealedBackend(secret, backend), hasFragment: true };
 }

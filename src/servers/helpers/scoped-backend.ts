@@ -1,6 +1,6 @@
 /** The backend of a helper's link: only the operations that allow one of its scopes. */
 import type { ApiError } from "../../api/client/index.ts";
-import type { BalloonView, PageEvent } from "../../api/operations/index.ts";
+import type { BalloonView, NodeInfo, PageEvent } from "../../api/operations/index.ts";
 import { implement, route, type Routes } from "../../api/operations/router.ts";
 import { type HelperLink, LINK_OPERATIONS } from "../../api/operations/serving.ts";
 import { allows } from "../../api/operations/table.ts";
@@ -26,6 +26,7 @@ export class ScopedBackend implements PageBackend {
     const fields = typeof request === "object" ? request : null;
     // The link decides whose name is recorded, not the request.
     const reply = await this.#node.call(operation, { ...fields, by: this.#link.name }, hooks);
+    if (operation === "node") return withoutPrivate(reply as NodeInfo);
     return operation === "balloons" ? withoutHidden(reply as BalloonsReply) : reply;
   }
 
@@ -52,8 +53,16 @@ export class ScopedBackend implements PageBackend {
     if (event.type === "hello") {
       const { version, at } = event;
       const state = event.state === "contest" ? "helper" : "starting";
-      return { type: "hello", state, node: null, version, at };
+      return {
+        type: "hello",
+        state,
+        node: null,
+        version,
+        at,
+        ...(this.#link.scopes.includes("jury") && { isJury: true }),
+      };
     }
+    if (event.type === "status") return this.#filter({ type: "changed", what: ["status"] });
     if (event.type !== "changed") return undefined;
     const what = event.what.filter((operation) => this.#may(operation));
     return what.length === 0 ? undefined : { type: "changed", what };
@@ -67,6 +76,12 @@ interface BalloonsReply {
 /** Delivering a balloon during the freeze would reveal the result. */
 function withoutHidden(reply: BalloonsReply): BalloonsReply {
   return { ...reply, balloons: reply.balloons.filter(({ isHidden }) => !isHidden) };
+}
+
+/** The jury needs the problems' points and the judge's speed, but not the invite or this machine's details. */
+function withoutPrivate({ type, node, role, contest, version, points, judge, problemsOpen }: NodeInfo): NodeInfo {
+  const blank = { pid: 0, dataDirectory: "", addresses: [], invite: null, diskWarning: null, counters: null };
+  return { type, node, role, contest, version, points, judge, problemsOpen, ...blank };
 }
 
 function notAllowed(): ApiError {

@@ -26,6 +26,8 @@ export interface PageBackend {
 export interface Visitor {
   readonly token: string;
   readonly backend: PageBackend;
+  /** The link brings the page's key in its own fragment, which a redirect must not replace. */
+  readonly hasFragment?: true;
 }
 
 /** Adds organizer operations to a node's page and forwards everything else. They run one at a time. */

@@ -193,7 +193,8 @@ export class PageServer {
     const front = base === "" ? this.#options.site?.frontBase() : undefined;
     if (known !== undefined) {
       const search = invite === null ? "" : `?invite=${encodeURIComponent(invite)}`;
-      const location = `${front ?? base}/${search}#key=${pageKeyOf(known.token)}`;
+      const fragment = known.hasFragment ? "" : `#key=${pageKeyOf(known.token)}`;
+      const location = `${front ?? base}/${search}${fragment}`;
       response.writeHead(303, { ...redirect, location, "set-cookie": cookieOf(this.port, known.token) }).end();
       return;
     }

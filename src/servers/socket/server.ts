@@ -9,13 +9,19 @@ import {
   REQUESTS_PER_CONNECTION_MAX,
   socketPathOf,
   UNREAD_BYTES_MAX,
+  malformed,
 } from "../../api/client/index.ts";
 import { NodeService, type ServiceOptions } from "../../api/service/index.ts";
 import { jsonable, listenLocally, type LocalConnection } from "../../platform/index.ts";
+import { HELPER_OPERATIONS } from "../../api/operations/serving.ts";
 
 export interface ApiServerOptions extends ServiceOptions {
   /** Returns null if the node serves no page. */
   readonly pageAddress?: () => string | null;
+  /** Answers the operations on helpers' links. Undefined if the node serves no page. */
+  readonly helpers?: () =>
+    | { call(operation: string, request: unknown, hooks: { signal: AbortSignal }): Promise<unknown> }
+    | undefined;
   /** Called after the reply to `stop` has been sent. */
   readonly onStop: () => void;
 }
@@ -42,6 +48,7 @@ export async function serveApi(options: ApiServerOptions): Promise<ApiServer> {
 
 type Fields = Readonly<Record<string, unknown>>;
 
+const NO_PAGE = "helpers' links need the page; start this node without --web off";
 const BUSY = { code: "DIKAST_API_BUSY", message: "too many requests are open on this connection" };
 
 function serve(
@@ -57,7 +64,10 @@ function serve(
   const call = async (id: number, operation: string, request: unknown, role?: "socket"): Promise<void> => {
     const signal = begin(id);
     const onProgress = (body: unknown): void => send({ id, final: false, body });
-    const result = await service.call(operation, request, { signal, onProgress }, role).then(
+    const reply = Object.hasOwn(HELPER_OPERATIONS, operation)
+      ? (options.helpers?.()?.call(operation, request, { signal }) ?? Promise.reject(malformed(NO_PAGE)))
+      : service.call(operation, request, { signal, onProgress }, role);
+    const result = await reply.then(
       (body) => ({ body }),
       (error: unknown) => {
         // A command gets a machine's refusal as its reply, and `call` gets it as an error.

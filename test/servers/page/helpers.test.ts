@@ -9,6 +9,7 @@ import { type HelperOperations, Helpers } from "../../../src/servers/helpers/ind
 import { type PageBackend, pageKeyOf } from "../../../src/servers/page/index.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { type Answer, send } from "./rig.ts";
+import { askSealed } from "../../../web/sealed-link.ts";
 
 type Links = HelperOperations["helpers"]["reply"];
 const HOOKS = { signal: new AbortController().signal, onNews: () => undefined };
@@ -166,6 +167,36 @@ test("helpers: links survive a restart, and a node without authority makes none"
   assert.equal((await as(links[0], port, "balloons")).status, 200);
   const contestant = await organizer(t, false);
   await assert.rejects(contestant.invite("Mallory", ["printing"]), { code: "DIKAST_NOT_AN_ORGANIZER" });
+});
+
+test("helpers: a jury link takes each encrypted call once, and nothing without its secret", async (t) => {
+  const { invite, as, asked, helpers, again } = await organizer(t);
+  const {
+    port,
+    links: [link],
+  } = await invite("Jo", ["jury"]);
+  const secret = link.url.split(".").at(-1);
+  const sent = [];
+  const post = async (body) => {
+    sent.push(body);
+    const { error, ...reply } = JSON.parse((await as(link, port, "sealed-call", body)).body);
+    if (error !== undefined) throw new Error(error.message);
+    return reply;
+  };
+  const ask = async (operation, request = {}, key = secret) => await askSealed(key, { operation, request }, post);
+  assert.deepEqual(await ask("jury-answer", { text: "Yes.", by: "the president" }), { type: "jury-answer" });
+  assert.deepEqual(asked.at(-1), ["jury-answer", { text: "Yes.", by: "Jo" }]);
+  const [recorded, before] = [sent.at(-1), asked.length];
+  await assert.rejects(post(recorded), /answered already/);
+  await assert.rejects(ask("source", {}, "0".repeat(64)), /incomplete/);
+  assert.equal((await as(link, port, "source")).status, 403);
+  for (const operation of ["order", "roster", "invite-helper", "judges", "exchange-tests"])
+    await assert.rejects(ask(operation), { code: "DIKAST_NOT_ALLOWED" });
+  await helpers.close();
+  await again();
+  assert.equal((await post(recorded)).type, "epoch");
+  assert.equal(asked.length, before);
+  assert.equal((await ask("node")).invite, null);
 });
 
 test("helpers: invalid requests are refused", async (t) => {

@@ -9,6 +9,7 @@ import { t } from "../../texts/index.ts";
 import { juryPath } from "../jury/paths.ts";
 import { juryTexts } from "../../texts/en/organizer/jury.ts";
 import { ordersReply, organizerName } from "./state.ts";
+import { classTexts } from "../../texts/en/organizer/classroom.ts";
 
 const MINUTE_MS = 60_000;
 
@@ -27,12 +28,12 @@ export function AuditLogTab() {
             <td>
               <ContestTime at={each.at} />
             </td>
-            <td>{organizerName(each.by)}</td>
+            <td>{each.author ?? organizerName(each.by)}</td>
             <td>
-              {each.override === undefined ? (
+              {(each.override ?? each.commentOn) === undefined ? (
                 wordsOf(each)
               ) : (
-                <a href={juryPath(each.override.submission)}>{wordsOf(each)}</a>
+                <a href={juryPath(each.override?.submission ?? each.commentOn)}>{wordsOf(each)}</a>
               )}
             </td>
             <td class="said">{aboutOf(each)}</td>
@@ -43,8 +44,9 @@ export function AuditLogTab() {
   );
 }
 
-function wordsOf({ order, flag, byMs, override }: AdminCommandView): string {
+function wordsOf({ order, flag, byMs, override, commentOn }: AdminCommandView): string {
   const words = dashboardTexts().auditLog;
+  if (commentOn !== undefined) return classTexts().comment;
   if (order === "disqualify" && !flag) return words.disqualifyBack;
   if (order === "judge" && !flag) return words.judgeRemoved;
   if (order === "extend") return dashboardTexts().clock.minutes(Math.round((byMs ?? 0) / MINUTE_MS));

@@ -1,10 +1,21 @@
 /** The page behind a helper's link. */
+import type { HelperScope } from "../../../src/api/operations/index.ts";
+import { connection } from "../../events.ts";
+import { lazy } from "../../parts/lazy.tsx";
 import { resource } from "../../resource.ts";
+import { route } from "../../router.ts";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
+import { t } from "../../texts/index.ts";
 import { Balloons } from "./balloons.tsx";
 import { Prints } from "./printing.tsx";
+import { unanswered } from "./state.ts";
+
+const JuryView = lazy(async () => (await import("../jury/view.tsx")).JuryView);
+const Questions = lazy(async () => (await import("./questions.tsx")).ClarificationsTab);
 
 const helperReply = resource("helper", {});
+// Revoking a link ends its stream. Only a request tells that from a machine that is off.
+connection.subscribe((state) => void (state === "lost" && helperReply.reload()));
 
 export function HelperView() {
   const helper = helperReply.value;
@@ -15,6 +26,7 @@ export function HelperView() {
       </div>
     );
   if (helper === null) return <div class="empty" aria-busy="true" />;
+  if (helper.scopes.includes("jury")) return <JuryTabs {...helper} />;
   return (
     <div class="sheet dashboard">
       <div class="sheet-head">
@@ -22,6 +34,28 @@ export function HelperView() {
       </div>
       {helper.scopes.includes("balloons") && <Balloons />}
       {helper.scopes.includes("printing") && <Prints />}
+    </div>
+  );
+}
+
+function JuryTabs({ name, scopes }: { readonly name: string; readonly scopes: readonly HelperScope[] }) {
+  const tabs = ["submissions", "questions", ...scopes.filter((scope) => scope !== "jury")] as const;
+  const current = tabs.find((tab) => tab === route.value[0]) ?? "submissions";
+  const labels = { ...dashboardTexts().tabs, submissions: t().frame.submissions };
+  const View = { submissions: JuryView, questions: Questions, balloons: Balloons, printing: Prints }[current];
+  return (
+    <div class="sheet dashboard jury-link">
+      <p class="muted">{dashboardTexts().helpers.signedIn(name)}</p>
+      <nav class="tabs dashboard-tabs" aria-label={name}>
+        {tabs.map((tab) => (
+          <a key={tab} class="tab" href={`/${tab}`} aria-current={tab === current ? "page" : undefined}>
+            {labels[tab]}
+            {tab === "questions" && unanswered.value.length > 0 && <span class="count">{unanswered.value.length}</span>}
+          </a>
+        ))}
+      </nav>
+      {current !== "submissions" && <h1 class="visually-hidden">{labels[current]}</h1>}
+      <View key={current} />
     </div>
   );
 }

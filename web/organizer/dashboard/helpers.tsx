@@ -1,4 +1,4 @@
-/** Creates and revokes links that give helpers access to balloons or printing. */
+/** Creates and revokes links that give helpers access to balloons, printing or the jury's views. */
 import { useState } from "preact/hooks";
 import type { HelperScope } from "../../../src/api/operations/index.ts";
 import { call, type ReplyOf } from "../../node.ts";
@@ -9,7 +9,7 @@ import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { ActionButton } from "../action-button.tsx";
 
 const helpersReply = resource("helpers", {});
-const SCOPES: readonly HelperScope[] = ["balloons", "printing"];
+const SCOPES: readonly HelperScope[] = ["balloons", "printing", "jury"];
 
 export function HelpersTab() {
   const words = dashboardTexts().helpers;
@@ -24,7 +24,7 @@ export function HelpersTab() {
         ) : (
           <ol class="entries">
             {reply.links.map((link) => (
-              <Link key={link.id} link={link} reply={reply} />
+              <Link key={link.id} link={link} />
             ))}
           </ol>
         )}
@@ -38,10 +38,9 @@ export function HelpersTab() {
 
 type Reply = ReplyOf<"helpers">;
 
-function Link({ link, reply }: { readonly link: Reply["links"][number]; readonly reply: Reply }) {
+function Link({ link }: { readonly link: Reply["links"][number] }) {
   const words = dashboardTexts().helpers;
-  const { id, name, scopes, token } = link;
-  const address = `http://${reply.hosts[0] ?? "127.0.0.1"}:${reply.port}/?token=${token}`;
+  const { id, name, scopes, url: address } = link;
   return (
     <li class="card entry helper-link">
       <QrCode text={address} label={words.code(name)} />
@@ -74,8 +73,10 @@ function Invitation({ place: before }: { readonly place: Reply["place"] }) {
   const [scopes, setScopes] = useState<readonly HelperScope[]>(["balloons"]);
   const [place, setPlace] = useState(before);
   const invite = async (): Promise<void> => {
-    await call("invite-helper", { name: name.trim(), scopes, place });
+    await call("invite-helper", { name: name.trim(), scopes, place, isEncrypted: scopes.includes("printing") });
     setName("");
+    // The next helper must not get the hidden tests by accident.
+    setScopes(scopes.filter((scope) => scope !== "jury"));
     await helpersReply.reload();
   };
   return (
@@ -102,6 +103,7 @@ function Invitation({ place: before }: { readonly place: Reply["place"] }) {
           </label>
         ))}
       </fieldset>
+      {scopes.includes("jury") && <p class="muted small">{words.juryMore}</p>}
       <label class="field">
         {words.place}
         <select

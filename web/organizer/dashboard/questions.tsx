@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { Icon } from "../../parts/icon.tsx";
 import { MessageText } from "../../parts/message-text.tsx";
 import { Ago } from "../../parts/time.tsx";
-import { clarifications, labelOf, problems } from "../../state/contest.ts";
+import { clarifications, labelOf, problems, isJuryLink } from "../../state/contest.ts";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { t } from "../../texts/index.ts";
 import { ActionButton } from "../action-button.tsx";
@@ -35,7 +35,7 @@ export function ClarificationsTab() {
         )}
       </section>
       <aside>
-        <NoticeForm />
+        {!isJuryLink.value && <NoticeForm />}
         <ol class="entries">
           {clarifications.value?.notices.toReversed().map(({ id, at, by, problem, text }) => (
             <li key={id} class="card entry notice">

@@ -7,13 +7,14 @@ import type { QuestionView } from "../../../sessions/index.ts";
 import { connection } from "../../events.ts";
 import { connectionsReply } from "../../network/connections.tsx";
 import { resource } from "../../resource.ts";
-import { clarifications, life, status } from "../../state/contest.ts";
+import { clarifications, life, status, isJuryLink } from "../../state/contest.ts";
 import { standings } from "../../state/standings.ts";
 import { warningsOf } from "./warnings.ts";
 
 export const machinesReply = resource("machines", {});
 export const balloonsReply = resource("balloons", {});
 export const printsReply = resource("prints", {});
+export const devicesReply = resource("devices", {});
 export const ordersReply = resource("orders", {});
 
 /** Clocks, problems and connections change without an event. */
@@ -48,6 +49,7 @@ export const nodes = computed(() => machines.value?.filter(({ role }) => role !=
 
 /** `Laura`, or the end of the id of a machine without a name. */
 export function organizerName(node: NodeId): string {
+  if (isJuryLink.value) return "";
   const name = machinesReply.value?.organizers.find((each) => each.node === node)?.name ?? "";
   return name === "" ? node.slice(-6) : name;
 }

@@ -9,8 +9,17 @@ import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { t } from "../../texts/index.ts";
 import { ClockControls } from "./clock-controls.tsx";
 import { OverviewTab } from "./overview.tsx";
-import { deadLetters, delayed, unanswered, useMachines, waitingBalloons, waitingPrints } from "./state.ts";
+import {
+  deadLetters,
+  delayed,
+  devicesReply,
+  unanswered,
+  useMachines,
+  waitingBalloons,
+  waitingPrints,
+} from "./state.ts";
 import { rosterTexts } from "../../texts/en/organizer/roster.ts";
+import { contestNow } from "../../state/contest.ts";
 
 const TABS = {
   class: lazy(async () => (await import("../class/grid.tsx")).ClassGrid),
@@ -24,12 +33,13 @@ const TABS = {
   statistics: lazy(async () => (await import("./statistics.tsx")).StatisticsTab),
   orders: lazy(async () => (await import("./audit-log.tsx")).AuditLogTab),
   helpers: lazy(async () => (await import("./helpers.tsx")).HelpersTab),
+  devices: lazy(async () => (await import("./devices.tsx")).DevicesTab),
   more: MoreTab,
 } satisfies Record<string, ComponentType>;
 
 type Tab = keyof typeof TABS;
 
-const CONTEST_TABS = (Object.keys(TABS) as Tab[]).filter((each) => each !== "class" && each !== "more");
+const CONTEST_TABS = (Object.keys(TABS) as Tab[]).filter((each) => !["class", "devices", "more"].includes(each));
 const CLASS_TABS: readonly Tab[] = ["class", "questions", "roster", "judging", "more"];
 
 function nameOf(tab: Tab): string {
@@ -58,8 +68,17 @@ function MoreTab() {
   );
 }
 
+/** A page that is still being refused is noted again every minute. */
+const REFUSAL_RECENT_MS = 3 * 60_000;
+
 function countOf(tab: Tab): number {
   if (tab === "questions") return unanswered.value.length;
+  if (tab === "devices")
+    return (
+      devicesReply.value?.teams.filter(({ refusals }) =>
+        refusals.some(({ isAllowed, at }) => !isAllowed && contestNow() - at < REFUSAL_RECENT_MS),
+      ).length ?? 0
+    );
   if (tab === "balloons") return waitingBalloons.value.length;
   if (tab === "printing" || tab === "more") return waitingPrints.value.length;
   return tab === "judging" ? deadLetters.value.length + delayed.value.length : 0;
@@ -68,7 +87,12 @@ function countOf(tab: Tab): number {
 export function DashboardView() {
   useMachines();
   const words = dashboardTexts();
-  const shown = isClass.value ? CLASS_TABS : CONTEST_TABS;
+  const usual = isClass.value ? CLASS_TABS : CONTEST_TABS;
+  const { areLimited = false, teams = [] } = devicesReply.value ?? {};
+  const shown =
+    areLimited || teams.length > 0
+      ? usual.flatMap((each): Tab[] => (each === "roster" ? [each, "devices"] : [each]))
+      : usual;
   const first = isClass.value ? "class" : "now";
   const asked = route.value[1] ?? first;
   const tab = Object.hasOwn(TABS, asked) ? (asked as Tab) : first;
@@ -88,7 +112,11 @@ export function DashboardView() {
         <h1>{isClass.value ? t().frame.class : words.title}</h1>
         <ClockControls />
       </div>
-      <nav class="tabs dashboard-tabs" aria-label={words.title} ref={tabs}>
+      <nav
+        class={`tabs dashboard-tabs${shown.length > CONTEST_TABS.length ? " crowded" : ""}`}
+        aria-label={words.title}
+        ref={tabs}
+      >
         {shown.map((each) => (
           <a
             key={each}

@@ -13,7 +13,7 @@ import { Difference } from "../../run/difference.tsx";
 import { ExplainedTest } from "../../run/explained.tsx";
 import { Output } from "../../run/results.tsx";
 import { isClass } from "../../state/classroom.ts";
-import { labelOf } from "../../state/contest.ts";
+import { labelOf, isJuryLink } from "../../state/contest.ts";
 import { describeResult } from "../../state/results.ts";
 import { SubmissionBadge } from "../../submissions/badge.tsx";
 import { Comments } from "../../submissions/comments.tsx";
@@ -53,15 +53,19 @@ export function Details({ id }: { readonly id: string }) {
         <h1>
           <a href={teamPath(submitter)}>{displayName}</a> · <a href={problemPath(problem)}>{labelOf(problem)}</a>
         </h1>
-        <ActionButton
-          disabled={submission.phase !== "settled" || submission.rejudging || submission.practice}
-          onAction={async () => await rejudge(submission)}
-        >
-          {juryTexts().rejudge}
-        </ActionButton>
-        <OverrideButton submission={submission} />
+        {!isJuryLink.value && (
+          <>
+            <ActionButton
+              disabled={submission.phase !== "settled" || submission.rejudging || submission.practice}
+              onAction={async () => await rejudge(submission)}
+            >
+              {juryTexts().rejudge}
+            </ActionButton>
+            <OverrideButton submission={submission} />
+          </>
+        )}
         <CommentButton submission={submission.submission} name={displayName} />
-        {!isClass.value && (
+        {!isClass.value && !isJuryLink.value && (
           <a class="button" href={`/network/${id}`}>
             {t().submissions.proof}
           </a>

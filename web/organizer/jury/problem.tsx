@@ -7,6 +7,7 @@ import { teamPath } from "./paths.ts";
 import { useReply } from "./reply.ts";
 import { Similar } from "./similar.tsx";
 import { juryTexts } from "../../texts/en/organizer/jury.ts";
+import { isJuryLink } from "../../state/contest.ts";
 
 export function ProblemPage({ problem }: { readonly problem: string }) {
   const { value, fault } = useReply("jury-problem", { problem });
@@ -19,9 +20,11 @@ export function ProblemPage({ problem }: { readonly problem: string }) {
         <h1>
           {label}. {name}
         </h1>
-        <a class="button compact" href={`/problems/${encodeURIComponent(label)}`}>
-          {juryTexts().statement}
-        </a>
+        {!isJuryLink.value && (
+          <a class="button compact" href={`/problems/${encodeURIComponent(label)}`}>
+            {juryTexts().statement}
+          </a>
+        )}
       </div>
       <Facts
         facts={[

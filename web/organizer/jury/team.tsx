@@ -4,7 +4,7 @@ import type { ReplyOf } from "../../node.ts";
 import { points } from "../../parts/quantity.ts";
 import { Table } from "../../parts/table.tsx";
 import { duration, wallTime } from "../../parts/time.tsx";
-import { problems } from "../../state/contest.ts";
+import { problems, isJuryLink } from "../../state/contest.ts";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { t } from "../../texts/index.ts";
 import { ExtraTimeButton } from "./extra-time.tsx";
@@ -24,7 +24,7 @@ export function TeamPage({ team }: { readonly team: string }) {
         <>
           <div class="sheet-head">
             <h1>{value.displayName}</h1>
-            <ExtraTimeButton of={value} />
+            {!isJuryLink.value && <ExtraTimeButton of={value} />}
           </div>
           {value.disqualified !== null && (
             <p class="message tone-bad">

@@ -22,6 +22,7 @@ export const errors: typeof english = {
   HEARD_ALREADY: "Gegen dieses Ergebnis wurde schon Einspruch eingelegt.",
   LANGUAGE_NOT_ALLOWED: "Diese Programmiersprache ist hier nicht erlaubt.",
   LOGIN_LOCKED: "Zu viele falsche Passwörter. Warte eine Weile oder bitte die Leitung, deinen Zugang zurückzusetzen.",
+  LOGIN_REFUSED: "Dein Zugang funktioniert hier nicht. Frage die Jury.",
   LOGIN_RESET: "Die Leitung hat deinen Zugang zurückgesetzt. Melde dich mit dem neuen Passwort an.",
   NOT_A_CONTESTANT: "Das können nur Teilnehmende.",
   NOT_A_PARTICIPANT: "Das können nur Teilnehmende.",

@@ -10,6 +10,12 @@ export const login: Translation<typeof loginTexts> = {
   without: "Ohne Zugangsdaten teilnehmen",
   reset:
     "Die Leitung hat deinen Zugang zurückgesetzt. Melde dich mit dem neuen Passwort an. Deine Einsendungen bleiben erhalten.",
+  refused: {
+    device: "Dieser Zugang ist an ein anderes Gerät gebunden.",
+    address: "Aus diesem Netz ist keine Anmeldung möglich.",
+    host: "Dieser Wettbewerb funktioniert nur unter der Adresse der Jury.",
+    ask: "Um hier weiterzumachen, zeige der Jury diesen Code:",
+  },
   byName: {
     looking: "Verbindung zum Wettbewerb wird hergestellt",
     lead: "Gib deinen Namen ein, um teilzunehmen. Du brauchst weder Konto noch Installation.",

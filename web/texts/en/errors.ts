@@ -24,6 +24,7 @@ export const errors = {
   HEARD_ALREADY: "This verdict has already been disputed.",
   LANGUAGE_NOT_ALLOWED: "This programming language is not allowed here.",
   LOGIN_LOCKED: "Too many wrong passwords. Wait a while, or ask the organizers to reset your login.",
+  LOGIN_REFUSED: "Your login does not work here. Ask the organizers.",
   LOGIN_RESET: "The organizers have reset your login. Sign in with the new password.",
   NOT_A_CONTESTANT: "Only contestants can do this.",
   NOT_A_PARTICIPANT: "Only contestants can do this.",

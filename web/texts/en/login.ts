@@ -9,6 +9,12 @@ export const loginTexts = translated("login", {
   signingIn: "Signing in…",
   without: "Join without a login",
   reset: "The organizers have reset your login. Sign in with the new password. Your submissions are kept.",
+  refused: {
+    device: "This login is tied to another device.",
+    address: "Logins do not work from this network.",
+    host: "This contest works only at the organizers' address.",
+    ask: "To continue here, show the organizers this code:",
+  },
   byName: {
     looking: "Connecting to the contest",
     lead: "Enter your name to join. You don't need an account or an installation.",

@@ -23,6 +23,7 @@ export const errors: typeof english = {
   LANGUAGE_NOT_ALLOWED: "Este lenguaje no está permitido aquí.",
   LOGIN_LOCKED:
     "Demasiadas contraseñas incorrectas. Espera un poco o pide a la organización que restablezca tu acceso.",
+  LOGIN_REFUSED: "Tu acceso no funciona aquí. Pregunta a la organización.",
   LOGIN_RESET: "La organización ha restablecido tu acceso. Inicia sesión con la contraseña nueva.",
   NOT_A_CONTESTANT: "Solo los concursantes pueden hacerlo.",
   NOT_A_PARTICIPANT: "Solo los concursantes pueden hacerlo.",

@@ -9,6 +9,12 @@ export const login: Translation<typeof loginTexts> = {
   signingIn: "Iniciando sesión…",
   without: "Participar sin usuario",
   reset: "La organización ha restablecido tu acceso. Inicia sesión con la contraseña nueva. Tus envíos se conservan.",
+  refused: {
+    device: "Este acceso está vinculado a otro dispositivo.",
+    address: "No se puede acceder desde esta red.",
+    host: "Este concurso solo funciona en la dirección de la organización.",
+    ask: "Para continuar aquí, muestra este código a la organización:",
+  },
   byName: {
     closed: "La inscripción está cerrada. Si ya entraste antes, usa el mismo dispositivo, tu clave o tu usuario.",
     looking: "Conectando con el concurso",

@@ -23,6 +23,7 @@ export const errors: typeof english = {
   LANGUAGE_NOT_ALLOWED: "Ce langage n’est pas autorisé ici.",
   LOGIN_LOCKED:
     "Trop de mots de passe incorrects. Patientez, ou demandez aux organisateurs de réinitialiser vos identifiants.",
+  LOGIN_REFUSED: "Vos identifiants ne fonctionnent pas ici. Adressez-vous aux organisateurs.",
   LOGIN_RESET: "Les organisateurs ont réinitialisé vos identifiants. Connectez-vous avec le nouveau mot de passe.",
   NOT_A_CONTESTANT: "Seuls les participants peuvent faire cela.",
   NOT_A_PARTICIPANT: "Seuls les participants peuvent faire cela.",

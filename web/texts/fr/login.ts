@@ -10,6 +10,12 @@ export const login: Translation<typeof loginTexts> = {
   without: "Participer sans identifiants",
   reset:
     "Les organisateurs ont réinitialisé vos identifiants. Connectez-vous avec le nouveau mot de passe. Vos soumissions sont conservées.",
+  refused: {
+    device: "Ces identifiants sont liés à un autre appareil.",
+    address: "La connexion est impossible depuis ce réseau.",
+    host: "Ce concours ne fonctionne qu’à l’adresse des organisateurs.",
+    ask: "Pour continuer ici, montrez ce code aux organisateurs :",
+  },
   byName: {
     looking: "Connexion au concours",
     lead: "Saisissez votre nom pour participer. Ni compte ni installation ne sont nécessaires.",

@@ -22,6 +22,7 @@ export const errors: typeof english = {
   HEARD_ALREADY: "この結果にはすでに異議が申し立てられています。",
   LANGUAGE_NOT_ALLOWED: "この言語はここでは使えません。",
   LOGIN_LOCKED: "パスワードを何度も間違えました。しばらく待つか、運営にリセットを依頼してください。",
+  LOGIN_REFUSED: "ここではこのログインを使えません。運営に問い合わせてください。",
   LOGIN_RESET: "運営がログイン情報をリセットしました。新しいパスワードでログインしてください。",
   NOT_A_CONTESTANT: "参加者だけができる操作です。",
   NOT_A_PARTICIPANT: "参加者だけができる操作です。",

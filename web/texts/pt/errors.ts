@@ -22,6 +22,7 @@ export const errors: typeof english = {
   HEARD_ALREADY: "Este veredito já foi contestado.",
   LANGUAGE_NOT_ALLOWED: "Esta linguagem não é permitida aqui.",
   LOGIN_LOCKED: "Muitas senhas erradas. Aguarde um pouco ou peça à organização para redefinir seu acesso.",
+  LOGIN_REFUSED: "Seu acesso não funciona aqui. Fale com a organização.",
   LOGIN_RESET: "A organização redefiniu seu acesso. Entre com a nova senha.",
   NOT_A_CONTESTANT: "Somente competidores podem fazer isso.",
   NOT_A_PARTICIPANT: "Somente competidores podem fazer isso.",

@@ -9,6 +9,12 @@ export const login: Translation<typeof loginTexts> = {
   signingIn: "Entrando…",
   without: "Participar sem usuário",
   reset: "A organização redefiniu seu acesso. Entre com a nova senha. Suas submissões foram mantidas.",
+  refused: {
+    device: "Este acesso está vinculado a outro dispositivo.",
+    address: "Não é possível entrar a partir desta rede.",
+    host: "Esta competição só funciona no endereço da organização.",
+    ask: "Para continuar aqui, mostre este código à organização:",
+  },
   byName: {
     looking: "Conectando à competição",
     lead: "Digite seu nome para participar. Não é preciso ter conta nem instalar nada.",

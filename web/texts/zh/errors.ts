@@ -22,6 +22,7 @@ export const errors: typeof english = {
   HEARD_ALREADY: "已对该结果提出过申诉。",
   LANGUAGE_NOT_ALLOWED: "这里不允许使用该编程语言。",
   LOGIN_LOCKED: "密码错误次数过多。请稍后再试，或请主办方重置账号。",
+  LOGIN_REFUSED: "你的账号无法在此使用，请联系主办方。",
   LOGIN_RESET: "主办方已重置你的账号，请用新密码登录。",
   NOT_A_CONTESTANT: "只有参赛选手可以执行此操作。",
   NOT_A_PARTICIPANT: "只有参赛选手可以执行此操作。",

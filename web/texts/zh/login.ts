@@ -9,6 +9,12 @@ export const login: Translation<typeof loginTexts> = {
   signingIn: "正在登录…",
   without: "不用账号加入",
   reset: "主办方已重置你的账号，请用新密码登录。你的提交记录仍然保留。",
+  refused: {
+    device: "该账号已绑定到另一台设备。",
+    address: "无法从当前网络登录。",
+    host: "本比赛只能通过主办方的地址参加。",
+    ask: "如需在此继续，请向主办方出示此代码：",
+  },
   byName: {
     looking: "正在连接比赛",
     lead: "输入名字即可加入，无需账号或安装。",

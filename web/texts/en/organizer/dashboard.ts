@@ -15,6 +15,7 @@ export const dashboardTexts = translated("organizer/dashboard", {
     judging: "Judging",
     statistics: "Statistics",
     orders: "Audit log",
+    devices: "Devices",
     helpers: "Helpers",
   },
   now: {
@@ -268,19 +269,21 @@ export const dashboardTexts = translated("organizer/dashboard", {
   },
   helpers: {
     title: "Helper links",
-    none: "No helpers yet. A helper link gives access to balloons or printing, and nothing else.",
+    none: "No helpers yet. A link lets someone deliver balloons, print, or work as a jury member or teaching assistant.",
     invite: "New link",
     name: "Helper's name",
     may: "Permissions",
-    scopes: { balloons: "deliver balloons", printing: "print for teams" },
+    scopes: { balloons: "deliver balloons", printing: "print for teams", jury: "read submissions, answer and comment" },
+    juryMore: "This shows all programs, hidden tests and frozen results. It cannot change a result.",
+    signedIn: (name: string) => `Your answers and comments are recorded under the name ${name}.`,
     place: "Link works",
     network: "on any device on this network",
     machine: "on this machine only",
     networkMore:
-      "The connection is not encrypted, so others on this network could read print jobs. This setting applies to all links.",
+      "New links encrypt programs and tests, but not the page itself, so use a network that you trust. This setting applies to all links.",
     make: "Create link",
     end: "Revoke",
     code: (name: string) => `QR code of the link for ${name}`,
-    ended: "This link is no longer valid. Ask the organizers for a new one.",
+    ended: "This link is no longer valid, or part of it is missing. Ask the organizers for a new one.",
   },
 });

@@ -15,6 +15,7 @@ export const dashboard: Translation<typeof dashboardTexts> = {
     judging: "Evaluación",
     statistics: "Estadísticas",
     orders: "Registro de auditoría",
+    devices: "Dispositivos",
     helpers: "Ayudantes",
   },
   now: {
@@ -264,19 +265,26 @@ export const dashboard: Translation<typeof dashboardTexts> = {
   },
   helpers: {
     title: "Enlaces para ayudantes",
-    none: "Aún no hay ayudantes. Un enlace de ayudante solo da acceso a los globos o a la impresión.",
+    none: "Aún no hay ayudantes. Un enlace permite entregar globos, imprimir o trabajar como jurado o asistente.",
     invite: "Nuevo enlace",
     name: "Nombre del ayudante",
     may: "Permisos",
-    scopes: { balloons: "entregar globos", printing: "imprimir para los equipos" },
+    scopes: {
+      balloons: "entregar globos",
+      printing: "imprimir para los equipos",
+      jury: "leer envíos, responder y comentar",
+    },
+    juryMore:
+      "Muestra todos los programas, los casos ocultos y los resultados congelados. No permite cambiar resultados.",
+    signedIn: (name) => `Tus respuestas y comentarios se registran con el nombre ${name}.`,
     place: "El enlace funciona",
     network: "en cualquier dispositivo de esta red",
     machine: "solo en esta máquina",
     networkMore:
-      "La conexión no está cifrada, así que otros en esta red podrían leer lo que se imprime. Este ajuste se aplica a todos los enlaces.",
+      "Los enlaces nuevos cifran los programas y los casos, pero no la página, así que usa una red de confianza. Este ajuste se aplica a todos los enlaces.",
     make: "Crear enlace",
     end: "Revocar",
     code: (name) => `Código QR del enlace para ${name}`,
-    ended: "Este enlace ya no es válido. Pide otro a la organización.",
+    ended: "Este enlace ya no es válido o está incompleto. Pide otro a la organización.",
   },
 };

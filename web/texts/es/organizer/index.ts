@@ -14,3 +14,4 @@ export { grades } from "./grades.ts";
 export { merges } from "./merges.ts";
 export { website } from "./website.ts";
 export { standbys } from "./standbys.ts";
+export { devices } from "./devices.ts";

@@ -139,6 +139,14 @@ export const setup: Translation<typeof setupTexts> = {
         name: "Identificadores permitidos",
         more: "Uno por línea. Cada participante obtiene el suyo con `dikast init`.",
       },
+      one_device: {
+        name: "Un dispositivo por acceso",
+        more: "El acceso queda vinculado al primer navegador que lo usa tras el inicio, hasta que lo traslades.",
+      },
+      login_addresses: {
+        name: "Direcciones permitidas",
+        more: "Hasta el final solo se puede participar desde estas direcciones IP y rangos, como 10.1.0.0/16.",
+      },
       late_registration: {
         name: "Inscripción tardía",
         more: "Permite inscribirse después del inicio, sin tiempo adicional.",

@@ -1,0 +1,40 @@
+/**
+ * Who gave an answer through a jury link. The log has only the signature of the machine, and contestants can read it,
+ * so the person's name is kept on the organizers' desk.
+ */
+import { type AdminCommand, type AdminCommandView, ordersOf } from "../../../sessions/index.ts";
+import type { Hash } from "../../model/index.ts";
+import { orderOf } from "../../model/order-request.ts";
+import { askMachine, type MachineReply, type Sent } from "./machine.ts";
+import type { ServiceNode } from "./node-info.ts";
+
+export type AuditEntry = AdminCommandView & { readonly author?: string };
+
+const keyOf = (command: Hash): string => `author/${command}`;
+
+/** It takes no signal, so that closing the page cannot leave a command without its author. @throws ApiError */
+export async function orderAs(
+  node: ServiceNode,
+  author: string,
+  command: AdminCommand,
+  onSent: (sent: Sent) => void,
+): Promise<MachineReply<"ordered">> {
+  let noting: Promise<void> | undefined;
+  const note = async (id: Hash): Promise<void> =>
+    await (noting ??= node.organizing.desk.write(keyOf(id), author, author));
+  // Without a leader the command waits, perhaps beyond a restart. A failure to store the name is reported below.
+  const emit = (sent: Sent): void => {
+    note(sent.id).catch(() => undefined);
+    onSent(sent);
+  };
+  const reply = await askMachine<"ordered">({ node, emit }, orderOf(command));
+  await note(reply.id);
+  return reply;
+}
+
+export function auditLogOf({ state, organizing }: ServiceNode): readonly AuditEntry[] {
+  return ordersOf(state).map((entry) => {
+    const author = organizing.desk.get(keyOf(entry.id))?.value;
+    return author === undefined ? entry : { ...entry, author };
+  });
+}

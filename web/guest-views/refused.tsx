@@ -1,0 +1,28 @@
+/** Shown instead of the contest if it limits its logins, and this device may not use its login. */
+import { useEffect } from "preact/hooks";
+import type { LoginRefusal } from "../../src/api/views/index.ts";
+import { onEvent } from "../events.ts";
+import { Mark } from "../parts/icon.tsx";
+import { loginTexts } from "../texts/en/login.ts";
+
+export function Refused({ contest, refusal }: { readonly contest: string | null; readonly refusal: LoginRefusal }) {
+  const words = loginTexts().refused;
+  // Only the tab that holds the event stream finds out for itself that it has been let in.
+  useEffect(() => onEvent(({ type }) => void (type === "hello" && location.reload())), []);
+  return (
+    <div class="sheet entrance">
+      <header>
+        <Mark />
+        <h1>{contest}</h1>
+      </header>
+      <p class="message tone-slow" role="alert">
+        {words[refusal.reason]}
+      </p>
+      {refusal.reason !== "host" && (
+        <p class="card padded">
+          {words.ask} <strong>{refusal.device}</strong> ({refusal.address})
+        </p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,130 @@
+/** Each team's device and the refused attempts, in a contest that limits its logins. */
+import type { ComponentChildren } from "preact";
+import { useState } from "preact/hooks";
+import { deviceLabel, type Visit } from "../../../src/api/views/index.ts";
+import { call, type RequestOf } from "../../node.ts";
+import { Table } from "../../parts/table.tsx";
+import { Ago } from "../../parts/time.tsx";
+import { devicesTexts } from "../../texts/en/organizer/devices.ts";
+import { t } from "../../texts/index.ts";
+import { ActionButton } from "../action-button.tsx";
+import { devicesReply } from "./state.ts";
+
+/** The search finds the others. */
+const ROWS_MAX = 100;
+
+type Row = Visit & { readonly displayName: string; readonly action: ComponentChildren; readonly note?: string };
+
+export function DevicesTab() {
+  const words = devicesTexts();
+  const [search, setSearch] = useState("");
+  const view = devicesReply.value;
+  if (view === null) return <div class="empty" aria-busy="true" />;
+  const teams = view.teams.filter(({ displayName }) => displayName.toLowerCase().includes(search.trim().toLowerCase()));
+  const refused = teams.flatMap(({ team, displayName, refusals }) =>
+    refusals.map((each) => ({
+      ...each,
+      displayName,
+      note: words.reasons[each.reason],
+      action: each.isAllowed ? words.allowed : <Move team={team} device={each.device} name={displayName} />,
+    })),
+  );
+  const used = teams.flatMap(({ team, displayName, holder }) =>
+    holder === null
+      ? []
+      : [{ ...holder, displayName, action: view.areLimited && <Move team={team} device={null} name={displayName} /> }],
+  );
+  return (
+    <div class="dashboard-columns">
+      <section>
+        <Visits title={words.refused} rows={refused.toSorted((a, b) => b.at - a.at)} />
+        <Visits title={words.used} rows={used.toSorted((a, b) => a.displayName.localeCompare(b.displayName))} />
+      </section>
+      <aside>
+        <div class="card padded dashboard-form">
+          <label class="field">
+            {words.search}
+            <input
+              class="input"
+              type="search"
+              value={search}
+              onInput={(event) => setSearch(event.currentTarget.value)}
+            />
+          </label>
+          {view.areLimited ? (
+            <Addresses key={view.addresses} saved={view.addresses} />
+          ) : (
+            <p class="muted">{words.over}</p>
+          )}
+        </div>
+      </aside>
+    </div>
+  );
+}
+
+function Visits({ title, rows }: { readonly title: string; readonly rows: readonly Row[] }) {
+  const words = devicesTexts();
+  const columns = [t().board.team, words.device, words.address, words.time, words.action];
+  return (
+    <>
+      <h2>
+        {title} ({rows.length})
+      </h2>
+      <div class="card" hidden={rows.length === 0}>
+        <Table caption={title} columns={columns.map((label) => ({ label }))}>
+          {rows.slice(0, ROWS_MAX).map(({ displayName, device, address, at, note, action }) => (
+            <tr key={`${displayName}/${device}/${address}`}>
+              <td>
+                {displayName}
+                {note !== undefined && <div class="muted small">{note}</div>}
+              </td>
+              <td>
+                <code>{deviceLabel(device)}</code>
+              </td>
+              <td>{address}</td>
+              <td>
+                <Ago at={at} />
+              </td>
+              <td>{action}</td>
+            </tr>
+          ))}
+        </Table>
+      </div>
+    </>
+  );
+}
+
+function Move({ team, device, name }: RequestOf<"move-team"> & { readonly name: string }) {
+  const words = devicesTexts();
+  const label = device === null ? words.release : words.move;
+  const text = device === null ? words.releaseMore : words.moveMore(deviceLabel(device));
+  return (
+    <ActionButton
+      class="compact"
+      confirm={{ title: name, text, yes: label }}
+      onAction={async () => await call("move-team", { team, device })}
+    >
+      {label}
+    </ActionButton>
+  );
+}
+
+function Addresses({ saved }: { readonly saved: string }) {
+  const words = devicesTexts();
+  const [addresses, setAddresses] = useState(saved);
+  return (
+    <>
+      <label class="field">
+        {words.addresses}
+        <input class="input" value={addresses} onInput={(event) => setAddresses(event.currentTarget.value)} />
+      </label>
+      <p class="muted small">{words.addressesMore}</p>
+      <ActionButton
+        disabled={addresses === saved}
+        onAction={async () => await call("set-login-addresses", { addresses })}
+      >
+        {words.save}
+      </ActionButton>
+    </>
+  );
+}
