@@ -2,6 +2,20 @@ import type { explanationTexts } from "../en/explanations.ts";
 import type { Translation } from "../translated.ts";
 
 export const explanations: Translation<typeof explanationTexts> = {
+  checker: {
+    secret:
+      "Der Checker ist geheim, daher wurde deine Ausgabe mit der Beispielausgabe verglichen. Eine andere Antwort kann auch richtig sein.",
+    "output-short": ({ line, expected }) => `Zeile ${line}: Deine Ausgabe endet, erwartet wurde aber ${expected}.`,
+    "output-long": ({ line, got }) => `Zeile ${line}: Deine Ausgabe sollte enden, geht aber mit ${got} weiter.`,
+    "space-differs": ({ line }) => `Zeile ${line}: Leerzeichen oder Zeilenumbrüche weichen ab.`,
+    "space-extra": ({ line }) => `Zeile ${line}: Zu viele Leerzeichen oder Zeilenumbrüche.`,
+    "not-a-number": ({ line, got }) => `Zeile ${line}: Erwartet wurde eine Zahl, ausgegeben ${got}.`,
+    "number-differs": ({ line, expected, got, difference }) =>
+      `Zeile ${line}: Erwartet wurde ${expected}, ausgegeben ${got}. Die Abweichung ist ${difference}.`,
+    prompt: ({ got }) =>
+      `Deine Antwort stimmt, aber die Eingabeaufforderung ${got} zählt zur Ausgabe. Lies die Eingabe ohne Aufforderung.`,
+    "token-differs": ({ line, expected, got }) => `Zeile ${line}: Erwartet wurde ${expected}, ausgegeben ${got}.`,
+  },
   causes: {
     "null-pointer": () => "Das Programm hat über einen Nullzeiger gelesen oder geschrieben.",
     "bad-address": () =>

@@ -261,20 +261,6 @@ export const main: Translation<typeof t> = {
     nothingRan:
       "Dein Code wurde kompiliert, aber nicht ausgeführt: Diese Aufgabe hat keine Beispiele, die hier laufen. Verwende Eigene Tests.",
   },
-  checker: {
-    secret:
-      "Der Checker ist geheim, daher wurde deine Ausgabe mit der Beispielausgabe verglichen. Eine andere Antwort kann auch richtig sein.",
-    "output-short": ({ line, expected }) => `Zeile ${line}: Deine Ausgabe endet, erwartet wurde aber ${expected}.`,
-    "output-long": ({ line, got }) => `Zeile ${line}: Deine Ausgabe sollte enden, geht aber mit ${got} weiter.`,
-    "space-differs": ({ line }) => `Zeile ${line}: Leerzeichen oder Zeilenumbrüche weichen ab.`,
-    "space-extra": ({ line }) => `Zeile ${line}: Zu viele Leerzeichen oder Zeilenumbrüche.`,
-    "not-a-number": ({ line, got }) => `Zeile ${line}: Erwartet wurde eine Zahl, ausgegeben ${got}.`,
-    "number-differs": ({ line, expected, got, difference }) =>
-      `Zeile ${line}: Erwartet wurde ${expected}, ausgegeben ${got}. Die Abweichung ist ${difference}.`,
-    prompt: ({ got }) =>
-      `Deine Antwort stimmt, aber die Eingabeaufforderung ${got} zählt zur Ausgabe. Lies die Eingabe ohne Aufforderung.`,
-    "token-differs": ({ line, expected, got }) => `Zeile ${line}: Erwartet wurde ${expected}, ausgegeben ${got}.`,
-  },
   submissions: {
     safeUndelivered: "Deine Einsendung ist gesichert und wird automatisch übermittelt.",
     safeWaiting: "Deine Einsendung ist gesichert und wartet auf die Bewertung.",

@@ -1,10 +1,27 @@
 /** Why a run failed, and where. The causes are those of `src/model/explanation.ts`. */
 import type { Cause } from "../../../src/model/explanation.ts";
 import { translated } from "../translated.ts";
+import type { CheckerMessage } from "../../../src/model/checker-messages.ts";
 
 type Of<Code extends Cause["code"]> = Extract<Cause, { readonly code: Code }>;
 
 export const explanationTexts = translated("explanations", {
+  checker: {
+    secret:
+      "The checker is secret, so your output was compared with the sample answer. A different answer may be accepted too.",
+    "output-short": ({ line, expected }: CheckerMessage) =>
+      `Line ${line}: your output ends, but ${expected} was expected.`,
+    "output-long": ({ line, got }: CheckerMessage) =>
+      `Line ${line}: your output should end, but continues with ${got}.`,
+    "space-differs": ({ line }: CheckerMessage) => `Line ${line}: the spaces or line breaks differ.`,
+    "space-extra": ({ line }: CheckerMessage) => `Line ${line}: there are too many spaces or line breaks.`,
+    "not-a-number": ({ line, got }: CheckerMessage) => `Line ${line}: expected a number, got ${got}.`,
+    "number-differs": ({ line, expected, got, difference }: CheckerMessage) =>
+      `Line ${line}: expected ${expected}, got ${got}, which differs by ${difference}.`,
+    prompt: ({ got }: CheckerMessage) =>
+      `Your answer is right, but the prompt ${got} counts as output. Read the input without printing a prompt.`,
+    "token-differs": ({ line, expected, got }: CheckerMessage) => `Line ${line}: expected ${expected}, got ${got}.`,
+  },
   causes: {
     "null-pointer": () => "The program read or wrote through a null pointer.",
     "bad-address": () =>

@@ -1,5 +1,4 @@
 /** The texts of the frame and of the views that every contestant opens. */
-import type { CheckerMessage } from "../../../src/model/checker-messages.ts";
 import { translated } from "../translated.ts";
 import { LANGUAGE_NAMES } from "../../../src/model/language-table.ts";
 
@@ -253,22 +252,6 @@ export const t = translated("main", {
     expectedLabel: "Expected output (optional)",
     someTestsWrong: (wrong: number, total: number) => `${wrong} of ${total} tests failed.`,
     nothingRan: "Your code compiled but was not run: this problem has no samples that can run here. Use Custom tests.",
-  },
-  checker: {
-    secret:
-      "The checker is secret, so your output was compared with the sample answer. A different answer may be accepted too.",
-    "output-short": ({ line, expected }: CheckerMessage) =>
-      `Line ${line}: your output ends, but ${expected} was expected.`,
-    "output-long": ({ line, got }: CheckerMessage) =>
-      `Line ${line}: your output should end, but continues with ${got}.`,
-    "space-differs": ({ line }: CheckerMessage) => `Line ${line}: the spaces or line breaks differ.`,
-    "space-extra": ({ line }: CheckerMessage) => `Line ${line}: there are too many spaces or line breaks.`,
-    "not-a-number": ({ line, got }: CheckerMessage) => `Line ${line}: expected a number, got ${got}.`,
-    "number-differs": ({ line, expected, got, difference }: CheckerMessage) =>
-      `Line ${line}: expected ${expected}, got ${got}, which differs by ${difference}.`,
-    prompt: ({ got }: CheckerMessage) =>
-      `Your answer is right, but the prompt ${got} counts as output. Read the input without printing a prompt.`,
-    "token-differs": ({ line, expected, got }: CheckerMessage) => `Line ${line}: expected ${expected}, got ${got}.`,
   },
   submissions: {
     safeUndelivered: "Your submission is safe and will be delivered automatically.",

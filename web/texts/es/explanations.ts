@@ -2,6 +2,20 @@ import type { explanationTexts } from "../en/explanations.ts";
 import type { Translation } from "../translated.ts";
 
 export const explanations: Translation<typeof explanationTexts> = {
+  checker: {
+    secret:
+      "El corrector es secreto, así que tu salida se comparó con la del ejemplo. Otra respuesta también podría ser correcta.",
+    "output-short": ({ line, expected }) => `Línea ${line}: tu salida termina, pero se esperaba ${expected}.`,
+    "output-long": ({ line, got }) => `Línea ${line}: tu salida debería terminar, pero sigue con ${got}.`,
+    "space-differs": ({ line }) => `Línea ${line}: los espacios o los saltos de línea no coinciden.`,
+    "space-extra": ({ line }) => `Línea ${line}: sobran espacios o saltos de línea.`,
+    "not-a-number": ({ line, got }) => `Línea ${line}: se esperaba un número y se obtuvo ${got}.`,
+    "number-differs": ({ line, expected, got, difference }) =>
+      `Línea ${line}: se esperaba ${expected} y se obtuvo ${got}, con una diferencia de ${difference}.`,
+    prompt: ({ got }) =>
+      `Tu respuesta es correcta, pero el mensaje ${got} cuenta como salida. Lee la entrada sin mostrar ningún mensaje.`,
+    "token-differs": ({ line, expected, got }) => `Línea ${line}: se esperaba ${expected} y se obtuvo ${got}.`,
+  },
   causes: {
     "null-pointer": () => "El programa leyó o escribió a través de un puntero nulo.",
     "bad-address": () => "El programa accedió a memoria ajena (violación de segmento). Revisa índices y punteros.",

@@ -2,6 +2,20 @@ import type { explanationTexts } from "../en/explanations.ts";
 import type { Translation } from "../translated.ts";
 
 export const explanations: Translation<typeof explanationTexts> = {
+  checker: {
+    secret:
+      "Le vérificateur est secret : votre sortie a été comparée à celle de l’exemple. Une autre réponse peut aussi être acceptée.",
+    "output-short": ({ line, expected }) => `Ligne ${line} : votre sortie s’arrête, mais ${expected} était attendu.`,
+    "output-long": ({ line, got }) => `Ligne ${line} : votre sortie devrait s’arrêter, mais continue par ${got}.`,
+    "space-differs": ({ line }) => `Ligne ${line} : les espaces ou les retours à la ligne diffèrent.`,
+    "space-extra": ({ line }) => `Ligne ${line} : il y a trop d’espaces ou de retours à la ligne.`,
+    "not-a-number": ({ line, got }) => `Ligne ${line} : nombre attendu, ${got} obtenu.`,
+    "number-differs": ({ line, expected, got, difference }) =>
+      `Ligne ${line} : ${expected} attendu, ${got} obtenu, soit un écart de ${difference}.`,
+    prompt: ({ got }) =>
+      `Votre réponse est juste, mais l’invite ${got} fait partie de la sortie. Lisez l’entrée sans afficher d’invite.`,
+    "token-differs": ({ line, expected, got }) => `Ligne ${line} : ${expected} attendu, ${got} obtenu.`,
+  },
   causes: {
     "null-pointer": () => "Le programme a lu ou écrit via un pointeur nul.",
     "bad-address": () =>

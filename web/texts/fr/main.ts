@@ -259,20 +259,6 @@ export const main: Translation<typeof t> = {
     nothingRan:
       "Votre code a compilé mais n’a pas été exécuté : aucun exemple de ce problème ne peut tourner ici. Utilisez les tests personnels.",
   },
-  checker: {
-    secret:
-      "Le vérificateur est secret : votre sortie a été comparée à celle de l’exemple. Une autre réponse peut aussi être acceptée.",
-    "output-short": ({ line, expected }) => `Ligne ${line} : votre sortie s’arrête, mais ${expected} était attendu.`,
-    "output-long": ({ line, got }) => `Ligne ${line} : votre sortie devrait s’arrêter, mais continue par ${got}.`,
-    "space-differs": ({ line }) => `Ligne ${line} : les espaces ou les retours à la ligne diffèrent.`,
-    "space-extra": ({ line }) => `Ligne ${line} : il y a trop d’espaces ou de retours à la ligne.`,
-    "not-a-number": ({ line, got }) => `Ligne ${line} : nombre attendu, ${got} obtenu.`,
-    "number-differs": ({ line, expected, got, difference }) =>
-      `Ligne ${line} : ${expected} attendu, ${got} obtenu, soit un écart de ${difference}.`,
-    prompt: ({ got }) =>
-      `Votre réponse est juste, mais l’invite ${got} fait partie de la sortie. Lisez l’entrée sans afficher d’invite.`,
-    "token-differs": ({ line, expected, got }) => `Ligne ${line} : ${expected} attendu, ${got} obtenu.`,
-  },
   submissions: {
     safeUndelivered: "Votre soumission est en sécurité et sera transmise automatiquement.",
     safeWaiting: "Votre soumission est en sécurité et attend son évaluation.",

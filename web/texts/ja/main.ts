@@ -248,19 +248,6 @@ export const main: Translation<typeof t> = {
     nothingRan:
       "コンパイルは成功しましたが、ここで実行できるサンプルがないため実行していません。コードテストを使ってください。",
   },
-  checker: {
-    secret: "チェッカーは非公開のため、出力を出力例と比較しました。別の答えでも正解になることがあります。",
-    "output-short": ({ line, expected }) => `${line} 行目：出力が終わっていますが、${expected} が必要です。`,
-    "output-long": ({ line, got }) => `${line} 行目：出力は終わるはずですが、${got} が続いています。`,
-    "space-differs": ({ line }) => `${line} 行目：空白か改行が違います。`,
-    "space-extra": ({ line }) => `${line} 行目：余分な空白か改行があります。`,
-    "not-a-number": ({ line, got }) => `${line} 行目：数値が必要ですが、出力は ${got} でした。`,
-    "number-differs": ({ line, expected, got, difference }) =>
-      `${line} 行目：正解は ${expected}、出力は ${got} で、差は ${difference} です。`,
-    prompt: ({ got }) =>
-      `答えは合っていますが、プロンプト ${got} も出力とみなされます。プロンプトを表示せずに入力を読んでください。`,
-    "token-differs": ({ line, expected, got }) => `${line} 行目：正解は ${expected}、出力は ${got} でした。`,
-  },
   submissions: {
     safeUndelivered: "提出は保存されており、自動的に送信されます。",
     safeWaiting: "提出は保存されており、ジャッジを待っています。",

@@ -2,6 +2,20 @@ import type { explanationTexts } from "../en/explanations.ts";
 import type { Translation } from "../translated.ts";
 
 export const explanations: Translation<typeof explanationTexts> = {
+  checker: {
+    secret:
+      "O verificador é secreto, por isso sua saída foi comparada com a do exemplo. Outra resposta também pode ser aceita.",
+    "output-short": ({ line, expected }) => `Linha ${line}: sua saída termina, mas era esperado ${expected}.`,
+    "output-long": ({ line, got }) => `Linha ${line}: sua saída deveria terminar, mas continua com ${got}.`,
+    "space-differs": ({ line }) => `Linha ${line}: os espaços ou as quebras de linha diferem.`,
+    "space-extra": ({ line }) => `Linha ${line}: há espaços ou quebras de linha a mais.`,
+    "not-a-number": ({ line, got }) => `Linha ${line}: era esperado um número, mas veio ${got}.`,
+    "number-differs": ({ line, expected, got, difference }) =>
+      `Linha ${line}: era esperado ${expected}, mas veio ${got}, com diferença de ${difference}.`,
+    prompt: ({ got }) =>
+      `Sua resposta está certa, mas a mensagem ${got} conta como saída. Leia a entrada sem exibir mensagens.`,
+    "token-differs": ({ line, expected, got }) => `Linha ${line}: era esperado ${expected}, mas veio ${got}.`,
+  },
   causes: {
     "null-pointer": () => "O programa leu ou escreveu por um ponteiro nulo.",
     "bad-address": () =>

@@ -258,20 +258,6 @@ export const main: Translation<typeof t> = {
     nothingRan:
       "Seu código compilou, mas não foi executado: nenhum exemplo deste problema pode rodar aqui. Use Meus testes.",
   },
-  checker: {
-    secret:
-      "O verificador é secreto, por isso sua saída foi comparada com a do exemplo. Outra resposta também pode ser aceita.",
-    "output-short": ({ line, expected }) => `Linha ${line}: sua saída termina, mas era esperado ${expected}.`,
-    "output-long": ({ line, got }) => `Linha ${line}: sua saída deveria terminar, mas continua com ${got}.`,
-    "space-differs": ({ line }) => `Linha ${line}: os espaços ou as quebras de linha diferem.`,
-    "space-extra": ({ line }) => `Linha ${line}: há espaços ou quebras de linha a mais.`,
-    "not-a-number": ({ line, got }) => `Linha ${line}: era esperado um número, mas veio ${got}.`,
-    "number-differs": ({ line, expected, got, difference }) =>
-      `Linha ${line}: era esperado ${expected}, mas veio ${got}, com diferença de ${difference}.`,
-    prompt: ({ got }) =>
-      `Sua resposta está certa, mas a mensagem ${got} conta como saída. Leia a entrada sem exibir mensagens.`,
-    "token-differs": ({ line, expected, got }) => `Linha ${line}: era esperado ${expected}, mas veio ${got}.`,
-  },
   submissions: {
     safeUndelivered: "Sua submissão está segura e será entregue automaticamente.",
     safeWaiting: "Sua submissão está segura e aguarda um juiz.",

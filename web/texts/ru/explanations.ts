@@ -2,6 +2,18 @@ import type { explanationTexts } from "../en/explanations.ts";
 import type { Translation } from "../translated.ts";
 
 export const explanations: Translation<typeof explanationTexts> = {
+  checker: {
+    secret: "Чекер скрыт, поэтому ваш вывод сравнили с ответом из примера. Другой ответ тоже может быть верным.",
+    "output-short": ({ line, expected }) => `Строка ${line}: ваш вывод закончился, а ожидалось ${expected}.`,
+    "output-long": ({ line, got }) => `Строка ${line}: вывод должен закончиться, а дальше идёт ${got}.`,
+    "space-differs": ({ line }) => `Строка ${line}: отличаются пробелы или переводы строк.`,
+    "space-extra": ({ line }) => `Строка ${line}: лишние пробелы или переводы строк.`,
+    "not-a-number": ({ line, got }) => `Строка ${line}: ожидалось число, получено ${got}.`,
+    "number-differs": ({ line, expected, got, difference }) =>
+      `Строка ${line}: ожидалось ${expected}, получено ${got}, разница ${difference}.`,
+    prompt: ({ got }) => `Ответ верный, но приглашение ${got} считается частью вывода. Читайте ввод без приглашения.`,
+    "token-differs": ({ line, expected, got }) => `Строка ${line}: ожидалось ${expected}, получено ${got}.`,
+  },
   causes: {
     "null-pointer": () => "Программа обратилась по нулевому указателю.",
     "bad-address": () => "Программа обратилась к чужой памяти (ошибка сегментации). Проверьте индексы и указатели.",

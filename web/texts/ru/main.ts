@@ -252,18 +252,6 @@ export const main: Translation<typeof t> = {
     someTestsWrong: (wrong, total) => `Не пройдено тестов: ${wrong} из ${total}.`,
     nothingRan: "Код скомпилирован, но не запущен: примеры этой задачи здесь запустить нельзя. Используйте свои тесты.",
   },
-  checker: {
-    secret: "Чекер скрыт, поэтому ваш вывод сравнили с ответом из примера. Другой ответ тоже может быть верным.",
-    "output-short": ({ line, expected }) => `Строка ${line}: ваш вывод закончился, а ожидалось ${expected}.`,
-    "output-long": ({ line, got }) => `Строка ${line}: вывод должен закончиться, а дальше идёт ${got}.`,
-    "space-differs": ({ line }) => `Строка ${line}: отличаются пробелы или переводы строк.`,
-    "space-extra": ({ line }) => `Строка ${line}: лишние пробелы или переводы строк.`,
-    "not-a-number": ({ line, got }) => `Строка ${line}: ожидалось число, получено ${got}.`,
-    "number-differs": ({ line, expected, got, difference }) =>
-      `Строка ${line}: ожидалось ${expected}, получено ${got}, разница ${difference}.`,
-    prompt: ({ got }) => `Ответ верный, но приглашение ${got} считается частью вывода. Читайте ввод без приглашения.`,
-    "token-differs": ({ line, expected, got }) => `Строка ${line}: ожидалось ${expected}, получено ${got}.`,
-  },
   submissions: {
     safeUndelivered: "Ваша посылка сохранена и будет доставлена автоматически.",
     safeWaiting: "Ваша посылка сохранена и ждёт тестирования.",

@@ -2,6 +2,18 @@ import type { explanationTexts } from "../en/explanations.ts";
 import type { Translation } from "../translated.ts";
 
 export const explanations: Translation<typeof explanationTexts> = {
+  checker: {
+    secret: "本题的 Special Judge 不公开，因此你的输出只与样例输出做了比较。其他答案也可能正确。",
+    "output-short": ({ line, expected }) => `第 ${line} 行：输出已结束，但期望还有 ${expected}。`,
+    "output-long": ({ line, got }) => `第 ${line} 行：输出应当结束，却还有 ${got}。`,
+    "space-differs": ({ line }) => `第 ${line} 行：空格或换行不一致。`,
+    "space-extra": ({ line }) => `第 ${line} 行：有多余的空格或换行。`,
+    "not-a-number": ({ line, got }) => `第 ${line} 行：期望一个数，实际为 ${got}。`,
+    "number-differs": ({ line, expected, got, difference }) =>
+      `第 ${line} 行：期望 ${expected}，实际为 ${got}，相差 ${difference}。`,
+    prompt: ({ got }) => `答案正确，但提示语 ${got} 也算作输出。读取输入时请不要输出提示语。`,
+    "token-differs": ({ line, expected, got }) => `第 ${line} 行：期望 ${expected}，实际为 ${got}。`,
+  },
   causes: {
     "null-pointer": () => "程序通过空指针进行了读写。",
     "bad-address": () => "程序访问了非法内存（段错误）。请检查下标和指针。",

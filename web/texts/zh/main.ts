@@ -245,18 +245,6 @@ export const main: Translation<typeof t> = {
     someTestsWrong: (wrong, total) => `${total} 个测试中有 ${wrong} 个未通过。`,
     nothingRan: "代码已编译但没有运行：这道题没有能在这里运行的样例。请使用自定义测试。",
   },
-  checker: {
-    secret: "本题的 Special Judge 不公开，因此你的输出只与样例输出做了比较。其他答案也可能正确。",
-    "output-short": ({ line, expected }) => `第 ${line} 行：输出已结束，但期望还有 ${expected}。`,
-    "output-long": ({ line, got }) => `第 ${line} 行：输出应当结束，却还有 ${got}。`,
-    "space-differs": ({ line }) => `第 ${line} 行：空格或换行不一致。`,
-    "space-extra": ({ line }) => `第 ${line} 行：有多余的空格或换行。`,
-    "not-a-number": ({ line, got }) => `第 ${line} 行：期望一个数，实际为 ${got}。`,
-    "number-differs": ({ line, expected, got, difference }) =>
-      `第 ${line} 行：期望 ${expected}，实际为 ${got}，相差 ${difference}。`,
-    prompt: ({ got }) => `答案正确，但提示语 ${got} 也算作输出。读取输入时请不要输出提示语。`,
-    "token-differs": ({ line, expected, got }) => `第 ${line} 行：期望 ${expected}，实际为 ${got}。`,
-  },
   submissions: {
     safeUndelivered: "你的提交已保存，将自动送达。",
     safeWaiting: "你的提交已保存，正在等待评测。",
