@@ -21,6 +21,7 @@ test("setup warns of weak tests, saves the stricter comparison, and checks addre
   await beginContest(user, "Exercises");
   await user.press("Write a problem");
   await page.getByLabel("Problem name").fill("Banner");
+  await page.getByLabel("Statement", { exact: true }).fill("Print the letters as a banner.");
   const fill = async (number, input, answer) => {
     await page.getByLabel(`Test ${number}: Input`).fill(input);
     await page.getByLabel(`Test ${number}: Answer`).fill(answer);
