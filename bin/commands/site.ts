@@ -10,6 +10,7 @@ import { siteClient } from "../../src/host/page.ts";
 import { version } from "../../src/host/version.ts";
 import { formatBytes } from "../../src/model/format.ts";
 import { EMBEDDED_LANGUAGES, LANGUAGE_NAMES, LANGUAGE_TABLE, LANGUAGES } from "../../src/model/language-table.ts";
+import { everyoneIn, readRegistry } from "../../src/node/classes/index.ts";
 import { isZipFile, unpackPackageZip } from "../../src/packages/archive/index.ts";
 import { type Contest, readContest } from "../../src/packages/index.ts";
 import {
@@ -28,6 +29,7 @@ import {
 } from "../../src/site/index.ts";
 import { confirm } from "../support/confirm.ts";
 import { keysIn } from "../support/key-file.ts";
+import { rootDirectory } from "../support/options.ts";
 import {
   CommandError,
   counted,
@@ -46,6 +48,7 @@ interface SiteOptions {
   readonly anonymous?: true;
   readonly sources?: ArchiveChoices["sources"];
   readonly problemsOnly?: true;
+  readonly dataDir?: string;
   readonly keys?: string;
   readonly solutions?: true;
   readonly name?: string;
@@ -83,6 +86,10 @@ export function registerSite(program: Command): void {
     .option("--unfinished", "publish a contest that has not ended, with its tests")
     .option("--dry-run", "only list what would be published")
     .option("-y, --yes", "do not ask before writing")
+    .option(
+      "--data-dir <directory>",
+      "the data directory whose classes have the names to look for (default: ~/.dikast)",
+    )
     .option("--json", "print JSON Lines")
     .addHelpText(
       "after",
@@ -133,7 +140,11 @@ async function read(inputs: readonly string[], work: string, options: SiteOption
   const isProblemsOnly = options.problemsOnly === true;
   if (options.keys !== undefined && !isProblemsOnly) throw usage("--keys needs --problems-only");
   const keys = await keysIn(options.keys);
+  // The archive of a class has only pseudonyms.
+  const people = isAnonymous || isProblemsOnly ? everyoneIn(readRegistry(rootDirectory(options))) : [];
+  const names = people.flatMap(({ name, members }) => [name, ...members]);
   const choices = {
+    names,
     isAnonymous,
     sources,
     isProblemsOnly,

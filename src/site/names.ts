@@ -2,6 +2,7 @@
 import { createHash } from "node:crypto";
 import type { ArchivedContest, ContestRecord } from "../api/archive/index.ts";
 import type { NodeId } from "../model/index.ts";
+import { isPseudonym } from "../node/classes/index.ts";
 import { fastSigner } from "../node/identity/index.ts";
 
 /** Shorter parts of a name, such as Max, are common in programs. They count only where they are capitalized. */
@@ -12,7 +13,7 @@ const WORD = /\p{Lu}[\p{Ll}\p{M}]+|\p{Lu}[\p{Lu}\p{M}]*(?!\p{Ll})|[\p{Ll}\p{Lo}\
 /** These scripts have no spaces between words. */
 const UNSPACED = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]/u;
 /** Names such as "Team 7" share these with everyone. */
-const GENERIC: ReadonlySet<string> = new Set(["team", "the", "group", "contestant", "pupil"]);
+const GENERIC: ReadonlySet<string> = new Set(["team", "the", "group", "contestant"]);
 /** How people write these letters on a keyboard that lacks them. */
 const SPELLED_OUT: Readonly<Record<string, string>> = { ä: "ae", ö: "oe", ü: "ue", å: "aa", ø: "oe" };
 /** Unicode does not decompose these. */
@@ -33,7 +34,7 @@ export class NameFinder {
   readonly #unspaced = new Set<string>();
 
   constructor(names: Iterable<string>) {
-    for (const name of names)
+    for (const name of [...names].filter((each) => !isPseudonym(each)))
       for (const [word] of name.normalize("NFC").matchAll(WORD)) {
         if (word.length < 2 || GENERIC.has(folded(word))) continue;
         if (UNSPACED.test(word)) this.#unspaced.add(word);

@@ -39,6 +39,14 @@ for (const level of ["all", "organizers"])
     assert.equal(frozen.evidence.length, level === "all" ? 1 : 0);
     assert.match(frozen.text, /Add/);
 
+    const keys = network.node("sage").archived.rootKeys();
+    const practice = await publish({ isProblemsOnly: true, keys });
+    assert.ok(practice.text.includes(ANSWERS.a) && !practice.text.includes("during the freeze"));
+    assert.ok(!practice.text.includes(network.node("p1").id));
+    assert.deepEqual([practice.site.record.teams, practice.site.record.submissions, practice.evidence], [[], [], []]);
+    assert.equal(practice.site.language, "python3");
+    if (level !== "all") await assert.rejects(publish({ isProblemsOnly: true }), /--keys FILE/);
+
     await order({ type: "finalize", withholdKeys: false });
     await order({ type: "unfreeze" });
     await until(
