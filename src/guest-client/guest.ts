@@ -1,6 +1,6 @@
 /** A guest's client. It fails over to another host without losing anything that the guest signed. */
 import { computed, type ReadonlySignal, signal } from "@preact/signals-core";
-import type { GuestHost } from "../api/operations/guests.ts";
+import type { GuestHost, OwnGrade } from "../api/operations/guests.ts";
 import type { LoginRefusal, PageEvent } from "../api/operations/index.ts";
 import { encodePrintRequest, packed, unpacked } from "../contest/index.ts";
 import { fromHex } from "../model/bytes.ts";
@@ -83,6 +83,8 @@ export interface Guest extends Transport {
   signIn(username: string, password: string): Promise<string>;
   /** Tries the login from another contest of this address, once. True if it works. Reload all data afterwards. */
   signInAgain(): Promise<boolean>;
+  /** The guest's points with marks and late work, by contest, if this host knows them. @throws NodeError */
+  grades(): Promise<Readonly<Record<string, OwnGrade>>>;
   /** The drafts of the current key in this browser. */
   drafts(): Drafts;
   /** The organizer's copies, for {@link Drafts.merge}. @throws NodeError */
@@ -414,6 +416,13 @@ class BrowserGuest implements Guest {
   #onSubmission(view: SubmissionView): void {
     if (view.receivedAt !== null && this.#store.received(view.submission)) this.#keeper.compare();
     if (this.#checks) this.#verdicts.handle(view);
+  }
+
+  async grades(): Promise<Readonly<Record<string, OwnGrade>>> {
+    const { sealed } = await this.#hosts.ask(async (host) => await host.ask("sealed-grades", {}));
+    const plain = openPayload(this.#store.key().box, fromBase64(sealed));
+    if (plain === undefined) throw new NodeError("DIKAST_GUEST_KEY", "the host's reply could not be decrypted");
+    return JSON.parse(new TextDecoder().decode(plain)) as Record<string, OwnGrade>;
   }
 
   drafts(): Drafts {

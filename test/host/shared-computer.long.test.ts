@@ -13,7 +13,10 @@ import { contestFolder, freePort, guestAt, Machine, newStorage, SOURCES, until, 
 
 const CLASS =
   "evaluators: organizers\nlanguages: [python3]\nrules: ioi\npoints_per_test: true\nhide_scoreboard: true\n";
-const ROSTER = { "roster.csv": "Name,Username,Password\nAda,ada,pear-lamp-7\nBo,bo,plum-desk-3\n" };
+const FILES = {
+  "sum/problem_statement/problem.en.tex": "\\problemname{Sum}\nAdd Adas two numbers.\n",
+  "roster.csv": "Name,Username,Password\nAda,ada,pear-lamp-7\nBo,bo,plum-desk-3\n",
+};
 const [ADA, BO] = ["#login=ada:pear-lamp-7", "#login=bo:plum-desk-3"];
 
 const editorOf = (page) => page.locator(".editor-pane .cm-content");
@@ -27,7 +30,7 @@ test("work belongs to the login", { skip: NO_BROWSER }, async (t) => {
   const laptop = new Machine(path.join(directory, "data"));
   const guests = `127.0.0.1:${await freePort()}`;
   const host = async (name) => {
-    const folder = await contestFolder(path.join(directory, name), name, CLASS, ROSTER);
+    const folder = await contestFolder(path.join(directory, name), name, CLASS, FILES);
     const { contest } = await laptop.start(["sage", "--contest", folder, "--guests", guests, "--lead", "0"]);
     await laptop.open(contest);
     return { contest, address: `http://${guests}/c/${contest.slice(0, 12)}` };
@@ -130,6 +133,13 @@ test("work belongs to the login", { skip: NO_BROWSER }, async (t) => {
     await home.getByRole("dialog").getByText("finished at school").waitFor();
     await home.goto(`http://${guests}/home/`);
     await home.getByRole("listitem").filter({ hasText: "Homework" }).getByText("100/100 points").waitFor();
+    await laptop.ask(homework.contest, "mark", {
+      team: ada.id,
+      problem: "sum",
+      decision: { type: "mark", points: 80 },
+    });
+    await home.reload();
+    await home.getByText("80/100 points").waitFor();
     await inspect(home, "pupil-home");
     await home.getByRole("button", { name: "Sign out" }).click();
     await home.getByLabel("Password").waitFor();
@@ -144,6 +154,19 @@ test("work belongs to the login", { skip: NO_BROWSER }, async (t) => {
       await home.getByText("This browser is blocking site data").waitFor();
     }
     await inspect(home, "blocked");
+  });
+
+  await step("the teacher's practice site has the hidden tests, and a name in the statement is listed", async () => {
+    await laptop.end(homework.contest);
+    await lab.goto(laptop.pageOf(homework.contest));
+    await lab.getByRole("navigation").getByRole("link", { name: "Grades" }).click();
+    await lab.getByText("Scoreboard, exports and finalizing").click();
+    await lab.getByRole("button", { name: "Publish as a website" }).click();
+    await lab.getByText("statement, 2 tests").waitFor();
+    await lab.getByText("in the statement of A may be contestants' names: Adas.").waitFor();
+    await inspect(lab, "practice-site");
+    await lab.getByLabel("Only the problems").uncheck();
+    await lab.getByText("Visitors cannot submit to A").waitFor();
   });
   assert.deepEqual(errors, []);
 });

@@ -93,7 +93,16 @@ async function list(): Promise<void> {
 }
 
 function showOwn(): void {
-  own.value = new Map(memory.contests().map((contest) => [contest, overviewIn(contest)]));
+  const all = new Map(memory.contests().map((contest) => [contest, overviewIn(contest)]));
+  const open = contests
+    .peek()
+    .filter(({ hasLogins }) => hasLogins !== null)
+    .map(({ contest }) => contest);
+  // What an open contest says about a closed one is newer than what the browser remembers of it.
+  const reported = open.flatMap((contest) => Object.entries(all.get(contest)?.closed ?? {})).toReversed();
+  for (const [contest, overview] of reported)
+    if (!open.includes(contest) || !all.has(contest)) all.set(contest, overview);
+  own.value = all;
 }
 
 /** A contest that was opened for a guest counts too, or each round would open the next few. */
@@ -109,7 +118,8 @@ async function updateAll(): Promise<void> {
   for (const each of asked()) {
     const id = `${each.contest} ${each.stage} ${each.hasLogins === false}`;
     const isFresh = performance.now() - (askedMs.get(id) ?? Number.NEGATIVE_INFINITY) < OVERVIEW_EVERY_MS[each.stage];
-    if (isFresh || isBusy.peek() || hasLeft.peek()) continue;
+    const isKnown = each.hasLogins === null && own.peek().get(each.contest) != null;
+    if (isFresh || isKnown || isBusy.peek() || hasLeft.peek()) continue;
     askedMs.set(id, performance.now());
     await update(each).catch(() => undefined);
     showOwn();

@@ -1,4 +1,5 @@
 /** A guest's name, deadline and points in one contest. The browser keeps them for when the contest is offline. */
+import type { OwnGrade } from "../../src/api/views/index.ts";
 import { boardOf, hasMaximum, newStandings, record, unpacked } from "../../src/contest/index.ts";
 import { type Guest, nameIn } from "../../src/guest-client/index.ts";
 import { memory } from "./contests.ts";
@@ -10,6 +11,9 @@ export interface Overview {
   readonly dueAt: number | null;
   /** Null if there is nothing to count yet. `of` is null if there is no maximum. */
   readonly result: { readonly unit: "micros" | "solved"; readonly got: number; readonly of: number | null } | null;
+  readonly remark?: "late" | "excused" | undefined;
+  /** The same person's closed contests, for which this browser needs no key. */
+  readonly closed?: Readonly<Record<string, Overview>>;
 }
 
 const ignore = (): void => {};
@@ -24,17 +28,39 @@ export async function updateOverview(guest: Guest, contest: string): Promise<voi
   const key = memory.keyIn(contest);
   const { phase, startsAt, window } = (await guest.ask("status", {}, ignore)).status;
   const hasBegun = phase === "running" || phase === "ended";
+  const name = guest.name.peek() ?? "";
+  const dueAt = hasBegun ? ((await guest.ask("life", {}, ignore)).life?.endsAt ?? null) : null;
+  const result = hasBegun && window?.isClosed !== true ? await resultOf(guest) : null;
+  const { [contest]: marked, ...others } = await guest.grades();
+  const closed = Object.entries(others).map(
+    ([id, grade]) => [id, { name, startsAt: null, dueAt: grade.dueAt, ...shown(grade) }] as const,
+  );
   const overview: Overview = {
-    name: guest.name.peek() ?? "",
+    name,
     startsAt,
-    dueAt: hasBegun ? ((await guest.ask("life", {}, ignore)).life?.endsAt ?? null) : null,
-    result: hasBegun && window?.isClosed !== true ? await resultOf(guest) : null,
+    dueAt,
+    result,
+    ...(marked && shown(marked, result?.unit)),
+    closed: Object.fromEntries(closed),
   };
   // Someone else may have signed in meanwhile.
   if (key !== null && key === memory.keyIn(contest))
     memory.write(nameIn(contest, "overview"), JSON.stringify({ key, overview }));
 }
 
+function shown(
+  { points, possible, isLate, isExcused }: OwnGrade,
+  unit: "micros" | "solved" = "micros",
+): Pick<Overview, "result" | "remark"> {
+  if (isExcused) return { result: null, remark: "excused" };
+  const scale = unit === "micros" ? 1e6 : 1;
+  return {
+    result: { unit, got: points * scale, of: possible && possible * scale },
+    remark: isLate ? "late" : undefined,
+  };
+}
+
+/** The scoreboard's result, which any host knows. */
 async function resultOf(guest: Guest): Promise<Overview["result"]> {
   const { packed } = await guest.ask("standings", { packed: true, of: guest.id }, ignore);
   if (packed == null) return null;

@@ -50,10 +50,10 @@ export function Results({ state, scrolls = true, runner }: ResultsProps) {
       ) : (
         compileLog !== "" && <Output title={words.compiler} text={compileLog} files={runner?.files} />
       )}
+      {state.type === "done" && <SandboxNote files={runner?.files ?? []} />}
       {state.runs.map((run, index) => (
         <Run key={index} run={run} runner={runner} />
       ))}
-      {state.type === "done" && <SandboxNote files={runner?.files ?? []} />}
     </div>
   );
 }

@@ -125,11 +125,13 @@ function List({ contests: listed }: { readonly contests: readonly ListedContest[
 
 function Facts({ overview, stage }: { readonly overview: Overview | null; readonly stage: ListedContest["stage"] }) {
   if (overview === null) return null;
-  const { result, startsAt, dueAt } = overview;
+  const { result, remark, startsAt, dueAt } = overview;
   const at = stage === "upcoming" ? startsAt : dueAt;
   return (
     <>
-      {result !== null && <strong>{resultText(result)}</strong>}
+      <strong>
+        {[result && resultText(result), remark && loginTexts().remarks[remark]].filter(Boolean).join(" · ")}
+      </strong>
       {at !== null && <small class="muted">{loginTexts().dates[stage](calendarTime(at))}</small>}
     </>
   );

@@ -8,6 +8,7 @@ import { closedReason, hostOf, logFrom, otherHosts, register, signedBy, toBase64
 import { hasLoginsAt, unlock } from "../handlers/logins.ts";
 import { askMachine } from "../handlers/machine.ts";
 import { testRunAt } from "../handlers/node-info.ts";
+import { ownGrades } from "../handlers/own-grades.ts";
 import { sourceOf } from "../handlers/source.ts";
 import { type GUEST_OPERATIONS, loginAttempt } from "../operations/guests.ts";
 import { testRunRequest } from "../operations/requests.ts";
@@ -88,6 +89,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
       isLogged: message.kind !== SUBMISSION_KIND || logged?.has(submissionIdOf(message)) === true,
     };
   },
+  "sealed-grades": async (context) => sealedFor(context, await ownGrades(context, context.caller)),
   "own-drafts": ({ dataDirectory, caller }) => ({ type: "own-drafts", drafts: draftsOf(dataDirectory, caller) }),
   "save-drafts": async ({ node, dataDirectory, admit }, { drafts }) => {
     if (!node.organizing.isOrganizer) throw new ApiError("DIKAST_NO_SAGE", "only the organizer's host keeps drafts");
@@ -123,10 +125,16 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
     const files = Array.from(kit?.files ?? [], ([name, bytes]) => ({ name, content: toBase64(bytes) }));
     return { type: "run-kit", kit: kit === undefined ? null : { ...kit, files } };
   },
-  "sealed-source": async ({ node, caller }, { submission }) => {
-    const plain = new TextEncoder().encode(JSON.stringify(await sourceOf(node, submission, caller)));
-    return { type: "sealed", sealed: toBase64(sealPayload(caller, plain, node.state.config.secretBytes)) };
-  },
+  "sealed-source": async (context, { submission }) =>
+    sealedFor(context, await sourceOf(context.node, submission, context.caller)),
   "verdict-proof": async ({ node, caller }, { submission }) => await verdictProofOf(node, caller, submission),
   log: async ({ node, queueRead }, { from }) => await queueRead(async () => await logFrom(node, from)),
 };
+
+function sealedFor(
+  { node, caller }: Context & Hosting,
+  reply: object,
+): { readonly type: "sealed"; readonly sealed: string } {
+  const plain = new TextEncoder().encode(JSON.stringify(reply));
+  return { type: "sealed", sealed: toBase64(sealPayload(caller, plain, node.state.config.secretBytes)) };
+}

@@ -9,14 +9,14 @@ import { DRAFT_CHARACTERS_MAX, DRAFTS_AT_ONCE } from "../../model/guest-draft.ts
 import { LOGIN_BYTES_MAX } from "../../model/login.ts";
 import type { LogReply } from "../handlers/guests.ts";
 import type { MachineReply, Sent } from "../handlers/machine.ts";
-import type { GuestHost, LoginRefusal, TestRunProgress, TestRunResult } from "../views/index.ts";
+import type { GuestHost, LoginRefusal, OwnGrade, TestRunProgress, TestRunResult } from "../views/index.ts";
 import { type Contracts, typed, type TypesOf } from "./operation.ts";
 import { base64, hash, integer, ofSubmission, problem, text } from "./schemas.ts";
 import type { IssuedReceipt } from "../../../sessions/index.ts";
 import { COPIES_MAX } from "../../model/messages/guests.ts";
 import type { VerdictProofReply } from "../handlers/verdict-proof.ts";
 
-export type { GuestHost };
+export type { GuestHost, OwnGrade };
 
 interface Hosts {
   readonly host: GuestHost;
@@ -106,6 +106,8 @@ export const GUEST_OPERATIONS = {
     when: "online",
     isLarge: true,
   },
+  /** The caller's points with marks and late work, by contest, as sealed JSON. */
+  "sealed-grades": { reply: typed<{ type: "sealed"; sealed: string }>(), allow: ["guest"] },
   /** The caller's drafts, as they were saved (`src/model/guest-draft.ts`). */
   "own-drafts": { reply: typed<{ type: "own-drafts"; drafts: readonly string[] }>(), allow: ["guest"] },
   /** Stores one guest's signed drafts at an organizer's host. The caller need not be their author. */

@@ -80,6 +80,7 @@ export const login: Translation<typeof loginTexts> = {
     running: (time) => `Abgabe bis ${time}`,
     finished: (time) => `Beendet: ${time}`,
   },
+  remarks: { late: "Verspätet", excused: "Entschuldigt" },
   solved: (share) => `${share} gelöst`,
   wrong: "Benutzername oder Passwort ist falsch.",
   other: (name, username) => `Du bist als ${name} angemeldet. Stattdessen als ${username} anmelden?`,

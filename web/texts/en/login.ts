@@ -78,6 +78,7 @@ export const loginTexts = translated("login", {
     running: (time: string) => `Due ${time}`,
     finished: (time: string) => `Ended ${time}`,
   },
+  remarks: { late: "Late", excused: "Excused" },
   solved: (share: string) => `${share} solved`,
   wrong: "The username or the password is wrong.",
   other: (name: string, username: string) => `You are signed in as ${name}. Sign in as ${username} instead?`,

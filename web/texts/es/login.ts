@@ -78,6 +78,7 @@ export const login: Translation<typeof loginTexts> = {
     running: (time) => `Entrega: ${time}`,
     finished: (time) => `Terminó: ${time}`,
   },
+  remarks: { late: "Con retraso", excused: "Exento" },
   solved: (share) => `${share} resueltos`,
   wrong: "El usuario o la contraseña no son correctos.",
   other: (name, username) => `Has iniciado sesión como ${name}. ¿Quieres entrar como ${username}?`,

@@ -80,6 +80,7 @@ export const login: Translation<typeof loginTexts> = {
     running: (time) => `À rendre : ${time}`,
     finished: (time) => `Terminé : ${time}`,
   },
+  remarks: { late: "En retard", excused: "Dispense" },
   solved: (share) => `${share} résolus`,
   wrong: "L’identifiant ou le mot de passe est incorrect.",
   other: (name, username) => `Vous êtes connecté en tant que ${name}. Se connecter plutôt en tant que ${username} ?`,

@@ -72,6 +72,7 @@ export const login: Translation<typeof loginTexts> = {
     running: (time) => `期限: ${time}`,
     finished: (time) => `終了: ${time}`,
   },
+  remarks: { late: "遅延", excused: "免除" },
   solved: (share) => `${share} 問正解`,
   wrong: "ユーザー名かパスワードが違います。",
   other: (name, username) => `${name} としてログインしています。${username} としてログインし直しますか？`,

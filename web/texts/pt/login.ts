@@ -77,6 +77,7 @@ export const login: Translation<typeof loginTexts> = {
     running: (time) => `Prazo: ${time}`,
     finished: (time) => `Terminou: ${time}`,
   },
+  remarks: { late: "Com atraso", excused: "Dispensado" },
   solved: (share) => `${share} resolvidos`,
   wrong: "O usuário ou a senha está errado.",
   other: (name, username) => `Você entrou como ${name}. Entrar como ${username}?`,

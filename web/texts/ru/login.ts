@@ -77,6 +77,7 @@ export const login: Translation<typeof loginTexts> = {
     running: (time) => `Срок: ${time}`,
     finished: (time) => `Завершено: ${time}`,
   },
+  remarks: { late: "С опозданием", excused: "Освобождение" },
   solved: (share) => `Решено ${share}`,
   wrong: "Неверный логин или пароль.",
   other: (name, username) => `Вы вошли как ${name}. Войти как ${username}?`,

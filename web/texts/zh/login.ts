@@ -70,6 +70,7 @@ export const login: Translation<typeof loginTexts> = {
     running: (time) => `截止：${time}`,
     finished: (time) => `已结束：${time}`,
   },
+  remarks: { late: "迟交", excused: "免交" },
   solved: (share) => `已解决 ${share}`,
   wrong: "用户名或密码错误。",
   other: (name, username) => `你当前以 ${name} 的身份登录。要改用 ${username} 登录吗？`,

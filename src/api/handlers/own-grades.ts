@@ -1,0 +1,52 @@
+/** A guest's points for the home page: in this contest, and in the closed contests of their classes. */
+import type { NodeId } from "../../model/index.ts";
+import { GRADES_FILE, personBehind, readRegistry, type Registry, type SavedGrades } from "../../node/classes/index.ts";
+import { contestsIn, rootOf } from "../../node/config/index.ts";
+import type { OwnGrade } from "../views/index.ts";
+import { ownGrade, pointsIn } from "./grades.ts";
+import type { ServiceOptions } from "./node-info.ts";
+
+/** A whole class asks again and again, and a year has a hundred contests. */
+const READ_EVERY_MS = 15_000;
+
+/** In a larger contest, grading everyone after each block would slow the organizer's machine down. */
+const TEAMS_MAX = 1_000;
+
+interface Closed {
+  readonly root: string;
+  readonly readMs: number;
+  readonly registry: Registry;
+  readonly contests: readonly SavedGrades[];
+}
+
+let latest: Closed | undefined;
+
+/** By the contest's id. Only an organizer's host knows the marks. */
+export async function ownGrades(
+  { node, dataDirectory }: ServiceOptions,
+  team: NodeId,
+): Promise<Record<string, OwnGrade>> {
+  if (!node.organizing.isOrganizer || (node.state.live?.ledger.standings.teams.size ?? 0) > TEAMS_MAX) return {};
+  const record = (await node.organizing.roster.teams()).find(({ id }) => id === team);
+  // Relative points would show what the others have achieved during a freeze.
+  const isSecret = node.status().frozen && node.manifest()?.problems.some((each) => each.optimization !== undefined);
+  const here = isSecret === true ? null : await ownGrade(node, team);
+  const grades: Record<string, OwnGrade> = {};
+  if (record?.person !== undefined && record.login !== null) {
+    const { registry, contests } = closedIn(rootOf(dataDirectory));
+    for (const saved of contests) {
+      const own = saved.teams.find((each) => personBehind(registry, each.team, each.person)?.id === record.person);
+      const points = own && pointsIn(saved, own.team);
+      if (points != null) grades[saved.contest] = { ...points, dueAt: saved.endsAt };
+    }
+  }
+  return here === null ? grades : { ...grades, [node.contest]: here };
+}
+
+function closedIn(root: string): Closed {
+  if (latest?.root === root && performance.now() - latest.readMs < READ_EVERY_MS) return latest;
+  const saved = contestsIn(root).flatMap(({ directory }) => GRADES_FILE.read(directory) ?? []);
+  const contests = saved.flatMap(({ isCurrent, grades }) => (isCurrent && grades.startsAt !== null ? [grades] : []));
+  latest = { root, readMs: performance.now(), registry: readRegistry(root), contests };
+  return latest;
+}
