@@ -58,6 +58,24 @@ test("grades: everybody has a row, in alphabetical order, with their best points
   assert.deepEqual(gradeSheet(contest("9b", "icpc", { Ada: [["B", 100]] }))[1], ["Ada", 0, 1, 1, 50, 1, ""]);
 });
 
+test("grades: marks and late work", () => {
+  const results = contest("9b", "ioi", { Ada: [["A", 50]] });
+  const late = { id: "late", index: 9, submitter: "Ada", problem: "A", at: 2e7, verdict: "AC", scoreMicros: 1e8 };
+  const gradeWith = (decision, lateDeduction = null, more = {}) =>
+    gradeSheet({ ...results, late: [late], marks: { lateDeduction, decisions: { "Ada/A": decision } }, ...more })[1]
+      .slice(3)
+      .join();
+  assert.equal(gradeWith(undefined), "50,25,2,Late, not counted: A");
+  assert.equal(gradeWith(undefined, 20), "80,40,2,Late: A");
+  assert.equal(gradeWith(undefined, 90), "50,25,2,Late: A");
+  assert.equal(gradeWith({ type: "late", deduction: 0 }, 20), "100,50,2,Late: A");
+  assert.equal(gradeWith({ type: "mark", points: 0 }, 0), "0,0,2,Late: A; Marked by the teacher: A");
+  assert.equal(gradeWith({ type: "excused" }), "0,0,2,Excused: A");
+  assert.equal(gradeWith({ type: "override", submission: "late" }), gradeWith(undefined), "the override was removed");
+  const overridden = { late: [{ ...late, awardedMicros: 80e6 }], overridden: new Set(["late"]) };
+  assert.equal(gradeWith(undefined, null, overridden), "80,40,2,Late: A");
+});
+
 test("combined standings: names are matched, ties share a rank, and the worst contests can be dropped", () => {
   const first = contest("One", "icpc", {
     ada: [["A", 100, 10]],

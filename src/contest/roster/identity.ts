@@ -60,7 +60,10 @@ export function matchPeople<Known extends Clues, Row extends Clues>(
   const ids = new Map([...people, ...rows].map((each: Clues) => [each, idsOf(each)]));
   const idKeys = (each: Clues): readonly string[] => [...(ids.get(each)?.values() ?? [])];
   const differ = (known: Known, row: Row): boolean => {
-    const shared = [...(ids.get(row) ?? [])].filter(([heading]) => ids.get(known)?.has(heading));
+    // People change their address, so another one proves nothing.
+    const shared = [...(ids.get(row) ?? [])].filter(
+      ([heading, id]) => !id.includes("@") && ids.get(known)?.has(heading),
+    );
     return shared.length > 0 && shared.every(([heading, id]) => ids.get(known)?.get(heading) !== id);
   };
   const mayBe = (known: Known, row: Row): boolean => isNear(known, row) && !differ(known, row);

@@ -51,7 +51,7 @@ function keysOf(each: Person | RosterRow): readonly string[] {
   return loginKeysOf(each).map((key) => `${key}\n${plainNameOf(each.name)}`);
 }
 
-/** The class that this list is a version of: most people of each are in the other. */
+/** The class that this list is a version of: they share most of their people, or someone and their name. */
 export function classLike(registry: Registry, rows: readonly RosterRow[]): ClassRecord | undefined {
   const shares = Array.from(registry.classes.values(), (record) => {
     const shared = matchesIn(registry, record.id, rows).filter(
@@ -60,6 +60,7 @@ export function classLike(registry: Registry, rows: readonly RosterRow[]): Class
         isMember(match.known, record.id) &&
         (match.by !== "username" || plainNameOf(match.known.name) === plainNameOf(rows[index]?.name ?? "")),
     );
+    if (shared.length > 0 && nameKey(sharedCategory(rows)) === nameKey(record.name)) return { record, share: 1 };
     return { record, share: shared.length / Math.max(rows.length, membersOf(registry, record.id).length) };
   });
   return shares.filter(({ share }) => share > 0.5).sort((a, b) => b.share - a.share)[0]?.record;
