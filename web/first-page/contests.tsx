@@ -8,6 +8,7 @@ import { go } from "../router.ts";
 import { homeTexts } from "../texts/en/home.ts";
 import { messageOf } from "./join.tsx";
 import { type Removal, RemovalDialog } from "./removal.tsx";
+import { classesReply } from "../organizer/classes/state.ts";
 
 type Contest = ReplyOf<"contests">["earlier"][number];
 type Draft = ReplyOf<"drafts">["drafts"][number];
@@ -28,6 +29,7 @@ export function Contests() {
     const [{ earlier }, made] = await Promise.all([
       call("contests", { look: false }),
       call("drafts", {}).catch(() => ({ drafts: [] })),
+      classesReply.reload(),
     ]);
     contests.value = earlier;
     drafts.value = made.drafts.filter(({ folder }) => !earlier.some(({ source }) => source === folder));
@@ -107,6 +109,7 @@ export function Contests() {
         ))
       : contests.value
           .filter((each) => (each.stage ?? "upcoming") === stage)
+          .toSorted((a, b) => classOf(a).localeCompare(classOf(b), undefined, { numeric: true }))
           .map((each) => (
             <li key={each.contest}>
               <span>
@@ -153,6 +156,10 @@ function nameOf({ name, contest }: Contest): string {
   return name ?? homeTexts().unnamed(contest.slice(0, 8));
 }
 
+function classOf({ contest }: Contest): string {
+  return classesReply.value?.classes.find(({ contests }) => contests.includes(contest))?.name ?? "";
+}
+
 function detailsOf(contest: Contest): string[] {
   const { organizes, displayName, stage, startsAt, endsAt, isOnline, isReadOnly, hasLeft } = contest;
   const words = homeTexts();
@@ -160,6 +167,7 @@ function detailsOf(contest: Contest): string[] {
   const time = { upcoming: words.starts, running: words.ends, finished: words.ended }[stage ?? "upcoming"];
   const offline = isOnline === false && stage !== "finished" ? words.offline : "";
   return [
+    classOf(contest),
     organizes ? words.organizes : displayName === null ? "" : words.as(displayName),
     at == null ? "" : time(wallTime(at)),
     isReadOnly === true ? words.readOnly : hasLeft === true ? words.left : offline,

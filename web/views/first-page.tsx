@@ -14,6 +14,11 @@ import { route } from "../router.ts";
 import { isChoosing } from "../state/setup.ts";
 import { homeTexts } from "../texts/en/home.ts";
 import { KeptBackup } from "../first-page/kept-backup.tsx";
+import { classesReply } from "../organizer/classes/state.ts";
+import { lazy } from "../parts/lazy.tsx";
+
+const ClassesCard = lazy(async () => (await import("../organizer/classes/card.tsx")).ClassesCard);
+const ClassPage = lazy(async () => (await import("../organizer/classes/view.tsx")).ClassPage);
 
 export function FirstPageView() {
   const words = homeTexts();
@@ -43,6 +48,8 @@ export function FirstPageView() {
 
   const { earlier = [], nearby = [], looks = false } = contests.value ?? {};
   if (route.value[0] === "history") return <OwnHistory />;
+  if (route.value[0] === "classes") return <ClassPage />;
+  const hasClasses = (classesReply.value?.classes.length ?? 0) > 0 || earlier.some(({ organizes }) => organizes);
   return (
     <div class="sheet first-page">
       <header>
@@ -55,6 +62,7 @@ export function FirstPageView() {
           {fault.value}
         </p>
       )}
+      {hasClasses && <ClassesCard />}
       <Contests />
       <div class="first-page-columns">
         <Join />

@@ -25,8 +25,11 @@ import { juryPath, problemPath, teamPath } from "../jury/paths.ts";
 import { teams } from "../roster/state.ts";
 import { AddressWarning, presence, useGuests } from "../setup/guest-address.tsx";
 import { seemsStuck } from "./progress.ts";
+import type { ProblemGrade } from "../../../src/contest/grades/index.ts";
+import { remarkOn } from "./marks.tsx";
 
 const times = resource("team-times", {});
+const marks = resource("marks", {});
 const isHidden = signal(false);
 /** The grid is computed again once a minute, and not with every tick of the clock. */
 const minute = computed(() => Math.floor(now.value / 60_000) * 60_000);
@@ -39,6 +42,7 @@ const board = computed(() =>
 interface Cell extends BoardCell {
   readonly made: readonly JudgedSubmission[];
   readonly isStuck: boolean;
+  readonly grade: ProblemGrade | undefined;
 }
 
 interface Pupil {
@@ -61,16 +65,25 @@ const pupils = computed((): readonly Pupil[] => {
   const byPupil = new Map<NodeId, JudgedSubmission[]>();
   for (const each of submissions.value.toSorted((a, b) => a.index - b.index))
     byPupil.set(each.submitter, [...(byPupil.get(each.submitter) ?? []), each]);
-  const rows = board.value.rows.map((row): Pupil => {
+  const grades = new Map(marks.value?.grades.teams.map((each) => [each.team, each]));
+  const present = board.value.rows.filter(({ team }) => grades.get(team)?.isErased !== true);
+  const rows = present.map((row): Pupil => {
     const own = byPupil.get(row.team) ?? [];
     const isWorking = rules !== undefined && !isOverFor(rules, row.team, minute.value) && online.has(row.team);
     const cells = row.cells.map((cell, index) => {
       const made = own.filter(({ problem }) => problem === cell.problem);
       const problem = rules?.problems[index];
       const mayBeStuck = isWorking && !cell.solved && problem !== undefined && status.value?.phase === "running";
-      return { ...cell, made, isStuck: mayBeStuck && seemsStuck(problem, made, own.at(-1)?.at ?? 0, minute.value) };
+      return {
+        ...cell,
+        made,
+        grade: grades.get(row.team)?.cells[index],
+        isStuck: mayBeStuck && seemsStuck(problem, made, own.at(-1)?.at ?? 0, minute.value),
+      };
     });
-    const total = rules?.type === "ioi" ? points(row.pointsMicros) : String(row.solved);
+    const microsOf = ({ grade, pointsMicros, solved }: Cell): number =>
+      grade?.source === undefined ? (rules?.type === "ioi" ? pointsMicros : Number(solved) * 1e6) : grade.micros;
+    const total = points(cells.reduce((sum, cell) => sum + microsOf(cell), 0));
     return { id: row.team, name: row.displayName, isOnline: online.has(row.team), total, cells };
   });
   return inListOrder(rows);
@@ -154,6 +167,7 @@ function Grid({ all }: { readonly all: readonly Pupil[] }) {
               {cells.map((cell) => (
                 <td key={cell.problem}>
                   <Result cell={cell} />
+                  {cell.grade && <Remark grade={cell.grade} />}
                 </td>
               ))}
               {problems.length > 0 && <td class="class-total">{total}</td>}
@@ -183,6 +197,18 @@ function Result({ cell: { made, solved, pending, pointsMicros, isStuck } }: { re
     <a class={`class-cell tone-${tone}${isStuck ? " stuck" : ""}`} href={juryPath(latest.id)}>
       <strong>{board.value?.rules === "ioi" && made.length > pending ? points(pointsMicros) : plain}</strong>{" "}
       <small>{words.attempts(made.length)}</small> {isStuck && <em>{words.stuck}</em>}
+    </a>
+  );
+}
+
+/** Late work and marks are not on the scoreboard. */
+function Remark({ grade }: { readonly grade: ProblemGrade }) {
+  const { source, late, micros } = grade;
+  if (source === undefined && late === undefined) return null;
+  const worth = source === "excused" ? "" : `: ${points(source === undefined ? (late?.micros ?? 0) : micros)}`;
+  return (
+    <a class="class-remark" href={late === undefined ? "/results" : juryPath(late.submission)}>
+      {remarkOn(grade) + worth}
     </a>
   );
 }

@@ -12,6 +12,8 @@ import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
 import { revealingPublishes } from "../end/publishing.ts";
 import { StartContest } from "./start.tsx";
+import { peopleTexts } from "../../texts/en/organizer/people.ts";
+import { localOf } from "../local-time.ts";
 
 const MINUTE_MS = 60_000;
 
@@ -113,7 +115,7 @@ function Extension() {
   const [isOpen, setOpen] = useState(false);
   const [own, setOwn] = useState(0);
   const extend = async (minutes: number): Promise<unknown> => {
-    const given = await order({ type: "extend", byMs: minutes * MINUTE_MS });
+    const given = await order({ type: "extend", byMs: Math.round(minutes * MINUTE_MS) });
     setOpen(false);
     return given;
   };
@@ -147,9 +149,40 @@ function Extension() {
               </ActionButton>
             </span>
           </label>
+          {life.value?.endsAt != null && <DueDate endsAt={life.value.endsAt} extend={extend} />}
         </Dialog>
       )}
     </>
+  );
+}
+
+function DueDate({
+  endsAt,
+  extend,
+}: {
+  readonly endsAt: number;
+  readonly extend: (minutes: number) => Promise<unknown>;
+}) {
+  const words = peopleTexts();
+  const [due, setDue] = useState(localOf(endsAt));
+  return (
+    <label class="field">
+      {words.dueDate}
+      <span class="dashboard-write">
+        <input
+          class="input"
+          type="datetime-local"
+          defaultValue={localOf(endsAt)}
+          onInput={(event) => setDue(event.currentTarget.value)}
+        />
+        <ActionButton
+          disabled={due === "" || due === localOf(endsAt)}
+          onAction={async () => await extend((new Date(due).getTime() - endsAt) / MINUTE_MS)}
+        >
+          {words.setDueDate}
+        </ActionButton>
+      </span>
+    </label>
   );
 }
 

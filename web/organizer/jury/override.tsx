@@ -9,6 +9,9 @@ import { t } from "../../texts/index.ts";
 import { order } from "../commands.ts";
 import { FormDialog } from "./form-dialog.tsx";
 import { juryTexts } from "../../texts/en/organizer/jury.ts";
+import { peopleTexts } from "../../texts/en/organizer/people.ts";
+import { call } from "../../node.ts";
+import { isClass } from "../../state/classroom.ts";
 
 type Chosen = Exclude<Verdict, "JE">;
 
@@ -52,7 +55,11 @@ function OverrideDialog({
   const send = async (field: (name: string) => string): Promise<"done" | "kept"> => {
     const pointsMicros = problem === undefined ? null : Math.round(Number(points) * MICROS);
     const ruling = field("other") === "" ? { verdict, pointsMicros } : {};
-    return await order({ type: "override", submission: submission.submission, reason: field("reason"), ...ruling });
+    const { submission: id, submitter: team } = submission;
+    const result = await order({ type: "override", submission: id, reason: field("reason"), ...ruling });
+    if (field("isMark") !== "" && field("other") === "")
+      await call("mark", { team, problem: submission.problem, decision: { type: "override", submission: id } });
+    return result;
   };
   return (
     <FormDialog
@@ -92,6 +99,12 @@ function OverrideDialog({
         {juryTexts().reason}
         <input class="input" name="reason" required maxLength={300} autocomplete="off" />
       </label>
+      {isClass.value && (
+        <label class="classes-choice">
+          <input type="checkbox" name="isMark" defaultChecked />
+          {peopleTexts().isMark}
+        </label>
+      )}
     </FormDialog>
   );
 }

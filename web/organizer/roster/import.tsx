@@ -1,7 +1,7 @@
 /** Chooses roster files, and previews their columns and teams before they are imported. */
 import { type Signal, useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
-import type { RosterPreview } from "../../../src/api/operations/index.ts";
+import type { ClassImport, RosterPreview } from "../../../src/api/operations/index.ts";
 import {
   ROSTER_COLUMNS,
   ROSTER_ENCODINGS,
@@ -19,6 +19,8 @@ import { ActionButton } from "../action-button.tsx";
 import { base64Of } from "../setup/upload.ts";
 import { messageOf } from "./state.ts";
 import { rosterTexts } from "../../texts/en/organizer/roster.ts";
+import { peopleTexts } from "../../texts/en/organizer/people.ts";
+import { Differences } from "../classes/differences.tsx";
 
 export type Upload = RequestOf<"roster-preview">;
 type Corrections = Omit<Upload, "files">;
@@ -107,15 +109,26 @@ function ImportDialog({ files, preview, onImport }: ImportProps) {
             onAction={async () => {
               await onImport(upload);
               close();
-              toast(text.imported(count), { tone: "good" });
+              toast(isOfClass(result) ? peopleTexts().imported : text.imported(count), { tone: "good" });
             }}
           >
-            {text.confirm(result.added, result.updated)}
+            {confirmationOf(result)}
           </ActionButton>
         )}
       </div>
     </Dialog>
   );
+}
+
+function isOfClass(preview: RosterPreview): preview is ClassImport {
+  return "changes" in preview;
+}
+
+function confirmationOf(preview: RosterPreview): string {
+  const { added, updated } = preview;
+  if (!isOfClass(preview)) return rosterTexts().confirm(added, updated);
+  const onlyAdds = preview.class.isNew || (updated === 0 && preview.changes.length === added);
+  return onlyAdds ? peopleTexts().addPeople(added + updated) : peopleTexts().update;
 }
 
 interface LayoutProps {
@@ -222,9 +235,11 @@ function Option<Value extends string>({ label, value, values, onChoose }: Option
 
 const OPTIONAL_FIELDS = ["members", "category", "organization", "country", "unofficial"] as const;
 
-function Result({ preview: { rows, notes, added, updated } }: { readonly preview: RosterPreview }) {
+function Result({ preview }: { readonly preview: RosterPreview }) {
+  const { rows, notes, added, updated } = preview;
   const text = rosterTexts();
   if (rows.length === 0) return <p class="message tone-slow">{text.noNames}</p>;
+  if (isOfClass(preview)) return <Differences preview={preview} />;
   const cellsOf = (row: (typeof rows)[number]) => ({
     ...row,
     members: row.members.join(", "),

@@ -1,12 +1,17 @@
-/** The class list of a contest that is being set up. It is saved as roster.csv in the contest's folder. */
+/** Who takes part in a contest that is being set up: a class, or a list that is saved as roster.csv in its folder. */
 import { signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { call } from "../../node.ts";
+import { call, type RequestOf } from "../../node.ts";
 import { resource } from "../../resource.ts";
 import { ActionButton } from "../action-button.tsx";
 import type { Dropped } from "../setup/upload.ts";
-import { ImportButton } from "./import.tsx";
+import { ImportButton, type Upload } from "./import.tsx";
 import { rosterTexts } from "../../texts/en/organizer/roster.ts";
+import { peopleTexts } from "../../texts/en/organizer/people.ts";
+import type { ClassView, Setup } from "../../../src/api/operations/index.ts";
+import { toast } from "../../parts/announce.tsx";
+import { NewClassButton } from "../classes/card.tsx";
+import { classesReply } from "../classes/state.ts";
 
 const saved = resource("draft-roster", {});
 const files = signal<readonly File[]>([]);
@@ -24,43 +29,94 @@ export function takeRosterFiles(dropped: readonly Dropped[]): readonly Dropped[]
   return dropped.filter((each) => !taken.includes(each));
 }
 
-/** An upload that changes the number of `problems` may have brought a list. */
-export function RosterCard({ folder, problems }: { readonly folder: string; readonly problems: number }) {
-  const text = rosterTexts();
-  useEffect(() => void saved.reload(), [folder, problems]);
-  const count = saved.value?.count ?? 0;
-  const notes = saved.value?.notes ?? [];
-  const hasFile = count > 0 || saved.fault !== null;
+async function chooseClass(id: string): Promise<void> {
+  await call("set-setting", { key: "class", value: id });
+  await classesReply.reload();
+}
+
+/** A copy is often meant for another class, so its list goes to whichever class it resembles. */
+function classRequest(upload: Upload, chosen: ClassView | undefined): RequestOf<"import-class"> {
+  if (chosen?.members === 0 || chosen?.kind === "club") return { ...upload, class: chosen.id };
+  const newName = /[\p{L}\p{N}][\p{L}\p{M}\p{N} _-]{0,28}/u.exec(upload.files[0]?.name ?? "")?.[0];
+  return newName === undefined ? upload : { ...upload, newName };
+}
+
+export function RosterCard({ making: { folder, problems, settings } }: { readonly making: Setup }) {
+  const [text, words] = [rosterTexts(), peopleTexts()];
+  // An upload that changes the number of problems may have brought a list.
+  useEffect(() => void Promise.all([saved.reload(), classesReply.reload()]), [folder, problems.length]);
+  const classes = classesReply.value?.classes;
+  const written = String(settings["class"] ?? "");
+  const chosen = classes?.find(({ id, name }) => id === written || name.toLowerCase() === written.toLowerCase());
+  const hasFile = written === "" && ((saved.value?.count ?? 0) > 0 || saved.fault !== null);
+  const isClass = written !== "" || (settings["points_per_test"] === "true" && !hasFile);
+  const preview = async (upload: Upload) =>
+    await (isClass
+      ? call("import-class", { ...classRequest(upload, chosen), isPreview: true })
+      : call("draft-roster-preview", upload));
+  const save = async (upload: Upload): Promise<void> => {
+    if (isClass) return await chooseClass((await call("import-class", classRequest(upload, chosen))).class.id);
+    await call("save-draft-roster", upload);
+    await saved.reload();
+  };
   return (
     <section class="card padded setup-section">
       <h2>{text.setupTitle}</h2>
-      {saved.fault === null ? (
-        <p class={count === 0 ? "muted" : ""}>{count === 0 ? text.setupLead : text.setupCount(count)}</p>
-      ) : (
-        <p class="message tone-bad">{saved.fault}</p>
+      {classes !== undefined && (classes.length > 0 || written !== "") && (
+        <label class="classes-option">
+          {words.belongsTo}
+          <select
+            class="input"
+            value={chosen?.id ?? written}
+            onChange={(event) =>
+              void chooseClass(event.currentTarget.value).catch((error: Error) => toast(error.message, { tone: "bad" }))
+            }
+          >
+            <option value="">{words.none}</option>
+            {classes.map(({ id, name }) => (
+              <option key={id} value={id}>
+                {name}
+              </option>
+            ))}
+          </select>
+        </label>
       )}
-      {saved.fault === null && notes.length > 0 && (
+      {written === "" ? <OwnList /> : classes && <p>{chosen ? words.takePart(chosen.members) : words.unknown}</p>}
+      <div class="setup-buttons">
+        <ImportButton
+          files={files}
+          label={hasFile || chosen?.members ? text.replace : text.importList}
+          preview={preview}
+          onImport={save}
+        />
+        {hasFile ? (
+          <ActionButton
+            onAction={async () => await call("draft-roster-remove", {}).then(async () => await saved.reload())}
+          >
+            {text.remove}
+          </ActionButton>
+        ) : (
+          <NewClassButton onCreated={chooseClass} />
+        )}
+      </div>
+    </section>
+  );
+}
+
+function OwnList() {
+  const text = rosterTexts();
+  const { count = 0, notes = [] } = saved.value ?? {};
+  if (saved.fault !== null) return <p class="message tone-bad">{saved.fault}</p>;
+  return (
+    <>
+      <p class={count === 0 ? "muted" : ""}>{count === 0 ? text.setupLead : text.setupCount(count)}</p>
+      {notes.length > 0 && (
         <ul class="message tone-slow roster-notes">
           {notes.map((note) => (
             <li key={note}>{note}</li>
           ))}
         </ul>
       )}
-      <div class="setup-buttons">
-        <ImportButton
-          files={files}
-          label={hasFile ? text.replace : text.importList}
-          preview={async (upload) => await call("draft-roster-preview", upload)}
-          onImport={async (upload) => await call("save-draft-roster", upload).then(async () => await saved.reload())}
-        />
-        {hasFile && (
-          <ActionButton
-            onAction={async () => await call("draft-roster-remove", {}).then(async () => await saved.reload())}
-          >
-            {text.remove}
-          </ActionButton>
-        )}
-      </div>
-    </section>
+    </>
   );
 }

@@ -49,7 +49,7 @@ export function Draft({ making }: { readonly making: Setup }) {
           <span>{text.findings.fixAllMore}</span>
         </p>
       )}
-      <RosterCard folder={making.folder} problems={making.problems.length} />
+      <RosterCard making={making} />
       <SecrecyChoice making={making} />
       <Settings making={making} />
       <Rehearsal making={making} />

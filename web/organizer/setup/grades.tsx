@@ -1,11 +1,17 @@
-/** Downloads the grades. */
+/** Shows and downloads the grades. */
+import { useState } from "preact/hooks";
 import { Icon } from "../../parts/icon.tsx";
 import { ActionButton } from "../action-button.tsx";
 import { Caveats, saveGrades } from "../end/caveats.tsx";
 import { nextTexts } from "../../texts/en/organizer/next.ts";
+import { peopleTexts } from "../../texts/en/organizer/people.ts";
+import { MarksTable } from "../class/marks.tsx";
+import { isClass } from "../../state/classroom.ts";
 
 export function Grades() {
   const text = nextTexts();
+  const [isAskedFor, setAskedFor] = useState(false);
+  const showsMarks = isClass.value || isAskedFor;
   return (
     <section class="card padded setup-section" aria-label={text.grades}>
       <h2>{text.grades}</h2>
@@ -19,7 +25,13 @@ export function Grades() {
         <ActionButton class="plain" onAction={async () => await saveGrades("csv")}>
           {text.csv}
         </ActionButton>
+        {!showsMarks && (
+          <button type="button" class="button plain" onClick={() => setAskedFor(true)}>
+            {peopleTexts().showMarks}
+          </button>
+        )}
       </div>
+      {showsMarks && <MarksTable />}
     </section>
   );
 }

@@ -4,6 +4,7 @@ import type { Setup } from "../../../src/api/operations/index.ts";
 import { controlOf, defaultText, type Setting } from "../../../src/contest/settings/index.ts";
 import { Languages } from "./languages.tsx";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
+import { localOf } from "../local-time.ts";
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
@@ -179,12 +180,6 @@ function Start({
       {isFixed && <Moment label={`${label}: ${text.atTime}`} at={at} onChange={onChange} />}
     </span>
   );
-}
-
-/** Formats an instant in local time, such as `2027-01-16T10:00`. */
-function localOf(at: number): string {
-  const shifted = new Date(at - new Date(at).getTimezoneOffset() * MINUTE_MS);
-  return shifted.toISOString().slice(0, 16);
 }
 
 function digits(value: number): string {

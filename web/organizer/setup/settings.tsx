@@ -47,6 +47,7 @@ function Table({ section, making }: { readonly section: Section; readonly making
       {settingsIn(section)
         .filter((row) => controlOf(row) !== "none" && (row.keys[0] !== "allow_list" || isListed))
         .filter((row) => row.keys[0] !== "scoreboard_freeze_duration" || !isHidden)
+        .filter((row) => row.keys[0] !== "duration" || making.settings["due_date"] === undefined)
         .map((row) => (
           <Field key={row.keys[0]} row={row} making={making} />
         ))}

@@ -15,3 +15,4 @@ export { merges } from "./merges.ts";
 export { website } from "./website.ts";
 export { standbys } from "./standbys.ts";
 export { devices } from "./devices.ts";
+export { people } from "./people.ts";

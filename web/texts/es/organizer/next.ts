@@ -7,7 +7,7 @@ export const next: Translation<typeof nextTexts> = {
   download: "Descargar las calificaciones",
   xlsx: "Descargar como hoja de cálculo",
   csv: "CSV",
-  warning: (text) => `Las cifras aún pueden cambiar: ${text}.`,
+  warning: (text) => `Comprueba esto antes de usar las cifras: ${text}.`,
   next: "El próximo concurso",
   nextMore: "La copia tiene los mismos ajustes y la misma lista, así que las tarjetas de acceso siguen sirviendo.",
   copy: "Copiar",
@@ -19,7 +19,7 @@ export const next: Translation<typeof nextTexts> = {
   combine: "Combinar las clasificaciones de varios concursos",
   drop: "Suelta aquí los archivos de los concursos",
   dropMore:
-    "Guarda cada archivo desde la página de resultados de su concurso. Los participantes se emparejan por nombre.",
+    "Guarda cada archivo desde la página de resultados de su concurso. El libro de calificaciones de una clase no necesita archivos.",
   choose: "Elegir archivos",
   best: "Concursos que cuentan para cada participante",
   all: "Todos",

@@ -126,6 +126,10 @@ export const setup: Translation<typeof setupTexts> = {
       },
       name: { name: "Nombre", more: "Se muestra en la clasificación, el cartel y las páginas de los participantes." },
       start_time: { name: "Inicio", more: "A esta hora los problemas se desbloquean en todas las máquinas." },
+      due_date: {
+        name: "Fecha de entrega",
+        more: "Para los deberes: el concurso termina a esta hora, empiece cuando empiece, y no se usa la duración.",
+      },
       duration: { name: "Duración", more: "Puedes ampliarla durante el concurso." },
       scoreboard_freeze_duration: {
         name: "Congelación",

@@ -1,0 +1,230 @@
+/** The grades of one contest. A cell opens the teacher's decision about that person's work on that problem. */
+import { useState } from "preact/hooks";
+import {
+  type EntrantGrade,
+  mergedBy,
+  MICROS,
+  percentOf,
+  type ProblemGrade,
+  totalOf,
+} from "../../../src/contest/grades/index.ts";
+import { urlAt } from "../../base.ts";
+import { call, type ReplyOf, type RequestOf } from "../../node.ts";
+import { points } from "../../parts/quantity.ts";
+import { wallTime } from "../../parts/time.tsx";
+import { peopleTexts } from "../../texts/en/organizer/people.ts";
+import { Pending } from "../classes/parts.tsx";
+import { classPath } from "../classes/state.ts";
+import { FormDialog } from "../jury/form-dialog.tsx";
+import { juryPath } from "../jury/paths.ts";
+import { useReply } from "../jury/reply.ts";
+
+type Problem = ReplyOf<"marks">["grades"]["problems"][number];
+type Field = (name: string) => string;
+
+interface Chosen {
+  readonly grade: EntrantGrade;
+  readonly problem: Problem;
+  readonly cell: ProblemGrade;
+}
+
+export function MarksTable() {
+  const words = peopleTexts();
+  const { value, fault } = useReply("marks", {});
+  const [chosen, setChosen] = useState<Chosen | "late-work" | null>(null);
+  if (value === null) return <Pending fault={fault} />;
+  const { problems, teams, marks } = value.grades;
+  const rows = mergedBy(
+    teams.filter(({ isErased }) => isErased !== true),
+    ({ team, person }) => person ?? team,
+  );
+  const close = (): void => setChosen(null);
+  return (
+    <div class="class-view classes-marks">
+      <div class="classes-bar">
+        <span>{words.lateRule(marks.lateDeduction)}</span>
+        <button type="button" class="button" onClick={() => setChosen("late-work")}>
+          {words.lateWork}
+        </button>
+        {value.class !== null && (
+          <a class="button" href={urlAt(undefined, classPath(value.class.id))} data-leaves>
+            {words.allOf(value.class.name)}
+          </a>
+        )}
+      </div>
+      <div class="table-scroll" role="region" aria-label={words.marks} tabIndex={0}>
+        <table class="table class-grid classes-book">
+          <thead>
+            <tr>
+              <th scope="col">{words.name}</th>
+              {problems.map(({ id, label, name, maxMicros }) => (
+                <th key={id} scope="col" title={name}>
+                  {label}
+                  {maxMicros !== null && <small>{words.outOf(points(maxMicros))}</small>}
+                </th>
+              ))}
+              <th scope="col">{words.total}</th>
+              <th scope="col">{words.percent}</th>
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map((grade) => (
+              <Row key={grade.team} grade={grade} problems={problems} onChoose={setChosen} />
+            ))}
+          </tbody>
+        </table>
+      </div>
+      <p class="muted small">{words.marksMore}</p>
+      {chosen === "late-work" ? (
+        <LateWorkDialog deduction={marks.lateDeduction} onClose={close} />
+      ) : (
+        chosen !== null && <MarkDialog {...chosen} onClose={close} />
+      )}
+    </div>
+  );
+}
+
+/** Says why the points differ from the scoreboard's, or could. */
+export function remarkOn({ source, late }: ProblemGrade): string {
+  const { flags } = peopleTexts();
+  if (source === "excused") return flags.excused;
+  const remarks = [late && flags.late, source === "mark" && flags.marked, late && !source && flags.dropped];
+  return remarks.filter(Boolean).join(", ");
+}
+
+function Row({
+  grade,
+  problems,
+  onChoose,
+}: {
+  readonly grade: EntrantGrade;
+  readonly problems: readonly Problem[];
+  readonly onChoose: (chosen: Chosen) => void;
+}) {
+  const total = totalOf(
+    grade.cells,
+    problems.map(({ maxMicros }) => maxMicros),
+  );
+  const percent = percentOf(total);
+  return (
+    <tr>
+      <th scope="row">
+        {grade.name}
+        {grade.isDisqualified && <small>{peopleTexts().flags.disqualified}</small>}
+      </th>
+      {problems.map((problem, index) => {
+        const cell = grade.cells[index] ?? { micros: 0 };
+        return (
+          <td key={problem.id}>
+            <button
+              type="button"
+              class="button compact"
+              disabled={grade.isDisqualified}
+              onClick={() => onChoose({ grade, problem, cell })}
+            >
+              {cell.source === "excused" ? "–" : points(cell.micros)}
+            </button>
+            <small>{remarkOn(cell)}</small>
+          </td>
+        );
+      })}
+      <td class="class-total">{total.isExcused ? "–" : points(total.micros)}</td>
+      <td>{percent === null ? "" : `${points(percent * MICROS)}%`}</td>
+    </tr>
+  );
+}
+
+const CHOICES = ["none", "mark", "late", "excused"] as const;
+
+function MarkDialog({ grade, problem, cell, onClose }: Chosen & { readonly onClose: () => void }) {
+  const words = peopleTexts();
+  const { decision, late } = cell;
+  const present = decision?.type === "override" ? "mark" : decision?.type;
+  const [type, setType] = useState<(typeof CHOICES)[number]>(present ?? (late ? "late" : "mark"));
+  const save = async (field: Field): Promise<"done"> => {
+    const decisions: Record<typeof type, RequestOf<"mark">["decision"]> = {
+      none: null,
+      mark: { type: "mark", points: Number(field("points")) },
+      late: { type: "late", deduction: Number(field("deduction")) },
+      excused: { type: "excused" },
+    };
+    await call("mark", {
+      team: grade.team,
+      problem: field("all") === "" ? problem.id : null,
+      decision: decisions[type],
+    });
+    return "done";
+  };
+  return (
+    <FormDialog
+      title={`${grade.name}: ${problem.label}. ${problem.name}`}
+      submit={words.save}
+      onSubmit={save}
+      onClose={onClose}
+    >
+      {late && (
+        <p>
+          <a href={juryPath(late.submission)}>{words.lateFacts(wallTime(late.at), points(late.micros))}</a>
+        </p>
+      )}
+      {CHOICES.map((each) => (
+        <label key={each} class="classes-choice">
+          <input type="radio" name="type" checked={type === each} onChange={() => setType(each)} />
+          {words.decisions[each]}
+        </label>
+      ))}
+      {type === "mark" && (
+        <label class="field">
+          {words.points}
+          <input
+            class="input"
+            name="points"
+            type="number"
+            required
+            min={0}
+            max={problem.maxMicros === null ? undefined : problem.maxMicros / MICROS}
+            step="any"
+            defaultValue={String(cell.micros / MICROS)}
+          />
+        </label>
+      )}
+      {type === "late" && <Deduction percent={decision?.type === "late" ? decision.deduction : 0} />}
+      {type !== "mark" && grade.cells.length > 1 && (
+        <label class="classes-choice">
+          <input type="checkbox" name="all" />
+          {words.allProblems}
+        </label>
+      )}
+    </FormDialog>
+  );
+}
+
+function Deduction({ percent }: { readonly percent: number }) {
+  return (
+    <label class="field">
+      {peopleTexts().deduction}
+      <input class="input" name="deduction" type="number" required min={0} max={100} defaultValue={String(percent)} />
+    </label>
+  );
+}
+
+async function saveLateWork(field: Field): Promise<"done"> {
+  await call("late-work", { deduction: field("other") === "" ? Number(field("deduction")) : null });
+  return "done";
+}
+
+function LateWorkDialog({ deduction, onClose }: { readonly deduction: number | null; readonly onClose: () => void }) {
+  const words = peopleTexts();
+  return (
+    <FormDialog
+      title={words.lateWork}
+      submit={words.countLate}
+      other={words.ignoreLate}
+      onSubmit={saveLateWork}
+      onClose={onClose}
+    >
+      <p>{words.lateMore}</p>
+      <Deduction percent={deduction ?? 0} />
+    </FormDialog>
+  );
+}

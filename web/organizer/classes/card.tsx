@@ -1,0 +1,122 @@
+/** The classes on the home page, and the ways to get one: by creating it, or by grouping earlier contests. */
+import { useState } from "preact/hooks";
+import { call } from "../../node.ts";
+import { go } from "../../router.ts";
+import { peopleTexts } from "../../texts/en/organizer/people.ts";
+import { useResource } from "../../use-resource.ts";
+import { FormDialog } from "../jury/form-dialog.tsx";
+import { Notes, Pending } from "./parts.tsx";
+import { classesReply, classPath } from "./state.ts";
+
+type Kind = "class" | "club";
+
+export function ClassesCard() {
+  const words = peopleTexts();
+  const [isGrouping, setGrouping] = useState(false);
+  const { classes = [], ungrouped = 0 } = classesReply.value ?? {};
+  return (
+    <section class="card padded classes-card" aria-label={words.title}>
+      <h2>{words.title}</h2>
+      {classesReply.fault !== null && <Pending fault={classesReply.fault} />}
+      {classes.length === 0 ? (
+        <p class="muted">{words.lead}</p>
+      ) : (
+        <ul class="classes-people">
+          {classes.map(({ id, name, kind, members, contests }) => (
+            <li key={id}>
+              <span>
+                <strong>{name}</strong>
+                <small class="muted">{words.size(members, contests.length)}</small>
+              </span>
+              <div>
+                <a class="button plain" href={`${classPath(id)}/people`}>
+                  {words.people}
+                </a>
+                <a class="button" href={classPath(id)}>
+                  {words.book[kind]}
+                </a>
+              </div>
+            </li>
+          ))}
+        </ul>
+      )}
+      <div class="setup-buttons">
+        <NewClassButton onCreated={async (id) => go(`${classPath(id)}/people`)} />
+        {ungrouped > 0 && (
+          <button type="button" class="button" onClick={() => setGrouping(true)}>
+            {words.group(ungrouped)}
+          </button>
+        )}
+      </div>
+      {isGrouping && <GroupDialog onClose={() => setGrouping(false)} />}
+    </section>
+  );
+}
+
+export function NewClassButton({ onCreated }: { readonly onCreated: (id: string) => Promise<unknown> }) {
+  const words = peopleTexts();
+  const [isOpen, setOpen] = useState(false);
+  const create = async (field: (name: string) => string): Promise<"done"> => {
+    const reply = await call("create-class", { name: field("name"), kind: field("kind") as Kind });
+    await classesReply.reload();
+    await onCreated(reply.class.id);
+    return "done";
+  };
+  return (
+    <>
+      <button type="button" class="button" onClick={() => setOpen(true)}>
+        {words.create}
+      </button>
+      {isOpen && (
+        <FormDialog title={words.create} submit={words.save} onSubmit={create} onClose={() => setOpen(false)}>
+          <label class="field">
+            {words.name}
+            <input class="input" name="name" required maxLength={60} autocomplete="off" />
+          </label>
+          <KindField />
+        </FormDialog>
+      )}
+    </>
+  );
+}
+
+function KindField() {
+  const words = peopleTexts();
+  return (
+    <>
+      {(["class", "club"] as const).map((kind) => (
+        <label key={kind} class="classes-choice">
+          <input type="radio" name="kind" value={kind} defaultChecked={kind === "class"} />
+          {words.kinds[kind]}
+        </label>
+      ))}
+    </>
+  );
+}
+
+function GroupDialog({ onClose }: { readonly onClose: () => void }) {
+  const words = peopleTexts();
+  const { value, fault } = useResource("group-contests", { isPreview: true });
+  const group = async (field: (name: string) => string): Promise<"done"> => {
+    if (value === null) throw new Error(words.wait);
+    await call("group-contests", { kind: field("kind") as Kind });
+    await classesReply.reload();
+    return "done";
+  };
+  return (
+    <FormDialog title={words.groupTitle} submit={words.groupNow} onSubmit={group} onClose={onClose}>
+      <p>{words.groupMore}</p>
+      {value === null ? <Pending fault={fault} /> : <Notes notes={value.warnings} />}
+      {value?.groups.map(({ name, members, contests, notes }) => (
+        <section key={name}>
+          <h3>{name}</h3>
+          <p>
+            {words.size(members, contests.length)}: {contests.join(", ")}
+          </p>
+          <Notes notes={notes} />
+        </section>
+      ))}
+      <KindField />
+    </FormDialog>
+  );
+}

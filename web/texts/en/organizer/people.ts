@@ -1,0 +1,115 @@
+/** Classes, their people, the grade book and marks. */
+import { counted } from "../../plural.ts";
+import { translated } from "../../translated.ts";
+
+const people = (count: number): string => counted(count, "person", "people");
+
+export const peopleTexts = translated("organizer/people", {
+  title: "Classes and clubs",
+  lead: "A class keeps one list, one login for each person, and one grade book for all of its contests.",
+  size: (members: number, contests: number) => `${people(members)} · ${counted(contests, "contest")}`,
+  book: { class: "Grade book", club: "Standings" },
+  people: "People",
+  back: "All classes and contests",
+  create: "New class or club",
+  kinds: {
+    class: "A class has grades, and only your machines know the names.",
+    club: "A club has standings, and every machine in a contest knows the names.",
+  },
+  name: "Name",
+  save: "Save",
+  rename: "Rename",
+  delete: "Delete",
+  deleteMore: "The list is deleted, with the logins of everyone who is in no other class.",
+  group: (count: number) => `Group ${counted(count, "earlier contest")}…`,
+  groupTitle: "Group contests into classes",
+  groupMore: "Contests that share most of their people become one class. Their results stay as they are.",
+  groupNow: "Group them",
+  wait: "Wait for the preview first.",
+  belongsTo: "Class or club",
+  none: "None",
+  unknown: "This machine does not have the class that contest.yaml names. Choose another one.",
+  takePart: (count: number) => `${people(count)} will take part. Their logins work in every contest of this class.`,
+  newClass: (name: string) => `New class: ${name}`,
+  changesIn: (name: string) => `Changes in ${name}`,
+  change: "Change",
+  changes: {
+    added: "Gets a new login",
+    joined: "Joins with an existing login",
+    moved: "Comes from",
+    renamed: "Was called",
+    changed: "Other columns change",
+    left: "Leaves, and keeps the results",
+  },
+  noChanges: "The list has the same people as the class.",
+  keepsPasswords: "Everyone keeps their password. The changes apply to all contests of this class.",
+  addPeople: (count: number) => `Add ${people(count)}`,
+  update: "Update the class",
+  imported: "The list is imported.",
+  add: "Add a person",
+  noPeople: "Import a class list (CSV, Excel or LibreOffice), and everyone gets a login.",
+  peopleMore: "Changes apply to all contests of this class. Print the login cards on the Invite page of any of them.",
+  showPasswords: "Show the passwords",
+  tasks: { edit: "Edit", reset: "Reset login", move: "Move", merge: "Merge", erase: "Erase" },
+  statuses: { left: "has left", unlisted: "not on the list" },
+  resetMore:
+    "The old password stops working in every contest, and the person's devices are signed out. Their work stays.",
+  newPassword: "New password (leave it empty to generate one)",
+  moveMore: "The person keeps their login, their results, and their place in contests that have started.",
+  moveTo: "New class",
+  nowhere: "None, they only leave",
+  stays: (name: string) => `Stay in ${name} too`,
+  mergeMore: (name: string) =>
+    `The results of ${name} go to the person that you choose, whose name and login stay. In each problem, the better result counts. This cannot be undone.`,
+  mergeInto: "Is the same person as",
+  eraseMore:
+    "This removes the person's name, list columns, login, marks, drafts and programs from all classes and their contests on this machine.",
+  eraseKeeps:
+    "The signed logs keep verdicts, times, questions and comments. Backups, exported files and other machines keep what they have.",
+  namedIn: (contest: string) => `The signed log of ${contest} keeps the name until you delete that contest.`,
+  listedIn: (file: string) => `${file} keeps what it has about this person.`,
+  eraseSure: "I understand that this cannot be undone",
+  counted: "Contests that count",
+  noContests: "No contest has started yet. When you create one, choose this class under Class list.",
+  bookMore: "Press a contest's name to give marks, count late work or excuse someone.",
+  total: "Total",
+  percent: "Percent",
+  penalty: "Penalty",
+  outOf: (points: string) => `out of ${points}`,
+  flags: {
+    late: "late",
+    excused: "excused",
+    missing: "missing",
+    disqualified: "disqualified",
+    dropped: "not counted",
+    marked: "your mark",
+  },
+  marks: "Marks",
+  showMarks: "Show and change marks",
+  marksMore: "Press the points to give a mark, count late work or excuse someone. The scoreboard does not change.",
+  allOf: (name: string) => `All results of ${name}`,
+  decisions: {
+    none: "Use the judged result",
+    mark: "Give a mark",
+    late: "Count late work",
+    excused: "Excuse: leave it out of the maximum",
+  },
+  points: "Points",
+  allProblems: "For all problems of this contest",
+  isMark: "This is the mark for the problem, whatever other submissions earn",
+  lateWork: "Late work",
+  lateRule: (deduction: number | null): string =>
+    deduction === null
+      ? "Late work counts only where you say so."
+      : deduction === 0
+        ? "Late work counts in full."
+        : `Late work counts, less ${deduction}%.`,
+  lateMore:
+    "This applies to everyone, also to work that is still to come. Points that were earned on time are never reduced.",
+  lateFacts: (time: string, points: string) => `Late work is worth ${points}. Last submitted: ${time}`,
+  deduction: "Deduction in percent",
+  countLate: "Count late work",
+  ignoreLate: "Do not count it",
+  dueDate: "Or choose a due date",
+  setDueDate: "Set",
+});
