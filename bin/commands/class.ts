@@ -181,10 +181,11 @@ async function listPeople(given: string, options: Options): Promise<void> {
   if (options.json === true) return printJson({ ...reply, people });
   if (people.length === 0) return print("It has no people yet. Import a list with: dikast class import CLASS FILE");
   printTable(
-    people.map(({ name, username, password, hasLeft }) => ({
+    people.map(({ id, name, username, password, hasLeft }) => ({
       name,
       username,
       password: password ?? "",
+      id,
       note: hasLeft ? "has left" : "",
     })),
   );

@@ -1,4 +1,5 @@
 /** Keeps a contest's schedule, grades and own submissions in small files, for the home page and the grade book. */
+import { setTimeout as delay } from "node:timers/promises";
 import * as v from "valibot";
 import { gradesAt, lastEditOfGrades } from "../api/classes/index.ts";
 import type { NodeService } from "../api/service/index.ts";
@@ -11,8 +12,10 @@ import { GRADES_FILE } from "../node/classes/index.ts";
 const pastSubmission = v.custom<PastSubmission>((value) => v.is(v.object({ problem: v.string() }), value));
 const HISTORY_FILE = stateFile("history.json", v.array(pastSubmission), { hasSpare: false });
 const SUBMISSIONS_MAX = 10_000;
-/** Changes come in bursts. Both files are derived from the store, so a crash in between loses nothing. */
+/** Changes come in bursts. The files are derived from the store, so a crash in between loses nothing. */
 const GATHER_MS = 1_000;
+/** A node that fails while it is asked for its teams never answers. */
+const CLOSE_MS_MAX = 3_000;
 
 /** Newest first. Empty if the contest has not been opened since 0.3.0. */
 export async function historyIn(directory: string): Promise<readonly PastSubmission[]> {
@@ -56,8 +59,8 @@ export class SummaryKeeper {
 
   async close(): Promise<void> {
     for (const stop of this.#stops) stop();
-    await this.save();
-    await saveGrades(this.#node, true);
+    const saved = this.save().then(async () => await saveGrades(this.#node, true));
+    await Promise.race([saved, delay(CLOSE_MS_MAX, undefined, { ref: false })]);
   }
 
   async #save(): Promise<void> {

@@ -76,10 +76,25 @@ test("teams: two machines derive the same keys, and a second pass changes nothin
   mergePeople(registry, people[0], people[2]);
   const after = follow(records);
   assert.deepEqual([follow(records), follow(after.records)], [after, after]);
-  const [merged, reset, kept] = records.map(({ id }) => after.records.find((team) => team.id === id).login);
-  assert.deepEqual([merged.password, kept], ["", records[2].login]);
+  const [merged, kept, reset] = records.map(({ id }) => after.records.find((team) => team.id === id).login);
+  assert.deepEqual([merged.password, kept], ["", records[1].login]);
   assert.ok(merged.loginKey && reset.loginKey, "their devices are signed out");
-  assert.deepEqual(follow(records, false).removed, [records[0].id, records[1].id]);
+  assert.deepEqual(follow(records, false).removed, [records[0].id, records[2].id]);
+});
+
+test("teams: namesakes keep their numbers in any order, and a visitor cannot take their name", async () => {
+  const { registry, record } = await classWith("Name,ID|Sam Elm,S1|Sam Elm,S2");
+  importList(registry, record, await rowsOf("Name,ID|Sam Elm,S2|Sam Elm,S1"), "replace");
+  const situation = { contest: "c", classId: record.id, takesNewcomers: true, hasDropped: () => false };
+  const { records } = teamsFor(registry, [{ id: "visitor", name: "Sam Elm", login: null }], situation);
+  assert.deepEqual(
+    records.map(({ name, listed }) => [name, listed?.rows[0][1]]),
+    [
+      ["Sam Elm", "S1"],
+      ["Sam Elm (2)", "S2"],
+      ["Sam Elm (3)", undefined],
+    ],
+  );
 });
 
 test("grade book: a class counts the best percentage, and a club ranks by the best points", async () => {

@@ -11,7 +11,7 @@ const RELEASED = /^(membership|contest|resume|guests|helpers|login|classroom|app
 /** Deleting one of these takes access away, and an old copy could give back access that was revoked. */
 const GRANTS_ACCESS = /^(tokens|helpers|login)\.json$/;
 /** These belong to the data directory, and not to its first contest. */
-const OF_ROOT = /^(tokens|preferences|made|sage-card|deleted|backup-folder)\.json$/;
+const OF_ROOT = /^(tokens|preferences|made|sage-card|deleted|classes|backup-folder)\.json$/;
 const FOLDERS = ["editor", "guest-drafts", "upsolving"];
 
 const problemWith = (text: string | undefined): string => (text === undefined ? "is missing" : "is damaged");

@@ -1,8 +1,17 @@
 /** Works out a contest's teams from its class. Two organizers' machines get the same result, keys included. */
 import { createHmac } from "node:crypto";
-import { distinctName, nameKey, type NodeId } from "../../model/index.ts";
+import { distinctName, type NodeId } from "../../model/index.ts";
 import { defaultDetails, idOfKey, type Login, newSecretKey, RETIRED, type TeamRecord } from "../roster/index.ts";
-import { isErased, isMember, isPerson, membersOf, type Person, personBehind, type Registry } from "./records.ts";
+import {
+  isErased,
+  isMember,
+  isPerson,
+  membersOf,
+  type Person,
+  personBehind,
+  type Registry,
+  type Tombstone,
+} from "./records.ts";
 import { pseudonymOf } from "./pseudonyms.ts";
 
 export interface Situation {
@@ -16,7 +25,7 @@ export interface Situation {
   readonly hasDropped: (team: NodeId) => boolean;
 }
 
-/** Returns the teams that belong to people. Those that registered themselves and were not merged stay as they are. */
+/** Returns the teams that belong to people. Any other team changes only if it has taken a person's name. */
 export function teamsFor(
   registry: Registry,
   teams: readonly TeamRecord[],
@@ -26,10 +35,11 @@ export function teamsFor(
   const byPerson = Map.groupBy(teams, ({ id, person }) => personBehind(registry, id, person));
   for (const member of situation.takesNewcomers ? membersOf(registry, classId) : [])
     byPerson.set(member, byPerson.get(member) ?? []);
-  const names = new Set(byPerson.get(undefined)?.map(({ name }) => nameKey(name)));
+  const names = new Set<string>();
   const [records, owned]: [TeamRecord[], TeamRecord[]] = [[], []];
   const retired = (team: TeamRecord): TeamRecord => withoutLogin(team, situation);
-  for (const [person, own] of byPerson) {
+  // In this order, the same namesake is "Anna (2)" in every contest.
+  for (const [person, own] of [...byPerson].sort(([a], [b]) => (orderOf(a) < orderOf(b) ? -1 : 1))) {
     if (person === undefined) continue;
     if (isErased(person) || isPerson(person)) owned.push(...own);
     if (isErased(person) && hasStarted) records.push(...own.map((team) => erased(retired(team), person.id)));
@@ -56,8 +66,17 @@ export function teamsFor(
       });
     }
   }
+  // The sage cannot refuse a name that it knows only as a pseudonym.
+  for (const team of byPerson.get(undefined) ?? []) {
+    const name = distinctName(names, team.name);
+    if (name !== team.name) records.push({ ...team, name });
+  }
   const kept = new Set(records.map(({ id }) => id));
   return { records, removed: owned.flatMap(({ id }) => (kept.has(id) ? [] : [id])) };
+}
+
+function orderOf(person: Person | Tombstone | undefined): string {
+  return isPerson(person) ? `${person.username} ${person.id}` : "";
 }
 
 function derived(secret: string, purpose: string): string {

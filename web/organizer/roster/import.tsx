@@ -137,7 +137,8 @@ interface LayoutProps {
 }
 
 /** How the file was read, with controls to correct it. */
-function Layout({ preview: { table, encoding }, corrections }: LayoutProps) {
+function Layout({ preview, corrections }: LayoutProps) {
+  const { table, encoding } = preview;
   const text = rosterTexts();
   const correct = (change: Corrections): void => void (corrections.value = { ...corrections.value, ...change });
   const columnSelect = (column: RosterColumn, index: number) => (
@@ -152,7 +153,7 @@ function Layout({ preview: { table, encoding }, corrections }: LayoutProps) {
       >
         {ROSTER_COLUMNS.map((each) => (
           <option key={each} value={each}>
-            {text.columns[each]}
+            {each === "ignore" && isOfClass(preview) ? peopleTexts().otherColumn : text.columns[each]}
           </option>
         ))}
       </select>

@@ -32,6 +32,7 @@ export const peopleTexts = translated("organizer/people", {
   takePart: (count: number) => `${people(count)} will take part. Their logins work in every contest of this class.`,
   newClass: (name: string) => `New class: ${name}`,
   changesIn: (name: string) => `Changes in ${name}`,
+  otherColumn: "ID or other",
   change: "Change",
   changes: {
     added: "Gets a new login",

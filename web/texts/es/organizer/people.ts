@@ -32,6 +32,7 @@ export const people: Translation<typeof peopleTexts> = {
   takePart: (count) => `Participantes: ${persons(count)}. Sus accesos sirven en todos los concursos de esta clase.`,
   newClass: (name) => `Clase nueva: ${name}`,
   changesIn: (name) => `Cambios en ${name}`,
+  otherColumn: "ID u otro dato",
   change: "Cambio",
   changes: {
     added: "Recibe un acceso nuevo",
