@@ -14,6 +14,7 @@ import { otherLanguageOfFile } from "../../src/model/other-languages.ts";
 import { FILES_MAX, languageOf, plainName, SOURCE_BYTES_MAX, type SourceFile, textOf } from "./files.ts";
 import { takeSource } from "./open-source.ts";
 import type { Workbench } from "./workbench.ts";
+import { afterEnd } from "../state/classroom.ts";
 
 const Versions = lazy(async () => (await import("./versions.tsx")).Versions);
 
@@ -197,8 +198,8 @@ function Toolbar({
 function PracticeTag() {
   if (clock.value.type !== "over") return null;
   return (
-    <span class="verdict tone-quiet" title={t().editor.practice}>
-      {t().submissions.practice}
+    <span class="verdict tone-quiet" title={t().editor[afterEnd.value]}>
+      {t().submissions[afterEnd.value]}
     </span>
   );
 }

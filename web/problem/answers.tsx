@@ -16,6 +16,7 @@ import { valueText } from "../submissions/test-values.tsx";
 import { kindsTexts } from "../texts/en/kinds.ts";
 import { t } from "../texts/index.ts";
 import { type Answers, downloadInputs, inputAddress, readAnswers, submitAnswers } from "./answer-files.ts";
+import { afterEnd } from "../state/classroom.ts";
 
 type Tab = "answers" | "editor";
 
@@ -68,7 +69,7 @@ function Upload({ page, chosen, onChange }: UploadProps) {
   const send = async (): Promise<void> => {
     await submitAnswers(page.id, chosen, limit);
     onChange(new Map());
-    if (clock.peek().type === "over") toast(t().editor.practice);
+    if (clock.peek().type === "over") toast(t().editor[afterEnd.value]);
     else announce(t().editor.submitted(page.label));
   };
   const best = bestValues(page);

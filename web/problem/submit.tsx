@@ -12,6 +12,7 @@ import { submit } from "../state/outbox.ts";
 import { stored } from "../state/settings.ts";
 import { clock } from "../state/time.ts";
 import { t } from "../texts/index.ts";
+import { afterEnd } from "../state/classroom.ts";
 
 /** The same code within this time is a double click, which needs no question. */
 const DOUBLE_CLICK_MS = 1_500;
@@ -70,7 +71,7 @@ export function useSubmit(bench: Workbench, onSending: () => void): readonly [()
       submitted.value = [...submitted.peek(), attempt.fingerprint].slice(-FINGERPRINTS_MAX);
       attempt.untilMs = performance.now() + DOUBLE_CLICK_MS;
       if (submission === null) toast(words.savedOffline, { tone: "slow" });
-      else if (clock.peek().type === "over") toast(words.practice);
+      else if (clock.peek().type === "over") toast(words[afterEnd.value]);
       else announce(words.submitted(labelOf(bench.problem)));
     } catch (error) {
       attempt.untilMs = 0;

@@ -14,6 +14,7 @@ import { hello, home, labelOf, status, submissionOf } from "./contest.ts";
 import { delivered } from "./outbox.ts";
 import { describeResult } from "./results.ts";
 import { read, write } from "./settings.ts";
+import { afterEnd } from "./classroom.ts";
 
 export type Permission = NotificationPermission | "unsupported";
 
@@ -81,7 +82,7 @@ function onSubmission(view: SubmissionView): void {
   notify({
     id: `${submission.slice(0, 16)}/${attempt}/${outcome}`,
     title: t().submissions.verdictOf(labelOf(problem), result.text),
-    text: view.override?.reason ?? (view.practice ? t().submissions.practice : ""),
+    text: view.override?.reason ?? (view.practice ? t().submissions[afterEnd.value] : ""),
     href: `/submissions/${submission}`,
     tone: result.tone,
   });

@@ -10,3 +10,6 @@ export const classroom = computed(() =>
 );
 
 export const isClass = computed(() => classroom.value?.isClass === true);
+
+/** What a submission after the end is called. */
+export const afterEnd = computed(() => (isClass.value ? "late" : "practice"));

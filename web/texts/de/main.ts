@@ -202,6 +202,7 @@ export const main: Translation<typeof t> = {
     sentLater: (problem) => `Deine gespeicherte Lösung zu Aufgabe ${problem} wurde jetzt eingesendet.`,
     empty: "Der Editor ist leer.",
     practice: "Der Wettbewerb ist vorbei. Diese Einsendung ist eine Übung und zählt nicht für die Rangliste.",
+    late: "Diese Einsendung ist verspätet. Die Lehrkraft entscheidet, ob sie zählt.",
     notAllowed: (file, language) => `${file} wurde nicht geöffnet: ${language} ist für diese Aufgabe nicht erlaubt.`,
     notSupported: (file, language, allowed) =>
       `${file} wurde nicht geöffnet: ${language} wird nicht unterstützt. Erlaubt: ${allowed}.`,
@@ -292,6 +293,7 @@ export const main: Translation<typeof t> = {
     assigned: "Wird bewertet",
     rejudging: "Wird neu bewertet",
     practice: "Übung",
+    late: "Verspätet",
     deadLetter: "Diese Einsendung konnte nicht bewertet werden. Die Leitung kümmert sich darum.",
     tests: "Testfälle",
     test: "Test",

@@ -198,6 +198,7 @@ export const t = translated("main", {
     sentLater: (problem: string) => `Your saved solution to problem ${problem} has now been submitted.`,
     empty: "The editor is empty.",
     practice: "The contest is over. This is a practice submission and does not affect the scoreboard.",
+    late: "This submission is late. Your teacher decides whether it counts.",
     notAllowed: (file: string, language: string) =>
       `${file} was not opened: ${language} is not allowed for this problem.`,
     notSupported: (file: string, language: string, allowed: string) =>
@@ -284,6 +285,7 @@ export const t = translated("main", {
     assigned: "Judging",
     rejudging: "Being rejudged",
     practice: "Practice",
+    late: "Late",
     deadLetter: "This submission could not be judged. The organizers will look into it.",
     tests: "Tests",
     test: "Test",

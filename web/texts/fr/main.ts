@@ -200,6 +200,7 @@ export const main: Translation<typeof t> = {
     sentLater: (problem) => `Votre solution enregistrée au problème ${problem} vient d’être soumise.`,
     empty: "L’éditeur est vide.",
     practice: "Le concours est terminé. Cette soumission d’entraînement ne compte pas pour le classement.",
+    late: "Cette soumission est en retard. L’enseignant décide si elle compte.",
     notAllowed: (file, language) => `${file} n’a pas été ouvert : ${language} n’est pas autorisé pour ce problème.`,
     notSupported: (file, language, allowed) =>
       `${file} n’a pas été ouvert : ${language} n’est pas pris en charge. Langages permis : ${allowed}.`,
@@ -290,6 +291,7 @@ export const main: Translation<typeof t> = {
     assigned: "Évaluation en cours",
     rejudging: "Réévaluation en cours",
     practice: "Entraînement",
+    late: "En retard",
     deadLetter: "Cette soumission n’a pas pu être évaluée. Les organisateurs s’en occupent.",
     tests: "Tests",
     test: "Test",

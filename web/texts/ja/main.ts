@@ -192,6 +192,7 @@ export const main: Translation<typeof t> = {
     sentLater: (problem) => `保存されていた問題 ${problem} の解答を提出しました。`,
     empty: "エディタが空です。",
     practice: "コンテストは終了しました。これは練習の提出で、順位表には影響しません。",
+    late: "この提出は期限を過ぎています。成績に含めるかは先生が決めます。",
     notAllowed: (file, language) => `${file} は開きませんでした。この問題では ${language} は使えません。`,
     notSupported: (file, language, allowed) =>
       `${file} は開けません。${language} には対応していません。使える言語: ${allowed}`,
@@ -279,6 +280,7 @@ export const main: Translation<typeof t> = {
     assigned: "ジャッジ中",
     rejudging: "リジャッジ中",
     practice: "練習",
+    late: "期限後",
     deadLetter: "この提出はジャッジできませんでした。運営が対応します。",
     tests: "テストケース",
     test: "テスト",

@@ -199,6 +199,7 @@ export const main: Translation<typeof t> = {
     sentLater: (problem) => `Sua solução salva do problema ${problem} acaba de ser submetida.`,
     empty: "O editor está vazio.",
     practice: "A competição terminou. Esta é uma submissão de treino e não afeta o placar.",
+    late: "Esta submissão está atrasada. O professor decide se ela conta.",
     notAllowed: (file, language) => `${file} não foi aberto: ${language} não é permitida neste problema.`,
     notSupported: (file, language, allowed) =>
       `${file} não foi aberto: ${language} não é suportada. Você pode usar ${allowed}.`,
@@ -289,6 +290,7 @@ export const main: Translation<typeof t> = {
     assigned: "Julgando",
     rejudging: "Rejulgando",
     practice: "Treino",
+    late: "Com atraso",
     deadLetter: "Esta submissão não pôde ser julgada. A organização vai verificar.",
     tests: "Testes",
     test: "Teste",

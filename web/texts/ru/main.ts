@@ -196,6 +196,7 @@ export const main: Translation<typeof t> = {
     sentLater: (problem) => `Сохранённое решение задачи ${problem} отправлено.`,
     empty: "Редактор пуст.",
     practice: "Соревнование окончено. Это тренировочная посылка, она не влияет на таблицу.",
+    late: "Посылка отправлена с опозданием. Учитель решит, засчитать ли её.",
     notAllowed: (file, language) => `${file} не открыт: язык ${language} в этой задаче не разрешён.`,
     notSupported: (file, language, allowed) =>
       `Файл ${file} не открыт: ${language} не поддерживается. Доступны: ${allowed}.`,
@@ -283,6 +284,7 @@ export const main: Translation<typeof t> = {
     assigned: "Тестируется",
     rejudging: "Перетестируется",
     practice: "Тренировка",
+    late: "С опозданием",
     deadLetter: "Эту посылку не удалось протестировать. Организаторы разберутся.",
     tests: "Тесты",
     test: "Тест",
