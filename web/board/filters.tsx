@@ -1,7 +1,7 @@
 /** Filters the scoreboard by category and organization. */
 import type { Signal } from "@preact/signals";
-import { t } from "../texts/index.ts";
 import { category, organization, useFilterChoices } from "./state.ts";
+import { boardTexts } from "../texts/en/board.ts";
 
 export function Filters() {
   const choices = useFilterChoices();
@@ -20,7 +20,7 @@ interface FilterProps {
 }
 
 function Filter({ choices, field, chosen }: FilterProps) {
-  const words = t().teams;
+  const words = boardTexts().teams;
   // The chosen value stays on offer after it is renamed, so that the filter can be cleared.
   const values = new Set([...choices, chosen.value].filter(Boolean));
   if (values.size === 0) return null;

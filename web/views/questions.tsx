@@ -13,6 +13,7 @@ import { stored } from "../state/settings.ts";
 import { clock } from "../state/time.ts";
 import { t } from "../texts/index.ts";
 import { PrintRequest } from "./print-request.tsx";
+import { questionTexts } from "../texts/en/questions.ts";
 
 /** The node's limit for a question. */
 const CHARACTERS_MAX = 4_000;
@@ -51,11 +52,11 @@ export function QuestionsView() {
             <PrintRequest />
           </div>
         )}
-        <section aria-label={words.list}>
+        <section aria-label={questionTexts().list}>
           {entries.value.length === 0 ? (
             <div class="card empty">
-              <strong>{words.none}</strong>
-              <span>{words.noneMore}</span>
+              <strong>{questionTexts().none}</strong>
+              <span>{questionTexts().noneMore}</span>
             </div>
           ) : (
             <ol class="entries">
@@ -99,12 +100,12 @@ function Question({ question }: { readonly question: QuestionView }) {
   return (
     <li class="card entry">
       <p class="entry-head">
-        <strong>{question.isComment ? words.comment : isOwn ? words.yours : words.asked}</strong>
+        <strong>{question.isComment ? words.comment : isOwn ? questionTexts().yours : words.asked}</strong>
         <About problem={question.problem} />
         <ContestTime at={question.at} />
       </p>
       {question.isComment ? (
-        <a href={`/submissions/${question.id}`}>{words.toSubmission}</a>
+        <a href={`/submissions/${question.id}`}>{questionTexts().toSubmission}</a>
       ) : (
         asked !== null && <p class="said">{asked}</p>
       )}
@@ -117,7 +118,7 @@ function Question({ question }: { readonly question: QuestionView }) {
           <MessageText text={answer.text} />
         </div>
       ))}
-      {readable.length === 0 && <p class="muted waiting">{words.waiting}</p>}
+      {readable.length === 0 && <p class="muted waiting">{questionTexts().waiting}</p>}
     </li>
   );
 }
@@ -139,16 +140,20 @@ function Ask() {
       await call("ask", { problem: problem.value === "" ? null : problem.value, text });
       draft.value = "";
       state.value = "sent";
-      announce(words.sent);
+      announce(questionTexts().sent);
     } catch (error) {
       state.value = "ready";
-      fault.value = isUnreachable(error) ? words.away : error instanceof Error ? error.message : String(error);
+      fault.value = isUnreachable(error)
+        ? questionTexts().away
+        : error instanceof Error
+          ? error.message
+          : String(error);
     }
   };
   return (
     <details class="card ask" open={hasRoom || draft.peek() !== ""}>
       <summary>
-        <h2>{words.ask}</h2>
+        <h2>{questionTexts().ask}</h2>
       </summary>
       <form
         onSubmit={(event) => {
@@ -182,17 +187,17 @@ function Ask() {
             }}
           />
         </label>
-        <p class="muted small">{words.private}</p>
+        <p class="muted small">{questionTexts().private}</p>
         <button
           type="submit"
           class="button primary"
           disabled={draft.value.trim() === "" || state.value === "sending" || isClosed}
         >
           <Icon name="send" />
-          {state.value === "sending" ? words.sending : words.send}
+          {state.value === "sending" ? questionTexts().sending : words.send}
         </button>
-        {isClosed && <p class="muted small">{words.closed}</p>}
-        {state.value === "sent" && <p class="message tone-good">{words.sent}</p>}
+        {isClosed && <p class="muted small">{questionTexts().closed}</p>}
+        {state.value === "sent" && <p class="message tone-good">{questionTexts().sent}</p>}
         {fault.value !== "" && (
           <p class="message tone-bad" role="alert">
             {fault.value}

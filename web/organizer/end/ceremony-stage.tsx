@@ -7,11 +7,11 @@ import { go } from "../../router.ts";
 import { life, status } from "../../state/contest.ts";
 import { type KnownStandings, standings } from "../../state/standings.ts";
 import { endTexts } from "../../texts/en/organizer/end.ts";
-import { t } from "../../texts/index.ts";
 import { CeremonyRow } from "./ceremony-row.tsx";
 import { changeProgress, progress, Stages } from "./ceremony-state.ts";
 import { Honours } from "./honours.tsx";
 import { Unfreeze } from "../dashboard/clock-controls.tsx";
+import { boardTexts } from "../../texts/en/board.ts";
 
 /** The number of visible rows. It must match the style sheet. */
 const SEEN = 12;
@@ -92,7 +92,7 @@ function captionOf({ rows, happened }: Stage, { ceremony }: Stages): string {
   const label = ceremony.frozen.problems[happened.problem]?.label ?? "";
   if (row === undefined) return "";
   const cell = row.cells[happened.problem];
-  if (row.unofficial) return t().teams.revealed(row.displayName, label);
+  if (row.unofficial) return boardTexts().teams.revealed(row.displayName, label);
   if (ceremony.type === "ioi") return words.scored(row.displayName, label, points(cell?.pointsMicros ?? 0), row.rank);
   return cell?.solved === true ? words.moved(row.displayName, label, row.rank) : words.stays(row.displayName, label);
 }

@@ -43,4 +43,14 @@ export const board: Translation<typeof boardTexts> = {
   penalty: "Strafzeit",
   frozenSince: (time) =>
     `Die Rangliste wurde bei ${time} eingefroren. Spätere Ergebnisse bleiben verborgen, bis die Leitung sie freigibt.`,
+  teams: {
+    category: "Kategorie",
+    organization: "Einrichtung",
+    all: {
+      category: "Alle Kategorien",
+      organization: "Alle Einrichtungen",
+    },
+    unofficial: "Außer Konkurrenz",
+    revealed: (team, problem) => `${team}: Aufgabe ${problem} (außer Konkurrenz)`,
+  },
 };

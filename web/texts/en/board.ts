@@ -43,4 +43,11 @@ export const boardTexts = translated("board", {
   penalty: "Penalty",
   frozenSince: (time: string) =>
     `The scoreboard was frozen at ${time}. Later results stay hidden until the organizers reveal them.`,
+  teams: {
+    category: "Category",
+    organization: "Organization",
+    all: { category: "All categories", organization: "All organizations" },
+    unofficial: "Unofficial",
+    revealed: (team: string, problem: string) => `${team}: problem ${problem} (unofficial)`,
+  },
 });

@@ -44,4 +44,11 @@ export const board: Translation<typeof boardTexts> = {
   penalty: "Penaliz.",
   frozenSince: (time) =>
     `La clasificación se congeló en ${time}. Los resultados posteriores quedan ocultos hasta que la organización los revele.`,
+  teams: {
+    category: "Categoría",
+    organization: "Organización",
+    all: { category: "Todas las categorías", organization: "Todas las organizaciones" },
+    unofficial: "No oficial",
+    revealed: (team, problem) => `${team}: problema ${problem} (no oficial)`,
+  },
 };

@@ -12,6 +12,7 @@ export { network } from "./network.ts";
 export { outages } from "./outages.ts";
 export { practice } from "./practice.ts";
 export { printing } from "./printing.ts";
+export { questions } from "./questions.ts";
 export { quit } from "./quit.ts";
 export { rules } from "./rules.ts";
 export { thanks } from "./thanks.ts";

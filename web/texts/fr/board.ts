@@ -45,4 +45,14 @@ export const board: Translation<typeof boardTexts> = {
   penalty: "Pénalité",
   frozenSince: (time) =>
     `Le classement a été gelé à ${time}. Les résultats suivants restent masqués jusqu’à ce que les organisateurs les dévoilent.`,
+  teams: {
+    category: "Catégorie",
+    organization: "Établissement",
+    all: {
+      category: "Toutes les catégories",
+      organization: "Tous les établissements",
+    },
+    unofficial: "Hors concours",
+    revealed: (team, problem) => `${team} : problème ${problem} (hors concours)`,
+  },
 };

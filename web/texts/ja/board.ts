@@ -39,4 +39,14 @@ export const board: Translation<typeof boardTexts> = {
   proof: "証明",
   penalty: "ペナルティ",
   frozenSince: (time) => `順位表は ${time} に凍結されました。以降の結果は運営が公開するまで表示されません。`,
+  teams: {
+    category: "部門",
+    organization: "所属",
+    all: {
+      category: "すべての部門",
+      organization: "すべての所属",
+    },
+    unofficial: "オープン参加",
+    revealed: (team, problem) => `${team}：問題 ${problem}（オープン参加）`,
+  },
 };

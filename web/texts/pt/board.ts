@@ -44,4 +44,14 @@ export const board: Translation<typeof boardTexts> = {
   penalty: "Penalidade",
   frozenSince: (time) =>
     `O placar foi congelado em ${time}. Os resultados seguintes ficam ocultos até a organização revelá-los.`,
+  teams: {
+    category: "Categoria",
+    organization: "Instituição",
+    all: {
+      category: "Todas as categorias",
+      organization: "Todas as instituições",
+    },
+    unofficial: "Não oficial",
+    revealed: (team, problem) => `${team}: problema ${problem} (não oficial)`,
+  },
 };

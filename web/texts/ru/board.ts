@@ -43,4 +43,14 @@ export const board: Translation<typeof boardTexts> = {
   penalty: "Штраф",
   frozenSince: (time) =>
     `Таблица заморожена на ${time}. Дальнейшие результаты скрыты, пока организаторы их не откроют.`,
+  teams: {
+    category: "Категория",
+    organization: "Организация",
+    all: {
+      category: "Все категории",
+      organization: "Все организации",
+    },
+    unofficial: "Вне конкурса",
+    revealed: (team, problem) => `${team}: задача ${problem} (вне конкурса)`,
+  },
 };

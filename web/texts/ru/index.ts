@@ -15,6 +15,7 @@ export { network } from "./network.ts";
 export { outages } from "./outages.ts";
 export { practice } from "./practice.ts";
 export { printing } from "./printing.ts";
+export { questions } from "./questions.ts";
 export { quit } from "./quit.ts";
 export { rules } from "./rules.ts";
 export { sandbox } from "./sandbox.ts";

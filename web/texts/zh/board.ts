@@ -39,4 +39,14 @@ export const board: Translation<typeof boardTexts> = {
   proof: "凭证",
   penalty: "罚时",
   frozenSince: (time) => `已于 ${time} 封榜。之后的结果在主办方公布前不会显示。`,
+  teams: {
+    category: "组别",
+    organization: "学校或单位",
+    all: {
+      category: "所有组别",
+      organization: "所有学校或单位",
+    },
+    unofficial: "打星",
+    revealed: (team, problem) => `${team}：题目 ${problem}（打星）`,
+  },
 };
