@@ -4,6 +4,7 @@ import { instant, sessionOfTerm, STORED } from "../../src/model/index.ts";
 import { standDown } from "../council/leading.ts";
 import { emit, store } from "../effects.ts";
 import { newLive } from "../joining/new-contest.ts";
+import { OWN_LEDGER } from "../log/folding.ts";
 import type { Live, Machine } from "../state.ts";
 import { isInFuture } from "./doubt.ts";
 import { agree } from "./state.ts";
@@ -63,7 +64,7 @@ const OBSERVED = [
 function leaveSession(m: Machine, live: Live): void {
   const { now, rosterCertificate } = m;
   if (rosterCertificate === null) return;
-  const fresh = newLive(m, live.basis.manifest, rosterCertificate, live.roster);
+  const fresh = newLive(m, live.basis.manifest, rosterCertificate, live.roster, OWN_LEDGER);
   Object.assign(live, Object.fromEntries(OBSERVED.map((field) => [field, fresh[field]])));
   const { known, signed } = live.recovery;
   Object.assign(live.recovery, fresh.recovery, { known, signed });
