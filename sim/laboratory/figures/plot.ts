@@ -51,6 +51,7 @@ const LEGEND_LINE = 20;
 /** A longer one in the legend takes a line of its own. */
 const NAME_CHARACTERS_MAX = 40;
 const DODGE = 5;
+const CHARACTER_WIDTH = 8;
 /** The approximate width of a tick's label. */
 const TICK_WIDTH = 62;
 /** Okabe and Ito's colours, which people with any colour vision can distinguish. */
@@ -158,7 +159,10 @@ function seriesSvg(
     const dots = point.isUnseen === true ? ' stroke-dasharray="1 5"' : "";
     const end = point.isLowerBound === true ? `${at(center - 16)}m-4 5l4 -5l4 5` : at(clipped(high));
     const bar = isDashed === true ? "" : `<path d="M${at(left)} ${at(clipped(low))}V${end}"${dots}/>`;
-    const beside = point.label ? text(left + 6, center - 6, point.label, "start", "n") : "";
+    const fitsRight = left + 6 + CHARACTER_WIDTH * (point.label?.length ?? 0) < WIDTH;
+    const beside = point.label
+      ? text(left + (fitsRight ? 6 : -6), center - 6, point.label, fitsRight ? "start" : "end", "n")
+      : "";
     return `<g>${bar}${barAcross(point, center, x)}${mark(shape, left, center, isDashed === true)}${beside}<title>${escaped(label)}</title></g>`;
   });
   return `<g stroke="${color}" fill="${color}" stroke-width="1.8"><path d="${line}" fill="none"${dash}/>${marks.join("")}</g>`;

@@ -85,8 +85,7 @@ export function scenarioOf(
   const standbys = Array.from({ length: number(point, "standbys") }, (_, index) => number(point, "sages") + index);
   return plainScenario({
     seed,
-    // A standby announces itself through its sage machine, which a contest with a given member list does not run.
-    joining: standbys.length > 0 ? "sages" : "given",
+    joining: "given",
     sages: organizerMachines(point),
     ...(standbys.length > 0 && { appointed: Object.fromEntries(standbys.map((node) => [node, "standby" as const])) }),
     participants: number(point, "nodes"),
@@ -100,7 +99,8 @@ export function scenarioOf(
     ...(point["scheduling"] === "lot" ? { manifest: { scheduling: "lot" } } : {}),
     attemptsMax: number(point, "attempts"),
     sessionMs: number(point, "sessionLength"),
-    durationMs: endMs + SLACK_MS,
+    // A clock that is ahead must not find the contest over just because runs are short.
+    durationMs: endMs + SLACK_MS + clockLeadMs(point, endMs),
     timing: timingOf(point),
     latency: latencyOf(point, seed, matrix),
     ...(regions > 1 ? { regions, keepRegions: point["keepRegions"] === true } : {}),
@@ -115,6 +115,12 @@ export function scenarioOf(
     disputers: point["disputes"] === "wronged" ? "wronged" : "none",
     workload: withCosts(point, seed, workloadOf(point, seed, toMs)),
   });
+}
+
+function clockLeadMs(point: Point, endMs: number): number {
+  const hasJump = number(point, "wrongClocks") > 0 || point["wrongSageClock"] === true;
+  const jumpMs = hasJump ? Math.max(0, number(point, "clockError")) : 0;
+  return Math.ceil(jumpMs + number(point, "clockSkew") + (endMs * number(point, "clockDrift")) / 1e6);
 }
 
 function machinesOf(point: Point, seed: number): NonNullable<Scenario["machines"]> {

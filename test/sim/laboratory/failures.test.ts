@@ -57,6 +57,12 @@ test("laboratory: a lost sage stops a secret contest and a central judge, but no
   assert.deepEqual(unjudged, [1, 1, 0, 0]);
 });
 
+test("laboratory: standbys do not delay the contest's start, and the last one left judges", () => {
+  const { values } = oneRun("evaluators: organizers, standbys: 2, lostSages: 2, lostSagesAfter: 0 s, duration: 20 s");
+  assert.equal(values.unjudged, 0);
+  assert.ok(oneRun("standbys: 1").values["verdictLatency.p99"] < 2000);
+});
+
 test("laboratory: the sage fails at the same moments in every design", () => {
   const [first, ...others] = ["design: central", "standbys: 1", ""].map((keys) =>
     oneRun(`sageUp: 2 s, sageDown: 1 s, patience: 0, ${keys}`).crashes.filter(({ node }) => node === 0),
@@ -76,6 +82,11 @@ test("laboratory: the central judge is an M/M/1 queue, and keeps its queue throu
 test("laboratory: wrong clocks jump, and their nodes notice", () => {
   const { notices } = oneRun("wrongClocks: 22 %, clockError: -1 h, duration: 20 s");
   assert.equal(new Set(notices.filter(({ type }) => type === "clock-changed").map(({ heardBy }) => heardBy)).size, 2);
+});
+
+test("laboratory: a node whose clock jumped ahead corrects it, and follows the log again", () => {
+  const { values, lowerBounds } = oneRun("wrongClocks: 22 %, duration: 20 s");
+  assert.deepEqual([values.unjudged, lowerBounds], [0, []]);
 });
 
 test("laboratory: the processor's load is a message's cost times the rate of messages", () => {

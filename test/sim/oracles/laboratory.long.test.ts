@@ -71,3 +71,26 @@ protocol: { heartbeat: 75 ms, suspect: 150 ms, electionSpreadMin: 5 ms, election
     assert.ok(Math.abs(middle - wanted) < half && half < 0.08, `${low} to ${high}, wanted ${wanted}`);
   });
 });
+
+describe("laboratory: queueing theory", () => {
+  for (const [scheduling, theoryMs] of [
+    ["random", 2000],
+    ["two-choices", 1266],
+  ] as const) {
+    it(`${scheduling} at half load: the mean latency of its formula, plus the wait for the slowest judge`, () => {
+      const found = runs(
+        `
+contest: { nodes: 30, redundancy: 3, sessionLength: 60 min, scheduling: ${scheduling} }
+time: { warmUp: 20 s, duration: 100 s }
+work: { submissions: 5/s, evaluation: 1 s, evaluationTimes: exponential }
+network: { latency: 1 ms }
+machines: { speedSpread: 0 % }
+`,
+        3,
+      );
+      assert.equal(Math.round(meanOf(found, "verdictLatency.formula")), theoryMs);
+      const ratio = meanOf(found, "verdictLatency.mean") / theoryMs;
+      assert.ok(ratio > 0.9 && ratio < 1.35, `${ratio}`);
+    });
+  }
+});
