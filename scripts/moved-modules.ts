@@ -212,6 +212,7 @@ export const MOVED_MODULES: Readonly<Record<string, readonly string[]>> = {
   "src/node/runtime/test-runs": ["src/node/test-runs/test-runs", "src/compat/node-runtime: tryProgram"],
   "src/node/runtime/trying": ["src/node/test-runs/test-runs", "src/compat/node-runtime"],
   "src/packages/durations": ["src/model/duration-text", "src/packages/instants"],
+  "src/packages/generate/argument-order": ["src/compat/moved-modules: withGccArgumentOrder"],
   "src/setup/upload-operations": ["src/api/operations/editor", "src/setup/editor-operations"],
   "src/tools/answers": ["src/servers/http/responses"],
   "src/tools/backend": ["src/servers/integrations/backend"],

@@ -13,3 +13,8 @@ export const DEFAULTS = {
 export async function loadMembership(directory: string): Promise<Membership | undefined> {
   return await Promise.resolve(membershipIn(directory));
 }
+
+/** The compiler itself has GCC's order, so there is nothing to rewrite. */
+export function withGccArgumentOrder<Sources>(program: { readonly sources: Sources }): Sources {
+  return program.sources;
+}

@@ -3,11 +3,12 @@ import type { CompileLimits, CompileOutcome } from "../../engine.ts";
 import { isLibraryFile } from "../../judging/libraries.ts";
 import { SandboxError, type SourceFile } from "../../sandbox.ts";
 import { errorCount, readableLog } from "./compile-log.ts";
+import { differencesIn, withTaggedWarnings } from "./differences.ts";
 import { fileAt } from "./trees.ts";
 import { compileC, compileCpp, CPP_STANDARD, type CppMode, link, type LinkInput, withoutObject } from "./flags.ts";
 import { withUsualWords } from "./lp64.ts";
 import { BUILD, inputPath, KIT, objectPath, type Prepared, Session, Stopped } from "./session.ts";
-import { needsOf, refusal, translationUnits } from "./sources.ts";
+import { latin1, needsOf, refusal, translationUnits } from "./sources.ts";
 import { MODULE_WITHOUT_ROOM, STATIC_BYTES_MANY, staticBytes } from "./static-data.ts";
 import { compileUnits, compileUnitsC } from "./unit.ts";
 import { redirectToX87 } from "./x87.ts";
@@ -86,17 +87,18 @@ function compileAndLink(session: Session, language: "c" | "cpp", sources: readon
   const units = translationUnits(sources, language);
   const { ok, bytes } = (language === "c" ? compileUnitsC : compileUnits)(session, { sources, units, needs });
   if (!ok) return { type: "rejected", log: readableLog(bytes) };
+  const warnings = [Buffer.from(differencesIn(sources)), Buffer.from(withTaggedWarnings(latin1(bytes)), "latin1")];
   const own = units.map(({ name }) => objectPath(name));
   for (const object of needs.quadruples ? [] : own) {
     const content = fileAt(session.files.root, object);
     if (content !== undefined) redirectToX87(content);
   }
   const objects = [...own, KIT.buffer];
-  if (language === "c") return linked(session, { objects, runtime: KIT.main, cpp: false }, [bytes]);
+  if (language === "c") return linked(session, { objects, runtime: KIT.main, cpp: false }, warnings);
   const input: LinkInput = needs.catches
     ? { objects: [...objects, ...KIT.throwing], start: KIT.start, runtime: [...KIT.library, ...KIT.main], cpp: true }
     : { objects, runtime: [...KIT.terminating, ...KIT.library, ...KIT.main], cpp: true };
-  return linked(session, input, [bytes]);
+  return linked(session, input, warnings);
 }
 
 function linked(session: Session, input: LinkInput, logs: Uint8Array[]): CompileOutcome {

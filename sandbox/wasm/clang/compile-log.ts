@@ -95,6 +95,14 @@ export function clashingNames(raw: Uint8Array): string[] {
   );
 }
 
+const LIBRARY_MACRO = /^\/usr\/[^\n]{1,200}: note: expanded from macro '([A-Z]\w{0,63})'/gm;
+
+/** Macros of the library that the messages mention and that the source declares, as in `const int INFINITY = 1e9`. */
+export function clashingMacros(raw: Uint8Array, source: string): string[] {
+  const names = new Set(Array.from(new TextDecoder().decode(raw).matchAll(LIBRARY_MACRO), ([, name = ""]) => name));
+  return [...names].filter((name) => new RegExp(`\\b${name}\\s{0,9}(?:=(?!=)|[{[])`).test(source));
+}
+
 /** Errors that may come from names which the precompiled header brings in and the source did not ask for. */
 const CLASH = /ambiguous|redefinition|conflict|already|different kind|is a private member|cannot overload|previous/;
 const DIAGNOSTIC = /^(\S[^\n]*?):\d+:\d+: (fatal error|error|warning|note): ([^\n]*)$/gm;

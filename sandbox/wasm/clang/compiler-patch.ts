@@ -1,12 +1,15 @@
 /**
- * Fixes one fault in the shipped compiler. To find out whether a global array of structs can be initialized at compile
- * time, clang builds a value for every element, outside its limit of evaluation steps. That takes 200 bytes for each
- * element, so `struct { int l, r; } tree[20000000];` exhausts its memory.
+ * Two changes to the shipped compiler. Each patched function keeps its length, so no other offset moves.
  *
- * The patch charges each element against the step limit before the array is built. If the steps do not suffice, the
- * evaluation fails in the usual way, and the array is zeroed or initialized at run time.
+ * To find out whether a global array of structs can be initialized at compile time, clang builds a value for every
+ * element, outside its limit of evaluation steps. That takes 200 bytes for each element, so `struct { int l, r; }
+ * tree[20000000];` exhausts its memory. The patch charges each element against the step limit before the array is
+ * built. If the steps do not suffice, the evaluation fails in the usual way, and the array is zeroed or initialized at
+ * run time (clang/lib/AST/ExprConstant.cpp).
  *
- * Both functions are in clang/lib/AST/ExprConstant.cpp. Each keeps its length, so no other offset moves.
+ * Where the standard leaves the order open, GCC on x86-64 evaluates arguments from right to left. Generators and
+ * solutions depend on that, as in `make_pair(rng(), rng())`. The patch selects the same order, which clang already has
+ * for Microsoft's ABI and for assignments (clang/lib/CodeGen/CGCall.cpp and CGExprCXX.cpp).
  */
 import { SandboxError } from "../../sandbox.ts";
 import { leb, signedLeb } from "../binary/module.ts";
@@ -39,6 +42,22 @@ function chargeElements(frameBytes: number): number[] {
   ].flat();
 }
 
+const [DROP, I64_CONST, AND, I64_SHR_U] = [0x1a, 0x42, 0x71, 0x88];
+
+/** The start of clang's `OverloadedOperatorKind`. */
+const OPERATORS =
+  "none new delete new[] delete[] + - * / % ^ & | ~ ! = < > += -= *= /= %= ^= &= |= << >> <<= >>= == != <= >= <=>";
+const OPERATOR_LOCAL = 11;
+
+/** Replaces the operator's kind on the stack by whether its right operand is evaluated first. */
+function startsOnTheRight(): number[] {
+  const bits = OPERATORS.split(" ").map((name, kind) => (/^(?:\w|(?:<<|>>|~|!)$)/.test(name) ? 0 : 2 ** kind));
+  const mask = bits.reduce((sum, bit) => sum + bit);
+  // The mask has 35 bits, and `signedLeb` takes 32.
+  const encoded = [0x80 + (mask % 0x80), ...signedLeb(Math.floor(mask / 0x80))];
+  return [DROP, I64_CONST, ...encoded, GET, OPERATOR_LOCAL, EXTEND_U, I64_SHR_U, WRAP, CONST, 1, AND];
+}
+
 interface FunctionPatch {
   /** Where the function's body starts in the module. All other offsets are relative to it. */
   readonly body: number;
@@ -61,9 +80,13 @@ const PATCHES: readonly FunctionPatch[] = [
     code: [IF, EMPTY, ...chargeElements(336), BR, 4, END],
     removed: [0x197, 0x1fa],
   },
+  // CodeGenFunction::EmitCallArgs. The replaced value says that the ABI is not Microsoft's.
+  { body: 10_070_952, replaced: [0x77a, 0x77c], code: [CONST, 0], removed: [0x77c, 0x77c] },
+  // CodeGenFunction::EmitCXXMemberOrOperatorMemberCallExpr. The two ranges are the halves of `isAssignmentOp()`.
+  { body: 10_942_796, replaced: [0x2ca, 0x2d0], code: startsOnTheRight(), removed: [0x333, 0x33e] },
 ];
 /** SHA-256 of the bytes from each body's start to the end of its removed range. */
-const ORIGINAL_HASH = "53a257f43eeb0f4ec0c58230c35b5f8e4827bf8804796a16e960e17a57649121";
+const ORIGINAL_HASH = "2f8ff1ed42ba7c4434f604bc4dee9b345a1a436cc8d1b48b7bf9cdb59c29d9e9";
 
 /** Part of the compiler's hash in the judge profile. */
 export const COMPILER_PATCH_PARTS = JSON.stringify(PATCHES);

@@ -4,9 +4,6 @@
  */
 import type { HeaderPatch } from "./header-patch.ts";
 
-// tidy-allow: the name is in hash-order.h, whose bytes are part of the judge profile.
-const RELINK = "__link_anew";
-
 const LIBRARY = "include/c++/v1";
 
 /** Replaces the body of a top-level function. */
@@ -126,17 +123,10 @@ const NEEDED = "(__bc == 0 ? std::max<size_type>(size() + 1, 11) : size() + 1)";
 const HASH_TABLES: readonly HeaderPatch[] = [
   {
     path: TABLE,
-    before: "#include <__functional/hash.h>\n",
-    after:
-      "#include <__functional/hash.h>\n#include <__fwd/string.h>\n#include <__fwd/string_view.h>\n#include <__type_traits/is_enum.h>\n",
-  },
-  {
-    path: TABLE,
     before: "template <class _Key, class _Tp>\nstruct __hash_value_type;\n",
     after: "#include <bits/hash-order.h>\ntemplate <class _Key, class _Tp>\nstruct __hash_value_type;\n",
   },
   { path: TABLE, before: "/size_t (?=__(?:hash_?|cp_hash|nd_hash|src_hash)\\b)/", times: 14, after: "__wide_hash_t " },
-  { path: TABLE, before: "hash_function()(", times: 9, after: "std::__wide_hash(hash_function(), " },
   { path: TABLE, before: "size_t __constrain_hash(size_t __h,", after: "size_t __constrain_hash(__wide_hash_t __h," },
   body("__hash_table", "size_t __constrain_hash", "  return std::__bucket_of(__h, __bc);\n"),
   {
@@ -160,7 +150,7 @@ const HASH_TABLES: readonly HeaderPatch[] = [
     `  __bucket_list_.reset(__pointer_alloc_traits::allocate(__bucket_list_.get_deleter().__alloc(), __bucket_count));
   __bucket_list_.get_deleter().size() = __bucket_count;
   std::fill_n(__bucket_list_.get(), __bucket_count, nullptr);
-  std::${RELINK}(__first_node_.__ptr(), __bucket_list_, __bucket_count, !_UniqueKeys);
+  std::__relink(__first_node_.__ptr(), __bucket_list_, __bucket_count, !_UniqueKeys);
 `,
   ),
   {
@@ -178,7 +168,7 @@ const HASH_TABLES: readonly HeaderPatch[] = [
     path: `${LIBRARY}/unordered_map`,
     before: "/size_t (operator\\(\\)\\(const _\\w+& __x\\) const \\{\\s*return )__hash_\\(/",
     times: 3,
-    after: "__wide_hash_t $1std::__wide_hash(__hash_, ",
+    after: "__wide_hash_t $1__hash_(",
   },
 ];
 

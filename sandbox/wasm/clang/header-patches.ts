@@ -3,10 +3,11 @@ import { CHECK_PATCHES } from "./checks.ts";
 import { GNU_PATCHES } from "./gnu-patches.ts";
 import type { HeaderPatch } from "./header-patch.ts";
 import { WIDE_SIZES } from "./wide-sizes.ts";
+import { WIDE_TYPES } from "./wide-types.ts";
 
 const BITSET_SEARCH = `  // GCC's search for bits that are set.
-  size_t _Find_first() const noexcept { return __find_from(0); }
-  size_t _Find_next(size_t __p) const noexcept { return __find_from(__p + 1); }
+  unsigned long long _Find_first() const noexcept { return __find_from(0); }
+  unsigned long long _Find_next(size_t __p) const noexcept { return __find_from(__p + 1); }
   size_t __find_from(size_t __i) const noexcept {
     using _Word = typename __base::__storage_type;
     constexpr size_t __bits = sizeof(_Word) * 8;
@@ -95,12 +96,11 @@ export const HEADER_PATCHES: readonly HeaderPatch[] = [
   { path: ALGORITHMS, before: GUARD, after: GUARD_WHERE_NEEDED },
   ...GNU_PATCHES,
   ...WIDE_SIZES,
+  ...WIDE_TYPES,
   ...CHECK_PATCHES,
   { path: BITSET, before: BITSET_MEMBER, after: `\n${BITSET_SEARCH}${BITSET_MEMBER.slice(1)}` },
   { path: BITSET, before: "typedef size_t __storage_type;", times: 3, after: TYPES },
   { path: BITSET, before: "(sizeof(size_t) * CHAR_BIT)", times: 2, after: `(sizeof(${WORD}) * CHAR_BIT)` },
-  { path: BITSET, before: "__h ^= __first_[__i];", after: "__h ^= __first_[__i] ^ __first_[__i] >> 32;" },
-  { path: BITSET, before: "  return __first_;\n", after: "  return __first_ ^ __first_ >> 32;\n" },
   { path: BITSET, before: COPY_UP, after: SHIFT_LEFT + COPY_UP },
   { path: BITSET, before: COPY_DOWN, after: SHIFT_RIGHT + COPY_DOWN },
 ];
@@ -116,7 +116,7 @@ export function patched(path: string, bytes: Uint8Array): Uint8Array {
       expression === undefined
         ? text.split(before).length - 1
         : (text.match(new RegExp(expression, "gm"))?.length ?? 0);
-    if (found !== times) throw new RangeError(`the patch of ${path} does not fit`);
+    if (found !== times) throw new RangeError(`the patch of ${path} does not fit: ${before} occurs ${found} times`);
     text =
       expression === undefined
         ? text.replaceAll(before, () => after)

@@ -4,87 +4,17 @@
  * `long long` and `size_t`.
  */
 import type { SourceFile } from "../../sandbox.ts";
-import { POSITIONS, withWidePositions } from "./positions.ts";
+import { FITTED_FORMATS, FITTED_FORMATS_C } from "./fitted-formats.ts";
+import { mixesNposAndMinusOne, POSITION_PARTS, POSITIONS, withWideNpos, withWidePositions } from "./positions.ts";
+
+export { FITTED_FORMATS };
 
 /** The names of the wider types. `readableLog` changes them back. */
 const TYPES = `typedef long long dikast_long;
 typedef unsigned long long dikast_ulong;
-inline dikast_ulong dikast_strlen(const char* text) { return __builtin_strlen(text); }
+constexpr dikast_ulong dikast_strlen(const char* text) { return __builtin_strlen(text); }
 namespace std { using ::dikast_long; using ::dikast_ulong; using ::dikast_strlen; }
 ${POSITIONS}`;
-
-/**
- * Each call rewrites its format: `ll` for arguments of 8 bytes, and no length for those of 4. If a source reads into
- * eight bytes with `%d`, four are written, as they are natively.
- */
-export const FITTED_FORMATS = `#pragma GCC system_header
-#include <cstdio>
-#include <cstring>
-template <class T> struct dikast_size { static constexpr char value = __is_integral(T) || __is_enum(T) ? sizeof(T) <= 4 ? 4 : 8 : 0; };
-template <class T, bool = __is_integral(T)> struct dikast_target { static constexpr char value = 0; };
-template <class T> struct dikast_target<T, true> { static constexpr char value = sizeof(T); };
-template <class T> struct dikast_size<T*> : dikast_target<T> {};
-struct dikast_format {
-  const char* text;
-  char fitted[1024];
-  dikast_format(const char* format, const char* sizes, bool reads) : text(format) {
-    char* to = fitted;
-    const char* at = format;
-    while (*at != 0) {
-      if (to > fitted + sizeof fitted - 32) return;
-      if ((*to++ = *at++) != '%') continue;
-      bool skipped = false;
-      for (; *at != 0 && strchr("0123456789+- #.*'", *at) != nullptr; *to++ = *at++) {
-        if (to > fitted + sizeof fitted - 16) return;
-        if (*at == '*') reads ? (void)(skipped = true) : (void)sizes++;
-      }
-      if (*at == '$') return;
-      const char* length = at;
-      while (*at != 0 && strchr("hlLqjzt", *at) != nullptr) at++;
-      const int letters = int(at - length);
-      const char size = *at == '%' || skipped ? 0 : *sizes;
-      if (*at != '%' && *at != 0 && !skipped) sizes++;
-      const bool whole = *at != 0 && strchr("diouxX", *at) != nullptr;
-      const bool isLong = letters == 1 && *length != 'h';
-      if (whole && size == 8 && (!reads || isLong)) *to++ = 'l', *to++ = 'l';
-      else if (whole && size == 4 && letters != 0 && *length != 'h') {}
-      else for (const char* each = length; each < at && each < length + 2; each++) *to++ = *each;
-      if (*at == 0) break;
-      *to++ = *at;
-      if (*at++ == '[') {
-        if (*at == '^') *to++ = *at++;
-        if (*at == ']') *to++ = *at++;
-        while (*at != 0 && *at != ']') {
-          if (to > fitted + sizeof fitted - 16) return;
-          *to++ = *at++;
-        }
-      }
-    }
-    *to = 0;
-    text = fitted;
-  }
-};
-#define DIKAST_SIZES const char sizes[] = {dikast_size<A>::value..., 0}
-template <class... A> int dikast_printf(const char* format, A... values) { DIKAST_SIZES; return printf(dikast_format(format, sizes, false).text, values...); }
-template <class... A> int dikast_fprintf(FILE* file, const char* format, A... values) { DIKAST_SIZES; return fprintf(file, dikast_format(format, sizes, false).text, values...); }
-template <class... A> int dikast_sprintf(char* to, const char* format, A... values) { DIKAST_SIZES; return sprintf(to, dikast_format(format, sizes, false).text, values...); }
-template <class... A> int dikast_snprintf(char* to, size_t room, const char* format, A... values) { DIKAST_SIZES; return snprintf(to, room, dikast_format(format, sizes, false).text, values...); }
-template <class... A> int dikast_scanf(const char* format, A... places) { DIKAST_SIZES; return scanf(dikast_format(format, sizes, true).text, places...); }
-template <class... A> int dikast_fscanf(FILE* file, const char* format, A... places) { DIKAST_SIZES; return fscanf(file, dikast_format(format, sizes, true).text, places...); }
-template <class... A> int dikast_sscanf(const char* from, const char* format, A... places) { DIKAST_SIZES; return sscanf(from, dikast_format(format, sizes, true).text, places...); }
-#undef DIKAST_SIZES
-namespace std {
-using ::dikast_printf; using ::dikast_fprintf; using ::dikast_sprintf; using ::dikast_snprintf;
-using ::dikast_scanf; using ::dikast_fscanf; using ::dikast_sscanf;
-}
-#define printf(...) dikast_printf(__VA_ARGS__)
-#define fprintf(...) dikast_fprintf(__VA_ARGS__)
-#define sprintf(...) dikast_sprintf(__VA_ARGS__)
-#define snprintf(...) dikast_snprintf(__VA_ARGS__)
-#define scanf(...) dikast_scanf(__VA_ARGS__)
-#define fscanf(...) dikast_fscanf(__VA_ARGS__)
-#define sscanf(...) dikast_sscanf(__VA_ARGS__)
-`;
 
 const WINDOWS_FORMAT = /(%[-+ #0-9.*']{0,12})I64(?=[diouxX])/g;
 const MAIN_OF_ONE = /(\bmain[ \t]{0,9}\([ \t]{0,9}int[ \t]{1,9}\w{1,99})(?=[ \t]{0,9}\)\s{0,9}\{)/;
@@ -97,7 +27,7 @@ export function withUsualWords(file: SourceFile): SourceFile {
 }
 
 const LONG_FORMAT = /%[-+ #0-9.*']{0,12}[ljzt][diouxX]/;
-const FORMAT_MISMATCH = /format specifies type '[^\n]{1,300}?' but the argument has type/;
+const FORMAT_MISMATCH = /format specifies type '[^\n]{1,300}? but the argument has type|field \w+ should have type/;
 
 /** Whether its format strings mention `long`, in which case they should follow the arguments' sizes. */
 export const saysLong = (source: string): boolean => LONG_FORMAT.test(source);
@@ -105,7 +35,8 @@ export const saysLong = (source: string): boolean => LONG_FORMAT.test(source);
 /** Whether the compiler saw a format that does not fit its argument. */
 export const hasFormatMismatch = (log: Uint8Array): boolean => FORMAT_MISMATCH.test(new TextDecoder().decode(log));
 
-const SKIPPED = [
+/** Comments and literals. */
+export const SKIPPED = [
   // An unclosed comment or string extends to the end, so that no character is scanned more than once.
   String.raw`//[^\n]*|/\*[\s\S]*?(?:\*/|$)`,
   String.raw`R"([^(\s]{0,16})\([\s\S]*?(?:\)\1"|$)`,
@@ -139,6 +70,32 @@ const NAMES_OF_C: Readonly<Record<string, string>> = {
   __builtin_ffsl: "__builtin_ffsll",
   ldiv: "lldiv",
   ldiv_t: "lldiv_t",
+  lroundf: "llroundf",
+  lrintf: "llrintf",
+  wcstol: "wcstoll",
+  wcstoul: "wcstoull",
+  __builtin_clrsbl: "__builtin_clrsbll",
+  __builtin_labs: "__builtin_llabs",
+  ...Object.fromEntries(
+    ["sadd", "ssub", "smul", "uadd", "usub", "umul"].map((name) => [
+      `__builtin_${name}l_overflow`,
+      `__builtin_${name}ll_overflow`,
+    ]),
+  ),
+  ...Object.fromEntries(["PTRDIFF", "INTPTR", "SSIZE"].map((name) => [`${name}_MAX`, "__LONG_LONG_MAX__"])),
+  PTRDIFF_MIN: "INT64_MIN",
+  INTPTR_MIN: "INT64_MIN",
+  UINTPTR_MAX: "UINT64_MAX",
+  LONG_BIT: "__LLONG_WIDTH__",
+  LONG_WIDTH: "__LLONG_WIDTH__",
+  ULONG_WIDTH: "__LLONG_WIDTH__",
+  __WORDSIZE: "__LLONG_WIDTH__",
+  __LONG_MAX__: "__LONG_LONG_MAX__",
+  __SIZEOF_LONG__: "__SIZEOF_LONG_LONG__",
+  ptrdiff_t: "long long",
+  ssize_t: "long long",
+  intptr_t: "long long",
+  uintptr_t: "unsigned long long",
 };
 const NAMES: Readonly<Record<string, string>> = {
   ...NAMES_OF_C,
@@ -148,39 +105,49 @@ const NAMES: Readonly<Record<string, string>> = {
   strlen: "dikast_strlen",
   ptrdiff_t: "dikast_long",
   ssize_t: "dikast_long",
-  // 64 bits with glibc.
-  int_fast16_t: "dikast_long",
-  int_fast32_t: "dikast_long",
-  uint_fast16_t: "dikast_ulong",
-  uint_fast32_t: "dikast_ulong",
+  intptr_t: "dikast_long",
+  uintptr_t: "dikast_ulong",
 };
-const SIZE = "size_t";
-const NAME = `(?<name>\\b(?:${[...Object.keys(NAMES), SIZE].join("|")})\\b)`;
-const TOKEN = new RegExp([SKIPPED, HEAD, NUMBER, TYPE, NAME].join("|"), "g");
+/** These change together with `size_t`. */
+const SIZES: Readonly<Record<string, string>> = { size_t: "dikast_ulong", SIZE_MAX: "UINT64_MAX" };
+const SIZES_OF_C: Readonly<Record<string, string>> = {
+  ...SIZES,
+  size_t: "unsigned long long",
+  strlen: "(unsigned long long)strlen",
+};
+const NAME = `(?<name>\\b(?:${Object.keys({ ...NAMES, ...SIZES }).join("|")})\\b)`;
+const CONTAINER = String.raw`string(?:_view)?|(?:vector|deque|list|array|span|stack|(?:priority_)?queue|(?:unordered_)?(?:multi)?(?:set|map)) ?<(?:[^<>;\n]|<[^<>;\n]{0,99}>){1,99}>`;
+const MEMBER_TYPE = String.raw`\b(?:typename )?(?:std::)?(?:${CONTAINER}) ?:: ?(?<member>size|difference)_type\b`;
+const TOKEN = new RegExp([SKIPPED, HEAD, MEMBER_TYPE, NUMBER, TYPE, NAME].join("|"), "g");
 
-const LONG_FORMATS = /(%[-+ #0-9.*']{0,12}l)(?=[dioux])/g;
+const LONG_FORMATS = /(%[-+ #0-9.*']{0,12}l)(?=[diouxX])/g;
 
 /** Part of the judge profile: it decides what programs do. */
 export const LP64_PARTS = [
   TYPES,
   FITTED_FORMATS,
+  FITTED_FORMATS_C,
+  FORMAT_MISMATCH,
+  POSITION_PARTS,
   WINDOWS_FORMAT,
   MAIN_OF_ONE,
   TOKEN,
   LONG_FORMATS,
-  JSON.stringify(NAMES),
+  JSON.stringify([NAMES, NAMES_OF_C, SIZES, SIZES_OF_C]),
 ].join("\n");
 const INT_BITS = 32n;
 /** More digits than any 64-bit number has. */
 const DIGITS_MAX = 80;
 /** Longer sources are tables, and are left unchanged. */
-const SOURCE_CHARACTERS_MAX = 256 * 1024;
+export const SOURCE_CHARACTERS_MAX = 1024 * 1024;
 
 export interface Wording {
   /** The text of each of the program's files. */
   readonly sources: readonly string[];
   /** Comes before the first line of each translation unit. */
   readonly prologue: string;
+  /** Even the first wording leaves `size_t` and positions at 32 bits. */
+  readonly isNarrow?: boolean;
 }
 
 interface Width {
@@ -189,6 +156,9 @@ interface Width {
   readonly sizes: boolean;
   readonly inC?: boolean;
 }
+
+const sized = (texts: readonly string[]): string[] =>
+  texts.map((text) => widened(text, { everyLiteral: true, sizes: true }));
 
 /**
  * The program with wider types, in the ways that are worth trying. The likeliest way is first, and the last one is the
@@ -205,23 +175,24 @@ export function wordings(sources: readonly string[]): readonly Wording[] {
     { everyLiteral: false, sizes: false },
   ];
   const whole = sources.join("\0");
-  // Positions keep 32 bits where the source says `npos`, because one that is stored in 64 bits is not equal to -1.
-  const comparesBoth = /\bnpos\b/.test(whole) && /[=!<>]=?\s{0,9}-\s{0,9}1\b/.test(whole);
-  if (whole.includes(SIZE) && !comparesBoth) ways.unshift({ everyLiteral: true, sizes: true });
   const positioned = sources.map((source) => withWidePositions(source, SKIPPED));
   const variants = ways.map((way) => positioned.map((source) => widened(source, way)));
+  const widest = withWideNpos(sized(sources), SKIPPED);
+  // A position of 32 bits that is stored in 64 is not equal to -1.
+  const isNarrow = widest === undefined && mixesNposAndMinusOne(whole);
+  if (!isNarrow) variants.unshift(widest ?? sized(positioned));
   const distinct = new Map(variants.map((texts) => [texts.join("\0"), texts]));
   distinct.delete(whole);
-  return [...Array.from(distinct.values(), (texts) => ({ sources: texts, prologue: TYPES })), unchanged];
+  return [
+    ...Array.from(distinct.values(), (texts) => ({ sources: texts, prologue: TYPES, isNarrow })),
+    { ...unchanged, isNarrow },
+  ];
 }
 
-/**
- * The same for C, whose formats must say what the arguments are; `size_t` stays as it is. Undefined when nothing
- * changes.
- */
-export function widerC(source: string): string | undefined {
+/** The same for C, with or without `size_t`. Returns undefined if nothing changes. */
+export function widerC(source: string, sizes = false): string | undefined {
   if (source.length > SOURCE_CHARACTERS_MAX) return undefined;
-  const text = widened(source, { everyLiteral: true, sizes: false, inC: true });
+  const text = widened(source, { everyLiteral: true, sizes, inC: true });
   return text === source ? undefined : text;
 }
 
@@ -246,20 +217,22 @@ export function withOwnPairs(wide: string, source: string, name: string, log: Ui
 
 function widened(source: string, width: Width): string {
   return source.replace(TOKEN, (token: string, ...rest: unknown[]) => {
-    const groups = rest.at(-1) as Readonly<Partial<Record<"head" | "number" | "type" | "name", string>>>;
+    const groups = rest.at(-1) as Readonly<Partial<Record<"head" | "member" | "number" | "type" | "name", string>>>;
     const end = (rest.at(-3) as number) + token.length;
     if (groups.head !== undefined) return `template${widened(groups.head, { ...width, sizes: false })}`;
     if (groups.number !== undefined)
       return widenedNumber(token, width.everyLiteral || /^\s*<</.test(source.slice(end, end + 8)));
     if (groups.type !== undefined) return widenedType(token, width.inC === true);
     if (width.inC === true && token.startsWith('"')) return token.replace(LONG_FORMATS, "$1l");
-    if (token === SIZE) return width.sizes ? "dikast_ulong" : token;
-    return groups.name === undefined ? token : ((width.inC === true ? NAMES_OF_C : NAMES)[token] ?? token);
+    if (groups.member !== undefined && width.sizes) return groups.member === "size" ? "dikast_ulong" : "dikast_long";
+    if (groups.name === undefined) return token;
+    const [names, sizes] = width.inC === true ? [NAMES_OF_C, SIZES_OF_C] : [NAMES, SIZES];
+    return (width.sizes ? sizes[token] : undefined) ?? names[token] ?? token;
   });
 }
 
 function widenedNumber(token: string, always: boolean): string {
-  const [, digits = "", suffix = ""] = /^((?:0x[\da-f']+|0b[01']+|[\d']+))(u?l|lu)$/i.exec(token) ?? [];
+  const [, digits = "", suffix = ""] = /^((?:0x[\da-f']+|0b[01']+|[\d']+))(u?[lz]|[lz]u)$/i.exec(token) ?? [];
   if (suffix === "" || digits.length > DIGITS_MAX) return token;
   if (suffix.length === 1) return `${digits}LL`;
   const isOctal = /^0\d/.test(digits);

@@ -11,16 +11,45 @@ constexpr unsigned long long operator->*(unsigned long value, dikast_position) {
 template <class T> struct dikast_pointer {
   T* at;
   constexpr operator T*() const { return at; }
+  constexpr T* operator->() const { return at; }
   template <class U> friend constexpr long long operator-(dikast_pointer left, U* right) { return left.at - right; }
+  template <class U> friend constexpr long long operator-(dikast_pointer left, dikast_pointer<U> right) { return left.at - right.at; }
   template <class U> friend constexpr long long operator-(U* left, dikast_pointer right) { return left - right.at; }
 };
 template <class T> constexpr dikast_pointer<T> operator->*(T* value, dikast_position) { return {value}; }
 `;
 
 const FIND = String.raw`(?<find>(?:\.|->)\s{0,9}r?find(?:_(?:first|last)(?:_not)?_of)?\s{0,9}\()`;
-const BOUND = String.raw`(?<before>[-(]\s{0,9})(?:std\s{0,9}::\s{0,9})?(?:low|upp)er_bound\s{0,9}\(`;
-const WIDE = /\b(?:long|int64_t|size_t)\b/;
+const SEARCHES = "(?:low|upp)er_bound|unique|(?:find|remove)(?:_if)?|(?:min|max)_element|partition(?:_point)?";
+const BOUND = String.raw`(?<before>[-(]\s{0,9})(?:std\s{0,9}::\s{0,9})?(?:${SEARCHES})\s{0,9}\(`;
+const WIDE = /\b(?:long|u?int64_t|s?size_t|size_type)\b|cout ?<< ?\w+\.r?find/;
+const NPOS = /\bnpos\b/;
+const STRING_NPOS = String.raw`(?<npos>(?:\bstring(?:_view)?\s{0,9}::|\.)\s{0,9}npos\b)`;
+/** Ways to get a position of 32 bits that would not be widened. */
+const NARROW = /\b(?:size_type|dynamic_bitset|c?rope)\b|#\s{0,9}define.{1,99}find\w{0,15}\s{0,9}$/m;
+/** A cast binds more tightly than the operator, so its operand gets parentheses. */
+const AFTER_CAST = /\([\w: ]{1,40}\) ?(?!return\b)(\w(?:[\w.:]|->|\[[^[\]]{0,40}\]|\([^()]{0,40}\)){0,60})$/;
+const WIDEN = "->*dikast_position{}";
 const ARGUMENTS_MAX = 500;
+
+export const POSITION_PARTS = [FIND, BOUND, WIDE, STRING_NPOS, NARROW, AFTER_CAST].join("\n");
+
+export const mixesNposAndMinusOne = (text: string): boolean =>
+  NPOS.test(text) && /[=!<>]=?\s{0,9}-\s{0,9}1\b/.test(text);
+
+/**
+ * Widens both the positions and `npos`, in sources whose `size_t` is already wide.
+ * @returns undefined if there is no `npos`, or if one side of a comparison could be missed.
+ */
+export function withWideNpos(sources: readonly string[], skipped: string): string[] | undefined {
+  const code = sources
+    .map((source) => source.replace(new RegExp(skipped, "g"), (token) => (token[0] === "#" ? token : " ")))
+    .join("\n");
+  if (!NPOS.test(code) || NARROW.test(code) || NPOS.test(code.replace(new RegExp(STRING_NPOS, "g"), "")))
+    return undefined;
+  const texts = sources.map((source) => widened(source, skipped, false));
+  return texts.every(({ isComplete }) => isComplete) ? texts.map(({ text }) => text) : undefined;
+}
 
 /**
  * @param source one character for each byte.
@@ -28,24 +57,37 @@ const ARGUMENTS_MAX = 500;
  */
 export function withWidePositions(source: string, skipped: string): string {
   // `npos` has 32 bits too, so a source that uses it keeps both sides of its comparisons unchanged.
-  const keepsPositions = /\bnpos\b/.test(source) || !WIDE.test(source);
-  const ends = new Set<number>();
-  for (const { 0: token, index, groups } of source.matchAll(new RegExp(`${skipped}|${FIND}|${BOUND}`, "g"))) {
-    const { find, before } = groups ?? {};
+  return widened(source, skipped, NPOS.test(source) || !WIDE.test(source)).text;
+}
+
+function widened(source: string, skipped: string, keepsPositions: boolean): { text: string; isComplete: boolean } {
+  let isComplete = true;
+  const insertions: (readonly [at: number, text: string])[] = [];
+  const widen = (inside: number, end: number): void => {
+    const operand = AFTER_CAST.exec(source.slice(Math.max(0, inside - 120), inside))?.[1];
+    if (operand === undefined) insertions.push([end, WIDEN]);
+    else insertions.push([inside - operand.length, "("], [end, `${WIDEN})`]);
+  };
+  for (const { 0: token, index, groups } of source.matchAll(
+    new RegExp(`${skipped}|${FIND}|${BOUND}|${STRING_NPOS}`, "g"),
+  )) {
+    const { find, before, npos } = groups ?? {};
+    if (npos !== undefined && !keepsPositions) widen(index + token.length, index + token.length);
     if (before === undefined && (find === undefined || keepsPositions)) continue;
     const from = index + token.length;
     const near = source.slice(from, from + ARGUMENTS_MAX);
     const length = endOfGroup(near, 0, 1);
     const next = near.slice(length);
+    if (length === near.length && find !== undefined) isComplete = false;
     if (length === near.length || /^\s{0,9}(?:\.|->|\[)/.test(next)) continue;
-    if (before === undefined || before.startsWith("-") || /^\s{0,9}-\s{0,9}[A-Za-z_]/.test(next))
-      ends.add(from + length);
+    if (before === undefined) widen(index, from + length);
+    else if (before.startsWith("-") || /^\s{0,9}-\s{0,9}[A-Za-z_]/.test(next)) insertions.push([from + length, WIDEN]);
   }
   let text = "";
   let at = 0;
-  for (const end of [...ends].sort((a, b) => a - b)) {
-    text += `${source.slice(at, end)}->*dikast_position{}`;
+  for (const [end, inserted] of insertions.sort(([a], [b]) => a - b)) {
+    text += source.slice(at, end) + inserted;
     at = end;
   }
-  return text + source.slice(at);
+  return { text: text + source.slice(at), isComplete };
 }

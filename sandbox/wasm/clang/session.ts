@@ -39,7 +39,7 @@ export const KIT = {
   terminating: ["/kit/throw-terminates.o"],
   library: ["/kit/library-throws.o", "/kit/streams.o", "/kit/wide-streams.o", "/kit/library.o", "/kit/text.o"],
   /** Replaces parts of the C library, in C and in C++. */
-  main: "main-void libc-extras random x87 x87-math int128 decimals bytes qsort mmap"
+  main: "main-void libc-extras random x87 x87-math int128 decimals bytes qsort mmap wide-results clock formats"
     .split(" ")
     .map((name) => `/kit/${name}.o`),
 } as const;

@@ -42,6 +42,9 @@ const RUNTIME: readonly RuntimePart[] = [
   { name: "bytes", vectors: true },
   { name: "qsort" },
   { name: "mmap" },
+  { name: "wide-results" },
+  { name: "clock" },
+  { name: "formats" },
 ];
 
 /** What decides the runtime's objects, apart from sources, headers and flags. */

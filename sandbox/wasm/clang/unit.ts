@@ -1,7 +1,17 @@
 /** Compiles a program's translation units, trying wordings and dialects until one of them compiles. */
 import { isLibraryFile } from "../../judging/libraries.ts";
 import type { SourceFile } from "../../sandbox.ts";
-import { clashingNames, errorCount, maybeClash, maybeOlder, neededMoreSteps, withOwnPlaces } from "./compile-log.ts";
+import {
+  clashingMacros,
+  clashingNames,
+  errorCount,
+  maybeClash,
+  maybeOlder,
+  neededMoreSteps,
+  withOwnPlaces,
+} from "./compile-log.ts";
+import { difference } from "./differences.ts";
+import { FITTED_FORMATS, FITTED_FORMATS_C } from "./fitted-formats.ts";
 import { fileAt } from "./trees.ts";
 import {
   compileC,
@@ -14,7 +24,7 @@ import {
 } from "./flags.ts";
 import { hasUnsignedAbs, POINTER_READER, readsPointers, UNSIGNED_ABS, withoutGnuDialect } from "./gnu-dialect.ts";
 import { compileFromSnapshot } from "./snapshot.ts";
-import { FITTED_FORMATS, hasFormatMismatch, saysLong, widerC, withOwnPairs, wordings } from "./lp64.ts";
+import { hasFormatMismatch, saysLong, widerC, withOwnPairs, wordings } from "./lp64.ts";
 import { NEWER_NAMES } from "./newer-names.ts";
 import { BUILD, inputPath, KIT, objectPath, type Session } from "./session.ts";
 import { latin1, type Needs } from "./sources.ts";
@@ -34,18 +44,53 @@ export interface ProgramSources {
   readonly needs: Needs;
 }
 
-/** Compiles a C program's units with a 64-bit `long` if all formats fit it, and otherwise as they are. */
+/** Warnings that mean that a call with a wider `size_t` may not match its function. */
+const WRONG_SIGNATURE =
+  /incompatible (?:redeclaration of library function|function pointer types)|undeclared function '(?!gets')|passing arguments to .* without a prototype/;
+
+/** Compiles a C program's units, with the integer sizes of other judges if possible. */
 export function compileUnitsC(session: Session, program: ProgramSources): UnitOutcome {
   const attempt = (texts: readonly string[]): UnitOutcome =>
-    compileEach(session, program, texts, ({ name }) => {
-      const { ok, log } = session.run(compileC(inputPath(name), objectPath(name), program.needs));
-      return { ok, bytes: log };
-    });
-  const texts = program.sources.map(textOf);
-  const wider = texts.map((text) => widerC(text) ?? text);
-  if (wider.every((text, index) => text === texts[index])) return attempt(texts);
-  const { ok, bytes } = attempt(wider);
-  return ok && !hasFormatMismatch(bytes) ? { ok, bytes: withOriginalPlaces(bytes, program, wider) } : attempt(texts);
+    compileEach(session, program, texts, (unit) => compileFittedC(session, unit, program.needs));
+  const originals = program.sources.map(textOf);
+  const ways = [true, false].map((sizes) => originals.map((text) => widerC(text, sizes) ?? text));
+  const distinct = [...new Map([...ways, originals].map((texts) => [texts.join("\0"), texts])).values()];
+  let outcome: UnitOutcome = { ok: false, bytes: new Uint8Array(0) };
+  for (const [index, texts] of distinct.entries()) {
+    outcome = attempt(texts);
+    const hasWideSizes = index === 0 && texts.some((text, at) => text !== ways[1]?.[at]);
+    if (outcome.ok && !(hasWideSizes && WRONG_SIGNATURE.test(latin1(outcome.bytes))))
+      return compiled(outcome, program, texts, index > 0);
+  }
+  return outcome;
+}
+
+function compileFittedC(session: Session, { name }: SourceFile, needs: Needs): UnitOutcome {
+  const attempt = (...more: readonly string[]): UnitOutcome => {
+    const { ok, log } = session.run([...compileC(inputPath(name), objectPath(name), needs), ...more]);
+    return { ok, bytes: log };
+  };
+  const outcome = attempt();
+  const source = latin1(fileAt(session.files.root, name) ?? new Uint8Array(0));
+  if (!outcome.ok || !(hasFormatMismatch(outcome.bytes) || saysLong(source))) return outcome;
+  // The prologue includes <stdio.h> before the source can ask for its extensions.
+  const isGnu = source.includes("_GNU_SOURCE");
+  session.files.addFile(`/${BUILD}/prologue.h`, Buffer.from((isGnu ? "#define _GNU_SOURCE\n" : "") + FITTED_FORMATS_C));
+  const fitted = attempt("-include", `/${BUILD}/prologue.h`);
+  return fitted.ok ? fitted : attempt();
+}
+
+/** @param isNarrow whether the program compiled only with some of its types left as they are. */
+function compiled(
+  { bytes }: UnitOutcome,
+  program: ProgramSources,
+  texts: readonly string[],
+  isNarrow: boolean,
+): UnitOutcome {
+  const message =
+    "some uses of long or size_t have 32 bits in this program, and 64 with g++; use long long for large values";
+  const warning = isNarrow ? difference(pathOf(program.units[0]), message) : "";
+  return { ok: true, bytes: Buffer.concat([Buffer.from(warning), withOriginalPlaces(bytes, program, texts)]) };
 }
 
 const textOf = ({ bytes }: SourceFile): string => latin1(bytes);
@@ -56,7 +101,7 @@ export function compileUnits(session: Session, program: ProgramSources): UnitOut
   const originals = sources.map(textOf);
   const fits = originals.some(saysLong);
   let outcome: UnitOutcome = { ok: false, bytes: new Uint8Array(0) };
-  for (const way of wordings(originals)) {
+  for (const [index, way] of wordings(originals).entries()) {
     const attempt = (texts: readonly string[]): UnitOutcome =>
       compileEach(session, program, texts, (unit) => compileFitted(session, unit, needs, way.prologue, fits));
     let texts = way.sources;
@@ -66,7 +111,7 @@ export function compileUnits(session: Session, program: ProgramSources): UnitOut
       texts = texts.map((text, at) => withOwnPairs(text, originals[at] ?? "", pathOf(sources[at]), bytes) ?? text);
       if (texts.some((text, at) => text !== way.sources[at])) outcome = attempt(texts);
     }
-    if (outcome.ok) return { ok: true, bytes: withOriginalPlaces(outcome.bytes, program, texts) };
+    if (outcome.ok) return compiled(outcome, program, texts, index > 0 || way.isNarrow === true);
   }
   return outcome;
 }
@@ -206,6 +251,11 @@ function fallbacks(
       if (!hasUnsignedAbs(log)) return undefined;
       fill += UNSIGNED_ABS;
       return withPrologue(usual, names);
+    },
+    (log) => {
+      const macros = needs.includesEverything ? [] : clashingMacros(log, textOf(unit));
+      fill += macros.map((name) => `#undef ${name}\n`).join("");
+      return macros.length === 0 ? undefined : withPrologue(usual, names);
     },
     assignArrays,
     rename,

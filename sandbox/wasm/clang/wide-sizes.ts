@@ -23,6 +23,23 @@ const COUNTED: readonly (readonly [file: string, functions: number])[] = [
   ["set", 6],
   ["unordered_map", 6],
   ["unordered_set", 6],
+  ["span", 2],
+];
+
+/** Each expression matches the return type of further functions. */
+const RETURNED: readonly (readonly [file: string, before: string, times: number, type: string])[] = [
+  ...["set", "map", "unordered_set", "unordered_map"].map(
+    (file) => [file, "size_type(?= erase\\(const key_type& __k\\))", 2, SIZE] as const,
+  ),
+  ["bitset", "size_t(?= (?:bitset<_Size>::)?(?:count|size)\\(\\) const _NOEXCEPT)", 3, SIZE],
+  ["initializer_list", "size_t(?= size\\(\\) const _NOEXCEPT)", 1, SIZE],
+  ["valarray", "size_t(?= size\\(\\) const \\{ return static_cast)", 1, SIZE],
+  ["__iterator/size.h", "size_t(?= size\\()", 1, SIZE],
+  ["__iterator/size.h", "ptrdiff_t(?= ssize\\()", 1, DIFFERENCE],
+  ["__ranges/size.h", "size_t(?= operator\\(\\))", 2, SIZE],
+  ["__iterator/distance.h", "\\w+_difference_t<\\w+>(?= operator\\(\\))", 3, DIFFERENCE],
+  ["__algorithm/ranges_count.h", "\\w+_difference_t<\\w+>$", 2, DIFFERENCE],
+  ["__algorithm/ranges_count_if.h", "\\w+_difference_t<\\w+>$", 2, DIFFERENCE],
 ];
 
 const WRAPPED = `${LIBRARY}/__iterator/wrap_iter.h`;
@@ -53,6 +70,18 @@ export const WIDE_SIZES: readonly HeaderPatch[] = [
     before: "_LIBCPP_BEGIN_NAMESPACE_STD\n",
     after: "#include <bits/mixed-widths.h>\n_LIBCPP_BEGIN_NAMESPACE_STD\n",
   })),
+  ...RETURNED.map(([file, before, times, after]) => ({
+    path: `${LIBRARY}/${file}`,
+    before: `/${before}/`,
+    times,
+    after,
+  })),
+  {
+    path: `${LIBRARY}/deque`,
+    before: "/(?<=pointer, )difference_type(?=>;)/",
+    times: 2,
+    after: DIFFERENCE,
+  },
   ...COUNTING.map(([file, before]) => ({ path: `${LIBRARY}/${file}`, before, after: `${DIFFERENCE}$1` })),
   {
     path: WRAPPED,

@@ -1,6 +1,5 @@
 // `rand` and `random` with the numbers that glibc gives for the same seed: programs with a fixed one print what they print there.
 // Each number is the sum of those 3 and 31 places before.
-#include <cstdlib>
 
 namespace {
 constexpr int PLACES = 31;
@@ -34,6 +33,7 @@ long random() {
   if (!seeded) seed(1);
   return next();
 }
+long long __wide_random() { return random(); }
 void srand(unsigned with) { seed(with); }
 int rand() { return random(); }
 }

@@ -102,7 +102,17 @@ const WIDER: readonly (readonly [string, string, string])[] = [
     "long p = m.find(x)->second; // s.find(x)",
     "dikast_long p = m.find(x)->second; // s.find(x)",
   ],
-  ["positions beside npos", "long p = s.find(x), q = s.npos;", "dikast_long p = s.find(x), q = s.npos;"],
+  [
+    "positions beside npos",
+    "long p = s.find(x), q = s.npos;",
+    "dikast_long p = s.find(x)->*dikast_position{}, q = s.npos->*dikast_position{};",
+  ],
+  [
+    "positions after a cast",
+    "(ll)s[i].find(x) == (ll)std::string::npos",
+    "(ll)(s[i].find(x)->*dikast_position{}) == (ll)(std::string::npos->*dikast_position{})",
+  ],
+  ["positions beside another npos", "long p = s.find(x), q = npos;", "dikast_long p = s.find(x), q = npos;"],
   ["numbers", "1L + 0x1fL + 1'000l + 1UL * n + 5000000000ul", "1LL + 0x1fLL + 1'000LL + 1ULL * n + 5000000000ULL"],
   ["distances of pointers", "(lower_bound(a, b, x) - a) * n", "(lower_bound(a, b, x)->*dikast_position{} - a) * n"],
   ["distances to pointers", "(b - std::upper_bound(a, b, x))", "(b - std::upper_bound(a, b, x)->*dikast_position{})"],

@@ -1,8 +1,5 @@
-// The order of `unordered_map` and its like is that of GCC's library, which programs come to rely on without knowing: its numbers of
-// buckets, its hashes of 64 bits, its way to build buckets anew. Found by observing it. Included by <unordered_map> inside of its
-// namespace (`library-patches.ts`).
-using __wide_hash_t = unsigned long long;
-
+// Gives `unordered_map` and its relatives the order of GCC's library, which programs rely on without knowing it. The bucket counts
+// and the way of rehashing were found by observing that library. <__hash_table> includes this in its namespace (`gnu-patches.ts`).
 inline constexpr unsigned __bucket_counts[] = {
     1, 2, 3, 5, 7, 11, 13, 17, 19, 23, 29, 31, 37, 41, 43, 47, 53, 59, 61, 67, 71, 73, 79, 83, 89, 97, 103, 109, 113,
     127, 137, 139, 149, 157, 167, 179, 193, 199, 211, 227, 241, 257, 277, 293, 313, 337, 359, 383, 409, 439, 467, 503,
@@ -40,54 +37,14 @@ inline size_t __buckets_for(size_t __n) {
   return __n < 2 ? 2 : *__at;
 }
 
-inline __wide_hash_t __hash_bytes(const void* __bytes, size_t __length) {
-  constexpr __wide_hash_t __factor = 0xc6a4a7935bd1e995;
-  const auto __mixed = [](__wide_hash_t __x) { return __x ^ __x >> 47; };
-  const char* __at = static_cast<const char*>(__bytes);
-  __wide_hash_t __hash = 0xc70f6907 ^ __length * __factor, __word = 0;
-  for (; __length >= 8; __length -= 8, __at += 8) {
-    __builtin_memcpy(&__word, __at, 8);
-    __hash = (__hash ^ __mixed(__word * __factor) * __factor) * __factor;
-  }
-  if (__length != 0) {
-    __word = 0;
-    for (size_t __i = 0; __i < __length; ++__i) __word |= __wide_hash_t(static_cast<unsigned char>(__at[__i])) << 8 * __i;
-    __hash = (__hash ^ __word) * __factor;
-  }
-  return __mixed(__mixed(__hash) * __factor);
-}
-
-template <class>
-inline constexpr bool __is_text = false;
-template <class _CharT, class _Traits, class _Alloc>
-inline constexpr bool __is_text<basic_string<_CharT, _Traits, _Alloc>> = true;
-template <class _CharT, class _Traits>
-inline constexpr bool __is_text<basic_string_view<_CharT, _Traits>> = true;
-
-/** What the library's own hash of a key would be where `size_t` has 64 bits; of a program's own hash, what it gives. */
-template <class _Hash, class _Key>
-__wide_hash_t __wide_hash(const _Hash& __hash, const _Key& __key) {
-  if constexpr (!is_same_v<_Hash, hash<_Key>>) {
-    return __hash(__key);
-  } else if constexpr (is_integral_v<_Key> || is_enum_v<_Key>) {
-    return static_cast<__wide_hash_t>(__key);
-  } else if constexpr (is_same_v<_Key, float> || is_same_v<_Key, double>) {
-    return __key == 0 ? 0 : std::__hash_bytes(&__key, sizeof __key);
-  } else if constexpr (__is_text<_Key>) {
-    return std::__hash_bytes(__key.data(), __key.length() * sizeof(*__key.data()));
-  } else {
-    return __hash(__key);
-  }
-}
-
 inline size_t __bucket_of(__wide_hash_t __hash, size_t __count) {
   if (__hash < __count) return static_cast<size_t>(__hash);
   return __hash >> 32 == 0 ? static_cast<size_t>(__hash) % __count : static_cast<size_t>(__hash % __count);
 }
 
-/** Links all nodes anew: each at the beginning of its bucket, or, the first of a bucket, before all others. */
+/** Links all nodes again: each at the beginning of its bucket, or, the first of a bucket, before all others. */
 template <class _Next, class _Buckets>
-void __link_anew(_Next __before_all, _Buckets& __buckets, size_t __count, bool __equal_ones) {
+void __relink(_Next __before_all, _Buckets& __buckets, size_t __count, bool __equal_ones) {
   _Next __node = __before_all->__next_, __last = nullptr;
   __before_all->__next_ = nullptr;
   size_t __first_bucket = 0, __last_bucket = 0;
