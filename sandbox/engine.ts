@@ -103,6 +103,8 @@ export interface RunOutcome {
 export interface RunInput {
   /** The files that hold a submission's input and output, if the problem names them. */
   readonly fileIo?: FileIo;
+  /** As in `RunTask`. */
+  readonly programName?: string | undefined;
   /** Arguments after the program's own name. */
   readonly args: readonly string[];
   readonly stdin: Uint8Array;

@@ -119,6 +119,8 @@ export interface RunTask {
   readonly libraries?: readonly LibraryFile[];
   /** As in `Problem`. */
   readonly ignoresPrompts?: boolean;
+  /** The `argv[0]` of a program in C, C++ or Go, in the embedded sandbox. The default is `program`. */
+  readonly programName?: string;
   /** None if absent. */
   readonly args?: readonly string[];
   /** In the program's working directory, by name; none if absent. */

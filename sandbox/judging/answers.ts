@@ -17,11 +17,12 @@ export interface Answers {
 }
 
 /** A sentence for the contestant if the files cannot be judged. */
-export function readAnswers({ problem, sources }: JudgeTask): Answers | string {
+export function readAnswers({ problem, sources, verifies }: JudgeTask): Answers | string {
   const slots = problem.outputOnly;
   if (slots === undefined) return "this problem takes a program, not answer files";
   const names = slots.map(({ name }) => name);
-  const matched = matchAnswers(names, sources, problem.limits.outputMiB * 2 ** 20);
+  // The page and the command rename answers before they submit them. Judges of all releases must match them alike.
+  const matched = matchAnswers(names, sources, problem.limits.outputMiB * 2 ** 20, { pairsInputs: verifies === true });
   if ("type" in matched) return describeAnswersFault(matched);
   const files = new Map<string, Uint8Array>();
   for (const { id, name } of slots) {

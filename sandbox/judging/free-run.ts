@@ -24,6 +24,7 @@ export async function runFreely(
   const directory = WORKING_DIRECTORIES[compiled.program.type] ?? "/";
   const files = Object.fromEntries(Object.entries(task.files ?? {}).map(([name, bytes]) => [directory + name, bytes]));
   const input = {
+    programName: task.programName,
     args: task.args ?? [],
     stdin: task.stdin,
     files,

@@ -58,6 +58,7 @@ export function matchAnswers(
   tests: readonly string[],
   files: readonly { readonly name: string; readonly bytes: Uint8Array }[],
   answerBytesMax: number,
+  { pairsInputs = true } = {},
 ): MatchedAnswers | AnswersFault {
   const entries: ZipEntry[] = [];
   for (const { name, bytes } of files) {
@@ -66,11 +67,12 @@ export function matchAnswers(
     entries.push(...listed.filter((entry) => !CLUTTER.test(entry.name)));
   }
   const testOf = testFinder(tests);
+  const inputOf = pairsInputs ? testFinder(tests, (name) => loose(name.replace(INPUT_WORD, ""))) : undefined;
   const found = new Map<string, ZipEntry>();
   const leftOut: string[] = [];
   for (const entry of entries) {
     const isOnly = tests.length === 1 && entries.length === 1 && ANSWER_EXTENSIONS.test(entry.name);
-    const test = isOnly ? tests[0] : testOf(entry.name);
+    const test = isOnly ? tests[0] : (testOf(entry.name) ?? inputOf?.(entry.name.replace(OUTPUT_WORD, "")));
     const other = test === undefined ? undefined : found.get(test);
     if (test === undefined) leftOut.push(entry.name);
     else if (other !== undefined) return { type: "twice", test, files: [other.name, entry.name] };
@@ -83,14 +85,18 @@ export function matchAnswers(
   return { answers: new Map(answers), leftOut };
 }
 
+/** With `pairsInputs`, `output1.txt` answers the test `input1`, and `a_out.txt` the test `a_in`. */
+const INPUT_WORD = /(?:^|[_.-])in(?:put)?(?![a-z])[_.-]?/;
+const OUTPUT_WORD = /(?:(?<=^|\/)|[_-])(?:out(?:put)?|ans(?:wer)?)(?![a-z])[_-]?(?!.*\/)/i;
+
 const loose = (name: string): string =>
   name.replace(/^(?:output|out|answer)[_.-]?(?=.)/, "").replaceAll(/(^|\D)0+(?=\d)/g, "$1");
 
 /** `03.out`, `3.txt`, `03.in.out` and CMS's `output_003.txt` all answer the test `03`, unless that is ambiguous. */
-function testFinder(tests: readonly string[]): (path: string) => string | undefined {
+function testFinder(tests: readonly string[], keyOf = loose): (path: string) => string | undefined {
   const exact = new Map(tests.map((test) => [test.toLowerCase(), test]));
   const similar = new Map<string, string | undefined>();
-  for (const [name, test] of exact) similar.set(loose(name), similar.has(loose(name)) ? undefined : test);
+  for (const [name, test] of exact) similar.set(keyOf(name), similar.has(keyOf(name)) ? undefined : test);
   return (path) => {
     const file = path
       .slice(path.lastIndexOf("/") + 1)

@@ -6,6 +6,7 @@ import type { ImportPreview } from "../api/operations/setup.ts";
 import { ROSTER_FILE } from "../contest/roster/index.ts";
 import { exists, isFile, isFolder, move, replaceFile, writeAtomic } from "../files/index.ts";
 import { CONTEST_KEYS } from "../packages/contest-yaml/index.ts";
+import { MAY_DIFFER } from "../packages/generate/index.ts";
 import { findProblems, ImportError } from "../packages/import/index.ts";
 import { CONTEST_PROBLEMS_MAX } from "../packages/index.ts";
 import { SetupError } from "./errors.ts";
@@ -44,8 +45,10 @@ export async function findPackages(
   }
   const remarks = [
     // The list of problems shows the findings about a package that was not converted.
-    ...problems.flatMap(({ id, format, warnings }) =>
-      (format === "package" ? warnings.filter(isAboutImport) : warnings).map((warning) => `${id}: ${warning}`),
+    ...problems.flatMap(({ id, format, warnings, errors }) =>
+      (format === "package" ? warnings.filter((each) => errors.includes(each) || isAboutImport(each)) : warnings).map(
+        (warning) => `${id}: ${warning}`,
+      ),
     ),
     ...leftOut.map(({ message }) => `left out: ${message}`),
   ];
@@ -60,7 +63,7 @@ export async function findPackages(
 }
 
 function isAboutImport(warning: string): boolean {
-  return warning.includes(" was renamed") || warning.startsWith("the tests could not be generated");
+  return warning.includes(" was renamed") || warning.includes(MAY_DIFFER);
 }
 
 /** Moves the packages into the contest, replacing those of the same name. No package is left half moved. */

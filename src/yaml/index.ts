@@ -32,7 +32,8 @@ export function cleanYaml(text: string): string {
     .replaceAll(/[\u00A0\u202F]/g, " ");
 }
 
-export function parseYamlText(written: string): ParsedYaml {
+/** With `merge`, the key `<<` inserts the entries of other maps, as in YAML 1.1. */
+export function parseYamlText(written: string, { merge = false } = {}): ParsedYaml {
   const text = cleanYaml(written);
   const lines = new LineCounter();
   const failed = (message: string): ParsedYaml => ({
@@ -44,7 +45,7 @@ export function parseYamlText(written: string): ParsedYaml {
   if (text.trimStart().startsWith("```"))
     return failed("begins with a code fence (```) that was copied with the text; remove it and the one at the end");
   try {
-    const document = parseDocument(text, { ...YAML_OPTIONS, lineCounter: lines, prettyErrors: false });
+    const document = parseDocument(text, { ...YAML_OPTIONS, merge, lineCounter: lines, prettyErrors: false });
     if (document.errors.length === 0) return { document, lines, ...findMistakes(document, text, lines) };
     const errors = document.errors.slice(0, MISTAKES_MAX).map((error) => at(lines, error.pos[0], explain(error, text)));
     return { document, lines, errors, warnings: [] };

@@ -77,6 +77,10 @@ test("answers: files find their tests by name", () => {
     "01=01.out.txt 01.in a.cpp",
   );
   assert.equal(match(["1", "01"], ["01.out", "001.out"]), "01=01.out 001.out");
+  assert.equal(
+    match(["input1", "in_02", "a_in", "index"], ["out/Output1.txt", "2.out", "a_out.txt", "dex.out"]),
+    "input1=out/Output1.txt in_02=2.out a_in=a_out.txt dex.out",
+  );
   assert.equal(match(["big"], ["mine.txt"]), "big=mine.txt");
   assert.equal(match(["big"], ["mine.cpp"]), "none");
   assert.equal(match(["1", "2"], ["a/1.out", "b/1.ans"]), "twice");

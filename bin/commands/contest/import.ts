@@ -43,7 +43,8 @@ Tests that the source lacks are made by its generators and its model solution, w
         async (generation) =>
           await importProblems(source, directory, { isDryRun, ignore: options.ignore ?? [], generation }),
       );
-      if (leftOut.length > 0) process.exitCode = 1;
+      const broken = imported.filter(({ errors }) => errors.length > 0).length;
+      if (leftOut.length + broken > 0) process.exitCode = 1;
       if (options.json === true) {
         for (const problem of imported) printJson({ type: "problem-imported", ...problem });
         for (const { code, message } of leftOut) printJson({ type: "problem-left-out", code, message });
@@ -54,13 +55,20 @@ Tests that the source lacks are made by its generators and its model solution, w
         const made = `${counted(problem.tests, "test")}, ${counted(problem.submissions, "submission")}`;
         print(`${styled("bold", problem.id)}: ${made}, in ${printable(problem.directory)}`);
         for (const [label, text] of summaryRows(problem)) print(`  ${label.padEnd(10)} ${printable(text)}`);
-        for (const warning of problem.warnings) print(styled("yellow", `  warning: ${printable(warning)}`));
+        for (const warning of problem.warnings)
+          print(
+            problem.errors.includes(warning)
+              ? styled("red", `  error: ${printable(warning)}`)
+              : styled("yellow", `  warning: ${printable(warning)}`),
+          );
         print("");
       }
       if (unused.length > 0) print(styled("yellow", `not part of any problem: ${printable(listed(unused))}`));
       for (const { message } of leftOut) print(styled("red", `left out: ${printable(message)}`));
       const done = isDryRun ? "can be imported" : "imported";
       print(`${counted(imported.length, "problem")} ${done}, ${leftOut.length} left out.`);
+      if (broken > 0)
+        print(styled("red", `${counted(broken, "problem")} cannot be judged until the errors above are fixed.`));
       if (isDryRun) print("Nothing was saved.");
       else if (imported.length > 0)
         print(

@@ -1,11 +1,12 @@
 /** Generated tests, for the commands that read packages. */
+import path from "node:path";
 import type { Sandbox } from "../../../sandbox/index.ts";
 import type { GenerationOptions } from "../../../src/packages/generate/index.ts";
-import { Progress } from "../../support/output.ts";
+import { printable, Progress } from "../../support/output.ts";
 import { openSandbox } from "./sandbox-choice.ts";
 import { jobsFor } from "./workers.ts";
 
-/** Calls `use` with what generation needs. The sandbox is opened only if something must be generated. */
+/** Calls `use` with what generation needs. The sandbox is opened only if something must be generated or compiled. */
 export async function withGeneration<T>(
   options: { readonly jobs?: number },
   use: (generation: GenerationOptions) => Promise<T>,
@@ -24,18 +25,22 @@ export async function withGeneration<T>(
 }
 
 /** Brings the generated tests of a package, or of a contest's packages, up to date. Returns the folder.
- * Warnings are left to `contest check`. */
+ * It warns about tests that may differ, and leaves other warnings to `contest check`. */
 export async function generateAll(
   folder: string,
   options: { readonly jobs?: number },
   signal: AbortSignal,
 ): Promise<string> {
-  const [{ packageFolders }, { generateTests }] = await Promise.all([
+  const [{ packageFolders }, { generateTests, MAY_DIFFER }] = await Promise.all([
     import("../../../src/packages/check/index.ts"),
     import("../../../src/packages/generate/index.ts"),
   ]);
   await withGeneration(options, async (generation) => {
-    for (const each of await packageFolders(folder)) await generateTests(each, { ...generation, signal }, () => {});
+    for (const each of await packageFolders(folder))
+      await generateTests(each, { ...generation, signal }, ({ file, message }) => {
+        if (message.startsWith(MAY_DIFFER))
+          process.stderr.write(`warning: ${printable(`${path.join(each, file)}: ${message}`)}\n`);
+      });
   });
   return folder;
 }

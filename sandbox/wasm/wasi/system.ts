@@ -37,7 +37,7 @@ export class WasiSystem {
     const { input, limits } = options;
     this.#streams = new StandardStreams(options);
     this.#files = filesOfRun(input, limits.stdoutBytesMax);
-    this.#arguments = ["program", ...input.args];
+    this.#arguments = [input.programName ?? "program", ...input.args];
     this.#calls = new DescriptorCalls(this.#host, this.#streams, this.#files);
   }
 

@@ -11,6 +11,7 @@ import { generateTests, type GenerationOptions } from "../generate/index.ts";
 import { readPackage } from "../package.ts";
 import { compareNames, scanPackage } from "../tree.ts";
 import { type Finding, Findings, type Report, sortedFindings } from "./finding.ts";
+import { checkCompiling } from "./rules/compiling.ts";
 import { checkContestRules } from "./rules/contest.ts";
 import { checkDecimals } from "./rules/decimals.ts";
 import { checkForDocker } from "./rules/docker.ts";
@@ -34,7 +35,7 @@ export interface CheckedContest {
 export interface ContestCheckOptions extends CheckOptions {
   /** Replaces {@link checkPackage}, so that a caller that checks repeatedly can cache unchanged packages. */
   readonly checkPackage?: typeof checkPackage;
-  /** With it, the packages' generated tests are brought up to date first. */
+  /** With it, the packages' generated tests are brought up to date first, and their checkers are compiled. */
   readonly generation?: GenerationOptions;
 }
 
@@ -78,6 +79,8 @@ export async function checkContest(
     const isLimited = named?.timeLimitSource === "package";
     findings.push(...checked.findings.filter(({ rule }) => !(isLimited && rule === "time-limit-missing")));
     if (named !== undefined) packages.push(named);
+    if (named !== undefined && generation !== undefined)
+      findings.push(...(await checkCompiling(named, generation, options, folder === root ? "" : basename(folder))));
   }
   if (read !== undefined) {
     const lines = keyLines(await readFile(join(read.directory, "contest.yaml"), "utf8").catch(ifMissing("")));

@@ -63,7 +63,7 @@ function fail(message: string): never {
 
 /** @throws PackageError */
 export function readGeneratorsYaml(text: string, constants: Constants, warn: Warn): GenerationPlan {
-  const { document, errors } = parseYamlText(text);
+  const { document, errors } = parseYamlText(text, { merge: true });
   for (const { message, line } of errors) cannotGenerate(message, { file: GENERATORS_YAML, line });
   let root: unknown;
   try {

@@ -7,4 +7,5 @@
  */
 export { GENERATION_RECORD, generateTests } from "./package-tests.ts";
 export { shellWords } from "../scoring.ts";
-export { Generation, type GenerationOptions } from "./runs.ts";
+export { compileJudgingPrograms } from "./judging-programs.ts";
+export { Generation, type GenerationOptions, MAY_DIFFER } from "./runs.ts";

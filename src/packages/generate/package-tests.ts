@@ -27,6 +27,10 @@ import { packageIgnoresPrompts } from "../ignored-prompts.ts";
 
 export const GENERATION_RECORD = "generators/generated.json";
 const PLAN_BYTES_MAX = 4 * 1024 * 1024;
+/** Raise it when a corrected sandbox makes generators write other tests, so that the old ones are renewed. */
+const SANDBOX_VERSION = "2";
+/** The files that a statement shows instead of a sample's input and answer. */
+const SHOWN_FILES = ["interaction", "out", "in.statement", "ans.statement"];
 const SEED = /\{seed(?::\d+)?\}/g;
 const JUDGED = /^(?:sample|secret)\//;
 const AT_PLAN = { file: GENERATORS_YAML };
@@ -68,9 +72,15 @@ export async function generateTests(directory: string, options: GenerationOption
   if (inputs.length > 0 && (isComplete || isRenamed)) return 0;
   const needsAnswers =
     !yaml.interactive && !yaml.multiPass && (yaml.communication === undefined || tree.hasDirectory("output_validator"));
-  const generation = new Generation({ ignoresPrompts: await packageIgnoresPrompts(directory), ...options });
+  const generation = new Generation({ ignoresPrompts: await packageIgnoresPrompts(directory), ...options }, warn);
   const writer = new TestWriter(tree, plan, yaml.constants, generation, await readRecord(tree));
-  return await writer.write(needsAnswers);
+  const written = await writer.write(needsAnswers, yaml.interactive && !yaml.multiPass);
+  for (const { id } of yaml.multiPass ? writer.unshownSamples() : [])
+    warn({
+      file: `data/${id}.in`,
+      message: 'is shown as it is, because passes are not recorded; give the test an "interaction"',
+    });
+  return written;
 }
 
 async function readRecord(tree: PackageTree): Promise<Written> {
@@ -111,7 +121,7 @@ class TestWriter {
     this.#record = record;
   }
 
-  async write(needsAnswers: boolean): Promise<number> {
+  async write(needsAnswers: boolean, needsInteractions: boolean): Promise<number> {
     const { tests, settings, included } = this.#plan;
     try {
       for (const [path, text] of settings) await this.#put(path, hashOf(text), Buffer.from(text));
@@ -127,6 +137,7 @@ class TestWriter {
       for (const [id, original] of included)
         for (const extension of ["in", "ans", "yaml", "args"])
           await this.#repeat(`${original}.${extension}`, `${id}.${extension}`);
+      if (needsInteractions) await this.#interactions();
       for (const path of this.#record.keys()) if (!this.#wanted.has(path)) await this.#remove(path);
     } catch (error) {
       // An old answer must not stay beside a new input.
@@ -163,7 +174,7 @@ class TestWriter {
     const files = program && (await filesNamedBy(this.#tree, folderOf(program.path), program, args));
     const parts = [
       ...Object.entries({ ...files, ...given }).flat(),
-      ...(program?.sources.map(({ bytes }) => bytes) ?? []),
+      ...(program === undefined ? [] : [SANDBOX_VERSION, ...program.sources.map(({ bytes }) => bytes)]),
     ];
     const recipe = hashOf(`${command} ${seed} ${retries}`, ...parts);
     const own = TEST_FILES.filter((extension) => this.#record.get(`${id}.${extension}`)?.[0] === recipe);
@@ -240,21 +251,10 @@ class TestWriter {
       const path = `${id}.ans`;
       if (!needsAnswers) await this.#put(path, "empty", NOTHING);
       if (!needsAnswers || solution === null || (this.#tree.has(`data/${path}`) && !this.#record.has(path))) continue;
-      const accepted = programsIn(this.#tree, "submissions/accepted");
       const submission =
-        solution === undefined ? accepted.find(({ language }) => language !== undefined) : this.#programAt(solution);
-      if (submission === undefined)
-        cannotGenerate(
-          solution === undefined
-            ? "the answers need a solution in submissions/accepted"
-            : `the solution "${solution}" is missing`,
-          AT_PLAN,
-        );
-      const files = [...submission.files, ...this.#tree.below("include").map((entry) => entry.path)];
-      const sources = await Promise.all(
-        files.map(async (file) => constantsInFile(await this.#tree.read(file, SOURCE_BYTES_MAX), this.#constants)),
-      );
+        this.#solution(solution) ?? cannotGenerate("the answers need a solution in submissions/accepted", AT_PLAN);
       const settings = this.#generation.ignoresPrompts ? ["ignore_prompts"] : [];
+      const sources = await this.#sourcesOf(submission.files);
       const recipe = hashOf((await this.#read(`${id}.in`)) ?? NOTHING, ...sources, ...settings, ...signature);
       this.#wanted.add(path);
       if (this.#tree.has(`data/${path}`) && this.#record.get(path)?.[0] === recipe) continue;
@@ -270,6 +270,52 @@ class TestWriter {
         await this.#generation.answer({ problem, tree: this.#tree, submission }, input, id),
       );
     });
+  }
+
+  /** The solution at this path, or else the first accepted one. */
+  #solution(path: string | undefined): FoundProgram | undefined {
+    if (path === undefined)
+      return programsIn(this.#tree, "submissions/accepted").find(({ language }) => language !== undefined);
+    return this.#programAt(path) ?? cannotGenerate(`the solution "${path}" is missing`, AT_PLAN);
+  }
+
+  /** The contents of these files and of the graders. */
+  async #sourcesOf(files: readonly string[]): Promise<Uint8Array[]> {
+    const all = [...files, ...this.#tree.below("include").map((entry) => entry.path)];
+    return await Promise.all(
+      all.map(async (file) => constantsInFile(await this.#tree.read(file, SOURCE_BYTES_MAX), this.#constants)),
+    );
+  }
+
+  /** The samples for which the package does not say what contestants see. */
+  unshownSamples(): PlannedTest[] {
+    const has = (path: string): boolean =>
+      this.#wanted.has(path) || (this.#tree.has(`data/${path}`) && !this.#record.has(path));
+    return this.#plan.tests.filter(
+      ({ id }) => id.startsWith("sample/") && !SHOWN_FILES.some((extension) => has(`${id}.${extension}`)),
+    );
+  }
+
+  /** An interactor's input is often its secret, so samples show a conversation with the solution instead. */
+  async #interactions(): Promise<void> {
+    for (const { id, solution } of this.unshownSamples()) {
+      const submission = solution === null ? undefined : this.#solution(solution);
+      if (submission === undefined) continue;
+      const { problem } = await readPackage(this.#tree.directory);
+      const interactor = "program" in problem.validator ? problem.validator.program.files : [];
+      const test = await Promise.all(
+        ["in", "ans"].map(async (extension) => (await this.#read(`${id}.${extension}`)) ?? NOTHING),
+      );
+      const recipe = hashOf(...test, ...(await this.#sourcesOf([...submission.files, ...interactor])));
+      const path = `${id}.interaction`;
+      this.#wanted.add(path);
+      if (this.#tree.has(`data/${path}`) && this.#record.get(path)?.[0] === recipe) continue;
+      await this.#put(
+        path,
+        recipe,
+        Buffer.from(await this.#generation.interaction({ problem, tree: this.#tree, submission }, id)),
+      );
+    }
   }
 
   async #repeat(from: string, to: string): Promise<void> {

@@ -42,6 +42,12 @@ export function generatorNamed(tree: PackageTree, folder: string, ...names: read
   return (files.find(({ name }) => languageOfFile(name) !== undefined) ?? files[0])?.path;
 }
 
+/** By the file's extension, or by the first line of a script. */
+export async function languageOfProgram(tree: PackageTree, path: string): Promise<Language | undefined> {
+  const head = await tree.readHead(path, LINK_BYTES_MAX);
+  return languageOfFile(path) ?? (/^#!.*(?:python|pypy)/.test(head) ? "python3" : undefined);
+}
+
 /**
  * Reads the program whose main file is `path`, with the headers and modules that it uses. `others` are further files
  * that belong to it. With `followsLinks`, sources may be links out of the package, as shared headers often are.
@@ -53,7 +59,7 @@ export async function readGenerator(
   { others = [], followsLinks = false }: { readonly others?: readonly string[]; readonly followsLinks?: boolean } = {},
 ): Promise<GeneratorProgram> {
   const head = await tree.readHead(path, LINK_BYTES_MAX);
-  const language = languageOfFile(path) ?? (/^#!.*(?:python|pypy)/.test(head) ? "python3" : undefined);
+  const language = await languageOfProgram(tree, path);
   if (language === undefined) {
     const kind =
       /\.(?:sh|bash|bat|cmd)$/.test(path) || /^#!.*sh\b/.test(head)

@@ -6,10 +6,10 @@ import type { Problem } from "../../model/problem.ts";
 import { markedToUtf8 } from "../../model/text.ts";
 import type { Verdict } from "../../model/verdict.ts";
 import { SOURCE_BYTES_MAX } from "../bounds.ts";
+import type { Warn } from "../errors.ts";
 import type { PackageSubmission } from "../model.ts";
 import { clashingNames, systemHeaders, UNNAMED_TESTLIB } from "../polygon/testlib-adapter.ts";
 import type { PackageTree } from "../tree.ts";
-import { withGccArgumentOrder } from "./argument-order.ts";
 import { cannotGenerate, type GeneratorProgram, type NamedFile, nameOf } from "./programs.ts";
 import { mistakeInArguments } from "../../model/functions/test-mistakes.ts";
 
@@ -26,6 +26,12 @@ const FAILURES: Readonly<Partial<Record<Verdict, string>>> = {
   WA: "was rejected",
 };
 const TESTLIB_INCLUDE = /^#include "testlib\.h"/m;
+const PRIVATE_TESTLIB = "dikast-testlib.h";
+/** Compilers tag the warnings about code that can give another result outside the sandbox. */
+const DIFFERENCE = /^(.{0,300}?)warning: (.{1,500}) \[differs\]$/gm;
+export const MAY_DIFFER = "may make other tests here than with the package's own tools";
+const CLOCK_SEED =
+  /^[^/#\n]{0,200}(?:\brandom_device\b|\btime ?\((?:0|NULL|nullptr)\)|\btime_since_epoch\b|\bseed\((?:time\b|\))|\burandom\()/m;
 const NOTHING = new Uint8Array(0);
 
 interface Compiled {
@@ -38,11 +44,22 @@ interface Ended {
   readonly compileLog: string;
 }
 
+interface SolutionReport {
+  readonly id: string;
+  readonly verdict: Verdict;
+  readonly answer?: Uint8Array;
+  readonly remark: string;
+  readonly stderr: Uint8Array;
+  readonly turns: readonly { readonly from: "judge" | "submission"; readonly bytes: Uint8Array }[] | null;
+  readonly isCut: boolean;
+}
+
 /** The part of a sandbox that generation needs. */
 export interface GeneratingSandbox {
   readonly profile: { readonly languages: readonly Language[] };
   run(
     task: Compiled & {
+      readonly programName?: string;
       readonly args: readonly string[];
       readonly files: Readonly<Record<string, Uint8Array>>;
       readonly writesFiles: true;
@@ -58,22 +75,18 @@ export interface GeneratingSandbox {
       readonly problem: Problem;
       readonly packageDirectory: string;
       readonly tests: "samples";
-      readonly ownInput: Uint8Array;
-      readonly makesAnswer: true;
+      readonly ownInput?: Uint8Array;
+      readonly makesAnswer?: true;
     },
     options: {
       readonly signal?: AbortSignal;
-      readonly onTest: (report: {
-        readonly answer?: Uint8Array;
-        readonly remark: string;
-        readonly stderr: Uint8Array;
-      }) => void;
+      readonly onTest: (report: SolutionReport) => void;
     },
   ): Promise<Ended>;
 }
 
 export interface GenerationOptions {
-  /** Called only if something must be generated. */
+  /** Called only if something must be generated or compiled. */
   readonly sandbox: () => Promise<GeneratingSandbox>;
   /** How many programs run at once. The default is 1. */
   readonly jobs?: number;
@@ -106,8 +119,12 @@ export class Generation {
   readonly #options: GenerationOptions;
   /** The versions of each generator that have not failed to compile, with the best one first. */
   readonly #versions = new WeakMap<GeneratorProgram, readonly (readonly NamedFile[])[]>();
+  readonly #warn: Warn;
+  readonly #warned = new Set<string>();
 
-  constructor(options: GenerationOptions) {
+  /** `warn` hears of programs that may write other tests here than with the package's own tools. */
+  constructor(options: GenerationOptions, warn: Warn = () => {}) {
+    this.#warn = warn;
     this.#options = options;
   }
 
@@ -116,12 +133,29 @@ export class Generation {
     const { language, path } = program;
     const sandbox = await this.#sandboxFor(language, path);
     const limits = { timeLimitMs: TIME_MS, memoryLimitMiB: MEMORY_MIB, outputLimitMiB: OUTPUT_MIB };
-    const task = { language, args, files, writesFiles: true, stdin: NOTHING, ...limits } as const;
+    // BAPCtools' validation.h generates instead of validating if its path leads through the folder of generators.
+    const task = {
+      language,
+      programName: `/${path}`,
+      args,
+      files,
+      writesFiles: true,
+      stdin: NOTHING,
+      ...limits,
+    } as const;
     const versions = this.#versions.get(program) ?? versionsOf(program);
     this.#versions.set(program, versions);
     const sources = versions[0] ?? program.sources;
     const run = await sandbox.run({ ...task, sources }, this.#signal);
-    if (run.verdict === "AC") return run;
+    if (run.verdict === "AC") {
+      this.#reportDifferences(run, path);
+      if (CLOCK_SEED.test(new TextDecoder().decode(program.sources[0]?.bytes)))
+        this.#warnOnce(
+          path,
+          "it seems to take a seed from the clock or the system, which give the same one in every run here",
+        );
+      return run;
+    }
     if (run.verdict === "CE" && versions.length > 1) {
       this.#versions.set(program, versions.slice(1));
       return await this.generate({ program, args, files });
@@ -131,9 +165,33 @@ export class Generation {
   }
 
   /** The answer to a test. @throws PackageError that names the solution and the test. */
-  async answer({ problem, tree, submission }: ModelSolution, input: Uint8Array, test: string): Promise<Uint8Array> {
-    const mistake = problem.function && mistakeInArguments(input, problem.function.signature);
+  async answer(model: ModelSolution, input: Uint8Array, test: string): Promise<Uint8Array> {
+    const mistake = model.problem.function && mistakeInArguments(input, model.problem.function.signature);
     if (mistake !== undefined) return cannotGenerate(mistake, { file: `data/${test}.in` });
+    const reportOn = await this.#judge(model, { ownInput: input, makesAnswer: true });
+    return reportOn(test).answer ?? NOTHING;
+  }
+
+  /** The text of a sample's `.interaction` file. @throws PackageError that names the solution and the test. */
+  async interaction(model: ModelSolution, test: string): Promise<string> {
+    const { turns, isCut } = (await this.#judge(model, {}))(test);
+    const file = `data/${test}.interaction`;
+    if (isCut) this.#warn({ file, message: "has only the start of the conversation, which is too long to show" });
+    const lines = (turns ?? []).flatMap(({ from, bytes }) =>
+      new TextDecoder()
+        .decode(bytes)
+        .replace(/\n$/, "")
+        .split("\n")
+        .map((line) => `${from === "judge" ? "<" : ">"}${line}\n`),
+    );
+    return lines.join("");
+  }
+
+  /** Runs the solution on one input, or else on the samples. The returned function throws if it failed on that test. */
+  async #judge(
+    { problem, tree, submission }: ModelSolution,
+    input: { readonly ownInput?: Uint8Array; readonly makesAnswer?: true },
+  ): Promise<(test: string) => SolutionReport> {
     const { files, language } = submission;
     const path = files[0] ?? "submissions";
     if (language === undefined) return cannotGenerate("is not in a supported language", { file: path });
@@ -154,18 +212,27 @@ export class Generation {
     };
     const prompts = this.ignoresPrompts && { ignoresPrompts: true as const };
     const task = { language, sources, problem: { ...rest, limits, ...prompts }, packageDirectory: tree.directory };
-    let [answer, log]: [Uint8Array, string] = [NOTHING, ""];
+    const reports: SolutionReport[] = [];
     const result = await sandbox.judge(
-      { ...task, tests: "samples", ownInput: input, makesAnswer: true },
-      {
-        ...this.#signal,
-        onTest: (report) => {
-          answer = report.answer ?? NOTHING;
-          log = `${report.remark}\n${textOf(report.stderr)}`;
-        },
-      },
+      { ...task, tests: "samples", ...input },
+      { ...this.#signal, onTest: (report) => void reports.push(report) },
     );
-    return result.verdict === "AC" ? answer : failed(result, ` on the test ${test}`, log, path);
+    this.#reportDifferences(result, path);
+    return (test) => {
+      const report = reports.find(({ id }) => input.ownInput !== undefined || id === test);
+      if (report?.verdict === "AC") return report;
+      const log = report === undefined ? "" : `${report.remark}\n${textOf(report.stderr)}`;
+      return failed({ ...result, verdict: report?.verdict ?? result.verdict }, ` on the test ${test}`, log, path);
+    };
+  }
+
+  #reportDifferences({ compileLog }: Ended, file: string): void {
+    for (const [, place = "", message = ""] of compileLog.matchAll(DIFFERENCE)) this.#warnOnce(file, place + message);
+  }
+
+  #warnOnce(file: string, reason: string): void {
+    if (!this.#warned.has(file + reason)) this.#warn({ file, message: `${MAY_DIFFER}: ${reason}` });
+    this.#warned.add(file + reason);
   }
 
   /** Works through the items, several at a time. It stops at the first failure. */
@@ -201,8 +268,7 @@ export class Generation {
 }
 
 function versionsOf(program: GeneratorProgram): readonly (readonly NamedFile[])[] {
-  const ordered = withGccArgumentOrder(program);
-  return [...new Set([withPrivateTestlib(ordered), ordered, program.sources])];
+  return [...new Set([withPrivateTestlib(program.sources), program.sources])];
 }
 
 /** In an unnamed namespace, the unused parts of testlib.h are not compiled, which halves the time. */
@@ -214,7 +280,8 @@ function withPrivateTestlib(sources: readonly NamedFile[]): readonly NamedFile[]
   const library = Buffer.from(testlib.bytes).toString("latin1");
   const renamed = clashingNames(library).map((name) => `#define ${name} testlib_${name}\n`);
   const include = `#include <bits/stdc++.h>\n${systemHeaders([library])}\n${renamed.join("")}${UNNAMED_TESTLIB}`;
-  return [{ name: main.name, bytes: Buffer.from(text.replace(TESTLIB_INCLUDE, include), "latin1") }, ...others];
+  const bytes = Buffer.from(text.replace(TESTLIB_INCLUDE, `#include "${PRIVATE_TESTLIB}"`), "latin1");
+  return [{ name: main.name, bytes }, ...others, { name: PRIVATE_TESTLIB, bytes: Buffer.from(include) }];
 }
 
 function failed({ verdict, compileLog }: Ended, where: string, log: string, file: string): never {

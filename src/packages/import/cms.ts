@@ -286,10 +286,12 @@ function statedSubtasks(draft: Draft, type: YamlValue, parameters: YamlValue, te
   });
 }
 
-/** Call it after setting the checker. */
+/** Call it after setting the checker or manager. */
 export function checkGroupType(draft: Draft, type: YamlValue): void {
   if (type.string() !== "GroupMin" && type.string() !== "GroupMul")
     unsupported(`the score type ${type.string()} is not supported`, type.position.file);
-  if (type.string() === "GroupMul" && draft.checker !== undefined)
-    draft.warn("GroupMul is scored like GroupMin, which differs if the checker gives several tests partial scores");
+  if (type.string() === "GroupMul" && (draft.checker ?? draft.communication) !== undefined)
+    draft.warn(
+      `GroupMul is scored like GroupMin, which differs if the ${draft.checker ? "checker" : "manager"} gives several tests partial scores`,
+    );
 }

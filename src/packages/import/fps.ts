@@ -66,7 +66,6 @@ function readItem(item: XmlElement, id: string, position: string): Draft {
   if (samples.length + tests.length === 0) unsupported(`"${title}" has no tests${remote}`, position);
   (tests.length > 0 ? draft.examples : draft.samples).push(...samples);
   draft.tests = tests.length > 0 ? tests : samples;
-  if (tests.length === 0) draft.warn("the file has no tests for this problem, so only its sample is judged");
   if (tests.some(({ name }) => /\[\d+\]/.test(name)))
     draft.warn("the points in the tests' names are not carried over; a submission must pass every test");
   for (const [name, convention] of [

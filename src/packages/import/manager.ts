@@ -2,28 +2,17 @@
 import type { Communication } from "../../model/problem.ts";
 import { SOURCE_BYTES_MAX } from "../bounds.ts";
 import { MANAGER_FOLDER } from "../communication.ts";
-import { folderOf, nameOf, readGenerator } from "../generate/programs.ts";
-import { languageOfFile } from "../../model/language.ts";
+import { folderOf, languageOfProgram, nameOf, readGenerator } from "../generate/programs.ts";
 import type { PackageTree } from "../tree.ts";
 import { type Draft, SOURCE, unsupported } from "./draft.ts";
 import { bytesOf } from "./write.ts";
 
 /** What instances write to the manager counts as their output here, but CMS does not limit it. */
 const OUTPUT_MIB = 256;
-const SIGNALS_FILE = "dikast-signals.h";
-const SIGNALS = `// Made by "dikast contest import". The sandbox has no sigaction, and a broken pipe never raises a signal there.
-#include <signal.h>
-struct dikast_sigaction { void (*sa_handler)(int); int sa_mask, sa_flags; };
-static inline int dikast_sigaction(int number, const struct dikast_sigaction* action, struct dikast_sigaction* old) {
-    return (void)number, (void)action, (void)old, 0;
-}
-#define sigaction dikast_sigaction
-#define sigemptyset(set) ((void)(set), 0)
-`;
 
 /** Uses the program at `path` as the manager, with the headers or modules that it needs. */
 export async function setManager(draft: Draft, tree: PackageTree, path: string, rules: Communication): Promise<void> {
-  const language = languageOfFile(path);
+  const language = await languageOfProgram(tree, path);
   if (language !== "c" && language !== "cpp" && language !== "python3")
     unsupported("only managers with source code in C, C++ or Python can be imported", path);
   // A header's functions may be in a source file of its name.
@@ -44,12 +33,9 @@ export async function setManager(draft: Draft, tree: PackageTree, path: string, 
     )
   )
     unsupported("uses threads, select or poll, but a manager here can wait for only one pipe at a time", path);
-  const needsSignals = language !== "python3" && texts.some((text) => /\bsigaction\b/.test(text));
-  if (needsSignals) draft.files.set(`${MANAGER_FOLDER}/${SIGNALS_FILE}`, SIGNALS);
   for (const [index, { name, bytes }] of sources.entries()) {
-    const start = index === 0 && needsSignals ? `#include "${SIGNALS_FILE}"\n` : "";
     const target = index === 0 && language === "python3" && sources.length > 1 ? "__main__.py" : name;
-    draft.files.set(`${MANAGER_FOLDER}/${target}`, Buffer.concat([Buffer.from(start), bytes]));
+    draft.files.set(`${MANAGER_FOLDER}/${target}`, bytes);
   }
   draft.read.push(
     ...tree

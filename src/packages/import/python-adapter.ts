@@ -52,7 +52,8 @@ def finish(share, message):
     leave(42 if share >= 1 else 43)
 `;
 
-export function pythonAdapter(call: CheckerCall): string {
+/** @param share replaces the convention's expression for the share of the points. */
+export function pythonAdapter(call: CheckerCall, share = SHARES[call.convention]): string {
   const words = argumentsOf(call).map((word) => {
     if (typeof word !== "string") return JSON.stringify(word.text);
     return word === "points" ? "str(whole_points)" : word;
@@ -121,7 +122,7 @@ code &= 255
 for stream in streams:
     if not stream.closed:
         stream.flush()
-share = ${SHARES[call.convention]}
+share = ${share}
 message = text_of(report) + text_of(errors) + text_of(printed)
 for name in output, printed, errors, report, score:
     if os.path.exists(name):

@@ -1,11 +1,12 @@
 /** Finds the problems in a folder, zip or FPS file, in any mixture, and converts those that are in another format. */
 import { cp, mkdtemp, readdir, readFile, realpath } from "node:fs/promises";
 import { basename, dirname, join, parse } from "node:path";
-import { exists, statOf } from "../../files/index.ts";
+import { exists, ifMissing, statOf } from "../../files/index.ts";
 import type { FileAccount, ImportSummary } from "../../model/problem-summary.ts";
 import { isZipFile, unpackPackageZip, ZipError } from "../archive/index.ts";
 import { formatWarning, PackageError } from "../errors.ts";
-import { generateTests, Generation, type GenerationOptions } from "../generate/index.ts";
+import { compileJudgingPrograms, generateTests, Generation, type GenerationOptions } from "../generate/index.ts";
+import type { ProblemPackage } from "../model.ts";
 import { readPackage } from "../package.ts";
 import { importPolygon, PolygonError } from "../polygon/index.ts";
 import { scanPackage } from "../tree.ts";
@@ -32,6 +33,7 @@ const DEPTH_MAX = 6;
 /** The largest public problem sets have a few thousand problems. */
 const PROBLEMS_MAX = 5_000;
 const REASONS_MAX = 100;
+const NO_HIDDEN_TESTS = "there are no hidden tests; add some to data/secret";
 const READERS = {
   cms: { read: readCms, files: CMS_FILES },
   tps: { read: readTps, files: TPS_FILES },
@@ -42,6 +44,8 @@ const READERS = {
 
 export interface FoundProblem extends ImportSummary {
   readonly directory: string;
+  /** The warnings that must be fixed before the problem can be judged. */
+  readonly errors: readonly string[];
 }
 
 export interface Found {
@@ -58,7 +62,7 @@ export interface Found {
 export interface SearchOptions {
   /** Names of unknown keys and files that are only reported, although they could change verdicts. */
   readonly ignore?: readonly string[];
-  /** Without it, a source that has generators instead of tests is left out. */
+  /** Without it, a source that has generators instead of tests is left out, and no checker is compiled. */
   readonly generation?: GenerationOptions;
 }
 
@@ -207,14 +211,17 @@ class Search implements Found {
     const origin = { format: format.type, source: shown || name };
     if (format.type === "package") return await this.#package({ ...origin, directory: path, id }, name);
     const parent = await this.#newFolder();
-    const generation = this.#generation && new Generation(this.#generation);
+    const differences: string[] = [];
+    const generation =
+      this.#generation && new Generation(this.#generation, (warning) => differences.push(formatWarning(warning)));
     if (format.type === "polygon") {
       const { checker, ...converted } = await importPolygon(path, parent, generation);
-      return this.#add({
-        ...converted,
-        ...origin,
-        summary: summaryOf(await readPackage(converted.directory), checker),
-      });
+      const warnings = [...converted.warnings, ...differences];
+      return await this.#finish(
+        { ...converted, ...origin, warnings, errors: [] },
+        await readPackage(converted.directory),
+        checker,
+      );
     }
     const { read, files: rules } = READERS[format.type];
     const tree = await scanPackage(path);
@@ -228,12 +235,14 @@ class Search implements Found {
       this.#ignored.includes(basename(file)) ? undefined : rules.danger?.(file);
     const files = accountForFiles(tree, usedBy(draft, tree), { ...rules, danger }, (message) => draft.warn(message));
     await planned.generate(draft);
+    for (const message of differences) draft.warn(message);
     await this.#write(draft, parent, { ...origin, files }, name);
   }
 
   /** A package is copied whole, even if it cannot be read, because it can be repaired where it is. */
-  async #package(found: Omit<FoundProblem, "warnings" | "summary">, name: string): Promise<void> {
+  async #package(found: Omit<FoundProblem, "warnings" | "errors" | "summary">, name: string): Promise<void> {
     let problem = found;
+    const errors: string[] = [];
     const warnings =
       problem.id === name ? [] : [`"${name}" was renamed, because short names contain only letters, digits, - _ and .`];
     if (this.#generation !== undefined && (await exists(join(found.directory, "generators", "generators.yaml")))) {
@@ -244,7 +253,7 @@ class Search implements Found {
         warnings.push(formatWarning(warning)),
       ).catch((error: unknown) => {
         if (!(error instanceof PackageError)) throw error;
-        warnings.push(`the tests could not be generated: ${error.message}`);
+        errors.push(`the tests could not be generated: ${error.message}`);
       });
     }
     const read = await readPackage(problem.directory).catch((error: unknown) => {
@@ -252,7 +261,9 @@ class Search implements Found {
       warnings.push(`the package cannot be used yet: ${error.message}`);
     });
     warnings.push(...(read?.warnings.map(formatWarning) ?? []));
-    this.#add({ ...problem, warnings, summary: read ? summaryOf(read, undefined) : null });
+    const hidden = read ? [] : await readdir(join(problem.directory, "data", "secret")).catch(ifMissing([]));
+    if (!read && hidden.length === 0) errors.push(NO_HIDDEN_TESTS);
+    await this.#finish({ ...problem, warnings, errors }, read ?? undefined, undefined);
   }
 
   async #write(
@@ -266,7 +277,23 @@ class Search implements Found {
     const written = await writeDraft(draft, parent);
     const checker =
       draft.communication?.source ?? (draft.checker && (draft.checker.description ?? pathOf(draft.checker.source)));
-    this.#add({ ...written, ...origin, summary: summaryOf(await readPackage(written.directory), checker) });
+    const hasOnlySamples = draft.allTests.every((test) => draft.samples.includes(test));
+    const errors = hasOnlySamples ? ["there are no hidden tests, so only the samples would be judged"] : [];
+    await this.#finish({ ...written, ...origin, errors }, await readPackage(written.directory), checker);
+  }
+
+  /** Adds the problem, with whatever keeps it from being judged. */
+  async #finish(
+    problem: Omit<FoundProblem, "summary">,
+    read: ProblemPackage | undefined,
+    checker: string | undefined,
+  ): Promise<void> {
+    const summary = read === undefined ? null : summaryOf(read, checker);
+    const [warnings, errors] = [[...problem.warnings], [...problem.errors]];
+    if (summary?.tests === 0) errors.push(NO_HIDDEN_TESTS);
+    for (const finding of read && this.#generation ? await compileJudgingPrograms(read, this.#generation) : [])
+      (finding.severity === "error" ? errors : warnings).push(formatWarning(finding));
+    this.#add({ ...problem, warnings: [...warnings, ...errors], errors, summary });
   }
 
   #add(problem: FoundProblem): void {

@@ -110,6 +110,10 @@ export async function readTps(draft: Draft, tree: PackageTree, work: string, pla
   const moduleName = map.get(isExport ? "code" : "name")?.string() ?? draft.id;
   await (isManaged ? readCommunication : readPrograms)(draft, tree, map, moduleName);
   draft.subtasks = isExport ? await exportedSubtasks(draft, tree) : await listedSubtasks(draft, tree, planned);
+  if (map.get("score_mode") === undefined && draft.subtasks.filter(({ points }) => points > 0).length > 1)
+    draft.warn(
+      'CMS counts the best submission for each subtask of a TPS task; for the same scores, set "score_mode: max_subtask" in contest.yaml',
+    );
   const scoreType = map.get("score_type");
   if (scoreType !== undefined) checkGroupType(draft, scoreType);
   for (const folder of ["public", "attachments"]) draft.addFolder(tree, folder, "attachments");

@@ -4,6 +4,7 @@ import { languageOfFile } from "../../model/language.ts";
 import { PolygonError } from "./errors.ts";
 import type { ProgramTraits } from "./groups.ts";
 import type { PolygonProblem, PolygonSource } from "./problem-xml.ts";
+import { writePythonChecker } from "./python-checker.ts";
 import { testlibAdapter, type TestlibProgram } from "./testlib-adapter.ts";
 import type { PackageWriter } from "./writer.ts";
 
@@ -47,11 +48,14 @@ export class TestlibPrograms {
       this.#warn("there is no checker: the default validator compares tokens");
       return;
     }
+    const runsAlone = interactor === undefined && secondRun === undefined;
+    if (runsAlone && checker !== undefined && languageOfFile(checker.path) === "python3")
+      return await writePythonChecker(this.#files, checker.path);
     for (const program of [checker, interactor]) {
       if (program !== undefined && !CPP_TYPE.test(program.type) && languageOfFile(program.path) !== "cpp")
         throw new PolygonError(
           "DIKAST_POLYGON_CHECKER_LANGUAGE",
-          `checkers and interactors in "${program.type}" are not supported, only C++`,
+          `checkers and interactors in "${program.type}" are not supported, only C++${runsAlone ? " and Python" : " in an interactive or run-twice problem"}`,
           { file: program.path },
         );
     }
@@ -77,7 +81,10 @@ export class TestlibPrograms {
       return false;
     };
     return {
-      pointsByChecker: await anyHas([checker, interactor], /\b(?:quitp|_points|_pc|_partially)\b/),
+      pointsByChecker: await anyHas(
+        [checker, interactor],
+        /\b(?:quitp|_points|_pc|_partially)\b|\b(?:exit|quit)\( ?7\b|\b\w{0,20}POINTS\w{0,20} ?= ?7\b/,
+      ),
       checkerAsksGroup: await anyHas([checker], ASKS_GROUP),
       validatorAsksGroup: await anyHas(validators, ASKS_GROUP),
     };

@@ -112,23 +112,36 @@ template <class... Values> static inline std::string message(const char* format,
 `;
 
 function programs(program: TestlibProgram, names: readonly string[], sources: readonly string[]): string[] {
-  const alone = sources.some((source) => IN_STD.test(source)) ? includedAlone : included;
+  const scoped = (name: string, file: string): string => withLocalMacros(included(name, file, names), sources);
+  const alone = (name: string, file: string): string =>
+    sources.some((source) => IN_STD.test(source))
+      ? withLocalMacros(includedAlone(name, file), sources)
+      : scoped(name, file);
   switch (program.type) {
     case "checker":
-      return [alone("checker", program.checker, names), runner("checker", true)];
+      return [alone("checker", program.checker), runner("checker", true)];
     case "validator":
-      return [alone("checker", program.validator, names), runner("checker", true)];
+      return [alone("checker", program.validator), runner("checker", true)];
     case "interactor": {
       const { interactor, checker } = program;
-      const second = checker === undefined ? [] : [included("checker", checker, names)];
+      const second = checker === undefined ? [] : [scoped("checker", checker)];
       return [
-        included("interactor", interactor, names),
+        scoped("interactor", interactor),
         ...second,
         runner("interactor", true),
         runner("checker", checker !== undefined),
       ];
     }
   }
+}
+
+const MACRO_NAME = /#[ \t]{0,99}(?:define|undef)[ \t]{1,99}(\w+)/g;
+
+/** A program's macros, such as `#define int long long`, must reach neither the adapter nor the other program. */
+function withLocalMacros(code: string, sources: readonly string[]): string {
+  const names = [...new Set(sources.flatMap((source) => Array.from(source.matchAll(MACRO_NAME), ([, name]) => name)))];
+  const pragmas = (action: string): string[] => names.map((name) => `#pragma ${action}_macro("${name}")`);
+  return [...pragmas("push"), code, ...pragmas("pop")].join("\n");
 }
 
 /**
@@ -189,11 +202,14 @@ function mainOf({ type }: TestlibProgram): string {
     is_first_run = runs_twice && !std::ifstream(feedback + first_input_name);
     ${type === "checker" ? CHECK : INTERACT}`;
   return `
-int main(int argc, char** argv) {
-    using namespace dikast;
+namespace dikast {
+static int start(int argc, char** argv) {
     phase = Phase::${type};
     ${start}
-}`;
+}
+}  // namespace dikast
+
+int main(int argc, char** argv) { return dikast::start(argc, argv); }`;
 }
 
 const HEAD = `// Made by "dikast contest import": runs a testlib program as a validator of a problem package.
@@ -217,11 +233,9 @@ template <class Result, class... Given> static inline int ended(Result (*program
     if constexpr (std::is_void_v<Result>) return program(given...), 0;
     else return int(program(given...));
 }
-template <class Result> static inline int call(Result (*program)(int, char**), int count, char** arguments) {
-    return ended(program, count, arguments);
-}
-template <class Result> static inline int call(Result (*program)(int, const char**), int count, char** arguments) {
-    return ended(program, count, const_cast<const char**>(arguments));
+template <class Result, class Count, class Words>
+static inline int call(Result (*program)(Count, Words), int count, char** arguments) {
+    return ended(program, Count(count), const_cast<Words>(arguments));
 }
 template <class Result> static inline int call(Result (*program)(), int, char**) { return ended(program); }
 }  // namespace dikast

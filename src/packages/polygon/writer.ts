@@ -22,12 +22,16 @@ export class PackageWriter {
     this.directory = directory;
   }
 
-  /** Copies a program's source as a header, because the adapter includes it. */
-  async source(path: string, to: string): Promise<string> {
+  require(path: string): void {
     if (!this.tree.has(path))
       throw new PolygonError("DIKAST_POLYGON_FILE_MISSING", "is named in problem.xml but is not in the package", {
         file: path,
       });
+  }
+
+  /** Copies a program's source as a header, because the adapter includes it. */
+  async source(path: string, to: string): Promise<string> {
+    this.require(path);
     await this.copy(path, to);
     const copy = await this.target(to);
     if (!to.startsWith("include/")) await writeFile(copy, withExplicitReturn(await readFile(copy, "latin1")), "latin1");
@@ -38,7 +42,11 @@ export class PackageWriter {
     return await this.tree.readHead(path, SOURCE_BYTES_MAX);
   }
 
-  async write(path: string, text: string | undefined, yaml?: Readonly<Record<string, unknown>>): Promise<void> {
+  async write(
+    path: string,
+    text: string | Uint8Array | undefined,
+    yaml?: Readonly<Record<string, unknown>>,
+  ): Promise<void> {
     const file = await this.target(path);
     if (yaml === undefined) return await writeFile(file, text ?? "");
     // Merges these settings with the existing ones.

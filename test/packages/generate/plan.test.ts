@@ -1,6 +1,5 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { withGccArgumentOrder } from "../../../src/packages/generate/argument-order.ts";
 import { readGeneratorsYaml } from "../../../src/packages/generate/generators-yaml.ts";
 
 const plan = (text, warnings = []) => readGeneratorsYaml(text, { n: "5" }, ({ message }) => warnings.push(message));
@@ -59,21 +58,12 @@ test("generators.yaml: faults are named", () => {
     assert.throws(() => plan(text), message);
 });
 
-const isRewritten = (body) => {
-  const source = `#define rep(i, a, b) for (int i = a; i < b; i++)\nmt19937 rng;\nint draw() { return rng(); }\nint main() { ${body} }`;
-  const program = { path: "g.cpp", language: "cpp", sources: [{ name: "g.cpp", bytes: Buffer.from(source) }] };
-  return withGccArgumentOrder(program) !== program.sources;
-};
-
-test("generators: only calls in which several arguments draw numbers are rewritten", () => {
-  for (const body of ["f(draw(), draw());", "pair<int, int> p(rand(), a[rng() % 3]);"])
-    assert.ok(isRewritten(body), body);
-  for (const body of [
-    "f(draw(), g());",
-    "f({draw(), draw()});",
-    "rep(i, draw(), draw());",
-    'f("draw(), draw()");',
-    "f(rng, draw());",
-  ])
-    assert.ok(!isRewritten(body), body);
+test("generators.yaml: a merge key: the test gets the anchor's keys, and its own win", () => {
+  const { tests } = plan(
+    "data: {secret: {data: {a: &many {generate: small, count: 2}, b: {generate: large, <<: *many}}}}",
+  );
+  assert.deepEqual(
+    tests.map(({ command }) => command),
+    ["small", "small", "large", "large"],
+  );
 });

@@ -56,7 +56,7 @@ test("import: a manager that cannot run here is named", async (t) => {
 
 test("import: a communication task's manager, checker and sample inputs are not in the contestants' secret part", async (t) => {
   const problem = await problemOf(t, { ...TPS, "checker/checker.cpp": MAIN });
-  assert.match(JSON.stringify(problem), /manager\/dikast-signals\.h.*output_validator\/main\.cpp/);
+  assert.match(JSON.stringify(problem), /manager\/manager\.cpp.*output_validator\/main\.cpp/);
   const part = statementPartOf(problem);
   assert.doesNotMatch(JSON.stringify(part.problem), /manager\/|output_validator\/|data\//);
   const paths = ["manager/manager.cpp", "data/sample/1.in", "include/cpp/stub.cpp"];
@@ -68,4 +68,15 @@ test("import: a header that only the manager uses is neither handed out nor take
   const { communication, includes } = await problemOf(t, { ...TPS, ...manager, "grader/cpp/sum.h": "int sum();" });
   assert.equal(communication.io, "standard");
   assert.deepEqual(includes[0].files, ["include/cpp/stub.cpp", "include/cpp/sum.h"]);
+});
+
+test("import: scoring that differs from CMS's is reported", async (t) => {
+  const { warnings } = await importTree(t, {
+    ...TPS,
+    "problem.json": '{"name": "sum", "type": "Communication", "score_type": "GroupMul"}',
+    "subtasks.json": '{"subtasks": {"small": {"index": 0, "score": 40}, "all": {"index": 1, "score": 60}}}',
+    "tests/mapping": "small 0\nall 1\n",
+  });
+  assert.match(warnings, /set "score_mode: max_subtask"/);
+  assert.match(warnings, /GroupMul .* if the manager/);
 });
