@@ -12,6 +12,7 @@ export const LICENSES = ["cc by-sa", "cc by", "cc0", "public domain", "education
 export const FIXES: Readonly<Record<string, Fix>> = {
   "time-limit-missing": BUTTON,
   "tolerance-missing": BUTTON,
+  "prompt-in-answer": BUTTON,
   "case-ignored": BUTTON,
   "layout-ignored": BUTTON,
   "line-ends": BUTTON,

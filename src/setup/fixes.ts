@@ -21,6 +21,7 @@ import { cannotFix } from "./errors.ts";
 import { USUAL_TOLERANCE } from "../model/tolerance.ts";
 import { setTolerance, addCheckerFlag } from "./package-edits.ts";
 import { editedYaml, withValue } from "./yaml-edit.ts";
+import { promptsInAnswers } from "../packages/check/index.ts";
 
 export interface FixInput {
   /** What was chosen or typed. */
@@ -48,6 +49,7 @@ export const PACKAGE_FIXES: Readonly<Record<string, Edit>> = {
       bytes.toString("latin1", 0, 3) === "\u00EF\u00BB\u00BF" ? bytes.subarray(3) : bytes,
     ),
   "tolerance-missing": async (read) => void (await setTolerance(read, USUAL_TOLERANCE)),
+  "prompt-in-answer": removePrompts,
   "case-ignored": async (read) => void (await addCheckerFlag(read, "case_sensitive")),
   "layout-ignored": async (read) => void (await addCheckerFlag(read, "line_by_line")),
   "uuid-missing": newUuid,
@@ -115,6 +117,16 @@ async function changeTests(read: ProblemPackage, change: (bytes: Buffer) => Buff
     const before = await readFile(place);
     const after = change(before);
     if (!after.equals(before)) await writeAtomic(place, after);
+  }
+}
+
+async function removePrompts(read: ProblemPackage): Promise<void> {
+  // Latin-1 keeps every other byte as it is.
+  const prompts = (await promptsInAnswers(read)).map((prompt) => Buffer.from(prompt).toString("latin1"));
+  for (const { answerFile } of testsOf(read.problem.root)) {
+    const before = await readFile(at(read, answerFile), "latin1");
+    const after = prompts.reduce((text, prompt) => text.replaceAll(prompt, ""), before);
+    if (after !== before) await writeAtomic(at(read, answerFile), Buffer.from(after, "latin1"));
   }
 }
 

@@ -1,5 +1,6 @@
 /** A teacher writes exercises for a new class and follows the page's advice. The real sandbox marks the attempts. */
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { after, test } from "node:test";
 import { verifyPackage } from "../../bin/commands/contest/verification.ts";
@@ -118,4 +119,27 @@ test("beginners: a checker that accepts an empty output is reported, and a sound
     (await sandbox.judge({ ...task, language: "python3", sources, tests: "all" })).compileLog,
     /prompt "n\?"/,
   );
+});
+
+test("beginners: a prompt in dropped answers is reported and removed, but a label that looks like it stays", async (t) => {
+  const { ask, drop, making } = await setupRig(t);
+  await ask("make", { name: "9A", isClass: true });
+  for (const [id, solution] of [
+    ["prompt", 'print(int(input("Größe: ")) ** 2)'],
+    ["label", 'print("Größe:", int(input("Größe: ")) ** 2)'],
+  ])
+    await drop({
+      [`${id}/problem.yaml`]: `name: ${id}\n`,
+      [`${id}/submissions/accepted/a.py`]: solution,
+      [`${id}/data/secret/1.in`]: "4\n",
+      [`${id}/data/secret/1.ans`]: "Größe: 16\n",
+    });
+  const rule = "prompt-in-answer";
+  const warned = async () =>
+    (await making()).problems.filter(({ findings }) => findings.some((each) => each.rule === rule)).map(({ id }) => id);
+  assert.deepEqual(await warned(), ["prompt"]);
+  // tidy-allow: the released name of the operation
+  await ask("mend", { problem: "prompt", rule });
+  assert.deepEqual(await warned(), []);
+  assert.equal(await readFile(path.join((await making()).folder, "prompt/data/secret/1.ans"), "utf8"), "16\n");
 });

@@ -18,6 +18,7 @@ import { checkForDocker } from "./rules/docker.ts";
 import { checkLimits, checkSubmissions, checkValidators } from "./rules/judging.ts";
 import { checkLayout } from "./rules/layout.ts";
 import { checkMetadata } from "./rules/metadata.ts";
+import { checkPrompts } from "./rules/prompts.ts";
 import { checkStatements } from "./rules/statements.ts";
 import { checkTests } from "./rules/test-files.ts";
 import { type CheckOptions, keyLines, subjectOf } from "./subject.ts";
@@ -90,6 +91,7 @@ export async function checkContest(
     const ofPackages = new Set(read.problems.map((problem) => problem.id));
     const own = read.warnings.filter((warning) => !ofPackages.has(warning.file.split("/")[0] ?? ""));
     if (folders[0] !== root) reportWarnings(own, whole.report);
+    await checkPrompts(read, whole.report);
     await checkForgotten(read, whole.report);
   }
   return { findings: sortedFindings([...withoutEchoes(whole.list(), findings), ...findings]), contest: read, packages };

@@ -26,3 +26,4 @@ export {
 } from "./input-validators.ts";
 export { readValidationTests, type ValidationTest } from "./validation-tests.ts";
 export type { CheckOptions } from "./subject.ts";
+export { promptsInAnswers } from "./rules/prompts.ts";

@@ -82,7 +82,9 @@ export function Control({ label, row, making, onChange }: ControlProps) {
           class="input"
           aria-label={label}
           spellcheck={false}
-          value={(typeof written === "string" ? [written] : (written ?? [])).join("\n")}
+          // A list that is refused stays in the field, to be corrected.
+          key={String(written)}
+          defaultValue={(typeof written === "string" ? [written] : (written ?? [])).join("\n")}
           onChange={(event) => save(event.currentTarget.value.split(/[\s,]+/).filter((line) => line !== ""))}
         />
       );

@@ -39,6 +39,7 @@ test("setup warns of weak tests, saves the stricter comparison, and checks addre
   await page.getByRole("textbox", { name: "Allowed addresses" }).fill("10.1.*");
   await page.keyboard.press("Tab");
   await see('not "10.1.*"', "addresses");
+  assert.equal(await page.getByRole("textbox", { name: "Allowed addresses" }).inputValue(), "10.1.*");
   await page.getByRole("button", { name: /^Edit/ }).first().click();
   for (const label of ["Compare line by line", "Upper and lower case must match"])
     assert.ok(await page.getByLabel(label).isChecked(), label);
