@@ -253,7 +253,9 @@ export async function taskOf(
       ),
     })),
   );
-  return { language, sources, problem: found.problem, packageDirectory: found.directory, tests: "all" };
+  // A package's answer files keep their own names, unlike submitted ones.
+  const answers = language === "text" && { verifies: true as const };
+  return { language, sources, problem: found.problem, packageDirectory: found.directory, tests: "all", ...answers };
 }
 
 /** Pass-fail problems stop at the first failed test, unless the package has rules about later tests. */

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { checkContest } from "../../../src/packages/check/index.ts";
 import { readPackage } from "../../../src/packages/index.ts";
+import { run } from "../../support/command.ts";
 import { sharedSandbox } from "../../support/sandbox.ts";
 import { importTree, testsNamed } from "./imported.ts";
 
@@ -106,4 +107,14 @@ test("import: an interactive sample: it shows a conversation instead of the inte
   const files = { "output_validator/talk.py": 'print("20 22", flush=True)\nexit(int(input()))\n' };
   const { text } = await importTree(t, bapc("interactive", 'b: {in: "3"}', files), options);
   assert.equal(await text("data/sample/a.interaction"), "<20 22\n>42\n");
+});
+
+test("verify: a package's answer output1.txt: it answers the test input1", async (t) => {
+  const { directory } = await importTree(t, {
+    "problem.yaml": "problem_format_version: 2025-09\nname: Sum\ntype: submit-answer\n",
+    ...testsNamed("1 2", "data/secret/input#.in", "data/secret/input#.ans"),
+    "submissions/accepted/mine/output1.txt": "1\n",
+    "submissions/accepted/mine/output2.txt": "2\n",
+  });
+  assert.match((await run("verify", "--jobs", "1", directory)).stdout, /1 as expected/);
 });
