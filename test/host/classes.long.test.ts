@@ -77,6 +77,7 @@ test("classes: a term follows its people", async (t) => {
   await importList("9B", ["Elmsworth,Sam,9B,S2001", "Firthby,Priya,9B,S2002"]);
   const [tom, mina, sam] = (await run("class", "list", "9A", "--passwords")).people;
   const [otherSam, priya] = (await run("class", "list", "9B", "--passwords")).people;
+  await run("backup", at("classes alone"));
   await start();
   const [lesson, other] = [await hold("Lesson", "class: 9A"), await hold("Other", "class: 9B")];
   const oldDevice = await signIn(lesson, tom);
@@ -130,6 +131,22 @@ test("classes: a term follows its people", async (t) => {
     await assert.rejects(run("mark", sam.username, "A", "101", "--contest", homework), /between 0 and 100/);
     assert.deepEqual(await book("9A"), expected);
     assert.equal((await run("grades", "--contest", homework)).rows.length, 4);
+  });
+
+  await t.test("a standby gets the class with its marks, and a reset there comes back", async (inner) => {
+    const spare = await laptop(inner);
+    await spare.start();
+    const { invite } = await teacher.ask(homework, "standby-invite");
+    await spare.teacher.ask(null, "join", { text: invite, name: "Spare" });
+    await until("it has the grades", async () => {
+      assert.deepEqual(
+        (await spare.run("gradebook", "9A")).rows.map((row) => row[4]),
+        [30, "Excused", 100, 100],
+      );
+      return true;
+    });
+    const { person } = await spare.run("class", "reset", priya.username);
+    await until("a contest that the standby lacks has the password", async () => await signIn(other, person));
   });
 
   await t.test("the grade book survives a crash, and then opens no contest", async () => {

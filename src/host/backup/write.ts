@@ -59,7 +59,7 @@ export async function writeBackup(
 ): Promise<BackupResult> {
   const { file, passphrase, isMove = false } = request;
   const folders = contestsIn(root).map(({ directory }) => directory);
-  if (folders.length === 0 && !["key", "made.json"].some((name) => existsSync(path.join(root, name))))
+  if (folders.length === 0 && !["key", "made.json", "classes.json"].some((name) => existsSync(path.join(root, name))))
     throw new ApiError("DIKAST_NO_CONTEST", `there is nothing to back up in ${root}`);
   if (folders.length > 0) await keyOf(root);
   // They are marked first, so that a crash never leaves two copies that may sign.

@@ -18,12 +18,18 @@ import {
   isErased,
   mergesOf,
   type Person,
+  refuse,
   type Registry,
   type Tombstone,
 } from "./records.ts";
 import { teamsFor } from "./teams.ts";
 
 const CLASS_KEY = "class";
+/**
+ * Present once the contest has started, with the time at which its end was last moved. A new standby gets the shared
+ * map before the log, and must not take a running contest for an upcoming one, or an ended one for a running one.
+ */
+const PROGRESS_KEY = "class-progress";
 const PERSON_PREFIX = "person/";
 /** The class of contest.yaml, until the new sage has taken it over. */
 const INITIAL_FILE = stateFile("initial-class.json", v.object({ id: v.string() }));
@@ -34,6 +40,7 @@ const FOLLOW_AFTER: ReadonlySet<string> = new Set([
   "desk-changed",
   "roster",
   "latecomer",
+  "caught-up",
   "authority-passed",
   "contest-changed",
 ]);
@@ -185,6 +192,20 @@ export class ClassLink {
     return isChanged;
   }
 
+  /** Returns whether this machine knows the contest's end. @throws TeamError if it has missed the start */
+  async #noteProgress(): Promise<boolean> {
+    const { machine, desk } = this.#options;
+    const ledger = machine.participant.live?.ledger;
+    const noted = Number(desk.get(PROGRESS_KEY)?.value ?? -1);
+    if (ledger === undefined) {
+      if (noted >= 0) throw refuse("DIKAST_STARTING", "this machine has not received the contest's log yet");
+      return true;
+    }
+    const movedAt = ledger.administration.orders.findLast(({ action }) => action.type === "extend")?.at ?? 0;
+    if (movedAt > noted) await desk.write(PROGRESS_KEY, String(movedAt), "");
+    return ledger.blockAt >= noted;
+  }
+
   async #update(
     registry: Registry,
     link: Link,
@@ -194,6 +215,7 @@ export class ClassLink {
     const { contest, machine, desk, store } = this.#options;
     const { live, now } = machine.participant;
     const administration = live?.ledger.administration;
+    const isCaughtUp = await this.#noteProgress();
     const isFinal = administration?.finalized != null;
     // After damage, the records of some teams are missing until they are repaired. Their people are no newcomers.
     const isComplete = teams.every(({ id, login }) => login !== null || !administration?.teams.get(id)?.enrolled);
@@ -203,7 +225,7 @@ export class ClassLink {
       classId: link.record.id,
       hidesNames: link.hidesNames,
       hasStarted,
-      takesNewcomers: isComplete && !isFinal && !hasEnded,
+      takesNewcomers: isCaughtUp && isComplete && !isFinal && !hasEnded,
       canSignOut: !isFinal || supports(machine.manifest() ?? {}, "finalLogins"),
       hasDropped: (id) => store.hasDropped(id),
     });
