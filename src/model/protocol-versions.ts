@@ -71,6 +71,8 @@ export const CAPABILITIES = {
   finalLogins: 5,
   /** Rejudgings and final tests skip a team whose programs the organizers have erased. */
   erasedTeams: 5,
+  /** JavaScript and TypeScript have a time factor by default. */
+  defaultFactors: 5,
   /** In a rush, a retry carries only the ids of submissions. */
   reminders: 5,
   /** A task goes to the least-loaded cluster, unless the manifest asks for the lot. */

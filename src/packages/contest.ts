@@ -11,7 +11,7 @@ import type { Contest, ContestProblem } from "./contest-model.ts";
 import { type ContestYaml, type ProblemEntry, readContestYaml, readProblemset } from "./contest-yaml/index.ts";
 import { ContestError, type Fail, PackageError, type Warning } from "./errors.ts";
 import { importAdvice } from "./import/formats.ts";
-import { mergeJudgingSettings } from "./judging-settings.ts";
+import { defaultTimeFactors, mergeJudgingSettings } from "./judging-settings.ts";
 import { readLibraries } from "./libraries.ts";
 import { misnamedSettings } from "./misnamed.ts";
 import type { ProblemPackage } from "./model.ts";
@@ -32,9 +32,10 @@ const NO_SETTINGS: ContestYaml = readContestYaml("{}", "contest.yaml", badValue,
  * Reads a folder that holds `contest.yaml` beside problem packages (or below `problems/`), or only packages: then
  * labels are A, B, … by name and everything else has its default. A folder that is itself a package is a contest of
  * that one problem.
+ * `defaultFactors` is false for Docker, which runs Node itself, and for a contest that started without them.
  * @throws ContestError or PackageError with a stable code; the message begins with file and line.
  */
-export async function readContest(directory: string): Promise<Contest> {
+export async function readContest(directory: string, { defaultFactors = true } = {}): Promise<Contest> {
   const root = await realpath(directory).catch((error: unknown) => {
     throw new ContestError("DIKAST_CONTEST_MISSING", "there is no such folder", { file: directory }, { cause: error });
   });
@@ -55,6 +56,7 @@ export async function readContest(directory: string): Promise<Contest> {
     throw new ContestError("DIKAST_CONTEST_NO_PROBLEMS", reason, { file: join(directory, unconverted?.file ?? "") });
   }
   const libraries = yaml.libraries === undefined ? {} : { libraries: await readLibraries(root, yaml.libraries) };
+  const defaults = defaultFactors ? defaultTimeFactors(yaml.timeFactors, yaml.languages) : {};
   const scoring = problems.some((problem) => problem.package.problem.type === "scoring");
   const id =
     yaml.id ??
@@ -92,7 +94,7 @@ export async function readContest(directory: string): Promise<Contest> {
         ...problem.package,
         problem: {
           ...problem.package.problem,
-          ...mergeJudgingSettings({ timeFactors: yaml.timeFactors ?? {} }, problem.package.problem),
+          ...mergeJudgingSettings(defaults, { timeFactors: yaml.timeFactors ?? {} }, problem.package.problem),
           ...libraries,
           ...(yaml.settings.ignorePrompts && { ignoresPrompts: true as const }),
         },

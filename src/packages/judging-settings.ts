@@ -1,6 +1,12 @@
 /** Settings that both problem.yaml and contest.yaml can give to a problem: time factors, and file input and output. */
 import { type Language, languageNamed, LANGUAGES } from "../model/language.ts";
-import { type FileIo, type Problem, TIME_FACTOR_MAX, TIME_FACTOR_MIN } from "../model/problem.ts";
+import {
+  type FileIo,
+  JAVASCRIPT_TIME_FACTOR,
+  type Problem,
+  TIME_FACTOR_MAX,
+  TIME_FACTOR_MIN,
+} from "../model/problem.ts";
 import type { Warn } from "./errors.ts";
 import type { YamlMap, YamlValue } from "./yaml.ts";
 
@@ -24,6 +30,19 @@ export function mergeJudgingSettings(...layers: readonly JudgingSettings[]): Jud
     ...(Object.keys(timeFactors).length === 0 ? {} : { timeFactors }),
     ...(Object.keys(fileIo).length === 0 ? {} : { fileIo }),
   };
+}
+
+/**
+ * The embedded sandbox interprets JavaScript, which Node compiles. A factor that the contest states for JavaScript or
+ * TypeScript is the default of the other one, because the same program can be submitted as either.
+ */
+export function defaultTimeFactors(
+  stated: Problem["timeFactors"],
+  offered: readonly Language[] = LANGUAGES,
+): JudgingSettings {
+  const factor = stated?.javascript ?? stated?.typescript ?? JAVASCRIPT_TIME_FACTOR;
+  const interpreted = offered.filter((language) => language === "javascript" || language === "typescript");
+  return { timeFactors: Object.fromEntries(interpreted.map((language) => [language, factor])) };
 }
 
 export function readTimeFactors(value: YamlValue | undefined, warn: Warn): Problem["timeFactors"] {

@@ -16,7 +16,7 @@ const STATEMENT = "problem_statement/problem.en.md";
 test("replacement: contestants read the new statement, and a package without a time limit keeps the contest's", async (t) => {
   const directory = await temporaryDirectory(t);
   const contest = await writeTree(path.join(directory, "contest"), {
-    "contest.yaml": "duration: 1h\nlanguages: [python3]\n",
+    "contest.yaml": "duration: 1h\nlanguages: [python3, javascript]\n",
     "sum/problem.yaml": "name: Sum\nlimits: { time_limit: 3 }\n",
     [`sum/${STATEMENT}`]: "Old",
     "sum/data/secret/1.in": "1\n",
@@ -36,15 +36,15 @@ test("replacement: contestants read the new statement, and a package without a t
         .statement("A")
         .catch(() => undefined);
       const bytes = text?.files.find((file) => file.path === STATEMENT)?.bytes;
-      return `${text?.id} ${new TextDecoder().decode(bytes)} ${text?.limits.timeMs}`;
+      return `${text?.id} ${new TextDecoder().decode(bytes)} ${text?.limits.timeMs} ×${text?.timeFactors?.javascript}`;
     };
-    await eventually("the problem is open", async () => (await read()) === "sum Old 3000");
+    await eventually("the problem is open", async () => (await read()) === "sum Old 3000 ×5");
     await writeTree(contest, { "sum/problem.yaml": "name: Sum\n", [`sum/${STATEMENT}`]: "New" });
     const sage = path.join(directory, "sage");
     const { wish } = await replacementOf(contest, "A", "", new BundleFiles(path.join(sage, "bundles")), sage);
     await sendToLog(network.node("sage"), { type: "order", wish });
     await eventually("the statement is replaced", async () => (await read()).includes("New"));
-    assert.equal(await read(), "sum New 3000");
+    assert.equal(await read(), "sum New 3000 ×5");
   } finally {
     await network.stopAll();
   }

@@ -165,8 +165,9 @@ async function organizeFrom(
 ): Promise<OrganizedContest> {
   const keys = options.keys === undefined ? undefined : path.resolve(options.keys);
   const source = await openContestSource(path.resolve(given), work, keys);
+  const defaultFactors = settings.sandbox !== "docker";
   // Read before waiting for the sandbox, so that a mistake in the files is reported at once.
-  const read = source.type === "folder" ? await readContest(source.directory) : source.contest;
+  const read = source.type === "folder" ? await readContest(source.directory, { defaultFactors }) : source.contest;
   if ("warnings" in read) printWarnings(read.warnings);
   const folder = source.type === "folder" ? source.directory : null;
   const { class: className = null, due } = options.rehearsal === true ? {} : read.settings;

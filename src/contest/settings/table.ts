@@ -2,6 +2,7 @@
  * Every setting of contest.yaml. The parser, the template, the page's form, the manifest's fields, the report of later
  * edits and the reference page are all made from this table. docs/ARCHITECTURE.md says how to add a row.
  */
+import { JAVASCRIPT_TIME_FACTOR } from "../../model/problem.ts";
 import { SUBMISSIONS_MAX } from "../../model/messages/manifest.ts";
 import type { Setting } from "./row.ts";
 
@@ -414,7 +415,7 @@ export const CONTEST_SETTINGS = {
     kind: { type: "custom", syntax: "map from language to a number from 0.1 to 100" },
     label: "Time factors",
     help: "Multiplies every time limit for submissions in a language. A problem can set its own factors.",
-    ifOmitted: "1 for every language",
+    ifOmitted: `${JAVASCRIPT_TIME_FACTOR} for JavaScript and TypeScript in the embedded sandbox, otherwise 1`,
     example: "{ python3: 3 }",
   },
   libraries: {

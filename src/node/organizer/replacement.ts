@@ -38,10 +38,11 @@ export async function replacementOf(
   /** The sage's data directory. A contest with secret tests needs the root keys that are stored there. */
   dataDirectory?: string,
 ): Promise<Replacement> {
-  const found = await problemIn(directory, named);
   const key = toHex(new Uint8Array(randomBytes(32)));
   const organized = dataDirectory === undefined ? undefined : await loadOrganized(dataDirectory);
   const running = organized && codec.decode(manifest, organized.manifest.body, MANIFEST_BYTES_MAX);
+  const defaultFactors = running === undefined || (supports(running, "defaultFactors") && running.deterministic);
+  const found = await problemIn(directory, named, defaultFactors);
   if (running?.deterministic === false) requireDockerProblem(found.package.problem);
   const problem = withTimeLimit(
     withFeedback(found, running?.rules.feedback),
@@ -91,10 +92,10 @@ function kindOf({ outputOnly, optimization }: ProblemEntry): string {
   return JSON.stringify([outputOnly?.groups, optimization]);
 }
 
-async function problemIn(directory: string, named: string): Promise<ContestProblem> {
+async function problemIn(directory: string, named: string, defaultFactors: boolean): Promise<ContestProblem> {
   if (!(await isFolder(directory)))
     throw new OrganizerError("DIKAST_NO_CONTEST", `the folder ${directory} does not exist`);
-  const { problems } = await readContest(path.resolve(directory));
+  const { problems } = await readContest(path.resolve(directory), { defaultFactors });
   const found = problems.find(({ id, label }) => id === named || label.toLowerCase() === named.toLowerCase());
   if (found === undefined) throw new OrganizerError("DIKAST_NOT_FOUND", `there is no problem ${named} in ${directory}`);
   return found;

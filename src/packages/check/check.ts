@@ -69,7 +69,8 @@ export async function checkContest(
     );
     findings.push(...found.list());
   }
-  const read = await attempt(async () => await readContest(directory), whole.report);
+  const defaultFactors = options.sandbox !== "docker";
+  const read = await attempt(async () => await readContest(directory, { defaultFactors }), whole.report);
   const folders =
     read === undefined ? await packageFolders(directory) : read.problems.map((problem) => problem.package.directory);
   const packages: ProblemPackage[] = [];
