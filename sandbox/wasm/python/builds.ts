@@ -42,7 +42,7 @@ export interface PythonBuild {
 
 export const COMPILING_BUILD: PythonBuild = {
   name: "python",
-  version: `8 ${KNOWN_SCRIPT} ${CPYTHON_FUNCTIONS.join()}`,
+  version: `9 ${KNOWN_SCRIPT} ${CPYTHON_FUNCTIONS.join()}`,
   exports: [...CPYTHON_FUNCTIONS, "PyFloat_FromDouble"],
   prelude: preludeOf(true),
   library: () => readLibrary(true),

@@ -1,14 +1,19 @@
 /** Shortcuts in the functions of CPython in which contest programs spend most time. Each gives the usual result. */
 import {
+  br,
   brIf,
   call,
   callIndirect,
   type Code,
   drop,
+  either,
   END,
   i32,
   i64,
+  type Local,
   openBlock,
+  openLoop,
+  rarely,
   repeat,
   ret,
   select,
@@ -49,7 +54,9 @@ import {
   hasType,
   isAscii,
   isNumber,
+  setWord,
   sizeOf,
+  smallInt,
   typeOf,
   word,
 } from "./compiler/objects.ts";
@@ -59,7 +66,11 @@ import { DECLINED } from "./compiler/runtime/entries.ts";
 import { callHook, cStack, moveCStack, prefix, type Prefixes, TYPE_BY_ARITY } from "./prefix.ts";
 
 const CPYTHON = {
+  shiftLeft: 898,
+  add: 902,
   toInt: 932,
+  iteratorOf: 946,
+  next: 947,
   callFunction: 1_217,
   nextOfGenerator: 1_622,
   writeToFile: 1_684,
@@ -72,6 +83,8 @@ const CPYTHON = {
   toText: 2_427,
   newText: 3_136,
   nextOfMap: 3_725,
+  sum: 3_779,
+  hasFailed: 4_130,
   collect: 4_215,
   collectAutomatically: 4_227,
   writeText: 9_245,
@@ -155,6 +168,66 @@ const nextOfMap = prefix("iiiii", (map, iterator, list, index, item, maker) => {
     END,
   ];
 });
+
+const release = (object: Code): Code => decref(object, call(CPYTHON.deallocate, object));
+
+/**
+ * `sum` adds integers of up to two digits without making objects, digit by digit. CPython does so only within a machine
+ * word. From the first other item on, it continues in the usual way.
+ */
+const sum = prefix("iiiiilll", (module, args, count, keywords, iterator, item, tag, total, made, sign, low, high) => {
+  const [done, again] = [Symbol(), Symbol()];
+  const addDigit = (to: Local, index: number): Code =>
+    set(to, i64.add(to, i64.mul(i64.load32(item, INT.digits + 4 * index), sign)));
+  const combine = (operation: number, other: Code): Code => [
+    set(made, call(operation, total, other)),
+    release(total),
+    release(other),
+    set(total, made),
+  ];
+  const finish = [release(iterator), ret(total)];
+  return when(
+    all(i32.eq(count, 1), i32.eqz(keywords)),
+    when(i32.eqz(tee(iterator, call(CPYTHON.iteratorOf, i32.load(args)))), ret(iterator)),
+    [openBlock(done), openLoop(again)],
+    brIf(done, i32.eqz(tee(item, call(CPYTHON.next, iterator)))),
+    brIf(
+      done,
+      i32.eqz(
+        all(any(hasType(item, TYPE.int), hasType(item, TYPE.bool)), i32.ltU(tee(tag, i32.load(item, INT.tag)), 24)),
+      ),
+    ),
+    set(sign, i64.extend(i32.sub(i32.of(1), i32.and(tag, 3)))),
+    addDigit(low, 0),
+    when(i32.geU(tag, 16), addDigit(high, 1)),
+    release(item),
+    [br(again), END, END],
+    when(i32.eqz(item), when(call(CPYTHON.hasFailed), finish)),
+    either(
+      i64.ltU(i64.add(high, 2 ** 31), 2 ** 32),
+      set(total, call(CPYTHON.newInt, i64.add(low, i64.shl(high, DIGIT_BITS)))),
+      [
+        set(total, call(CPYTHON.newInt, high)),
+        combine(CPYTHON.shiftLeft, smallInt(i64.of(DIGIT_BITS))),
+        set(tag, call(CPYTHON.newInt, low)),
+        combine(CPYTHON.add, tag),
+      ],
+    ),
+    when(i32.eqz(item), finish),
+    combine(CPYTHON.add, item),
+    when(i32.eqz(total), finish),
+    // The iterator's own `__iter__` must not be called, which `iteratorOf` sees to.
+    moveCStack(-16),
+    [i32.store(cStack, 0, iterator), i32.store(cStack, 4, total), setWord(STATE.summed, iterator)],
+    set(made, call(CPYTHON.sum, module, cStack, i32.of(2), i32.of(0))),
+    moveCStack(16),
+    [release(total), set(total, made), finish],
+  );
+});
+
+const iteratorOf = prefix("", (object) =>
+  rarely(i32.eq(object, word(STATE.summed)), setWord(STATE.summed, i32.of(0)), incref(object), ret(object)),
+);
 
 const deallocate = prefix("i", (object, type) => [
   when(i32.eq(tee(type, typeOf(object)), TYPE.int), call(CPYTHON.deallocateInt, object), ret()),
@@ -272,6 +345,8 @@ export const SHORTCUTS: Prefixes = {
   [CPYTHON.toInt]: toInt,
   [CPYTHON.textOfInt]: textOfInt,
   [CPYTHON.toText]: prefix("", (object) => when(hasType(object, TYPE.int), ret(call(CPYTHON.textOfInt, object)))),
+  [CPYTHON.sum]: sum,
+  [CPYTHON.iteratorOf]: iteratorOf,
   [CPYTHON.nextOfMap]: nextOfMap,
   [CPYTHON.deallocate]: deallocate,
   [CPYTHON.writeToFile]: writeToFile,

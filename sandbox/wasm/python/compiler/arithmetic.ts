@@ -6,20 +6,19 @@ import { INTS, isOnly, NUMBERS, SEEN } from "./feedback.ts";
 import { Unsupported } from "./heap.ts";
 import { ADDRESS, SET, STRING, TYPE } from "./layout.ts";
 import { cpython, helper } from "./linkage.ts";
+import { areLong, longComparison, longOperation } from "./long-integers.ts";
 import { ABSENT, all, any, boolObject, hasType, INT_BITS, isNumber, isOutOfRange, sizeOf } from "./objects.ts";
 import { type Comparison, COMPARISONS, type Operator, OPERATORS, SUBSCRIPT } from "./opcodes.ts";
 import { UNKNOWN } from "./runtime/containers.ts";
 import { extendedAt, floatAt, guardBits, intAt, objectAt, seenAt, typeAt } from "./unboxing.ts";
 import { borrowed, type IntValue, MAY_BE_INFINITE, owned, type Value } from "./values.ts";
-import { type Translation, VARIABLES } from "./variables.ts";
+import type { Translation } from "./variables.ts";
 
 export const INTEGRAL = INTS | SEEN.bool;
 export const FLOATS = SEEN.float | SEEN.infinite;
 const EXACT_BITS = 53;
 /** A little less than 2^62, which leaves room for the rounding of a product of floats. */
 const PRODUCT_MAX = 4.6e18;
-
-const MODULUS_LOADS = /^LOAD_(CONST|SMALL_INT|FAST|FAST_BORROW|GLOBAL|NAME|DEREF)$/;
 
 export const bool = (e: Emitter, test: Code): Value => ({ kind: "bool", code: e.temporary(I32, test) });
 
@@ -141,8 +140,8 @@ function unboxedOperation(e: Emitter, operator: Operator): Value | undefined {
     return bool(e, bitwise(truthAt(e, 1)!, [truthAt(e, 0)!]));
   }
   const allowed = INTEGRAL | (operator === "+" || operator === "-" ? SEEN.infinite : 0);
-  if (isOnly(left, allowed) && isOnly(right, allowed))
-    return e.nextSite.operand(0).seen & SEEN.huge ? undefined : integerOperation(e, operator);
+  if ((left | right | e.nextSite.operand(0).seen) & SEEN.huge) return longOperation(e, operator);
+  if (isOnly(left, allowed) && isOnly(right, allowed)) return integerOperation(e, operator);
   const operation = FLOAT_OPERATIONS[operator];
   const isFloat = (depth: number): boolean => e.peek(depth).kind !== "int" && isOnly(seenAt(e, depth), FLOATS);
   const areNumbers = isOnly(left, INTEGRAL | FLOATS) && isOnly(right, INTEGRAL | FLOATS);
@@ -161,10 +160,12 @@ export function purely(e: Emitter, work: (a: Code, b: Code) => Code, fails: (res
   const objects = [e.peek(1), e.peek()].map((value): Code => {
     if (value.kind === "object") return value.code;
     if (value.kind === "bool") return boolObject(value.code);
-    if (value.kind !== "int" && value.kind !== "float") throw new Unsupported("an operand is not a value");
+    if (value.kind !== "int" && value.kind !== "float" && value.kind !== "long")
+      throw new Unsupported("an operand is not a value");
     const constant = e.around.boxedConstant(value);
     if (constant !== undefined) return constant.code;
-    const object = e.temporary(I32, (value.kind === "int" ? helper.newInt : helper.newFloat)(value.code));
+    const box = value.kind === "int" ? helper.newInt : helper.newFloat;
+    const object = e.temporary(I32, value.kind === "long" ? helper.newLong(value.low, value.high) : box(value.code));
     cleanUp.push(e.aside(() => e.releaseNow([owned(object)])));
     return object;
   });
@@ -197,39 +198,11 @@ function appendsText(e: Emitter): boolean {
   return true;
 }
 
-/** `a * b % m` needs no huge product. The modulus must be a constant or a variable, whose load has no effect. */
-function reducesProduct(e: Emitter): boolean {
-  const { instruction, around } = e;
-  const [load, rest] = [1, 2].map((distance) => around.instructions[instruction.index + distance]);
-  if (rest?.name !== "BINARY_OP" || OPERATORS[rest.operand % OPERATORS.length] !== "%" || rest.operand === SUBSCRIPT)
-    return false;
-  const seen = [seenAt(e, 0), seenAt(e, 1), around.siteOf(rest.index).operand(0).seen];
-  const isPlain = MODULUS_LOADS.test(load!.name) && !around.isJoin(load!) && !around.isJoin(rest);
-  if (!isPlain || !seen.every((each) => isOnly(each, INTS)) || around.siteOf(load!.index).level > 0) return false;
-  return e.attempt(() => {
-    const [a, b] = [intAt(e, 1), intAt(e, 0)];
-    const { depth } = e;
-    e.withoutEffects(load!, () => VARIABLES[load!.name]!(e, load!.operand));
-    const modulus = e.peek();
-    if (modulus.kind !== "int" || e.depth !== depth + 1) throw new Unsupported("the modulus is not unboxed");
-    e.guard(i64.ltU(i64.sub(modulus.code, 1), 2n ** BigInt(INT_BITS) - 1n));
-    const usual = around.siteOf(rest.index).operand(0).identity;
-    const reduced = (value: IntValue): IntValue =>
-      division(e, "%", value, { ...modulus, bits: Math.min(modulus.bits, INT_BITS) }, usual);
-    const [x, y, result] = [reduced(a).code, reduced(b).code, e.temporary(I64)];
-    const narrow = e.aside(() => e.emit(set(result, reduced(integer(e, i64.mul(x, y), INT_BITS)).code)));
-    e.emit(either(i64.le(modulus.code, 2 ** 31), narrow, set(result, helper.multiplyModulo(x, y, modulus.code))));
-    e.finish(3, { kind: "int", code: result, bits: Math.min(modulus.bits, INT_BITS), isScattered: true });
-    e.skipped = 2;
-  });
-}
-
 const binaryOperation: Translation = (e, operand) => {
   if (operand === SUBSCRIPT) return subscript(e);
   const operator = OPERATORS[operand % OPERATORS.length]!;
   const result = e.site.level === 0 ? unboxedOperation(e, operator) : undefined;
   if (result !== undefined) return e.finish(2, result);
-  if (operator === "*" && e.site.level < 2 && reducesProduct(e)) return;
   if (operator === "+" && appendsText(e)) return;
   const pointer = i32.of(e.heap.word(ADDRESS.binaryOperators, 4 * operand));
   const work = (a: Code, b: Code): Code => cpython.callPointer(pointer, a, b, i32.of(0));
@@ -257,6 +230,7 @@ export function comparison(e: Emitter, name: Comparison): Code | undefined {
         both & SEEN.huge && isOnly(seen, INTEGRAL) ? intAt(e, depth) : extendedAt(e, depth, (seen & SEEN.huge) !== 0);
       return i64[name](operand(1, left).code, operand(0, right).code);
     }
+    if (areLong(e)) return longComparison(e, name);
     if (isOnly(both, INTEGRAL | FLOATS)) return f64[name](floatAt(e, 1, true), floatAt(e, 0, true));
     if (both === SEEN.str && (name === "eq" || name === "ne")) {
       const [a, b] = [objectAt(e, 1, TYPE.str), objectAt(e, 0, TYPE.str)];
@@ -284,8 +258,8 @@ export function lengthOffset(e: Emitter, type: number | undefined): number | und
   if (type === undefined) return undefined;
   if (type === TYPE.set) return SET.used;
   const sized: readonly number[] = [TYPE.list, TYPE.tuple, TYPE.str, TYPE.bytes, TYPE.bytearray, TYPE.dict];
-  const { deque, defaultdict } = e.around.program.known;
-  return sized.includes(type) || type === deque || type === defaultdict ? 8 : undefined;
+  const { deque, defaultdict, array } = e.around.program.known;
+  return [...sized, deque, defaultdict, array].includes(type) ? 8 : undefined;
 }
 
 /** It is undefined if only CPython can tell. */
@@ -307,6 +281,7 @@ export function truthAt(e: Emitter, depth: number): Code | undefined {
 }
 
 export function toBool(e: Emitter): void {
+  if (e.peek().kind === "bool") return;
   const test = truthAt(e, 0);
   if (test !== undefined) return e.finish(1, bool(e, test));
   e.push(bool(e, e.perform(1, cpython.PyObject_IsTrue)));
@@ -318,6 +293,18 @@ export function popBool(e: Emitter): Code {
   if (value?.kind === "bool") return value.code;
   if (value?.kind !== "object") throw new Unsupported("a truth value is expected");
   return e.temporary(I32, i32.eq(value.code, ADDRESS.true));
+}
+
+/** Whether this `POP_JUMP_IF_` jumps. */
+export function popCondition(e: Emitter): Code {
+  const { name } = e.instruction;
+  let test: Code;
+  if (name.endsWith("NONE")) {
+    test = e.peek().kind === "object" ? e.temporary(I32, i32.eq(objectAt(e, 0), ADDRESS.none)) : i32.of(0);
+    if (e.peek().kind === "slot") throw new Unsupported("a saved value is tested");
+    e.finish(1);
+  } else test = popBool(e);
+  return name === "POP_JUMP_IF_FALSE" || name === "POP_JUMP_IF_NOT_NONE" ? i32.eqz(test) : test;
 }
 
 const identity: Translation = (e, isNegated) => {

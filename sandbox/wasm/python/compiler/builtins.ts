@@ -1,13 +1,14 @@
 /** Built-in functions and methods that have code of their own. Each may decline, before it has any effect. */
 import { type Code, drop, either, f64, F64, i32, I32, i64, I64, select, set, when } from "../../binary/code.ts";
 import { comparison, division, FLOATS, integer, INTEGRAL, lengthOffset } from "./arithmetic.ts";
+import { classAt, guardClassAt, isInstance } from "./classes.ts";
 import { append, character, findInDict, keyObject, takeAt } from "./containers.ts";
 import { type Emitter, frame } from "./emitter.ts";
 import { INTS, isOnly, SEEN } from "./feedback.ts";
 import type { Known } from "./known.ts";
 import { ADDRESS, DEFINITION, DEQUE, STATE, STRING, TYPE, WORKSPACE } from "./layout.ts";
 import { cpython, helper } from "./linkage.ts";
-import { all, decref, INT_BITS, sizeOf } from "./objects.ts";
+import { all, decref, INT_BITS, sizeOf, typeOf } from "./objects.ts";
 import { UNKNOWN } from "./runtime/containers.ts";
 import { extendedAt, floatAt, guardBits, intAt, kindFor, objectAt, seenAt, typeAt } from "./unboxing.ts";
 import { borrowed, intConstant, type IntValue, objectConstant, owned, type Value } from "./values.ts";
@@ -38,15 +39,20 @@ const extreme =
   (e, count) => {
     if (count < 2 || count > 8) return undefined;
     const unboxes = !e.around.program.keepsIdentity;
-    if (unboxes && areAll(e, count, INTS | SEEN.infinite) && depths(count).every((at) => e.peek(at).kind !== "float"))
-      return depths(count)
-        .map((depth) => extendedAt(e, depth))
+    // Huge integers may count as infinite as long as none of them wins.
+    const saturates =
+      !areAll(e, count, INTS) && areAll(e, count, INTS | SEEN.huge) && isOnly(e.nextSite.operand(0).seen, INTS);
+    if (unboxes && (saturates || areAll(e, count, INTS | SEEN.infinite))) {
+      const best = depths(count)
+        .map((depth) => extendedAt(e, depth, saturates))
         .reduce((a, b) => ({
           kind: "int",
           code: e.temporary(I64, select(i64[better](b.code, a.code), b.code, a.code)),
           bits: Math.max(a.bits, b.bits),
           isScattered: a.isScattered === true || b.isScattered === true,
         }));
+      return saturates ? integer(e, best.code, best.bits) : best;
+    }
     const isFloat = (depth: number): boolean => e.peek(depth).kind !== "int" && isOnly(seenAt(e, depth), FLOATS);
     if (unboxes && depths(count).every(isFloat)) {
       const floats = depths(count).map((depth) => floatAt(e, depth));
@@ -86,6 +92,7 @@ function heapPush(e: Emitter, count: number): Value | undefined {
 export const FUNCTIONS: Partial<Record<keyof Known, Builtin>> = {
   min: extreme("lt"),
   max: extreme("gt"),
+  isinstance: isInstance,
   len: (e, count) => {
     const type = count === 1 ? typeAt(e, 0) : undefined;
     const offset = lengthOffset(e, type);
@@ -244,6 +251,14 @@ export const CLASSES: Readonly<Record<number, Builtin>> = {
     const iterator = helper.rangeIterator([start!, stop!, step].map(({ code }) => i32.wrap(code)));
     e.act(i32.store(frame, e.slotOffset(e.depth - count - 2), iterator));
     return { kind: "slot", type: TYPE.rangeIterator };
+  },
+  [TYPE.type]: (e, count) => {
+    if (count !== 1) return undefined;
+    if (e.peek().kind === "object") return borrowed(e.temporary(I32, typeOf(objectAt(e, 0))));
+    const type = classAt(e, 0);
+    if (type === undefined) return undefined;
+    guardClassAt(e, 0, type);
+    return objectConstant(type, TYPE.type);
   },
   [TYPE.int]: (e, count) => {
     if (count !== 1 || e.around.program.keepsIdentity) return undefined;

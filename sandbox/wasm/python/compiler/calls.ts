@@ -23,11 +23,11 @@ import {
   TYPE,
 } from "./layout.ts";
 import { callUnit, cpython, helper } from "./linkage.ts";
-import { decref, increase, INT_BITS, untagged } from "./objects.ts";
+import { any, at, decref, increase, INT_BITS, sizeOf, untagged } from "./objects.ts";
 import { EXIT_KIND } from "./runtime/frames.ts";
 import type { Program } from "./surroundings.ts";
 import { intAt, objectAt, operandAt, seenAt, typeAt, unboxInt } from "./unboxing.ts";
-import { borrowed, MAY_BE_INFINITE, owned } from "./values.ts";
+import { borrowed, MAY_BE_INFINITE, owned, type Value } from "./values.ts";
 import type { Translation } from "./variables.ts";
 
 const ARGUMENTS_MAX = 30;
@@ -50,7 +50,7 @@ export function prologueOf(program: Program, code: number): readonly Instruction
 }
 
 /** The code or definition of the callable, as in `Operand.identity`. */
-function identityAt(e: Emitter, depth: number): number {
+export function identityAt(e: Emitter, depth: number): number {
   const value = e.peek(depth);
   if (value.kind !== "object" || value.constant === undefined) return operandAt(e, depth).identity;
   if (value.type === TYPE.function) return e.heap.pin(e.heap.word(value.constant, FUNCTION.code));
@@ -81,6 +81,25 @@ function performPrologue(e: Emitter, code: number, callee: Code, callable: Code)
   }
 }
 
+/** The last default values of a function, after a guard that it has so many. */
+export function defaultsOf(e: Emitter, callable: Code, count: number): readonly Value[] {
+  if (count === 0) return [];
+  const defaults = e.temporary(I32, i32.load(callable, FUNCTION.defaults));
+  e.guardNot(any(i32.eqz(defaults), i32.lt(sizeOf(defaults), count)));
+  const first = at(defaults, i32.sub(sizeOf(defaults), count));
+  return Array.from({ length: count }, (_, i) => borrowed(e.temporary(I32, i32.load(first, TUPLE.items + 4 * i))));
+}
+
+/** The values of all parameters, for a call without keywords. It takes over the references of the arguments. */
+function bind(e: Emitter, code: number, args: readonly Value[]): readonly Value[] {
+  const [flags, named] = [e.heap.word(code, CODE.flags), e.heap.word(code, CODE.argumentCount)];
+  const values = args.slice(0, named);
+  if (flags & CODE_FLAG.moreArguments)
+    values.push({ kind: "unbuilt", type: TYPE.tuple, items: args.slice(named), fields: [] });
+  if (flags & CODE_FLAG.moreKeywords) values.push(owned(e.temporary(I32, cpython.PyDict_New())));
+  return values;
+}
+
 /** Pushes a frame as the interpreter would, and calls the function's entry of the table. */
 function callFunction(e: Emitter, count: number, code: number, entry: number, keywords: number): void {
   const { heap } = e;
@@ -88,51 +107,60 @@ function callFunction(e: Emitter, count: number, code: number, entry: number, ke
   const callable = objectAt(e, count + 1, TYPE.function);
   e.guardNot(i32.ne(i32.load(callable, FUNCTION.code), code));
   e.guardNot(i32.lt(i32.load(thread, THREAD.callsLeft), 2));
-  const operands = e.pop(count + 2).filter(({ kind }) => kind !== "empty");
-  const [self, ...args] = operands.map((value) => e.temporary(I32, e.reference(value)));
+  const missing = heap.word(code, CODE.argumentCount) - count - Number(e.peek(count).kind !== "empty");
+  const isPlain =
+    keywords === 0 &&
+    heap.word(code, CODE.keywordOnlyCount) === 0 &&
+    (missing >= 0 || (heap.word(code, CODE.flags) & CODE_FLAG.moreArguments) !== 0);
+  const defaults = isPlain ? defaultsOf(e, callable, Math.max(0, missing)) : [];
+  const [called, ...given] = e.pop(count + 2).filter(({ kind }) => kind !== "empty");
+  const referenceOf = (value: Value): Code => e.temporary(I32, e.reference(value));
+  const self = referenceOf(called!);
+  const held = given.map((value) => e.hold(value));
   e.letOthersRun();
   const [localCount, frameBytes] = [heap.word(code, CODE.localCount), 4 * heap.word(code, CODE.frameWords)];
   const callee = e.temporary(I32, i32.load(thread, THREAD.top));
-  const generally = e.aside(() => {
-    const positional = i32.of(args.length - (keywords === 0 ? 0 : heap.sizeOf(keywords)));
-    e.emit(
-      set(
-        callee,
-        cpython._PyEvalFramePushAndInit(thread, self!, ZERO, asArray(e, args), positional, i32.of(keywords), frame),
-      ),
-    );
-    e.raiseIf(i32.eqz(callee));
-  });
-  const isExact =
-    keywords === 0 &&
-    args.length === heap.word(code, CODE.argumentCount) &&
-    heap.word(code, CODE.keywordOnlyCount) === 0 &&
-    !(heap.word(code, CODE.flags) & CODE_FLAG.variadic);
   const fields: readonly (readonly [number, Code])[] = [
     [FRAME.code, i32.of(code | 1)],
     [FRAME.previous, frame],
-    [FRAME.function, self!],
+    [FRAME.function, self],
     [FRAME.globals, i32.load(callable, FUNCTION.globals)],
     [FRAME.builtins, i32.load(callable, FUNCTION.builtins)],
     [FRAME.namespace, ZERO],
     [FRAME.object, ZERO],
     [FRAME.stack, i32.add(callee, FRAME.locals + 4 * localCount)],
     [FRAME.returnOffset, ZERO],
-    ...Array.from({ length: localCount }, (_, i) => [FRAME.locals + 4 * i, args[i] ?? i32.of(EMPTY)] as const),
   ];
-  const directly = [
-    i32.store(thread, THREAD.top, i32.add(callee, frameBytes)),
-    fields.map(([offset, value]) => i32.store(callee, offset, value)),
-  ];
+  const directly = (): void => {
+    const args = bind(e, code, [...held, ...defaults]).map(referenceOf);
+    e.emit(i32.store(thread, THREAD.top, i32.add(callee, frameBytes)));
+    e.emit(fields.map(([offset, value]) => i32.store(callee, offset, value)));
+    for (let i = 0; i < localCount; i++) e.emit(i32.store(callee, FRAME.locals + 4 * i, args[i] ?? i32.of(EMPTY)));
+  };
+  const generally = e.aside(() => {
+    const args = asArray(e, held.map(referenceOf));
+    const positional = i32.of(held.length - (keywords === 0 ? 0 : heap.sizeOf(keywords)));
+    e.emit(set(callee, cpython._PyEvalFramePushAndInit(thread, self, ZERO, args, positional, i32.of(keywords), frame)));
+    e.raiseIf(i32.eqz(callee));
+  });
   const isFull = i32.geU(i32.add(callee, frameBytes), i32.load(thread, THREAD.limit));
-  e.emit(isExact ? either([isFull, HINT], generally, directly) : generally);
+  e.emit(isPlain ? either([isFull, HINT], generally, e.aside(directly)) : generally);
   performPrologue(e, code, callee, callable);
   const resume = e.around.program.instructionsOf(code)[prologueOf(e.around.program, code)!.length]!;
   e.emit(i32.store(callee, FRAME.instruction, i32.of(resume.address)));
   e.emit(i32.store(thread, THREAD.frame, callee), increase(thread, THREAD.callsLeft, -1));
   const result = e.temporary(I64, callUnit(i32.of(entry), callee, depthLeft));
-  e.emit(e.leave(EXIT_KIND.waiting, e.instruction.address, i64.eqz(result)));
+  const units = (e.around.instructions[e.instruction.index + 1]!.start - e.instruction.address) / 2;
+  e.emit(e.leave(EXIT_KIND.waiting + units, e.instruction.address, i64.eqz(result)));
   pushResult(e, result);
+}
+
+/** Calls a function with the instruction's operands, and takes its result for the instruction's. */
+export function callMethod(e: Emitter, callable: Code, code: number, operands: number): void {
+  const entry = e.around.program.entryOf(code);
+  if (entry === undefined) throw new Unsupported("the function has no entry");
+  e.push(borrowed(callable, TYPE.function), { kind: "empty" }, ...e.pop(operands));
+  callFunction(e, operands, code, entry, 0);
 }
 
 function pushResult(e: Emitter, result: Code): void {

@@ -1,5 +1,6 @@
 /** Subscripts, and the instructions that build containers or take them apart. */
 import { br, type Code, drop, either, END, f64, i32, I32, i64, I64, openBlock, set, when } from "../../binary/code.ts";
+import { arrayItem, canStore, formatAt, storeInArray } from "./arrays.ts";
 import { type Emitter, frame } from "./emitter.ts";
 import { INTS, isOnly, NUMBERS, SEEN } from "./feedback.ts";
 import { Unsupported } from "./heap.ts";
@@ -76,6 +77,11 @@ function itemOf(e: Emitter, type: number | undefined): Value | undefined {
     e.guard(place);
     return { ...borrowed(e.temporary(I32, i32.load(place))), isScattered: true };
   }
+  const format = type === e.around.program.known.array ? formatAt(e, 1) : undefined;
+  if (format !== undefined) {
+    const array = objectAt(e, 1, type);
+    return arrayItem(e, array, positionIn(e, array), format);
+  }
   if (!([TYPE.list, TYPE.tuple, TYPE.str, TYPE.bytes, TYPE.bytearray] as number[]).includes(type)) return undefined;
   const container = objectAt(e, 1, type);
   const position = positionIn(e, container);
@@ -141,10 +147,25 @@ function overwriteWithInt(e: Emitter, place: Code, old: Code, { code, constant }
     i32.store(old, INT.digits, i32.and(i32.wrap(code), DIGIT_MASK)),
     i32.store(old, INT.digits + 4, i32.wrap(i64.shrU(code, DIGIT_BITS))),
   );
+  const magnitude = i64.sub(i64.of(0), code);
+  const negative = attempt(
+    all(isSole(old, TYPE.int), i64.ltU(i64.sub(magnitude, 6), 2 ** 30 - 6)),
+    i64.store(old, INT.tag, i64.or(i64.shl(magnitude, 32), 10)),
+  );
+  const negativeWide = attempt(
+    all(
+      isSole(old, TYPE.int),
+      i32.eq(i32.load(old, INT.tag), 18),
+      i64.ltU(i64.sub(magnitude, 2 ** 30), 2n ** 60n - 2n ** 30n),
+    ),
+    i32.store(old, INT.digits, i32.and(i32.wrap(magnitude), DIGIT_MASK)),
+    i32.store(old, INT.digits + 4, i32.wrap(i64.shrU(magnitude, DIGIT_BITS))),
+  );
+  const negatives = seen & SEEN.negative ? when(i64.lt(code, -5), seen & SEEN.wide ? negativeWide : [], negative) : [];
   // A table often keeps an entry, as in `best[i] = max(best[i], other)`.
   const isSame = i64.eq(i64.load(old, INT.tag), i64.or(i64.shl(code, 32), 8));
   const same = attempt(all(isSame, hasType(old, TYPE.int), isBetween(257, 2n ** 30n)));
-  const usual = constant === undefined ? [seen & SEEN.wide ? wide : [], compact, small, same] : small;
+  const usual = constant === undefined ? [seen & SEEN.wide ? wide : [], negatives, compact, small, same] : small;
   return [openBlock(done), usual, e.mayDoom(helper.storeInt(place, code)), END];
 }
 
@@ -172,6 +193,12 @@ function storeSubscript(e: Emitter): void {
     const value = takeAt(e, 2);
     dropBorrowed(e, 2);
     overwrite(e, place, value, seen, loadItem(place, 0, position));
+    return e.finish(3);
+  }
+  const format = type === e.around.program.known.array ? formatAt(e, 1) : undefined;
+  if (format !== undefined && isOnly(key, INTS) && canStore(e, format)) {
+    const array = objectAt(e, 1, type);
+    storeInArray(e, array, positionIn(e, array).code, format);
     return e.finish(3);
   }
   if (type === TYPE.bytearray && isOnly(key, INTS) && isOnly(seen, INTS | SEEN.bool)) {
@@ -241,13 +268,11 @@ export function append(e: Emitter, list: Code): void {
 
 function build(e: Emitter, count: number, type: number): void {
   if (count > ITEMS_MAX) throw new Unsupported("a display is long");
+  if (type === TYPE.tuple) return e.push(e.own({ kind: "unbuilt", type, items: e.pop(count), fields: [] }));
   const items = e.pop(count).map((value) => e.own(value, true).code);
   e.commit();
-  const made = e.temporary(
-    I32,
-    type === TYPE.list ? cpython.PyList_New(i32.of(count)) : helper.newTuple(asArray(e, items), i32.of(count)),
-  );
-  if (type === TYPE.list) e.emit(items.map((item, i) => i32.store(i32.load(made, LIST.items), 4 * i, item)));
+  const made = e.temporary(I32, cpython.PyList_New(i32.of(count)));
+  e.emit(items.map((item, i) => i32.store(i32.load(made, LIST.items), 4 * i, item)));
   e.lastAllocation = e.instruction.index;
   e.push(owned(made, type));
 }

@@ -23,20 +23,22 @@ import {
 } from "../../binary/code.ts";
 import type { Site } from "./feedback.ts";
 import { type Heap, type Instruction, Unsupported } from "./heap.ts";
-import { CELL, CODE, EMPTY, FRAME, STATE, TYPE } from "./layout.ts";
-import { helper } from "./linkage.ts";
-import { boolObject, decref, decrefShared, incref, referenceTo, untagged } from "./objects.ts";
+import { CELL, CLASS, CODE, EMPTY, FRAME, STATE, TYPE, WORKSPACE } from "./layout.ts";
+import { cpython, helper } from "./linkage.ts";
+import { boolObject, decref, decrefShared, incref, noteInsertion, referenceTo, untagged } from "./objects.ts";
 import { EXIT_KIND } from "./runtime/frames.ts";
 import type { Surroundings } from "./surroundings.ts";
 import {
   absent,
   borrowed,
   isAbsent,
+  type LongValue,
   type ObjectValue,
   owned,
   type Register,
   type State,
   TYPE_OF_KIND,
+  type UnbuiltValue,
   type Value,
   type Variable,
 } from "./values.ts";
@@ -51,6 +53,8 @@ const CALL_OUT_LOSS = 2;
 export interface Exit {
   readonly label: Label;
   readonly state: State;
+  /** It runs first, and builds the objects of that state. */
+  readonly building: Code;
   readonly kind: number;
   /** The address of the instruction. */
   readonly at: number;
@@ -60,7 +64,7 @@ export class Emitter {
   readonly code: Code[] = [];
   readonly exits: Exit[] = [];
   readonly locals: ValueType[] = [I32];
-  readonly around: Surroundings;
+  around: Surroundings;
   readonly heap: Heap;
   state: State;
   instruction!: Instruction;
@@ -70,11 +74,15 @@ export class Emitter {
   lastAllocation = -1;
   /** The number of following instructions whose work this one has done too. */
   skipped = 0;
+  /** The instructions of inlined functions and the attributes of classes that were read, for the price. */
+  inlinedWork = 0;
+  namesRead = 0;
 
   readonly #stackOffset: number;
   readonly #named = new Map<string, Local>();
   /** The indices of the instructions that leave their work to CPython. */
   readonly #callsOut = new Set<number>();
+  #inlinedCall: Instruction | undefined;
   #temporaries = 0;
   #checkpoint: Exit | undefined;
   /** The state at the start of the instruction, until that has an effect. */
@@ -143,18 +151,23 @@ export class Emitter {
   }
 
   commit(): void {
+    if (this.#inlinedCall !== undefined) throw new Unsupported("an inlined function has an effect");
     this.#checkpoint = this.#before = undefined;
   }
 
-  /** Translates a later instruction as a part of this one. @throws Unsupported if it has an effect. */
-  withoutEffects(later: Instruction, write: () => void): void {
-    const [{ instruction }, before] = [this, this.#before];
+  /** Translates another function's code as a part of this instruction. @throws Unsupported if it has an effect. */
+  inside(code: number, write: () => void): void {
+    const [{ around, instruction, state }, outermost] = [this, this.#inlinedCall];
     // The checkpoint is this instruction's.
     this.failIf([]);
-    this.instruction = later;
-    write();
-    this.instruction = instruction;
-    if (this.#before !== before) throw new Unsupported("it has an effect");
+    this.#inlinedCall ??= instruction;
+    this.around = around.inlined(code);
+    try {
+      write();
+    } finally {
+      [this.around, this.instruction, this.#inlinedCall, this.skipped] = [around, instruction, outermost, 0];
+      this.setStack(state.stack);
+    }
   }
 
   /** Emits code with an effect. */
@@ -163,7 +176,7 @@ export class Emitter {
     this.emit(code);
   }
 
-  failIf(test: Code, site = 4 * this.instruction.index): Code {
+  failIf(test: Code, site = 4 * (this.#inlinedCall ?? this.instruction).index): Code {
     if (this.#before === undefined) throw new TypeError(`a guard follows an effect of ${this.instruction.name}`);
     this.#checkpoint ??= this.#exit(EXIT_KIND.failed, this.instruction.start, this.#before);
     return drop([i32.of(site), brIf(this.#checkpoint.label, [test, HINT])]);
@@ -189,7 +202,13 @@ export class Emitter {
   }
 
   #exit(kind: number, at: number, state: State): Exit {
-    const exit = { label: Symbol(), state, kind, at };
+    let { stack } = state;
+    const { lastAllocation } = this;
+    const building = this.aside(() => {
+      stack = stack.map((value) => (value.kind === "long" || value.kind === "unbuilt" ? this.own(value) : value));
+    });
+    this.lastAllocation = lastAllocation;
+    const exit = { label: Symbol(), state: { ...state, stack }, building, kind, at };
     this.exits.push(exit);
     return exit;
   }
@@ -203,13 +222,14 @@ export class Emitter {
 
   /** Returns false, and emits nothing, if `write` finds something unsupported. */
   attempt(write: () => void): boolean {
-    const restore = this.#save();
+    const [restore, exits] = [this.#save(), this.exits.length];
     try {
       write();
       return true;
     } catch (error) {
       if (!(error instanceof Unsupported)) throw error;
       restore();
+      this.exits.length = exits;
       return false;
     }
   }
@@ -295,6 +315,7 @@ export class Emitter {
       if (isCounted) this.act(incref(value.code));
       return owned(value.code, value.type);
     }
+    if (value.kind === "long" || value.kind === "unbuilt") return this.#built(value);
     const constant = this.around.boxedConstant(value);
     if (constant !== undefined) return this.own(constant);
     this.commit();
@@ -305,6 +326,33 @@ export class Emitter {
           ? helper.sharedInt
           : helper.newInt;
     return owned(this.temporary(I32, box(value.code)));
+  }
+
+  #built(value: LongValue | UnbuiltValue): ObjectValue {
+    this.commit();
+    if (value.kind === "long") return owned(this.temporary(I32, helper.newLong(value.low, value.high)), TYPE.int);
+    const { type, fields } = value;
+    const items = value.items.map((item) => this.own(item, true).code);
+    this.lastAllocation = this.instruction.index;
+    if (type === TYPE.tuple) {
+      const place = i32.of(this.heap.word(STATE.workspace) + WORKSPACE.items);
+      this.emit(items.map((item, i) => i32.store(place, 4 * i, item)));
+      return owned(this.temporary(I32, helper.newTuple(place, i32.of(items.length))), type);
+    }
+    const object = this.temporary(I32, cpython.PyType_GenericAlloc(i32.of(type), i32.of(0)));
+    const values = this.heap.word(type, CLASS.basicSize);
+    for (const [i, { offset, isSlot }] of fields.entries())
+      this.emit(i32.store(object, offset, items[i]!), isSlot ? [] : noteInsertion(object, values, offset));
+    return owned(object);
+  }
+
+  /** Makes objects of the unbuilt and long values among the topmost, before the instruction does anything else. */
+  build(count: number, keepsLong = false): void {
+    for (let depth = 0; depth < count; depth++) {
+      const value = this.peek(depth);
+      if (value.kind === "unbuilt" || (value.kind === "long" && !keepsLong)) this.replace(depth, this.own(value));
+    }
+    this.restart();
   }
 
   /** The value as an object that stays valid whatever happens. */
@@ -324,6 +372,7 @@ export class Emitter {
   /** Takes references to what the stack has borrowed, before something is freed or overwritten. */
   secure(changed?: Variable): void {
     const secured = (value: Value): Value => {
+      if (value.kind === "unbuilt") return this.own(value);
       if (value.kind !== "object" || value.isOwned) return value;
       return changed !== undefined && value.source === changed ? this.own(value) : this.hold(value);
     };

@@ -1,6 +1,8 @@
 /** What the interpreter has seen at each instruction while it was recording. */
 import type { Heap } from "./heap.ts";
+import type { Known } from "./known.ts";
 import {
+  ARRAY,
   BUILTIN,
   CLASS,
   CLASS_FLAG,
@@ -12,10 +14,12 @@ import {
   FRAME,
   FUNCTION,
   INT,
+  ITERATOR,
   METHOD,
   TYPE,
   ZIP,
 } from "./layout.ts";
+import { DIGIT_BITS, LONG_BITS } from "./objects.ts";
 import { OPCODES } from "./opcodes.ts";
 
 /** Classes of values, as bits. An integer is `compact` (one digit), `wide` (it can be unboxed) or `huge`. */
@@ -39,15 +43,17 @@ export const isOnly = (seen: number, allowed: number): boolean => seen !== 0 && 
 const MANY = -1;
 const merged = (old: number, now: number): number => (old === 0 || old === now ? now : MANY);
 
-/** One place of the stack. Each field but `seen` is 0 at first, and -1 once it has had two values. */
+/** One place of the stack. `type` and `identity` are 0 at first, and -1 once they have had two values. */
 export class Operand {
   seen = 0;
   type = 0;
   /**
-   * A function's code, a built-in's definition, a class, a compact integer's value, the type that is enumerated, or the
-   * number of lists that are zipped.
+   * A function's code, a built-in's definition, a class, a compact integer's value, the type that is enumerated, the
+   * number of lists that are zipped, or an array's descriptor.
    */
   identity = 0;
+  /** It had a huge integer that does not even fit in two words. */
+  isGiant = false;
 }
 const NOTHING = new Operand();
 
@@ -62,6 +68,8 @@ export class Site {
   level = 0;
   /** It has freed an object that may have a finalizer. */
   freesObjects = false;
+  /** How often a unit was replaced because of the function that was inlined here. */
+  inliningFailures = 0;
 
   operand(depth: number): Operand {
     return this.operands[depth] ?? NOTHING;
@@ -69,7 +77,7 @@ export class Site {
 
   /** It changes whenever something new is seen. */
   get signature(): string {
-    return this.operands.map(({ seen, type, identity }) => `${seen} ${type} ${identity}`).join();
+    return this.operands.map(({ seen, type, identity, isGiant }) => `${seen} ${type} ${identity} ${isGiant}`).join();
   }
 }
 
@@ -80,10 +88,12 @@ const SITES_MAX = 30_000;
 
 export class Feedback {
   readonly #heap: Heap;
+  readonly #known: Known;
   readonly #sites = new Map<number, Site>();
   readonly #unseen = new Site();
 
-  constructor(heap: Heap) {
+  constructor(heap: Heap, known: Known) {
+    this.#known = known;
     this.#heap = heap;
   }
 
@@ -123,7 +133,15 @@ export class Feedback {
     if (operand.type === 0 && (heap.word(type, CLASS.flags) & CLASS_FLAG.heap) !== 0) heap.pin(type);
     operand.type = merged(operand.type, type);
     operand.seen |= this.#classOf(object, type);
+    operand.isGiant ||= type === TYPE.int && this.#isGiant(object);
     if (operand.identity !== MANY) operand.identity = merged(operand.identity, this.#identityOf(object, type, operand));
+  }
+
+  #isGiant(object: number): boolean {
+    const digits = this.#heap.word(object, INT.tag) >>> 3;
+    return (
+      digits > 5 || (digits === 5 && this.#heap.word(object, INT.digits + 16) >= 2 ** (LONG_BITS - 4 * DIGIT_BITS))
+    );
   }
 
   #classOf(object: number, type: number): number {
@@ -166,6 +184,10 @@ export class Feedback {
         return heap.word(object, DESCRIPTOR.definition);
       case TYPE.enumerate:
         return heap.typeOf(heap.word(object, ENUMERATE.iterator));
+      case this.#known.array:
+        return heap.word(object, ARRAY.descriptor);
+      case this.#known.arrayIterator:
+        return heap.word(heap.word(object, ITERATOR.sequence), ARRAY.descriptor) || MANY;
       case TYPE.zip:
         return this.#listsInZip(object);
       case TYPE.type:

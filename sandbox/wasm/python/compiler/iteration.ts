@@ -1,5 +1,6 @@
 /** Iterators. They stay in the frame's stack, as the objects that the interpreter would have. */
 import { type Code, i32, I32, i64, I64, when } from "../../binary/code.ts";
+import { arrayItem, formatAt } from "./arrays.ts";
 import { characterAt, containerAt } from "./containers.ts";
 import { type Emitter, frame } from "./emitter.ts";
 import { ENUMERATE, ITERATOR, LIST, RANGE_ITERATOR, TUPLE, TYPE, ZIP } from "./layout.ts";
@@ -80,6 +81,18 @@ export function nextItem(e: Emitter, goToEnd: () => void): void {
     [TYPE.listIterator, TYPE.reversedListIterator, TYPE.tupleIterator, known.asciiIterator].includes(type)
   )
     return e.push(nextInSequence(e, objectAt(e, 0, type), type, ifEnded));
+  const format = type === known.arrayIterator ? formatAt(e, 0) : undefined;
+  if (format !== undefined) {
+    const iterator = objectAt(e, 0, type);
+    const [array, index] = [ITERATOR.sequence, ITERATOR.index].map((field) =>
+      e.temporary(I32, i32.load(iterator, field)),
+    );
+    e.guard(array!);
+    // An array that grows later must not revive its iterator.
+    e.emit(when(i32.ge(index!, sizeOf(array!)), i32.store(iterator, ITERATOR.index, i32.of(2 ** 31 - 1)), ifEnded()));
+    e.push(arrayItem(e, array!, { code: index! }, format));
+    return e.act(i32.store(iterator, ITERATOR.index, i32.add(index!, 1)));
+  }
   const following = e.around.instructions[e.instruction.index + 1];
   const inner = e.site.operand(0).identity;
   const isSequence = inner === TYPE.listIterator || inner === TYPE.tupleIterator || inner === known.asciiIterator;

@@ -32,7 +32,8 @@ function widened(a: NumberValue, b: NumberValue): NumberValue {
 
 function mergedValue(a: Value, b: Value): Value {
   if (a.kind === "slot" && b.kind === "slot") return { kind: "slot", type: same(a.type, b.type) };
-  if (a.kind === b.kind && (a.kind === "empty" || a.kind === "bool")) return a;
+  if (a.kind === "empty" && b.kind === "empty") return a;
+  if (a.kind === "bool" && b.kind === "bool") return { kind: "bool", code: [] };
   if ([a, b].some(({ kind }) => kind === "slot" || kind === "empty")) throw new Irregular();
   if ((a.kind === "int" && b.kind === "int") || (a.kind === "float" && b.kind === "float")) return widened(a, b);
   if (a.kind !== "object" || b.kind !== "object") return { kind: "object", code: [], isOwned: true };

@@ -10,6 +10,9 @@ const EXPRESSIONS = {
   textFile: "io.TextIOWrapper",
   emptyString: "''",
   fallbacks: "_word_size.FALLBACKS",
+  array: "array.array",
+  arrayIterator: "type(iter(array.array('b')))",
+  isinstance: "isinstance",
   abs: "abs",
   chr: "chr",
   divmod: "divmod",
@@ -38,7 +41,7 @@ const EXPRESSIONS = {
 export type Known = Readonly<Record<keyof typeof EXPRESSIONS, number>>;
 
 /** It prints their addresses. */
-export const KNOWN_SCRIPT = `exec("""import _word_size, collections, heapq, io, math, os
+export const KNOWN_SCRIPT = `exec("""import _word_size, array, collections, heapq, io, math, os
 os.write(1, " ".join(str(id(each)) for each in (${Object.values(EXPRESSIONS).join(", ")})).encode())""", {})`;
 
 export function readKnown(heap: Heap, printed: string): Known {

@@ -31,6 +31,10 @@ export const METHOD = { function: 8, self: 12 } as const;
 export const BUILTIN = { definition: 8, self: 12 } as const;
 export const DESCRIPTOR = { owner: 8, definition: 20 } as const;
 export const DEFINITION = { name: 0, function: 4, flags: 8 } as const;
+/** `itemBytes` is an offset in the descriptor, which starts with the type code. */
+export const ARRAY = { items: 12, descriptor: 20, itemBytes: 4 } as const;
+/** Offsets in the values that follow an instance, and that of its dictionary before it. */
+export const VALUES = { capacity: 0, size: 1, valid: 3, items: 4, dict: -12 } as const;
 export const RANGE = { length: 20 } as const;
 export const RANGE_ITERATOR = { next: 8, step: 12, left: 16, bytes: 20 } as const;
 export const ITERATOR = { index: 8, sequence: 12 } as const;
@@ -52,7 +56,9 @@ export const CLASS = {
   flags: 84,
   weakReferences: 104,
   base: 128,
+  dict: 132,
   dictOffset: 144,
+  order: 172,
   version: 192,
   sharedKeys: 440,
 } as const;
@@ -73,7 +79,13 @@ export const CODE = {
   monitoring: 112,
   instructions: 128,
 } as const;
-export const CODE_FLAG = { optimized: 1, variadic: 4 | 8, suspends: 0x20 | 0x80 | 0x200 } as const;
+export const CODE_FLAG = {
+  optimized: 1,
+  moreArguments: 4,
+  moreKeywords: 8,
+  variadic: 4 | 8,
+  suspends: 0x20 | 0x80 | 0x200,
+} as const;
 /** Locals and stack hold pointers whose lowest bit says that the reference is not counted. `EMPTY` is no value. */
 export const FRAME = {
   code: 0,
@@ -116,7 +128,13 @@ export const INTERPRETER = {
 export const FREE_LIST_MAX = 100;
 /** The free list for tuples of n items is the nth after that for integers. */
 export const FREE_TUPLES = { sizeMax: 20, countMax: 2_000 } as const;
-export const CLASS_FLAG = { immutable: 1 << 8, heap: 1 << 9, collected: 1 << 14, int: 1 << 24 } as const;
+export const CLASS_FLAG = {
+  immutable: 1 << 8,
+  heap: 1 << 9,
+  collected: 1 << 14,
+  abstract: 1 << 20,
+  int: 1 << 24,
+} as const;
 
 export const TYPE = {
   int: 3_192_116,
@@ -144,6 +162,7 @@ export const TYPE = {
   code: 3_160_556,
   module: 3_200_380,
   type: 3_214_388,
+  object: 3_214_792,
   generator: 3_182_832,
   frame: 3_187_196,
   map: 3_229_056,
@@ -153,6 +172,7 @@ export const TYPE = {
 
 export const ADDRESS = {
   none: 3_200_984,
+  notImplemented: 3_201_760,
   true: 3_153_636,
   false: 3_153_652,
   /** The integer 0. Those from -5 to 256 are 16 bytes apart. */
@@ -206,6 +226,10 @@ export const STATE = {
   overflow: 792,
   recentHashes: 796,
   fallbacks: 800,
+  /** The iterator with which `sum` is about to continue (`shortcuts.ts`). */
+  summed: 804,
+  /** For `runtime/long-integers.ts`. */
+  highWord: 808,
 } as const;
 
 /** Offsets in a block that is allocated at boot. */
@@ -214,6 +238,8 @@ export const WORKSPACE = {
   doomed: 0,
   /** The values that an exit passes to `leave`. */
   values: 1_024,
+  /** The items of a new tuple. */
+  items: 7_936,
   sharedInts: 8_192,
   /** The descriptions of exits. */
   data: 24_576,

@@ -17,6 +17,7 @@ import { METER_OPTIONS } from "./prices.ts";
 import { CONTAINERS } from "./runtime/containers.ts";
 import { ENTRIES, ENTRY_HOOKS } from "./runtime/entries.ts";
 import { FRAMES, HOOKS } from "./runtime/frames.ts";
+import { LONG_INTEGERS } from "./runtime/long-integers.ts";
 import { NUMBERS } from "./runtime/numbers.ts";
 import { TEXT } from "./runtime/text.ts";
 
@@ -32,7 +33,7 @@ const compile = (bytes: Uint8Array): WebAssembly.Module =>
 const ALL_HOOKS = { ...HOOKS, ...ENTRY_HOOKS };
 
 function writeRuntime(): Uint8Array {
-  const definitions = { ...NUMBERS, ...CONTAINERS, ...FRAMES, ...ENTRIES, ...TEXT };
+  const definitions = { ...NUMBERS, ...LONG_INTEGERS, ...CONTAINERS, ...FRAMES, ...ENTRIES, ...TEXT };
   const helpers = HELPER_NAMES.map((name) => ({ ...definitions[name], signature: signatureOfHelper(name) }));
   const hooks = Object.entries(ALL_HOOKS).map(([exportedAs, hook]) => ({ ...hook, signature: "iii:i", exportedAs }));
   return writeModule([...helpers, ...hooks], 0);

@@ -1,12 +1,14 @@
 /** Pieces of code about CPython's objects, which the runtime and compiled code share. Their operands must be locals. */
 import { type Code, HINT, i32, i64, rarely, select, when } from "../../binary/code.ts";
-import { ADDRESS, IMMORTAL, INT, LIST, OBJECT, STATE, STRING, TUPLE, TYPE } from "./layout.ts";
+import { ADDRESS, IMMORTAL, INT, LIST, OBJECT, STATE, STRING, TUPLE, TYPE, VALUES } from "./layout.ts";
 
 /**
  * An unboxed integer is in [-2^62, 2^62), so a sum cannot wrap. Two further values stand for `float("inf")` and its
  * negative, which programs mix with integers. They compare as the floats do.
  */
 export const INT_BITS = 62;
+/** A *long* integer has two words, of which the high one is in that range. */
+export const LONG_BITS = 64 + INT_BITS;
 export const INFINITE = 2n ** 63n - 1n;
 /** In a variable's register: the value is in memory. From a helper: there is no such integer. */
 export const ABSENT = -(2n ** 63n);
@@ -63,3 +65,13 @@ export const boolObject = (test: Code): Code => select(test, i32.of(ADDRESS.true
 
 /** A load that the meter's model of caches sees. */
 export const loadScattered = (address: Code, offset: number): Code => i32.load([address, HINT, HINT], offset);
+
+/** An instance remembers the order in which it got its attributes. Its values start at the offset `values`. */
+export function noteInsertion(object: Code, values: number, offset: number): Code {
+  const size = i32.load8(object, values + VALUES.size);
+  const order = i32.add(i32.add(object, i32.shl(i32.load8(object, values + VALUES.capacity), 2)), size);
+  return [
+    i32.store8(order, values + VALUES.items, i32.of((offset - values - VALUES.items) / 4)),
+    i32.store8(object, values + VALUES.size, i32.add(size, 1)),
+  ];
+}

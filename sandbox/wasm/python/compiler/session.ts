@@ -76,15 +76,16 @@ const FRAMES_SEARCHED_MAX = 2_000_000;
 /** A region must run this many instructions for each one that it has to leave to the interpreter. */
 const INSTRUCTIONS_PER_EXIT = 12;
 const INSTRUCTIONS_PER_YIELD = 6;
-/** These count as exits too: the interpreter calls their Python code directly, and compiled code by way of C. */
-const CALLS_THROUGH_C = /^(CALL_ALLOC_AND_ENTER_INIT|BINARY_OP_SUBSCR_GETITEM|LOAD_ATTR_PROPERTY)$/;
+/** The interpreter calls `__init__` directly. Compiled code does so by way of C, unless it can be inlined. */
+const INSTRUCTIONS_PER_INSTANCE = 4;
 /** Below this much of the C stack, everything is interpreted. */
 const C_STACK_BYTES = 96 * 1_024;
 const NO_VERSION = 2 ** 32 - 1;
 
 function gainOf(instruction: Instruction): number {
   if (instruction.name === "YIELD_VALUE" || instruction.form === "FOR_ITER_GEN") return -INSTRUCTIONS_PER_YIELD;
-  return isSupported(instruction) && !CALLS_THROUGH_C.test(instruction.form) ? 1 : -INSTRUCTIONS_PER_EXIT;
+  if (instruction.form === "CALL_ALLOC_AND_ENTER_INIT") return -INSTRUCTIONS_PER_INSTANCE;
+  return isSupported(instruction) ? 1 : -INSTRUCTIONS_PER_EXIT;
 }
 
 interface Unit {
@@ -97,6 +98,7 @@ interface Unit {
   readonly failures: Map<number, number>;
   /** What was known about each instruction when it was last compiled. */
   signatures: readonly string[];
+  inlinedCalls?: ReadonlySet<number>;
 }
 
 export class Session implements HostCalls, Program {
@@ -130,7 +132,7 @@ export class Session implements HostCalls, Program {
     this.keepsIdentity = this.seesLocals = isExact;
     memory.setU32(STATE.watchesLocals, Number(!isExact));
     this.heap = new Heap(memory);
-    this.feedback = new Feedback(this.heap);
+    this.feedback = new Feedback(this.heap, known);
     this.known = known;
     this.#machine = machine;
     this.#account = account;
@@ -335,6 +337,7 @@ export class Session implements HostCalls, Program {
     this.#pay(PRICES.unit + PRICES.read * (around.instructions.length + around.namesRead));
     Object.assign(unit, { versions: unit.versions + 1, exits: 0, signatures: this.#signatures(unit.region) });
     unit.failures.clear();
+    unit.inlinedCalls = around.inlinedCalls;
     const finish = translate(around, (instructions) => this.#pay(PRICES.translate * instructions));
     if (finish === undefined) return false;
     const described = (words: readonly number[]): number => {
@@ -403,6 +406,7 @@ export class Session implements HostCalls, Program {
       if (reason === REASON.cold || (reason === REASON.guard && 16 * count < unit.exits) || site.count === 0) continue;
       hasLearned = true;
       if (reason === REASON.freed) site.freesObjects = true;
+      else if (reason === REASON.guard && unit.inlinedCalls?.has(index)) site.inliningFailures++;
       else if (reason === REASON.guard && !isNew(index) && !isNew(index + 1)) site.level++;
     }
     // The exits of the old code must not count against the new.

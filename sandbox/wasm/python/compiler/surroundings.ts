@@ -38,11 +38,15 @@ export class Surroundings {
   /** The address of a word with the version of the globals' keys for which `names` were last checked. */
   readonly linkAddress: number;
   /** The places of the globals that the code uses, by name. A built-in has none. */
-  readonly names = new Map<number, number | undefined>();
+  readonly names: Map<number, number | undefined>;
   /** The variables that get values which do not follow from loop counters. */
-  readonly scattered = new Set<Variable>();
+  readonly scattered: Set<Variable>;
   /** The objects of the constants that were unboxed. */
-  readonly boxes = new Map<bigint | string, number>();
+  readonly boxes: Map<bigint | string, number>;
+  /** The indices of the instructions whose function is inlined. */
+  readonly inlinedCalls = new Set<number>();
+  /** For an inlined function: the code of those that it is inside of. */
+  readonly callers: readonly number[];
   usesNamespace = false;
   /** The local variables are written back before other code runs. Those of a module belong to comprehensions. */
   readonly showsLocals: boolean;
@@ -50,11 +54,17 @@ export class Surroundings {
   readonly yields: boolean;
 
   readonly #targets: ReadonlySet<number | undefined>;
-  readonly #variables = new Map<string, Variable>();
+  readonly #variables: Map<string, Variable>;
   readonly #globals: ReadonlyMap<number, number> | undefined;
   readonly #builtins: ReadonlyMap<number, number> | undefined;
 
-  constructor(program: Program, region: Region, linkAddress: number) {
+  /** @param caller for an inlined function, which shares its globals and constants. */
+  constructor(program: Program, region: Region, linkAddress: number, caller?: Surroundings) {
+    this.names = caller?.names ?? new Map();
+    this.scattered = caller?.scattered ?? new Set();
+    this.boxes = caller?.boxes ?? new Map();
+    this.callers = caller ? [...caller.callers, caller.code] : [];
+    this.#variables = caller ? caller.#variables : new Map();
     this.program = program;
     this.region = region;
     this.heap = program.heap;
@@ -64,8 +74,12 @@ export class Surroundings {
     this.linkAddress = linkAddress;
     this.showsLocals = program.seesLocals || !(this.heap.word(region.code, CODE.flags) & CODE_FLAG.optimized);
     this.yields = this.instructions.slice(region.first, region.last + 1).some(({ name }) => name === "YIELD_VALUE");
-    this.#globals = this.heap.placesIn(region.globals);
-    this.#builtins = this.heap.placesIn(region.builtins);
+    this.#globals = caller ? caller.#globals : this.heap.placesIn(region.globals);
+    this.#builtins = caller ? caller.#builtins : this.heap.placesIn(region.builtins);
+  }
+
+  inlined(code: number): Surroundings {
+    return new Surroundings(this.program, { ...this.region, code }, this.linkAddress, this);
   }
 
   get namesRead(): number {

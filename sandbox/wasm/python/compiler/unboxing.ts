@@ -1,5 +1,5 @@
 /** Turns operands into the kinds that an operation needs, with guards. The stack keeps them as they were. */
-import { type Code, either, f64, F64, i32, I32, i64, I64, rarely, select, set, tee } from "../../binary/code.ts";
+import { type Code, either, f64, F64, i32, I32, i64, I64, rarely, select, set, tee, when } from "../../binary/code.ts";
 import { type Emitter, frame } from "./emitter.ts";
 import { INTS, isOnly, type Operand, SEEN } from "./feedback.ts";
 import { Unsupported } from "./heap.ts";
@@ -14,12 +14,12 @@ import {
   hasType,
   INFINITE,
   INT_BITS,
-  isCompact,
   isOutOfRange,
   loadScattered,
   typeOf,
   untagged,
 } from "./objects.ts";
+import { needsTwoWords } from "./runtime/long-integers.ts";
 import {
   borrowed,
   classesOf,
@@ -76,7 +76,7 @@ export function objectAt(e: Emitter, depth: number, type?: number): Code {
 export function unboxInt(e: Emitter, object: ObjectValue, seen: number, saturates = false): IntValue {
   const { code } = object;
   const result = e.temporary(I64);
-  const tag = i32.load(code, INT.tag);
+  const tag = e.temporary(I32, i32.load(code, INT.tag));
   const type = firstTypeOf(object);
   const isInt = seen & SEEN.bool ? any(i32.eq(type, TYPE.int), hasType(code, TYPE.bool)) : i32.eq(type, TYPE.int);
   const signed = (magnitude: Code): Code => select(i32.and(tag, 2), i64.sub(i64.of(0), magnitude), magnitude);
@@ -85,13 +85,15 @@ export function unboxInt(e: Emitter, object: ObjectValue, seen: number, saturate
   if (seen & (SEEN.wide | SEEN.huge)) {
     bits = saturates ? MAY_BE_INFINITE : INT_BITS;
     const isHuge = i64.eq(tee(result, helper.intValue(code)), ABSENT);
-    const digits = i64.or(i64.load32(code, INT.digits), i64.shl(i64.load32(code, INT.digits + 4), DIGIT_BITS));
+    // Whether there is a second digit is hard to predict, so it is read in any case.
+    const second = select(i32.and(tag, 16), i64.shl(i64.load32(code, INT.digits + 4), DIGIT_BITS), i64.of(0));
     const longer = saturates ? rarely(isHuge, set(result, signed(i64.of(INFINITE)))) : e.failIf(isHuge);
-    read = either(
-      isCompact(code),
-      set(result, compactValue(code)),
-      either(i32.eq(tag, 16), set(result, digits), longer),
-    );
+    const isUnusual = seen & SEEN.negative ? i32.geU(tag, 24) : any(i32.geU(tag, 24), i32.and(tag, 2));
+    read = [
+      set(result, i64.or(i64.load32(code, INT.digits), second)),
+      seen & SEEN.negative ? set(result, signed(result)) : [],
+      (saturates ? when : rarely)(isUnusual, longer),
+    ];
   } else if (seen & SEEN.negative) read = [e.failIf(i32.geU(tag, 16)), set(result, compactValue(code))];
   // The digit of zero is zero.
   else read = [e.failIf(i32.and(tag, ~13)), set(result, i64.load32(code, INT.digits))];
@@ -123,9 +125,14 @@ export function unbox(e: Emitter, object: ObjectValue, seen: number): NumberValu
   return value;
 }
 
-function asInt(e: Emitter, value: Value, seen: number, saturates: boolean): IntValue {
+export function asInt(e: Emitter, value: Value, seen: number, saturates: boolean): IntValue {
   if (value.kind === "int") return value;
   if (value.kind === "bool") return { kind: "int", code: e.temporary(I64, i64.extendU(value.code)), bits: 1 };
+  if (value.kind === "long" && saturates) {
+    const infinity = select(i64.lt(value.high, 0), i64.of(-INFINITE), i64.of(INFINITE));
+    const code = e.temporary(I64, select(needsTwoWords(value.low, value.high), infinity, value.low));
+    return { kind: "int", code, bits: MAY_BE_INFINITE, isScattered: true };
+  }
   if (value.kind !== "object") throw new Unsupported("an integer is expected");
   return unboxInt(e, value, seen, saturates);
 }

@@ -15,31 +15,21 @@ import {
   UNREACHABLE,
   when,
 } from "../../binary/code.ts";
-import { ARITHMETIC, popBool } from "./arithmetic.ts";
-import { ATTRIBUTES } from "./attributes.ts";
-import { CALLS, threadOf } from "./calls.ts";
-import { CONTAINERS } from "./containers.ts";
+import { popCondition } from "./arithmetic.ts";
+import { threadOf } from "./calls.ts";
 import { depthLeft, Emitter, type Exit, frame } from "./emitter.ts";
-import { type Instruction, Unsupported } from "./heap.ts";
-import { getIterator, nextItem } from "./iteration.ts";
+import type { Instruction } from "./heap.ts";
+import { translateInstruction, TRANSLATIONS } from "./instructions.ts";
+import { nextItem } from "./iteration.ts";
 import { Irregular, Joins } from "./joins.ts";
-import { ADDRESS, CODE, EMPTY, FRAME, STATE, THREAD, WORKSPACE } from "./layout.ts";
+import { CODE, EMPTY, FRAME, STATE, THREAD, WORKSPACE } from "./layout.ts";
 import { cpython, type FunctionCode, helper, UNIT_SIGNATURE } from "./linkage.ts";
 import { any, word } from "./objects.ts";
 import { EXIT_KIND, ITEM, PLACE } from "./runtime/frames.ts";
 import type { Surroundings } from "./surroundings.ts";
-import { kindFor, objectAt, unbox } from "./unboxing.ts";
+import { kindFor, unbox } from "./unboxing.ts";
 import type { Value } from "./values.ts";
-import { type Translation, VARIABLES } from "./variables.ts";
 
-const TRANSLATIONS: Readonly<Record<string, Translation>> = {
-  ...VARIABLES,
-  ...ARITHMETIC,
-  ...CONTAINERS,
-  ...ATTRIBUTES,
-  ...CALLS,
-  GET_ITER: getIterator,
-};
 const BRANCHES = /^(POP_JUMP_IF_|JUMP_|FOR_ITER)/;
 /** They are compiled even if they were never seen to run. */
 const NEEDS_NO_FEEDBACK = /^(POP_|JUMP_|NO|LOAD_CONST|LOAD_SMALL_INT|RETURN_VALUE|SWAP|COPY$|STORE_FAST$|UNARY_NOT)/;
@@ -70,7 +60,7 @@ export function translate(around: Surroundings, pay: (work: number) => void): Fi
       if (error instanceof Irregular) return undefined;
       throw error;
     } finally {
-      pay(pass.work + Math.ceil(around.instructions.length / READS_PER_TRANSLATION));
+      pay(pass.work);
     }
     if (!joins.hasChanged && learned === around.names.size + around.scattered.size)
       return (describe) => pass.finish(describe);
@@ -85,7 +75,7 @@ interface Loop {
 }
 
 class Pass {
-  work = 0;
+  #translated = 0;
   readonly #around: Surroundings;
   readonly #joins: Joins;
   readonly #e: Emitter;
@@ -106,6 +96,11 @@ class Pass {
     this.#e = new Emitter(around, { stack, registers: new Map() });
     for (const { start, index } of instructions) this.#indices.set(start, index);
     joins.beginPass();
+  }
+
+  get work(): number {
+    const reads = this.#around.instructions.length + this.#e.namesRead;
+    return this.#translated + this.#e.inlinedWork + Math.ceil(reads / READS_PER_TRANSLATION);
   }
 
   #targetOf({ target }: Instruction): number {
@@ -226,12 +221,12 @@ class Pass {
   /** Returns whether the next instruction can follow. */
   #translate(instruction: Instruction): boolean {
     const e = this.#e;
-    const { name, operand, start } = instruction;
+    const { name, start } = instruction;
     if (name === "RESUME") return true;
-    if (++this.work > INSTRUCTIONS_MAX || e.depth > DEPTH_MAX) throw new Irregular();
+    if (++this.#translated > INSTRUCTIONS_MAX || e.depth > DEPTH_MAX) throw new Irregular();
     e.begin(instruction);
     const isKnown = e.site.count > 0 || NEEDS_NO_FEEDBACK.test(name);
-    const write = (): void => (BRANCHES.test(name) ? this.#branch(instruction) : TRANSLATIONS[name]!(e, operand));
+    const write = (): void => (BRANCHES.test(name) ? this.#branch(instruction) : translateInstruction(e));
     if (isSupported(instruction) && isKnown && e.attempt(write)) return !/^(JUMP_|RETURN_VALUE)/.test(name);
     e.emit(e.leave(isSupported(instruction) ? EXIT_KIND.failed : EXIT_KIND.ordinary, start));
     return false;
@@ -247,16 +242,10 @@ class Pass {
       if (target <= instruction.index) e.noteSavings(target);
       return this.#goTo(target);
     }
-    let test: Code;
-    if (name.endsWith("NONE")) {
-      test = e.peek().kind === "object" ? e.temporary(I32, i32.eq(objectAt(e, 0), ADDRESS.none)) : i32.of(0);
-      if (e.peek().kind === "slot") throw new Unsupported("a saved value is tested");
-      e.finish(1);
-    } else test = popBool(e);
-    const isNegated = name === "POP_JUMP_IF_FALSE" || name === "POP_JUMP_IF_NOT_NONE";
+    const test = popCondition(e);
     e.emit(
       when(
-        isNegated ? i32.eqz(test) : test,
+        test,
         e.aside(() => this.#goTo(target)),
       ),
     );
@@ -275,7 +264,7 @@ class Pass {
     const [site, description, leaving] = [e.named("site", I32), e.named("description", I32), Symbol()];
     const stubs = e.exits.map((exit) => {
       const { stores, words } = this.#describe(exit);
-      return [END, set(site), stores, set(description, i32.of(describe(words))), br(leaving)];
+      return [END, set(site), exit.building, stores, set(description, i32.of(describe(words))), br(leaving)];
     });
     // It is as the meter counts a frame.
     const frameBytes = 80 + 8 * e.locals.length;
@@ -301,7 +290,7 @@ class Pass {
     const values = i32.of(e.heap.word(STATE.workspace) + WORKSPACE.values);
     const stores: Code[] = [];
     const items: number[] = [];
-    const add = (value: Exclude<Value, { kind: "slot" }>, place: number, offset: number): void => {
+    const add = (value: Exclude<Value, { kind: "slot" | "long" | "unbuilt" }>, place: number, offset: number): void => {
       const store = value.kind === "int" ? i64.store : value.kind === "float" ? f64.store : i32.store;
       stores.push(store(values, 8 * stores.length, value.kind === "empty" ? i32.of(EMPTY) : value.code));
       const item =
@@ -311,7 +300,8 @@ class Pass {
       items.push(item + place, offset);
     };
     state.stack.forEach((value, i) => {
-      if (value.kind !== "slot") add(this.#around.boxedConstant(value) ?? value, PLACE.stack, e.slotOffset(i));
+      if ("code" in value || value.kind === "empty")
+        add(this.#around.boxedConstant(value) ?? value, PLACE.stack, e.slotOffset(i));
     });
     for (const [{ scope, place }, { value, isDirty }] of state.registers) if (isDirty) add(value, PLACE[scope], place);
     return { stores, words: [0, kind, at, e.slotOffset(state.stack.length), stores.length, ...items] };

@@ -1,6 +1,6 @@
 /** What the compiler knows about the stack and the variables at a point of the code. All of it is immutable. */
 import { type Code, F64, f64, i32, I32, i64, I64, type ValueType } from "../../binary/code.ts";
-import { SEEN } from "./feedback.ts";
+import { INTS, SEEN } from "./feedback.ts";
 import { ABSENT, INFINITE, INT_BITS } from "./objects.ts";
 
 export interface Variable {
@@ -49,12 +49,38 @@ export interface SlotValue {
   readonly type?: number | undefined;
 }
 
+/** An integer of two words (`long-integers.ts`). It exists only on the stack. */
+export interface LongValue {
+  readonly kind: "long";
+  readonly low: Code;
+  readonly high: Code;
+}
+
+/** Where an instance has an attribute. */
+export interface Field {
+  readonly offset: number;
+  readonly isSlot: boolean;
+}
+
+/** A tuple or an instance that has no object yet (`unbuilt.ts`). Its items are numbers, or borrowed. */
+export interface UnbuiltValue {
+  readonly kind: "unbuilt";
+  readonly type: number;
+  readonly items: readonly Value[];
+  /** An instance has one for each item. */
+  readonly fields: readonly Field[];
+  /** The classes that its items are expected to have. */
+  readonly seen?: readonly number[];
+}
+
 export type NumberValue = IntValue | FloatValue;
 export type Value =
   | NumberValue
   | ObjectValue
   | SlotValue
-  | { readonly kind: "bool"; readonly code: Code }
+  | LongValue
+  | UnbuiltValue
+  | { readonly kind: "bool"; readonly code: Code; readonly constant?: boolean }
   | { readonly kind: "empty" };
 
 /**
@@ -98,6 +124,7 @@ export const objectConstant = (constant: number, type: number): ObjectValue => (
 export function classesOf(value: Value, seen: number): number {
   if (value.kind === "bool") return SEEN.bool;
   if (value.kind === "float") return SEEN.float;
+  if (value.kind === "long") return SEEN.huge | (seen & INTS);
   if (value.kind !== "int") return seen;
   const infinite = value.bits === MAY_BE_INFINITE ? seen & SEEN.infinite : 0;
   return SEEN.compact | infinite | (seen & (SEEN.wide | SEEN.negative));

@@ -46,7 +46,7 @@ export const EXIT_KIND = {
   /** An assumption has failed, which the host should hear of. */
   failed: 1,
   raised: 2,
-  /** A function that was called has left. The caller waits for it, as it would in the interpreter. */
+  /** A function that was called has left. The caller waits for it. The call's length in code units is added. */
   waiting: 3,
 } as const;
 /** A kind of value, plus where it goes. */
@@ -56,8 +56,6 @@ export const PLACE = { stack: 0, local: 8, cell: 16, global: 24 } as const;
 export const EXITS_PER_REPORT = 128;
 /** How much of the engine's stack, as the meter counts it, calls between compiled functions may take. */
 export const DEPTH_BYTES = 400_000;
-/** The length of `CALL` and `CALL_KW` with its cache. */
-const CALL_UNITS = 4;
 
 export const objectOfResult = (result: Code): Code =>
   either(i32.and(i32.wrap(result), 1), own.newInt(i64.shr(result, 1)), i32.wrap(i64.shrU(result, 1)), I32);
@@ -102,8 +100,8 @@ export const FRAMES = {
     i32.store(frame, FRAME.instruction, i32.load(exit, EXIT.instruction)),
     i32.store(frame, FRAME.stack, i32.add(frame, i32.load(exit, EXIT.stack))),
     when(
-      i32.eq(tee(kind, i32.load(exit, EXIT.kind)), EXIT_KIND.waiting),
-      i32.store16(frame, FRAME.returnOffset, i32.of(CALL_UNITS)),
+      i32.ge(tee(kind, i32.load(exit, EXIT.kind)), EXIT_KIND.waiting),
+      i32.store16(frame, FRAME.returnOffset, i32.sub(kind, EXIT_KIND.waiting)),
       ret(),
     ),
     repeat(

@@ -184,19 +184,23 @@ export const NUMBERS = {
     set(value, i64.or(digit(object, 0), i64.shl(digit(object, 1), DIGIT_BITS))),
     when(
       i32.geU(tee(tag, i32.load(object, INT.tag)), 24),
-      when(any(i32.geU(tag, 32), i64.gtU(digit(object, 2), 3)), ret(i64.of(ABSENT))),
+      // The range has one more negative number than positive ones.
+      when(
+        any(i32.geU(tag, 32), i64.gtU(digit(object, 2), i64.add(i64.extendU(all(i32.eq(tag, 26), i64.eqz(value))), 3))),
+        ret(i64.of(ABSENT)),
+      ),
       set(value, i64.or(value, i64.shl(digit(object, 2), 2 * DIGIT_BITS))),
     ),
     select(i32.and(tag, 2), i64.sub(i64.of(0), value), value),
   ]),
 
-  /** Compiled code can change whether two numbers are one object only if they are equal and can be unboxed. */
+  /** Compiled code can change whether two numbers are one object only if they are equal. Huge ones count as equal. */
   watchIdentity: define("l", (a, b, value) => [
     when(any(i32.eqz(word(STATE.watchesIdentity)), i32.ne(typeOf(a), typeOf(b))), ret()),
     when(
       either(
         hasType(a, TYPE.int),
-        all(i64.eq(tee(value, own.intValue(a)), own.intValue(b)), i64.ne(value, ABSENT), i32.eqz(isSmall(value))),
+        all(i64.eq(tee(value, own.intValue(a)), own.intValue(b)), i32.eqz(isSmall(value))),
         f64.eq(f64.load(a, FLOAT.value), f64.load(b, FLOAT.value)),
         I32,
       ),
@@ -207,6 +211,10 @@ export const NUMBERS = {
   /** Replaces an item of a container. The result is that of `destroy`. */
   storeInt: define("iiil", (place, value, old, shared, digits, magnitude) => [
     set(old, i32.load(place)),
+    when(
+      all(hasType(old, TYPE.int), i32.eq(i32.load(old, INT.tag), 16)),
+      when(i64.eq(i64.or(digit(old, 0), i64.shl(digit(old, 1), DIGIT_BITS)), value), ret(i32.of(0))),
+    ),
     when(
       all(hasType(old, TYPE.int), i32.eq(i32.load(old), 2)),
       when(
@@ -325,21 +333,6 @@ export const NUMBERS = {
   addInfinite: define("", (a, b) => [
     when(i32.eqz(isOutOfRange(b)), ret(select(isOutOfRange(a), a, i64.of(ABSENT)))),
     select(any(i32.eqz(isOutOfRange(a)), i64.eq(a, b)), b, i64.of(ABSENT)),
-  ]),
-
-  /** For 0 ≤ a, b < m. Each step takes as many bits of `b` as fit beside the modulus. */
-  multiplyModulo: define("lll", (a, b, m, result, step, left) => [
-    when(i64.ge(i64.add(i64.clz(a), i64.clz(b)), 64), ret(i64.remU(i64.mul(a, b), m))),
-    set(step, i64.sub(i64.clz(m), 1)),
-    set(left, i64.sub(i64.of(64), i64.clz(b))),
-    repeat(
-      i64.gt(left, 0),
-      set(step, select(i64.lt(left, step), left, step)),
-      set(left, i64.sub(left, step)),
-      set(result, i64.remU(i64.add(i64.shl(result, step), i64.mul(a, i64.shrU(b, left))), m)),
-      set(b, i64.and(b, i64.sub(i64.shl(i64.of(1), left), 1))),
-    ),
-    result,
   ]),
 
   /** For 0 ≤ base < m and exponent ≥ 0. */

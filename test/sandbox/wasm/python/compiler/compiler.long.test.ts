@@ -102,6 +102,30 @@ for n in range(20):
     print(list(first), queue)
 for _ in range(30): print(queue.pop() if n else 0, queue.append(1), queue.append(2), queue.popleft())
 while True: queue.popleft()`,
+  "inlined functions and classes that change": `
+class V:
+    K = 2
+    def __init__(self, x): self.x = x
+    def __add__(self, other): return V(self.x * self.K + other.x) if other.x != 777 else NotImplemented
+    def __radd__(self, other): return V(-1)
+class W(V):
+    def __radd__(self, other): return V(-2)
+def f(x, y=1): return x + y + shift
+def main():
+    cell = 0
+    near = lambda: cell
+    for i in range(60):
+        if i == 50: exec(change, globals())
+        cell += 1000
+        a = b = V(i) + other
+        a += V(f(i))
+        print(vars(a), b.x, near())
+import types
+for change in ["V.K = 3", "other = W(1)", "other = V(777)", "f.__defaults__ = (9,)", "shift = 0.5", "del other.x",
+               "f.__code__ = (lambda x, y: x - y).__code__", "V.__iadd__ = lambda a, b: b", "V.__del__ = lambda a: print(0)"]:
+    other, shift = V(5), 0
+    try: types.FunctionType(main.__code__.replace(), globals())()
+    except (TypeError, AttributeError) as error: print(error)`,
   "tracing that begins in a loop": `
 import sys
 calls = []
@@ -222,10 +246,14 @@ texts = list(map(str, numbers))
 print(*numbers, 1.5, True, texts, list(map(int, texts)) == numbers, sys.stdin.isatty())
 sys.stdout.write = sys.stderr.write
 print(12345)
+class Once:
+    def __iter__(self): self.items = [2, 0.5, 1]; return self
+    def __next__(self): return self.items.pop() if self.items else next(iter(()))
+print(sum(Once()), sum(numbers[:180]), sum(numbers), sum([]))
 list(map(int, ["1", "x"]))`;
   const expected = await python.run({ source, limits: { plainPython: true } });
   const { status, stdout, stderr } = await python.run({ source });
-  assert.match(stderr, /^12345\nTraceback/);
+  assert.match(stderr, /^12345\n3\.5 .*\nTraceback/);
   assert.deepEqual([status, stdout, stderr], [expected.status, expected.stdout, expected.stderr]);
 });
 

@@ -37,10 +37,28 @@ class Noisy:
     def __eq__(self, other): return other == 3
 class Box:
     def __init__(self, v): self.v = v; self.w = 0
+    def __iadd__(self, k): self.w ^= k; return self
     def add(self, k): self.w += k; return self.w
 class Slots:
     __slots__ = "v", "w"
     def __init__(self): self.v = self.w = 1
+class Vec:
+    SCALE = 3
+    def __init__(self, x, y=1): self.x, self.y = x, y
+    def __add__(self, other): return Vec(self.x + other.x, self.y - other.y) if isinstance(other, Vec) else NotImplemented
+    def __rmul__(self, k): return self.__class__(k % 1009 * self.SCALE, self.x)
+    def __neg__(self): return Vec(self.y, self.x)
+    def __lt__(self, other): return self.x < other.x
+    def __getitem__(self, k): return self.y if k else bump(1)
+    @property
+    def size(self): return abs(self.x) + Vec.SCALE + total
+def grown(box, k):
+    box += k
+    return box.w
+def turn(p):
+    x, y = p
+    return (y, -x) if x > y else (x + 1, y)
+def last(x, y=5, *rest, **more): return rest[-1] if rest else y + len(more)
 def twice(x, k=2): return x * k
 def pick(x, y):
     if x < y: return x
@@ -122,6 +140,15 @@ export function generateProgram(seed: number): string {
       () =>
         `(${name()} * ${of(name, () => "(1 << 40) * 999983")} % ${one(["M", "M", "1000000007", "2305843009213693951", "e"])})`,
       () => `${one(["min", "max", "pick", "gcd"])}(${sub()}, ${sub()})`,
+      () =>
+        of(
+          () => `(Vec(${sub()}) + -Vec(${sub()}, ${name()}))${one([".x", ".size", "[j & 1]"])}`,
+          () => `(${name()} * Vec(${sub()})).${one(["x", "y", "__dict__['y']"])}`,
+          () => `(Vec(${sub()}) < Vec(${sub()}))`,
+          () => `grown(box, ${sub()})`,
+          () => `turn(turn((${sub()}, ${name()})))[${one(["0", "-1", "j & 1"])}]`,
+          () => `last(${Array.from({ length: 1 + below(3) }, name).join(", ")})`,
+        ),
       () => `${one(["abs", "int", "twice", "box.add"])}(${sub()})`,
       () => `${one(["xs", "xs", "ts", "grid[j % 2]", "raw", "far"])}[${index()}]`,
       () => `(${sub()} if ${test(depth - 1)} else ${sub()})`,

@@ -41,6 +41,7 @@ list(zip("ab", repeat(0, n))), list(islice(count(n), 3)), list(enumerate("abc", 
 re.sub("a", "b", "aa", count=n), re.split("a", "bab", maxsplit=n), re.compile("a").findall("aa", 0, n)
 io.StringIO("a").read(n), io.BytesIO(b"a").readline(n), io.BytesIO(b"a").readlines(n)
 lru_cache(n)(abs)(-1), heapq.nlargest(n, iter("abc")), Counter("aab").most_common(n), textwrap.wrap("a b", n)
+sum([n, 0.1, 0.2, -n, 0.3] if abs(n) < 2**60 else []), sum([n // 9] * 99 + [True]), sum([-n // 9] * 99 + [n])
 csv.field_size_limit(n) and None
 round(1.25, n), math.comb(n, 2), math.perm(n, 2), math.isqrt(n), sum([n, n]), math.prod([n, n]), 5 >> n, 0 << n
 [struct.pack(code, n) for code in "lLnNP"], array("l", [n]), memoryview(array("q", [n])).cast("B").cast("l")[0]
