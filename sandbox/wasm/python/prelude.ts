@@ -67,12 +67,12 @@ export const PREIMPORTED = [
 
 const COMPILE_FILE = `compile(file.read(), name, "exec", dont_inherit=True)`;
 
-/** @param reports whether it reports differences from a 64-bit Python. Without that, the text must never change. */
-export const preludeOf = (reports: boolean): string => String.raw`
+/** @param isNewer whether it uses `modules/compiling/`. Without them, the text must never change. */
+export const preludeOf = (isNewer: boolean): string => String.raw`
 import ${PREIMPORTED.join(", ")}
 
 def _dikast():
-    import sys, os, io, mmap, threading, _thread, time, importlib.util, _deep_cache${reports ? ", _word_size" : ""}
+    import sys, os, io, mmap, threading, _thread, time, importlib.util, _deep_cache${isNewer ? ", _word_size, _at_exit" : ""}
 
     def run_threads_at_once():
         """A thread runs to its end when it is started: enough for programs that want one with a large stack."""
@@ -233,7 +233,7 @@ def _dikast():
         sys.stdout = sys.__stdout__ = standard(1, "w", "<stdout>", "surrogateescape")
         sys.stderr = sys.__stderr__ = standard(2, "w", "<stderr>", "backslashreplace")
         sys.argv = [main, *arguments]
-        sys.orig_argv = ["python3", main, *arguments]
+        sys.orig_argv = ["python3", main, *arguments]${isNewer ? "; _at_exit.begin()" : ""}
         path = os.path.join("${PROGRAM_DIRECTORY}", main)
         os.chdir("${PROGRAM_DIRECTORY}")
         sys.path.insert(0, "${PROGRAM_DIRECTORY}")
@@ -249,7 +249,7 @@ def _dikast():
                 continue
             try:
                 with open(os.path.join("${PROGRAM_DIRECTORY}", name), "rb") as file:
-                    ${reports ? `_word_size.warn(${COMPILE_FILE})` : COMPILE_FILE}
+                    ${isNewer ? `_word_size.warn(${COMPILE_FILE})` : COMPILE_FILE}
             except (SyntaxError, ValueError) as error:
                 sys.excepthook(type(error), error.with_traceback(None), None)
                 status = ${SYNTAX_ERROR_EXIT_CODE}
@@ -324,7 +324,7 @@ def _dikast():
     def report(error):
         trace = error.__traceback__.tb_next
         try:
-            shorten(error)${reports ? "; _word_size.explain(error)" : ""}
+            shorten(error)${isNewer ? "; _word_size.explain(error)" : ""}
         except BaseException:
             pass
         try:
@@ -350,7 +350,7 @@ def _dikast():
             if sys.stdout is not None and not sys.stdout.closed:
                 sys.stdout.flush()
         except BaseException:
-            code = code or 120
+            code = code or 120${isNewer ? "\n        _at_exit.finish()" : ""}
         if os.access("${PROGRAM_DIRECTORY}", os.W_OK):
             # A real exit closes the files that the program left open.
             import gc

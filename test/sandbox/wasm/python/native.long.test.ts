@@ -37,3 +37,18 @@ test("python: an overflow gets a note only if it may come from the word size", a
   assert.match((await python.run({ source: "import io\nio.BytesIO().seek(2**40)" })).stderr, /note: .* 32 bits/);
   assert.doesNotMatch((await python.run({ source: "2.0 ** 9999" })).stderr, /note/);
 });
+
+const AT_EXIT = {
+  "the original stdout": `sys.stdout = io.StringIO()\natexit.register(lambda: sys.__stdout__.write("42\\n"))`,
+  "a file that was opened on it": `write = open(1, "w").write\nwrite("42\\n")`,
+  "a wrapper of its buffer": `files = [io.TextIOWrapper(sys.stdout.buffer)]\nprint(42, file=files[0])`,
+  "a file of the program's own class": `class Out(io.IOBase):\n  def flush(self): os.write(1, b"42\\n")\nout = Out()`,
+  "a finalizer": "class Last:\n  def __del__(self): print(42)\nkept = [Last()]",
+};
+
+for (const [name, source] of Object.entries(AT_EXIT)) {
+  test(`python: the exit loses no output of ${name}`, async () => {
+    const { stdout, stderr } = await python.run({ source: `import atexit, io, os, sys\n${source}` });
+    assert.deepEqual([stdout, stderr], ["42\n", ""]);
+  });
+}
