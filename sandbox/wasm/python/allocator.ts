@@ -102,6 +102,9 @@ const release = (piece: Code, pool: Local, next: Local, previous: Local): Code =
 ];
 
 const isInPool = (address: Code): Code => i32.load8(markOf(address));
+/** Whether a block is known to have at least this size. */
+export const hasRoomFor = (address: Code, bytes: number): Code =>
+  all(isInPool(address), i32.geU(i32.load(poolOf(address), POOL.size), bytes));
 const free = prefix("iii", (piece, pool, next, previous) =>
   when(all(isInPool(piece), isUntraced), release(piece, pool, next, previous)),
 );

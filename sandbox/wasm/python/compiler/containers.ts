@@ -1,5 +1,6 @@
 /** Subscripts, and the instructions that build containers or take them apart. */
 import { br, type Code, drop, either, END, f64, i32, I32, i64, I64, openBlock, set, when } from "../../binary/code.ts";
+import { hasRoomFor } from "../allocator.ts";
 import { arrayItem, canStore, formatAt, storeInArray } from "./arrays.ts";
 import { type Emitter, frame } from "./emitter.ts";
 import { INTS, isOnly, NUMBERS, SEEN } from "./feedback.ts";
@@ -142,8 +143,10 @@ function overwriteWithInt(e: Emitter, place: Code, old: Code, { code, constant }
     all(isSole(old, TYPE.int), isBetween(257, 2n ** 30n)),
     i64.store(old, INT.tag, i64.or(i64.shl(code, 32), 8)),
   );
+  // After `a[i] += x` and `a[i] %= m`, the number has one digit again, but it still has room for two.
   const wide = attempt(
-    all(isSole(old, TYPE.int), i32.eq(i32.load(old, INT.tag), 16), isBetween(2 ** 30, 2n ** 60n)),
+    all(isSole(old, TYPE.int), hasRoomFor(old, INT.digits + 8), isBetween(2 ** 30, 2n ** 60n)),
+    i32.store(old, INT.tag, i32.of(16)),
     i32.store(old, INT.digits, i32.and(i32.wrap(code), DIGIT_MASK)),
     i32.store(old, INT.digits + 4, i32.wrap(i64.shrU(code, DIGIT_BITS))),
   );

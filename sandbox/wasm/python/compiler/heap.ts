@@ -146,3 +146,21 @@ export class Heap {
     return instructions;
   }
 }
+
+/**
+ * The index of each loop's last instruction, by that of its first, in order. A loop that ends with a `while` jumps back
+ * from that one's test, so it also takes in the loops that start inside it.
+ */
+export function loopsOf(instructions: readonly Instruction[]): ReadonlyMap<number, number> {
+  const jumps = new Map<number, number>();
+  for (const { name, target, index } of instructions) if (name === "JUMP_BACKWARD") jumps.set(target!, index);
+  const loops: (readonly [number, number])[] = [];
+  const outermost: typeof loops = [];
+  for (const { start, index: first } of instructions.toReversed()) {
+    let last = jumps.get(start);
+    if (last === undefined) continue;
+    while (outermost.length > 0 && outermost.at(-1)![0] <= last) last = Math.max(last, outermost.pop()![1]);
+    for (const list of [loops, outermost]) list.push([first, last]);
+  }
+  return new Map(loops.reverse());
+}

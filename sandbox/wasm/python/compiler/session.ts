@@ -12,7 +12,7 @@ import { PROGRAM_DIRECTORY } from "../prelude.ts";
 import { prologueOf } from "./calls.ts";
 import { REASON } from "./emitter.ts";
 import { Feedback } from "./feedback.ts";
-import { Heap, type Instruction, NAMES_MAX } from "./heap.ts";
+import { Heap, type Instruction, loopsOf, NAMES_MAX } from "./heap.ts";
 import { introspectionOf } from "./introspection.ts";
 import type { Known } from "./known.ts";
 import {
@@ -245,11 +245,10 @@ export class Session implements HostCalls, Program {
   /** From the outermost that was seen to start again and again, to the one of the place itself. */
   #regionsAround(code: number, place: Instruction): Pick<Region, "first" | "last" | "isFunction">[] {
     const instructions = this.instructionsOf(code);
-    const loops = new Map<number, number>();
-    for (const { name, target, index } of instructions) if (name === "JUMP_BACKWARD") loops.set(target!, index);
+    const loops = loopsOf(instructions);
     const startsOften = (index: number): boolean => this.feedback.at(instructions[index]!.address).count >= 4;
     const regions = instructions.flatMap(({ start, index: first }) => {
-      const last = loops.get(start) ?? -1;
+      const last = loops.get(first) ?? -1;
       const isAround = first <= place.index && place.index <= last && startsOften(first);
       return isAround || start === place.target ? [{ first, last, isFunction: false }] : [];
     });

@@ -16,6 +16,7 @@ import {
   tee,
   when,
 } from "../../../binary/code.ts";
+import { hasRoomFor } from "../../allocator.ts";
 import {
   CLASS,
   CLASS_FLAG,
@@ -99,7 +100,10 @@ const writeDigits = (object: Code, value: Code, magnitude: Code, digits: Code): 
 const overwrite = (object: Code, value: Code, magnitude: Local, digits: Local, done: Code): Code =>
   when(
     all(
-      i32.leU(tee(digits, countDigits(tee(magnitude, absolute(value)))), i32.shrU(i32.load(object, INT.tag), 3)),
+      any(
+        i32.leU(tee(digits, countDigits(tee(magnitude, absolute(value)))), i32.shrU(i32.load(object, INT.tag), 3)),
+        hasRoomFor(object, INT.digits + 12),
+      ),
       i32.eqz(isSmall(value)),
       i32.eqz(isOutOfRange(value)),
     ),

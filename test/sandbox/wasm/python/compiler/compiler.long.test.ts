@@ -26,6 +26,12 @@ test("python compiler: an older contest's Python has the cost of release 0.3.0",
   assert.deepEqual([cost, memoryBytes], [23230883430, 31457280]);
 });
 
+test("python compiler: a loop that ends with a while loop is compiled as a whole", async () => {
+  const source = "total = 0\nfor i in range(400000):\n    while i:\n        total += i % 100\n        i //= 100\n";
+  const [ending, followed] = [await python.run({ source }), await python.run({ source: `${source}    total += 1` })];
+  assert.ok(ending.cost < 1.2 * followed.cost, `${ending.cost} against ${followed.cost}`);
+});
+
 const AS_INTERPRETED = {
   "a traceback from the depth of compiled calls": `
 def f(n): return 10 // n if n < 3 else f(n - 3) + 1
