@@ -13,31 +13,34 @@ _LIMIT_MAX = 2**31 - 1
 _KEYWORDS_FOLLOW = object()
 _SPELLED_OUT_MAX = 4
 
-# Compiled code can only call a function directly if the arguments are spelled out.
+# Compiled code can only call a function directly if the arguments are spelled out. A million levels must fit in 256 MiB,
+# so the frame is kept small, and the tuple of a single argument is dropped.
 _TEMPLATE = """
 def make(function, cache, size):
     hits = misses = 0
     def wrapper(*args, **keywords):
         nonlocal hits, misses
         if keywords or {typed}:
-            key = full_key(args, keywords, {typed})
+            key = full_key(args, keywords)
         else:
             keywords = None
             key = args
             if len(args) == 1 and (type(args[0]) is int or type(args[0]) is str):
                 key = args[0]
+                args = None
         result = cache.get(key, cache)
         if result is not cache:
             hits += 1
             if {is_bounded}: cache.move_to_end(key)
             return result
         misses += 1
-        if keywords is not None: result = function(*args, **keywords)
+        if args is None: result = function(key)
+        elif keywords is not None: result = function(*args, **keywords)
         {calls}
         else: result = function(*args)
         if {is_bounded}:
             cache.setdefault(key, result)
-            if len(cache) > size: cache.popitem(False)
+            if len(cache) > {size}: cache.popitem(False)
         else:
             cache[key] = result
         return result
@@ -63,8 +66,9 @@ def _maker(code, optional, typed, is_bounded):
     """Each function's code gets a wrapper of its own, which the compiler can specialize for it."""
     counts = range(code.co_argcount, max(0, code.co_argcount - optional) - 1, -1)[:_SPELLED_OUT_MAX]
     calls = [f"elif len(args) == {n}: result = function({', '.join(f'args[{i}]' for i in range(n))})" for n in counts]
-    source = _TEMPLATE.format(typed=typed, is_bounded=is_bounded, calls="\n        ".join(calls))
-    namespace = {"full_key": _full_key}
+    source = _TEMPLATE.format(size="size" if is_bounded else 0,
+                              typed=typed, is_bounded=is_bounded, calls="\n        ".join(calls))
+    namespace = {"full_key": lambda args, keywords: _full_key(args, keywords, typed)}
     exec(compile(source, "<lru_cache>", "exec"), namespace)
     return namespace["make"]
 
