@@ -38,15 +38,15 @@ function standingsOf(results, rules = {}) {
 const CE = { verdict: "CE", scoreMicros: 0 };
 const timed = (measured) => ({ verdict: "AC", scoreMicros: 100, measured });
 
-for (const [id, made, expected, rules] of [
-  ["a worse one replaces a solution", [100, 30], { pointsMicros: 30, solved: false, first: false, attempts: 2 }],
-  ["a pending one leaves the one before", [100, 30, {}], { pointsMicros: 30, pending: 1 }],
-  ["a compilation error is skipped", [100, CE], { pointsMicros: 100, first: true }],
-  ["a compilation error with a penalty counts", [100, CE], { pointsMicros: 0 }, { compileErrorPenalty: true }],
-  ["the jury's points count", [100, { ...CE, awardedMicros: 40 }], { pointsMicros: 40 }],
-  ["one after the end does not count", [100, { ...CE, verdict: "WA", at: 2e7 }], { pointsMicros: 100 }],
-  ["the last one's time breaks ties", [timed(1), timed(5)], { measured: 5 }, { tieBreak: "time" }],
-]) {
+for (const [id, [made, expected, rules]] of Object.entries({
+  "a worse one replaces a solution": [[100, 30], { pointsMicros: 30, solved: false, first: false, attempts: 2 }],
+  "a pending one leaves the one before": [[100, 30, {}], { pointsMicros: 30, pending: 1 }],
+  "a compilation error is skipped": [[100, CE], { pointsMicros: 100, first: true }],
+  "a compilation error with a penalty counts": [[100, CE], { pointsMicros: 0 }, { compileErrorPenalty: true }],
+  "the jury's points count": [[100, { ...CE, awardedMicros: 40 }], { pointsMicros: 40 }],
+  "one after the end does not count": [[100, { ...CE, verdict: "WA", at: 2e7 }], { pointsMicros: 100 }],
+  "the last one's time breaks ties": [[timed(1), timed(5)], { measured: 5 }, { tieBreak: "time" }],
+})) {
   test(`last submission: ${id}`, () => {
     assert.partialDeepStrictEqual(boardOf(standingsOf({ ada: made }, rules), null).rows[0].cells[0], expected);
   });
@@ -65,13 +65,13 @@ test("last submission: no team falls below a row that the ceremony has made fina
 
 const PACKAGE = { "a/problem.yaml": "name: A\n", "a/data/secret/1.in": "1\n", "a/data/secret/1.ans": "2\n" };
 
-for (const [yaml, expected] of [
-  ["feedback: verdict", ["feedback-not-hidden"]],
-  ["feedback: verdict, evaluators: solvers", []],
-  ["feedback: verdict, evaluators: solvers, scoreboard_type: score, score_mode: max_subtask", ["feedback-not-hidden"]],
-  ["feedback: samples", ["feedback-no-samples"]],
-  ["score_mode: last", ["score-mode-unused"]],
-]) {
+for (const [yaml, expected] of Object.entries({
+  "feedback: verdict": ["feedback-not-hidden"],
+  "feedback: verdict, evaluators: solvers": [],
+  "feedback: verdict, evaluators: solvers, scoreboard_type: score, score_mode: max_subtask": ["feedback-not-hidden"],
+  "feedback: samples": ["feedback-no-samples"],
+  "score_mode: last": ["score-mode-unused"],
+})) {
   test(`contest check: ${yaml}`, async () => {
     await using folder = await writeFolder({ "contest.yaml": `{${yaml}}`, ...PACKAGE });
     const { findings } = await checkContest(folder.directory);
