@@ -5,7 +5,7 @@ import { guest } from "./state/guest.ts";
 import type { errors } from "./texts/en/errors.ts";
 import { locale, t } from "./texts/index.ts";
 import { translation } from "./texts/translated.ts";
-import { isUnreachable, type NodeError } from "./transport.ts";
+import { isUnreachable, type NodeError } from "../src/guest-client/transport.ts";
 import { withoutCommands } from "./without-commands.ts";
 
 type Errors = typeof errors;

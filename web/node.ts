@@ -2,31 +2,14 @@
  * Typed calls to the node that serves this page. A guest's page uses another {@link Transport} (`src/guest-client/`).
  */
 import type { PageEvent } from "../src/api/operations/index.ts";
+import { answerIn, NodeError, reading } from "../src/guest-client/transport.ts";
 import { errorText } from "./error-text.ts";
 import { withBase } from "./base.ts";
 import { pageKey } from "./key.ts";
-import {
-  answerIn,
-  NodeError,
-  type Name,
-  type ProgressOf,
-  reading,
-  type ReplyOf,
-  type RequestOf,
-  type Transport,
-} from "./transport.ts";
+import type { Name, ProgressOf, ReplyOf, RequestOf, Transport } from "./transport.ts";
 
-export {
-  UNREACHABLE,
-  type AllOperations,
-  isUnreachable,
-  type Name,
-  type ProgressOf,
-  NodeError,
-  type ReplyOf,
-  type RequestOf,
-  type Transport,
-} from "./transport.ts";
+export { isUnreachable, NodeError, UNREACHABLE } from "../src/guest-client/transport.ts";
+export type { AllOperations, Name, ProgressOf, ReplyOf, RequestOf, Transport } from "./transport.ts";
 
 const ownNode: Transport = { ask: askNode, listen: listenToNode };
 let transport = ownNode;

@@ -1,7 +1,8 @@
 /** Encrypts the calls of a page that was opened with a helper's link (`src/model/sealed-call.ts`). */
 import { toHex } from "../src/model/bytes.ts";
 import { openCall, sealCall } from "../src/model/sealed-call.ts";
-import { NodeError, type ReplyOf, type RequestOf, UNREACHABLE } from "./transport.ts";
+import { NodeError, UNREACHABLE } from "../src/guest-client/transport.ts";
+import type { ReplyOf, RequestOf } from "./transport.ts";
 
 /** The first attempt may only learn the epoch, which may then end before the second. */
 const ATTEMPTS_MAX = 3;

@@ -34,8 +34,6 @@ export type ProgressOf<N extends Name> = AllOperations[N] extends { readonly pro
   ? Progress
   : never;
 
-export { answerIn, isUnreachable, NodeError, reading, UNREACHABLE } from "../src/guest-client/transport.ts";
-
 export interface Transport {
   /** @throws NodeError; `AbortError` after `signal` */
   ask<N extends Name>(

@@ -44,6 +44,8 @@ test("page: script of the first view below 65 kB, with the editor below 250 kB",
   };
   const editor = piece("code-editor");
   const first = new Set([...loaded(directory, script), ...loaded(directory, piece("problem"))]);
+  for (const file of loaded(directory, script))
+    assert.ok(readFileSync(path.join(directory, file)).length > 0, `${file} is empty, and still costs a request`);
   const grammars = files.filter((file) => file.startsWith("dist-"));
   assert.ok(grammars.length >= 6, "each language's grammar is a piece of its own");
   // The limit applies to every language.
