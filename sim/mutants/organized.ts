@@ -78,7 +78,7 @@ export const ORGANIZED_MUTANTS: readonly (readonly [
     "reset-keeps-seat",
     "a node with an old login keeps the seat",
     "src/ledger/administration/teams.ts",
-    "vacateSeat(ledger, id);",
-    "{}",
+    "?.login) vacateSeat(ledger, id);",
+    "?.login) {}",
   ],
 ];

@@ -190,7 +190,10 @@ const FAMILIES = {
   "first-time-counts": scored({ type: "icpc", rankBy: "time" }, "program"),
   "best-beats-last": scored({ type: "ioi", scoreMode: "last" }, "program"),
   "frozen-last-shown": scored({ type: "ioi", scoreMode: "last" }, "program", {
-    orders: [{ atMs: 5000, order: { type: "freeze" } }],
+    orders: [
+      { atMs: 5000, order: { type: "freeze" } },
+      { atMs: 11_000, order: { type: "unfreeze" } },
+    ],
   }),
   "failing-test-logged": scored({ type: "icpc" }, "program", { feedback: "verdict", evaluators: "organizers" }),
   "failing-test-reported": scored({ type: "icpc" }, "program", { feedback: "verdict" }),
