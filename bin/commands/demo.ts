@@ -25,7 +25,8 @@ export function registerDemo(program: Command): void {
       9,
     )
     .option("--contest <directory>", "a contest folder, or a folder of problem packages (default: the demo contest)")
-    .option("--once", "submit every jury solution, check the verdicts, and exit")
+    .option("--once", "submit every jury solution, kill the leader meanwhile, check the results, and exit")
+    .option("--no-kill", "with --once: do not kill the leader")
     .option("--archive <file>", "with --once: save the contest's archive, with its reference solutions")
     .option("--concurrency <k>", "with --once: how many submissions to judge at a time", number(1, 1_000), 1)
     .option("--session-length <seconds>", "time between leader elections", number(10, 86_400), 60)
@@ -33,6 +34,7 @@ export function registerDemo(program: Command): void {
     .option("--port <port>", "the organizer's port on 127.0.0.1; 0 picks a free port", number(0, 65_535), 0)
     .option("--web <port>", "the page's port on 127.0.0.1; 0 picks a free port, off disables the page", readWebPort, 0)
     .option("--no-open", "do not open the page in the browser")
+    .option("--verbose", "also print every registration, election, assignment and evaluation")
     .option("--json", "print JSON Lines; with --once the last line is the summary")
     .addOption(
       new Option("--sandbox <kind>", "fake: take verdicts from markers in the source code")
@@ -43,12 +45,16 @@ export function registerDemo(program: Command): void {
     .addHelpText(
       "after",
       `
-The demo prints what happens in the network: registrations, elections, submissions, verdicts and the scoreboard. It keeps
-running, and prints a command that you can use to submit from a second terminal. Ctrl-C stops it and removes its data.
+The demo prints submissions, verdicts and the scoreboard. It keeps running, and prints a command that you can use to submit
+from a second terminal. Ctrl-C stops it and removes its data. A participant that crashes is restarted and catches up.
 
-With --once it submits everything in each problem's submissions/ folder, prints a table of the verdicts, and compares the
-scoreboards of all nodes. The exit code is 0 if every verdict is the expected one and all scoreboards match, and 3 if not.
-A participant that crashes is restarted and catches up.
+With --once it submits everything in each problem's submissions/ folder, and kills the central leader during the judging.
+Participants share processes, so that node is halted inside its process: its unfinished work is dropped and its connections
+are reset. The election is timed until the new leader commits its first block, and the old one then restarts from its disk.
+The new log must have every receipt and verdict that the old leader had, and the pending submissions must get verdicts.
+
+Finally, the demo compares the scoreboards of all nodes and runs \`dikast audit\` on the contest's archive. The exit code is 0
+if every verdict is the expected one and all of these checks pass, and 3 if not.
 
 Examples:
   dikast demo
@@ -69,6 +75,8 @@ async function begin(options: DemoOptions): Promise<void> {
   }
   if (options.archive !== undefined && options.once !== true)
     throw new CommandError("DIKAST_USAGE", "--archive needs --once", EXIT_USAGE);
+  if (options.kill === false && options.once !== true)
+    throw new CommandError("DIKAST_USAGE", "--no-kill needs --once", EXIT_USAGE);
   if (options.clusterSize !== undefined) checkClusterSize(options.clusterSize, options.nodes);
   const interrupted = Promise.withResolvers<NodeJS.Signals>();
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(signal, interrupted.resolve);

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import path from "node:path";
 import type { SubmissionView } from "../../sessions/index.ts";
 import { ApiError } from "../../src/api/client/index.ts";
-import { COMPANIONS_MAX, type Hash, type Language, type Verdict } from "../../src/model/index.ts";
+import { COMPANIONS_MAX, type Hash, type Language, type NodeId, type Verdict } from "../../src/model/index.ts";
 import type { Contest, Expectation } from "../../src/packages/index.ts";
 import { checked } from "../support/api.ts";
 import type { DemoNetwork } from "./network.ts";
@@ -32,11 +32,15 @@ export interface AttemptResult {
    */
   readonly tookMs: number | undefined;
   readonly voters: number;
+  /** The voters themselves. */
+  readonly judges?: readonly NodeId[];
   readonly remark: string;
 }
 
+type OnPhase = (phase: SubmissionView["phase"]) => void;
+
 /** Longer than judging any submission can take. After this, the campaign continues without the verdict. */
-const VERDICT_MS_MAX = 240_000;
+export const VERDICT_MS_MAX = 240_000;
 const RETRY_MS = 200;
 
 /** The solutions that can be submitted, and the skipped ones with their reasons. */
@@ -81,6 +85,7 @@ export async function runCampaign(
   network: Pick<DemoNetwork, "participants" | "warmed">,
   concurrency: number,
   onResult: (result: AttemptResult) => void,
+  onPhase: (attempt: Attempt, phase: SubmissionView["phase"]) => void = () => undefined,
 ): Promise<readonly AttemptResult[]> {
   const results: AttemptResult[] = [];
   const waiting = Map.groupBy(attempts, ({ language }) => language);
@@ -88,7 +93,7 @@ export async function runCampaign(
   const worker = async (queue: Attempt[]): Promise<void> => {
     for (let attempt = queue.shift(); attempt !== undefined; attempt = queue.shift()) {
       const node = network.participants[submitted++ % network.participants.length] as NodeProcess;
-      const result = await judged(attempt, node);
+      const result = await judged(attempt, node, onPhase.bind(undefined, attempt));
       results.push(result);
       onResult(result);
     }
@@ -103,7 +108,8 @@ export async function runCampaign(
   return results;
 }
 
-async function judged(attempt: Attempt, node: NodeProcess): Promise<AttemptResult> {
+async function judged(attempt: Attempt, node: NodeProcess, onPhase: OnPhase): Promise<AttemptResult> {
+  onPhase("queued");
   const files = await Promise.all(
     attempt.files.map(async (file) => ({
       filename: path.basename(file),
@@ -118,12 +124,21 @@ async function judged(attempt: Attempt, node: NodeProcess): Promise<AttemptResul
   while (performance.now() < endMs) {
     try {
       submission ??= await submit(attempt, node, files);
-      const view = await settled(node, submission, endMs);
+      const view = await settled(node, submission, endMs, onPhase);
       if (view === undefined) break;
       const asExpected = meets(view, attempt.expectation);
       const tookMs = restarts === 0 ? performance.now() - startedMs : undefined;
       const verdict = view.verdict ?? undefined;
-      return { attempt, by: node.name, verdict, asExpected, tookMs, voters: view.voters.length, remark };
+      return {
+        attempt,
+        by: node.name,
+        verdict,
+        asExpected,
+        tookMs,
+        voters: view.voters.length,
+        judges: view.voters,
+        remark,
+      };
     } catch (error) {
       const { code } = error as { code?: string };
       if (error instanceof ApiError) {
@@ -168,10 +183,16 @@ async function submit(
   return checked(await node.request({ type: "submit", problem, language, ...main, companions })).submission;
 }
 
-async function settled(node: NodeProcess, submission: Hash, endMs: number): Promise<SubmissionView | undefined> {
+async function settled(
+  node: NodeProcess,
+  submission: Hash,
+  endMs: number,
+  onPhase: OnPhase,
+): Promise<SubmissionView | undefined> {
   let last: SubmissionView | undefined;
   for await (const body of node.stream({ type: "watch", submission })) {
     last = checked(body).submission;
+    onPhase(last.phase);
     if (performance.now() > endMs) return undefined;
   }
   return last;

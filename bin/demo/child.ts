@@ -28,6 +28,7 @@ export class Child {
   readonly #ready = Promise.withResolvers<Readonly<Record<string, unknown>>>();
   readonly #onProgress: (line: Readonly<Record<string, unknown>>) => void;
   readonly #exited = Promise.withResolvers<string>();
+  #reply: PromiseWithResolvers<Readonly<Record<string, unknown>>> | undefined;
   #stderr = "";
   #hasExited = false;
 
@@ -93,6 +94,15 @@ export class Child {
     this.#process.stdin?.write(`${line}\n`);
   }
 
+  /** Returns the next line of type `reply`, so ask one thing at a time. @throws ChildError if it exits */
+  async ask(line: string): Promise<Readonly<Record<string, unknown>>> {
+    this.#reply = Promise.withResolvers();
+    this.writeLine(line);
+    const reply = await Promise.race([this.#reply.promise, this.exited]);
+    if (typeof reply === "string") throw new ChildError(`${this.name} ended (${reply})`);
+    return reply;
+  }
+
   /** Closes its input to ask it to exit, and kills it after a timeout. */
   async stop(): Promise<void> {
     if (this.#hasExited) return;
@@ -108,6 +118,7 @@ export class Child {
 
   #onLine(line: string): void {
     if (line.startsWith('{"type":"warmed"')) this.#onProgress(JSON.parse(line) as Readonly<Record<string, unknown>>);
+    if (line.startsWith('{"type":"reply"')) this.#reply?.resolve(JSON.parse(line) as Readonly<Record<string, unknown>>);
     if (!line.startsWith('{"type":"ready"')) return;
     this.#ready.resolve(JSON.parse(line) as Readonly<Record<string, unknown>>);
   }

@@ -2,11 +2,12 @@
  * Runs several demo participants in one process, so that code is loaded and optimized only once.
  * Arguments: the evaluator's socket (or `fake`), then a name and a data directory for each node. The process reads the
  * invite from standard input and prints `ready` with the node ids. It exits when its input ends or a node fails; the
- * demo then restarts each node in its own process.
+ * demo then restarts each node in its own process. The input lines `kill-leader` and `restart` affect only one node.
  */
 import path from "node:path";
 import process from "node:process";
 import { createInterface } from "node:readline";
+import { submissionOf } from "../../sessions/index.ts";
 import { serveApi } from "../../src/servers/socket/index.ts";
 import { loadSettings, saveMembership } from "../../src/node/config/index.ts";
 import { fastSigner, loadOrCreateKey } from "../../src/node/identity/index.ts";
@@ -15,12 +16,17 @@ import { lockDirectory, openStore } from "../../src/node/store/index.ts";
 import { openInvite } from "../support/invites.ts";
 import { printJson } from "../support/output.ts";
 import { version } from "../../src/host/version.ts";
+import type { KilledLeader } from "./crowd-members.ts";
 
 type Invite = ReturnType<typeof openInvite>;
 
 interface Member {
   readonly id: string;
   stop(): Promise<void>;
+  /** Checks and kills in one step, so that no verdict or election can come in between. */
+  killIfLeading(): KilledLeader | undefined;
+  /** Starts a killed node again from its data directory. */
+  restartIfKilled(): Promise<Member>;
 }
 
 /** Opens what does not need the invite; then waits for it. */
@@ -58,16 +64,48 @@ async function join(name: string, dataDirectory: string, evaluator: string, invi
   });
   await saveMembership(dataDirectory, { ...membership, displayName: name, usedAt: Date.now() });
   const api = await serveApi({ node, dataDirectory, version: version(), pageAddress: () => null, onStop: end });
+  const release = async (): Promise<void> => {
+    await store.close();
+    await lock.release();
+    log.flush();
+  };
+  let killed: Promise<void> | undefined;
   return {
     id: node.id,
     async stop() {
+      if (killed !== undefined) return await killed;
       await api.close();
       await node.stop();
-      await store.close();
-      await lock.release();
-      log.flush();
+      await release();
+    },
+    killIfLeading() {
+      const { isCentralLeader, central, pending, undelivered } = node.status();
+      // The demo may not know the id of an undelivered submission yet, and would submit it a second time.
+      if (!isCentralLeader || central === null || pending === 0 || undelivered > 0) return undefined;
+      const ids = [...(node.state.live?.ledger.submissions.keys() ?? [])];
+      const submissions = ids.flatMap((id) => submissionOf(node.state, id) ?? []);
+      const at = Date.now();
+      killed = Promise.all([node.crash(), api.close()]).then(release).catch(fail);
+      return { name, at, term: central.term, submissions };
+    },
+    async restartIfKilled() {
+      if (killed === undefined) return this;
+      await killed;
+      return await join(name, dataDirectory, evaluator, invited);
     },
   };
+}
+
+async function onLine(line: string): Promise<void> {
+  if (line === "kill-leader") {
+    let killed: KilledLeader | undefined;
+    for (const member of await Promise.all(joining)) killed ??= member.killIfLeading();
+    printJson({ type: "reply", killed });
+  } else if (line === "restart") {
+    joining = joining.map(async (member) => await (await member).restartIfKilled());
+    await Promise.all(joining);
+    printJson({ type: "reply" });
+  } else invite.resolve(openInvite(line));
 }
 
 function fail(error: unknown): void {
@@ -79,13 +117,13 @@ const invite = Promise.withResolvers<Invite>();
 const ended = Promise.withResolvers<void>();
 const end = (): void => ended.resolve();
 createInterface({ input: process.stdin })
-  .on("line", (line) => invite.resolve(openInvite(line)))
+  .on("line", (line) => void onLine(line).catch(fail))
   .on("close", end);
 // An unhandled rejection in a library must not stop several nodes.
 process.on("unhandledRejection", (error) => process.stderr.write(`${String(error)}\n`));
 
 const [evaluator = "fake", ...places] = process.argv.slice(2);
-const joining = Array.from({ length: places.length / 2 }, (_, index) => {
+let joining = Array.from({ length: places.length / 2 }, (_, index) => {
   const [name = "", directory = ""] = places.slice(2 * index);
   return join(name, directory, evaluator, invite.promise);
 });
@@ -93,6 +131,6 @@ const members = await Promise.race([Promise.all(joining), ended.promise]).catch(
 if (Array.isArray(members)) {
   printJson({ type: "ready", nodes: members.map(({ id }) => id) });
   await ended.promise;
-  await Promise.allSettled(members.map((member) => member.stop()));
+  await Promise.allSettled(joining.map(async (member) => await (await member).stop()));
 }
 process.exit();

@@ -2,14 +2,31 @@
 import process from "node:process";
 import type { NodeId } from "../../src/model/index.ts";
 import { noticeLine, type NoticeNames } from "../support/notices.ts";
-import { print, printJson, styled } from "../support/output.ts";
+import { print, printable, printJson, styled } from "../support/output.ts";
 import { wrapped } from "../support/paragraphs.ts";
 import type { AnyNotice, NodeProcess } from "./node-process.ts";
+import { StatusLine } from "./status-line.ts";
 
 /** Events that are printed with the name of the reporting node. */
 const LOCAL: ReadonlySet<string> = new Set(["evaluation-finished", "escalated", "caught-up", "submission-refused"]);
 /** The sage already reports registrations, so each node's own report would only repeat them. */
 const SILENT: ReadonlySet<string> = new Set(["contest-known", "registered", "vote-cast", "keys-released", "roster"]);
+/** The protocol's ordinary work, which only `--verbose` prints. */
+const ROUTINE: ReadonlySet<string> = new Set([
+  "admitted",
+  "registration-closed",
+  "session-started",
+  "leader-elected",
+  "re-election",
+  "assigned",
+  "evaluation-finished",
+  "escalated",
+  "caught-up",
+  "died",
+  "returned",
+]);
+/** `--once` prints one line of its own for each submission instead. */
+const OF_SUBMISSIONS: ReadonlySet<string> = new Set(["submission-accepted", "verdict-settled"]);
 /** How many events are remembered for deduplication. Old ones do not recur. */
 const SEEN_MAX = 20_000;
 const COLUMNS_DEFAULT = 80;
@@ -24,9 +41,16 @@ export interface NarratorCounts {
   readonly elections: number;
 }
 
+export interface NarratorOptions {
+  readonly verbose?: true;
+  readonly once?: true;
+}
+
 export class Narrator {
+  readonly names: NoticeNames;
   readonly #json: boolean;
-  readonly #names: NoticeNames;
+  readonly #options: NarratorOptions;
+  readonly #status = new StatusLine(() => this.#time());
   readonly #startedMs = Date.now();
   readonly #seen = new Set<string>();
   readonly #sessions = new Set<number>();
@@ -34,9 +58,10 @@ export class Narrator {
   #clusters = 0;
   #quiet = false;
 
-  constructor(json: boolean, names: NoticeNames) {
+  constructor(json: boolean, names: NoticeNames, options: NarratorOptions = {}) {
     this.#json = json;
-    this.#names = names;
+    this.names = names;
+    this.#options = options;
   }
 
   counts(): NarratorCounts {
@@ -45,17 +70,44 @@ export class Narrator {
 
   /** Suppresses the disconnects that are reported during shutdown. */
   silence(): void {
+    this.waitFor(undefined);
     this.#quiet = true;
+  }
+
+  /** Names the activity to show as progress, until the next call. */
+  waitFor(activity: string | undefined, detail = ""): void {
+    if (!this.#json && !this.#quiet) this.#status.set(activity, printable(detail));
   }
 
   say(line: string): void {
     const lines = wrapped(line, (process.stdout.columns || COLUMNS_DEFAULT) - INDENT.length);
-    this.plain(`${this.#time()} ${lines.replaceAll("\n", `\n${INDENT}`)}`);
+    this.row(lines.replaceAll("\n", `\n${INDENT}`));
+  }
+
+  /** Says something only with `--verbose`. */
+  detail(line: string): void {
+    if (this.#options.verbose === true) this.say(line);
+  }
+
+  /** Prints a line with its timestamp, and does not wrap it. */
+  row(line: string): void {
+    this.plain(`${styled("dim", this.#time())} ${line}`);
+  }
+
+  heading(line: string): void {
+    this.plain(`\n${INDENT}${styled("bold", line)}`);
+  }
+
+  /** Prints wrapped text without a timestamp. */
+  paragraph(text: string): void {
+    this.plain(wrapped(text, process.stdout.columns || COLUMNS_DEFAULT));
   }
 
   /** Prints a line without a timestamp. */
   plain(line: string): void {
-    if (!this.#json && !this.#quiet) print(line);
+    if (this.#json || this.#quiet) return;
+    this.#status.makeRoom();
+    print(line);
   }
 
   event(type: string, fields: Readonly<Record<string, unknown>>): void {
@@ -72,13 +124,15 @@ export class Narrator {
       printJson({ at: Date.now(), reporter: node.name, ...notice });
       return;
     }
-    const line = SILENT.has(notice.type) ? undefined : noticeLine(notice, this.#names);
+    const { verbose = false, once = false } = this.#options;
+    if (!verbose && (ROUTINE.has(notice.type) || (once && OF_SUBMISSIONS.has(notice.type)))) return;
+    const line = SILENT.has(notice.type) ? undefined : noticeLine(notice, this.names);
     if (line === undefined) return;
     this.say(`${LOCAL.has(notice.type) ? `${node.name}: ` : ""}${line}`);
   }
 
   #time(): string {
-    return styled("dim", `${((Date.now() - this.#startedMs) / 1000).toFixed(1).padStart(6)}s`);
+    return `${((Date.now() - this.#startedMs) / 1000).toFixed(1).padStart(6)}s`;
   }
 
   #count(notice: AnyNotice): void {

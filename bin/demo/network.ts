@@ -9,7 +9,7 @@ import { LANGUAGES } from "../../src/model/index.ts";
 import type { Contest } from "../../src/packages/index.ts";
 import { CommandError } from "../support/output.ts";
 import { Child } from "./child.ts";
-import { Crowd } from "./crowd-members.ts";
+import { Crowd, KILLED, type KilledLeader } from "./crowd-members.ts";
 import { type AnyNotice, NodeProcess } from "./node-process.ts";
 
 export interface DemoNetworkOptions {
@@ -64,12 +64,19 @@ const START_GAP_MS = 130;
 export class DemoNetwork {
   readonly sage: NodeProcess;
   readonly participants: readonly NodeProcess[];
+  readonly directory: string;
+  readonly program: string;
+  /** The first report of a committed block in each central leader's term. */
+  readonly terms: { readonly node: NodeProcess; readonly term: number; readonly at: number }[] = [];
+  readonly #crowds: readonly Crowd[];
   readonly #evaluator: Child | undefined;
   readonly #warmed = new Map<string, PromiseWithResolvers<void>>();
   #invite = Promise.withResolvers<string>();
 
   constructor(options: DemoNetworkOptions) {
     const { directory, participants } = options;
+    this.directory = directory;
+    this.program = options.program;
     this.#invite.promise.catch(() => undefined);
     const socket = path.join(directory, "evaluator.sock");
     this.#evaluator =
@@ -114,6 +121,7 @@ export class DemoNetwork {
       const judge = options.sandbox === "fake" ? "fake" : socket;
       return new Crowd(together, () => new Child("participants", options.crowd, [judge, ...places]));
     });
+    this.#crowds = crowds;
     // Started while the sage still prepares; the invite follows.
     this.#invite.promise.then(
       (invite) => crowds.forEach((crowd) => crowd.child.writeLine(invite)),
@@ -163,6 +171,15 @@ export class DemoNetwork {
     await Promise.race([this.#warmed.get(language)?.promise, this.#evaluator.exited]);
   }
 
+  /** See {@link Crowd.killLeader}. Killing its process would take other participants with it. */
+  async killLeader(restart: Promise<void>): Promise<KilledLeader | undefined> {
+    for (const crowd of this.#crowds) {
+      const killed = await crowd.killLeader(restart);
+      if (killed !== undefined) return killed;
+    }
+    return undefined;
+  }
+
   async stop(): Promise<void> {
     this.#invite.reject(new Error("stopped"));
     await Promise.all(this.nodes.map((node) => node.stop()));
@@ -182,11 +199,17 @@ export class DemoNetwork {
       name,
       dataDirectory,
       spawn: (restart) =>
-        !restart && crowd !== undefined
+        crowd !== undefined && !(restart && crowd.child.hasExited)
           ? crowd.member(name)
           : new Child(name, options.program, [...args(), "--data-dir", dataDirectory, "--name", name]),
-      onNotice: options.onNotice,
-      onDied: options.onDied,
+      onNotice: (node, notice) => {
+        if (notice.type === "block-committed" && notice.term > (this.terms.at(-1)?.term ?? -1))
+          this.terms.push({ node, term: notice.term, at: Date.now() });
+        options.onNotice(node, notice);
+      },
+      onDied: (node, reason, startsAgain) => {
+        if (reason !== KILLED) options.onDied(node, reason, startsAgain);
+      },
     });
   }
 }

@@ -1,8 +1,9 @@
 /** The results of `demo --once`: the table, the comparison of all nodes' scoreboards, and the summary line. */
 import { formatMs } from "../../src/model/format.ts";
 import type { Board } from "../../src/contest/index.ts";
-import { styled, table, verdictText } from "../support/output.ts";
-import type { AttemptResult } from "./campaign.ts";
+import type { NoticeNames } from "../support/notices.ts";
+import { fitted, printable, styled, table, verdictText, widthOf } from "../support/output.ts";
+import type { Attempt, AttemptResult } from "./campaign.ts";
 import type { NodeProcess } from "./node-process.ts";
 import type { NarratorCounts } from "./narrator.ts";
 
@@ -24,6 +25,40 @@ export function describeUnexpected({ attempt, verdict, remark }: AttemptResult):
   const found = `${attempt.label} ${attempt.path} got ${verdict ?? "no verdict"}`;
   const cause = remark === "" ? "" : ` (${remark})`;
   return `${styled(["red", "bold"], "not as expected:")} ${found}, and should get ${attempt.expectation.verdicts.join(" or ")}${cause}`;
+}
+
+/** With the time, the count and the verdict, they fill 80 columns. */
+const SOLUTION_COLUMNS_MAX = 41;
+const JUDGES_COLUMNS_MAX = 18;
+
+/** A table that is printed row by row, as the verdicts arrive. */
+export function resultLines(
+  attempts: readonly Attempt[],
+  names: NoticeNames,
+): { readonly heading: string; readonly of: (result: AttemptResult, done: number) => string } {
+  const width = Math.max(0, ...attempts.map((attempt) => widthOf(solutionOf(attempt))));
+  const countWidth = 2 * `${attempts.length}`.length + 1;
+  return {
+    heading: `${" ".repeat(countWidth)} ${padded("solution", width + 6)} judged by`,
+    of: ({ attempt, verdict, asExpected, judges = [] }, done) =>
+      [
+        styled("dim", `${done}/${attempts.length}`.padStart(countWidth)),
+        padded(solutionOf(attempt), width + 1),
+        // Red is kept for surprises: most of these solutions are meant to fail.
+        styled(asExpected ? (verdict === "AC" ? "green" : "cyan") : "red", (verdict ?? "-").padEnd(4)),
+        asExpected
+          ? fitted(judges.map((id) => names.node(id)).join(", "), JUDGES_COLUMNS_MAX)
+          : styled(["red", "bold"], "not as expected"),
+      ].join(" "),
+  };
+}
+
+function solutionOf({ label, path }: Attempt): string {
+  return fitted(printable(`${label} ${path}`), SOLUTION_COLUMNS_MAX);
+}
+
+function padded(text: string, width: number): string {
+  return text + " ".repeat(Math.max(0, width - widthOf(text)));
 }
 
 /** A solution's folder names the expected verdict. */

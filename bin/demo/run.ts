@@ -3,33 +3,28 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
-import { formatMs } from "../../src/model/format.ts";
+import type { Status } from "../../sessions/index.ts";
 import { LANGUAGES } from "../../src/model/index.ts";
 import type { ReplyOf } from "../../src/api/operations/index.ts";
 import type { Board } from "../../src/contest/index.ts";
 import { type Contest, formatWarning, readContest } from "../../src/packages/index.ts";
 import { commandLine } from "../../src/platform/index.ts";
-import { checked } from "../support/api.ts";
 import { boardText } from "../support/board.ts";
-import { CommandError, EXIT_NOT_ACCEPTED, print, printJson, styled } from "../support/output.ts";
+import { CommandError, counted, EXIT_NOT_ACCEPTED, styled } from "../support/output.ts";
 import { checkClusterSize } from "./cluster-size.ts";
 import { watchNpm } from "./ancestors.ts";
 import { bundled } from "./bundle.ts";
-import { attemptsOf, runCampaign } from "./campaign.ts";
 import { commandName, entry } from "./child.ts";
 import { removeDirectory } from "./directory.ts";
 import { Narrator, namesOf } from "./narrator.ts";
 import { DemoNetwork } from "./network.ts";
 import type { DemoPage } from "./page.ts";
-import { compareBoards, describeUnexpected, resultTable, summaryOf } from "./report.ts";
+import { type OnceOptions, runOnce } from "./once.ts";
 
-export interface DemoOptions {
+export interface DemoOptions extends OnceOptions {
   readonly nodes: number;
   readonly contest?: string;
   readonly once?: true;
-  readonly archive?: string;
-  readonly json?: true;
-  readonly concurrency: number;
   readonly sessionLength: number;
   readonly clusterSize?: number;
   readonly port: number;
@@ -58,6 +53,7 @@ export async function runDemo({ directory, page, interrupted }: DemoStage, optio
   const narrator: Narrator = new Narrator(
     options.json === true,
     namesOf(() => network.nodes, labels),
+    options,
   );
   printContest(narrator, contest, options);
   const boardPrinter = new BoardPrinter(narrator);
@@ -82,7 +78,7 @@ export async function runDemo({ directory, page, interrupted }: DemoStage, optio
     port: options.port,
     sandbox: options.sandbox,
     onWarmed: (language, tookMs) => {
-      narrator.say(styled("dim", `ready for ${language} after ${(tookMs / 1000).toFixed(1)} s`));
+      narrator.detail(styled("dim", `ready for ${language} after ${(tookMs / 1000).toFixed(1)} s`));
       narrator.event("warmed", { language, tookMs });
     },
     onNotice: (node, notice) => {
@@ -136,12 +132,14 @@ function demoContest(): string {
   return fileURLToPath(new URL("../../examples/demo", import.meta.url));
 }
 
-function printContest(narrator: Narrator, contest: Contest, { nodes }: DemoOptions): void {
+function printContest(narrator: Narrator, contest: Contest, { nodes, once, verbose }: DemoOptions): void {
   narrator.plain(styled("bold", contest.name));
-  for (const { label, name, id } of contest.problems) narrator.plain(`  ${label}  ${name} (${id})`);
+  if (once !== true || verbose === true)
+    for (const { label, name, id } of contest.problems) narrator.plain(`  ${label}  ${name} (${id})`);
   for (const warning of contest.warnings) narrator.plain(styled("yellow", `  note: ${formatWarning(warning)}`));
   narrator.plain("");
-  narrator.say(`starting 1 sage and ${nodes} participants`);
+  narrator.say(`starting a peer-to-peer network of 1 organizer and ${nodes} participants`);
+  narrator.waitFor("starting the nodes");
   narrator.event("contest", {
     name: contest.name,
     problems: contest.problems.map(({ id, label, name }) => ({ id, label, name })),
@@ -158,21 +156,23 @@ async function present(
   const startedMs = performance.now();
   const warm = (languages: readonly string[]): void => {
     network.warm(languages);
-    if (options.sandbox !== "fake") narrator.say("loading compilers (up to a minute the first time) …");
+    if (options.sandbox !== "fake") narrator.detail("loading compilers (up to a minute the first time) …");
   };
   // A campaign waits longest for the compilers, whereas someone who watches the page waits for the network.
   if (options.once === true) warm(languagesOf(contest));
   await network.ready();
-  await leadersElected(network);
+  narrator.waitFor("electing leaders");
+  const { central, clusters } = await leadersElected(network);
+  narrator.waitFor(undefined);
   const readyMs = Math.round(performance.now() - startedMs);
-  narrator.say(
-    styled(["bold", "green"], `ready: leaders are elected, ${(readyMs / 1000).toFixed(1)} s after the start`),
-  );
+  const leader = central === null ? "a" : `${narrator.names.node(central.leader)} as`;
+  const formed = clusters === 0 ? "" : `formed ${counted(clusters, "cluster")} and `;
+  narrator.say(`${styled(["bold", "green"], "ready")}: they ${formed}elected ${leader} central leader`);
   narrator.event("ready", { readyMs });
   const [first] = network.participants;
   if (first !== undefined) await page?.show(first.dataDirectory);
   if (options.once === true) {
-    await once(network, narrator, contest, options);
+    if (!(await runOnce(network, narrator, contest, options))) process.exitCode = EXIT_NOT_ACCEPTED;
     return undefined;
   }
   warm(LANGUAGES);
@@ -184,13 +184,15 @@ function languagesOf({ problems }: Contest): readonly string[] {
   return [...new Set(problems.flatMap((each) => each.package.submissions.flatMap(({ language }) => language ?? [])))];
 }
 
-/** Waits until every node is in a session with a central leader, and so can take submissions. */
-async function leadersElected(network: DemoNetwork): Promise<void> {
+/** Waits until every node knows its leaders, and so can take submissions. Returns what the last one saw. */
+async function leadersElected(network: DemoNetwork): Promise<Pick<Status, "central" | "clusters">> {
+  let seen: Pick<Status, "central" | "clusters"> = { central: null, clusters: 0 };
   const endMs = performance.now() + READY_MS_MAX;
   for (const node of network.participants) {
     for (;;) {
       const reply = await node.request({ type: "status" }).catch(() => undefined);
       const { status } = reply ?? {};
+      seen = status ?? seen;
       const hasLeaders =
         (status?.central ?? null) !== null && (status?.cluster === null || (status?.cluster?.leader ?? null) !== null);
       if (status?.phase === "running" && hasLeaders) break;
@@ -203,63 +205,7 @@ async function leadersElected(network: DemoNetwork): Promise<void> {
       await new Promise((resolve) => setTimeout(resolve, 25));
     }
   }
-}
-
-async function once(network: DemoNetwork, narrator: Narrator, contest: Contest, options: DemoOptions): Promise<void> {
-  const { attempts, leftOut } = attemptsOf(contest, await network.languages());
-  for (const { submission, reason } of leftOut) {
-    narrator.say(styled("yellow", `skipped ${submission}: ${reason}`));
-    narrator.event("left-out", { submission, reason });
-  }
-  const results = await runCampaign(attempts, network, options.concurrency, (result) => {
-    if (!result.asExpected) narrator.say(describeUnexpected(result));
-    const { attempt, verdict, asExpected, tookMs, by, voters, remark } = result;
-    const took = tookMs === undefined ? null : Math.round(tookMs);
-    narrator.event("result", {
-      problem: attempt.problem,
-      submission: attempt.path,
-      expected: attempt.expectation.verdicts,
-      verdict: verdict ?? null,
-      asExpected,
-      tookMs: took,
-      by,
-      voters,
-      remark,
-    });
-  });
-  const { equal, board, different } = await compareBoards(network.nodes.filter(({ isUp }) => isUp));
-  narrator.event("boards", { equal, different });
-  if (options.archive !== undefined) await saveArchive(network, contest, path.resolve(options.archive));
-  const summary = summaryOf(results, equal, narrator.counts());
-  narrator.plain(`\n${resultTable(results)}\n`);
-  for (const result of results) if (!result.asExpected) narrator.say(describeUnexpected(result));
-  if (board !== null) narrator.plain(`${boardText(board)}\n`);
-  if (options.json === true) printJson(summary);
-  else {
-    print(
-      equal
-        ? `all ${network.nodes.length} scoreboards match`
-        : styled("red", `scoreboards differ: ${different.join(", ")}`),
-    );
-    const skipped = leftOut.length === 0 ? "" : ` (${leftOut.length} skipped)`;
-    print(`sessions: ${summary.sessions} · clusters: ${summary.clusters} · elections: ${summary.elections}`);
-    print(`verdict after ${seconds(summary.verdictMsP50)} (median), ${seconds(summary.verdictMsP95)} (p95)`);
-    print(`${summary.asExpected} of ${summary.submissions} verdicts as expected${skipped}`);
-  }
-  if (summary.unexpected > 0 || !equal || summary.submissions === 0) process.exitCode = EXIT_NOT_ACCEPTED;
-}
-
-/** The sage collects the sources in the background, so the last ones may be missing for a moment. */
-async function saveArchive({ sage }: DemoNetwork, contest: Contest, file: string): Promise<void> {
-  const endMs = performance.now() + READY_MS_MAX;
-  const request = { type: "export", file, archive: { sources: true, bundles: true } } as const;
-  while (checked(await sage.request(request)).missing.length > 0 && performance.now() < endMs)
-    await new Promise((resolve) => setTimeout(resolve, 500));
-  await (await import("../support/published-solutions.ts")).publishSolutions(file, contest.directory);
-}
-
-function seconds(ms: number | null): string {
-  return ms === null ? "-" : formatMs(ms);
+  return seen;
 }
 
 function printSubmitCommand(network: DemoNetwork, narrator: Narrator, contest: Contest): void {
@@ -273,9 +219,10 @@ function printSubmitCommand(network: DemoNetwork, narrator: Narrator, contest: C
   const words = ["submit", file, "--problem", problem.label, "--watch", "--data-dir", node.dataDirectory];
   const command = commandLine([commandName(), ...words]);
   narrator.plain(`\nSubmit as ${node.name} from a second terminal:\n\n  ${styled("bold", command)}\n`);
-  narrator.plain(
-    `The participants' data directories are in the same folder: ${network.participants.map(({ name }) => name.toLowerCase()).join(", ")}. Ctrl-C ends the demo.\n`,
+  narrator.paragraph(
+    `The participants' data directories are in the same folder: ${network.participants.map(({ name }) => name.toLowerCase()).join(", ")}. Ctrl-C ends the demo.`,
   );
+  narrator.plain("With --once, it submits every solution and kills the leader meanwhile.\n");
   narrator.event("submit-command", { command });
 }
 

@@ -19,7 +19,7 @@ async function contest(context: TestContext): Promise<string> {
     "data/secret/2.ans": "11\n",
     "submissions/accepted/good.py": "# @FAKE@ sum\n",
     "submissions/accepted/good.cpp": "// @FAKE@ sum\n",
-    "submissions/wrong_answer/wrong.py": "# @FAKE@ print 3\n",
+    "submissions/wrong_answer/wrong.py": "# @FAKE@ delay 500\n# @FAKE@ print 3\n",
     "submissions/run_time_error/crash.py": "# @FAKE@ crash\n",
     "submissions/compile_error/reject.cpp": "// @FAKE@ reject\n",
     "submissions/time_limit_exceeded/loop.cpp": "// @FAKE@ loop\n",
@@ -61,7 +61,7 @@ const results = (running: Running): number => running.stdout().split('"type":"re
 const ARGS = ["demo", "--sandbox", "fake", "--nodes", "4", "--json"];
 
 test("demo --once: a participant is killed in between: every verdict as expected, boards equal, nothing left", async (context) => {
-  const running = start([...ARGS, "--once", "--contest", await contest(context)]);
+  const running = start([...ARGS, "--once", "--no-kill", "--contest", await contest(context)]);
   await eventually("the first results are there", () => results(running) >= 2, 100_000);
   const { directory, pids } = nodesOf(running);
   assert.equal(pids.size, 5);
@@ -81,8 +81,33 @@ test("demo --once: a participant is killed in between: every verdict as expected
   assert.deepEqual(Object.keys(rest).toSorted(), ["elections", "sessions", "verdictMsP50", "verdictMsP95"]);
   assert.equal(code, 0, stderr);
   assert.ok(lines.some((line) => line["type"] === "node-died"));
+  assert.ok(!lines.some((line) => line["type"] === "leader-killed"));
   assert.ok(!existsSync(directory as string));
   for (const each of pids.values()) assert.ok(!isAlive(each));
+});
+
+test("demo --once: three participants: the killed leader is replaced, and the saved archive is audited", async (context) => {
+  const archive = path.join(await temporaryDirectory(context), "demo.dikast-archive");
+  const flags = ["--nodes", "3", "--once", "--archive", archive, "--contest", await contest(context)];
+  const { code, lines, stderr } = await start([...ARGS, ...flags]).ended;
+  assert.equal(code, 0, stderr);
+  const [killed, failOver, audit, ...more] = lines.filter(({ type }) =>
+    ["leader-killed", "fail-over", "audit", "node-died"].includes(type),
+  );
+  assert.deepEqual([killed.pending, failOver.killed, failOver.lost, more], [1, killed.name, [], []]);
+  assert.notEqual(failOver.leader, killed.name);
+  assert.ok(failOver.checked >= 3);
+  assert.deepEqual([audit.passed, audit.submissions, audit.sources], [true, 6, 6]);
+  const [again] = (await start(["audit", archive, "--json"]).ended).lines;
+  assert.deepEqual(again.head, audit.head);
+  assert.ok(again.terms >= 2);
+  assert.equal(lines.at(-1).type, "summary");
+});
+
+test("demo --once --verbose: prints the protocol's steps and each verdict's time", async (context) => {
+  const flags = ["--once", "--verbose", "--sandbox", "fake", "--nodes", "3", "--contest", await contest(context)];
+  const { stdout } = await start(["demo", ...flags]).ended;
+  assert.match(stdout, /Solon registered.* leads the contest .*: evaluated .*\nok A accepted\/good\.py +AC /s);
 });
 
 test("demo: killed itself: its nodes end with it, and the next demo removes what it left", async (context) => {
@@ -121,7 +146,7 @@ test("demo --once: a submission that is not as its folder says: exit code 3, the
   assert.equal(code, 3);
 });
 
-test("demo --once: the output fits 80 columns, and names what was not as expected", async () => {
+test("demo --once: the output tells the story in two screens of 80 columns, and names what was not as expected", async () => {
   const { stdout } = await start(["demo", "--once", "--sandbox", "fake", "--concurrency", "9"]).ended;
   assert.deepEqual(
     stdout.split("\n").filter((line) => line.length > 80),
@@ -130,4 +155,7 @@ test("demo --once: the output fits 80 columns, and names what was not as expecte
   // The fake sandbox rejects all of the demo's solutions.
   assert.match(stdout, /not as expected: A accepted\/count\.cpp got WA, and should get AC/);
   assert.match(stdout, /^\d+ of 27 verdicts as expected$/m);
+  assert.match(stdout, /killed the central leader, .* was elected in .*; nothing was lost .*\nthe archive is valid/s);
+  const story = stdout.replace(/^not as expected:.*?(?=^\d+ of 27)/ms, "");
+  assert.ok(story.split("\n").length <= 56, story);
 });

@@ -22,7 +22,7 @@ export async function rehearse(
 ): Promise<boolean> {
   signal.throwIfAborted();
   const args = ["demo", "--once", "--json", "--no-open", "--nodes", `${participants}`, "--contest", folder];
-  const more = ["--concurrency", `${CONCURRENCY}`, ...(sandbox === "fake" ? ["--sandbox", "fake"] : [])];
+  const more = ["--no-kill", "--concurrency", `${CONCURRENCY}`, ...(sandbox === "fake" ? ["--sandbox", "fake"] : [])];
   const child = spawn(process.execPath, [entry("main"), ...args, ...more], {
     stdio: ["ignore", "pipe", "pipe", "ipc"],
     windowsHide: true,
@@ -80,6 +80,8 @@ function eventOf(line: Line): RehearsalEvent | undefined {
       return said(`${textOf(line, "submission")} was skipped: ${textOf(line, "reason")}`);
     case "boards":
       return said(line["equal"] === true ? "all scoreboards match" : "the scoreboards differ");
+    case "audit":
+      return line["passed"] === true ? undefined : said("the audit of the rehearsal's archive failed");
     case "result": {
       const asExpected = line["asExpected"] === true;
       const what = `${textOf(line, "problem")}/${textOf(line, "submission")}: ${textOf(line, "verdict") || "no verdict"}`;

@@ -146,6 +146,12 @@ export class Driver implements NetworkHandlers {
     await this.#effects.idle();
   }
 
+  /** Stops like a killed process: whatever has not been stored or sent yet is lost. */
+  async crash(): Promise<void> {
+    this.#effects.abandon();
+    await this.stop();
+  }
+
   #receive(received: Waiting): void {
     if (this.#stopped || !this.#inbox.push(received)) {
       this.#counters.inboxDropped += 1;

@@ -39,6 +39,11 @@ export class EffectQueue {
     if (!this.#running) this.#idle = this.#run();
   }
 
+  /** Drops every effect that has not been carried out yet, and all later ones. */
+  abandon(): void {
+    this.#failed = true;
+  }
+
   /** Resolves when everything so far is carried out. */
   async idle(): Promise<void> {
     while (this.#running) await this.#idle;
@@ -60,7 +65,7 @@ export class EffectQueue {
           from = firstStore;
           await this.#write(writes);
         }
-        this.#perform(batch.slice(from));
+        if (!this.#failed) this.#perform(batch.slice(from));
       }
     } catch (error) {
       this.#failed = true;

@@ -375,6 +375,17 @@ export class RunningNode {
   }
 
   /** Shuts down in order: it stops taking work, stores and sends what was decided, and closes the connections. */
+  /**
+   * Kills a node that shares its process with others. It drops its unfinished work and resets its connections at once,
+   * so its peers get no last message. Resolves when its resources are released.
+   */
+  async crash(): Promise<void> {
+    const halted = this.#driver.crash();
+    for (const connection of this.#network.host.getConnections()) connection.abort(new Error("the node crashed"));
+    await Promise.all([halted, this.#network.stop()]);
+    await this.stop();
+  }
+
   async stop(): Promise<void> {
     await this.practice.submissions.stop();
     await this.#problems.stop();

@@ -101,6 +101,18 @@ test("driver: effects around a store: those after it wait until it is durable, i
   assert.ok(held.records.has("a"));
 });
 
+test("driver: a crash during a write: nothing more is sent or stored", async () => {
+  const held = new HeldStore();
+  const { driver, done } = rig(() => [send("before"), store("a"), send("after")], held);
+  driver.start();
+  driver.onPeerConnected(other);
+  const crashed = driver.crash();
+  held.releaseNext();
+  await crashed;
+  assert.deepEqual(done, ["send before"]);
+  assert.equal(held.batches.length, 1);
+});
+
 test("driver: steps during a slow write: their effects wait, their stores share the next write", async () => {
   const held = new HeldStore();
   let step = 0;
