@@ -1,1 +1,1 @@
-@node "%~dp0dikast" %*
+@node "%~dp0dikast.cjs" %*

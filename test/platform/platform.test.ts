@@ -55,7 +55,7 @@ test("printed commands: a checkout's command has the extension that Windows need
   assert.match(commandName("win32", checkout, directory), /dikast\.cmd$/);
   assert.equal(commandName("win32", path.join(directory, "absent"), directory), "dikast");
   const wrapper = await readFile(path.resolve(import.meta.dirname, "../../bin/dikast.cmd"), "utf8");
-  assert.equal(wrapper.trim(), '@node "%~dp0dikast" %*');
+  assert.equal(wrapper.trim(), '@node "%~dp0dikast.cjs" %*');
 });
 
 test("paths: what cmd.exe and PowerShell do not expand", async (context) => {
