@@ -84,6 +84,8 @@ async function begin(options: DemoOptions): Promise<void> {
   const page = await startDemoPage(directory, options);
   try {
     const { runDemo } = await import("../demo/run.ts");
+    // Otherwise every node would crash with this error.
+    await (await import("../../src/node/store/index.ts")).loadDatabase();
     await runDemo({ directory, page, interrupted }, options);
   } catch (error) {
     // Open pages show the reason too.

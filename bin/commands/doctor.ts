@@ -4,6 +4,7 @@ import { ApiError } from "../../src/api/client/index.ts";
 import { contestsIn, type Settings } from "../../src/node/config/index.ts";
 import {
   probeContest,
+  databaseCheck,
   diskCheck,
   type Check,
   type Readiness,
@@ -80,6 +81,6 @@ async function ofMachine(text: string | undefined, settings: Settings): Promise<
   }
   // The contest's judge profile is known only after joining.
   const expectation = { profile: null, languages: LANGUAGES, slots: settings.slots };
-  checks.push(await sandboxCheck(async () => await openSandbox(settings), expectation));
+  checks.push(await sandboxCheck(async () => await openSandbox(settings), expectation), await databaseCheck());
   return readinessOf(checks);
 }

@@ -97,6 +97,7 @@ export const MEANINGS: Readonly<Record<string, string>> = {
   MIXED: "The output folder holds results of a different study.",
   GENERATOR: "The generator in the problem editor does not compile, or fails.",
   MODEL_SOLUTION: "The model solution does not compile, or fails on a test.",
+  NATIVE_CODE: "A native library or program cannot be loaded on this machine. The message says what to do.",
   NOBODY_REGISTERED: "The contest cannot start without participants.",
   NOTHING_MADE: "No contest is being set up.",
   NOTHING_SELECTED: "No submission matches the selection.",

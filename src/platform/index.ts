@@ -9,6 +9,7 @@ export { type Confinement, confinedNodeArguments, confinement, type Visible } fr
 export { jsonable } from "./json.ts";
 export { listenLocally, type LocalConnection } from "./listener.ts";
 export { isMemoryShort } from "./memory.ts";
+export { NativeCodeError } from "./native-code.ts";
 export { isAlive } from "./processes.ts";
 export { expandHome, expandPatterns } from "./paths.ts";
 export { preventSleep, sleepInhibitor } from "./sleep.ts";

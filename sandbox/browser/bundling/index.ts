@@ -2,8 +2,21 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import type { Plugin } from "esbuild";
+import { NativeCodeError } from "../../../src/platform/index.ts";
 
 const SANDBOX = path.join(import.meta.dirname, "..", "..");
+
+/** @throws NativeCodeError */
+export async function loadBundler(): Promise<typeof import("esbuild")> {
+  try {
+    const esbuild = await import("esbuild");
+    // The first call starts its native program.
+    await esbuild.transform("");
+    return esbuild;
+  } catch (error) {
+    throw new NativeCodeError("esbuild, which builds the page in a clone,", error);
+  }
+}
 
 /** The modules that differ between the two hosts. */
 const REPLACEMENTS: ReadonlyMap<string, string> = new Map(

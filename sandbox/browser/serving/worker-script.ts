@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { installedFile } from "../../wasm/host/index.ts";
 import { EMBEDDED, GLUE_FILE } from "../../wasm/javascript/type-stripper.ts";
-import { browserHost } from "../bundling/index.ts";
+import { browserHost, loadBundler } from "../bundling/index.ts";
 
 /** Where the published package has it, below its root. */
 export const WORKER_SCRIPT = path.join("sandbox", "browser", "worker.bundle.js");
@@ -17,7 +17,7 @@ export async function workerScript(): Promise<Uint8Array> {
 /** @throws if the worker would need one of Node's modules. */
 async function buildWorker(): Promise<Uint8Array> {
   // The published package does not have esbuild, and never gets here.
-  const { build } = await import("esbuild");
+  const { build } = await loadBundler();
   // A worker may not evaluate text, so the type stripper's glue becomes a function.
   const glue = installedFile(GLUE_FILE).toString().replace(EMBEDDED, "undefined");
   const contents = `import { surroundings } from "./host.ts"; import "./worker/main.ts";

@@ -5,6 +5,7 @@
 import { isIP } from "node:net";
 import type { Logger } from "@libp2p/interface";
 import type { DataChannel, PeerConnection } from "node-datachannel";
+import { NativeCodeError } from "../../platform/index.ts";
 import { codec, type NodeId } from "../../model/index.ts";
 import { hostAddress } from "./addresses.ts";
 import type { StunServer } from "./stun.ts";
@@ -31,11 +32,13 @@ export const description = codec.struct({
 export type Description = codec.ShapeOf<typeof description>;
 export type Candidate = Description["candidates"][number];
 
-let loaded: Promise<Rtc | Error> | undefined;
+let loaded: Promise<Rtc | NativeCodeError> | undefined;
 
 /** Loads the native library once. Returns the error where it cannot load. */
-export async function loadRtc(): Promise<Rtc | Error> {
-  loaded ??= import("node-datachannel").catch((error: unknown) => error as Error);
+export async function loadRtc(): Promise<Rtc | NativeCodeError> {
+  loaded ??= import("node-datachannel").catch(
+    (error: unknown) => new NativeCodeError("the hole punching library", error),
+  );
   return await loaded;
 }
 

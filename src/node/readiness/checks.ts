@@ -7,12 +7,14 @@ import path from "node:path";
 import process from "node:process";
 import type { ClockReading } from "../network/time-exchange.ts";
 import type { ReachStatus } from "../network/index.ts";
-import { clockAdvice } from "../../platform/index.ts";
+import { clockAdvice, NativeCodeError } from "../../platform/index.ts";
+import { loadDatabase } from "../store/index.ts";
 
 export interface Check {
   readonly id:
     | "runtime"
     | "disk"
+    | "database"
     | "clock"
     | "network"
     | "reachable"
@@ -110,6 +112,17 @@ export async function diskCheck(directory: string, neededBytes: number): Promise
   if (freeBytes < DISK_WARN_BYTES + 2 * neededBytes)
     return check("disk", "warn", `only ${text}`, "free some space before the contest");
   return check("disk", "ok", text);
+}
+
+export async function databaseCheck(): Promise<Check> {
+  try {
+    await loadDatabase();
+    return check("database", "ok", "the database library loads");
+  } catch (error) {
+    if (!(error instanceof NativeCodeError)) throw error;
+    const text = `the database library cannot be loaded, so this machine can take part only in a browser (${error.reason})`;
+    return check("database", "fail", text, error.advice);
+  }
 }
 
 const CLOCK_WARN_MS = 1_000;

@@ -15,6 +15,7 @@ export {
   bundlesCheck,
   type Check,
   clockCheck,
+  databaseCheck,
   diskCheck,
   reachCheck,
   reachOf,

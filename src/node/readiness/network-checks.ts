@@ -97,7 +97,7 @@ export async function transportsCheck(): Promise<Check> {
   return check(
     "transports",
     "warn",
-    `hole punching is not available, so machines behind routers are reached through relays (${rtc.message.slice(0, 100)})`,
-    "install dikast again without --omit=optional",
+    `hole punching is not available, so machines behind routers are reached through relays (${rtc.reason})`,
+    rtc.advice,
   );
 }

@@ -3,8 +3,9 @@
  * sync.
  */
 import path from "node:path";
-import { Level } from "level";
+import type { Level } from "level";
 import { STORED, type StoredRecord, type StoreWrite } from "../../model/index.ts";
+import { NativeCodeError } from "../../platform/index.ts";
 import { KEY_END, type RecordRange, type Store, StoreError } from "./store.ts";
 import { inspectStore } from "./inspect.ts";
 import { blocksWith, LOG_KEYS, MACHINE, Progress } from "./progress.ts";
@@ -153,11 +154,22 @@ export class LevelStore implements Store {
   }
 }
 
+/** @throws NativeCodeError */
+export async function loadDatabase(): Promise<typeof Level> {
+  try {
+    return (await import("level")).Level;
+  } catch (error) {
+    throw new NativeCodeError("the database library", error);
+  }
+}
+
 /**
+ * @throws NativeCodeError
  * @throws StoreError `DIKAST_STORE_DAMAGED`, which leaves the files as they are, `DIKAST_STORE_LOCKED` when another
  * process has it open, or `DIKAST_STORE_OPEN`
  */
 export async function openStore(directory: string): Promise<Store> {
+  const Database = await loadDatabase();
   const { faults, sequence } = await inspectStore(directory).catch((cause: Error) => {
     throw new StoreError("DIKAST_STORE_OPEN", `cannot open the store ${directory}: ${cause.message}`, { cause });
   });
@@ -167,7 +179,7 @@ export async function openStore(directory: string): Promise<Store> {
       "DIKAST_STORE_DAMAGED",
       `${path.join(directory, fault.file)} ${fault.problem}; run \`dikast repair\``,
     );
-  const level = new Level<string, Uint8Array>(directory, { keyEncoding: "utf8", valueEncoding: "view" });
+  const level = new Database<string, Uint8Array>(directory, { keyEncoding: "utf8", valueEncoding: "view" });
   try {
     await level.open();
     const [last = ""] = await level.keys({ gte: LOG_KEYS, lt: LOG_KEYS + KEY_END, reverse: true, limit: 1 }).all();

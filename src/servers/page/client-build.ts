@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import type { Metafile, Plugin } from "esbuild";
-import { browserHost } from "../../../sandbox/browser/bundling/index.ts";
+import { browserHost, loadBundler } from "../../../sandbox/browser/bundling/index.ts";
 import { cachedBuild } from "../../files/build-cache/index.ts";
 import { copyPdfAssets } from "./pdf-assets.ts";
 
@@ -51,7 +51,7 @@ const LOADERS = { ".svg": "file", ".png": "file", ".woff2": "file", ".ico": "fil
 /** Builds the page in `ROOT/web` into `directory`, and returns its inputs. @throws esbuild's failure */
 export async function buildClient(root: string, directory: string, kind: ClientKind = "node"): Promise<string[]> {
   // The published package does not have esbuild, and never gets here.
-  const { build } = await import("esbuild");
+  const { build } = await loadBundler();
   const { metafile } = await build({
     absWorkingDir: root,
     entryPoints: [ENTRIES[kind]],
