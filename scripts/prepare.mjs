@@ -19,7 +19,7 @@ const isFetching = process.env._PACOTE_NO_PREPARE_ !== undefined;
 if (isFetching && process.env.npm_config_global === "true") {
   say("npm cannot build what it installs with --global (https://github.com/npm/cli/issues/6984). Instead, take");
   say("the .tgz file, or a branch that holds the built package (git+URL#package), or leave --global away:");
-  say("npm install --prefix FOLDER git+URL, then FOLDER/node_modules/.bin/dikast");
+  say("npm install --prefix FOLDER --allow-git=root git+URL, then FOLDER/node_modules/.bin/dikast");
   process.exit(1);
 }
 

@@ -58,7 +58,7 @@ function placeWithNode(directory: string, major: string): Installation {
   const node = path.join(directory, "node");
   mkdirSync(node);
   writeFileSync(path.join(node, "package.json"), '{"private":true}');
-  const npm = Number(major) < 24 ? "npm@10" : "npm@11";
+  const npm = Number(major) < 24 ? "npm@10" : "npm@12";
   run("npm", ["install", ...NPM_FLAGS, `node@${major}`, npm], node, environment);
   environment["PATH"] = [
     path.join(directory, "global", "bin"),
@@ -117,7 +117,8 @@ for (const kind of ["package", "git"] as const) {
       const source = SOURCES[kind](directory);
       const work = path.join(directory, "work");
       mkdirSync(work);
-      run("npm", ["install", "--global", "--prefix", path.join(directory, "global"), ...NPM_FLAGS, source], work, {
+      const flags = kind === "git" ? [...NPM_FLAGS, "--allow-git=root"] : NPM_FLAGS;
+      run("npm", ["install", "--global", "--prefix", path.join(directory, "global"), ...flags, source], work, {
         ...environment,
       });
       // Both kinds come from the same build, so only one of them needs the whole demo.

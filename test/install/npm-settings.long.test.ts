@@ -1,4 +1,4 @@
-/** The launcher's npm below `npm start`, with a registry on loopback. */
+/** Every supported kind of npm, with tiny packages from a registry on loopback or a local repository. */
 import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
@@ -24,6 +24,8 @@ npm(["config", "get", "registry"], ".", (text) => require("fs").appendFileSync("
   .then(() => npm(["ci", "--ignore-scripts"], "."))
   .then((ok) => ok && npm(["install", "--no-save", "binary@1.0.0"], "node"))
   .then((ok) => process.exit(ok ? 0 : 1));`;
+
+const npmCommand = async (npm) => [process.execPath, path.join(await npmPackage(`npm@${npm}`), "bin", "npm-cli.js")];
 
 function write(folder, files) {
   mkdirSync(folder, { recursive: true });
@@ -64,14 +66,31 @@ for (const npm of ["8.6.0", "10.8.2", "11.19.1", "12.2.3"]) {
     write(path.join(clone, "node"), { "package.json": { private: true } });
     write(home, { ".npmrc": [`registry=${registry}`, ...NPM_SETTINGS].join("\n") });
 
-    const cli = path.join(await npmPackage(`npm@${npm}`), "bin", "npm-cli.js");
     const PATH = path.dirname(process.execPath) + path.delimiter + process.env.PATH;
-    const command = [process.execPath, cli, "--prefix", clone, "start"];
+    const command = [...(await npmCommand(npm)), "--prefix", clone, "start"];
     await succeeds(startWith(home, command, { HOME: home, PATH, NODE_ENV: "production" }));
     const installed = (folder) =>
       Object.keys(JSON.parse(readFileSync(path.join(clone, folder, "node_modules/.package-lock.json"))).packages);
     assert.equal(readFileSync(path.join(clone, "registry.txt"), "utf8").trim(), registry);
     assert.deepEqual(installed("."), Object.keys(packages).slice(1));
     assert.deepEqual(installed("node"), ["node_modules/binary"]);
+  });
+
+  test(`installation guide: npm ${npm} accepts the command for a Git URL`, async (t) => {
+    const home = await temporaryDirectory(t);
+    const cwd = path.join(home, "repository");
+    write(cwd, { "package.json": { name: "tiny", version } });
+    for (const step of ["init -b package", "add .", "-c user.name=test -c user.email=test@localhost commit -m built"])
+      await tool("git", step.split(" "), { cwd });
+    const guide = readFileSync(path.join(ROOT, "docs/guides/installation.md"), "utf8");
+    const args = /^npm (install .*git\+URL#package)$/m.exec(guide)[1].split(" ");
+    const command = [...(await npmCommand(npm)), ...args.map((arg) => arg.replace("URL", `file://${cwd}`))];
+    await succeeds(
+      startWith(home, [...command, "--prefix", home, "--offline", "--no-update-notifier"], {
+        HOME: home,
+        PATH: process.env.PATH,
+      }),
+    );
+    assert.match(readFileSync(path.join(home, "lib/node_modules/tiny/package.json"), "utf8"), /"tiny"/);
   });
 }
