@@ -67,9 +67,9 @@ async function installDependencies(withTools) {
     // The plan guesses the packages' URLs. A registry that keeps them elsewhere has to be asked.
     if (!(await installPlanned(withTools).catch(() => false)) && !(await npm(NPM_CI, ROOT)))
       throw new LaunchError("could not install the dependencies (see above); is the npm registry reachable?");
-    // The database needs compiling on a system for which it ships no binary.
-    const loads = spawnSync(process.execPath, ["-e", "require('classic-level')"], { cwd: ROOT }).status === 0;
-    if (!loads) await npm(["rebuild", "classic-level"], ROOT);
+    // The database needs compiling on a system for which it ships no binary that fits. That cannot help a blocked one.
+    const { stderr } = spawnSync(process.execPath, ["-e", "require('classic-level')"], { cwd: ROOT });
+    if (/No native build was found|GLIBC/.test(stderr)) await npm(["rebuild", "classic-level"], ROOT);
   });
   return true;
 }
