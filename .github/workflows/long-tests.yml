@@ -11,14 +11,14 @@ permissions:
 
 jobs:
   all:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     # The tests expect Debian's packages. They also create network namespaces and mount small file systems.
     container:
       image: node:24-bookworm
       options: --privileged --init --shm-size 2g
     timeout-minutes: 240
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: bash .ci/run --all
         env:
@@ -27,11 +27,11 @@ jobs:
 
   # The container above has no Docker engine, but the runner itself has one.
   docker:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 24
       - run: docker build -t dikast-sandbox:1 sandbox/docker

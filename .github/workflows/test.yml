@@ -14,14 +14,14 @@ concurrency:
 
 jobs:
   test:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     # The tests expect Debian's packages. They also create network namespaces and mount small file systems.
     container:
       image: node:24-bookworm
       options: --privileged --init --shm-size 2g
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: bash .ci/install-programs
       - run: npm run check
