@@ -29,7 +29,7 @@ submissions in a sandbox. Leave it running, and submit from the page or with \`d
 node is stopped or loses its connection, it resumes where it left off and delivers any queued submissions.
 
 Examples:
-  dikast join dikast://5f0c…/check/a81f03 --name "Team Kattis"
+  dikast join dikast://join/5f0c…/check/a81f03 --name "Team Kattis"
   dikast join --data-dir ~/contest
   dikast join "$INVITE" --role juror --slots 4
   dikast join "$INVITE" --role observer --guests    # host contestants who only have a browser

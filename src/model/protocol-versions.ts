@@ -89,6 +89,8 @@ export const CAPABILITIES = {
   functions: 5,
   /** A feedback level, `score_mode: last`, and limits on where a login works. */
   officialRules: 5,
+  /** Invites begin with `dikast://join/`, which earlier releases cannot read. */
+  joinLinks: 5,
 } as const;
 
 export type Capability = keyof typeof CAPABILITIES;

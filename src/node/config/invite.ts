@@ -1,11 +1,15 @@
 /**
- * Invites: `dikast://<contest id>/v2/token/<token>/sage/<node id>/<multiaddr>…/sage/…/check/<checksum>`. An invite is
- * short enough to mail; everything else comes from the sage, signed. It needs no quotes in any shell. The checksum
+ * Invites: `dikast://join/<contest id>/v5/token/<token>/sage/<node id>/<multiaddr>…/sage/…/check/<checksum>`. An invite
+ * is short enough to mail; everything else comes from the sage, signed. It needs no quotes in any shell. The checksum
  * catches a typing error before anything is requested or stored.
  *
- * The older form `dikast://<contest id>?v=1&sage=<multiaddr>/p2p/<node id>&token=…` is read as well.
+ * Without `join/`, the id is one character too long for a host name, and Qt rejects the link. Older contests keep that
+ * form all the same, because their nodes may know no other. The checksum ignores `join/`, so both forms are equivalent.
+ *
+ * The oldest form `dikast://<contest id>?v=1&sage=<multiaddr>/p2p/<node id>&token=…` is read as well.
  */
 import { type ContestId, hashOf, type NodeId, parseHash, parseNodeId, PROTOCOL } from "../../model/index.ts";
+import { supports } from "../../model/protocol-versions.ts";
 import { ADDRESS_CHARACTERS_MAX } from "../network/limits.ts";
 
 export interface Invite {
@@ -28,7 +32,7 @@ const CHECK_DIGITS = 6;
 const HOSTS: ReadonlySet<string> = new Set(["ip4", "ip6", "dns", "dns4", "dns6", "dnsaddr"]);
 
 export function formatInvite({ contest, sages, token, protocol = 1 }: Invite): string {
-  const parts = [`dikast://${contest as string}`, `v${protocol}`];
+  const parts = [contest as string, `v${protocol}`];
   if (token !== null) parts.push("token", escaped(token));
   let room = SAGE_ADDRESSES_MAX;
   for (const { id, addresses } of sages) {
@@ -37,7 +41,8 @@ export function formatInvite({ contest, sages, token, protocol = 1 }: Invite): s
     if (told.length > 0) parts.push("sage", id, ...told.map((address) => address.replace(/^\//, "")));
   }
   const text = parts.join("/");
-  return `${text}/check/${checkOf(text)}`;
+  const host = supports({ protocol }, "joinLinks") ? "join/" : "";
+  return `dikast://${host}${text}/check/${checkOf(`dikast://${text}`)}`;
 }
 
 /** Percent-encodes anything that a token does not normally contain. */
@@ -65,7 +70,7 @@ export function parseInvite(text: string): Invite | string {
   const whole = found.replaceAll(/[\s\u00ad\u200b-\u200d\u2060\ufeff]/gu, "");
   const faults: string[] = [];
   for (const each of [first, whole]) {
-    const invite = parseClean(each.replace(/[^\p{L}\p{N}]+$/u, ""));
+    const invite = parseClean(each.replace(/^dikast:\/\/join\//i, "dikast://").replace(/[^\p{L}\p{N}]+$/u, ""));
     if (typeof invite !== "string") return invite;
     faults.push(invite);
   }

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
@@ -8,6 +9,7 @@ import { type ContestId, hashOf, nobleSigner, PROTOCOL } from "../../../src/mode
 import { formatInvite, loadSettings, parseInvite, SETTINGS } from "../../../src/node/config/index.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { secretKeyFor } from "../../support/keys.ts";
+import { RELEASED_COMMITS, releasedSample } from "../../support/released.ts";
 
 test("invite: it names its protocol, and a future protocol is refused in one sentence", () => {
   const text = formatInvite({ ...INVITE, protocol: PROTOCOL });
@@ -167,12 +169,25 @@ test("invite: formatted and parsed: the same; also as released versions wrote it
 
 const INVITE = { contest, sages: [{ id: sage, addresses: ["/ip4/192.0.2.1/tcp/9000"] }], token: "ff93c3ea.b2" };
 
+test("invite: of a new contest: its host is a valid host name, and older contests keep their released form", () => {
+  assert.match(new URL(formatInvite({ ...INVITE, protocol: PROTOCOL })).host, /^[a-z]{1,63}$/);
+  for (const commit of RELEASED_COMMITS) {
+    using sample = releasedSample(commit);
+    const released = readFileSync(path.join(sample.directory, "contest.invite"), "utf8").trim();
+    const invite = parseInvite(released);
+    assert.equal(typeof invite, "object");
+    if (!released.includes("?")) assert.equal(formatInvite(invite), released);
+    assert.deepEqual(parseInvite(released.replace("://", "://join/")), invite);
+  }
+});
+
 test("invite: no character that sh, cmd.exe or PowerShell would do anything with", () => {
   assert.match(formatInvite(INVITE), /^dikast:[A-Za-z0-9:/._-]+$/);
 });
 
 test("invite: as people send it: broken lines, quotes, brackets, a sentence around it", () => {
-  const text = formatInvite(INVITE);
+  const invite = { ...INVITE, protocol: PROTOCOL };
+  const text = formatInvite(invite);
   const broken = `${text.slice(0, 70)}\r\n  ${text.slice(70)}`;
   for (const sent of [
     `"${text}"`,
@@ -182,11 +197,11 @@ test("invite: as people send it: broken lines, quotes, brackets, a sentence arou
     `dikast join ${text} --name Ada`,
     broken,
   ])
-    assert.deepEqual(parseInvite(sent), INVITE, sent);
+    assert.deepEqual(parseInvite(sent), invite, sent);
 });
 
 test("invite: a mistyped, missing or cut character is reported before any connection", () => {
-  const text = formatInvite(INVITE);
+  const text = formatInvite({ ...INVITE, protocol: PROTOCOL });
   fc.assert(
     fc.property(fc.integer({ min: 9, max: text.length - 1 }), fc.constantFrom("", "0", "a", "Q"), (at, typed) => {
       const wrong = text.slice(0, at) + typed + text.slice(at + 1);
