@@ -6,7 +6,7 @@ import { PACK_FILES } from "../../wasm/jvm/languages/pack-files.ts";
 import { createResourceHost, inFolder, Resources } from "../../wasm/jvm/languages/resources.ts";
 import type { Recipe } from "../recipe.ts";
 import { CUT, CUT_FROM_JAVAC, EMPTY, EMPTY_IN_JAVAC, REFLECTED } from "./jvm/class-lists.ts";
-import { JDK_SOURCE_CODE, JDK_VERSION, Jdk, JVM_INPUTS, sourceFolder } from "./jvm/jdk.ts";
+import { JDK_SOURCE_CODE, JDK_VERSION, Jdk, JVM_INPUTS, patchFiles, sourceFolder } from "./jvm/jdk.ts";
 import { buildLibrary } from "./jvm/library.ts";
 
 const DRIVER = "compilers/javac";
@@ -31,6 +31,7 @@ export const JAVA_RECIPE: Recipe = {
       [PACK_FILES.compiler, compiler],
       [PACK_FILES.compilerResources, writeArchive(resources)],
       ...jdk.licenses(),
+      ...patchFiles("runtime", "tools", DRIVER),
     ]);
   },
 };

@@ -8,7 +8,7 @@ import { createResourceHost, inFolder, Resources } from "../../wasm/jvm/language
 import { conda, type Recipe } from "../recipe.ts";
 import { JAVA_RECIPE } from "./java.ts";
 import { CUT, EMPTY, REFLECTED } from "./jvm/class-lists.ts";
-import { Jdk, sourceFolder } from "./jvm/jdk.ts";
+import { Jdk, patchFiles, sourceFolder } from "./jvm/jdk.ts";
 import { CUT_FROM_KOTLINC, EMPTY_IN_KOTLINC, REFLECTED_IN_KOTLINC } from "./jvm/kotlinc-lists.ts";
 
 const VERSION = "2.3.20";
@@ -50,6 +50,7 @@ export const KOTLIN_RECIPE: Recipe = {
       [PACK_FILES.compiler, compiler],
       [PACK_FILES.compilerResources, writeArchive(resources)],
       ...LICENSES.map((name) => [`licenses/kotlin/${name}`, kotlinc.get(`META-INF/${name}`)!] as const),
+      ...patchFiles(DRIVER),
     ]);
   },
 };

@@ -5,7 +5,7 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { SandboxError } from "../../../sandbox.ts";
 import { type ClassArchive, readArchive } from "../../../wasm/jvm/languages/class-archive.ts";
-import { conda, type RecipeContext } from "../../recipe.ts";
+import { conda, type Download, type RecipeContext } from "../../recipe.ts";
 
 export const JDK_VERSION = "21.0.10";
 export const JDK_SOURCE_CODE = `https://github.com/openjdk/jdk21u/tree/jdk-${JDK_VERSION}-ga`;
@@ -18,7 +18,7 @@ export const JVM_INPUTS: readonly URL[] = [
   new URL("../meter/", JVM_FOLDER),
 ];
 
-const JDK = conda(
+export const JDK: Download = conda(
   "linux-64/openjdk-21.0.10-ha668962_0.conda",
   "87126a0022812fb81df02f6807a6c844bf43bffbf51a1320fbc41647cae0fcb2",
   186_176_709,
@@ -147,6 +147,18 @@ export function installedJdk(host: string, javaHome: string | undefined): string
   if (javaHome && existsSync(release) && /^JAVA_VERSION="21\b/m.test(readFileSync(release, "utf8"))) return javaHome;
   const advice = 'Set JAVA_HOME to one, or add a pack that was built elsewhere with "dikast languages add FILE"';
   throw new SandboxError("DIKAST_SANDBOX_PACK_BUILD", `building this pack on ${host} needs a JDK 21. ${advice}`);
+}
+
+/** The source code of our changes in these folders, as files of a pack. The GPL requires it beside the result. */
+export function patchFiles(...folders: readonly string[]): readonly (readonly [string, Uint8Array])[] {
+  const patterns = folders.map((folder) => `${folder}/**/*.{java,txt}`);
+  const cwd = sourceFolder("");
+  return [
+    ["licenses/PATCHES.txt", readFileSync(new URL("PATCHES.txt", import.meta.url))],
+    ...globSync(patterns, { cwd }).map(
+      (name) => [`licenses/patches/${name.replaceAll(path.sep, "/")}`, readFileSync(path.join(cwd, name))] as const,
+    ),
+  ];
 }
 
 export function sourceFolder(name: string): string {
