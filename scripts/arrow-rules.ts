@@ -131,9 +131,11 @@ const RULES: Readonly<Record<string, FolderRule>> = {
     packages: ["node:*", "esbuild", "prom-client", "valibot"],
     pure: false,
   },
+  "src/licenses": { folders: ["sandbox"], packages: ["node:*"], pure: false },
   // Writes static websites.
   "src/site": {
     folders: [
+      "src/licenses",
       "src/model",
       "src/contest",
       "src/files",

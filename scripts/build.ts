@@ -18,6 +18,7 @@ import { makeBundle } from "../bin/launch/checkout/make-bundle.ts";
 import { BUNDLED } from "../bin/launch/bundles.cjs";
 import { WORKER_SCRIPT, workerScript } from "../sandbox/browser/serving/worker-script.ts";
 import { buildCommit } from "../src/host/version.ts";
+import { writeLicenses } from "../src/licenses/index.ts";
 import { buildClient } from "../src/servers/page/index.ts";
 import { browserProblems } from "./browser-support.ts";
 
@@ -51,6 +52,7 @@ for (const asset of assets) {
 for (const extra of ["README.md", "LICENSE", "CHANGELOG.md", "examples"]) {
   if (existsSync(path.join(ROOT, extra))) cpSync(path.join(ROOT, extra), path.join(DIST, extra), { recursive: true });
 }
+writeLicenses(path.join(DIST, "licenses"), []);
 
 await buildClient(ROOT, path.join(DIST, "web"));
 await buildClient(ROOT, path.join(DIST, "web", "static"), "site");

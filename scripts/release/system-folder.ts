@@ -10,9 +10,9 @@ import { createHash } from "node:crypto";
 import { chmodSync, cpSync, globSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { NODE_PACKAGES } from "../../bin/launch/runtime.cjs";
-import { copyDependencies, readLock } from "../bundle-dependencies.ts";
+import { readLock, writeLicenses } from "../../src/licenses/index.ts";
+import { copyDependencies } from "../bundle-dependencies.ts";
 import type { DebianArchitecture } from "./debian.ts";
-import { writeLicenses } from "./licenses.ts";
 import { cachedFolder, ROOT, tool } from "./tools.ts";
 
 export const FILES: string = path.join(import.meta.dirname, "files");
@@ -79,7 +79,7 @@ export async function buildShared(work: string, isQuick: boolean, builtPackage?:
   // Only programmers need type declarations, and Windows unpacks small files slowly.
   for (const file of globSync("**/*.d.{ts,mts,cts}", { cwd: app })) rmSync(path.join(app, file));
   cpSync(path.join(ROOT, "LICENSE"), path.join(shared, "LICENSE.txt"));
-  writeLicenses(path.join(shared, "licenses"), app);
+  writeLicenses(path.join(shared, "licenses"), globSync(path.join(app, "languages", "*")), app);
   return shared;
 }
 

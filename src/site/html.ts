@@ -18,6 +18,24 @@ export function contestHtml(files: ClientFiles, name: string, kind: SiteKind, da
   return html(files, name, "../", `data-site="${kind}" data-file="${data}"`);
 }
 
+/** Static hosts do not list folders. */
+export function licensesHtml(names: readonly string[]): string {
+  const items = names.map((name) => `<li><a href="${escaped(name)}">${escaped(name)}</a></li>`);
+  return `<!doctype html>
+<html lang="en">
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<title>Software licences</title>
+<h1>Software licences</h1>
+<p>These cover the software of this website, and not its problems or solutions. <a href="README.txt">README.txt</a> explains each file.</p>
+<ul>
+${items.join("\n")}
+</ul>
+</html>
+`;
+}
+
 function html({ script, imports, styles }: ClientFiles, title: string, root: string, attributes: string): string {
   const hash = createHash("sha256").update(FROM_DISK).digest("base64");
   const policy = (pageHeaders(NONCE)["content-security-policy"] ?? "")

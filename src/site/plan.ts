@@ -42,7 +42,7 @@ export function usualLanguage(used: readonly (Language | null | undefined)[]): L
   return LANGUAGES.find((language) => used.filter((each) => each === language).length > 0.75 * used.length);
 }
 
-const RESERVED_FOLDERS = ["assets", "data", "toolchains"];
+const RESERVED_FOLDERS = ["assets", "data", "licenses", "toolchains"];
 
 /** A pack that a contest brought is preferred to an installed one. @throws SiteError */
 export async function planSite(

@@ -3,13 +3,14 @@ import { copyFile, lstat, mkdir, readdir, readFile, rm, stat, writeFile } from "
 import path from "node:path";
 import { decodeState, ifMissing, move, statOf } from "../files/index.ts";
 import { type JudgeProfile, toolchainFiles } from "../../sandbox/index.ts";
+import { writeLicenses } from "../licenses/index.ts";
 import { supports } from "../model/protocol-versions.ts";
 import type { Language } from "../model/index.ts";
 import type { ClientFiles } from "../servers/page/index.ts";
 import { writeContest } from "./contest-files.ts";
 import { DataFolder } from "./data-folder.ts";
 import { SiteError } from "./errors.ts";
-import { contestHtml, indexHtml } from "./html.ts";
+import { contestHtml, indexHtml, licensesHtml } from "./html.ts";
 import type { SitePlan } from "./plan.ts";
 
 export interface WriteOptions {
@@ -35,7 +36,8 @@ const NO_JEKYLL = ".nojekyll";
 const FILE_BYTES_MAX = 100_000_000;
 
 function entriesOf({ contests }: SitePlan): readonly string[] {
-  return ["assets", "data", "toolchains", ...contests.map(({ summary }) => summary.folder), "index.html", WORKER];
+  const folders = contests.map(({ summary }) => summary.folder);
+  return ["assets", "data", "licenses", "toolchains", ...folders, "index.html", WORKER];
 }
 
 /** Returns the entries of an earlier site. @throws SiteError if writing would replace anything else */
@@ -87,6 +89,9 @@ async function build(plan: SitePlan, directory: string, options: WriteOptions): 
     await write(path.join(directory, name));
   };
   const profile = await writeToolchains(plan, path.join(directory, "toolchains"), options);
+  const packs = plan.toolchains.flatMap(({ pack }) => pack?.path ?? []);
+  const licenses = writeLicenses(path.join(directory, "licenses"), packs);
+  await writeFile(path.join(directory, "licenses", "index.html"), licensesHtml(licenses));
   await mkdir(path.join(directory, "data"));
   const data = new DataFolder(path.join(directory, "data"));
   for (const { publication, summary } of plan.contests) {

@@ -119,6 +119,15 @@ test("site: from Results to a visitor's browser", { skip: NO_BROWSER }, async (t
     assert.equal(new Set(server.requested.filter((name) => name.endsWith(".bin"))).size, 2);
   });
 
+  await t.test("the first page leads to the software's licences", async () => {
+    const reader = await visitor();
+    await reader.goto(server.url());
+    await reader.getByRole("link", { name: "Software licences" }).click();
+    const address = await reader.getByRole("link", { name: "quickjs.txt" }).evaluate((link) => link.href);
+    assert.match(await (await fetch(address)).text(), /Fabrice Bellard/);
+    await reader.close();
+  });
+
   await t.test("a published verdict is checked bit for bit", async () => {
     await page.locator("main").getByText("Lovelace").first().click();
     await page.getByRole("link", { name: "Source" }).first().click();

@@ -38,6 +38,11 @@ export function SiteList() {
           </li>
         ))}
       </ul>
+      <p>
+        <a href={siteUrl("licenses/")} data-leaves>
+          {words.licenses}
+        </a>
+      </p>
     </div>
   );
 }

@@ -9,6 +9,7 @@ const texts: Translation<typeof siteTexts> = {
   intro: "Deine Lösungen werden in diesem Browser bewertet. Nichts wird hochgeladen.",
   untested: (labels) =>
     `Zu ${labels} kannst du nichts einsenden, weil die Testfälle nicht veröffentlicht wurden. Die Beispiele kannst du ausführen.`,
+  licenses: "Softwarelizenzen",
   practiceSet: "Übungsaufgaben",
   problems: (count) => plural(count, { one: "# Aufgabe", other: "# Aufgaben" }),
   teams: (count) => plural(count, { one: "# Team", other: "# Teams" }),

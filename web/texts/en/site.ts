@@ -6,6 +6,7 @@ export const siteTexts = translated("site", {
   intro: "Your solutions are judged in this browser. Nothing is uploaded.",
   untested: (labels: string) =>
     `You cannot submit to ${labels}, because the tests were not published. You can still run the samples.`,
+  licenses: "Software licences",
   practiceSet: "Practice set",
   problems: (count: number) => (count === 1 ? "1 problem" : `${count} problems`),
   teams: (count: number) => (count === 1 ? "1 team" : `${count} teams`),

@@ -9,6 +9,7 @@ const texts: Translation<typeof siteTexts> = {
   intro: "Tus soluciones se evalúan en este navegador. No se sube nada.",
   untested: (labels) =>
     `No puedes enviar a ${labels} porque los casos no se publicaron. Sí puedes ejecutar los ejemplos.`,
+  licenses: "Licencias de software",
   practiceSet: "Problemas de práctica",
   problems: (count) => plural(count, { one: "# problema", other: "# problemas" }),
   teams: (count) => plural(count, { one: "# equipo", other: "# equipos" }),

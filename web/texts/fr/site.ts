@@ -9,6 +9,7 @@ const texts: Translation<typeof siteTexts> = {
   intro: "Vos solutions sont évaluées dans ce navigateur. Rien n’est envoyé.",
   untested: (labels) =>
     `Vous ne pouvez rien soumettre pour ${labels}, car les tests n’ont pas été publiés. Vous pouvez exécuter les exemples.`,
+  licenses: "Licences des logiciels",
   practiceSet: "Problèmes d’entraînement",
   problems: (count) => plural(count, { one: "# problème", other: "# problèmes" }),
   teams: (count) => plural(count, { one: "# équipe", other: "# équipes" }),

@@ -5,6 +5,7 @@ const texts: Translation<typeof siteTexts> = {
   contests: "コンテスト",
   intro: "解答はこのブラウザ内でジャッジされます。何もアップロードされません。",
   untested: (labels) => `テストが公開されていないため、${labels} には提出できません。サンプルは実行できます。`,
+  licenses: "ソフトウェアのライセンス",
   practiceSet: "練習問題集",
   problems: (count) => `${count} 問`,
   teams: (count) => `${count} チーム`,

@@ -9,6 +9,7 @@ const texts: Translation<typeof siteTexts> = {
   intro: "Suas soluções são julgadas neste navegador. Nada é enviado.",
   untested: (labels) =>
     `Não é possível submeter para ${labels}, porque os testes não foram publicados. Você pode executar os exemplos.`,
+  licenses: "Licenças de software",
   practiceSet: "Problemas para praticar",
   problems: (count) => plural(count, { one: "# problema", other: "# problemas" }),
   teams: (count) => plural(count, { one: "# equipe", other: "# equipes" }),

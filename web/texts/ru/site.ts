@@ -8,6 +8,7 @@ const texts: Translation<typeof siteTexts> = {
   contests: "Соревнования",
   intro: "Ваши решения тестируются в этом браузере. Ничего никуда не отправляется.",
   untested: (labels) => `Отправить решение для ${labels} нельзя: тесты не опубликованы. Примеры можно запускать.`,
+  licenses: "Лицензии на ПО",
   practiceSet: "Задачи для тренировки",
   problems: (count) => plural(count, { one: "# задача", few: "# задачи", other: "# задач" }),
   teams: (count) => plural(count, { one: "# команда", few: "# команды", other: "# команд" }),

@@ -5,6 +5,7 @@ const texts: Translation<typeof siteTexts> = {
   contests: "比赛",
   intro: "你的解答在此浏览器中评测，不会上传任何内容。",
   untested: (labels) => `测试数据未公开，因此无法提交 ${labels}。你仍可以运行样例。`,
+  licenses: "软件许可证",
   practiceSet: "练习题集",
   problems: (count) => `${count} 道题`,
   teams: (count) => `${count} 支队伍`,
