@@ -6,6 +6,7 @@
  *   --out FOLDER       writes there instead
  *   --package FOLDER   takes the package that `npm run build` has made, and does not build it again
  *   --url URL          where the files will be published, for the install script
+ *   --maintainer TEXT  the publisher's "Name <address>", for the .deb
  */
 import { createHash } from "node:crypto";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -13,7 +14,8 @@ import path from "node:path";
 import { parseArgs } from "node:util";
 import { version } from "../src/host/version.ts";
 import { deb, type Format, installer, tarball, zip } from "./release/formats.ts";
-import { image } from "./release/image.ts";
+import { image, SOURCES_FILE } from "./release/image.ts";
+import { sources } from "./release/sources.ts";
 import { buildShared, FILES, type System, SYSTEMS, systemFolder } from "./release/system-folder.ts";
 import { ROOT } from "./release/tools.ts";
 
@@ -29,6 +31,7 @@ const DOWNLOADS: Readonly<Record<string, readonly [file: string, system: System,
   "deb-arm64": [`${NAME}-linux-arm64.deb`, SYSTEMS.linuxArm, deb],
   "image-x64": [`${NAME}-image-x64.tar`, SYSTEMS.linuxIntel, image],
   "image-arm64": [`${NAME}-image-arm64.tar`, SYSTEMS.linuxArm, image],
+  sources: [SOURCES_FILE, SYSTEMS.linuxIntel, sources],
 };
 
 const { values, positionals } = parseArgs({
@@ -37,17 +40,21 @@ const { values, positionals } = parseArgs({
     out: { type: "string" },
     package: { type: "string" },
     url: { type: "string", default: "" },
+    maintainer: { type: "string" },
   },
   allowPositionals: true,
 });
 const unknown = positionals.find((name) => !Object.hasOwn(DOWNLOADS, name));
 if (unknown !== undefined) fail(`there is no download "${unknown}"; choose from ${Object.keys(DOWNLOADS).join(", ")}`);
 if (!/^(https?:\/\/[\w.:/~%+@-]+)?$/.test(values.url)) fail("--url must be a plain http or https address");
+// Debian requires an address. The project has none, so the default is in a domain that can never exist (RFC 2606).
+const maintainer = values.maintainer || "The dikast authors <no-reply@dikast.invalid>";
+if (!/^[^\s<>,][^\n<>,]* <[^\s<>@]+@[^\s<>@]+>$/.test(maintainer)) fail('--maintainer must look like "Name <address>"');
 const chosen = Object.entries(DOWNLOADS).filter(([name]) => positionals.length === 0 || positionals.includes(name));
 
 const out = path.resolve(values.out ?? path.join(ROOT, "dist-release"));
 mkdirSync(out, { recursive: true });
-const isOurs = (name: string): boolean => /^dikast-.*-(windows|macos|linux|image)-|^install\.sh$/.test(name);
+const isOurs = (name: string): boolean => /^dikast-.*-(windows|macos|linux|image|gpl)-|^install\.sh$/.test(name);
 // SHA256SUMS must not list files of an earlier build.
 for (const name of readdirSync(out).filter(isOurs)) rmSync(path.join(out, name));
 
@@ -62,7 +69,7 @@ try {
       folders.get(system) ?? (await systemFolder(shared, system, path.join(work, `${NAME}-${system.name}`)));
     folders.set(system, folder);
     const scratch = mkdtempSync(path.join(work, "scratch-"));
-    await format({ folder, system, file: path.join(out, name), scratch, isQuick: values.quick });
+    await format({ folder, system, file: path.join(out, name), scratch, isQuick: values.quick, maintainer });
     rmSync(scratch, { recursive: true });
     console.log(path.join(out, name));
   }

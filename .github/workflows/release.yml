@@ -21,7 +21,12 @@ jobs:
       - name: The tag is the package's version
         if: github.ref_type == 'tag'
         run: test "$GITHUB_REF_NAME" = "v$(node bin/dikast --version)"
-      - run: npm run release -- --url "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/releases/download/$GITHUB_REF_NAME"
+      - run: >-
+          npm run release -- --maintainer "$MAINTAINER"
+          --url "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/releases/download/$GITHUB_REF_NAME"
+        env:
+          # The .deb's contact, as "Name <address>". Set it among the repository's variables.
+          MAINTAINER: ${{ vars.MAINTAINER }}
       - uses: actions/upload-artifact@v7
         with:
           name: downloads

@@ -26,10 +26,12 @@ export async function debianMirror(): Promise<string> {
   return mirror;
 }
 
-/** Downloads exactly these packages, without their dependencies, and returns their files. */
-async function download(work: string, architecture: DebianArchitecture, names: readonly string[]): Promise<string[]> {
+const RECORDS = "var/lib/dpkg/status.d";
+
+/** Fetches the list of binary or source packages into `work`, and returns the options with which apt uses it. */
+async function prepareApt(work: string, architecture: DebianArchitecture, type: "deb" | "deb-src"): Promise<string[]> {
   mkdirSync(path.join(work, "lists", "partial"), { recursive: true });
-  const source = `deb [signed-by=${KEYRING}] ${await debianMirror()} ${DEBIAN_SUITE} main\n`;
+  const source = `${type} [signed-by=${KEYRING}] ${await debianMirror()} ${DEBIAN_SUITE} main\n`;
   writeFileSync(path.join(work, "sources.list"), source);
   const options = [
     `Dir::Etc::SourceList=${path.join(work, "sources.list")}`,
@@ -43,6 +45,12 @@ async function download(work: string, architecture: DebianArchitecture, names: r
     "Acquire::Retries=3",
   ].flatMap((option) => ["-o", option]);
   await tool("apt-get", [...options, "--error-on=any", "update"]);
+  return options;
+}
+
+/** Downloads exactly these packages, without their dependencies, and returns their files. */
+async function download(work: string, architecture: DebianArchitecture, names: readonly string[]): Promise<string[]> {
+  const options = await prepareApt(work, architecture, "deb");
   await tool("apt-get", [...options, "download", ...names], { cwd: work });
   return readdirSync(work)
     .filter((name) => name.endsWith(".deb"))
@@ -56,7 +64,7 @@ export async function unpackDebianPackages(
   names: readonly string[],
 ): Promise<void> {
   const work = path.join(root, ".apt");
-  const records = path.join(root, "var", "lib", "dpkg", "status.d");
+  const records = path.join(root, RECORDS);
   mkdirSync(records, { recursive: true });
   for (const file of await download(work, architecture, names)) {
     await tool("dpkg-deb", ["--extract", file, root]);
@@ -65,6 +73,24 @@ export async function unpackDebianPackages(
       await tool("dpkg-deb", ["--field", file]),
     );
   }
+  rmSync(work, { recursive: true });
+}
+
+/** The source packages of everything that was unpacked into `root`, as `name=version`. */
+export function sourcePackages(root: string): string[] {
+  const sources = readdirSync(path.join(root, RECORDS)).map((name) => {
+    const record = readFileSync(path.join(root, RECORDS, name), "utf8");
+    // The field leaves out a name or version that is the binary package's own (Debian Policy 5.6.1).
+    const [, source, version] = /^Source: (\S+)(?: \((.+)\))?$/m.exec(record) ?? [];
+    return `${source ?? name}=${version ?? /^Version: (.+)$/m.exec(record)?.[1]}`;
+  });
+  return [...new Set(sources)].sort();
+}
+
+export async function downloadSources(folder: string, packages: readonly string[]): Promise<void> {
+  const work = path.join(folder, ".apt");
+  const options = await prepareApt(work, "amd64", "deb-src");
+  await tool("apt-get", [...options, "source", "--download-only", "--only-source", ...packages], { cwd: folder });
   rmSync(work, { recursive: true });
 }
 

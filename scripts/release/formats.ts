@@ -2,6 +2,7 @@
 import { cpSync, createWriteStream, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { pipeline } from "node:stream/promises";
+import { gzipSync } from "node:zlib";
 import { ZipFile } from "yazl";
 import { version } from "../../src/host/version.ts";
 import { debianArchitecture, FILES, type System } from "./system-folder.ts";
@@ -15,6 +16,8 @@ export interface Packing {
   /** An empty folder. */
   readonly scratch: string;
   readonly isQuick: boolean;
+  /** The publisher, as `Name <address>`. */
+  readonly maintainer: string;
 }
 
 export type Format = (packing: Packing) => Promise<void>;
@@ -70,7 +73,7 @@ export async function installInto(root: string, folder: string): Promise<void> {
 
 const text = (...parts: string[]): string => readFileSync(path.join(...parts), "utf8");
 
-export async function deb({ folder, system, file, scratch, isQuick }: Packing): Promise<void> {
+export async function deb({ folder, system, file, scratch, isQuick, maintainer }: Packing): Promise<void> {
   const root = path.join(scratch, "root");
   await installInto(root, folder);
   writeInto(
@@ -85,13 +88,24 @@ export async function deb({ folder, system, file, scratch, isQuick }: Packing): 
     "usr/share/doc/dikast/copyright",
     `${text(ROOT, "LICENSE")}\nOther licences are in ${INSTALLED_AT}/licenses.\n`,
   );
+  // In Debian's order, 1.0.0~rc1 comes before 1.0.0.
+  const debianVersion = version().replace("-", "~");
+  const date = new Date().toUTCString().replace("GMT", "+0000");
+  const documents = {
+    changelog: `dikast (${debianVersion}) unstable; urgency=medium\n\n  * NEWS.gz lists the changes.\n\n -- ${maintainer}  ${date}\n`,
+    NEWS: text(ROOT, "CHANGELOG.md"),
+  };
+  for (const [name, content] of Object.entries(documents))
+    writeInto(root, `usr/share/doc/dikast/${name}.gz`, gzipSync(content, { level: 9 }));
+  const sums = await tool("find", ["usr", "-type", "f", "-exec", "md5sum", "{}", "+"], { cwd: root });
   const [sizeKib] = (await tool("du", ["--summarize", "--apparent-size", "-k", root])).split("\t");
   const control = text(FILES, "control")
-    // In Debian's order, 1.0.0~rc1 comes before 1.0.0.
-    .replace("@VERSION@", version().replace("-", "~"))
+    .replace("@VERSION@", debianVersion)
+    .replace("@MAINTAINER@", () => maintainer)
     .replace("@ARCHITECTURE@", debianArchitecture(system))
     .replace("@SIZE@", sizeKib ?? "0");
   writeInto(root, "DEBIAN/control", control);
+  writeInto(root, "DEBIAN/md5sums", sums);
   cpSync(path.join(FILES, "prerm"), path.join(root, "DEBIAN", "prerm"));
   await tool("chmod", ["-R", "go=u,go-w", root]);
   await tool("dpkg-deb", ["--root-owner-group", "-Zgzip", `-z${gzipLevel(isQuick)}`, "--build", root, file]);

@@ -7,7 +7,7 @@ import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import path from "node:path";
 import { gzipSync } from "node:zlib";
 import { version } from "../../src/host/version.ts";
-import { debianFiles } from "./debian.ts";
+import { debianFiles, sourcePackages } from "./debian.ts";
 import { gzipLevel, installInto, type Packing, tarOptions, writeInto } from "./formats.ts";
 import { debianArchitecture } from "./system-folder.ts";
 import { tool } from "./tools.ts";
@@ -20,6 +20,7 @@ export const NODE_LIBRARIES: readonly string[] = [
   "libgcc-s1",
   "libstdc++6",
 ];
+export const SOURCES_FILE = `dikast-${version()}-gpl-sources.tar`;
 const USER = 1000;
 const MEDIA = "application/vnd.oci.image";
 
@@ -41,7 +42,15 @@ export async function image({ folder, system, file, scratch, isQuick }: Packing)
   };
   const json = (type: string, value: object): Descriptor => blob(type, Buffer.from(JSON.stringify(value)));
 
+  const architecture = debianArchitecture(system);
+  const libraries = await debianFiles(architecture, NODE_LIBRARIES);
   await installInto(app, folder);
+  const notice = [
+    "This image has unchanged libraries from Debian. Their licences are in /usr/share/doc, and their source packages are:",
+    sourcePackages(libraries).join("\n"),
+    `These are in ${SOURCES_FILE}, which is published beside the image, and at https://snapshot.debian.org.\n`,
+  ];
+  writeInto(app, "usr/lib/dikast/licenses/debian.txt", notice.join("\n\n"));
   // For health checks, since the image has no other program.
   symlinkSync("../lib/dikast/runtime/node", path.join(app, "usr", "bin", "node"));
   writeInto(app, "etc/passwd", `root:x:0:0::/root:/sbin/nologin\ndikast:x:${USER}:${USER}::/data:/sbin/nologin\n`);
@@ -49,9 +58,8 @@ export async function image({ folder, system, file, scratch, isQuick }: Packing)
   await tool("chmod", ["-R", "go=u,go-w", app]);
   mkdirSync(path.join(data, "data"), { recursive: true });
 
-  const architecture = debianArchitecture(system);
   const sources = [
-    [await debianFiles(architecture, NODE_LIBRARIES), ".", 0],
+    [libraries, ".", 0],
     [app, ".", 0],
     [data, "data", USER],
   ] as const;

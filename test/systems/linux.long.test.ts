@@ -14,7 +14,8 @@ import { downloads, lacking, QUIET, startWith, succeeds, workFolder } from "./ma
 import { assertSameRun } from "./programs.ts";
 
 let built;
-const download = async (ending) => (await (built ??= downloads("deb-x64", "image-x64", "linux-arm64")))(ending);
+const download = async (ending) =>
+  (await (built ??= downloads("deb-x64", "image-x64", "linux-arm64", "sources")))(ending);
 
 /** Runs commands with `root` as their file system, and only loopback as their network. */
 function inside(root, { user, environment = {}, mounts = [] } = {}) {
@@ -49,6 +50,12 @@ test("the .deb in a clean Debian: it installs, judges C++ and Go, and is removed
   );
 });
 
+test("the .deb: lintian accepts its fields and documents", { skip: lacking("lintian") }, async () => {
+  // The other checks are for Debian's own archive, which allows no bundled libraries.
+  const checks = "fields/mail-address,fields/required,fields/version,debian/changelog,debian/copyright,md5sums";
+  await tool("lintian", ["--check-part", checks, "--fail-on", "error,warning", await download("linux-x64.deb")]);
+});
+
 test("the image: its digests are right, and it serves the Compose example's contest", {
   skip: lacking("umoci"),
 }, async () => {
@@ -62,6 +69,11 @@ test("the image: its digests are right, and it serves the Compose example's cont
   assert.deepEqual([entry.args, entry.user.uid], [["/usr/bin/dikast"], 1000]);
 
   const root = path.join(bundle, "rootfs");
+  const licenses = path.join(root, "usr/lib/dikast/licenses");
+  assert.ok(existsSync(path.join(licenses, "java/patches/tools/PackTool.java")));
+  const [, glibc] = /^glibc=(.+)$/m.exec(readFileSync(path.join(licenses, "debian.txt"), "utf8"));
+  const sources = await tool("tar", ["-tf", await download("gpl-sources.tar")]);
+  assert.ok(sources.includes(`/debian/glibc_${glibc}.dsc`) && sources.includes("/openjdk-"), sources);
   assert.equal((await tool("stat", ["--format=%u", path.join(root, "data")])).trim(), "1000");
   // The container's user is this test's user outside.
   chownSync(path.join(root, "data"), 0, 0);
