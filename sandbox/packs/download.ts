@@ -19,6 +19,7 @@ const RETRY_AFTER_MS_MAX = 60_000;
 /** A connection that delivers nothing for this long is given up. */
 const STALL_MS = 60_000;
 const MISMATCH = "it is not the package that this version of dikast expects";
+const WEB_PAGE = "a web page arrived instead; if this network has a sign-in page, sign in with a browser first";
 
 export interface DownloadOptions {
   readonly signal?: AbortSignal | undefined;
@@ -27,6 +28,8 @@ export interface DownloadOptions {
 
 /** Trying again cannot help. */
 class Refusal extends Error {}
+
+class UnusableRange extends Error {}
 
 class BusyServer extends Error {
   readonly pauseMs: number;
@@ -47,7 +50,7 @@ export async function download(wanted: Download, directory: string, options: Dow
   const url = mirrored(wanted.url);
   const partial = await takePartial(file);
   try {
-    await complete(partial, { ...wanted, url }, options);
+    await complete(partial, newPartial(file), { ...wanted, url }, options);
     await replaceFile(partial, file);
     return file;
   } catch (error) {
@@ -71,29 +74,38 @@ function mirrored(url: string): string {
   return mirror !== "" && url.startsWith(CONDA_FORGE) ? mirror + url.slice(CONDA_FORGE.length) : url;
 }
 
+function newPartial(file: string): string {
+  return `${file}.${process.pid}-${randomUUID()}.partial`;
+}
+
 /** Several processes may share the cache, so each renames what a stopped or killed download has left, and owns it. */
 async function takePartial(file: string): Promise<string> {
-  const own = `${file}.${process.pid}-${randomUUID()}.partial`;
+  const own = newPartial(file);
   const [directory, base] = [path.dirname(file), path.basename(file)];
   for (const name of await readdir(directory)) {
     const match = name.startsWith(base) ? /^(?:\.(\d+)-[\w-]{36})?\.partial$/.exec(name.slice(base.length)) : null;
     if (match === null || (match[1] !== undefined && isAlive(Number(match[1])))) continue;
-    await replaceFile(path.join(directory, name), own).catch(() => undefined);
+    const left = path.join(directory, name);
+    const isLonger = (await sizeOf(left)) > (await sizeOf(own));
+    await (isLonger ? replaceFile(left, own) : rm(left)).catch(() => undefined);
   }
   return own;
 }
 
-async function complete(file: string, wanted: Download, options: DownloadOptions): Promise<void> {
+/** `spare` receives an answer that starts from the beginning although `file` has a part already. */
+async function complete(file: string, spare: string, wanted: Download, options: DownloadOptions): Promise<void> {
   let furthest = await sizeOf(file);
+  let hasRanges = true;
   for (let attempts = 1; ; attempts += 1) {
     const from = await sizeOf(file);
     try {
-      if (from < wanted.bytes) await fetchInto(file, from, wanted, options);
+      if (from < wanted.bytes) await fetchInto(file, spare, hasRanges ? from : 0, wanted, options);
       if ((await hashOfFile(file)) === wanted.sha256) return;
       await rm(file);
       // The earlier part may have been the damaged one.
       throw from > 0 ? new Error(MISMATCH) : new Refusal(MISMATCH);
     } catch (error) {
+      if (error instanceof UnusableRange) hasRanges = false;
       const reached = await sizeOf(file);
       if (reached > furthest) [furthest, attempts] = [reached, 0];
       if (error instanceof Refusal || attempts >= ATTEMPTS) throw error;
@@ -103,7 +115,13 @@ async function complete(file: string, wanted: Download, options: DownloadOptions
   }
 }
 
-async function fetchInto(file: string, from: number, wanted: Download, options: DownloadOptions): Promise<void> {
+async function fetchInto(
+  file: string,
+  spare: string,
+  from: number,
+  wanted: Download,
+  options: DownloadOptions,
+): Promise<void> {
   const stalled = new AbortController();
   const timer = setTimeout(() => stalled.abort(new Error("the connection stalled")), STALL_MS);
   const signal = AbortSignal.any([stalled.signal, ...(options.signal === undefined ? [] : [options.signal])]);
@@ -113,22 +131,32 @@ async function fetchInto(file: string, from: number, wanted: Download, options: 
     const { statusCode = 0, headers } = response;
     const isRest = statusCode === 206 && headers["content-range"]?.startsWith(`bytes ${from}-`) === true;
     if (statusCode === 408 || statusCode === 429 || statusCode >= 500) throw new BusyServer(response);
-    if (from > 0 && !isRest && (statusCode === 206 || statusCode === 416)) {
-      await rm(file);
-      throw new Error("the server cannot continue the download");
-    }
+    if (from > 0 && !isRest && (statusCode === 206 || statusCode === 416))
+      throw new UnusableRange("the server cannot continue the download");
     if (statusCode !== 200 && !isRest) throw new Refusal(`the server answered with status ${statusCode}`);
-    await save(response, file, isRest ? from : 0, wanted, (done) => {
+    // The answer may be a captive portal's page, so it replaces what has arrived so far only once its hash is right.
+    const target = isRest || (await sizeOf(file)) === 0 ? file : spare;
+    await save(response, target, isRest ? from : 0, wanted, (done) => {
       timer.refresh();
       options.onBytes?.(done);
     });
+    // Without a length, a broken connection can look like the end of the answer.
+    if (isRest && (await sizeOf(file)) < wanted.bytes) throw new Error("the connection was cut off");
+    if (target === file) return;
+    if ((await hashOfFile(spare)) !== wanted.sha256) throw wrongFile(response);
+    await replaceFile(spare, file);
   } catch (error) {
     signal.throwIfAborted();
     throw error;
   } finally {
     clearTimeout(timer);
     response?.destroy();
+    await rm(spare, { force: true });
   }
+}
+
+function wrongFile({ headers }: IncomingMessage): Refusal {
+  return new Refusal(headers["content-type"]?.startsWith("text/html") === true ? WEB_PAGE : MISMATCH);
 }
 
 async function save(
@@ -139,8 +167,8 @@ async function save(
   onBytes: (done: number) => void,
 ): Promise<void> {
   const length = Number(response.headers["content-length"] ?? wanted.bytes - from);
-  // A captive portal's page must not replace what has arrived so far.
-  if (from + length !== wanted.bytes) throw new Refusal(MISMATCH);
+  const total = /\/(\d+)$/.exec(response.headers["content-range"] ?? "")?.[1] ?? wanted.bytes;
+  if (from + length !== wanted.bytes || Number(total) !== wanted.bytes) throw wrongFile(response);
   const handle = await open(file, from > 0 ? "a" : "w");
   let done = from;
   try {

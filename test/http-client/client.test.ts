@@ -134,7 +134,10 @@ const CACHED = `${WANTED.sha256.slice(0, 16)}-a.conda`;
 /** Breaks the current connection once the client has saved what the server sent. */
 let cutOff;
 
-/** Each step is a status, or the byte at which the connection breaks, or "whole" for a server without ranges. */
+/**
+ * Each step is a status, or the byte at which the connection breaks, or "whole" for a server without ranges,
+ * or a function that answers.
+ */
 async function mirror(t, steps) {
   const asked = [];
   const server = createServer(({ url, headers }, response) => {
@@ -142,6 +145,7 @@ async function mirror(t, steps) {
     const from = step === "whole" ? 0 : Number(/\d+/.exec(headers.range ?? "0")[0]);
     cutOff = (done) => done === step?.cutAt && response.destroy();
     asked.push(`${url} ${headers.range ?? ""}`.trim());
+    if (typeof step === "function") return step(response);
     if (step?.status) return response.writeHead(step.status, { "retry-after": "0" }).end();
     response.writeHead(from > 0 ? 206 : 200, {
       "content-length": 1_000 - from,
@@ -176,6 +180,7 @@ test("download: what a killed process left is used, and replaced if it is damage
     [PACKAGE.subarray(0, 500), [], 1],
     [PACKAGE.subarray(0, 500), ["whole"], 1],
     [Buffer.alloc(500), [], 2],
+    [Buffer.alloc(500), ["whole"], 1],
   ]) {
     const [asked, directory] = [await mirror(t, steps), scratch(t)];
     writeFileSync(path.join(directory, `${CACHED}.${pid}-${"a".repeat(36)}.partial`), left);
@@ -183,3 +188,29 @@ test("download: what a killed process left is used, and replaced if it is damage
     assert.deepEqual([asked[0], asked.length], ["/forge/noarch/a.conda bytes=500-", requests]);
   }
 });
+
+const chunked = (status, headers, body) => (response) => response.writeHead(status, headers).end(body);
+const page = (bytes, headers = {}) => chunked(200, { "content-type": "text/html", ...headers }, "x".repeat(bytes));
+
+for (const [answer, steps, reason, keptBytes = 500] of [
+  ["a portal's page without a length", [page(20)], /sign-in page/],
+  ["a page as long as the package", [page(1_000, { "content-length": 1_000 })], /sign-in page/],
+  ["a redirect to a longer page", [chunked(302, { location: "/login" }), page(5_000)], /sign-in page/],
+  ["a portal that refuses the range", [{ status: 416 }, page(20)], /sign-in page/],
+  ["a range of another file", [chunked(206, { "content-range": "bytes 500-502/503" }, "end")], /not the package/],
+  [
+    "a range that ends early",
+    [chunked(206, { "content-range": "bytes 500-999/1000" }, PACKAGE.subarray(500, 600)), { status: 403 }],
+    /status 403/,
+    600,
+  ],
+] as const) {
+  test(`download: ${answer}: what has arrived is kept`, async (t) => {
+    const [asked, directory] = [await mirror(t, steps), scratch(t)];
+    writeFileSync(path.join(directory, `${CACHED}.partial`), PACKAGE.subarray(0, 500));
+    await assert.rejects(download(WANTED, directory), reason);
+    assert.deepEqual(readdirSync(directory), [`${CACHED}.partial`]);
+    assert.deepEqual(readFileSync(await download(WANTED, directory)), PACKAGE);
+    assert.equal(asked.at(-1), `/forge/noarch/a.conda bytes=${keptBytes}-`);
+  });
+}
