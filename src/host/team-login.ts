@@ -2,6 +2,7 @@
  * Signs a node's owner in as a team of the roster, and lets the node take the team's seat. The keys stay in the data
  * directory, for the next start.
  */
+import { getDefaultAutoSelectFamilyAttemptTimeout, setDefaultAutoSelectFamilyAttemptTimeout } from "node:net";
 import { setTimeout as delay } from "node:timers/promises";
 import * as v from "valibot";
 import { hostsOf } from "../../sessions/index.ts";
@@ -16,6 +17,8 @@ import { version } from "./version.ts";
 
 /** Hosts announce themselves every 15 seconds. */
 const FIND_HOST_MS = 20_000;
+/** Enough for a satellite link, or for one lost packet. */
+const ADDRESS_ATTEMPT_MS = 2_000;
 
 const savedLogin = v.object({
   /** The host at which the team signed in. The client finds the others from there. Null if it was this node. */
@@ -106,6 +109,8 @@ class StoredLogin implements TeamLogin {
 
   async #open(saved: Saved): Promise<Guest> {
     const { openGuest } = await import("../guest-client/index.ts");
+    // The client is shared with browsers, so it uses `fetch`, which gives each of a name's addresses only 250 ms.
+    setDefaultAutoSelectFamilyAttemptTimeout(Math.max(ADDRESS_ATTEMPT_MS, getDefaultAutoSelectFamilyAttemptTimeout()));
     const storage = {
       getItem: (name: string): string | null => saved.storage[name] ?? null,
       setItem: (name: string, text: string): void => {

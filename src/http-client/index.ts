@@ -5,4 +5,5 @@
 export { connectTo } from "./connect.ts";
 export { ProxyError, proxyFor } from "./proxy-settings.ts";
 export { reasonOf, request, type RequestOptions } from "./request.ts";
+export { connectTcp } from "./tcp.ts";
 export { tunnel } from "./tunnel.ts";

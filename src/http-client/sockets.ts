@@ -1,7 +1,8 @@
 /** Opens TCP and TLS connections. */
 import { once } from "node:events";
-import { connect, isIP, type Socket } from "node:net";
+import { isIP, type Socket } from "node:net";
 import { connect as connectTls, createSecureContext, getCACertificates, type SecureContext } from "node:tls";
+import { connectTcp } from "./tcp.ts";
 
 const DEFAULT_PORTS: Readonly<Record<string, number>> = { "http:": 80, "ws:": 80, "https:": 443, "wss:": 443 };
 const SOCKS_PORT = 1_080;
@@ -19,9 +20,7 @@ export function portOf({ port, protocol }: URL): number {
 
 /** Connects without a proxy, and with TLS if the URL asks for it. */
 export async function connectDirectly(url: URL, signal: AbortSignal): Promise<Socket> {
-  signal.throwIfAborted();
-  const socket = connect({ host: hostOf(url), port: portOf(url), noDelay: true });
-  return await secured(await opened(socket, "connect", signal), url, signal);
+  return await secured(await connectTcp(hostOf(url), portOf(url), signal), url, signal);
 }
 
 /** Returns the same socket if the URL needs no TLS. */
@@ -34,7 +33,7 @@ export async function secured(socket: Socket, url: URL, signal: AbortSignal): Pr
   const host = hostOf(url);
   const options = { socket, host, secureContext: trust, ...(isIP(host) === 0 ? { servername: host } : {}) };
   try {
-    return await opened(connectTls(options), "secureConnect", signal);
+    return await opened(connectTls(options), signal);
   } catch (error) {
     socket.destroy();
     if (!UNKNOWN_AUTHORITY.test(String((error as NodeJS.ErrnoException).code))) throw error;
@@ -43,11 +42,11 @@ export async function secured(socket: Socket, url: URL, signal: AbortSignal): Pr
   }
 }
 
-async function opened(socket: Socket, event: string, signal: AbortSignal): Promise<Socket> {
+async function opened(socket: Socket, signal: AbortSignal): Promise<Socket> {
   // The caller adds its own listener later, and an error until then must not end the process.
   socket.on("error", () => undefined);
   try {
-    await once(socket, event, { signal });
+    await once(socket, "secureConnect", { signal });
     return socket;
   } catch (error) {
     socket.destroy();

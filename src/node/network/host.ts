@@ -9,7 +9,6 @@ import type { Libp2p, PrivateKey, Upgrader } from "@libp2p/interface";
 import type { TransportManager } from "@libp2p/interface-internal";
 import type { kadDHT } from "@libp2p/kad-dht";
 import { type Ping, ping } from "@libp2p/ping";
-import { tcp } from "@libp2p/tcp";
 import { multiaddr } from "@multiformats/multiaddr";
 import { createLibp2p } from "libp2p";
 import {
@@ -24,6 +23,7 @@ import {
 import { fastNoise } from "./encryption.ts";
 import { thriftyYamux } from "./muxer.ts";
 import { NetworkError } from "./network.ts";
+import { racingTcp } from "./tcp-transport.ts";
 import { deniedPortAdvice } from "../../platform/index.ts";
 
 export interface HostServices extends Record<string, unknown> {
@@ -61,7 +61,7 @@ export async function createHost(options: HostOptions): Promise<Host> {
     start: false,
     privateKey: options.privateKey,
     addresses: { listen: [...options.listen], announceFilter: () => announced().map((each) => multiaddr(each)) },
-    transports: [tcp()],
+    transports: [racingTcp()],
     connectionEncrypters: [fastNoise()],
     streamMuxers: [thriftyYamux()],
     connectionManager: {
