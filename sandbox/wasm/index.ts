@@ -4,7 +4,9 @@
 export {
   connectEvaluator,
   createWasmSandbox,
+  defaultCacheDirectory,
   type EvaluatorHost,
+  sandboxConfinement,
   serveEvaluator,
   type WasmSandboxOptions,
 } from "./evaluator/index.ts";

@@ -17,6 +17,7 @@ import {
 import { fastSigner, keepSpareKey } from "../node/identity/index.ts";
 import type { MdnsResponder } from "../node/nearby/index.ts";
 import type { OrganizedContest } from "../node/organizer/index.ts";
+import { isolationCheck } from "../node/readiness/index.ts";
 import { type Log, openLog, openSandbox, type RunningNode, startNode } from "../node/runtime/index.ts";
 import { type Lock, lockSoon, type Store } from "../node/store/index.ts";
 import type { Guests, GuestServers } from "../servers/guests/index.ts";
@@ -264,6 +265,8 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
   const isOfCommand = (): boolean => shared.isOfCommand(run);
   if (!isReadOnly) await startIntegrations(parts, { node, service, root, logger, isOfCommand }, settings);
   else if (isRestored(directory)) plan.onWarning?.(RESTORED);
+  // Participants see this among the checks after joining.
+  if (!isReadOnly) await reportIsolation(settings, logger, prepared.organized && plan.onWarning);
   warnOfDamage(node, follow, plan.onDamage ?? plan.onWarning ?? ((text) => logger.warn(text)));
   await untilCopyIsChecked(node);
   await parts.summary.save();
@@ -275,6 +278,17 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
   forget();
   // Otherwise Node keeps the compile cache in memory until the process exits.
   flushCompileCache();
+}
+
+async function reportIsolation(
+  settings: Settings,
+  logger: Log["logger"],
+  warn?: (text: string) => void,
+): Promise<void> {
+  if (settings.sandbox !== "wasm" || settings.evaluator !== "") return;
+  const { state, text, fix } = await isolationCheck();
+  logger[state === "ok" ? "info" : "warn"](text);
+  if (state !== "ok") warn?.(`${text}; ${fix}`);
 }
 
 /** Adds the organizer's operations that only the page has. */

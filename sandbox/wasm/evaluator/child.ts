@@ -4,9 +4,9 @@ import type { Socket } from "node:net";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { BROKER_VARIABLE, serveFiles } from "../../../src/files/index.ts";
-import { confinedNodeArguments, confinement, STACK_VARIABLE } from "../../../src/platform/index.ts";
+import { confinedNodeArguments, STACK_VARIABLE } from "../../../src/platform/index.ts";
 import { SandboxError } from "../../sandbox.ts";
-import { confinedPaths } from "./confined.ts";
+import { confinedPaths, sandboxConfinement } from "./confined.ts";
 
 /** How much of a child's final error output is kept for the message about its death. */
 const STDERR_BYTES_KEPT = 4096;
@@ -16,6 +16,7 @@ const START_SECONDS_MAX = 60;
 const BROKER_DESCRIPTOR = 4;
 /** Where bubblewrap reports the id of the process that it confines. */
 const INFO_DESCRIPTOR = 5;
+const FILTER_DESCRIPTOR = 6;
 
 export interface ChildOptions {
   /** The module of the child's main thread, relative to this folder and without its extension (`./run-process`). */
@@ -147,8 +148,8 @@ function start({ entry, execArgv, arguments: args, cacheDirectory, stackMibMax }
   const command = [...execArgv, fileURLToPath(new URL(entry + extension, import.meta.url)), ...args];
   const sharedModules = process.env["NODE_COMPILE_CACHE"];
   const env = { [STACK_VARIABLE]: stackMibMax?.toString() };
-  const system = confinement();
-  if (system.type === "none" || cacheDirectory === undefined) {
+  const system = cacheDirectory === undefined ? undefined : sandboxConfinement(cacheDirectory);
+  if (system?.type !== "namespaces" || cacheDirectory === undefined) {
     return spawn(process.execPath, command, {
       serialization: "advanced",
       stdio: ["ignore", "ignore", "pipe", "ipc"],
@@ -158,11 +159,18 @@ function start({ entry, execArgv, arguments: args, cacheDirectory, stackMibMax }
     });
   }
   const paths = confinedPaths(cacheDirectory, sharedModules);
-  return spawn(system.program, ["--info-fd", `${INFO_DESCRIPTOR}`, ...confinedNodeArguments(paths), ...command], {
+  const confined = confinedNodeArguments(paths, system, FILTER_DESCRIPTOR);
+  const child = spawn(system.program, ["--info-fd", `${INFO_DESCRIPTOR}`, ...confined, ...command], {
     serialization: "advanced",
-    stdio: ["ignore", "ignore", "pipe", "ipc", "pipe", "pipe"],
+    stdio: ["ignore", "ignore", "pipe", "ipc", "pipe", "pipe", system.filter === undefined ? "ignore" : "pipe"],
     env: { ...env, NODE_COMPILE_CACHE: paths.modules, [BROKER_VARIABLE]: `${BROKER_DESCRIPTOR}` },
   });
+  const pipe = (child.stdio as readonly unknown[] | undefined)?.[FILTER_DESCRIPTOR] as Socket | undefined;
+  // If bubblewrap has failed already, its exit reports that.
+  if (system.filter !== undefined) pipe?.on("error", () => undefined).end(system.filter);
+  // It waits for the end of the filter, which would otherwise be sent only when this thread is next idle.
+  if (pipe?.writableLength === 0) pipe.destroy();
+  return child;
 }
 
 function reportedPid(info: Socket): Promise<number | undefined> {

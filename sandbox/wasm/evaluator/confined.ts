@@ -1,7 +1,7 @@
 /** What a process of the evaluator can see where the system confines it: our code, the sandbox's cache and its job. */
 import { mkdirSync } from "node:fs";
 import path from "node:path";
-import type { Visible } from "../../../src/platform/index.ts";
+import { type Confinement, confinement, type Visible } from "../../../src/platform/index.ts";
 import type { PackReference } from "../../sandbox.ts";
 import type { Job } from "./messages.ts";
 
@@ -36,6 +36,11 @@ export function confinedPaths(
     }
   }
   return { readable: codePaths(), writable, modules };
+}
+
+/** How the processes of a sandbox with this cache are confined. */
+export function sandboxConfinement(cacheDirectory: string): Confinement {
+  return confinement(confinedPaths(cacheDirectory, process.env["NODE_COMPILE_CACHE"]));
 }
 
 /** Whether a file is one of these packs, or one that the job's problem names. */

@@ -11,6 +11,7 @@
  * const sandbox = await connectEvaluator("/run/user/1000/dikast/evaluator.sock"); // in the others
  */
 export { connectEvaluator } from "./client.ts";
+export { sandboxConfinement } from "./confined.ts";
 export { createWasmSandbox } from "./create.ts";
 export { type EvaluatorHost, serveEvaluator } from "./host.ts";
 export { defaultCacheDirectory, type WasmSandboxOptions } from "./options.ts";

@@ -34,4 +34,5 @@ export async function probeContest(invite: Invite, listen: readonly string[]): P
 }
 export { inviteCheck, pathsCheck, transportsCheck } from "./network-checks.ts";
 export * from "../../compat/node-readiness.ts";
+export { isolationCheck } from "./isolation.ts";
 export { sandboxCheck } from "./sandbox-check.ts";

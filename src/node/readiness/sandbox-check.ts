@@ -1,9 +1,9 @@
 /** The sandbox's self-test: whether it matches the contest's judge profile, and whether it works. */
 import { LANGUAGES, type Language } from "../../model/index.ts";
 import { upgradedFrom } from "../../model/judge-profile.ts";
-import { confinement } from "../../platform/index.ts";
 import type { Sandbox } from "../../../sandbox/index.ts";
 import type { Check } from "./checks.ts";
+import { isolationCheck } from "./isolation.ts";
 
 /** Programs that print the square of a number. Languages that start quickly come first. */
 const PROGRAMS: Partial<Record<Language, readonly [string, string]>> = {
@@ -83,10 +83,10 @@ export async function sandboxCheck(
         `the sandbox (${name}) is not deterministic`,
         "reinstall dikast, and report a bug if that does not help",
       );
-    return result(
-      "ok",
-      `the sandbox works (${name}, ${language} twice in ${tookMs} ms)${kind === "wasm" ? `; ${layersText()}` : ""}`,
-    );
+    const works = `the sandbox works (${name}, ${language} twice in ${tookMs} ms)`;
+    if (kind !== "wasm") return result("ok", works);
+    const { state, text, fix } = await isolationCheck();
+    return result(state, `${works}; ${text}`, fix);
   } catch (error) {
     return result(
       "fail",
@@ -94,14 +94,6 @@ export async function sandboxCheck(
       "close other programs to free memory; if that does not help, reinstall dikast or report a bug with this message",
     );
   }
-}
-
-/** The walls between a stranger's program and this machine. */
-function layersText(): string {
-  const system = confinement();
-  return system.type === "namespaces"
-    ? "programs are isolated by WebAssembly, a separate process, and Linux namespaces that hide the network and your files"
-    : `programs are isolated by WebAssembly and a separate process, but not by the operating system: ${system.reason}`;
 }
 
 function speedOf(language: Language): number {

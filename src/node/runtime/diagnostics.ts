@@ -11,6 +11,7 @@ import {
   type Check,
   clockCheck,
   diskCheck,
+  isolationCheck,
   pathsCheck,
   type Readiness,
   readinessOf,
@@ -57,6 +58,8 @@ export async function checkReadiness(node: CheckedNode, parts: NodeParts): Promi
     languages: manifest?.languages ?? LANGUAGES,
     slots: role === "sage" && !isSecretLevel(manifest ?? {}) ? 0 : node.state.config.capabilities.slots,
   };
+  // A sage needs no self-test to be ready, but it judges when too few others are left, and it has the organizer's key.
+  const isReserveJudge = role === "sage" && expectation.slots === 0 && settings.sandbox === "wasm";
   return readinessOf([
     runtimeCheck(expectation.slots),
     await diskCheck(settings.dataDirectory, toFetch * BUNDLE_CHUNK_BYTES),
@@ -65,6 +68,6 @@ export async function checkReadiness(node: CheckedNode, parts: NodeParts): Promi
     node.reachability(),
     registrationCheck(role, phase, { ...machine.registration(), rejection }),
     bundlesCheck(problems, packs),
-    await sandboxCheck(contestPacks.sandbox, expectation),
+    isReserveJudge ? await isolationCheck() : await sandboxCheck(contestPacks.sandbox, expectation),
   ]);
 }

@@ -22,3 +22,13 @@ test("examples: the options of the systemd unit and of the compose file are the 
     for (const option of options) assert.ok(known.has(option), option);
   }
 });
+
+test("examples: the systemd unit has no setting that stops bubblewrap", () => {
+  const unit = readFileSync(path.join(SAGE, "dikast-sage.service"), "utf8");
+  assert.doesNotMatch(
+    unit,
+    /^(ProtectKernel(Tunables|Logs)|ProtectHostname|ProcSubset|RestrictNamespaces|SystemCallFilter)=/m,
+  );
+  // bubblewrap sets up the new loopback interface through netlink.
+  assert.match(unit, /^RestrictAddressFamilies=.*AF_NETLINK/m);
+});

@@ -1,9 +1,9 @@
 /** Ordinary JavaScript in a process of the evaluator stands for a program that has escaped from WebAssembly. */
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
-import { existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, readlinkSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import path from "node:path";
 import { test } from "node:test";
@@ -13,6 +13,7 @@ import { confinement, probeConfinement } from "../../../../src/platform/confinem
 import { temporaryDirectory } from "../../../support/directories.ts";
 
 const FILES = new URL("../../../../src/files/index.ts", import.meta.url).href;
+const ROOT = path.resolve(import.meta.dirname, "../../../..");
 const skip = confinement().type === "none" && confinement().reason;
 
 /** Returns what the body of an async function returns. The child is confined only if it has a cache directory. */
@@ -49,6 +50,9 @@ test("confinement: an escaped program: no key, no socket, no process, and no las
       keyThroughParent: await attempt(() => readPart(key, 0, 6)),
       keyThroughProc: await attempt(() => fs.readFileSync("/proc/${process.pid}/root" + key)),
       write: await attempt(() => fs.writeFileSync(left, "")),
+      network: fs.readlinkSync("/proc/self/ns/net") === "${readlinkSync("/proc/self/ns/net")}" ? "allowed" : "denied",
+      writeToProc: await attempt(() => fs.writeFileSync("/proc/self/comm", "renamed")),
+      process: await attempt(() => require("node:child_process").execFileSync(process.execPath, ["-v"], { stdio: "inherit" })),
       tcp: await attempt(() => connect(${servers[0].address().port}, "127.0.0.1")),
       socket: await attempt(() => connect(socket)),
       abstract: await attempt(() => connect(abstract)),
@@ -94,19 +98,95 @@ test("confinement: a job: it can read the files that its problem names, and no o
 
 test("confinement: the system refuses namespaces: programs still run, and doctor says why", { skip }, async (t) => {
   const home = await temporaryDirectory(t);
-  // A user namespace of this test's own, in which no further one can be made.
+  // A user namespace of this test's own, in which no process namespace can be made.
   const refusing = [
     "--user",
     "--map-root-user",
     "sh",
     "-c",
-    'echo 0 >/proc/sys/user/max_user_namespaces; exec "$@"',
+    'echo 0 >/proc/sys/user/max_pid_namespaces; exec "$@"',
     "sh",
   ];
   const doctor = [path.resolve(import.meta.dirname, "../../../../bin/main.ts"), "doctor", "--data-dir", home];
   const said = execFileSync("unshare", [...refusing, process.execPath, ...doctor], { encoding: "utf8" });
   assert.match(said, /the sandbox works.*not by the operating system: namespaces are not available here \(bwrap: /);
 });
+
+/** Each call is harmless, and the kernel itself would give another answer. */
+const CALLS = {
+  "SYS_socket, -1, -1, 0": "EPERM",
+  "SYS_unshare, 0": "EPERM",
+  "SYS_setns, -1, 0": "EPERM",
+  "SYS_ptrace, -1L, -1L, 0, 0": "EPERM",
+  "SYS_keyctl, -1": "EPERM",
+  "SYS_perf_event_open, 0L, 0, 0, 0, -1L": "EPERM",
+  "SYS_splice, -1, 0L, -1, 0L, 0L, 0": "EPERM",
+  "SYS_clone, CLONE_THREAD | CLONE_NEWUSER": "EPERM",
+  "SYS_clone3, 0L, 0L": "ENOSYS",
+  "SYS_io_uring_setup, 0, 0L": "ENOSYS",
+  "SYS_ioctl, -1, TIOCSTI, 0L": "ENOTTY",
+};
+const noCompiler = skip || (spawnSync("gcc", ["--version"]).status !== 0 && "needs gcc");
+
+test("confinement: native code: forbidden system calls fail", { skip: noCompiler }, async (t) => {
+  const cacheDirectory = await temporaryDirectory(t);
+  const [addon, report] = ["calls.node", "report"].map((name) => path.join(cacheDirectory, name));
+  const input = [
+    ...["errno", "sched", "stdio", "string", "sys/ioctl", "sys/syscall", "unistd"].map(
+      (name) => `#include <${name}.h>`,
+    ),
+    `void *napi_register_module_v1(void *env, void *exports) { FILE *report = fopen(${JSON.stringify(report)}, "w");`,
+    ...Object.keys(CALLS).map(
+      (call) => `fprintf(report, "%s ", syscall(${call}) < 0 ? strerrorname_np(errno) : "ok");`,
+    ),
+    "fclose(report); return exports; }",
+  ].join("\n");
+  execFileSync("gcc", ["-D_GNU_SOURCE", "-shared", "-fPIC", "-o", addon, "-xc", "-"], { input });
+  await evaluate(`require(${JSON.stringify(addon)});`, { cacheDirectory });
+  assert.deepEqual(readFileSync(report, "utf8").trim().split(" "), Object.values(CALLS));
+});
+
+const ALL_LAYERS = /the sandbox works.* a system-call filter, and Linux namespaces/;
+const notRoot = skip || (process.getuid() !== 0 && "needs root");
+/** Runs `doctor` from `user/dikast`. All of the mounts are private to it. */
+const doctorAfter = (change) => `
+  mount -t tmpfs -o mode=755 none "$1"; cd "$1"
+  mkdir -p user/dikast home bin; mkdir -m 777 data; touch bin/node
+  mount --rbind -o ro "$2" user/dikast; mount --bind -o ro "$3" bin/node
+  ${change}
+  exec env -i PATH="$1/bin:$PATH" HOME="$1/home" $as node user/dikast/bin/main.ts doctor --json --data-dir data`;
+
+for (const [situation, change, state, text] of [
+  ["sudo, with dikast in a private home folder", "chown 1000:1000 user; chmod 750 user", "ok", ALL_LAYERS],
+  [
+    "a user who cannot enter HOME",
+    "chmod 700 home; as='setpriv --reuid 65534 --regid 65534 --clear-groups'",
+    "ok",
+    ALL_LAYERS,
+  ],
+  [
+    "sudo, with code that only its owner can read",
+    "install -o 1000 -m 600 user/dikast/package.json copy; mount --bind copy user/dikast/package.json",
+    "warn",
+    /the sandbox works.*not by the operating system.*only its owner can read .*package\.json/,
+  ],
+  [
+    "the filter is refused",
+    `printf '#!/bin/sh\\ncase "$*" in *--seccomp*) echo refused >&2; exit 1; esac; exec %s "$@"' "$(command -v bwrap)" >bin/bwrap
+    chmod +x bin/bwrap`,
+    "warn",
+    /the sandbox works.*Linux namespaces.*not by a system-call filter \(refused\)/,
+  ],
+]) {
+  test(`confinement: ${situation}: programs run, and doctor names the layers`, { skip: notRoot }, async (t) => {
+    const command = ["sh", "-ec", doctorAfter(change), "sh", await temporaryDirectory(t), ROOT, process.execPath];
+    const { stdout, stderr } = spawnSync("unshare", ["--mount", ...command], { encoding: "utf8" });
+    assert.notEqual(stdout, "", stderr);
+    const found = JSON.parse(stdout).checks.find(({ id }) => id === "sandbox");
+    assert.match(found.text, text);
+    assert.equal(found.state, state);
+  });
+}
 
 test("confinement: where there is none: the reason is known", () => {
   assert.match(probeConfinement({}, "win32").reason, /only on Linux/);
