@@ -27,7 +27,7 @@ test("examples: the systemd unit has no setting that stops bubblewrap", () => {
   const unit = readFileSync(path.join(SAGE, "dikast-sage.service"), "utf8");
   assert.doesNotMatch(
     unit,
-    /^(ProtectKernel(Tunables|Logs)|ProtectHostname|ProcSubset|RestrictNamespaces|SystemCallFilter)=/m,
+    /^(ProtectKernel(Tunables|Logs)|ProtectHostname|ProcSubset|Restrict(Namespaces|SUIDSGID)|SystemCallFilter)=/m,
   );
   // bubblewrap sets up the new loopback interface through netlink.
   assert.match(unit, /^RestrictAddressFamilies=.*AF_NETLINK/m);
