@@ -33,9 +33,9 @@ export const CONTEST_SETTINGS = {
     control: "start",
     label: "Start",
     help: "The problems open automatically at this time, on every machine.",
-    ifOmitted: "you start the contest by hand (dikast open)",
+    ifOmitted: "you start the contest by hand (dikast contest start)",
     example: "2027-01-16 10:00 Europe/Amsterdam",
-    remedy: "dikast open starts it by hand",
+    remedy: "to start it by hand, run: dikast contest start",
   },
   duration: {
     keys: ["duration"],
@@ -435,8 +435,8 @@ export const CONTEST_SETTINGS = {
     kind: { type: "custom", syntax: "list of at most 30 maps with `id`, `addresses` and `beacon`" },
     label: "Other sages",
     help:
-      "More organizer machines, so that registration and the start do not depend on one. A majority of all sages " +
-      "must be running at the start. `dikast sage card` prints these lines on the other machine, which then joins " +
+      "More organizer machines, so that registration and the start do not depend on one. Any one is enough, " +
+      "unless you set sage_majority. `dikast sage card` prints these lines on the other machine, which then joins " +
       "with `dikast sage --join INVITE`.",
     example: '\n  - id: 16Uiu2HAm…\n    addresses: [/ip4/192.0.2.8/tcp/9000]\n    beacon: "5f0c…"',
   },
