@@ -12,6 +12,7 @@ export interface KilledLeader {
   readonly name: string;
   readonly at: number;
   readonly term: number;
+  readonly pending: number;
   /** What it had committed when it died. */
   readonly submissions: readonly LoggedSubmission[];
 }

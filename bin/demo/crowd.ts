@@ -7,7 +7,7 @@
 import path from "node:path";
 import process from "node:process";
 import { createInterface } from "node:readline";
-import { submissionOf } from "../../sessions/index.ts";
+import { isConcealed } from "../../src/model/sealed-verdict.ts";
 import { serveApi } from "../../src/servers/socket/index.ts";
 import { loadSettings, saveMembership } from "../../src/node/config/index.ts";
 import { fastSigner, loadOrCreateKey } from "../../src/node/identity/index.ts";
@@ -82,11 +82,16 @@ async function join(name: string, dataDirectory: string, evaluator: string, invi
       const { isCentralLeader, central, pending, undelivered } = node.status();
       // The demo may not know the id of an undelivered submission yet, and would submit it a second time.
       if (!isCentralLeader || central === null || pending === 0 || undelivered > 0) return undefined;
-      const ids = [...(node.state.live?.ledger.submissions.keys() ?? [])];
-      const submissions = ids.flatMap((id) => submissionOf(node.state, id) ?? []);
+      // The node's views would hide other participants' verdicts while the scoreboard is frozen.
+      const submissions = [...(node.state.live?.ledger.submissions.values() ?? [])].map(({ id, at, verdict }) => ({
+        submission: id,
+        receivedAt: at,
+        settledAt: verdict?.at ?? null,
+        verdict: verdict === null || isConcealed(verdict.statement) ? null : verdict.statement.verdict,
+      }));
       const at = Date.now();
       killed = Promise.all([node.crash(), api.close()]).then(release).catch(fail);
-      return { name, at, term: central.term, submissions };
+      return { name, at, term: central.term, pending, submissions };
     },
     async restartIfKilled() {
       if (killed === undefined) return this;

@@ -42,8 +42,7 @@ export class FailOver {
     const restart = Promise.withResolvers<void>();
     const killed = await this.#network.killLeader(restart.promise);
     if (killed === undefined) return undefined;
-    const { name, submissions } = killed;
-    const pending = submissions.filter(({ settledAt }) => settledAt === null).length;
+    const { name, pending, submissions } = killed;
     const during = `while ${counted(pending, "submission is", "submissions are")} being judged`;
     narrator.say(styled(["yellow", "bold"], `killed the central leader, ${name}, ${during}`));
     narrator.event("leader-killed", { name, pending });
@@ -55,10 +54,12 @@ export class FailOver {
       narrator.event("fail-over", { ok: false, killed: name, leader: null });
       return false;
     }
-    const central = (await successor.node.request({ type: "status" }).catch(() => undefined))?.status.central;
+    // The sage follows the new leader by now, and only it may read every verdict.
+    const { sage } = this.#network;
+    const central = (await sage.request({ type: "status" }).catch(() => undefined))?.status.central;
     const leader = central ? narrator.names.node(central.leader) : "a new leader";
     const electionMs = Math.max(0, successor.at - killed.at);
-    const lost = await lostOf(submissions, successor.node);
+    const lost = await lostOf(submissions, sage);
     const [ok, checked] = [lost.length === 0, submissions.length];
     const outcome = ok
       ? `nothing was lost (${counted(checked, "submission")} checked)`
@@ -90,7 +91,7 @@ export async function lostOf(
     for (; ; await delay(POLL_MS)) {
       const reply = await node.request({ type: "submission", submission: before.submission }).catch(() => undefined);
       if (reply?.type === "failed") return false;
-      if (reply !== undefined && reply.submission.settledAt !== null) return isUnchanged(before, reply.submission);
+      if (reply !== undefined && reply.submission.verdict !== null) return isUnchanged(before, reply.submission);
       if (performance.now() > endMs) return false;
     }
   };
@@ -103,7 +104,6 @@ function isUnchanged(before: LoggedSubmission, after: LoggedSubmission): boolean
   // An attested time can move a receipt, but only to an earlier time.
   if ((after.receivedAt ?? Infinity) > (before.receivedAt ?? 0)) return false;
   if (before.settledAt === null) return true;
-  // A frozen scoreboard hides other participants' verdicts.
-  const isHidden = before.verdict === null || after.verdict === null;
-  return after.settledAt === before.settledAt && (isHidden || after.verdict === before.verdict);
+  // The leader cannot read an encrypted verdict.
+  return after.settledAt === before.settledAt && (before.verdict === null || after.verdict === before.verdict);
 }

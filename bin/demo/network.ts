@@ -66,8 +66,8 @@ export class DemoNetwork {
   readonly participants: readonly NodeProcess[];
   readonly directory: string;
   readonly program: string;
-  /** The first report of a committed block in each central leader's term. */
-  readonly terms: { readonly node: NodeProcess; readonly term: number; readonly at: number }[] = [];
+  /** Each central leader's term, with the time when the sage learned of its first committed block. */
+  readonly terms: { readonly term: number; readonly at: number }[] = [];
   readonly #crowds: readonly Crowd[];
   readonly #evaluator: Child | undefined;
   readonly #warmed = new Map<string, PromiseWithResolvers<void>>();
@@ -203,8 +203,8 @@ export class DemoNetwork {
           ? crowd.member(name)
           : new Child(name, options.program, [...args(), "--data-dir", dataDirectory, "--name", name]),
       onNotice: (node, notice) => {
-        if (notice.type === "block-committed" && notice.term > (this.terms.at(-1)?.term ?? -1))
-          this.terms.push({ node, term: notice.term, at: Date.now() });
+        if (node === this.sage && notice.type === "block-committed" && notice.term > (this.terms.at(-1)?.term ?? -1))
+          this.terms.push({ term: notice.term, at: Date.now() });
         options.onNotice(node, notice);
       },
       onDied: (node, reason, startsAgain) => {

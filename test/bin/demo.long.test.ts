@@ -104,6 +104,16 @@ test("demo --once: three participants: the killed leader is replaced, and the sa
   assert.equal(lines.at(-1).type, "summary");
 });
 
+test("demo --once: verdicts that the participants cannot read: nothing counts as lost", async (context) => {
+  const folder = await contest(context);
+  const settings = "name: Exam\nduration: 2:00:00\nevaluators: organizers\nhide_scoreboard: true\n";
+  writeFileSync(path.join(folder, "contest.yaml"), settings);
+  const { code, lines, stderr } = await start([...ARGS, "--once", "--contest", folder]).ended;
+  assert.equal(code, 0, stderr);
+  assert.equal(lines.find(({ type }) => type === "leader-killed").pending, 1);
+  assert.deepEqual(lines.find(({ type }) => type === "fail-over").lost, []);
+});
+
 test("demo --once --verbose: prints the protocol's steps and each verdict's time", async (context) => {
   const flags = ["--once", "--verbose", "--sandbox", "fake", "--nodes", "3", "--contest", await contest(context)];
   const { stdout } = await start(["demo", ...flags]).ended;

@@ -9,6 +9,8 @@ const pending = { ...judged, settledAt: null, verdict: null };
 for (const [situation, before, after, isLost] of [
   ["the same verdict", judged, judged, false],
   ["a pending submission is judged", pending, judged, false],
+  ["an encrypted verdict", { ...judged, verdict: null }, judged, false],
+  ["a pending submission ends in a judge error", pending, { ...pending, verdict: "JE" }, false],
   ["an earlier, attested time", judged, { ...judged, receivedAt: 9 }, false],
   ["the receipt is gone", pending, undefined, true],
   ["the submission was received again", pending, { ...judged, receivedAt: 11 }, true],
