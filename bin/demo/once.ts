@@ -2,6 +2,7 @@
 import path from "node:path";
 import { formatMs } from "../../src/model/format.ts";
 import type { Contest } from "../../src/packages/index.ts";
+import { checked } from "../support/api.ts";
 import { boardText } from "../support/board.ts";
 import { printJson, styled } from "../support/output.ts";
 import { audit, auditOutcome, saveArchive } from "./audit.ts";
@@ -9,6 +10,7 @@ import { type Attempt, type AttemptResult, attemptsOf, runCampaign } from "./cam
 import { FailOver } from "./fail-over.ts";
 import type { Narrator } from "./narrator.ts";
 import type { DemoNetwork } from "./network.ts";
+import type { NodeProcess } from "./node-process.ts";
 import { compareBoards, describeUnexpected, resultLines, resultTable, summaryOf } from "./report.ts";
 
 export interface OnceOptions {
@@ -35,6 +37,7 @@ export async function runOnce(
     narrator.say(styled("yellow", `skipped ${submission}: ${reason}`));
     narrator.event("left-out", { submission, reason });
   }
+  await Promise.all(network.participants.map(pressStart));
   const failOver = options.kill === false ? undefined : new FailOver(network, narrator);
   const results = await judgeAll(attempts, network, narrator, failOver, options);
   narrator.waitFor("comparing the scoreboards");
@@ -70,6 +73,12 @@ export async function runOnce(
   narrator.event("audit", { ...report, passed });
   if (options.json === true) printJson(summary);
   return isRight && equal && survived && passed;
+}
+
+/** With individual windows, a participant can submit only after pressing Start. */
+async function pressStart(node: NodeProcess): Promise<void> {
+  const reply = await node.request({ type: "status" }).catch(() => undefined);
+  if (reply?.status.window?.mayStart === true) checked(await node.request({ type: "start-window" }));
 }
 
 async function judgeAll(

@@ -104,9 +104,10 @@ test("demo --once: three participants: the killed leader is replaced, and the sa
   assert.equal(lines.at(-1).type, "summary");
 });
 
-test("demo --once: verdicts that the participants cannot read: nothing counts as lost", async (context) => {
+test("demo --once: individual windows, and verdicts that participants cannot read: nothing counts as lost", async (context) => {
   const folder = await contest(context);
-  const settings = "name: Exam\nduration: 2:00:00\nevaluators: organizers\nhide_scoreboard: true\n";
+  const settings =
+    "name: Exam\nduration: 2:00:00\nevaluators: organizers\nhide_scoreboard: true\nindividual_window: 30m\n";
   writeFileSync(path.join(folder, "contest.yaml"), settings);
   const { code, lines, stderr } = await start([...ARGS, "--once", "--contest", folder]).ended;
   assert.equal(code, 0, stderr);
