@@ -1,6 +1,6 @@
 /** The install script, with a stand-in for the download and a `uname` that names each system. */
 import assert from "node:assert/strict";
-import { execFile, execFileSync } from "node:child_process";
+import { execFile, execFileSync, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -10,7 +10,9 @@ import { test } from "node:test";
 import { temporaryDirectory } from "../support/directories.ts";
 
 const FILES = path.resolve(import.meta.dirname, "../../scripts/release/files");
-const skip = process.platform === "win32" && "the script is for macOS and Linux";
+const skip =
+  (process.platform === "win32" && "the script is for macOS and Linux") ||
+  (spawnSync("sh", ["-c", "command -v curl || command -v wget"]).status !== 0 && "needs curl or wget");
 
 async function machine(t, system, processor) {
   const directory = await temporaryDirectory(t);

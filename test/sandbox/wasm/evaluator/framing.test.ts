@@ -16,11 +16,11 @@ test("framing: messages cut anywhere: arrive whole and in order", async () => {
       async (values, piece) => {
         const wire = new PassThrough();
         for (const value of values) sendFrame(asSocket(wire), { value });
-        const bytes = wire.read() as Buffer | null;
+        const bytes = Buffer.concat(await wire.end().toArray());
         const received: unknown[] = [];
         const arriving = new PassThrough();
         receiveFrames(asSocket(arriving), (value) => received.push((value as { value: unknown }).value));
-        for (let at = 0; at < (bytes?.length ?? 0); at += piece) arriving.write(bytes?.subarray(at, at + piece));
+        for (let at = 0; at < bytes.length; at += piece) arriving.write(bytes.subarray(at, at + piece));
         arriving.end();
         await once(arriving, "end");
         assert.deepEqual(received, values);
