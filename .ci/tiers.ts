@@ -26,6 +26,7 @@ export const BEFORE_RELEASE: readonly string[] = [
   "test/sim/proving/large-contests.long.test.ts",
   "test/sim/proving/random-worlds.long.test.ts",
   "test/systems/classroom.long.test.ts",
+  "test/systems/clone.long.test.ts",
   "test/systems/installer.long.test.ts",
   "test/systems/linux.long.test.ts",
   "test/systems/page.long.test.ts",

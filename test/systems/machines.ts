@@ -51,10 +51,15 @@ export const QUIET = {
 let started = 0;
 
 /** Starts a command with exactly this environment. Its output goes through files, because Wine cannot use a pipe. */
-export function startWith(work: string, [program, ...args]: readonly string[], env: object): Running {
+export function startWith(
+  work: string,
+  [program, ...args]: readonly string[],
+  env: object,
+  timeout = COMMAND_MS_MAX,
+): Running {
   const files = ["out", "err"].map((name) => path.join(work, `${(started += 1)}.${name}`));
   const descriptors = files.map((file) => openSync(file, "a"));
-  const child = spawn(program, args, { env, stdio: ["ignore", ...descriptors], timeout: COMMAND_MS_MAX });
+  const child = spawn(program, args, { env, stdio: ["ignore", ...descriptors], timeout });
   for (const descriptor of descriptors) closeSync(descriptor);
   const { promise: ended, resolve, reject } = Promise.withResolvers();
   child.on("error", reject).on("exit", (code, signal) => {
