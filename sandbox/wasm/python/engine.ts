@@ -8,7 +8,7 @@ import type { ProgramIo } from "../interpreter/program-io.ts";
 import { dropMemory } from "../interpreter/reclaim.ts";
 import { RunAccount } from "../interpreter/run-account.ts";
 import { LearningModule } from "../interpreter/native-code.ts";
-import { CODE_KEPT, WARMING_RUNS, withQuickStart } from "../interpreter/tiering.ts";
+import { CODE_KEPT, WARMING_RUNS, withQuickCodeOnly, withQuickStart } from "../interpreter/tiering.ts";
 import { FreshState } from "../interpreter/reuse.ts";
 import { restoreSnapshot } from "../interpreter/snapshot.ts";
 import { ENVIRONMENT, type PreparedPython, preparePython } from "./boot.ts";
@@ -106,7 +106,7 @@ type Engine = Omit<PythonEngine, "loadPlain">;
 function engineOf(build: PythonBuild, options: PythonOptions): Engine {
   const settings = settingsOf(options, "python", build.name);
   const cache = new DiskCache(settings.cacheDirectory);
-  const prepared = withQuickStart(() => preparePython(cache, settings.meter, build));
+  const prepared = withQuickCodeOnly(() => preparePython(cache, settings.meter, build));
   const learning = { cache, kind: `${build.name}-code`, wireHash: prepared.key, ...CODE_KEPT };
   const code = new LearningModule(prepared.module, learning);
   const instances = new Instances(prepared, code, settings);
