@@ -78,6 +78,9 @@ export interface LlvmOptions {
 /** For the toolchain's own sources. */
 export const NO_LIMITS: ToolLimits = { memoryPagesMax: 32_768, stepsMax: 1n << 62n, logBytesMax: 65_536 };
 
+/** What a run usually adds to the memory: 32 MiB for a submission, and 384 MiB for the precompiled header. */
+const RESERVED_PAGES = { submission: 512, own: 6_144 } as const;
+
 const PAGES_BYTES = 4;
 
 /** The number of memory pages that the module starts with, and then the module, counted and resumable. */
@@ -210,6 +213,7 @@ export class Llvm {
   #finish(instance: ToolInstance, system: SystemInterface, files: FileTree, limits: ToolLimits): ToolOutcome {
     const writtenBefore = files.writtenBytes;
     let end: ToolEnd = { type: "exited", code: 0 };
+    instance.reserve(limits === NO_LIMITS ? RESERVED_PAGES.own : RESERVED_PAGES.submission);
     try {
       instance.run(system, limits.stepsMax, limits.memoryPagesMax);
     } catch (error) {

@@ -69,6 +69,15 @@ export class ToolInstance {
     };
   }
 
+  /**
+   * Makes room for a run to add this many pages. clang asks for a few at a time, and V8 answers every growth of a large
+   * memory with a full garbage collection. The run cannot tell, because it sees only the pages that it asked for.
+   */
+  reserve(pages: number): void {
+    const missing = pages + (this.#origin.memory.memoryBytes - this.buffer.byteLength) / PAGE_BYTES;
+    if (missing > 0) this.memory.grow(missing);
+  }
+
   /** Pre-faults the pages that a run will use. */
   touch(): void {
     new Uint8Array(this.buffer, this.#origin.memory.memoryBytes).fill(0);

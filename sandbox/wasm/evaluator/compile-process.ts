@@ -7,13 +7,14 @@ import type { FromCompileProcess, ToCompileProcess } from "./messages.ts";
 /** More than clang can need. Endless recursion hits its own stack or the depth counter first. */
 const COMPILER_STACK_MIB = 1024;
 
-const [cacheDirectory = "", priority] = process.argv.slice(2);
+const [cacheDirectory = "", priority, life] = process.argv.slice(2);
 
 process.on("disconnect", () => process.exit(0));
 if (priority === "low") lowerProcessPriority();
 
-// V8 keeps optimizing clang after a compilation, just when the compiled program should run.
-lowerBackgroundPriority();
+// V8 keeps optimizing clang after a compilation, just when the compiled program should run. A short-lived process
+// optimizes only the functions that it is waiting for.
+if (life !== "short") lowerBackgroundPriority();
 
 const extension = import.meta.url.endsWith(".ts") ? ".ts" : ".js";
 const thread = new Worker(new URL(`./compile-thread${extension}`, import.meta.url), {

@@ -31,6 +31,8 @@ export interface CompileServiceOptions {
   readonly processes: number;
   readonly cacheDirectory: string;
   readonly execArgv: readonly string[];
+  /** Warms up with one sample only. */
+  readonly shortLived?: boolean | undefined;
   readonly lowPriority: boolean;
   /** A compilation that fails with this stack is repeated with the full one. */
   readonly stackMibMax?: number | undefined;
@@ -76,7 +78,7 @@ export class CompileService {
     const warm = async (): Promise<void> => {
       for (let step = 0, more = true; more && !this.#closed; step += 1) {
         const answer = await this.#ask({ type: "warm", languages, packs, step }, WALL_EXTRA_MS);
-        more = answer.type === "warmed" && answer.more;
+        more = answer.type === "warmed" && answer.more && !this.#options.shortLived;
       }
     };
     // One process builds the machine's cached files, and the others then find them.
@@ -181,11 +183,12 @@ export class CompileService {
   async #start(
     { stackMibMax }: Pick<CompileServiceOptions, "stackMibMax"> = this.#options,
   ): Promise<Child<ToCompileProcess, FromCompileProcess>> {
+    const { cacheDirectory, lowPriority, shortLived } = this.#options;
     const child = new Child<ToCompileProcess, FromCompileProcess>({
       entry: "./compile-process",
       execArgv: this.#options.execArgv,
-      arguments: [this.#options.cacheDirectory, this.#options.lowPriority ? "low" : "normal"],
-      cacheDirectory: this.#options.cacheDirectory,
+      arguments: [cacheDirectory, lowPriority ? "low" : "normal", shortLived ? "short" : "long"],
+      cacheDirectory,
       stackMibMax,
     });
     this.#all.add(child);

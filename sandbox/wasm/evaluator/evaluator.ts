@@ -10,7 +10,7 @@ import { filesOf } from "./confined.ts";
 import { FairQueue } from "./fair-queue.ts";
 import type { FromRunProcess, Job, JobResult, ToRunProcess } from "./messages.ts";
 import { sampleOf } from "./toolchains.ts";
-import { COMPILE_PROCESS_FLAGS, RUN_PROCESS_FLAGS } from "./process-flags.ts";
+import { COMPILE_PROCESS_FLAGS, RUN_PROCESS_FLAGS, SHORT_LIVED_COMPILE_PROCESS_FLAGS } from "./process-flags.ts";
 
 /** The maximum number of one client's waiting jobs. A node's scheduler queues far fewer. */
 const QUEUE_MAX = 256;
@@ -30,6 +30,7 @@ export interface EvaluatorOptions {
   readonly residentMibMax: number;
   /** Processes start with the first job that needs them. */
   readonly lazy: boolean;
+  readonly shortLived?: boolean;
   readonly lowPriority: boolean;
   readonly releaseAfterMs: number | undefined;
   readonly stackMibMax: number | undefined;
@@ -73,6 +74,7 @@ export class Evaluator {
   /** Processes that will be idle in a moment. */
   #starting = 0;
   #working = 0;
+  #compilersWarming = 0;
   #closed = false;
   #releaseTimer: NodeJS.Timeout | undefined;
 
@@ -82,7 +84,8 @@ export class Evaluator {
     this.#compiler = new CompileService({
       processes: options.compileWorkers,
       cacheDirectory: options.cacheDirectory,
-      execArgv: COMPILE_PROCESS_FLAGS,
+      execArgv: options.shortLived ? SHORT_LIVED_COMPILE_PROCESS_FLAGS : COMPILE_PROCESS_FLAGS,
+      shortLived: options.shortLived,
       lowPriority: options.lowPriority,
       stackMibMax: options.stackMibMax,
     });
@@ -129,7 +132,7 @@ export class Evaluator {
       const job: Job = { type: "warm", languages: some };
       // One process builds the machine's cached files, and the others then find them.
       await this.carryOut(client, job, options);
-      if (this.#options.workers === 1 || this.#closed) return;
+      if (this.#options.workers === 1 || this.#options.shortLived || this.#closed) return;
       await this.start();
       // Each job is pinned, or an already warm process would take the jobs of the busy ones.
       await Promise.all([...this.#children].map((child) => this.carryOut(client, job, options, child)));
@@ -138,8 +141,26 @@ export class Evaluator {
       !isPackLanguage(language) || options.packs?.some((pack) => pack.language === language) === true;
     const compiled = languages.filter((language) => sampleOf(language) !== undefined && isThere(language));
     const interpreted = languages.filter((language) => sampleOf(language) === undefined);
+    const samples = this.#options.shortLived ? [] : compiled;
     // Run processes are free for others while a compiler gets ready.
-    await Promise.all([run(interpreted), this.#compiler.warm(compiled, options.packs).then(() => run(compiled))]);
+    await Promise.all([run(interpreted), this.#warmCompiler(compiled, options).then(() => run(samples))]);
+  }
+
+  async #warmCompiler(languages: readonly Language[], { packs }: JobOptions): Promise<void> {
+    this.#compilersWarming++;
+    try {
+      await this.#compiler.warm(languages, packs);
+    } finally {
+      this.#compilersWarming--;
+      this.#dispatch();
+    }
+  }
+
+  /** Most of a short life can go into waiting for clang's header, so that gets a core of its own. */
+  get #workingMax(): number {
+    const { workers, shortLived } = this.#options;
+    if (!shortLived || this.#compilersWarming === 0) return workers;
+    return Math.max(1, Math.min(workers, availableParallelism() - 1));
   }
 
   async close(): Promise<void> {
@@ -159,7 +180,7 @@ export class Evaluator {
   }
 
   #dispatch(): void {
-    while (this.#working < this.#options.workers) {
+    while (this.#working < this.#workingMax) {
       // A process is already starting, and a job would otherwise start another.
       if (this.#idle.length === 0 && this.#starting > 0) return;
       const waiting = this.#queue.shift(({ child }) => child === undefined || !this.#isBusy(child));

@@ -15,4 +15,4 @@ export { sandboxConfinement } from "./confined.ts";
 export { createWasmSandbox } from "./create.ts";
 export { type EvaluatorHost, serveEvaluator } from "./host.ts";
 export { defaultCacheDirectory, type WasmSandboxOptions } from "./options.ts";
-export { COMPILE_PROCESS_FLAGS } from "./process-flags.ts";
+export { COMPILE_PROCESS_FLAGS, SHORT_LIVED_COMPILE_PROCESS_FLAGS } from "./process-flags.ts";

@@ -16,6 +16,8 @@ export interface WasmSandboxOptions {
   readonly residentMibMax?: number;
   /** Run processes start with the first job that needs them instead of at once. Default false. */
   readonly lazy?: boolean;
+  /** Expects only a few dozen compilations, and skips the warming up that pays off after more. Default false. */
+  readonly shortLived?: boolean;
   /** The files of language packs to judge with. */
   readonly packs?: readonly string[];
   /** Starts loading this language's compiler at once. */
@@ -40,6 +42,7 @@ export function evaluatorOptions(options: WasmSandboxOptions): EvaluatorOptions 
     cacheDirectory: resolve(options.cacheDirectory ?? defaultCacheDirectory()),
     residentMibMax: options.residentMibMax ?? RESIDENT_MIB_MAX,
     lazy: options.lazy === true,
+    shortLived: options.shortLived === true,
     lowPriority: options.lowPriority === true,
     releaseAfterMs: options.releaseAfterMs,
     stackMibMax: options.stackMibMax ?? usualStackMib(),

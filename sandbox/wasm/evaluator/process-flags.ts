@@ -21,3 +21,17 @@ export const RUN_THREAD_HEAP_MIB = 65_536;
 
 /** clang spreads its time over thousands of functions, many of which never use up V8's usual budget of 13 million. */
 export const COMPILE_PROCESS_FLAGS: readonly string[] = ["--wasm-tiering-budget=2000000"];
+
+/**
+ * Optimizing all of those takes a minute of processor time, which a few dozen compilations never earn back. With these
+ * flags V8 optimizes only the hottest functions, and spends less on each. Without inlining, its baseline code does not
+ * count calls either.
+ */
+export const SHORT_LIVED_COMPILE_PROCESS_FLAGS: readonly string[] = [
+  "--wasm-tiering-budget=30000000",
+  "--no-wasm-inlining",
+  "--no-wasm-loop-unrolling",
+  "--no-wasm-loop-peeling",
+  // Most of clang is never called. Each function is still validated before it runs.
+  "--wasm-lazy-validation",
+];

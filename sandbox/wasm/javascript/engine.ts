@@ -7,7 +7,7 @@ import type { ProgramIo } from "../interpreter/program-io.ts";
 import { dropMemory } from "../interpreter/reclaim.ts";
 import { RunAccount } from "../interpreter/run-account.ts";
 import { LearningModule } from "../interpreter/native-code.ts";
-import { CODE_KEPT, WARMING_RUNS, withQuickStart } from "../interpreter/tiering.ts";
+import { CODE_KEPT, WARMING_RUNS, withQuickCodeOnly, withQuickStart } from "../interpreter/tiering.ts";
 import { restoreSnapshot } from "../interpreter/snapshot.ts";
 import { type PreparedJavaScript, prepareJavaScript, STACK_BYTES } from "./boot.ts";
 import { Files } from "./files.ts";
@@ -56,7 +56,7 @@ for (let i = 0; i < 20; i++) console.log(work(500), text.length);
 export function createJavaScriptEngine(options: InterpreterOptions): JavaScriptEngine {
   const settings = settingsOf(options, "javascript");
   const cache = new DiskCache(settings.cacheDirectory);
-  const prepared = withQuickStart(() => prepareJavaScript(cache, settings.meter));
+  const prepared = withQuickCodeOnly(() => prepareJavaScript(cache, settings.meter));
   const learning = { cache, kind: "javascript-code", wireHash: prepared.key, ...CODE_KEPT };
   const code = new LearningModule(prepared.module, learning);
   return {
