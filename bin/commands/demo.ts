@@ -4,11 +4,10 @@ import process from "node:process";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { checkClusterSize } from "../demo/cluster-size.ts";
 import { makeDirectory, removeDirectory } from "../demo/directory.ts";
-import { DemoPage } from "../demo/page.ts";
+import type { DemoPage } from "../demo/page.ts";
 import type { DemoOptions } from "../demo/run.ts";
 import { CommandError, EXIT_USAGE, print, printJson, styled } from "../support/output.ts";
 import { readWebPort } from "../support/options.ts";
-import { showPage } from "../../src/host/page.ts";
 
 /** A verdict needs a majority of a cluster of 3, and the submitter's own result does not count. */
 const PARTICIPANTS_MIN = 3;
@@ -101,6 +100,8 @@ async function startDemoPage(directory: string, options: DemoOptions): Promise<D
   // If the contest is missing, the demo is about to fail with a message.
   const isMissing = options.contest !== undefined && !existsSync(options.contest);
   if (web === "off" || isCampaign === true || isMissing) return undefined;
+  const { DemoPage } = await import("../demo/page.ts");
+  const { showPage } = await import("../../src/host/page.ts");
   const page = await DemoPage.start({ directory, port: web, participants: nodes });
   const address = page.server.addressWithToken;
   if (json === true) printJson({ type: "page", at: Date.now(), address });

@@ -27,6 +27,8 @@ export interface DemoNetworkOptions {
   /** Zero picks a free port. */
   readonly port: number;
   readonly sandbox: "wasm" | "fake";
+  /** It ends after the jury's solutions. */
+  readonly once?: boolean;
   /** Called when the evaluator is ready for a language. */
   readonly onWarmed: (language: string, tookMs: number) => void;
   readonly onNotice: (node: NodeProcess, notice: AnyNotice) => void;
@@ -56,8 +58,8 @@ const NAMES = [
 /** From the last registration to the start: time to learn the roster and to connect to each other. */
 const LEAD_SECONDS = 1.5;
 
-/** How many processes the participants share. More would load the same code again; fewer would leave cores idle. */
-const CROWDS = Math.max(2, Math.min(4, availableParallelism()));
+/** One process keeps up with this many participants. */
+const SMALL_NETWORK = 9;
 /** A delay that gives the processor to the evaluator and the sage first, because everything waits for them. */
 const START_GAP_MS = 130;
 
@@ -79,10 +81,11 @@ export class DemoNetwork {
     this.program = options.program;
     this.#invite.promise.catch(() => undefined);
     const socket = path.join(directory, "evaluator.sock");
+    const evaluatorArgs = [socket, `${slotsOf(availableParallelism())}`, ...(options.once ? ["once"] : [])];
     this.#evaluator =
       options.sandbox === "fake"
         ? undefined
-        : new Child("the evaluator", options.evaluator, [socket, `${slotsOf(availableParallelism())}`], {}, (line) => {
+        : new Child("the evaluator", options.evaluator, evaluatorArgs, {}, (line) => {
             options.onWarmed(line["language"] as string, line["tookMs"] as number);
             this.#warmed.get(line["language"] as string)?.resolve();
           });
@@ -115,8 +118,9 @@ export class DemoNetwork {
       ...(options.sessionMs === undefined ? [] : ["--session-length", `${options.sessionMs / 1000}`]),
     ]);
     const names = Array.from({ length: participants }, (_, index) => nameOf(index));
-    const crowds = Array.from({ length: Math.min(CROWDS, participants) }, (_, first) => {
-      const together = names.filter((_name, index) => index % CROWDS === first);
+    const processes = crowdsOf(availableParallelism(), options);
+    const crowds = Array.from({ length: Math.min(processes, participants) }, (_, first) => {
+      const together = names.filter((_name, index) => index % processes === first);
       const places = together.flatMap((name) => [name, directoryOf(options, name)]);
       const judge = options.sandbox === "fake" ? "fake" : socket;
       return new Crowd(together, () => new Child("participants", options.crowd, [judge, ...places]));
@@ -132,7 +136,7 @@ export class DemoNetwork {
         options,
         name,
         () => ["join", ...shared, "--listen", "/ip4/127.0.0.1/tcp/0"],
-        crowds[index % CROWDS],
+        crowds[index % processes],
       ),
     );
   }
@@ -221,6 +225,15 @@ function directoryOf({ directory }: DemoNetworkOptions, name: string): string {
 function nameOf(index: number): string {
   const name = NAMES[index % NAMES.length] as string;
   return index < NAMES.length ? name : `${name} ${Math.floor(index / NAMES.length) + 1}`;
+}
+
+/**
+ * How many processes the participants share. More would load and optimize the same code again; fewer would leave cores
+ * idle. In a campaign, the sandbox keeps one core busy.
+ */
+function crowdsOf(cores: number, { once, sandbox, participants }: DemoNetworkOptions): number {
+  if (once === true && sandbox === "wasm" && cores <= 2 && participants <= SMALL_NETWORK) return 1;
+  return Math.max(2, Math.min(4, cores));
 }
 
 /** The shared evaluator's workers: one per core, within the demo's memory budget. */

@@ -1,5 +1,6 @@
 /** `dikast demo`: runs a contest network and prints what happens in it. */
 import { existsSync } from "node:fs";
+import { availableParallelism } from "node:os";
 import path from "node:path";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
@@ -41,6 +42,8 @@ export interface DemoStage {
 }
 
 const CLUSTER_SIZE_DEFAULT = 3;
+/** With fewer cores, preparing clang would hold up the start of the nodes. */
+const CORES_FOR_ALL_AT_ONCE = 4;
 const READY_MS_MAX = 120_000;
 
 /** Exits the process when the demo ends. @throws if the contest is invalid or the network does not start */
@@ -61,10 +64,14 @@ export async function runDemo({ directory, page, interrupted }: DemoStage, optio
   await page?.built;
   const root = fileURLToPath(new URL("../..", import.meta.url));
   const programs = [entry("main"), entry("demo/evaluator"), entry("demo/crowd")] as const;
-  const [program = programs[0], evaluator = programs[1], crowd = programs[2]] = await bundled(root, programs, (error) =>
-    narrator.say(
-      styled("yellow", `starting from the sources, which takes longer (no bundle: ${(error as Error).message})`),
-    ),
+  const [program = programs[0], evaluator = programs[1], crowd = programs[2]] = await bundled(
+    root,
+    programs,
+    (error) =>
+      narrator.say(
+        styled("yellow", `starting from the sources, which takes longer (no bundle: ${(error as Error).message})`),
+      ),
+    ["sage", "join", "audit"],
   );
   const network: DemoNetwork = new DemoNetwork({
     directory,
@@ -77,6 +84,7 @@ export async function runDemo({ directory, page, interrupted }: DemoStage, optio
     sessionMs: options.sessionLength * 1_000,
     port: options.port,
     sandbox: options.sandbox,
+    once: options.once === true,
     onWarmed: (language, tookMs) => {
       narrator.detail(styled("dim", `ready for ${language} after ${(tookMs / 1000).toFixed(1)} s`));
       narrator.event("warmed", { language, tookMs });
@@ -159,8 +167,12 @@ async function present(
     if (options.sandbox !== "fake") narrator.detail("loading compilers (up to a minute the first time) …");
   };
   // A campaign waits longest for the compilers, whereas someone who watches the page waits for the network.
-  if (options.once === true) warm(languagesOf(contest));
+  const needed = options.once === true ? languagesOf(contest) : [];
+  const isCrowded = availableParallelism() < CORES_FOR_ALL_AT_ONCE;
+  const later: readonly string[] = isCrowded ? needed.filter((each) => each === "c" || each === "cpp") : [];
+  if (options.once === true) warm(needed.filter((each) => !later.includes(each)));
   await network.ready();
+  network.warm(later);
   narrator.waitFor("electing leaders");
   const { central, clusters } = await leadersElected(network);
   narrator.waitFor(undefined);
