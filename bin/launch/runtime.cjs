@@ -45,6 +45,8 @@ const NPM_FLAGS = [
   "--long=false",
   "--no-audit",
   "--no-fund",
+  // Several run at once, and the launcher shows one line of progress for all.
+  "--no-progress",
   "--no-update-notifier",
   "--loglevel=error",
 ];
@@ -53,6 +55,16 @@ const NPM_FLAGS = [
  * The inner npm still reads `allow-scripts` from the npmrc.
  */
 const OUTER_NPM_SETTING = /^npm_config_(allow.scripts|prefix|local.prefix|workspaces?|once|contest)$/i;
+
+/** Unpacking makes much short-lived garbage, for which Node's young generation starts too small. */
+const NPM_NODE_FLAGS = ["--min-semi-space-size=16"];
+
+/** Without these, npm spends a quarter of its time in Linux's kernel, on page faults and on switching threads. */
+function npmTuning() {
+  if (process.platform !== "linux") return {};
+  const hasFewCores = require("node:os").cpus().length <= 2;
+  return { MALLOC_TOP_PAD_: `${64 * 2 ** 20}`, ...(hasFewCores && { UV_THREADPOOL_SIZE: "1" }) };
+}
 
 class LaunchError extends Error {}
 
@@ -96,9 +108,10 @@ function npm(args, cwd, onOutput) {
   const viaNode = cli !== undefined && /npm-cli\.c?js$/.test(cli) && existsSync(cli);
   const command = viaNode ? process.execPath : process.platform === "win32" ? "npm.cmd" : "npm";
   const environment = Object.fromEntries(Object.entries(process.env).filter(([name]) => !OUTER_NPM_SETTING.test(name)));
-  const child = require("node:child_process").spawn(command, [...(viaNode ? [cli] : []), ...args, ...NPM_FLAGS], {
+  const script = viaNode ? [...NPM_NODE_FLAGS, cli] : [];
+  const child = require("node:child_process").spawn(command, [...script, ...args, ...NPM_FLAGS], {
     cwd,
-    env: environment,
+    env: { ...npmTuning(), ...environment },
     stdio: ["ignore", onOutput === undefined ? 2 : "pipe", 2],
     shell: !viaNode && process.platform === "win32",
   });

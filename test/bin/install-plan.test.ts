@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { installPlan } from "../../bin/launch/checkout/install-plan.mjs";
+import { installPlan, pythonPlan } from "../../bin/launch/checkout/install-plan.mjs";
 
 const committed = JSON.parse(readFileSync(new URL("../../package-lock.json", import.meta.url), "utf8"));
 const REGISTRY = "https://example.org/npm/";
@@ -38,4 +38,11 @@ test("install plan: a package gets the registry's URL and keeps its checksum", (
     ...entry,
     resolved: `https://example.org/npm/@noble/hashes/-/hashes-${entry.version}.tgz`,
   });
+});
+
+test("install plan: the early copy of Python is one package, with the locked checksum", () => {
+  const { manifest, lock } = pythonPlan(committed, REGISTRY);
+  const { "": _, "node_modules/pyodide": pyodide, ...others } = lock.packages;
+  assert.deepEqual([Object.keys(manifest.dependencies), pyodide.dependencies, others], [["pyodide"], {}, {}]);
+  assert.equal(pyodide.integrity, committed.packages["node_modules/pyodide"].integrity);
 });

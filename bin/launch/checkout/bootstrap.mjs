@@ -9,8 +9,10 @@ import { copyFileSync, existsSync, mkdirSync, renameSync, rmSync, writeFileSync 
 import module from "node:module";
 import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { withProgress } from "../progress.cjs";
 import { fail, LaunchError, locked, nodeBinary, npm, readJson, runUnder, say } from "../runtime.cjs";
-import { installPlan, isWanted } from "./install-plan.mjs";
+import { installPlan, isWanted, pythonPlan } from "./install-plan.mjs";
+import { needsCompilerAtOnce, prepareCompiler, preparePython } from "./prepare-languages.mjs";
 
 export const ROOT = path.resolve(path.dirname(fileURLToPath(import.meta.url)), "..", "..", "..");
 /** Where a checkout keeps its own Node. Git ignores it, and `npm ci` leaves it alone. */
@@ -37,35 +39,53 @@ function dependenciesInstalled(withTools) {
   );
 }
 
-/** Installs in a separate folder, so that the committed files stay as they are. Returns whether it worked. */
-async function installPlanned(withTools) {
-  let registry = "";
-  if (!(await npm(["config", "get", "registry"], ROOT, (text) => (registry += text)))) return false;
-  const { manifest, lock } = installPlan(readJson(path.join(ROOT, "package-lock.json")), registry.trim(), withTools);
-  const staging = path.join(ROOT, ".tools", "install");
+/** Installs in a temporary folder, so that the committed files stay as they are. Returns whether it worked. */
+async function installStaged(name, { manifest, lock }, use, onOutput) {
+  const staging = path.join(ROOT, ".tools", name);
   rmSync(staging, { recursive: true, force: true });
   mkdirSync(staging, { recursive: true });
   try {
     writeFileSync(path.join(staging, "package.json"), JSON.stringify(manifest));
     writeFileSync(path.join(staging, "package-lock.json"), JSON.stringify(lock));
     if (existsSync(path.join(ROOT, ".npmrc"))) copyFileSync(path.join(ROOT, ".npmrc"), path.join(staging, ".npmrc"));
-    if (!(await npm(NPM_CI, staging))) return false;
-    rmSync(path.join(ROOT, "node_modules"), { recursive: true, force: true });
-    renameSync(path.join(staging, "node_modules"), path.join(ROOT, "node_modules"));
+    if (!(await npm(NPM_CI, staging, onOutput))) return false;
+    await use(path.join(staging, "node_modules"));
     return true;
   } finally {
     rmSync(staging, { recursive: true, force: true });
   }
 }
 
+/** Returns whether it worked. `node` is a promise of the binary. */
+async function installPlanned(withTools, node) {
+  let registry = "";
+  if (!(await npm(["config", "get", "registry"], ROOT, (text) => (registry += text)))) return false;
+  const lock = readJson(path.join(ROOT, "package-lock.json"));
+  const target = path.join(ROOT, "node_modules");
+  // npm keeps only one core busy, so a fresh clone prepares Python meanwhile, from a copy that arrives sooner.
+  const prepare = async (modules) => {
+    const binary = await node;
+    if (!existsSync(target)) await preparePython(binary, { NODE_PATH: modules, NODE_COMPILE_CACHE: COMPILE_CACHE });
+  };
+  const isFresh = !withTools && !existsSync(target) && lock.packages["node_modules/pyodide"] !== undefined;
+  const [installed] = await Promise.allSettled([
+    installStaged("install", installPlan(lock, registry.trim(), withTools), (modules) => {
+      rmSync(target, { recursive: true, force: true });
+      renameSync(modules, target);
+    }),
+    isFresh && installStaged("install-python", pythonPlan(lock, registry.trim()), prepare, () => undefined),
+  ]);
+  return installed.value === true;
+}
+
 /** Returns whether anything had to be installed. */
-async function installDependencies(withTools) {
+async function installDependencies(withTools, node) {
   if (dependenciesInstalled(withTools)) return false;
   await locked(path.join(ROOT, ".tools", "lock"), async () => {
     if (dependenciesInstalled(withTools)) return;
     say("installing the locked dependencies (once) …");
     // The plan guesses the packages' URLs. A registry that keeps them elsewhere has to be asked.
-    if (!(await installPlanned(withTools).catch(() => false)) && !(await npm(NPM_CI, ROOT)))
+    if (!(await installPlanned(withTools, node).catch(() => false)) && !(await npm(NPM_CI, ROOT)))
       throw new LaunchError("could not install the dependencies (see above); is the npm registry reachable?");
     // The database needs compiling on a system for which it ships no binary that fits. That cannot help a blocked one.
     const { stderr } = spawnSync(process.execPath, ["-e", "require('classic-level')"], { cwd: ROOT });
@@ -74,34 +94,24 @@ async function installDependencies(withTools) {
   return true;
 }
 
-/** Builds the precompiled C++ header and the compiler snapshot, which only the published package ships. */
-function prepareCompiler(binary) {
-  say("preparing the C++ compiler (once, half a minute) …");
-  // If this fails, the first compilation builds them.
-  spawnSync(binary, [fileURLToPath(new URL("prebuild-header.ts", import.meta.url))], {
-    cwd: ROOT,
-    stdio: ["ignore", 2, 2],
-  });
-}
-
 /**
  * Runs `entry` (relative to the checkout) in this process if its Node is new enough, and otherwise in a child.
  * `isInstalled` means that npm has just installed the dependencies, but has not yet written its record of them.
  */
 export async function bootstrap(entry, args, { nodeDirectory = NODE_DIRECTORY, isInstalled = false } = {}) {
   const withTools = !COMMAND_ENTRIES.includes(entry);
+  const node = nodeBinary(nodeDirectory);
   // Both are awaited even if one fails, so that no npm keeps running.
-  const steps = await Promise.allSettled([
-    isInstalled ? false : installDependencies(withTools),
-    nodeBinary(nodeDirectory),
-  ]);
+  const installing = Promise.allSettled([isInstalled ? false : installDependencies(withTools, node), node]);
+  const steps = await withProgress("installing", installing);
   const [isNew, binary] = steps.map((step) => (step.status === "fulfilled" ? step.value : fail(step.reason)));
   // The demo prepares the compiler while its network starts. The quick tests and a package's build do not need it.
   const canWait = args[0] === "demo" || entry === "scripts/test.ts" || nodeDirectory !== NODE_DIRECTORY;
-  if (isNew && !canWait) prepareCompiler(binary);
+  const environment = { NODE_COMPILE_CACHE: COMPILE_CACHE };
+  const inBackground = !withTools && !needsCompilerAtOnce(args);
+  if (isNew && !canWait) await prepareCompiler(binary, { inBackground, environment });
   const script = path.join(ROOT, entry);
-  if (binary !== process.execPath)
-    return runUnder(binary, script, args, { environment: { NODE_COMPILE_CACHE: COMPILE_CACHE } });
+  if (binary !== process.execPath) return runUnder(binary, script, args, { environment });
   process.env.NODE_COMPILE_CACHE ??= COMPILE_CACHE;
   module.enableCompileCache(process.env.NODE_COMPILE_CACHE);
   process.argv = [process.execPath, script, ...args];

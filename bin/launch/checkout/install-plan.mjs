@@ -8,15 +8,27 @@
 /** Needed to check, test and build dikast, but not to run it. */
 const DEVELOPMENT_TOOL =
   /(^|node_modules\/)(@biomejs\/[^/]+|@?oxlint(-tsgolint)?(\/[^/]+)?|@?typescript(\/[^/]+)?|@types\/(?!node$)[^/]+|playwright-core|axe-core|quickjs-wasi|@mdn\/browser-compat-data)$/;
+/** What only tests import, with its dependencies. */
+const TEST_LIBRARY =
+  /(^|node_modules\/)(ajv|fast-(check|deep-equal|uri)|json-schema-traverse|pure-rand|require-from-string)$/;
 const UNUSED = /(^|node_modules\/)@napi-rs\/canvas[^/]*$/;
 
 /** Whether a package, given by its name or its key in the lock, is installed. */
 export function isWanted(name, withTools) {
-  return !UNUSED.test(name) && (withTools || !DEVELOPMENT_TOOL.test(name));
+  return !UNUSED.test(name) && (withTools || !(DEVELOPMENT_TOOL.test(name) || TEST_LIBRARY.test(name)));
 }
 
 export function installPlan(lock, registry, withTools) {
-  const wanted = (record = {}) => Object.entries(record).filter(([name]) => isWanted(name, withTools));
+  return planOf(lock, registry, (name) => isWanted(name, withTools));
+}
+
+/** Only the files of the Python interpreter, without the packages that Pyodide's own loader needs. */
+export function pythonPlan(lock, registry) {
+  return planOf(lock, registry, (name) => ["", "pyodide", "node_modules/pyodide"].includes(name));
+}
+
+function planOf(lock, registry, includes) {
+  const wanted = (record = {}) => Object.entries(record).filter(([name]) => includes(name));
   const packages = wanted(lock.packages).map(([key, entry]) => {
     const name = entry.name ?? key.split("node_modules/").at(-1);
     const resolved = `${registry.replace(/\/$/, "")}/${name}/-/${name.split("/").at(-1)}-${entry.version}.tgz`;

@@ -6,15 +6,14 @@ import { spawnSync } from "node:child_process";
 import path from "node:path";
 import { isMainThread, Worker, workerData } from "node:worker_threads";
 import { createClangToolchain, shipHeader } from "../../../sandbox/wasm/clang/index.ts";
-import { COMPILE_PROCESS_FLAGS, defaultCacheDirectory } from "../../../sandbox/wasm/evaluator/index.ts";
+import { SHORT_LIVED_COMPILE_PROCESS_FLAGS, defaultCacheDirectory } from "../../../sandbox/wasm/evaluator/index.ts";
 
 /** Clang recurses over deeply nested sources. */
 const STACK_MIB = 256;
 
-if (isMainThread && process.execArgv.join() !== COMPILE_PROCESS_FLAGS.join()) {
-  // Evaluators can load the machine code that this run saves only if it had their flags.
-  const args = [...COMPILE_PROCESS_FLAGS, import.meta.filename, ...process.argv.slice(2)];
-  process.exitCode = spawnSync(process.execPath, args, { stdio: "inherit" }).status ?? 1;
+if (isMainThread && process.execArgv.join() !== SHORT_LIVED_COMPILE_PROCESS_FLAGS.join()) {
+  const args = [...SHORT_LIVED_COMPILE_PROCESS_FLAGS, import.meta.filename, ...process.argv.slice(2)];
+  process.exitCode = spawnSync(process.execPath, args, { stdio: "inherit", windowsHide: true }).status ?? 1;
 } else if (isMainThread) {
   const [directory] = process.argv.slice(2);
   const worker = new Worker(new URL(import.meta.url), {
