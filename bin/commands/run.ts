@@ -1,10 +1,10 @@
 /** `dikast run FILE`: one program, one input, no judging. */
 import { isUtf8 } from "node:buffer";
 import process from "node:process";
-import { buffer } from "node:stream/consumers";
 import type { Command } from "commander";
 import { formatBytes, formatMs } from "../../src/model/format.ts";
-import type { RunResult } from "../../sandbox/index.ts";
+import type { RunResult, Sandbox } from "../../sandbox/index.ts";
+import { CHECKED_LANGUAGES, explainRun, PROFILED_LANGUAGES, questionOf } from "../../sandbox/judging/index.ts";
 import type { ExplainRequest } from "../../src/api/views/index.ts";
 import type { Language } from "../../src/model/language.ts";
 import type { LibraryFile } from "../../src/model/problem.ts";
@@ -73,12 +73,13 @@ Examples:
         (name) => command.getOptionValueSource(name) === "default",
       );
       const program = await readProgramOf(files, options.language);
-      await checkInstruments(program.language, options);
+      checkInstruments(program.language, options);
       await withInterrupt(async (signal) => {
         const stdin = await readStdin(options.stdin, signal);
-        const startMs = performance.now();
+        // The first use of `performance` takes milliseconds.
+        const startSeconds = process.uptime();
         const show: Show = (result, explain) =>
-          report(file, program, { result, explain }, performance.now() - startMs, options);
+          report(file, program, { result, explain }, (process.uptime() - startSeconds) * 1000, options);
         const mayUseNode = hasDefaultLimits && options.library === undefined;
         if (!mayUseNode || !(await runInNode(program, stdin, options, signal, show)))
           await runInSandbox(program, stdin, options, signal, show);
@@ -92,9 +93,8 @@ type Show = (result: RunResult, explain: Explain) => Promise<void>;
 const usage = (message: string): CommandError => new CommandError("DIKAST_USAGE", message, EXIT_USAGE);
 
 /** @throws CommandError */
-async function checkInstruments(language: Language, { check, profile, sandbox }: RunOptions): Promise<void> {
+function checkInstruments(language: Language, { check, profile, sandbox }: RunOptions): void {
   if (check !== true && profile !== true) return;
-  const { CHECKED_LANGUAGES, PROFILED_LANGUAGES } = await import("../../sandbox/judging/index.ts");
   if (sandbox !== "wasm") throw usage("--check and --profile need the embedded sandbox");
   if (check === true && !CHECKED_LANGUAGES.includes(language))
     throw usage("--check is for C and C++; other languages always check");
@@ -164,13 +164,13 @@ async function runInSandbox(
     memoryLimitMiB: Math.ceil(options.memory),
     outputLimitMiB: Math.ceil(options.output),
   };
-  await withWarmSandbox(options.sandbox, program.language, async (sandbox) => {
+  const use = async (sandbox: Sandbox): Promise<void> => {
     await show(await sandbox.run(task, { signal }), async (request) => {
-      const { explainRun, questionOf } = await import("../../sandbox/judging/index.ts");
       const explanation = await explainRun(sandbox, task, questionOf(program.language, request), { signal });
       return explanation === undefined ? {} : { explanation };
     });
-  });
+  };
+  await withWarmSandbox(options.sandbox, program.language, use, stdin);
 }
 
 async function readLibrary(folder: string): Promise<readonly LibraryFile[]> {
@@ -215,11 +215,15 @@ async function readStdin(file: string | undefined, signal: AbortSignal): Promise
   if (process.stdin.isTTY) say(`type the program's input, then press ${end}`);
   const timer = setTimeout(() => say("waiting for the program's input on standard input"), QUIET_MS_MAX);
   process.stdin.once("data", () => clearTimeout(timer));
-  const aborted = Promise.withResolvers<never>();
-  const abort = (): void => aborted.reject(signal.reason as Error);
+  const chunks: Buffer[] = [];
+  const ended = Promise.withResolvers<void>();
+  process.stdin.on("data", (chunk: Buffer) => chunks.push(chunk));
+  process.stdin.once("end", ended.resolve).once("error", ended.reject);
+  const abort = (): void => ended.reject(signal.reason as Error);
   signal.addEventListener("abort", abort, { once: true });
   try {
-    return new Uint8Array(await Promise.race([buffer(process.stdin), aborted.promise]));
+    await ended.promise;
+    return new Uint8Array(Buffer.concat(chunks));
   } finally {
     clearTimeout(timer);
     signal.removeEventListener("abort", abort);

@@ -18,6 +18,8 @@ import { type EvaluatorRecord, readRecord, removeRecord } from "./registry.ts";
 const ROOT = path.resolve(import.meta.dirname, "..", "..");
 /** All of our code that an evaluator and its processes can load. The import rules keep `sandbox` within these. */
 const CODE_FOLDERS = ["sandbox", "src/model", "src/files", "src/platform", "src/compat", "bin/evaluator"];
+/** Every command waits for the check of the code, and no evaluator reads these: Java sources go into packs. */
+const NOT_LOADED = /^sandbox.(browser|docker|packs.recipes|wasm.jvm.(compilers|runtime|tools))\b/;
 /** A user rarely runs more programs at once, and each worker holds memory. */
 const WORKERS_MAX = 4;
 
@@ -27,7 +29,7 @@ const [file = "", cacheDirectory = "", idleMs = "0", language = "cpp"] = process
 const code = ["package.json", "node_modules/.package-lock.json", ...CODE_FOLDERS].concat(
   CODE_FOLDERS.flatMap((folder) =>
     readdirSync(path.join(ROOT, folder), { recursive: true, encoding: "utf8" }).map((name) => `${folder}/${name}`),
-  ),
+  ).filter((name) => !NOT_LOADED.test(name)),
 );
 const stamp = stampOf(ROOT, code);
 

@@ -41,19 +41,19 @@ function bundleFor(args) {
 }
 
 /**
- * These commands only talk to a running node, and a second Node process would double their time. Their bundles may use
- * nothing newer than Node 20.12 and `Promise.withResolvers`; test/bin/bundles.long.test.ts checks that.
+ * These commands only talk to a running node or evaluator, and a second Node process would double their time. Their
+ * bundles may use nothing newer than Node 20.12 and `Promise.withResolvers`; test/bin/bundles.long.test.ts checks that.
  */
-const PORTABLE = new Set(["help", "board", "status", "submit"]);
+const PORTABLE = new Set(["help", "board", "run", "status", "submit"]);
 
 /** True if the bundle for these arguments runs on a Node of this version, although the rest of dikast does not. */
 function isPortable(args, version = process.versions.node) {
   const [major, minor] = version.split(".").map(Number);
-  // A command that turns out to need more than a running node starts again with this variable.
-  if (process.env.DIKAST_OWN_NODE !== undefined) return false;
   if (major < 22 && !(major === 20 && minor >= 12)) return false;
   // Expanding a wildcard needs `fs.globSync`.
   if (args.some((arg) => /[*?]/.test(arg))) return false;
+  // These options of `run` load modules from outside its bundle.
+  if (args.some((arg) => /^--(library|sandbox)/.test(arg))) return false;
   return args[0] === "help" || args[0]?.startsWith("-") ? args.length === 1 : PORTABLE.has(args[0] ?? "help");
 }
 
@@ -88,7 +88,15 @@ function runBundle(root, directory, name) {
 }
 
 /** Built-in modules that take milliseconds to load, and that most runs import but never use. */
-const LAZY = new Set(["node:child_process", "node:crypto", "node:readline", "node:worker_threads"]);
+const LAZY = new Set([
+  "node:child_process",
+  "node:crypto",
+  "node:fs/promises",
+  "node:readline",
+  "node:timers/promises",
+  "node:worker_threads",
+  "node:zlib",
+]);
 
 function requireLazily(name) {
   if (!LAZY.has(name)) return require(name);

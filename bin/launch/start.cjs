@@ -15,13 +15,16 @@ function start(args) {
   const isCheckout = existsSync(path.join(__dirname, "checkout"));
   const binary = findNode(isCheckout ? path.join(ROOT, ".tools", "node") : undefined);
   if (binary === undefined && !isCheckout) {
-    nodeBinary().then((installed) => runUnder(installed, __filename, args), fail);
+    const { withProgress } = require("./progress.cjs");
+    void withProgress("installing", nodeBinary()).then((installed) => runUnder(installed, __filename, args), fail);
     return;
   }
   const { bundleFor, isPortable, runBundle } = require("./bundles.cjs");
   const name = bundleFor(args);
   const bundles = isCheckout ? undefined : path.join(ROOT, "bin", "bundles");
   if (binary !== undefined && binary !== process.execPath) {
+    // Whatever a portable command starts, such as the background evaluator, needs the newer Node.
+    process.execPath = binary;
     if (isPortable(args) && runBundle(ROOT, bundles, name)) return;
     const isShort = name !== undefined && !args.some((arg) => /^(--watch$|-\w*w)/.test(arg));
     runUnder(binary, __filename, args, { isShort });

@@ -1,6 +1,4 @@
 /** Requests to the running node. */
-import { spawnSync } from "node:child_process";
-import process from "node:process";
 import {
   type AnswerTo,
   type ApiClient,
@@ -14,8 +12,7 @@ import { contestsIn } from "../../src/node/config/index.ts";
 import { notRunningText } from "./contests.ts";
 import { dataDirectory, rootDirectory, runningDirectory, settingsOf, type SharedOptions } from "./options.ts";
 import { CommandError, printNote } from "./output.ts";
-
-const NODE_MAJOR_MIN = 24;
+import { ensureOwnNode } from "./own-node.ts";
 
 type Use<T> = (api: ApiClient) => Promise<T>;
 
@@ -48,16 +45,10 @@ export async function withReading<T>(
   const directory = dataDirectory(options);
   const known = contestsIn(rootDirectory(options)).find((each) => each.directory === directory);
   if (known === undefined || known.isRunning) return await withApiAt(directory, use);
-  if (Number(process.versions.node.split(".")[0]) < NODE_MAJOR_MIN) rerunOnOwnNode();
+  await ensureOwnNode();
   const { whileReading } = await import("../../src/host/reading.ts");
   const settings = await settingsOf({ dataDir: rootDirectory(options) });
   return await whileReading(known, settings, async () => await withApiAt(directory, use), onDamage);
-}
-
-/** Some commands run on the system's older Node, which can talk to a node but cannot open a store. */
-function rerunOnOwnNode(): never {
-  const env = { ...process.env, DIKAST_OWN_NODE: "1" };
-  process.exit(spawnSync(process.execPath, process.argv.slice(1), { stdio: "inherit", env }).status ?? 1);
 }
 
 async function withApiAt<T>(directory: string, use: Use<T>): Promise<T> {

@@ -1,7 +1,7 @@
 /** Reads the programs and input files named on the command line. */
-import { readFile } from "node:fs/promises";
+import { readFileSync, statSync } from "node:fs";
 import path from "node:path";
-import { statOf } from "../../src/files/index.ts";
+import { attempt, ifMissing } from "../../src/files/index.ts";
 import { type GivenFile, type Language, readProgram } from "../../src/model/index.ts";
 import { substitutionNote } from "../../src/model/language-table.ts";
 import { expandPatterns } from "../../src/platform/index.ts";
@@ -31,7 +31,8 @@ export async function readProgramFiles(
 
 /** @throws CommandError if the path is not a file, is too large, or is unreadable. */
 export async function readInput(file: string, bytesMax: number): Promise<Uint8Array> {
-  const info = await statOf(file);
+  // Loading the asynchronous functions would take longer than reading a source.
+  const info = attempt(() => statSync(file), ifMissing(undefined));
   if (info?.isDirectory() === true) throw new CommandError("DIKAST_NO_FILE", `"${file}" is a folder, not a file`);
   if (info?.isFile() !== true) throw new CommandError("DIKAST_NO_FILE", `the file "${file}" does not exist`);
   if (info.size > bytesMax) {
@@ -39,7 +40,7 @@ export async function readInput(file: string, bytesMax: number): Promise<Uint8Ar
     throw new CommandError("DIKAST_FILE_TOO_LARGE", `"${file}" is larger than ${mib} MiB`);
   }
   try {
-    return new Uint8Array(await readFile(file));
+    return new Uint8Array(readFileSync(file));
   } catch (error) {
     throw new CommandError("DIKAST_NO_FILE", `"${file}" cannot be read: ${(error as Error).message}`);
   }

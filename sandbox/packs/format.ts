@@ -26,7 +26,6 @@ const PRINTABLE = /^[ -~]{1,300}$/;
 const SHA256 = /^[0-9a-f]{64}$/;
 
 const MAGIC = Buffer.from("dikast pack 1\n");
-const COMPRESSION = { params: { [constants.ZSTD_c_compressionLevel]: 9, [constants.ZSTD_c_windowLog]: 25 } };
 
 export interface PackDescription {
   readonly language: PackLanguageId;
@@ -63,7 +62,8 @@ export function encodePack(description: PackDescription, files: ReadonlyMap<stri
   const entries = sorted.map(([name, bytes]): Entry => [name, bytes.length, sha256(bytes)]);
   const index = Buffer.from(JSON.stringify({ language, version, sources, files: entries }));
   parseIndex(index, `the ${language} pack`);
-  const packed = sorted.map(([, bytes]) => zstdCompressSync(bytes, COMPRESSION));
+  const params = { [constants.ZSTD_c_compressionLevel]: 9, [constants.ZSTD_c_windowLog]: 25 };
+  const packed = sorted.map(([, bytes]) => zstdCompressSync(bytes, { params }));
   return Buffer.concat([MAGIC, u32(index.length), index, ...packed.map(({ length }) => u32(length)), ...packed]);
 }
 

@@ -66,6 +66,7 @@ export function shippedPack(language: PackLanguageId): PackFile | undefined {
 }
 
 function packIn(directory: string, language: PackLanguageId): PackFile | undefined {
+  if (!existsSync(fileOf(language, directory))) return undefined;
   try {
     const pack = openPack(fileOf(language, directory));
     return pack.language === language ? pack : undefined;

@@ -4,7 +4,6 @@
  */
 import { languageNamed, LANGUAGES, type Language, languageOfFile } from "./language.ts";
 import { LANGUAGE_TABLE } from "./language-table.ts";
-import { FILENAME } from "./messages/evaluation.ts";
 import { otherLanguageNamed, otherLanguageOfFile, SUPPORTED_LANGUAGES } from "./other-languages.ts";
 import { decodeText, isTextWithFlaws, toUtf8 } from "./text.ts";
 
@@ -19,6 +18,7 @@ export type ReadProgram =
   /** A sentence for the submitter. */
   | { readonly type: "refused"; readonly fault: "language" | "file"; readonly reason: string };
 
+export const FILENAME = /^[A-Za-z0-9_][A-Za-z0-9._+-]*$/;
 const FILENAME_CHARACTERS_MAX = 100;
 
 /** `files` has the main file first. `named` is the language as the user typed it, if any. */

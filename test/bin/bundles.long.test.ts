@@ -18,15 +18,21 @@ test("bundles: arguments choose the bundle, and long-running commands have none"
 });
 
 /**
- * What Node 20.12 lacks. `Promise.withResolvers` is supplied by the launcher. The modules that read a stopped contest
- * are loaded only after the command has restarted on dikast's own Node.
+ * What Node 20.12 lacks. `Promise.withResolvers` is supplied by the launcher. The modules that read a stopped contest,
+ * read a library or open a sandbox are loaded only after the command has restarted on dikast's own Node.
  */
 const NEWER_THAN_NODE_20 =
-  /\.(groupBy|fromAsync|toArray|union|intersection|difference|isSubsetOf|getBuiltinModule)\(|\b(Promise\.try|RegExp\.escape|Iterator\.|DisposableStack)|\.(keys|values|entries)\(\)\.(map|filter|flatMap|some|every|find|take|reduce)\(|require\("\.\.\/(?!commands\/|\.\.\/src\/(host\/reading|yaml\/index)\.)/;
+  /\.(groupBy|fromAsync|toArray|union|intersection|difference|isSubsetOf|getBuiltinModule)\(|\b(Promise\.try|RegExp\.escape|Iterator\.|DisposableStack)|\.(keys|values|entries)\(\)\.(map|filter|flatMap|some|every|find|take|reduce)\(|require\("\.\.\/(?!commands\/|\.\.\/src\/(host\/reading|(yaml|packages)\/index)\.|\.\.\/sandbox\/(docker|fake|wasm\/evaluator)\/index\.)/;
 
 test("bundles: an older Node runs only the portable commands itself", () => {
-  const portable = [[], ["--help"], ["help"], ["status", "--json"], ["submit", "a.cpp"]];
-  const others = [["help", "run"], ["run", "a.cpp"], ["submit", "*.cpp"], ["--data-dir", "board", "join"], ["join"]];
+  const portable = [[], ["--help"], ["help"], ["status", "--json"], ["submit", "a.cpp"], ["run", "a.cpp"]];
+  const others = [
+    ["help", "run"],
+    ["run", "a.cpp", "--library=x"],
+    ["submit", "*.cpp"],
+    ["--data-dir", "board", "join"],
+    ["join"],
+  ];
   for (const args of portable) assert.equal(isPortable(args, "20.12.0"), true, args.join(" "));
   for (const args of others) assert.equal(isPortable(args, "20.12.0"), false, args.join(" "));
   const versions = ["18.20.0", "20.11.1", "21.7.0", "22.0.0", "24.3.0"];

@@ -1,10 +1,12 @@
 /** The background evaluator and `test --watch`, with the real sandbox. JavaScript is its quickest language to load. */
 import assert from "node:assert/strict";
-import { chmodSync, mkdirSync, readdirSync, statSync, writeFileSync } from "node:fs";
+import { spawnSync } from "node:child_process";
+import { chmodSync, mkdirSync, readdirSync, statSync, symlinkSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 import { test, type TestContext } from "node:test";
 import { keepWarmMs } from "../../bin/evaluator/registry.ts";
+import { cachedBundle } from "../../bin/launch/checkout/make-bundle.ts";
 import { replaceFile } from "../../src/files/index.ts";
 import { start } from "../support/command.ts";
 import { dikast } from "../support/dikast.ts";
@@ -108,4 +110,35 @@ test("test --watch: runs again on every save, also when an editor replaces the f
   watching.process.kill("SIGINT");
   // On Windows, a signal from another process ends the command without running its handlers.
   assert.equal((await watching.ended).code, process.platform === "win32" ? null : 130);
+});
+
+test("run under an older Node: needs no second one while the evaluator is there, and otherwise hands its input on", {
+  skip,
+}, async (t) => {
+  const cwd = await temporaryDirectory(t);
+  const modules = "dikast/node/node_modules";
+  await writeTree(cwd, {
+    "a.js": 'console.log(require("fs").readFileSync(0, "utf8") * 7);',
+    "older.cjs": `Object.defineProperty(process, "version", { value: "v20.12.0" });
+      process.execPath = process.argv[0] = "/must/not/be/started";
+      process.on("exit", () => console.log(process.moduleLoadList.includes("NativeModule child_process") ? "two" : "one"));`,
+    [`${modules}/.package-lock.json`]: "{}",
+    [`${modules}/node/package.json`]: JSON.stringify({ version: process.versions.node }),
+  });
+  symlinkSync(path.dirname(process.execPath), path.join(cwd, modules, "node/bin"));
+  const command = (args, DIKAST_KEEP_WARM = "1") =>
+    spawnSync(process.execPath, ["--require", "./older.cjs", path.join(ROOT, "bin/launch/start.cjs"), ...args], {
+      cwd,
+      env: { ...process.env, XDG_RUNTIME_DIR: cwd, XDG_CACHE_HOME: cwd, DIKAST_DATA_DIR: cwd, DIKAST_KEEP_WARM },
+      input: "6",
+      encoding: "utf8",
+    }).stdout;
+  await cachedBundle(ROOT, "run");
+  try {
+    assert.equal(command(["run", "a.js"]), "42\ntwo\n");
+    assert.equal(command(["run", "a.js"]), "42\none\n");
+    assert.equal(command(["run", "a.js"], "off"), "42\ntwo\n");
+  } finally {
+    command(["evaluator", "stop"]);
+  }
 });

@@ -7,6 +7,7 @@ import { SUPPORTED_LANGUAGES } from "../../../src/model/other-languages.ts";
 import type { Sandbox, SourceFile } from "../../../sandbox/index.ts";
 import { packLanguagesOf, withInstalledPacks } from "../../../sandbox/packs/using/index.ts";
 import { CommandError, EXIT_INTERRUPTED } from "../../support/output.ts";
+import { ensureOwnNode } from "../../support/own-node.ts";
 import { readProgramFiles } from "../../support/program-files.ts";
 
 export { readInput } from "../../support/program-files.ts";
@@ -63,14 +64,17 @@ export async function withSandbox(
 
 /**
  * Calls `use` with a sandbox for a user's own program: the background evaluator if possible, or else a new sandbox.
+ * @param input is what the command has read from standard input, in case it has to start again.
  * @throws CommandError if the sandbox does not support the language.
  */
 export async function withWarmSandbox<T>(
   kind: SandboxKind,
   language: Language,
   use: (sandbox: Sandbox) => Promise<T>,
+  input?: Uint8Array,
 ): Promise<T> {
   const background = kind === "wasm" ? await connectBackgroundEvaluator(language) : undefined;
+  if (background === undefined) await ensureOwnNode(input);
   const sandbox = background === undefined ? await openSandbox(kind) : withInstalledPacks(background);
   try {
     checkSupported(sandbox, language);

@@ -16,7 +16,10 @@ export interface BundleOptions {
 
 const PROLOGUE = `(function (require, dikastRoot) { "use strict";
 const dikastPath = (file) => require("node:path").join(dikastRoot, file);
-const dikastUrl = (file) => require("node:url").pathToFileURL(dikastPath(file)).href;`;
+const dikastUrl = (file) => require("node:url").pathToFileURL(dikastPath(file)).href;
+const dikastBuiltIn = (module) => ({ __proto__: module, default: module });`;
+/** esbuild would copy all of a built-in module's properties for every file that imports it. */
+const BUILT_IN_IMPORT = /__toESM\((?=require\("node:)/g;
 
 /** Brings a checkout's bundle up to date, and returns its folder. @throws if bundling fails */
 export async function cachedBundle(root: string, name: string): Promise<string> {
@@ -45,7 +48,8 @@ export async function makeBundle(name: string, { root, extension, directory }: B
     logOverride: { "ignored-bare-import": "error" },
     plugins: [ownModules(root, path.join(root, "bin", "commands", `${BUNDLED[name]}.${extension}`), reexporting)],
   });
-  const code = `${PROLOGUE}\n${ascii(outputFiles[0]?.text ?? "")}})\n`;
+  const text = (outputFiles[0]?.text ?? "").replaceAll(BUILT_IN_IMPORT, "dikastBuiltIn(");
+  const code = `${PROLOGUE}\n${ascii(text)}})\n`;
   if (/\bimport_meta\d*\./.test(code)) throw new Error(`the bundle of ${name} uses an unsupported part of import.meta`);
   const used = Object.entries(Object.values(metafile.outputs)[0]?.inputs ?? {})
     .filter(([file, { bytesInOutput }]) => bytesInOutput > 0 && file !== "<stdin>")

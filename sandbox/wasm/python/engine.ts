@@ -1,6 +1,7 @@
 /** Runs Python programs: each finds the CPython of a snapshot, in a new instance or in one that was used and reset. */
 import type { Program, RunInput, RunLimits, RunOutcome, RunStatus, ValidatorOutcome } from "../../engine.ts";
 import { isLibraryFile } from "../../judging/libraries.ts";
+import { later } from "../host/index.ts";
 import { DiskCache } from "../interpreter/disk-cache.ts";
 import { type InterpreterOptions, type InterpreterSettings, settingsOf } from "../interpreter/options.ts";
 import { COST_PER_VIRTUAL_MS, COST_TABLE } from "../meter/index.ts";
@@ -150,6 +151,8 @@ class Instances {
   readonly #code: LearningModule;
   readonly #settings: InterpreterSettings;
   #spare: Instance | undefined;
+  /** It still has the state of its last program. */
+  #used: Instance | undefined;
 
   constructor(prepared: PreparedPython, code: LearningModule, settings: InterpreterSettings) {
     this.#prepared = prepared;
@@ -158,6 +161,7 @@ class Instances {
   }
 
   take(): Instance {
+    this.#resetUsed();
     const spare = this.#spare;
     this.#spare = undefined;
     return spare ?? this.#make();
@@ -165,9 +169,21 @@ class Instances {
 
   /** Returns an instance after its program has ended. */
   giveBack(instance: Instance): void {
-    const { interpreter, fresh } = instance;
+    const { interpreter } = instance;
     interpreter.machine?.reset();
     this.#code.learn(interpreter.instance);
+    this.#resetUsed();
+    this.#used = instance;
+    // Resetting takes longer than a short program, so the result goes out first. A grown memory is freed at once.
+    if (interpreter.guest.size > this.#prepared.snapshot.memoryBytes) this.#resetUsed();
+    else later(() => this.#resetUsed());
+  }
+
+  #resetUsed(): void {
+    const instance = this.#used;
+    if (instance === undefined) return;
+    this.#used = undefined;
+    const { interpreter, fresh } = instance;
     if (this.#spare === undefined && fresh.restore(interpreter.guest.all())) this.#spare = instance;
     else dropMemory(interpreter.guest.size);
   }

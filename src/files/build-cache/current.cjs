@@ -5,7 +5,9 @@ const path = require("node:path");
 
 /** Changes whenever one of the files does. Unlike the modification time, the change time cannot be set back. */
 function stampOf(root, files) {
-  const found = files.map((file) => statSync(path.resolve(root, file), { throwIfNoEntry: false }));
+  // `path.resolve` would take as long as the system call.
+  const placeOf = (file) => (path.isAbsolute(file) ? file : `${root}/${file}`);
+  const found = files.map((file) => statSync(placeOf(file), { throwIfNoEntry: false }));
   return [path.resolve(root), ...found.map((each) => `${each?.size}:${each?.ctimeMs}`)].join();
 }
 

@@ -17,6 +17,7 @@ import { hashOfJoined } from "../hashing.ts";
 import type { Hash } from "../ids.ts";
 import { SUBMISSION_LANGUAGES } from "../language-table.ts";
 import { type Memo, memo } from "../memo.ts";
+import { FILENAME } from "../program.ts";
 import { SIGNATURE_BYTES, type SignedMessage, signedMessage } from "../signing.ts";
 import { SCORED_GROUPS_MAX, TEST_VALUES_MAX, VALUE_MICROS_MAX, VERDICTS } from "../verdict.ts";
 import { INSTANT_MAX, SHORT_NAME, SUBMITTED_BYTES_MAX } from "./manifest.ts";
@@ -27,9 +28,8 @@ import { BATCH_SIGNATURE_BYTES_MAX } from "../batch-signature.ts";
 export const SUBMISSION_KIND = "submission";
 export const RESULT_KIND = "result";
 export const SOURCE_BYTES_MAX = 1024 * 1024;
-export { SUBMITTED_BYTES_MAX };
+export { FILENAME, SUBMITTED_BYTES_MAX };
 export const SUBMISSION_BYTES_MAX = SUBMITTED_BYTES_MAX + 8192;
-export const FILENAME = /^[A-Za-z0-9_][A-Za-z0-9._+-]*$/;
 export const ATTEMPTS_MAX = 1000;
 /** The maximum number of times that a problem's tests can be replaced. */
 export const REVISIONS_MAX = 100;
