@@ -1,11 +1,10 @@
 /**
  * Everything that people wait for, each figure as a ratio to something that is measured in the same run.
  *
- *   node bench/waiting.ts [--rows start,run,…|all] [--beside CHECKOUT] [--node BINARY]… [--package DIRECTORY]
+ *   node bench/waiting.ts [--rows start,run,…|all] [--node BINARY]… [--package DIRECTORY]
  *
- * `--beside` is a checkout of an earlier version with its node_modules. Each `--node` is a Node that starts the
- * command; the default is the one that runs this script. `--package` also measures a built or installed package. The
- * row `clone` uses the npm registry and takes minutes, so it runs only on request.
+ * Each `--node` is a Node that starts the command; the default is the one that runs this script. `--package` also
+ * measures a built or installed package. bench/first-run.ts measures a fresh clone.
  */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
@@ -14,30 +13,20 @@ import path from "node:path";
 import process from "node:process";
 import { parseArgs } from "node:util";
 import { runRows, startRows } from "./waiting/commands.ts";
-import { cloneRows } from "./waiting/installing.ts";
 import type { Setup, Subject } from "./waiting/setup.ts";
 
 const { values } = parseArgs({
   options: {
     rows: { type: "string", default: "start,run" },
-    beside: { type: "string" },
     node: { type: "string", multiple: true, default: [process.execPath] },
     package: { type: "string" },
     rounds: { type: "string", default: "9" },
   },
 });
 
-function needingBeside(rows: (setup: Setup, beside: Subject) => Promise<void>) {
-  return async (setup: Setup): Promise<void> => {
-    if (setup.beside === undefined) console.log("  skipped: these rows need --beside");
-    else await rows(setup, setup.beside);
-  };
-}
-
 const ROWS: Readonly<Record<string, (setup: Setup) => Promise<void>>> = {
   start: startRows,
   run: runRows,
-  clone: needingBeside(cloneRows),
 };
 
 const chosen = values.rows === "all" ? Object.keys(ROWS) : values.rows.split(",");
@@ -54,22 +43,12 @@ const subjects = launchers.flatMap(([kind, launcher = ""]) =>
   }),
 );
 const here = subjects[0] as Subject;
-const beside =
-  values.beside === undefined
-    ? undefined
-    : {
-        label: path.basename(values.beside),
-        node: here.node,
-        launcher: path.resolve(values.beside, "bin/dikast"),
-        // The same as in bench/demo.ts. Two versions would overwrite each other's machine code.
-        cacheHome: path.join(tmpdir(), "dikast-bench-beside"),
-      };
 
 const directory = mkdtempSync(path.join(tmpdir(), "dikast-waiting-"));
 try {
   for (const name of chosen) {
     console.log(`\n== ${name}`);
-    await ROWS[name]?.({ directory, here, subjects, beside, rounds: Number(values.rounds) });
+    await ROWS[name]?.({ directory, here, subjects, rounds: Number(values.rounds) });
   }
 } finally {
   rmSync(directory, { recursive: true, force: true });

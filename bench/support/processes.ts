@@ -1,5 +1,5 @@
 /** This machine's processes, as Linux shows them. */
-import { globSync, readFileSync } from "node:fs";
+import { existsSync, globSync, readdirSync, readFileSync } from "node:fs";
 
 /** Not only the children, because a confined process is a child of bubblewrap. */
 export function descendantsOf(pid: number): readonly number[] {
@@ -12,4 +12,37 @@ export function descendantsOf(pid: number): readonly number[] {
 export function processorMs(pid: number): number {
   const files = [pid, ...descendantsOf(pid)].flatMap((each) => globSync(`/proc/${each}/task/*/schedstat`));
   return files.reduce((sum, file) => sum + Number.parseInt(readFileSync(file, "utf8"), 10) / 1e6, 0);
+}
+
+const WATCH_EVERY_MS = 100;
+const TICK_MS = 10;
+
+/**
+ * Adds up the processor time of a process and its descendants, until the returned function is called. The shell's
+ * `time` would miss those that no parent waits for, such as esbuild.
+ */
+export function watchProcessorMs(pid: number): () => number {
+  const ticks = new Map([[`${pid}`, 0]]);
+  const others = new Set<string>();
+  const timer = setInterval(() => {
+    for (const each of readdirSync("/proc").filter((name) => /^\d+$/.test(name) && !others.has(name))) {
+      try {
+        // The fields after the name, which may contain spaces: proc_pid_stat(5).
+        const fields = readFileSync(`/proc/${each}/stat`, "utf8")
+          .replace(/^.*\) /s, "")
+          .split(" ");
+        if (ticks.has(each) || ticks.has(fields[1] ?? "")) ticks.set(each, Number(fields[11]) + Number(fields[12]));
+        // Process ids wrap around, so a child can be listed before its parent.
+        else if (fields[1] === "0" || others.has(fields[1] ?? "")) others.add(each);
+      } catch {
+        // It has just ended.
+      }
+    }
+    // Their ids may be used again.
+    for (const each of others) if (!existsSync(`/proc/${each}`)) others.delete(each);
+  }, WATCH_EVERY_MS);
+  return () => {
+    clearInterval(timer);
+    return [...ticks.values()].reduce((sum, each) => sum + each * TICK_MS, 0);
+  };
 }

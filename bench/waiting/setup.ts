@@ -20,8 +20,6 @@ export interface Setup {
   readonly here: Subject;
   /** Every combination of copy and Node, starting with `here`. */
   readonly subjects: readonly Subject[];
-  /** An earlier version's checkout. */
-  readonly beside: Subject | undefined;
   readonly rounds: number;
 }
 
@@ -31,7 +29,11 @@ export type Environment = Readonly<Record<string, string>>;
  * A user's environment, with nothing that changes Node's own start: NODE_EXTRA_CA_CERTS, for one, triples the time of
  * `node -e 0` on Node 20, which would flatter every ratio.
  */
-export function environmentOf({ directory }: Setup, { node, cacheHome }: Subject, more: Environment = {}) {
+export function environmentOf(
+  { directory }: Pick<Setup, "directory">,
+  { node, cacheHome }: Subject,
+  more: Environment = {},
+) {
   const own = Object.entries(process.env).filter(([name]) => !/^(NODE_|DIKAST_|npm_)/i.test(name));
   const runtime = path.join(directory, "run");
   mkdirSync(runtime, { recursive: true });
@@ -61,7 +63,12 @@ export async function timed(
   return { ms: performance.now() - startedMs, stdout };
 }
 
-export async function dikast(setup: Setup, subject: Subject, args: readonly string[], more: Environment = {}) {
+export async function dikast(
+  setup: Pick<Setup, "directory">,
+  subject: Subject,
+  args: readonly string[],
+  more: Environment = {},
+) {
   const env = environmentOf(setup, subject, more);
   return await timed([subject.node, subject.launcher, ...args], { cwd: setup.directory, env });
 }
