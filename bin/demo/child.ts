@@ -135,8 +135,12 @@ export class Child {
   }
 }
 
-/** Ten nodes share a machine: a young generation of 8 MiB is enough at their load. */
-const NODE_FLAGS: readonly string[] = ["--max-semi-space-size=8", "--disable-warning=ExperimentalWarning"];
+/** Ten nodes share a machine: a young generation of 8 MiB is enough at their load. Starting smaller only costs time. */
+const NODE_FLAGS: readonly string[] = [
+  "--min-semi-space-size=8",
+  "--max-semi-space-size=8",
+  "--disable-warning=ExperimentalWarning",
+];
 
 const CHECKOUT_COMMAND = path.join(path.dirname(fileURLToPath(import.meta.url)), "..", "dikast");
 

@@ -19,6 +19,7 @@ import { commandName, entry } from "./child.ts";
 import { removeDirectory } from "./directory.ts";
 import { Narrator, namesOf } from "./narrator.ts";
 import { DemoNetwork } from "./network.ts";
+import type { NodeProcess } from "./node-process.ts";
 import type { DemoPage } from "./page.ts";
 import { type OnceOptions, runOnce } from "./once.ts";
 
@@ -42,7 +43,7 @@ export interface DemoStage {
 }
 
 const CLUSTER_SIZE_DEFAULT = 3;
-/** With fewer cores, preparing clang would hold up the start of the nodes. */
+/** With fewer cores, preparing clang would hold up the start of the network. */
 const CORES_FOR_ALL_AT_ONCE = 4;
 const READY_MS_MAX = 120_000;
 
@@ -172,9 +173,9 @@ async function present(
   const later: readonly string[] = isCrowded ? needed.filter((each) => each === "c" || each === "cpp") : [];
   if (options.once === true) warm(needed.filter((each) => !later.includes(each)));
   await network.ready();
-  network.warm(later);
   narrator.waitFor("electing leaders");
   const { central, clusters } = await leadersElected(network);
+  network.warm(later);
   narrator.waitFor(undefined);
   const readyMs = Math.round(performance.now() - startedMs);
   const leader = central === null ? "a" : `${narrator.names.node(central.leader)} as`;
@@ -200,7 +201,7 @@ function languagesOf({ problems }: Contest): readonly string[] {
 async function leadersElected(network: DemoNetwork): Promise<Pick<Status, "central" | "clusters">> {
   let seen: Pick<Status, "central" | "clusters"> = { central: null, clusters: 0 };
   const endMs = performance.now() + READY_MS_MAX;
-  for (const node of network.participants) {
+  const waitFor = async (node: NodeProcess): Promise<void> => {
     for (;;) {
       const reply = await node.request({ type: "status" }).catch(() => undefined);
       const { status } = reply ?? {};
@@ -214,9 +215,12 @@ async function leadersElected(network: DemoNetwork): Promise<Pick<Status, "centr
           `no leader was elected within ${READY_MS_MAX / 1000} s (${node.name} is ${status?.phase ?? "down"})`,
         );
       }
-      await new Promise((resolve) => setTimeout(resolve, 25));
+      await new Promise((resolve) => setTimeout(resolve, 50));
     }
-  }
+  };
+  // Polling all of them from the start would slow the elections down.
+  for (const nodes of [network.participants.slice(0, 1), network.participants.slice(1)])
+    await Promise.all(nodes.map(waitFor));
   return seen;
 }
 

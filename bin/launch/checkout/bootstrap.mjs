@@ -68,14 +68,16 @@ async function installPlanned(withTools, node) {
     if (!existsSync(target)) await preparePython(binary, { NODE_PATH: modules, NODE_COMPILE_CACHE: COMPILE_CACHE });
   };
   const isFresh = !withTools && !existsSync(target) && lock.packages["node_modules/pyodide"] !== undefined;
-  const [installed] = await Promise.allSettled([
-    installStaged("install", installPlan(lock, registry.trim(), withTools), (modules) => {
-      rmSync(target, { recursive: true, force: true });
-      renameSync(modules, target);
-    }),
+  const early = Promise.allSettled([
     isFresh && installStaged("install-python", pythonPlan(lock, registry.trim()), prepare, () => undefined),
   ]);
-  return installed.value === true;
+  const isInstalled = await installStaged("install", installPlan(lock, registry.trim(), withTools), (modules) => {
+    rmSync(target, { recursive: true, force: true });
+    renameSync(modules, target);
+  });
+  // Python may finish while the command starts, but no npm should keep running after a failure.
+  if (!isInstalled) await early;
+  return isInstalled;
 }
 
 /** Returns whether anything had to be installed. */

@@ -28,7 +28,7 @@ export const COMPILE_PROCESS_FLAGS: readonly string[] = ["--wasm-tiering-budget=
  * count calls either.
  */
 export const SHORT_LIVED_COMPILE_PROCESS_FLAGS: readonly string[] = [
-  "--wasm-tiering-budget=30000000",
+  "--wasm-tiering-budget=100000000",
   "--no-wasm-inlining",
   "--no-wasm-loop-unrolling",
   "--no-wasm-loop-peeling",
