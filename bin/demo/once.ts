@@ -95,7 +95,7 @@ async function judgeAll(
   let done = 0;
   const showProgress = (): void => {
     const [oldest] = judging;
-    if (oldest === undefined) narrator.waitFor("loading the compilers");
+    if (oldest === undefined) narrator.waitFor("loading the compilers (up to a minute the first time)");
     else narrator.waitFor("judging", `${oldest.label} ${oldest.path}`);
   };
   const onResult = (result: AttemptResult): void => {
