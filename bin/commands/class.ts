@@ -80,7 +80,7 @@ function addClassCommands(command: NewCommand): void {
     .action(async (given: string, options: Options) =>
       report(options, await callClasses(options, "delete-class", { class: given }), `Deleted ${given}.`),
     );
-  command("group", "make classes of the contests that have their own lists")
+  command("group", "make classes from the rosters of contests that have no class")
     .argument("[contest]", "only this contest, which joins the class of --to")
     .option("--to <class>", CLASS[1])
     .option("--club", "make clubs instead of classes")

@@ -25,7 +25,7 @@ import { buildCommit, version } from "../../src/host/version.ts";
 export function registerDoctor(program: Command): void {
   withSharedOptions(program.command("doctor"))
     .description("check whether this machine is ready: disk, memory, clock, network, reachability, sandbox, problems")
-    .argument("[invite]", "before joining: also try to reach this invite's sages")
+    .argument("[invite]", "before joining: also try to reach the organizer with this invite")
     .option("--listen <multiaddrs>", "before joining: where the node would listen")
     .option("--slots <n>", "before joining: how many submissions to judge at a time")
     .option("--sandbox <kind>", "before joining: wasm, docker, or fake for network tests")
@@ -33,7 +33,7 @@ export function registerDoctor(program: Command): void {
       "after",
       `
 If a node is running (for the invite's contest), that node is checked. Otherwise this machine is checked. With an invite,
-that includes the path to the contest's sages, this machine's clock, and whether others can dial it.
+that includes the connection to the organizer, this machine's clock, and whether others can connect to it.
 The exit code is 0 if everything is ready, and 1 if a check fails or is still pending.
 
 Examples:

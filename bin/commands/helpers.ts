@@ -26,7 +26,7 @@ export function registerHelpers(program: Command): void {
     .argument("<name>", "the name that the audit log shows")
     .addOption(new Option("--for <tasks...>", "what the link allows").choices(HELPER_SCOPES).makeOptionMandatory())
     .addOption(
-      new Option("--place <place>", "where all links work (default: as before, or network)").choices([
+      new Option("--place <place>", "whether links work only on this machine or on the network (default: as before, or network)").choices([
         "machine",
         "network",
       ]),
@@ -42,7 +42,7 @@ export function registerHelpers(program: Command): void {
       show(options, (await ask(options, "invite-helper", request)).links.slice(-1));
     });
   withSharedOptions(helpers.command("revoke"))
-    .description("end a link at once")
+    .description("revoke a link immediately")
     .argument("<helper>", "its name or id")
     .action(async (named: string, options: SharedOptions) => {
       const { id, name } = oneNamed((await ask(options, "helpers")).links, named, "helper");

@@ -56,7 +56,7 @@ export function registerBan(parent: Command): void {
       "after",
       `
 A ban applies to the node's key, on all organizers' nodes, and cannot be undone. It works only before the start. During
-the contest, a node that is proven to misbehave is excluded automatically.
+the contest, use \`dikast team disqualify\`.
 
 Example:
   dikast team ban Mallory --reason "not a student here"

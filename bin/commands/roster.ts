@@ -112,11 +112,11 @@ export function addRosterCommands(parent: Command): void {
 
 function withDetails(command: Command): Command {
   return command
-    .option("--username <name>", "the username of its login")
-    .option("--members <names>", "its members, separated by semicolons")
-    .option("--category <name>", "its category, such as a class or a division")
-    .option("--organization <name>", "its school, university or company")
-    .option("--country <code>", "three letters, such as DEU")
+    .option("--username <name>", "the team's username")
+    .option("--members <names>", "the team's members, separated by semicolons")
+    .option("--category <name>", "the team's category, such as a class or a division")
+    .option("--organization <name>", "the team's school, university or company")
+    .option("--country <code>", "the team's country in three letters, such as DEU")
     .option("--unofficial", "show the team on the scoreboard without a rank");
 }
 
@@ -143,7 +143,7 @@ export function withListOptions(command: Command): Command {
       parseColumns,
     )
     .option("--header", "the first row has headings (default: detected)")
-    .option("--no-header", "the first row is a team")
+    .option("--no-header", "the first row has no headings")
     .option("--sheet <name>", "the sheet of a workbook")
     .addOption(new Option("--encoding <name>", "the encoding of a file that is not UTF-8").choices(ROSTER_ENCODINGS));
 }

@@ -39,9 +39,8 @@ export function registerSage(program: Command): void {
       `
 A sage is an organizer's node. On its first start it reads the contest, encrypts the problems and prints the invite, which
 is all that participants need. Later starts resume the contest with the options that it had, and report any changes in
-its folder. Without --contest, every contest that is not over is resumed. A different folder creates a different contest, which joins the running
-process if there is one. --contest also accepts the name of a
-contest that is already in the data directory.
+its folder. Without --contest, every contest that is not over is resumed. To resume only one, give its folder or its name.
+A different folder creates another contest, which runs beside the first.
 
 A contest with a start time starts automatically. Otherwise it starts when you run \`dikast contest start\`, or when --open-at nodes
 have registered. A contest with secret tests needs a trusted judge online, and only a sage can finalize. \`dikast standby\` adds

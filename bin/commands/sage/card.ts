@@ -23,13 +23,11 @@ export function registerCard(sage: Command): void {
       "after",
       `
 The card contains the sage's id, its address, and its commitment for the random draws. The contest's organizer adds it
-under "sages:" in contest.yaml. Once the contest is being hosted, this sage joins with the invite:
+under "sages:" in contest.yaml. Once the contest is being hosted, this sage joins with the invite.
 
+Example:
   dikast sage card --data-dir sage2 --listen /ip4/0.0.0.0/tcp/9001
   dikast sage --join dikast://… --data-dir sage2
-
-Examples:
-  dikast sage card --data-dir sage2
 `,
     )
     .action(async (options: DaemonOptions) => {

@@ -12,7 +12,7 @@ export function registerDisqualify(parent: Command): void {
     .description("remove a participant or judge-only machine from the scoreboard, from judging and from leading")
     .argument("<participant>", "their name, their username, or the end of their id")
     .option("--reason <text>", "the reason, for the audit log", "")
-    .option("--undo", "take it back")
+    .option("--undo", "undo the disqualification")
     .action(async (named: string, options: SharedOptions & { readonly reason: string; readonly undo?: true }) => {
       const { id: node, name } = await participant(options, named);
       const out = options.undo !== true;
