@@ -40,7 +40,8 @@ The file extension decides the language.
 
 Programs with names such as gen, brute, slow or test are never submitted. If a problem has several others, the one
 called solution, sol, main, or after the problem is submitted; if that does not decide, none is. The hook also skips
-content that was already submitted, commits from before the start, and those with [skip dikast] in the message.
+content that was already submitted, unchanged starter code, merges, rebases, commits from before the start, and those with
+[skip dikast] in the message.
 
 While your node is off, commits wait, and it sends them when it starts. The hook logs to .git/${LOG_FILE}.
 `,

@@ -42,6 +42,22 @@ export class GitRepository {
     return path.resolve(this.top, (await this.#text("rev-parse", "--git-dir")).trim());
   }
 
+  /** True if `core.hooksPath` names a folder that other repositories may use too. */
+  async sharesHooks(): Promise<boolean> {
+    const isSet = (await this.#text("config", "--default", "", "--get", "core.hooksPath")).trim() !== "";
+    return isSet && !(await this.hooksDirectory()).startsWith(this.top + path.sep);
+  }
+
+  /** Git runs the hook for every commit that a rebase replays. */
+  async isRebasing(): Promise<boolean> {
+    return await exists(path.join(await this.gitDirectory(), "rebase-merge"));
+  }
+
+  async isSameContent(commit: string, file: string, other: string): Promise<boolean> {
+    const [first, second] = (await this.#text("rev-parse", `${commit}:${file}`, `${commit}:${other}`)).split("\n");
+    return first === second;
+  }
+
   async head(): Promise<string> {
     return (await this.#text("rev-parse", "HEAD")).trim();
   }
@@ -61,9 +77,9 @@ export class GitRepository {
     return await this.#text("log", "-1", "--format=%B", commit);
   }
 
-  /** Files that the commit adds or changes, relative to the working tree's top. */
-  async changedFiles(commit: string): Promise<readonly string[]> {
-    const options = ["--root", "--no-commit-id", "--name-only", "-r", "-z", "--no-renames", "--diff-filter=AM"];
+  /** Files that the commit adds (A) or modifies (M), relative to the working tree's top. */
+  async changedFiles(commit: string, kinds: "AM" | "M" = "AM"): Promise<readonly string[]> {
+    const options = ["--root", "--no-commit-id", "--name-only", "-r", "-z", "--no-renames", `--diff-filter=${kinds}`];
     const names = await this.#text("diff-tree", ...options, commit);
     return names.split("\0").filter((name) => name !== "");
   }

@@ -4,6 +4,8 @@ import path from "node:path";
 import process from "node:process";
 import { CommandError } from "../support/output.ts";
 import type { GitRepository } from "./git.ts";
+import { setContest } from "./run.ts";
+import { STATE_FILE } from "./state.ts";
 import { replaceFile } from "../../src/files/index.ts";
 
 export const HOOK_NAME = "post-commit";
@@ -17,7 +19,12 @@ export type RunArguments = readonly string[];
 export async function installHook(repository: GitRepository, args: RunArguments): Promise<string> {
   const directory = await repository.hooksDirectory();
   const file = path.join(directory, HOOK_NAME);
-  const line = commandLine(args);
+  // A shared hook would submit an `a.py` from any project. Only `hook install` leads to the state file.
+  const guard = `[ -e "$(git rev-parse --git-dir)/${STATE_FILE.name}" ] && `;
+  const isShared = await repository.sharesHooks();
+  // The line must also work if the user has to add it to another tool's hook.
+  if (isShared) await setContest(repository, null);
+  const line = (isShared ? guard : "") + commandLine(args);
   if ((await ownerOf(file)) === "foreign") {
     throw new CommandError(
       "DIKAST_HOOK_FOREIGN",

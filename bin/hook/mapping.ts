@@ -1,5 +1,6 @@
 /** Decides from a committed file's path whether it is a solution, and for which problem. */
 import { type Language, languageOfFile } from "../../src/model/index.ts";
+import { starterLanguageOf } from "../../src/model/starter-code.ts";
 
 export interface HookProblem {
   readonly id: string;
@@ -51,6 +52,10 @@ const SOLUTION_NAMES = ["solution", "sol", "main"];
 
 export function isProgram(path: string): boolean {
   return languageOfFile(path) !== undefined && !/(?:^|\/)\./.test(path) && !DOWNLOADED.test(path);
+}
+
+export function isStarter(path: string): boolean {
+  return starterLanguageOf(path.split("/").slice(-2).join("/")) !== undefined;
 }
 
 /** Why a program is not submitted, or undefined if it is the solution. `rivals` are the problem's other programs. */

@@ -1,5 +1,6 @@
 /** The hook's requests to a contest's node. */
 import path from "node:path";
+import type { ApiClient } from "../../src/api/client/index.ts";
 import { readProgram } from "../../src/model/index.ts";
 import { type KnownContest, rootOf } from "../../src/node/config/index.ts";
 import { checked, withApi } from "../support/api.ts";
@@ -33,9 +34,28 @@ export const RUNNING_NODES: HookNode = {
       filename,
       source: Buffer.from(source).toString("base64"),
     } as const;
-    return await withApi(optionsFor(known), async (api) => checked(await api.request(command)).submission);
+    return await withApi(optionsFor(known), async (api) => {
+      // If the earlier source cannot be read in time, a repeated attempt is better than a missing one.
+      if (await repeatsLatest(api, command).catch(() => false))
+        throw new CommandError("DIKAST_EXISTS", "the same content was already submitted");
+      return checked(await api.request(command)).submission;
+    });
   },
 };
+
+/** People commit what they have just submitted by hand or in the page. That must not cost a second penalty. */
+async function repeatsLatest(
+  api: ApiClient,
+  { problem, language, source }: Record<"problem" | "language" | "source", string>,
+): Promise<boolean> {
+  const signal = AbortSignal.timeout(ANSWER_MS_MAX);
+  const { node } = await api.call("node", {}, { signal });
+  const { submissions } = await api.call("submissions", { of: node }, { signal });
+  const latest = submissions.find((each) => each.problem === problem);
+  if (latest?.language !== language || latest.refusal !== null || latest.practice) return false;
+  const { files } = await api.call("source", { submission: latest.submission }, { signal });
+  return files[0]?.text === Buffer.from(source, "base64").toString();
+}
 
 function optionsFor({ directory, contest }: KnownContest): SharedOptions {
   return { dataDir: rootOf(directory), contest };

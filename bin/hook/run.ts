@@ -9,7 +9,7 @@ import { lockSoon } from "../../src/node/store/index.ts";
 import { titleOf } from "../support/contests.ts";
 import { contestAt, obviousContest, placeOf, type Target } from "./contests.ts";
 import type { GitRepository } from "./git.ts";
-import { type HookProblem, isProgram, objectionTo, type Solution, solutionOf } from "./mapping.ts";
+import { type HookProblem, isProgram, isStarter, objectionTo, type Solution, solutionOf } from "./mapping.ts";
 import { type HookState, type Queued, setWaiting, STATE_FILE, stateIn } from "./state.ts";
 
 /** What the hook needs of the contests' nodes. Both methods throw errors with a `DIKAST_*` code. */
@@ -38,7 +38,7 @@ const LOCK_WAIT_MS = 60_000;
 const SKIP = /\[(?:skip dikast|dikast skip|no submit)\]/i;
 /** Another attempt would get the same answer. After any other error, the commit stays in the queue. */
 const REFUSED =
-  /^DIKAST_(?:NOT_STARTED|NOT_A_PARTICIPANT|DISQUALIFIED|FINALIZED|UNKNOWN_PROBLEM|LANGUAGE_NOT_ALLOWED|SOURCE_TOO_LARGE|BAD_\w+|TOO_MANY|TOO_LONG|API_MALFORMED)$/;
+  /^DIKAST_(?:EXISTS|NOT_STARTED|NOT_A_PARTICIPANT|DISQUALIFIED|FINALIZED|UNKNOWN_PROBLEM|LANGUAGE_NOT_ALLOWED|SOURCE_TOO_LARGE|BAD_\w+|TOO_MANY|TOO_LONG|API_MALFORMED)$/;
 
 interface Run {
   readonly repository: GitRepository;
@@ -125,8 +125,15 @@ async function enqueue(run: Run, commit: string, target: Target, usual: string |
   if (!(await repository.has(commit))) return skip(run, `commit ${commit.slice(0, 10)}`, "Git no longer has it");
   if (SKIP.test(await repository.message(commit)))
     return void report.skipped.push("skipped, as the commit message asks");
+  for (const file of (await repository.changedFiles(commit, "M")).filter(isStarter))
+    skip(run, file, "it is an attachment; move it into the problem's folder");
+  const isRebasing = await repository.isRebasing();
   const byContest = new Map<string, Queued>();
   for (const file of (await repository.changedFiles(commit)).filter(isProgram)) {
+    if (isRebasing) {
+      skip(run, file, "this commit is part of a rebase");
+      continue;
+    }
     const place =
       state.queue.length < QUEUE_MAX ? placeOf(repository.top, file, target, usual) : "too many commits are waiting";
     if (typeof place === "string") {
@@ -236,6 +243,10 @@ async function sendSolution(run: Run, commit: string, solution: Solution, { know
   // Up to 0.4.0, the hash had no contest.
   if ([keyIn(known.contest), keyIn("")].some((key) => state.submitted.includes(key)))
     return skip(run, file, "the same content was already submitted");
+  const attachments = await repository.filesBeside(commit, path.posix.join(file, "../attachments/starter"));
+  for (const starter of attachments.filter(isStarter))
+    if (await repository.isSameContent(commit, file, starter))
+      return skip(run, file, `it is the same as ${starter}; to submit it anyway, use \`dikast submit\``);
   const submission = await node.submit(known, solution, source);
   state.submitted = [...state.submitted, keyIn(known.contest)].slice(-SUBMITTED_MAX);
   report.submitted.push({ path: file, problem, submission, contest: known.contest, title: titleOf(known) });

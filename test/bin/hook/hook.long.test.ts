@@ -288,3 +288,32 @@ test("hook: another tool's hook, also behind core.hooksPath: it is left alone", 
   const outside = await dikast(["hook", "install", "--repository", "/", "--json"], at);
   assert.deepEqual([outside.exitCode, outside.json[0]?.["code"]], [1, "DIKAST_GIT_NO_REPOSITORY"]);
 });
+
+test("hook: starter code, copied unchanged or edited in place: it is named and not submitted", async (t) => {
+  const { node, commit, download } = await worldOf(t, "One");
+  await download("A", "One");
+  const copied = await commit({ "A/attachments/starter.py": "pass", "A/main.py": "pass" });
+  assert.match(copied.skipped.join(), /^A\/main.py was not submitted: it is the same as/);
+  assert.match((await commit({ "A/attachments/starter.py": "1" })).skipped.join(), /it is an attachment/);
+  await commit({ "A/main.py": "2" });
+  assert.deepEqual(node.sent, ["One hello A/main.py 2"]);
+});
+
+test("hook: a rebase replays an old draft: it is not submitted", async (t) => {
+  const { repository, git, node, run, commit } = await worldOf(t, "One");
+  await repository.commit({ "hello.py": "draft" });
+  await assert.rejects(repository.git("rebase", "--root", "--exec", "false"));
+  assert.match((await run(await git.head())).skipped.join(), /part of a rebase/);
+  await repository.git("rebase", "--continue");
+  await commit({ "hello.py": "new" });
+  assert.deepEqual(node.sent, ["One hello hello.py new"]);
+});
+
+test("hook: a hooks folder that all repositories share: it runs only where it was installed", async (t) => {
+  const [own, other, shared] = [await newRepository(t), await newRepository(t), await temporaryDirectory(t)];
+  for (const each of [own, other]) await each.git("config", "core.hooksPath", shared);
+  await dikast(["hook", "install", "--data-dir", path.join(shared, "data")], { cwd: own.directory });
+  for (const each of [own, other]) await each.commit({ "a.py": "1" });
+  assert.match(await readFile(path.join(own.directory, ".git/dikast-hook.log"), "utf8"), /a\.py/);
+  await assert.rejects(readFile(path.join(other.directory, ".git/dikast-hook.log")), { code: "ENOENT" });
+});
