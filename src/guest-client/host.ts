@@ -40,6 +40,8 @@ export class HostConnection {
   /** Null unless the contest limits its logins, and this device may not use the key. */
   readonly refusal: LoginRefusal | null;
   readonly #session: string;
+  /** Rejects each request that is under way. */
+  readonly #pending = new Set<(error: NodeError) => void>();
 
   private constructor(
     address: string,
@@ -118,19 +120,17 @@ export class HostConnection {
     onProgress: (progress: unknown) => void = () => {},
     signal?: AbortSignal,
   ): Promise<GuestReplyOf<N>> {
-    return await post(this.#endpoint, this.#session, name, request, onProgress, signal);
+    return await new Promise((resolve, reject) => {
+      this.#pending.add(reject);
+      void post(this.#endpoint, this.#session, name, request, onProgress, signal)
+        .then(resolve, reject)
+        .finally(() => this.#pending.delete(reject));
+    });
   }
 
   /** Calls one of the node's read operations as this guest. */
   async read(name: string, request: object, signal?: AbortSignal): Promise<unknown> {
-    return await post(
-      this.#endpoint,
-      this.#session,
-      name as "log",
-      request as { readonly from: number },
-      () => {},
-      signal,
-    );
+    return await this.ask(name as "log", request as { readonly from: number }, () => {}, signal);
   }
 
   /** Resolves when the stream ends or `signal` aborts. */
@@ -139,7 +139,12 @@ export class HostConnection {
     const stop = new AbortController();
     const unsubscribe = (): void => stop.abort();
     signal.addEventListener("abort", unsubscribe, { once: true });
-    let timer = setTimeout(unsubscribe, SILENCE_MS_MAX);
+    // A request on a connection that drops every packet would wait for minutes, although another host could answer.
+    const onSilence = (): void => {
+      stop.abort();
+      for (const reject of this.#pending) reject(new NodeError(UNREACHABLE, "the host does not answer"));
+    };
+    let timer = setTimeout(onSilence, SILENCE_MS_MAX);
     try {
       signal.throwIfAborted();
       const headers = { "x-dikast": this.#session };
@@ -151,7 +156,7 @@ export class HostConnection {
       if (!response.ok) await answerIn(response, () => {}, signal);
       for await (const line of linesOf(response, signal)) {
         clearTimeout(timer);
-        timer = setTimeout(unsubscribe, SILENCE_MS_MAX);
+        timer = setTimeout(onSilence, SILENCE_MS_MAX);
         if (line.startsWith("data: ")) onEvent(JSON.parse(line.slice(6)) as PageEvent);
       }
     } finally {

@@ -76,6 +76,10 @@ class StoredLogin implements TeamLogin {
 
   async signIn(username: string, password: string): Promise<string> {
     const saved: Saved = { address: await this.#findHost(), name: "", storage: {} };
+    // The user was told that these are saved. They are still delivered, or stay in the list with the reason why not.
+    const { nameIn } = await import("../guest-client/index.ts");
+    for (const [name, text] of Object.entries(this.#saved?.storage ?? {}))
+      if (name.startsWith(nameIn(this.#node.contest, "unlogged"))) saved.storage[name] = text;
     const guest = await this.#open(saved);
     saved.name = await guest.signIn(username, password);
     await this.#use(saved, guest);
