@@ -26,10 +26,10 @@ export function registerHelpers(program: Command): void {
     .argument("<name>", "the name that the audit log shows")
     .addOption(new Option("--for <tasks...>", "what the link allows").choices(HELPER_SCOPES).makeOptionMandatory())
     .addOption(
-      new Option("--place <place>", "whether links work only on this machine or on the network (default: as before, or network)").choices([
-        "machine",
-        "network",
-      ]),
+      new Option(
+        "--place <place>",
+        "whether links work only on this machine or on the network (default: as before, or network)",
+      ).choices(["machine", "network"]),
     )
     .addHelpText(
       "after",

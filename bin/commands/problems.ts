@@ -6,11 +6,12 @@ import { exists } from "../../src/files/index.ts";
 import { folderOf, writeSamples, writeStatement } from "../support/sample-files.ts";
 import type { ProblemText, ProblemView } from "../../src/node/runtime/index.ts";
 import type { Sample } from "../../src/api/operations/index.ts";
+import { starterLanguageOf } from "../../src/model/starter-code.ts";
 import { statementFiles } from "../../src/model/statement-files.ts";
 import { ask, checked, withApi } from "../support/api.ts";
-import { markProblemFolder } from "../support/problem-folder.ts";
+import { assertFolderIsFor, markProblemFolder } from "../support/problem-folder.ts";
 import { rootDirectory, type SharedOptions, withSharedOptions } from "../support/options.ts";
-import { CommandError, counted, print, printable, printJson, styled, table } from "../support/output.ts";
+import { CommandError, counted, print, printable, printJson, printNote, styled, table } from "../support/output.ts";
 import { printTurns, INTERACTION_LEGEND } from "./judging/tried.ts";
 import { plainStatement } from "../support/statement-text.ts";
 
@@ -25,7 +26,7 @@ export function registerProblems(program: Command): void {
       "after",
       `
 --download uses the layout of online-judge-tools, so \`oj test\` works in each problem's folder. Running it again replaces
-the statements and samples, and keeps your other files.
+the statements and samples, and keeps your other files and any starter code that you have edited.
 
 Examples:
   dikast problems --download contest
@@ -83,12 +84,18 @@ async function downloadSamples(directory: string, options: SharedOptions): Promi
     const { contest } = await api.request({ type: "node" });
     if (!problems.some(({ state }) => state === "open"))
       throw new CommandError("DIKAST_NOT_STARTED", "no problem is open yet; `dikast problems` shows their status");
+    for (const { label } of problems) assertFolderIsFor(folderOf(directory, label), contest, options);
+    let hasStarters = false;
     for (const problem of problems) {
       const { id, label, state } = problem;
       let [samples, skipped] = [0, state === "open" ? null : stateText(problem)];
       if (skipped === null) {
         const { statement } = checked(await api.request({ type: "statement", problem: id }));
-        await writeStatement(directory, label, statement.files);
+        for (const file of await writeStatement(directory, label, statement.files))
+          printNote(
+            `note: kept your ${printable(file)}; the contest's version is beside it, with the extension .new\n`,
+          );
+        hasStarters ||= statement.files.some((file) => starterLanguageOf(file.path) !== undefined);
         await markProblemFolder(folderOf(directory, label), { dataDir: rootDirectory(options), contest, problem: id });
         // An interactive problem's input and answer files are meant for the interactor, not for the solution.
         if ((await api.call("problem-page", { problem: id })).page.interactive) skipped = "interactive";
@@ -101,6 +108,8 @@ async function downloadSamples(directory: string, options: SharedOptions): Promi
           `${printable(label)}  ${skipped === null ? `statement and ${counted(samples, "sample")}` : skipped === "interactive" ? "statement only: the problem is interactive" : `skipped: ${skipped}`}`,
         );
     }
+    if (hasStarters && options.json !== true)
+      print("Starter code is in a problem's attachments/ folder. Copy it into the problem's folder to work on it.");
   });
 }
 

@@ -116,7 +116,11 @@ async function runInNode(
 ): Promise<boolean> {
   const sourceBytes = program.sources.reduce((sum, { bytes }) => sum + bytes.length, 0);
   if (stdin.length > NODE_INPUT_BYTES_MAX || sourceBytes > NODE_SOURCE_BYTES_MAX || !isUtf8(stdin)) return false;
-  const api = await runningNode(options);
+  // The node is only a shortcut here, so having several contests is no reason to fail.
+  const api = await runningNode(options).catch((error: NodeJS.ErrnoException) => {
+    if (error.code === "DIKAST_WHICH_CONTEST") return undefined;
+    throw error;
+  });
   if (api === undefined) return false;
   try {
     const input = new TextDecoder("utf-8", { ignoreBOM: true }).decode(stdin);

@@ -7,7 +7,17 @@ import type { Command } from "commander";
 import type { StressView } from "../../src/api/views/index.ts";
 import type { Language } from "../../src/model/language.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
-import { CommandError, counted, EXIT_NOT_ACCEPTED, print, printable, printJson, Progress } from "../support/output.ts";
+import {
+  CommandError,
+  counted,
+  EXIT_NOT_ACCEPTED,
+  print,
+  printable,
+  printJson,
+  printNote,
+  Progress,
+} from "../support/output.ts";
+import { withRunningFolderOptions } from "../support/problem-folder.ts";
 import { CHECKS_ARE_OFF, explanationText } from "./judging/explanation.ts";
 import { languageOption, positiveNumber, readProgramOf, withInterrupt } from "./judging/sandbox-choice.ts";
 import { findCause, type Program, type Tester, withTester } from "./judging/test-run.ts";
@@ -39,7 +49,7 @@ The generator gets a seed as its first argument and prints an input. The brute f
     .requiredOption("--generator <file>", "a program that prints a small random input")
     .option(
       "-p, --problem <problem>",
-      "use this problem's checker and limits: its letter or short name, or a package's folder",
+      "use this problem's checker and limits: its letter or short name, or a package's folder (default: that of a downloaded folder)",
     )
     .option("--cases <count>", "stop after this many cases", (text) => Math.ceil(positiveNumber(text)), 10_000)
     .option("--seed <number>", "the first seed", (text) => Math.ceil(positiveNumber(text)), 1)
@@ -56,7 +66,13 @@ Examples:
   dikast stress solution.cpp --brute slow.py --generator gen.py --problem A
 `,
     )
-    .action(async (file: string, more: string[], options: StressOptions) => {
+    .action(async (file: string, more: string[], given: StressOptions) => {
+      const filled = withRunningFolderOptions(given, file);
+      if (filled === undefined && given.problem === undefined)
+        printNote(
+          "note: this folder's contest is not running, so its problem's checker, grader and limits are not used\n",
+        );
+      const options = filled ?? given;
       const programs = {
         solution: await readProgramOf([file, ...more], options.language),
         brute: await readProgramOf([options.brute], undefined),

@@ -3,7 +3,7 @@ import type { Command } from "commander";
 import { formatMs } from "../../src/model/format.ts";
 import type { Status, SubmissionView } from "../../sessions/index.ts";
 import type { NodeInfo } from "../../src/api/operations/index.ts";
-import { checked, withReading } from "../support/api.ts";
+import { checked, withContestOf, withReading } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { byPrefix } from "../support/admin-commands.ts";
 import { print, printJson, table, verdictText } from "../support/output.ts";
@@ -26,7 +26,7 @@ Examples:
 `,
     )
     .action(async (prefix: string | undefined, options: SharedOptions) => {
-      await withReading(options, async (api) => {
+      await withReading(await withContestOf(prefix, options), async (api) => {
         const info = await api.request({ type: "node" });
         const asked = checked(await api.request({ type: "submissions", of: info.node, countMax: SHOWN_MAX }));
         const all = asked.submissions.toReversed();

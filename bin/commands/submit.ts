@@ -24,6 +24,9 @@ import { phaseText, verdictLines, withDetail } from "../support/submissions.ts";
 import { SOURCE_BYTES_MAX } from "../../src/model/messages/evaluation.ts";
 import { mayBeAnswers, packAnswers } from "../support/answer-files.ts";
 
+/** People who see nothing for this long press Ctrl-C and submit again, which costs a second attempt. */
+const SLOW_MS = 5_000;
+
 interface SubmitOptions extends SharedOptions {
   readonly problem?: string;
   readonly language?: string;
@@ -81,7 +84,8 @@ Examples:
           source: Buffer.from(source).toString("base64"),
         })) as [FileOfCommand, ...FileOfCommand[]];
         const submit = { type: "submit", problem, language, ...main, companions } as const;
-        const { submission } = checked(await api.request(submit));
+        const slow = setTimeout(() => printNote("no answer yet; still trying, so do not submit it again\n"), SLOW_MS);
+        const { submission } = checked(await api.request(submit).finally(() => clearTimeout(slow)));
         if (options.json === true) printJson({ type: "submitted", submission, contest, contestName, problem: to?.id });
         else print(`submitted ${submission}\n${printable(`to ${contestName}, problem ${to?.label}: ${to?.name}`)}`);
         if (options.watch === true) await watch(api, submission, options.json === true);
@@ -131,12 +135,9 @@ async function watch(api: ApiClient, submission: Hash, json: boolean): Promise<v
   });
   let last: SubmissionView | undefined;
   let shown = "";
-  for await (const body of api.stream({ type: "watch", submission })) {
-    last = checked(body).submission;
-    if (json) {
-      printJson({ type: "submission", submission: last });
-      continue;
-    }
+  const show = (view: SubmissionView): void => {
+    last = view;
+    if (json) return printJson({ type: "submission", submission: last });
     // The text also changes within a phase, when the submission has to wait for machines.
     if (phaseText(last) !== shown) {
       progress.clear();
@@ -144,6 +145,19 @@ async function watch(api: ApiClient, submission: Hash, json: boolean): Promise<v
       if (last.phase !== "settled") print(shown);
     }
     if (last.progress !== null) progress.show(`test ${last.progress.done} of ${last.progress.total}`);
+  };
+  // A lost connection causes no event, so the stream does not say that the submission has begun to wait.
+  const checkWait = async (): Promise<void> => {
+    const before = last;
+    if (before?.phase !== "queued") return;
+    const view = checked(await api.request({ type: "submission", submission })).submission;
+    if (last === before && view.phase === "queued" && view.waits !== before.waits) show(view);
+  };
+  const timer = setInterval(() => void checkWait().catch(() => undefined), SLOW_MS);
+  try {
+    for await (const body of api.stream({ type: "watch", submission })) show(checked(body).submission);
+  } finally {
+    clearInterval(timer);
   }
   progress.clear();
   if (last === undefined) throw new CommandError("DIKAST_API_CLOSED", "the node stopped before the verdict arrived");

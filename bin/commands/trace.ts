@@ -2,14 +2,25 @@
 import type { Command } from "commander";
 import type { Trace, TraceSpan } from "../../src/api/operations/index.ts";
 import { formatMs } from "../../src/model/format.ts";
-import { checked, withApi } from "../support/api.ts";
+import { checked, withApi, withContestOf } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { byPrefix } from "../support/admin-commands.ts";
-import { counted, print, printable, printJson, shortId, styled, table, verdictText } from "../support/output.ts";
+import {
+  counted,
+  print,
+  printable,
+  printJson,
+  printNote,
+  shortId,
+  styled,
+  table,
+  verdictText,
+} from "../support/output.ts";
 import { phaseText } from "../support/submissions.ts";
 import { choiceText } from "../support/choice-text.ts";
 
 const SEARCHED_MAX = 10_000;
+const NONE = "there are no submissions yet";
 
 /** What the node is doing during each span. */
 const WORDS: Readonly<Record<TraceSpan["name"], string>> = {
@@ -25,7 +36,10 @@ const WORDS: Readonly<Record<TraceSpan["name"], string>> = {
 export function registerTrace(program: Command): void {
   withSharedOptions(program.command("trace"))
     .description("show a submission's timeline across the network")
-    .argument("[submission]", "the submission's id, or a prefix of it (default: the latest submission)")
+    .argument(
+      "[submission]",
+      "the submission's id, or a prefix of it (default: your latest, or else the contest's latest)",
+    )
     .addHelpText(
       "after",
       `
@@ -38,10 +52,11 @@ Examples:
 `,
     )
     .action(async (prefix: string | undefined, options: SharedOptions) => {
-      await withApi(options, async (api) => {
+      await withApi(await withContestOf(prefix, options), async (api) => {
         const { submissions } = checked(await api.request({ type: "submissions", of: null, countMax: SEARCHED_MAX }));
-        const [last] = submissions;
-        if (last === undefined) return print("there are no submissions yet");
+        const { node } = await api.request({ type: "node" });
+        const last = submissions.find(({ submitter }) => submitter === node) ?? submissions[0];
+        if (last === undefined) return options.json === true ? printNote(`${NONE}\n`) : print(NONE);
         const { submission } =
           prefix === undefined ? last : byPrefix(submissions, (each) => each.submission, prefix, "submission");
         const { trace } = await api.call("trace", { submission });
@@ -74,7 +89,8 @@ function textOf({ submission, spans, silent, choices = [] }: Trace): string {
   const lines = [submission.submission, `${problem}, ${language}: ${outcome}, ${formatMs(whole)} total`, ""];
   lines.push(table([header, ...rows], [0, 1]));
   if (choices.length > 0) lines.push("");
-  for (const { cluster, ...choice } of choices) lines.push(`cluster ${cluster} was ${choiceText(cluster, choice)}`);
+  for (const { cluster, ...choice } of choices)
+    lines.push(`assigned to cluster ${cluster}, which was ${choiceText(cluster, choice)}`);
   if (silent.length > 0) {
     const names = silent.map(shortId).join(", ");
     lines.push("", `${counted(silent.length, "node", "nodes")} took part but did not report: ${names}`);

@@ -14,6 +14,9 @@ import { dataDirectory, rootDirectory, runningDirectory, settingsOf, type Shared
 import { CommandError, printNote } from "./output.ts";
 import { ensureOwnNode } from "./own-node.ts";
 
+/** More submissions than one team makes. */
+const SEARCHED_MAX = 10_000;
+
 type Use<T> = (api: ApiClient) => Promise<T>;
 
 export async function withApi<T>(options: SharedOptions, use: Use<T>): Promise<T> {
@@ -49,6 +52,21 @@ export async function withReading<T>(
   const { whileReading } = await import("../../src/host/reading.ts");
   const settings = await settingsOf({ dataDir: rootDirectory(options) });
   return await whileReading(known, settings, async () => await withApiAt(directory, use), onDamage);
+}
+
+/** A submission's id also tells which of several running contests is meant. */
+export async function withContestOf(prefix: string | undefined, options: SharedOptions): Promise<SharedOptions> {
+  if (prefix === undefined || options.contest !== undefined) return options;
+  const running = contestsIn(rootDirectory(options)).filter(({ isRunning }) => isRunning);
+  if (running.length < 2) return options;
+  const hasIt: Use<boolean> = async (api) => {
+    const { node } = await api.request({ type: "node" });
+    const { submissions } = checked(await api.request({ type: "submissions", of: node, countMax: SEARCHED_MAX }));
+    return submissions.some(({ submission }) => submission.startsWith(prefix));
+  };
+  const found = await Promise.all(running.map(({ directory }) => withApiAt(directory, hasIt).catch(() => false)));
+  const [only, other] = running.filter((_, index) => found[index]);
+  return only === undefined || other !== undefined ? options : { ...options, contest: only.contest };
 }
 
 async function withApiAt<T>(directory: string, use: Use<T>): Promise<T> {

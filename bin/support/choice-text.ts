@@ -4,7 +4,6 @@ import { formatMs } from "../../src/model/format.ts";
 
 export function choiceText(cluster: number, { home, loadMs, homeLoadMs }: Choice): string {
   const load = loadMs === 0 ? "idle" : `${formatMs(loadMs)} of work`;
-  const lot =
-    cluster === home ? "also the lot's choice" : `the lot's cluster ${home} had ${formatMs(homeLoadMs)} of work`;
-  return `least loaded: ${load}; ${lot}`;
+  const drawn = cluster === home ? "" : `; cluster ${home}, drawn at random, had ${formatMs(homeLoadMs)} of work`;
+  return `least loaded: ${load}${drawn}`;
 }

@@ -5,6 +5,7 @@ import type { SageNotice } from "../../sage/index.ts";
 import { formatDuration } from "../../src/model/format.ts";
 import { clockWarningText } from "./clock-warning.ts";
 import { counted, printable, shortId, styled, verdictText } from "./output.ts";
+import { refusalText } from "./refusal-text.ts";
 import { choiceText } from "./choice-text.ts";
 
 export interface NoticeNames {
@@ -64,7 +65,7 @@ export function noticeLine(notice: Notice | SageNotice | DiskNotice, names: Noti
     case "submission-accepted":
       return `${name(notice.submitter)} submitted ${names.problem(notice.problem)} (${notice.submission.slice(0, 8)})`;
     case "submission-refused":
-      return styled("red", `submission ${notice.submission.slice(0, 8)} refused: ${notice.code}`);
+      return styled("red", `submission ${notice.submission.slice(0, 8)} refused: ${refusalText(notice.code)}`);
     case "submission-waits":
       return styled("yellow", `submission ${notice.submission.slice(0, 8)} is waiting: ${notice.reason}`);
     case "assigned":

@@ -3,8 +3,8 @@ import { mkdir } from "node:fs/promises";
 import path from "node:path";
 import * as v from "valibot";
 import { stateFile } from "../../src/files/index.ts";
-import { contestsIn } from "../../src/node/config/index.ts";
-import { contestNamed } from "./contests.ts";
+import { contestsIn, hasLeft, isFinished } from "../../src/node/config/index.ts";
+import { contestNamed, titleOf } from "./contests.ts";
 import { rootDirectory, type SharedOptions } from "./options.ts";
 import { CommandError, EXIT_USAGE } from "./output.ts";
 
@@ -21,12 +21,24 @@ export function markerIn(folder: string): Marker | undefined {
   return FILE.read(folder);
 }
 
+/** Otherwise the solutions in it would go to the wrong contest. @throws CommandError if another one still uses it */
+export function assertFolderIsFor(folder: string, contest: string, options: SharedOptions): void {
+  const marked = markerIn(folder)?.contest ?? contest;
+  const other = contestsIn(rootDirectory(options)).find((each) => each.contest === marked);
+  if (marked === contest || other === undefined || isFinished(other.directory) || hasLeft(other.directory)) return;
+  throw new CommandError(
+    "DIKAST_FILE_EXISTS",
+    `${folder} belongs to ${titleOf(other)}, which is not over; download this contest into another folder`,
+  );
+}
+
 /** Fills in what the folder of `file` knows. Given options win. @throws CommandError if they name another contest */
 export function withFolderOptions<Options extends SharedOptions & { readonly problem?: string }>(
   options: Options,
   file: string,
 ): Options {
-  const marker = markerIn(path.dirname(path.resolve(file)));
+  const folder = path.dirname(path.resolve(file));
+  const marker = markerIn(path.basename(folder) === "attachments" ? path.dirname(folder) : folder);
   if (marker === undefined) return options;
   // The data directory may have moved, or the folder may come from a teammate.
   const isHere = contestsIn(rootDirectory(options)).some(({ contest }) => contest === marker.contest);
@@ -40,4 +52,15 @@ export function withFolderOptions<Options extends SharedOptions & { readonly pro
     "this folder belongs to another contest; name the problem with --problem",
     EXIT_USAGE,
   );
+}
+
+/** For commands that also work without a node. Undefined if the folder's contest is not running. */
+export function withRunningFolderOptions<Options extends SharedOptions>(
+  options: Options,
+  file: string,
+): Options | undefined {
+  const filled = withFolderOptions(options, file);
+  if (filled.contest === options.contest) return filled;
+  const known = contestsIn(rootDirectory(filled)).find(({ contest }) => contest === filled.contest);
+  return known?.isRunning === true ? filled : undefined;
 }

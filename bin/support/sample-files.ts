@@ -1,6 +1,8 @@
 /** Statements and samples as files, in the layout that `oj test` of online-judge-tools reads. */
-import { mkdir, writeFile } from "node:fs/promises";
+import { mkdir, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
+import { ifMissing } from "../../src/files/index.ts";
+import { languageOfFile } from "../../src/model/index.ts";
 import { statementFiles } from "../../src/model/statement-files.ts";
 import { plainStatement } from "./statement-text.ts";
 
@@ -38,8 +40,17 @@ export async function writeSamples(directory: string, label: string, files: read
 
 const asText = (source: string): string => source.replace(/\.tex$/, ".txt");
 
-/** Writes the statement in every language, with its images, to `LABEL/statement/`, and `LABEL/attachments/`. */
-export async function writeStatement(directory: string, label: string, files: readonly PackageFile[]): Promise<void> {
+/**
+ * Writes the statement in every language, with its images, to `LABEL/statement/`, and `LABEL/attachments/`. People
+ * write their solution into the starter code, so a program that differs is kept, and the jury's becomes `NAME.new`.
+ * Returns the programs that were kept.
+ */
+export async function writeStatement(
+  directory: string,
+  label: string,
+  files: readonly PackageFile[],
+): Promise<readonly string[]> {
+  const kept: string[] = [];
   const statements = new Set(statementFiles(files.map((file) => file.path)).map((file) => file.path));
   for (const file of files) {
     const [first = "", ...rest] = file.path.split("/").filter((part) => part !== ".." && !part.includes("\\"));
@@ -48,11 +59,15 @@ export async function writeStatement(directory: string, label: string, files: re
     const name = rest.length === 0 ? [first] : rest;
     const target = path.join(folderOf(directory, label), isStatement ? "statement" : first, ...name);
     await mkdir(path.dirname(target), { recursive: true });
-    await writeFile(target, file.bytes, "base64");
+    const existing = languageOfFile(target) && (await readFile(target, "base64").catch(ifMissing(undefined)));
+    const differs = existing !== undefined && existing !== file.bytes;
+    if (differs) kept.push(target);
+    await writeFile(differs ? `${target}.new` : target, file.bytes, "base64");
     // Few contestants have LaTeX, or the style files that a statement needs.
     if (statements.has(file.path) && !files.some((other) => other.path === asText(file.path)))
       await writeFile(asText(target), `${plainStatement(Buffer.from(file.bytes, "base64").toString(), "tex")}\n`);
   }
+  return kept;
 }
 
 /** The label comes from the organizer, so it must not be able to name another folder. */

@@ -6,6 +6,7 @@ import type { ApiClient } from "../../src/api/client/index.ts";
 import type { NodeInfo } from "../../src/api/operations/index.ts";
 import { checked } from "./api.ts";
 import { counted, printable, verdictText } from "./output.ts";
+import { refusalText } from "./refusal-text.ts";
 
 /** Test results and compiler output arrive from an evaluator just after the verdict, unless it has gone offline. */
 const DETAIL_TIMEOUT_MS = 2_000;
@@ -47,7 +48,7 @@ export function phaseText(view: SubmissionView): string {
   if (view.place !== undefined && !view.practice) return `in queue, number ${view.place}`;
   switch (view.phase) {
     case "queued":
-      return view.refusal === null ? "sending" : `sending (refused: ${printable(view.refusal)})`;
+      return view.refusal === null ? "sending" : `not delivered (refused: ${refusalText(view.refusal)})`;
     case "accepted":
       return view.practice ? "in queue as practice; your time is over, so it does not count" : "in queue";
     case "assigned":

@@ -36,7 +36,8 @@ export const MEANINGS: Readonly<Record<string, string>> = {
   BAD_SOURCE: "A source file is empty, binary or in an unknown language.",
   BEING_JUDGED: "The submission is being judged, so it cannot be disputed now.",
   CANCELLED: "The user cancelled the command.",
-  CANNOT_SETTLE: "There is nothing of that kind to settle, or the contest was created by a version of dikast that cannot settle it.",
+  CANNOT_SETTLE:
+    "There is nothing of that kind to settle, or the contest was created by a version of dikast that cannot settle it.",
   CARD_FILE: "The sage's card file is damaged.",
   CONTESTANT: "The node is a contestant's, so it cannot take this role.",
   DAMAGED: "Stored data is damaged. The message names the file, and says how to continue.",
@@ -152,7 +153,7 @@ export const MEANINGS: Readonly<Record<string, string>> = {
   NO_LANGUAGE: "The sandbox does not support this language.",
   NO_LOG: "The data directory has no log yet.",
   NO_PACKAGE: "No problem package was found.",
-  NO_PROBLEM: "The problem's folder does not exist.",
+  NO_PROBLEM: "The problem's folder does not exist, or its contest is not running.",
   NO_REASON: "An override needs a reason.",
   NO_SAGE: "No organizer's machine answers, or this node is not one.",
   STRESS_FAILED: "A stress test cannot run: the problem is interactive, or the generator or the brute force fails.",

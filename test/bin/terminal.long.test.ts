@@ -1,6 +1,7 @@
 /** A contest in terminals only. A team with a login and one without run the same commands and see the same. */
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
+import { readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
@@ -199,4 +200,75 @@ test("terminal: the README's steps print no warning, and a redirected command ge
   jury.node.process.kill();
   const { stdout, stderr } = await jury.node.ended;
   assert.doesNotMatch(JSON.stringify(stdout + stderr), /\\u001b|\\r/);
+});
+
+test("terminal: two contests, a login and a lost connection", async (t) => {
+  const [jury, bo] = await peopleOf(t, "jury", "Bo");
+  const files = { "roster.csv": ROSTER, "sum/attachments/starter.py": "pass\n" };
+  for (const [name, ...options] of [
+    ["Open", "--name", "Solo"],
+    ["Club", "--role", "observer", "--json"],
+  ]) {
+    const folder = await contestFolder(path.join(jury.folder, name), name, "evaluators: organizers\n", files);
+    jury.node = jury.spawn(["host", "--contest", folder, "--lead", "1", "--guests", "127.0.0.1:0"]);
+    bo.node = bo.spawn(["join", (await jury.sees(/dikast:\/\/\S+/))[0], ...options]);
+    await bo.sees(/registered for|"ready"/);
+    await jury.run("contest", "start", "--contest", name);
+  }
+  const club = ["--contest", "Club"];
+  const login = bo.spawn(["login", "team1", ...club]);
+  login.process.stdin.end("example-password\n");
+  assert.match((await login.ended).stdout, /signed in/);
+  await until("the problem is open", async () => await bo.run("problems", "--download", bo.folder, ...club));
+  const starter = path.join(bo.folder, "A/attachments/starter.py");
+
+  await t.test("another download keeps edited starter code and the folder's contest", async () => {
+    await writeFile(starter, SOURCES.WA);
+    assert.match((await bo.try("problems", "--download", bo.folder, ...club)).stderr, /kept your .*starter.py/);
+    assert.deepEqual(
+      [await readFile(starter, "utf8"), await readFile(`${starter}.new`, "utf8")],
+      [SOURCES.WA, "pass\n"],
+    );
+    assert.match((await bo.try("problems", "--download", bo.folder, "--contest", "Open")).stderr, /belongs to "Club"/);
+  });
+
+  await t.test("join --json has each verdict once, also a frozen one, and its id needs no --contest", async () => {
+    await bo.try("submit", starter, "--watch");
+    await jury.run("contest", "freeze", ...club);
+    const [{ submission }] = (await bo.try("submit", starter, "--watch", "--json")).json;
+    await bo.sees(new RegExp(`"verdict-settled","submission":"${submission}".*"verdict":"WA"`));
+    assert.equal(bo.node.stdout().match(/"verdict-settled"/g).length, 2);
+    assert.match(await bo.run("submissions", submission.slice(0, 8)), /^WA/m);
+  });
+
+  await t.test("a commit does not repeat what was submitted by hand", async () => {
+    await bo.git("init", "-q");
+    await bo.spawn(["hook", "install", "--repository", bo.folder]).ended;
+    const said = await bo.commit({ "A/sol.py": SOURCES.WA, "A/attachments/starter.py": "pass\n" });
+    assert.match(said, /already submitted/);
+  });
+
+  await t.test(
+    "while the organizer is silent, submit --watch says why it waits",
+    { skip: process.platform === "win32" && "Windows has no SIGSTOP" },
+    async () => {
+      jury.processes[0].process.kill("SIGSTOP");
+      const watching = ["Club", "Open"].map((name) =>
+        bo.spawn(["submit", starter, "-p", "A", "-w", "--contest", name]),
+      );
+      for (const each of watching)
+        await until("the reason", async () => /^submitted[^]*^waiting: /m.test(each.stdout()));
+    },
+  );
+
+  await t.test("after a restart, the lines of the shared terminal name their contest", async () => {
+    await bo.run("stop", "--all");
+    for (const each of bo.processes) await each.ended;
+    assert.match((await bo.try("test", starter)).stderr, /"Club" is not running/);
+    jury.processes[0].process.kill("SIGCONT");
+    bo.node = bo.spawn(["join"]);
+    await bo.sees(/is running; it ends[^]*is running; it ends/);
+    await jury.try("notice", "Hello", ...club);
+    await bo.sees(/^\[Club\] announcement: Hello/m);
+  });
 });

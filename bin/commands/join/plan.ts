@@ -12,17 +12,9 @@ import type { Follow } from "../../../src/host/follow.ts";
 import { openInvite } from "../../support/invites.ts";
 import { printGuests } from "../../support/guests-address.ts";
 import { NodeConsole } from "../../support/console/index.ts";
+import { followAsJson } from "../../support/console/json.ts";
 import type { DaemonOptions } from "../../support/options.ts";
-import {
-  CommandError,
-  EXIT_USAGE,
-  print,
-  printable,
-  printJson,
-  printNoticeJson,
-  Progress,
-  styled,
-} from "../../support/output.ts";
+import { CommandError, EXIT_USAGE, print, printable, printJson, Progress, styled } from "../../support/output.ts";
 import { standbyProofIn } from "../../../src/model/recovery-key.ts";
 import { isJudgeToken } from "../../../src/model/secrecy.ts";
 
@@ -131,7 +123,7 @@ function onReady(
   follow((notice) => endIfRejected(notice, end));
   if (options.json === true) {
     printJson({ type: "ready", node: node.id, contest: node.contest, addresses: node.addresses(), page, api, guests });
-    follow(printNoticeJson);
+    followAsJson(node, served, follow);
     void reportIfUnanswered(node, (asked) => printJson({ at: Date.now(), type: "unanswered", asked }), sages);
     return;
   }

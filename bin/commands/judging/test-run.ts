@@ -7,7 +7,8 @@ import { type ApiClient, ApiError, connectApi } from "../../../src/api/client/in
 import type { ExplainRequest, TestRunProgress, TestRunResult } from "../../../src/api/views/index.ts";
 import type { Language } from "../../../src/model/index.ts";
 import type { TestRunRequest } from "../../../src/node/test-runs/index.ts";
-import { runningDirectory, type SharedOptions } from "../../support/options.ts";
+import { contestNamed, notRunningText } from "../../support/contests.ts";
+import { rootDirectory, runningDirectory, type SharedOptions } from "../../support/options.ts";
 import { CommandError } from "../../support/output.ts";
 import { type SandboxKind, withWarmSandbox } from "./sandbox-choice.ts";
 
@@ -79,6 +80,8 @@ export async function withTester<T>(
   } finally {
     api?.close();
   }
+  if (usesNode && api === undefined && place.contest !== undefined && !existsSync(problem))
+    throw new CommandError("DIKAST_NO_PROBLEM", notRunningText(contestNamed(rootDirectory(place), place.contest)));
   return await withOwnTester(program, place, signal, use);
 }
 

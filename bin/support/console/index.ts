@@ -1,10 +1,11 @@
 /** The console output of a running node: event lines and, on a terminal, the time left below them. */
+import { stripVTControlCharacters } from "node:util";
 import { formatDuration } from "../../../src/model/format.ts";
 import type { NetworkChanged, NodeNotice } from "../../../src/node/runtime/index.ts";
 import { concealmentOf } from "../hidden-board.ts";
 import { dependentsWarning } from "../network.ts";
 import { noticeLine } from "../notices.ts";
-import { print, printable, Progress, styled } from "../output.ts";
+import { otherTerminal, print, printable, Progress, styled } from "../output.ts";
 import { type ClockReading, milestones } from "./milestones.ts";
 import { NodeNames, type ConsoleNode } from "./names.ts";
 import { personalLine } from "./people.ts";
@@ -17,6 +18,9 @@ const POLL_INTERVAL_MS = 1_000;
 
 /** A machine that wakes from sleep takes a few seconds to reconnect, which is no reason for advice. */
 const TROUBLE_DELAY_MS = 6_000;
+
+/** The consoles that print to this process's own terminal. If there are several, each line names its contest. */
+const inOwnTerminal = new Set<NodeConsole>();
 
 export interface NodeConsoleOptions {
   readonly node: ConsoleNode;
@@ -45,12 +49,14 @@ export class NodeConsole {
     this.#options = options;
     this.#names = new NodeNames(options.node);
     const { node, served } = options;
+    if (served !== undefined && otherTerminal.getStore() === undefined) inOwnTerminal.add(this);
     const now = (): number => Date.now() + node.status().clock.offsetMs;
     this.#team = served && new TeamConsole(served, this.#names, now, (text) => this.say(text));
     this.#checkClock();
     const timer = setInterval(() => this.#checkClock(), POLL_INTERVAL_MS).unref();
     // The process may live on for its other contests.
     served?.stopped.addEventListener("abort", () => {
+      inOwnTerminal.delete(this);
       clearInterval(timer);
       clearTimeout(this.#troubleTimer);
       this.progress.clear();
@@ -59,7 +65,14 @@ export class NodeConsole {
 
   say(text: string): void {
     this.progress.clear();
-    print(text);
+    print(this.#named(text));
+  }
+
+  #named(text: string): string {
+    const name = inOwnTerminal.size > 1 && inOwnTerminal.has(this) ? this.#options.node.status().name : null;
+    return name === null || stripVTControlCharacters(text).startsWith(`${name} `)
+      ? text
+      : `[${printable(name)}] ${text}`;
   }
 
   onNotice(notice: NodeNotice): void {
@@ -104,8 +117,9 @@ export class NodeConsole {
     for (const line of milestones(this.#last, reading)) this.say(line);
     this.#last = reading;
     const { phase, endsAt, startsAt, paused } = status;
-    if (phase === "running" && endsAt !== null && !paused) this.progress.show(`${formatDuration(endsAt - now)} left`);
+    if (phase === "running" && endsAt !== null && !paused)
+      this.progress.show(this.#named(`${formatDuration(endsAt - now)} left`));
     else if (phase === "waiting" && startsAt !== null && startsAt > now)
-      this.progress.show(`starts in ${formatDuration(startsAt - now)}`);
+      this.progress.show(this.#named(`starts in ${formatDuration(startsAt - now)}`));
   }
 }

@@ -7,25 +7,29 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import type { QuestionView, Status, SubmissionView } from "../../../sessions/index.ts";
 import type { PageEvent } from "../../../src/api/operations/index.ts";
 import type { Served } from "../../../src/host/contest-run.ts";
+import { refusalText } from "../refusal-text.ts";
 import { printable, styled } from "../output.ts";
 import type { NodeNames } from "./names.ts";
 import { answerLine, deadLetterLine, queuedLine, sentLine, verdictLine } from "./people.ts";
 
 export type TeamSource = Pick<Served, "service" | "teamLogin" | "stopped">;
 
+/** `view` is the submission that the line is about, if any. */
+type Say = (text: string, view?: SubmissionView) => void;
+
 export class TeamConsole {
   /** With the team's own window and extra time. Undefined until a host has answered. */
   status: Status | undefined;
   readonly #source: TeamSource;
   readonly #names: NodeNames;
-  readonly #say: (text: string) => void;
+  readonly #say: Say;
   /** The last line about each submission, question and answer. */
   readonly #printed = new Map<string, string>();
   /** What happened before the node started or the team signed in is not printed. By the contest's clock. */
   #since = 0;
   #stop: (() => void) | undefined;
 
-  constructor(source: TeamSource, names: NodeNames, now: () => number, say: (text: string) => void) {
+  constructor(source: TeamSource, names: NodeNames, now: () => number, say: Say) {
     [this.#source, this.#names, this.#say] = [source, names, say];
     const onEvent = AsyncLocalStorage.bind((event: PageEvent) => void this.#onEvent(event).catch(() => undefined));
     const follow = (): void => {
@@ -62,11 +66,11 @@ export class TeamConsole {
 
   #onSubmission(view: SubmissionView): void {
     const { submission, problem, phase, verdict, refusal, receivedAt, settledAt, sentAt } = view;
-    const report = (line: string): void => this.#report(submission, settledAt ?? receivedAt ?? sentAt ?? 0, line);
+    const report = (line: string): void => this.#report(submission, settledAt ?? receivedAt ?? sentAt ?? 0, line, view);
     if (phase === "dead-letter") report(deadLetterLine(this.#names, problem));
     else if (verdict !== null) report(verdictLine(this.#names, { submission, problem, verdict }));
     else if (refusal !== null)
-      report(styled("red", `submission ${submission.slice(0, 8)} refused: ${printable(refusal)}`));
+      report(styled("red", `submission ${submission.slice(0, 8)} refused: ${refusalText(refusal)}`));
     else if (view.waits !== undefined)
       report(styled("yellow", `submission ${submission.slice(0, 8)} is waiting: ${printable(view.waits)}`));
     // A list that was read before the verdict may arrive after it.
@@ -82,9 +86,9 @@ export class TeamConsole {
     }
   }
 
-  #report(key: string, at: number, line: string): void {
+  #report(key: string, at: number, line: string, view?: SubmissionView): void {
     const before = this.#printed.get(key);
     this.#printed.set(key, line);
-    if (before === undefined ? at >= this.#since : before !== line) this.#say(line);
+    if (before === undefined ? at >= this.#since : before !== line) this.#say(line, view);
   }
 }

@@ -22,8 +22,8 @@ test("scheduling: a burst is spread over the clusters, and the lot decides ties"
     [0, 1, 2, 0, 1, 2],
   );
   const [first, second] = s.assigned.map(({ cluster, choice }) => choiceText(cluster, choice));
-  assert.equal(first, "least loaded: idle; also the lot's choice");
-  assert.match(second, /^least loaded: idle; the lot's cluster \d had [\d.]+ m?s of work$/);
+  assert.equal(first, "least loaded: idle");
+  assert.match(second, /^least loaded: idle; cluster \d, drawn at random, had [\d.]+ m?s of work$/);
 });
 
 for (const options of [{ manifest: { scheduling: "lot" } }, { protocol: 4 }]) {
