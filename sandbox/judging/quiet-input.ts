@@ -2,6 +2,9 @@
  * `ignore_prompts`: Python's `input` does not print its prompt. A launcher replaces the function and then runs the
  * program unchanged, so line numbers stay the same, and it works in every sandbox. Running the launcher is part of a
  * result's cost: any change to its text changes the results of stored contests.
+ *
+ * Beginners end with `input("Press Enter")` to keep a window open. If that raises an EOFError which nothing catches,
+ * the program ends normally. A call whose result may be needed, or that comes before a `print`, keeps its error.
  */
 import type { Language } from "../../src/model/language.ts";
 import type { SourceFile } from "../sandbox.ts";
@@ -30,8 +33,20 @@ def run(launcher, name):
     main = sys.modules["__main__"]
     main.__file__ = os.path.join(os.path.dirname(launcher), name)
     with open(main.__file__, "rb") as file:
-        code = compile(file.read(), main.__file__, "exec")
-    exec(code, vars(main))
+        source = file.read()
+    try:
+        exec(compile(source, main.__file__, "exec"), vars(main))
+    except EOFError as error:
+        trace = error.__traceback__
+        while trace.tb_next and trace.tb_next.tb_frame.f_code is not input.__code__:
+            trace = trace.tb_next
+        is_own_call = trace.tb_next and trace.tb_frame.f_code.co_filename == main.__file__
+        if not (is_own_call and is_closing(*source.splitlines()[trace.tb_lineno - 1:])):
+            raise
+def is_closing(line, *later):
+    rest = b"".join(each.partition(b"#")[0].strip() for each in later)
+    target, _, called = line.partition(b"(")[0].rpartition(b"=")
+    return called.strip() == b"input" and not (rest if target else b"print" in rest)
 `;
 
 /** The first source is the one that runs. */

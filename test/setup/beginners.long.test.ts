@@ -84,6 +84,19 @@ test("beginners: errors and profiles name only the pupil's own lines", async (t)
   assert.equal(alone.problem.ignoresPrompts, true);
 });
 
+test("beginners: reading too much is an error, unless the program has finished", async (t) => {
+  const { judge } = await written(t, EXERCISES[0]);
+  for (const source of [
+    "a = input()\nb = input()\nshow(a, b)",
+    "a = input()\nprint(a + input())",
+    'a = input()\ninput("Press Enter for the result")\nprint(a)',
+    "print(8)\nraise EOFError",
+  ]) {
+    const [{ explanation }] = (await judge(source, { tests: "samples" })).reports;
+    assert.deepEqual([explanation?.cause.name, explanation?.stack[0].line], ["EOFError", 2], source);
+  }
+});
+
 test("beginners: outside a class, a prompt is wrong and is named as the cause", async (t) => {
   const { judge } = await written(t, EXERCISES[0], false);
   const source = 'print(2 * int(input("Enter a number: ")))';
