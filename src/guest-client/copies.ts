@@ -18,6 +18,12 @@ export interface Copy extends HeldCopy {
   readonly startedAt?: number | null;
 }
 
+/** Those of everyone who has used this browser, the oldest first. */
+export function allCopies(memory: GuestMemory): readonly Copy[] {
+  const stored = memory.parsed(NAME);
+  return Array.isArray(stored) ? (stored as Copy[]) : [];
+}
+
 export class Copies {
   readonly #memory: GuestMemory;
   readonly #owner: () => string;
@@ -61,8 +67,7 @@ export class Copies {
   }
 
   #all(): readonly Copy[] {
-    const stored = this.#memory.parsed(NAME);
-    return Array.isArray(stored) ? (stored as Copy[]) : [];
+    return allCopies(this.#memory);
   }
 
   #save(copies: readonly Copy[], charactersMax = CHARACTERS_MAX): void {

@@ -4,7 +4,7 @@
  */
 import type { GuestHost } from "../api/operations/guests.ts";
 import { fromBase64 } from "../model/base64.ts";
-import { Copies } from "./copies.ts";
+import { allCopies, Copies } from "./copies.ts";
 import { DRAFTS } from "./drafts.ts";
 import { ENTER_MS_MAX, HostConnection } from "./host.ts";
 import { newKey } from "./key.ts";
@@ -42,6 +42,35 @@ export async function deliverAll(
     return true;
   });
   return (await Promise.all(attempts)).includes(true);
+}
+
+/**
+ * Queues the copies that a restored host lacks, for {@link deliverAll}. In a lab, their authors have signed out and may
+ * never sit at this computer again. `signedIn` is a guest whose open page does this already. @throws NodeError
+ */
+export async function queueLost(
+  address: string,
+  memory: GuestMemory,
+  contest: string,
+  signedIn?: string,
+): Promise<void> {
+  const held = allCopies(memory).filter(
+    ({ owner, submission, startedAt }) =>
+      owner.startsWith(`${contest}/`) && owner !== `${contest}/${signedIn}` && submission !== null && startedAt == null,
+  );
+  if (held.length === 0) return;
+  const host = await HostConnection.enter(address, newKey, contest, memory.device());
+  const copies = held.map(({ submission, at }) => ({ submission, at }));
+  const { missing } = await host.ask("compare-copies", { copies }, undefined, AbortSignal.timeout(ENTER_MS_MAX));
+  for (const { owner, submission } of held) {
+    if (submission === null || !missing.includes(submission)) continue;
+    const name = nameIn(contest, `unlogged/${submission}`);
+    const content = new Copies(memory, () => owner).contentOf(submission);
+    // One that has been refused stays so.
+    if (content === null || memory.read(name) !== null) continue;
+    memory.write(name, JSON.stringify(content));
+    memory.addTo(nameIn(contest, "unlogged"), submission);
+  }
 }
 
 async function enterAny(

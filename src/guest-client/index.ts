@@ -10,6 +10,7 @@
 export { keyIn, knownKey } from "./key.ts";
 export { GuestMemory, nameIn } from "./memory.ts";
 export { type Checked, type Guest, type GuestOptions, type HostStatus, openGuest } from "./guest.ts";
-export { deliverAll } from "./courier.ts";
+export { allCopies } from "./copies.ts";
+export { deliverAll, queueLost } from "./courier.ts";
 export { type DraftChange, type Drafts, migrateDrafts } from "./drafts.ts";
 export { signOut } from "./sign-out.ts";

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { cp, mkdir, rename } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
+import { GuestMemory, signOut } from "../../src/guest-client/index.ts";
 import { keptBackupIn } from "../../src/node/config/index.ts";
 import { start as run } from "../support/command.ts";
 import { temporaryDirectory } from "../support/directories.ts";
@@ -21,7 +22,7 @@ import {
   until,
 } from "./machine.ts";
 
-async function homework(t, settings = "") {
+async function homework(t, settings = "", files = {}) {
   const machines = [];
   t.after(async () => await Promise.all(machines.map(async (machine) => await machine.kill())));
   const directory = await temporaryDirectory(t);
@@ -29,7 +30,7 @@ async function homework(t, settings = "") {
   machines.push(laptop, spare);
   const guests = `127.0.0.1:${await freePort()}`;
   const rules = `evaluators: organizers\nlanguages: [python3]\nlate_registration: true\n${settings}`;
-  const folder = await contestFolder(path.join(directory, "homework"), "Homework", rules);
+  const folder = await contestFolder(path.join(directory, "homework"), "Homework", rules, files);
   const { contest } = await laptop.start(["sage", "--contest", folder, "--guests", guests, "--lead", "0"]);
   const address = `http://${guests}`;
   const pupil = async (name, storage = newStorage()) => {
@@ -56,6 +57,7 @@ async function homework(t, settings = "") {
   return { directory, laptop, spare, contest, address, pupil, results, start };
 }
 
+const roster = (name) => ({ "roster.csv": `Name,Username,Password\n${name},${name},pear-lamp-7\n` });
 const receiptsIn = (text) => JSON.parse(text).filter(({ receipt }) => receipt !== undefined).length;
 
 async function hasReceipts(guest, storage, count) {
@@ -127,6 +129,47 @@ test("the stick is pulled out, the laptop is lost, and a page that stayed open r
   const archive = path.join(directory, "homework.dikast");
   await spare.ok("export", "--archive", archive);
   assert.equal((await run(["audit", archive]).ended).code, 0);
+});
+
+test("a lab computer returns the work of a pupil who has signed out, and leads the next class to its own contest", {
+  skip: NO_BROWSER,
+}, async (t) => {
+  const browser = await startBrowser();
+  t.after(async () => await browser.close());
+  const { directory, laptop, spare, contest, address, results, start } = await homework(t, "", roster("ada"));
+  await laptop.open(contest);
+  const file = path.join(directory, "early.dikast-backup");
+  await command(laptop, "backup", file);
+  const storage = newStorage();
+  const ada = await guestAt(address, contest, storage);
+  await ada.signIn("ada", "pear-lamp-7");
+  await ada.call("submit", programOf("AC"));
+  const before = await results(laptop, 1);
+  await hasReceipts(ada, storage, 2);
+  const memory = new GuestMemory(storage);
+  signOut(memory);
+  const left = Object.fromEntries(memory.names("dikast/").map((name) => [name, memory.read(name)]));
+  await laptop.kill();
+
+  await spare.ok("restore", file, "--continue");
+  await start(spare);
+  await until("it takes commands", async () => await command(spare, "notice", "We are back."));
+  await spare.ok("contest", "settle", "running");
+  const lab = await newPage(browser);
+  await lab.addInitScript(`if (localStorage.length === 0) Object.assign(localStorage, ${JSON.stringify(left)})`);
+  await lab.goto(`${address}/c/${contest.slice(0, 12)}/`);
+  assert.deepEqual(await results(spare, 1), before);
+
+  const folder = await contestFolder(path.join(directory, "lesson"), "Lesson", "languages: [python3]\n", roster("bo"));
+  const lesson = await spare.start(["sage", "--contest", folder, "--guests", new URL(address).host]);
+  await lab.getByLabel("Username", { exact: true }).fill("bo");
+  await lab.getByLabel("Password", { exact: true }).fill("mistyped");
+  await lab.keyboard.press("Enter");
+  await lab.getByRole("link", { name: "Other contests at this address" }).waitFor();
+  await lab.getByLabel("Password", { exact: true }).fill("pear-lamp-7");
+  await lab.getByRole("button", { name: "Sign in", exact: true }).click();
+  await lab.getByRole("button", { name: "Signed in as bo" }).waitFor();
+  assert.ok(lab.url().includes(lesson.contest.slice(0, 12)));
 });
 
 test("an older copy, after the end: receipts bring back a pupil, her window and her times", async (t) => {

@@ -1,6 +1,14 @@
 /** A guest's contests at this address, and the delivery of whatever anyone has left waiting in this browser. */
 import { signal } from "@preact/signals";
-import { deliverAll, type Guest, GuestMemory, type GuestOptions, openGuest } from "../../src/guest-client/index.ts";
+import {
+  allCopies,
+  deliverAll,
+  type Guest,
+  GuestMemory,
+  type GuestOptions,
+  openGuest,
+  queueLost,
+} from "../../src/guest-client/index.ts";
 import { answerIn } from "../../src/guest-client/transport.ts";
 import type { ListedContest } from "../../src/servers/guests/index.ts";
 import { GUEST_CONTEST, PROXY_BASE, scoped, unscoped } from "../base.ts";
@@ -12,6 +20,8 @@ const RETRY_MS = 3_000;
 /** Something may wait for good, for example for a contest that was deleted. */
 const RETRY_MS_MAX = 20_000;
 const LIST_MS_MAX = 20_000;
+/** A sign-in page gets no events, so it does not notice when a backup takes its host's place. */
+const COMPARE_EVERY_MS = 120_000;
 
 const storage: GuestOptions["storage"] = {
   getItem: (name) => localStorage.getItem(scoped(name)),
@@ -51,6 +61,16 @@ export async function deliverNow(): Promise<boolean> {
   return await deliverAll(ADDRESS, memory, (contest, signer) => contest === GUEST_CONTEST && signer === own);
 }
 
+/** Closed contests are left out, because the host would have to open each of them. */
+async function findLost(): Promise<void> {
+  const own = hasLeft.peek() ? undefined : guest.peek()?.id;
+  if (allCopies(memory).every(({ owner }) => owner === `${GUEST_CONTEST}/${own}`)) return;
+  for (const { contest, stage, hasLogins } of (await listContests()) ?? []) {
+    if (hasLogins === null || stage === "upcoming") continue;
+    await queueLost(ADDRESS, memory, contest, contest === GUEST_CONTEST ? own : undefined).catch(() => undefined);
+  }
+}
+
 /** Call once at startup. It keeps looking, because another tab may leave something behind at any time. */
 export async function keepDelivering(): Promise<void> {
   let wake: (() => void) | undefined;
@@ -60,6 +80,8 @@ export async function keepDelivering(): Promise<void> {
     pauseMs = RETRY_MS;
     wake?.();
   });
+  void findLost();
+  setInterval(() => void findLost(), COMPARE_EVERY_MS);
   for (;;) {
     pauseMs = (await deliverNow()) ? Math.min(1.2 * pauseMs, RETRY_MS_MAX) : RETRY_MS;
     const waitMs = pauseMs;

@@ -1,11 +1,14 @@
 /** The form for a login of the organizer's roster, and the link on a login card. */
 import { effect, signal, useSignal } from "@preact/signals";
 import type { Guest } from "../../src/guest-client/index.ts";
+import { contestPath } from "../../src/model/contest-path.ts";
+import { GUEST_CONTEST, urlAt } from "../base.ts";
 import { errorText } from "../error-text.ts";
 import { toast } from "../parts/announce.tsx";
 import { stored } from "../state/settings.ts";
+import { homeTexts } from "../texts/en/home.ts";
 import { loginTexts } from "../texts/en/login.ts";
-import { memory } from "./contests.ts";
+import { guestIn, listContests, memory } from "./contests.ts";
 import { registered } from "./key.tsx";
 
 /** The name under which this browser registers again at another host before the start. */
@@ -31,10 +34,24 @@ async function signIn(guest: Guest, typed: string, password: string): Promise<vo
     location.reload();
   } catch (error) {
     const { code } = error as { readonly code?: string };
+    const own = code === "DIKAST_WRONG_LOGIN" && !guest.isReset.peek() ? await signInElsewhere(typed, password) : null;
+    if (own !== null) return location.assign(urlAt(contestPath(own)));
     fault.value = code === "DIKAST_WRONG_LOGIN" ? loginTexts().wrong : errorText(error);
     isSigningIn.value = false;
     if (guest.name.peek() !== null) toast(fault.peek(), { tone: "bad" });
   }
+}
+
+/** A lab computer still shows the previous class's contest. Returns an open one in which the login works. */
+async function signInElsewhere(typed: string, password: string): Promise<string | null> {
+  const others = ((await listContests()) ?? []).filter((each) => each.contest !== GUEST_CONTEST && each.hasLogins);
+  const current = others.filter(({ stage }) => stage !== "finished");
+  // A finished contest still takes late work.
+  for (const { contest } of new Set([...current, ...others])) {
+    const other = await guestIn(contest);
+    if ((await other.signIn(typed, password).catch(() => null)) !== null) return contest;
+  }
+  return null;
 }
 
 const LOGIN = /[#&]login=([^:&]+):([^&]+)/;
@@ -109,6 +126,11 @@ export function LoginForm({ guest }: { readonly guest: Guest }) {
       <button type="submit" class="button primary" disabled={isSigningIn.value}>
         {isSigningIn.value ? words.signingIn : words.signIn}
       </button>
+      {fault.value === words.wrong && (
+        <a href={urlAt()} data-leaves>
+          {homeTexts().otherContests}
+        </a>
+      )}
     </form>
   );
 }
