@@ -8,10 +8,11 @@ import { messageOf } from "./join.tsx";
 /** Base64 adds a third, and a request may have 2 MiB. */
 const PIECE_BYTES = 1024 * 1024;
 
-async function upload(file: File): Promise<void> {
+async function upload(file: File, onProgress: (share: number) => void): Promise<void> {
   for (let at = 0; at === 0 || at < file.size; at += PIECE_BYTES) {
     const bytes = new Uint8Array(await file.slice(at, at + PIECE_BYTES).arrayBuffer());
     await call("backup-piece", { at, bytes: toBase64(bytes) });
+    onProgress((at + bytes.length) / (file.size || 1));
   }
 }
 
@@ -19,11 +20,12 @@ export function Restore() {
   const words = homeTexts();
   const isLocked = useSignal(false);
   const isBusy = useSignal(false);
+  const uploaded = useSignal(0);
   const fault = useSignal("");
   const restore = async (file: File | null, passphrase: string | null): Promise<void> => {
     [isBusy.value, fault.value] = [true, ""];
     try {
-      if (file !== null) await upload(file);
+      if (file !== null) await upload(file, (share) => (uploaded.value = share));
       await call("restore", { passphrase });
       location.reload();
     } catch (error) {
@@ -62,6 +64,7 @@ export function Restore() {
         </>
       )}
       {isBusy.value && <p role="status">{words.restoring}</p>}
+      {isBusy.value && <progress class="progress" aria-label={words.restoring} value={uploaded.value} />}
       {fault.value !== "" && (
         <p class="message tone-bad" role="alert">
           {fault.value}
