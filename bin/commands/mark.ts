@@ -1,5 +1,7 @@
 /** `dikast mark`: a teacher's marks, and what becomes of late work. */
 import { type Command, InvalidArgumentError } from "commander";
+import { plainNameOf } from "../../src/contest/roster/index.ts";
+import { nameKey } from "../../src/model/index.ts";
 import type { RequestOf } from "../../src/api/operations/index.ts";
 import { withReading } from "../support/api.ts";
 import { oneNamed } from "../support/nodes.ts";
@@ -52,7 +54,11 @@ async function mark(
   await withReading(options, async (api) => {
     if (person === undefined)
       return await api.call("late-work", { deduction: decision?.type === "late" ? decision.deduction : null });
-    const { id } = oneNamed((await api.call("roster", {})).teams, person, "contestant", "DIKAST_UNKNOWN_TEAM");
+    // The teacher's list calls "Anna (2)" Anna too, so that name must not simply mean the first one.
+    const teams = (await api.call("roster", {})).teams.map((team) =>
+      team.username !== null && plainNameOf(team.name) === nameKey(person) ? { ...team, name: person } : team,
+    );
+    const { id } = oneNamed(teams, person, "contestant", "DIKAST_UNKNOWN_TEAM");
     return await api.call("mark", { team: id, problem: problem ?? null, decision });
   });
   if (options.json === true) printJson({ type: "done" });

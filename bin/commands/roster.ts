@@ -264,7 +264,8 @@ async function writeCards(
   await withTeams(options, named, async (api, teams) => {
     const withLogin = teams.filter(({ username }) => username !== null);
     if (withLogin.length === 0) throw noLogins();
-    const address = options.address ?? (await api.call("roster", {})).addresses[0];
+    const roster = await api.call("roster", {});
+    const address = options.address ?? roster.addresses[0];
     if (address === undefined)
       throw new CommandError(
         "DIKAST_GUESTS_OFF",
@@ -272,7 +273,7 @@ async function writeCards(
       );
     const { cardsHtml } = await import("./roster/cards.ts");
     const { name } = (await api.call("status", {})).status;
-    await writeSecret(options, cardsHtml(name ?? "dikast", guestAddressOf(address), withLogin));
+    await writeSecret(options, cardsHtml(name ?? "dikast", guestAddressOf(address), withLogin, roster.teams));
   });
 }
 

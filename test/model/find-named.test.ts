@@ -38,7 +38,7 @@ test("lookup: names, usernames and ids find one team; anything else is refused w
     ["Tabel 23", /NOT_FOUND .* did you mean "Table 23"\?$/],
     ["lovelace", /NOT_FOUND .* did you mean "Zoë Lovelace"\?$/, /^Zoë Lovelace$/],
     ["table", /NOT_FOUND .* "Table 1" or "Table 23"\?$/, /AMBIGUOUS/],
-    ["Aaaa", /AMBIGUOUS "Aaaa" matches 2 teams; use an id: Table 1 \(…xxx1Aaaa\), Table 23 \(…xxx2Aaaa\)$/],
+    ["Aaaa", /AMBIGUOUS "Aaaa" matches 2 teams; use an id: Table 1 \(…xxx1Aaaa or team001\), Table 23 \(…xxx2Aaaa\)$/],
     // A team cannot catch another team's commands by taking the end of its id as a name.
     ["4444", /AMBIGUOUS/],
   ]) {

@@ -1,6 +1,7 @@
 /** Who is who in a new list, the teams that a class gives a contest, and the grade book's arithmetic. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { cardsHtml } from "../../bin/commands/roster/cards.ts";
 import { bookSheet, contestantsIn } from "../../src/contest/grades/index.ts";
 import {
   changePerson,
@@ -33,6 +34,11 @@ const LISTS = {
   "running numbers that shift": ["No,Name|1,Bo Lee|2,Cy Lee", "No,Name|1,Al Lee|2,Bo Lee|3,Cy Lee", [-1, 0, 1]],
   "an ID that was given out again": ["Name,ID|Ann Lee,S1", "Name,ID|Bo Ray,S1", [-1]],
   "leading zeros that were lost": ["Name,ID|Ann Lee,00123", "Name,ID|Anne Lee,123", [0]],
+  "namesakes whose short IDs lost their zeros": [
+    "Name,ID|Sam Elm,0041|Sam Elm,0042",
+    "Name,ID|Sam Elm,42|Sam Elm,41",
+    [1, 0],
+  ],
   "an address that siblings share": ["Name,Email|Al Lee,a@x.org|Bo Lee,a@x.org", "Name,Email|Bo Lee,a@x.org", [1]],
   "a new address": ["Name,Email|Al Lee,a@x.org", "Name,Email|Al Lee,b@x.org", [0]],
   "namesakes in two groups": ["Name,Class|Sam Elm,a|Sam Elm,b", "Name,Class|Sam Elm,b|Sam Elm,a", [1, 0]],
@@ -57,6 +63,14 @@ test("a new list: a name alone never matches in another class", async () => {
   const imported = importList(registry, createClass(registry, "9B", "class"), rows, "replace");
   assert.notEqual(imported.people[0].username, people[0].username);
   assert.match(imported.notes.join(), /namesake sam\.elm/);
+});
+
+test("login cards: namesakes' cards show their IDs, and no other column", async () => {
+  const { people } = await classWith("Name,Mark,Student ID|Sam Elm,4,41|Sam Elm,5,42|Ann Lee,3,43");
+  const teams = people.with(1, { ...people[1], name: "Sam Elm (2)" });
+  const headers = (printed) => cardsHtml("Quiz", "http://host.test", printed, teams).match(/(?<=<small>)[^<]*/g);
+  assert.deepEqual(headers(teams), ["Quiz · Student ID 41", "Quiz · Student ID 42", "Quiz"]);
+  assert.deepEqual(headers(teams.slice(0, 1)), ["Quiz · Student ID 41"]);
 });
 
 test("renaming: the list's columns follow", async () => {

@@ -2,7 +2,7 @@
 import { encodeQR } from "qr";
 import type { RosterTeam } from "../../../src/api/operations/index.ts";
 import { escapeHtml } from "../../../src/contest/export/index.ts";
-import { loginLinkOf } from "../../../src/contest/roster/index.ts";
+import { loginLinkOf, namesakeLabeler } from "../../../src/contest/roster/index.ts";
 
 const STYLE = `
 body { margin: 0; font: 10pt/1.25 system-ui, sans-serif; }
@@ -15,12 +15,14 @@ h2 { font-size: 14pt; }
 dt { margin-top: 1.5mm; font-size: 8pt; }
 dd { font-family: ui-monospace, monospace; font-weight: 600; }`;
 
-export function cardsHtml(contest: string, address: string, teams: readonly RosterTeam[]): string {
-  const cards = teams.map(({ name, category, username, password }) => {
+/** `all` is the whole roster, in which a team may have a namesake. */
+export function cardsHtml(contest: string, address: string, teams: readonly RosterTeam[], all = teams): string {
+  const labelOf = namesakeLabeler(all);
+  const cards = teams.map(({ name, category, username, password, listed }) => {
     const fields = Object.entries({ Address: address, Username: username ?? "", Password: password ?? "" });
     const list = fields.map(([label, value]) => `<dt>${label}</dt><dd>${escapeHtml(value)}</dd>`).join("");
     const code = encodeQR(loginLinkOf(address, username ?? "", password ?? ""), "svg", { ecc: "medium", border: 3 });
-    const above = escapeHtml([contest, category].filter(Boolean).join(" · "));
+    const above = escapeHtml([contest, category, labelOf({ name, listed })].filter(Boolean).join(" · "));
     return `<article><header><small>${above}</small><h2>${escapeHtml(name)}</h2></header><dl>${list}</dl>${code}</article>`;
   });
   return `<!doctype html>

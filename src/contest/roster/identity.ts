@@ -24,21 +24,50 @@ const NOT_AN_ID = /phone|tel|mobil|parent|guardian|eltern|room|raum|seat|locker|
 /** A running number shifts when someone joins. */
 const RUNNING_NUMBER = /^\d{0,2}\.?$/;
 
+const headingKey = (heading: string): string => nameKey(heading).replaceAll("_", " ");
+const isIdHeading = (key: string): boolean => ID_HEADING.test(key) && !NOT_AN_ID.test(key);
+
 /** The cells that identify a person, such as a student ID or an email address, by their heading. */
 function idsOf({ listed }: Clues): ReadonlyMap<string, string> {
   const ids = new Map<string, string>();
   for (const [index, cell] of listed?.rows.length === 1 ? (listed.rows[0]?.entries() ?? []) : []) {
-    const heading = nameKey(listed?.headings[index] ?? "").replaceAll("_", " ");
-    // A spreadsheet drops leading zeros.
-    if (ID_HEADING.test(heading) && !NOT_AN_ID.test(heading) && !RUNNING_NUMBER.test(cell))
-      ids.set(heading, nameKey(cell).replace(/^0+/, ""));
+    const heading = headingKey(listed?.headings[index] ?? "");
+    if (isIdHeading(heading) && !RUNNING_NUMBER.test(cell)) ids.set(heading, cellKey(cell));
   }
   return ids;
+}
+
+/** A spreadsheet drops leading zeros. */
+function cellKey(cell: string): string {
+  return nameKey(cell).replace(/^0+/, "");
 }
 
 /** The second Anna of a contest is called "Anna (2)". */
 export function plainNameOf(name: string): string {
   return nameKey(name).replace(/ \(\d+\)$/, "");
+}
+
+type Named = Pick<Clues, "name"> & { readonly listed?: ListedRows | null | undefined };
+
+/**
+ * Returns a function that says which namesake someone is, such as "Student ID 0042". Its text is empty for everyone
+ * else. Only IDs are used, because login cards show the text, and other columns may be private.
+ */
+export function namesakeLabeler(all: readonly Named[]): (person: Named) => string {
+  const byName = indexBy(all, ({ name }) => [plainNameOf(name)]);
+  return ({ name, listed }) => {
+    const namesakes = byName.get(plainNameOf(name)) ?? [];
+    for (const [index, cell] of namesakes.length > 1 ? (listed?.rows[0]?.entries() ?? []) : []) {
+      const heading = listed?.headings[index] ?? "";
+      if (
+        cell !== "" &&
+        isIdHeading(headingKey(heading)) &&
+        namesakes.some((each) => each.listed?.rows[0]?.[index] !== cell)
+      )
+        return `${heading} ${cell}`;
+    }
+    return "";
+  };
 }
 
 function shareAWord(one: Clues, other: Clues): boolean {
@@ -91,7 +120,7 @@ export function matchPeople<Known extends Clues, Row extends Clues>(
   // Two schools can use the same number, and a number can be given out again, so the names must have a word in common.
   pass("id", idKeys, shareAWord);
   pass("username", ({ username }) => (username ? [nameKey(username)] : []), mayBe);
-  pass("name", ({ name, listed }) => [JSON.stringify([nameKey(name), listed?.rows])], mayBe);
+  pass("name", ({ name, listed }) => [JSON.stringify([nameKey(name), listed?.rows.flat().map(cellKey)])], mayBe);
   pass("name", ({ name }) => [plainNameOf(name)], mayBe);
   pass("order", ({ name }) => [plainNameOf(name)], mayBe);
   // A name of one word has nothing left in common once it is corrected.
@@ -99,7 +128,7 @@ export function matchPeople<Known extends Clues, Row extends Clues>(
   return matches;
 }
 
-function indexBy<T extends Clues>(all: readonly T[], keysOf: (each: Clues) => readonly string[]): Map<string, T[]> {
+function indexBy<T>(all: readonly T[], keysOf: (each: T) => readonly string[]): Map<string, T[]> {
   const index = new Map<string, T[]>();
   for (const each of all) {
     for (const key of new Set(keysOf(each))) {

@@ -2,7 +2,7 @@
 import { csvFile } from "../export/csv.ts";
 import { listColumnsOf, type ListedRows, ROSTER_HEADINGS } from "./listed.ts";
 
-export { type Clues, loginKeysOf, type Match, matchPeople, plainNameOf } from "./identity.ts";
+export { type Clues, loginKeysOf, type Match, matchPeople, namesakeLabeler, plainNameOf } from "./identity.ts";
 export { boundedLists, type ListedRows, ownListOf } from "./listed.ts";
 
 export interface RosterRow {

@@ -3,7 +3,16 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import { contestsIn } from "../../../src/node/config/index.ts";
-import { contestFolder, freePort, guestAt, Machine, newStorage, programOf, until } from "../../host/machine.ts";
+import {
+  command,
+  contestFolder,
+  freePort,
+  guestAt,
+  Machine,
+  newStorage,
+  programOf,
+  until,
+} from "../../host/machine.ts";
 import { NO_BROWSER } from "../browser.ts";
 import { downloadedRows, inspect, openLaptop } from "./setup/laptop.ts";
 import { User } from "./user.ts";
@@ -62,6 +71,7 @@ test("classes in the page", { skip: NO_BROWSER }, async (t) => {
   const homework = await begin("Homework");
   const [tom, sam, otherSam] = (await machine.ask(null, "class-people", { class: "9A" })).people;
   await solve(homework, tom);
+  await assert.rejects(command(machine, "mark", "Sam Elmsworth", "--excuse"), /matches 2 contestants/);
   let lesson;
 
   await t.test("a new list keeps the cards, and a reset reaches the running homework", async () => {
@@ -128,6 +138,7 @@ test("classes in the page", { skip: NO_BROWSER }, async (t) => {
     await dialog.getByLabel("Excuse").check();
     await confirm("Save");
     await row("Nadia").getByText("excused").waitFor();
+    await row("Student ID S1005").getByText("80%").waitFor();
     await inspect(page, "marks");
     const rows = await downloadedRows(page, async () => await teacher.press("Download grades"));
     assert.deepEqual(

@@ -8,6 +8,7 @@ import {
   type ProblemGrade,
   totalOf,
 } from "../../../src/contest/grades/index.ts";
+import { namesakeLabeler } from "../../../src/contest/roster/index.ts";
 import { urlAt } from "../../base.ts";
 import { call, type ReplyOf, type RequestOf } from "../../node.ts";
 import { points } from "../../parts/quantity.ts";
@@ -18,6 +19,7 @@ import { classPath } from "../classes/state.ts";
 import { FormDialog } from "../jury/form-dialog.tsx";
 import { juryPath } from "../jury/paths.ts";
 import { useReply } from "../jury/reply.ts";
+import { teams as roster } from "../roster/state.ts";
 
 type Problem = ReplyOf<"marks">["grades"]["problems"][number];
 type Field = (name: string) => string;
@@ -38,6 +40,8 @@ export function MarksTable() {
     teams.filter(({ isErased }) => isErased !== true),
     ({ team, person }) => person ?? team,
   );
+  const labelOf = namesakeLabeler(roster.value ?? []);
+  const labels = new Map(roster.value?.map((team) => [team.id, labelOf(team)]));
   const close = (): void => setChosen(null);
   return (
     <div class="class-view classes-marks">
@@ -69,7 +73,13 @@ export function MarksTable() {
           </thead>
           <tbody>
             {rows.map((grade) => (
-              <Row key={grade.team} grade={grade} problems={problems} onChoose={setChosen} />
+              <Row
+                key={grade.team}
+                grade={grade}
+                label={labels.get(grade.team)}
+                problems={problems}
+                onChoose={setChosen}
+              />
             ))}
           </tbody>
         </table>
@@ -94,10 +104,12 @@ export function remarkOn({ source, late }: ProblemGrade): string {
 
 function Row({
   grade,
+  label,
   problems,
   onChoose,
 }: {
   readonly grade: EntrantGrade;
+  readonly label: string | undefined;
   readonly problems: readonly Problem[];
   readonly onChoose: (chosen: Chosen) => void;
 }) {
@@ -110,6 +122,7 @@ function Row({
     <tr>
       <th scope="row">
         {grade.name}
+        {label && <small>{label}</small>}
         {grade.isDisqualified && <small>{peopleTexts().flags.disqualified}</small>}
       </th>
       {problems.map((problem, index) => {

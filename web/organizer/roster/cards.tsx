@@ -1,7 +1,7 @@
 /** Prints login cards, eight to a page. */
 import { render } from "preact";
 import type { RosterTeam } from "../../../src/api/operations/index.ts";
-import { guestAddressOf, loginLinkOf } from "../../../src/contest/roster/index.ts";
+import { guestAddressOf, loginLinkOf, namesakeLabeler } from "../../../src/contest/roster/index.ts";
 import { call } from "../../node.ts";
 import { Icon } from "../../parts/icon.tsx";
 import { QrCode } from "../../parts/qr-code.tsx";
@@ -42,21 +42,28 @@ async function printCards(printed: readonly RosterTeam[]): Promise<void> {
   sheet.className = "login-cards";
   // Cards are handed out class by class.
   const sorted = printed.toSorted((a, b) => a.category.localeCompare(b.category, undefined, { numeric: true }));
+  const labelOf = namesakeLabeler(teams.peek() ?? printed);
   render(
-    sorted.map((team) => <Card key={team.id} team={team} address={address} />),
+    sorted.map((team) => <Card key={team.id} team={team} label={labelOf(team)} address={address} />),
     sheet,
   );
   addEventListener("afterprint", () => sheet.remove(), { once: true });
   print();
 }
 
-function Card({ team, address }: { readonly team: RosterTeam; readonly address: string }) {
+interface CardProps {
+  readonly team: RosterTeam;
+  readonly label: string;
+  readonly address: string;
+}
+
+function Card({ team, label, address }: CardProps) {
   const text = rosterTexts();
   const [username, password] = [team.username ?? "", team.password ?? ""];
   return (
     <article>
       <header>
-        <small>{[status.value?.name, team.category].filter(Boolean).join(" · ")}</small>
+        <small>{[status.value?.name, team.category, label].filter(Boolean).join(" · ")}</small>
         <h2>{team.name}</h2>
       </header>
       <dl>
