@@ -9,6 +9,18 @@ import type { Client, ClientFiles } from "./client-build.ts";
 import { pageHeaders } from "../http/headers.ts";
 import { typeOf } from "./page-html.ts";
 
+const HASHED_SCRIPT = /^[\w-]+-[A-Z2-7]{8}\.js$/;
+/**
+ * Stands in for a script of another version, which a page asks for if it stayed open during an upgrade. The server
+ * does this because the pages of earlier releases cannot. Each script reloads a tab only once, so there is no loop.
+ */
+const RELOAD = `if (sessionStorage.getItem(import.meta.url) === null) {
+  sessionStorage.setItem(import.meta.url, "");
+  location.reload();
+}
+throw new Error("This page is from another version of dikast.");
+`;
+
 export class Assets {
   readonly #client: Pick<Client, "files">;
   /** The files of every build that was served, because an open page may still need one. */
@@ -31,6 +43,8 @@ export class Assets {
     // A page that was opened before this server started also asks for its files.
     if (!this.#directories.has(name)) await this.files();
     const directory = this.#directories.get(name);
+    if (directory === undefined && HASHED_SCRIPT.test(name))
+      return send(response, 200, typeOf(name), RELOAD, pageHeaders());
     if (directory === undefined) throw notFound();
     const bytes = isCompressed ? await this.#compressedOf(name, directory) : await readFile(path.join(directory, name));
     send(response, 200, typeOf(name), bytes, {

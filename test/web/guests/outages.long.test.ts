@@ -5,7 +5,7 @@ import { start } from "../../support/command.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { eventually } from "../../support/eventually.ts";
 import { NO_BROWSER, startBrowser } from "../browser.ts";
-import { enter, newPage, submit } from "./actions.ts";
+import { enter, newPage, submit, write } from "./actions.ts";
 import { RIGHT, Room, WRONG } from "./room.ts";
 
 test("guests: a dispute reaches its result, and a submission without a leader says why it waits", {
@@ -76,4 +76,38 @@ test("a silent organizer: a guest keeps waiting, and `dikast join` does not blam
     60_000,
   );
   assert.doesNotMatch(joining.stdout(), /does not know/);
+});
+
+test("an upgraded host: a page whose scripts are gone reloads once, and keeps its draft", {
+  skip: NO_BROWSER,
+}, async (t) => {
+  const room = await Room.open();
+  t.after(async () => await room.close());
+  const browser = await startBrowser();
+  t.after(async () => await browser.close());
+  const ada = await newPage(browser);
+  await ada.goto(await room.serveGuests("p1"));
+  await enter(ada, "Ada");
+  await ada.getByText("The problems will appear here when the contest starts.").waitFor();
+  await room.service("sage").ask("open-contest", {});
+  await ada.getByRole("link", { name: "Sum" }).click();
+  await write(ada, "my draft");
+
+  // The script stays missing after the reload, which must not start a loop.
+  await ada.route("**/assets/board-*.js", async (route) => {
+    await route.continue({
+      url: route
+        .request()
+        .url()
+        .replace(/\w+\.js$/, "AAAAAAAA.js"),
+    });
+  });
+  let loads = 0;
+  ada.on("load", () => (loads += 1));
+  await ada.getByRole("link", { name: "Scoreboard" }).click();
+  await eventually("the page reloads", () => loads > 0, 60_000);
+  await ada.getByText("This page could not be loaded.").waitFor();
+  await ada.goBack();
+  await ada.locator(".editor-pane").getByText("my draft").waitFor();
+  assert.equal(loads, 1);
 });
