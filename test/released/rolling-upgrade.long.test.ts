@@ -69,21 +69,32 @@ async function contestOf(t, name, main) {
   const { invite } = await launch("sage", ["sage", "--contest", file("contest"), "--open-at", "3"], main);
   await Promise.all(["ada", "bob", "cleo"].map((who) => launch(who, ["join", invite, "--name", who], main)));
   await lineOf(nodes.get("ada"), "leader-elected", WAIT_MS);
+  /** Submits as Ada, and returns who signed the verdict. */
+  const judges = async () => {
+    const count = verdictsAt(nodes.get("ada")).length;
+    const { code, stderr } = await run("submit", file("hello.js"), "--problem", "A", ...at("ada"));
+    assert.equal(code, 0, stderr);
+    await eventually("a verdict", () => verdictsAt(nodes.get("ada")).length > count, WAIT_MS);
+    const { verdict, voters } = JSON.parse(verdictsAt(nodes.get("ada")).at(-1));
+    assert.equal(verdict, "AC");
+    for (const node of started) assert.doesNotMatch(node.stdout(), /"type":"(excluded|quarantined|disputed|fork)"/);
+    return voters.map((id) => ids.get(id)).toSorted((a, b) => a.localeCompare(b));
+  };
   return {
     at,
     upgrade: (who) => launch(who, who === "sage" ? ["sage"] : ["join", invite], NEXT),
     status: async (who) => (await run("status", "--json", ...at(who))).lines[0].status,
     said: (who, text) => eventually(`${who} says ${text}`, () => nodes.get(who).stdout().includes(text), WAIT_MS),
-    /** Submits as Ada, and returns who signed the verdict. */
-    async judges() {
-      const count = verdictsAt(nodes.get("ada")).length;
-      const { code, stderr } = await run("submit", file("hello.js"), "--problem", "A", ...at("ada"));
-      assert.equal(code, 0, stderr);
-      await eventually("a verdict", () => verdictsAt(nodes.get("ada")).length > count, WAIT_MS);
-      const { verdict, voters } = JSON.parse(verdictsAt(nodes.get("ada")).at(-1));
-      assert.equal(verdict, "AC");
-      for (const node of started) assert.doesNotMatch(node.stdout(), /"type":"(excluded|quarantined|disputed|fork)"/);
-      return voters.map((id) => ids.get(id)).toSorted((a, b) => a.localeCompare(b));
+    verdictCount: () => verdictsAt(nodes.get("ada")).length,
+    // While the leader takes a restarted or stalled member for dead, it gives tasks straight to the sage.
+    // So both of these submit again until the members have been asked.
+    membersJudge: () => eventually("Bob and Cleo judge", async () => (await judges()).join() === "bob,cleo", WAIT_MS),
+    async abstains(who) {
+      const hasAbstained = async () => {
+        assert.deepEqual(await judges(), ["sage"]);
+        return nodes.get(who).stdout().includes("another version of the sandbox");
+      };
+      await eventually(`${who} abstains`, hasAbstained, WAIT_MS);
     },
   };
 }
@@ -97,26 +108,25 @@ test(`rolling upgrade: from ${RELEASE}: an upgraded member abstains until all me
   // The release runs JavaScript with "quickjs-wasi", which is a development dependency for this reason.
   symlinkSync(path.join(ROOT, "node_modules"), file("old/node_modules"), "junction");
   const contest = await contestOf(t, "4", file("old", "bin", "main.ts"));
-  assert.deepEqual(await contest.judges(), ["bob", "cleo"]);
+  await contest.membersJudge();
   await contest.upgrade("cleo");
-  assert.deepEqual(await contest.judges(), ["sage"]);
-  await contest.said("cleo", "another version of the sandbox");
+  await contest.abstains("cleo");
   assert.match((await run("status", ...contest.at("cleo"))).stdout, /differs from the contest's for javascript/);
   for (const who of ["bob", "ada", "sage"]) await contest.upgrade(who);
   for (const who of ["bob", "cleo"])
     await eventually(`${who} judges again`, async () => (await contest.status(who)).upgrade.isJudging, WAIT_MS);
-  assert.deepEqual(await contest.judges(), ["bob", "cleo"]);
+  await contest.membersJudge();
 });
 
 test("rolling upgrade: from this version: the contest switches when most members have the sage's sandbox", async (t) => {
   const contest = await contestOf(t, "5", MAIN);
   await contest.upgrade("sage");
-  assert.deepEqual(await contest.judges(), ["bob", "cleo"]);
+  await contest.membersJudge();
   await contest.upgrade("cleo");
-  assert.deepEqual(await contest.judges(), ["sage"]);
+  await contest.abstains("cleo");
   await contest.upgrade("bob");
   await contest.said("ada", "switch-sandbox");
-  assert.deepEqual(await contest.judges(), ["bob", "cleo"]);
+  await contest.membersJudge();
   assert.deepEqual((await contest.status("ada")).upgrade, {
     languages: ["javascript"],
     isJudging: false,
@@ -131,7 +141,7 @@ test("rolling upgrade: from this version: the contest switches when most members
     assert.equal(exported.code, 0, exported.stderr);
     const { executed, differing } = (await run("audit", archive, "--reexecute", "all", "--json")).lines.at(-1);
     assert.equal(differing, 0);
-    return executed === 3;
+    return executed === contest.verdictCount();
   };
   await eventually("the earlier version audits the verdicts of both", isAudited, WAIT_MS);
 });
