@@ -8,9 +8,10 @@ import { setTimeout as delay } from "node:timers/promises";
 import { codec, type Hash, type NodeId } from "../../model/index.ts";
 import { type Frames, framesOf } from "../network/frames.ts";
 import type { Host } from "../network/host.ts";
-import { BUNDLE_CHUNK_BYTES, BUNDLE_READ_TIMEOUT_MS } from "../network/limits.ts";
+import { BUNDLE_CHUNK_BYTES, BUNDLE_READ_TIMEOUT_MS, BUNDLE_STREAMS_PER_PEER_MAX } from "../network/limits.ts";
 import { bestConnection, routeOf } from "../network/paths.ts";
 import { type BundleFiles, openIndex, type PartialBundle } from "./bundle-files.ts";
+import { Turns } from "./turns.ts";
 import { answer, ANSWER_BYTES_MAX, BUNDLE_PROTOCOL, CHUNKS_WANTED_MAX, hasBit, question } from "./wire.ts";
 
 /** Peers asked at the same time for one bundle. */
@@ -42,9 +43,22 @@ export interface FetchOptions {
   readonly onProgress?: (chunksDone: number, chunksTotal: number) => void;
 }
 
+/** An attempt has one stream to each peer at most. With more attempts at once, the peers would refuse streams. */
+const attempts = new WeakMap<Host, Turns>();
+
 /** Makes one attempt with the connected peers, and returns whether the bundle is complete. Fetched chunks are kept. */
 export async function fetchBundle(id: Hash, options: FetchOptions): Promise<boolean> {
+  const { files, host } = options;
+  if (await files.isComplete(id)) return true;
+  const turns = attempts.get(host) ?? new Turns(BUNDLE_STREAMS_PER_PEER_MAX);
+  attempts.set(host, turns);
+  const endTurn = await turns.take();
+  return await attempt(id, options).finally(endTurn);
+}
+
+async function attempt(id: Hash, options: FetchOptions): Promise<boolean> {
   const { files, signal } = options;
+  // Another caller may have fetched it during the wait.
   if (await files.isComplete(id)) return true;
   const known = await files.index(id);
   const found = known === undefined ? await findIndex(id, options) : undefined;

@@ -11,6 +11,7 @@ import { BUNDLE_READ_TIMEOUT_MS, BUNDLE_STREAMS_PER_PEER_MAX } from "../network/
 import { routeOf } from "../network/paths.ts";
 import type { BundleFiles, Holding } from "./bundle-files.ts";
 import { pacerOf } from "./pacing.ts";
+import { Turns } from "./turns.ts";
 import { answer, bitsOf, BUNDLE_PROTOCOL, CHUNKS_PER_ANSWER, question, QUESTION_BYTES_MAX } from "./wire.ts";
 
 /** The number of concurrent uploads, which keeps memory to a few MiB and waits short. */
@@ -50,8 +51,7 @@ class Serving {
   readonly #host: Host;
   readonly #files: BundleFiles;
   readonly #given = new Map<Hash, Given>();
-  readonly #turns: (() => void)[] = [];
-  #uploads = 0;
+  readonly #turns = new Turns(UPLOADS_MAX);
 
   constructor(host: Host, files: BundleFiles) {
     this.#host = host;
@@ -144,17 +144,7 @@ class Serving {
 
   /** Returns undefined if too many are waiting. The peer then gets an answer without chunks, and asks again. */
   async #turn(): Promise<(() => void) | undefined> {
-    if (this.#uploads >= UPLOADS_MAX) {
-      if (this.#turns.length >= UPLOADS_WAITING_MAX) return undefined;
-      const { promise, resolve } = Promise.withResolvers<void>();
-      this.#turns.push(resolve);
-      await promise;
-    } else this.#uploads += 1;
-    return () => {
-      const next = this.#turns.shift();
-      if (next === undefined) this.#uploads -= 1;
-      else next();
-    };
+    return this.#turns.waiting >= UPLOADS_WAITING_MAX ? undefined : await this.#turns.take();
   }
 }
 

@@ -88,6 +88,14 @@ test("bundles: fetched from several peers at once: complete, then served onwards
   assert.deepEqual(await contentOf(c.files, id), Buffer.from(content));
 });
 
+test("bundles: more at once than a peer allows streams: each arrives at the first attempt", async (context) => {
+  const [a, b] = await peers(context, 2);
+  const ids = await Promise.all(Array.from({ length: 26 }, () => a.files.add(streamOf(randomBytes(2_000)))));
+  const options = { host: b.network.host, files: b.files, sources: sourcesOf(b), signal: never };
+  const results = await Promise.all(ids.map((id) => fetchBundle(id, options)));
+  assert.equal(results.filter(Boolean).length, ids.length);
+});
+
 test("bundles: no peer has it: the fetch fails cleanly", async (context) => {
   const [a] = (await peers(context, 2)) as [Peer, Peer];
   const id = hashOf(new Uint8Array([9]));
