@@ -270,7 +270,7 @@ function Connection() {
           </span>
         </div>
       )}
-      {guest.value === null && isLost && ended.value === null && (
+      {guest.value === null && isLost && ended.value === null && hello.value?.state !== "helper" && (
         <div class="banner tone-slow">
           <strong>{t().frame.lost}</strong> <span>{t().frame.lostMore}</span>
         </div>

@@ -169,6 +169,11 @@ test("an official contest: one device, allowed addresses, the verdict alone and 
     for (const secret of [HIDDEN_ANSWER, "private idea", "Read the input", "Team 1", url.slice(-64)])
       assert.ok(!sent.includes(secret), secret);
     assert.match(await dikast("helpers", "add", "Printer", "--for", "printing"), /http:\/\/127\.0\.0\.1:.*#key=/);
+    // Like a machine without power, a stopped process leaves its connections open.
+    const silent = jury.getByText("The organizer's machine is not responding.");
+    node.process.kill("SIGSTOP");
+    await silent.waitFor().finally(() => node.process.kill("SIGCONT"));
+    await silent.waitFor({ state: "hidden" });
     await dikast("helpers", "revoke", "assistant 1");
     await jury.getByText("no longer valid").waitFor();
   });

@@ -1,6 +1,8 @@
 /** The page behind a helper's link. */
+import { useEffect, useState } from "preact/hooks";
 import type { HelperScope } from "../../../src/api/operations/index.ts";
 import { connection } from "../../events.ts";
+import { call } from "../../node.ts";
 import { lazy } from "../../parts/lazy.tsx";
 import { resource } from "../../resource.ts";
 import { route } from "../../router.ts";
@@ -17,7 +19,34 @@ const helperReply = resource("helper", {});
 // Revoking a link ends its stream. Only a request tells that from a machine that is off.
 connection.subscribe((state) => void (state === "lost" && helperReply.reload()));
 
+/** A machine that loses power closes no connection, so only an unanswered request shows that it is gone. */
+const PROBE_MS = 10_000;
+
 export function HelperView() {
+  const [isSilent, setSilent] = useState(false);
+  useEffect(() => {
+    const timer = setInterval(() => {
+      call("helper", {}, AbortSignal.timeout(PROBE_MS)).then(
+        () => setSilent(false),
+        () => setSilent(true),
+      );
+    }, PROBE_MS);
+    return () => clearInterval(timer);
+  }, []);
+  const words = dashboardTexts().helpers;
+  return (
+    <>
+      {(isSilent || connection.value === "lost") && helperReply.fault === null && (
+        <div class="banner tone-slow" role="alert">
+          <strong>{words.silent}</strong> <span>{words.silentMore}</span>
+        </div>
+      )}
+      <Tasks />
+    </>
+  );
+}
+
+function Tasks() {
   const helper = helperReply.value;
   if (helperReply.fault !== null)
     return (

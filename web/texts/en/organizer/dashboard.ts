@@ -284,6 +284,8 @@ export const dashboardTexts = translated("organizer/dashboard", {
     make: "Create link",
     end: "Revoke",
     code: (name: string) => `QR code of the link for ${name}`,
+    silent: "The organizer's machine is not responding.",
+    silentMore: "This page is out of date until it returns. If another machine has taken over, ask for a new link.",
     ended: "This link is no longer valid, or part of it is missing. Ask the organizers for a new one.",
   },
 });

@@ -285,6 +285,9 @@ export const dashboard: Translation<typeof dashboardTexts> = {
     make: "Crear enlace",
     end: "Revocar",
     code: (name) => `Código QR del enlace para ${name}`,
+    silent: "La máquina de la organización no responde.",
+    silentMore:
+      "Esta página no se actualizará hasta que vuelva. Si otra máquina la ha sustituido, pide un enlace nuevo.",
     ended: "Este enlace ya no es válido o está incompleto. Pide otro a la organización.",
   },
 };
