@@ -71,10 +71,15 @@ async function recover(given: string | undefined, options: DaemonOptions & { rea
   const from = options.from === undefined ? [] : nodeAddresses(options.from);
   const key = await keyText(given);
   const { recoverContest } = await import("../../src/host/takeover/from-escrow.ts");
+  const { isPublic } = await import("../../src/node/network/index.ts");
   let advice: NodeJS.Timeout | undefined;
   const onListening = ([address = ""]: readonly string[]): void => {
     const text = `waiting for a node of the contest; ask a contestant to run:\n  dikast peers --connect ${shortAddress(address)}\n`;
-    advice = setTimeout(() => printNote(text), from.length === 0 ? 0 : ADVICE_AFTER_MS);
+    const router = settings.internet === "on" ? "the router opened no port, so" : "add --internet, or";
+    const hint = isPublic(address)
+      ? ""
+      : `That address works only on this network. For contestants elsewhere, ${router}\nforward port 9000 to this machine and use --port 9000 --announce PUBLIC_IP:9000.\n`;
+    advice = setTimeout(() => printNote(text + hint), from.length === 0 ? 0 : ADVICE_AFTER_MS);
   };
   const request = { key, from, onListening, signal: AbortSignal.timeout(WAIT_MS) };
   const contest = await recoverContest(request, settings).finally(() => clearTimeout(advice));

@@ -10,6 +10,9 @@ const REMEDIES: Readonly<Record<Risk["cause"], (other: string) => string>> = {
   majority: () => "sage_majority needs most of the sages, so keep a backup of each",
   guests: (other) => `no other machine serves the guests, so start ${other} with --guests`,
   relay: (other) => `some nodes connect only through it, so make ${other} reachable for them too`,
+  address: (other) => `other networks can reach no other machine, so restart ${other} with --internet or --announce`,
+  "guests-address": (other) =>
+    `guests on other networks can reach no other host, so restart ${other} with --guests-url`,
 };
 
 export function survivalText(risk: Risk | null): string {

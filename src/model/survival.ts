@@ -11,7 +11,16 @@ export interface SageMachine {
 export interface Risk {
   /** The machine's name, or null for the one that asks. */
   readonly machine: string | null;
-  readonly cause: "alone" | "older-protocol" | "offline" | "syncing" | "majority" | "guests" | "relay";
+  readonly cause:
+    | "alone"
+    | "older-protocol"
+    | "offline"
+    | "syncing"
+    | "majority"
+    | "guests"
+    | "relay"
+    | "address"
+    | "guests-address";
   /** The machine that could take its place, or an empty string. */
   readonly other: string;
 }
@@ -25,11 +34,15 @@ export interface SurvivalFacts<Machine> {
   readonly hosts: number;
   /** Whether some nodes reach the contest only through this machine. */
   readonly isOnlyRelay: boolean;
+  /** The sage that is the only machine which nodes behind routers can dial. */
+  readonly onlyReachable?: Machine | undefined;
+  /** The sage that is the only host of guests with a public address. */
+  readonly onlyPublicHost?: Machine | undefined;
 }
 
 /** Null if any one machine can be lost. */
 export function riskOf<Machine extends SageMachine>(facts: SurvivalFacts<Machine>): Risk | null {
-  const { sages, areEnough, allowsStandbys, hosts, isOnlyRelay } = facts;
+  const { sages, areEnough, allowsStandbys, hosts, isOnlyRelay, onlyReachable, onlyPublicHost } = facts;
   const ready = sages.filter(({ state }) => state === "ready");
   const risk = (machine: Machine, cause: Risk["cause"], other?: Machine): Risk => ({
     machine: machine.isSelf ? null : machine.name,
@@ -47,11 +60,9 @@ export function riskOf<Machine extends SageMachine>(facts: SurvivalFacts<Machine
     return risk(needed, allowsStandbys ? (others.length === 0 ? "alone" : "majority") : "older-protocol");
   }
   const host = hosts === 1 ? ready.find(({ hostsGuests }) => hostsGuests) : undefined;
-  if (host !== undefined)
-    return risk(
-      host,
-      "guests",
-      ready.find((each) => each !== host),
-    );
+  const otherThan = (machine: Machine): Machine | undefined => ready.find((each) => each !== machine);
+  if (host !== undefined) return risk(host, "guests", otherThan(host));
+  if (onlyReachable !== undefined) return risk(onlyReachable, "address", otherThan(onlyReachable));
+  if (onlyPublicHost !== undefined) return risk(onlyPublicHost, "guests-address", otherThan(onlyPublicHost));
   return isOnlyRelay ? { machine: null, cause: "relay", other: ready.find(({ isSelf }) => !isSelf)?.name ?? "" } : null;
 }

@@ -157,11 +157,18 @@ export class Contest {
     return await start(args, this.#environment(machine), TIMEOUT_MS, machine.through).ended;
   }
 
-  async #start(machine: Machine, args: readonly string[], environment = {}): Promise<Node> {
+  /** Starts a node without waiting for it. */
+  launch(machine: Machine, args: readonly string[], environment = {}): Node {
     const variables = { ...this.#environment(machine), ...environment };
-    const running = start([...args, "--json", "--stop-with-input"], variables, 10 * TIMEOUT_MS, machine.through);
+    const running = start([...args, "--json"], variables, 10 * TIMEOUT_MS, machine.through);
     const node = new Node(machine, variables.DIKAST_DATA_DIR, running);
     this.#nodes.push(node);
+    return node;
+  }
+
+  async #start(machine: Machine, args: readonly string[], environment = {}): Promise<Node> {
+    const node = this.launch(machine, [...args, "--stop-with-input"], environment);
+    const { running } = node;
     const failed = running.ended.then(({ stdout, stderr }) => assert.fail(`${machine.name} ended: ${stdout}${stderr}`));
     // A sage compresses and encrypts its tests first.
     node.id = (await Promise.race([lineOf(running, "ready", 4 * TIMEOUT_MS), failed]))["node"] as string;

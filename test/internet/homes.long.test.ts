@@ -99,3 +99,17 @@ test("internet: an address changes during the contest: the node is back within 1
   await moved.command("stop");
   assert.equal((await within("the node exits", moved.running.ended, 20_000)).code, 0);
 });
+
+test("internet: a standby at home: both sages say what other networks could not reach", { skip }, async (t) => {
+  const contest = new Contest(t);
+  const { internet } = contest;
+  const sage = await contest.sage(internet.public("sage"), ["--guests"]);
+  const { invite } = await ask({ dataDir: sage.dataDir }, { type: "standby-invite" });
+  const standby = contest.launch(internet.home("standby"), ["join", invite, "--guests"]);
+  await until("the standby runs", () => standby.notices("ready").length > 0);
+  const bothSay = (cause) =>
+    all([sage, standby], async ({ dataDir }) => (await ask({ dataDir }, { type: "standbys" })).risk?.cause === cause);
+  await until("only the sage can be dialled", () => bothSay("address"));
+  await contest.join([internet.public("pub")]);
+  await until("only the sage can serve distant guests", () => bothSay("guests-address"));
+});

@@ -4,6 +4,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
+import { ask } from "../../bin/support/api.ts";
 import { Contest, missing, type Node, until } from "./contest.ts";
 import type { Machine } from "./internet.ts";
 
@@ -65,25 +66,31 @@ test("internet: the same behind the guide's nginx", { skip: missing("tinyproxy",
   await takePart(contest, sage, homes, proxy, { NODE_EXTRA_CA_CERTS: path.join(directory, "contest.pem") });
 });
 
-for (const protocol of ["UPnP", "NAT-PMP"]) {
-  test(`internet: a sage at home: opens its port by ${protocol}`, { skip: missing("miniupnpd") }, async (t) => {
-    const contest = new Contest(t);
-    const { internet } = contest;
-    const home = internet.home("sage");
-    internet.rules(
-      "sage",
-      `table inet filter {
+async function homeThatForwards(contest, protocol) {
+  const { internet } = contest;
+  const home = internet.home("sage");
+  internet.rules(
+    "sage",
+    `table inet filter {
         chain miniupnpd {}
         chain prerouting_miniupnpd {}
         chain postrouting_miniupnpd {}
         chain prerouting { type nat hook prerouting priority dstnat; jump prerouting_miniupnpd; }
       }`,
-    );
-    const isUpnp = protocol === "UPnP";
-    const settings = `ext_ifname=eth0\nlistening_ip=lan\nenable_upnp=${isUpnp ? "yes" : "no"}\nenable_natpmp=${isUpnp ? "no" : "yes"}\nuuid=00000000-0000-4000-8000-000000000000\n`;
-    const pid = path.join(contest.directory, "miniupnpd.pid");
-    internet.serve("sage-r", ["miniupnpd", "-d", "-P", pid, "-f", file(contest, "miniupnpd.conf", settings)]);
-    await until("the router listens", () => internet.isListening("sage-r", isUpnp ? 1900 : 5351), 20_000);
+  );
+  const isUpnp = protocol === "UPnP";
+  const settings = `ext_ifname=eth0\nlistening_ip=lan\nenable_upnp=${isUpnp ? "yes" : "no"}\nenable_natpmp=${isUpnp ? "no" : "yes"}\nuuid=00000000-0000-4000-8000-000000000000\n`;
+  const pid = path.join(contest.directory, "miniupnpd.pid");
+  internet.serve("sage-r", ["miniupnpd", "-d", "-P", pid, "-f", file(contest, "miniupnpd.conf", settings)]);
+  await until("the router listens", () => internet.isListening("sage-r", isUpnp ? 1900 : 5351), 20_000);
+  return home;
+}
+
+for (const protocol of ["UPnP", "NAT-PMP"]) {
+  test(`internet: a sage at home: opens its port by ${protocol}`, { skip: missing("miniupnpd") }, async (t) => {
+    const contest = new Contest(t);
+    const { internet } = contest;
+    const home = await homeThatForwards(contest, protocol);
     const sage = await contest.sage(home, ["--internet"]);
     assert.match(JSON.stringify(sage.notices("ready")), new RegExp(`forwards ${home.ip}:\\d+ .*${protocol}`));
     // They can punch a hole only if the STUN port is forwarded as well.
@@ -91,6 +98,37 @@ for (const protocol of ["UPnP", "NAT-PMP"]) {
     await until("the two homes are direct", async () => await nodes[0]!.isDirectTo([sage, ...nodes]));
   });
 }
+
+const adviceOf = async ({ running }) => {
+  await until("it waits for a node", () => running.stderr().includes("--connect"));
+  return running.stderr();
+};
+
+test("internet: a recovery at home: opens its port, and shows an address that other homes can reach", {
+  skip: missing("miniupnpd"),
+}, async (t) => {
+  const contest = new Contest(t);
+  const { internet } = contest;
+  const home = await homeThatForwards(contest, "UPnP");
+  const lost = await contest.sage(internet.public("lost"));
+  const [node] = await contest.join([internet.home("a")]);
+  await contest.open(lost, [node]);
+  const { dataDir } = lost;
+  const { key } = await ask({ dataDir }, { type: "recovery-key" });
+  await node.getsAccepted();
+  await until("the node has the keys", async () => (await ask({ dataDir }, { type: "standbys" })).copies > 0);
+  await lost.kill();
+
+  const closed = contest.launch(internet.home("closed"), ["recover", key]);
+  assert.match(await adviceOf(closed), /only on this network.*--internet/);
+  await closed.kill();
+  const recovered = contest.launch(home, ["recover", key, "--internet"]);
+  const [, address] = /--connect (\S+)/.exec(await adviceOf(recovered));
+  assert.ok(address.startsWith(`${home.ip}:`), address);
+  assert.equal((await node.command("peers", "--connect", address)).code, 0);
+  await until("it has taken over", () => recovered.notices("ready").length > 0);
+  await until("it has the log", async () => (await recovered.status()).phase === "running");
+});
 
 test("internet: a sage behind a silent router: both sides are told what to do", { skip: missing() }, async (t) => {
   const contest = new Contest(t);

@@ -87,6 +87,8 @@ for (const [facts, expected] of [
   [{ areEnough: (some) => some.length > 1 }, [null, "majority", ""]],
   [{ sages: [self, { ...spare, hostsGuests: true }], hosts: 1 }, ["spare", "guests", "laptop"]],
   [{ isOnlyRelay: true }, [null, "relay", "spare"]],
+  [{ onlyReachable: spare }, ["spare", "address", "laptop"]],
+  [{ onlyPublicHost: self }, [null, "guests-address", "spare"]],
 ] as const) {
   test(`survival: ${expected?.[1] ?? "two ready machines"}: it names the machine that is needed`, () => {
     const usual = { sages: [self, spare], areEnough: (some) => some.length > 0, allowsStandbys: true, hosts: 0 };

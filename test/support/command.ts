@@ -19,6 +19,7 @@ export interface Running {
   readonly process: ChildProcess;
   readonly ended: Promise<Ran>;
   stdout(): string;
+  stderr(): string;
 }
 
 export function start(
@@ -54,7 +55,7 @@ export function start(
     clearTimeout(timer);
     resolve({ code, signal, stdout, stderr, lines: jsonLines(stdout) });
   });
-  return { process: child, ended: promise, stdout: () => stdout };
+  return { process: child, ended: promise, stdout: () => stdout, stderr: () => stderr };
 }
 
 export async function run(...args: readonly string[]): Promise<Ran> {

@@ -1,7 +1,7 @@
 /** Handlers for standbys and the recovery key. */
 import { COUNCIL_MIN, presentCount } from "../../ledger/clusters/attendance.ts";
 import { isTrustedJudge, keepsSecrets } from "../../ledger/secrecy/judges.ts";
-import { protocolOf, supports } from "../../model/index.ts";
+import { type NodeId, protocolOf, supports } from "../../model/index.ts";
 import { formatRecoveryKey } from "../../model/recovery-key.ts";
 import { riskOf } from "../../model/survival.ts";
 import { formatInvite } from "../../node/config/index.ts";
@@ -20,12 +20,20 @@ export const STANDBY_HANDLERS: Handlers<typeof STANDBY_OPERATIONS, Context> = {
   standbys: async ({ node, state }) => {
     const machines = await sagesAt(node);
     const { pages, hosts } = state.guests;
+    // Commands that import the service must not load libp2p.
+    const { entryPoints, isPublicUrl } = await import("../../node/network/index.ts");
+    const self = { id: node.id, addresses: node.connectivity?.().addresses ?? [] };
+    const onlySage = (nodes: readonly NodeId[]): StandbyView | undefined =>
+      nodes.length === 1 ? machines.find((each) => each.node === nodes[0]) : undefined;
+    const publicHosts = [[node.id, { pages }] as const, ...hosts].filter(([, host]) => host.pages.some(isPublicUrl));
     const risk = riskOf({
       sages: machines,
       areEnough: (some) => state.joining.seats?.areMajority(some.map((each) => each.node)) === true,
       allowsStandbys: supports(node.manifest() ?? {}, "standbys"),
       hosts: hosts.size + Math.min(1, pages.length),
       isOnlyRelay: (node.connectivity?.().dependents.length ?? 0) > 0,
+      onlyReachable: onlySage(entryPoints([self, ...node.peers().filter(({ connected }) => connected)])),
+      onlyPublicHost: onlySage(publicHosts.map(([id]) => id)),
     });
     const hasKey = node.organized?.recoverySecret !== undefined;
     return { type: "standbys", machines, risk, hasKey, copies: (await node.escrow?.copies()) ?? 0 };

@@ -25,7 +25,8 @@ import {
   requestRecoverySecret,
 } from "../../node/escrow/index.ts";
 import { fastVerifier } from "../../node/identity/index.ts";
-import { withoutPeer } from "../../node/network/index.ts";
+import { endpointOf, hostAddress, withoutPeer } from "../../node/network/index.ts";
+import { PortMapper } from "../../node/network/port-mapping/index.ts";
 import { APPEARANCE_FILE, loadOrganized } from "../../node/organizer/index.ts";
 import { rememberPeer } from "../../node/runtime/index.ts";
 import { askAround } from "../../node/sages/index.ts";
@@ -89,14 +90,24 @@ export async function recoverContest(
   if (typeof secret === "string") throw new ApiError("DIKAST_RECOVERY_KEY", secret);
   await refuseIfHere(rootOf(settings.dataDirectory), secret);
   const machine = await newMachine(settings);
-  onListening?.(machine.addresses);
+  const port = endpointOf(machine.listen[0] ?? "")?.port;
+  const mapper = settings.internet === "on" && port !== undefined ? new PortMapper(port) : undefined;
+  await mapper?.start();
+  const mapping = mapper?.mapping;
+  const forwarded = mapping?.state === "open" ? [`${hostAddress(mapping.host)}/tcp/${mapping.port}`] : [];
+  onListening?.([...forwarded, ...machine.addresses]);
   const peers = from.map((address) => ({ addresses: [address] }));
   let misses = 0;
-  const found = await askAround({ ...machine, peers, signal }, async (connection, peer) => {
-    const escrow = await escrowAt(connection, peer, secret);
-    if (connection.direction === "outbound") misses += 1;
-    return escrow ?? (misses > 0 && misses === from.length ? "refused" : undefined);
-  });
+  let found: Found | "refused" | undefined;
+  try {
+    found = await askAround({ ...machine, peers, signal }, async (connection, peer) => {
+      const escrow = await escrowAt(connection, peer, secret);
+      if (connection.direction === "outbound") misses += 1;
+      return escrow ?? (misses > 0 && misses === from.length ? "refused" : undefined);
+    });
+  } finally {
+    await mapper?.stop();
+  }
   if (typeof found !== "object")
     throw misses === 0
       ? new ApiError("DIKAST_UNREACHABLE", "no node of the contest answered; check its address, and that it is running")

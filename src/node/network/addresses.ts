@@ -106,6 +106,20 @@ export function isPublic(address: string): boolean {
   return endpoint !== undefined && scopeOf(endpoint.host) === "public";
 }
 
+export function isPublicUrl(address: string): boolean {
+  const host = URL.parse(address)?.hostname.replace(/^\[|\]$/g, "");
+  return host !== undefined && scopeOf(host) === "public";
+}
+
+/** The nodes through which one behind a router gets back in. Empty if none is behind a router. */
+export function entryPoints(
+  nodes: readonly { readonly id: NodeId; readonly addresses: readonly string[] }[],
+): readonly NodeId[] {
+  const direct = nodes.filter(({ addresses }) => !addresses.some(isRelayed));
+  if (direct.length === nodes.length) return [];
+  return direct.filter(({ addresses }) => addresses.some(isPublic)).map(({ id }) => id);
+}
+
 const INTERFACES_CACHED_MS = 1_000;
 let cached: { readonly atMs: number; readonly interfaces: readonly Interface[] } | undefined;
 

@@ -48,7 +48,7 @@ export function troubleOf(
     return (
       `the relay is gone: ${relay} connected this machine to ${counted(lost.length, "other")}, and ${cause}; ` +
       (isAlone ? "check this machine's own connection first, and otherwise " : "") +
-      "start the relay again, or let a machine with a public address join"
+      "start the relay again, or connect to a node that has a public address with `dikast peers --connect ADDRESS`"
     );
   }
   if (!isAlone) return null;

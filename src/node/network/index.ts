@@ -8,7 +8,7 @@
  * network.send(peer, message);
  * ```
  */
-export { endpointOf, isPublic, scopeOf, withoutPeer } from "./addresses.ts";
+export { endpointOf, entryPoints, hostAddress, isPublic, isPublicUrl, scopeOf, withoutPeer } from "./addresses.ts";
 export type { Connectivity } from "./connectivity.ts";
 export { createLibp2pNetwork, Libp2pNetwork, type Libp2pNetworkOptions } from "./libp2p-network.ts";
 export {

@@ -15,6 +15,9 @@ export const standbyTexts = translated("organizer/standbys", {
     majority: () => "it needs most of the organizers' machines, so keep a backup of each",
     guests: (other: string) => `no other machine serves the browsers, so let them in on ${other} too`,
     relay: (other: string) => `some machines connect only through it, so make ${other} reachable for them too`,
+    address: (other: string) => `other networks can reach no other machine, so give ${other} a public address too`,
+    "guests-address": (other: string) =>
+      `browsers on other networks can reach no other machine, so give ${other} a public address for guests`,
   },
   states: { ready: "Ready", syncing: "Catching up", offline: "Offline" },
   add: "Add a standby",

@@ -14,6 +14,10 @@ export const standbys: Translation<typeof standbyTexts> = {
     majority: () => "necesita la mayoría de las máquinas organizadoras, así que guarda una copia de cada una",
     guests: (other) => `ninguna otra atiende a los navegadores, así que admítelos también en ${other}`,
     relay: (other) => `algunas máquinas solo se conectan a través de ella, así que haz que lleguen también a ${other}`,
+    address: (other) =>
+      `desde otras redes no se llega a ninguna otra, así que da también una dirección pública a ${other}`,
+    "guests-address": (other) =>
+      `los navegadores de otras redes no llegan a ninguna otra, así que da a ${other} una dirección pública para invitados`,
   },
   states: { ready: "Lista", syncing: "Poniéndose al día", offline: "Sin conexión" },
   add: "Añadir una máquina de reserva",
