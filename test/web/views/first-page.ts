@@ -1,6 +1,7 @@
 /** The first page and the clarifications view, in a real browser. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { until } from "../../host/machine.ts";
 import type { Page } from "playwright-core";
 import { encodeQR } from "qr";
 import { NO_BROWSER } from "../browser.ts";
@@ -50,7 +51,10 @@ test("page: first page: an invite as text, in a file, as a picture of its code",
     await page.getByLabel("Your name on the scoreboard").fill(" Ada <b> ");
     await page.getByRole("button", { name: "Join" }).click();
     await page.getByRole("button", { name: "Joining…" }).waitFor();
-    assert.deepEqual(stage.asked.at(-1), { operation: "join", request: { text: INVITE, name: "Ada <b>" } });
+    const joining = await until("the request arrives", async () =>
+      stage.asked.find(({ operation }) => operation === "join"),
+    );
+    assert.deepEqual(joining.request, { text: INVITE, name: "Ada <b>" });
 
     await page.reload();
     await file.setInputFiles({ name: "white.gif", mimeType: "image/gif", buffer: Buffer.from("GIF89a") });
