@@ -10,7 +10,7 @@ export function registerLogin(program: Command): void {
   withSharedOptions(program.command("login"))
     .description("sign in as a team of the organizer's roster; this node's commands and page then act as that team")
     .argument("[username]", "the username on your login card")
-    .option("--sign-out", "forget the login")
+    .option("--sign-out", "forget the login; undelivered submissions wait until you sign in again")
     .addHelpText(
       "after",
       `

@@ -23,6 +23,7 @@ const ADDRESS_ATTEMPT_MS = 2_000;
 const savedLogin = v.object({
   /** The host at which the team signed in. The client finds the others from there. Null if it was this node. */
   address: v.nullable(v.string()),
+  /** Empty after signing out, when only undelivered submissions are left. */
   name: v.string(),
   /** What a browser would keep in its storage. */
   storage: v.record(v.string(), v.string()),
@@ -71,15 +72,11 @@ class StoredLogin implements TeamLogin {
 
   async restore(): Promise<void> {
     const saved = FILE.read(this.#dataDirectory);
-    if (saved !== undefined) await this.#use(saved, await this.#open(saved));
+    if (saved !== undefined && saved.name !== "") await this.#use(saved, await this.#open(saved));
   }
 
   async signIn(username: string, password: string): Promise<string> {
-    const saved: Saved = { address: await this.#findHost(), name: "", storage: {} };
-    // The user was told that these are saved. They are still delivered, or stay in the list with the reason why not.
-    const { nameIn } = await import("../guest-client/index.ts");
-    for (const [name, text] of Object.entries(this.#saved?.storage ?? {}))
-      if (name.startsWith(nameIn(this.#node.contest, "unlogged"))) saved.storage[name] = text;
+    const saved: Saved = { address: await this.#findHost(), name: "", storage: this.#undelivered() };
     const guest = await this.#open(saved);
     saved.name = await guest.signIn(username, password);
     await this.#use(saved, guest);
@@ -88,7 +85,9 @@ class StoredLogin implements TeamLogin {
   }
 
   signOut(): void {
+    const storage = this.#undelivered();
     FILE.remove(this.#dataDirectory);
+    if (Object.keys(storage).length > 0) FILE.writeSync(this.#dataDirectory, { address: null, name: "", storage });
     [this.#saved, this.team] = [undefined, null];
     this.#setTeam(null).catch(() => undefined);
     for (const listener of this.#listeners) listener();
@@ -97,6 +96,12 @@ class StoredLogin implements TeamLogin {
   subscribe(listener: () => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
+  }
+
+  /** The user was told that these submissions are saved, so they outlast a login. */
+  #undelivered(): Saved["storage"] {
+    const stored = Object.entries(FILE.read(this.#dataDirectory)?.storage ?? {});
+    return Object.fromEntries(stored.filter(([name]) => name.includes("unlogged")));
   }
 
   /** An organizer's machine is preferred. Null if no machine serves guests. */
