@@ -68,7 +68,7 @@ function rowOf(view: SubmissionView, labels: Labels, info: NodeInfo, status: Sta
 function outcomeOf(view: SubmissionView): string {
   if (isWaiting(view)) return "waiting";
   const outcome = view.verdict === null ? phaseText(view) : verdictText(view.verdict);
-  const notes = [view.practice && view.verdict !== null ? "practice" : "", view.rejudging ? "rejudged" : ""];
+  const notes = [view.practice && view.verdict !== null ? "practice" : "", view.rejudging ? "being rejudged" : ""];
   const noted = notes.filter((note) => note !== "").join(", ");
   return noted === "" ? outcome : `${outcome} (${noted})`;
 }
