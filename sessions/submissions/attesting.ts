@@ -212,7 +212,10 @@ function sweepInRush(m: Machine, live: Live, hasNewLeader: boolean): void {
     // Another node has delivered the proof that this node has a part of.
     if (isRetimed) held.offers = OFFERS_MAX;
     if (hasNewLeader || hasChanged) {
-      const isDue = loggedAt !== undefined && (held.submission === null || deliversFirst(m, live, id));
+      // A quick verdict empties the submitter's outbox, although only it may have the whole proof.
+      const isDue =
+        loggedAt !== undefined &&
+        (held.submission === null || deliversFirst(m, live, id) || provenTime(m, live, id) !== undefined);
       held.attempts = 0;
       held.retryAt = isDue ? m.now : later(m.now, rushWaitMs(m, live, id, 0));
     }
