@@ -79,6 +79,12 @@ export function isTimeSuspect({ clock, live, now }: Machine): boolean {
   return clock.check.isWaiting || isBeforeLog || disputingMachinesMs(clock) !== undefined;
 }
 
+/** Whether a member has restarted a moment ago, and no other machine has agreed with its clock yet. */
+export function isClockUnchecked({ clock, timing }: Machine): boolean {
+  const { check } = clock;
+  return !clock.isSage && check?.hasMemberList === true && clock.localMs - check.sinceMs < timing.suspectMs;
+}
+
 /** A sage overrules a working council only on a time that is its own, and that no one has put in doubt. */
 export function mayOverrule(m: Machine): boolean {
   const { check, targetMs } = m.clock;

@@ -3,6 +3,8 @@
  * of the log. A vote is also the `Sealed` promise of §5: it reports the voter's head, and the voter stops acknowledging
  * lower terms. The winner continues from the highest head among its votes, so any candidate may win.
  */
+import { isClockUnchecked } from "../clock/doubt.ts";
+import { askTime } from "../liveness/clock.ts";
 import { isBehindFence } from "../repair/fence.ts";
 import {
   type appendRefused,
@@ -128,7 +130,11 @@ export function onCentralElectionTimer(m: Machine, live: Live): void {
       considerOpening(m, live);
       return;
     case "waiting":
-      stand(m, live);
+      // A leader dates the log, so a member that has just restarted compares its clock first.
+      if (isClockUnchecked(m)) {
+        askTime(m, votersOf(live));
+        setTimer(m, CENTRAL_ELECTION_TIMER, m.timing.heartbeatMs);
+      } else stand(m, live);
       return;
     case "candidate":
       if (m.now < role.until) retry(m, live);
