@@ -18,6 +18,8 @@ export interface Timeline {
   readonly pauses?: readonly Pause[];
   /** The length of individual windows, if the contest has them. See `windows.ts` for the remaining fields. */
   readonly windowMs?: number;
+  /** The capability of this name: a pause in which a window opened still postpones its latest end. */
+  readonly pausedStarts?: true;
   /** When each team first pressed Start. */
   readonly starts?: Readonly<Record<NodeId, Instant>>;
   readonly extraMs?: Readonly<Record<NodeId, number>>;

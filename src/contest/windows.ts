@@ -33,9 +33,12 @@ function timelineFrom(timeline: Timeline, team: NodeId, startsAt: Instant | unde
   const { durationMs, windowMs = durationMs, pauses = [] } = timeline;
   if (startsAt === undefined)
     return extraMs === 0 ? timeline : { startsAt: timeline.startsAt, durationMs: durationMs + extraMs, pauses };
+  // After a merge, a start can lie in a pause that the team never heard of. Only its own clock ran then.
+  const unheard = timeline.pausedStarts && pauses.findLast(({ from }) => from < startsAt);
+  const unheardMs = unheard === undefined ? 0 : Math.max(0, (unheard.until ?? Number.POSITIVE_INFINITY) - startsAt);
   return {
     startsAt,
-    durationMs: Math.min(windowMs, durationMs - elapsedMs(timeline, startsAt)) + extraMs,
+    durationMs: Math.min(windowMs, durationMs - elapsedMs(timeline, startsAt) + unheardMs) + extraMs,
     pauses: pauses.filter(({ from }) => from >= startsAt),
   };
 }
@@ -69,7 +72,8 @@ export function withOvertime(timeline: Timeline): Timeline {
   let { durationMs } = timeline;
   for (const team of Object.keys(timeline.extraMs) as NodeId[]) {
     const own = ownTimeline(timeline, team);
-    durationMs = Math.max(durationMs, elapsedMs(timeline, own.startsAt) + own.durationMs);
+    const latestMs = timeline.durationMs + (timeline.extraMs[team] ?? 0);
+    durationMs = Math.max(durationMs, Math.min(latestMs, elapsedMs(timeline, own.startsAt) + own.durationMs));
   }
   return { ...timeline, durationMs };
 }

@@ -262,8 +262,10 @@ function scoringRules(basis: LedgerBasis): ScoringRules {
   return { ...rules, ...plannedTimeline(basis), problems };
 }
 
-function plannedTimeline({ startsAt, manifest: { durationMs, windowMs } }: LedgerBasis): Timeline {
-  return { startsAt, durationMs, ...(windowMs === undefined ? {} : { windowMs }) };
+function plannedTimeline({ startsAt, manifest }: LedgerBasis): Timeline {
+  const { durationMs, windowMs } = manifest;
+  if (windowMs === undefined) return { startsAt, durationMs };
+  return { startsAt, durationMs, windowMs, ...(supports(manifest, "pausedStarts") && { pausedStarts: true }) };
 }
 
 export function voided(entry: LogEntry["type"], fault: string): LedgerChange {

@@ -91,6 +91,8 @@ export const CAPABILITIES = {
   officialRules: 5,
   /** Invites begin with `dikast://join/`, which earlier releases cannot read. */
   joinLinks: 5,
+  /** A window that opened during a pause on the other side of a fork can last until the contest ends. */
+  pausedStarts: 5,
 } as const;
 
 export type Capability = keyof typeof CAPABILITIES;

@@ -1,5 +1,5 @@
 /** The contest's clock and its freeze, worked out from the admin commands alone (protocol.md §10). */
-import type { Manifest, NodeId } from "../../../src/model/index.ts";
+import { type Manifest, type NodeId, supports } from "../../../src/model/index.ts";
 import type { LoggedCommand } from "../logged-facts.ts";
 import { sum } from "./formulas.ts";
 
@@ -8,10 +8,13 @@ export class ContestClock {
   readonly #windowMs: number;
   readonly #pauses: { readonly from: number; until: number }[] = [];
   readonly #extraMs = new Map<NodeId, number>();
+  readonly #hasPausedStarts: boolean;
   #durationMs: number;
 
   /** @param commands those that took effect, oldest first */
-  constructor({ durationMs, windowMs }: Manifest, startsAt: number, commands: readonly LoggedCommand[]) {
+  constructor(manifest: Manifest, startsAt: number, commands: readonly LoggedCommand[]) {
+    const { durationMs, windowMs } = manifest;
+    this.#hasPausedStarts = supports(manifest, "pausedStarts");
     this.#startsAt = startsAt;
     this.#durationMs = durationMs;
     this.#windowMs = windowMs ?? Number.POSITIVE_INFINITY;
@@ -41,8 +44,11 @@ export class ContestClock {
 
   /** @param start when the team opened its window, if it has one */
   isOverFor(team: NodeId, at: number, start: number | undefined): boolean {
+    const extraMs = this.#extraMs.get(team) ?? 0;
+    if (start !== undefined && this.#hasPausedStarts)
+      return this.elapsedMs(at, start) >= this.#windowMs + extraMs || this.leftMs(at) + extraMs <= 0;
     const allowedMs =
       start === undefined ? this.#durationMs : Math.min(this.#windowMs, this.#durationMs - this.elapsedMs(start));
-    return this.elapsedMs(at, start) >= allowedMs + (this.#extraMs.get(team) ?? 0);
+    return this.elapsedMs(at, start) >= allowedMs + extraMs;
   }
 }
