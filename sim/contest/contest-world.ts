@@ -142,8 +142,8 @@ export class ContestWorld {
     this.organizer = new Organizer(this);
     this.mishap = new MishapInjector(this.world);
     this.world.observers.push({
-      stepped: (_host, event, effects) => {
-        if (event.type !== "command-received") return;
+      stepped: (_host, _event, effects) => {
+        // A command that arrives during a check of the clock is answered in a later step.
         for (const effect of effects) {
           const reply = effect.type === "reply" ? (effect.body as ParticipantReply) : undefined;
           if (reply?.type === "submitted") this.signed.add(reply.submission);

@@ -33,7 +33,7 @@ function timelineFrom(timeline: Timeline, team: NodeId, startsAt: Instant | unde
   const { durationMs, windowMs = durationMs, pauses = [] } = timeline;
   if (startsAt === undefined)
     return extraMs === 0 ? timeline : { startsAt: timeline.startsAt, durationMs: durationMs + extraMs, pauses };
-  // After a merge, a start can lie in a pause that the team never heard of. Only its own clock ran then.
+  // After a merge, a start can fall in a pause that the team never heard of. Only its own clock ran then.
   const unheard = timeline.pausedStarts && pauses.findLast(({ from }) => from < startsAt);
   const unheardMs = unheard === undefined ? 0 : Math.max(0, (unheard.until ?? Number.POSITIVE_INFINITY) - startsAt);
   return {

@@ -317,7 +317,7 @@ test("submissions: one per line, with the reason for a wait; an id's prefix show
   const all = await dikast(["submissions", "--data-dir", directory]);
   assert.equal(all.exitCode, 0, all.stderr);
   const rows = all.stdout.trim().split("\n");
-  assert.match(rows[0] ?? "", /sum {2}c +sending \(refused: too many at once\)$/);
+  assert.match(rows[0] ?? "", /sum {2}c +not delivered \(refused: too many at once\)$/);
   assert.match(rows[1] ?? "", /sum {2}cpp +CE$/);
   assert.match(rows[2] ?? "", /sum {2}cpp +TLE +30 +2\.5 ms$/);
   const one = await dikast(["submissions", SLOW.submission.slice(0, 6), "--data-dir", directory]);

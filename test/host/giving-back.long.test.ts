@@ -154,7 +154,8 @@ test("a lab computer returns the work of a pupil who has signed out, and leads t
   await spare.ok("restore", file, "--continue");
   await start(spare);
   await until("it takes commands", async () => await command(spare, "notice", "We are back."));
-  await spare.ok("contest", "settle", "running");
+  // The command fails if it waits more than five seconds for the new leader.
+  await until("the end is set", async () => (await spare.ok("contest", "settle", "running")) !== null);
   const lab = await newPage(browser);
   await lab.addInitScript(`if (localStorage.length === 0) Object.assign(localStorage, ${JSON.stringify(left)})`);
   await lab.goto(`${address}/c/${contest.slice(0, 12)}/`);

@@ -382,7 +382,8 @@ function commandOf(name, target, run) {
       const chosen = target(model, drawn);
       model.stepsLeft -= 1;
       world.steps.push({ name, contest: chosen.name, drawn, atMs: Date.now() });
-      await within(name, run(chosen, world, drawn, model), 2 * WAIT_MS);
+      // Replacing the laptop twice takes 90 s, in several waits that each have their own limit.
+      await within(name, run(chosen, world, drawn, model), 4 * WAIT_MS);
       await within("the check", check(model, world), 2 * WAIT_MS);
     },
     toString: () => `${name} ${JSON.stringify(drawn)}`,

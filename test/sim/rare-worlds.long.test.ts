@@ -1,0 +1,15 @@
+/** Worlds that campaigns draw less than once in a thousand seeds. A change to the generator needs new seeds here. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { dikast } from "../support/in-process.ts";
+
+for (const [seed, what] of [
+  [8210222, "in a rush, a quick verdict does not hold up the attested time"],
+  [8210359, "a leader that restarts with its clock ahead dates no block by it"],
+  [8211775, "a window that opened in an unheard pause lasts until the contest ends"],
+  [8211810, "a submission that waits for a check of the clock is its submitter's"],
+] as const)
+  test(`rare worlds: ${what}`, async () => {
+    const { exitCode, stdout } = await dikast(["sim", "replay", String(seed)]);
+    assert.equal(exitCode, 0, stdout.slice(-300));
+  });
