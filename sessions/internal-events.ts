@@ -105,7 +105,7 @@ export function onInternalEvent(m: Machine, event: InternalEvent): void {
       return;
     case "blocks-dropped":
       reviewBranch(m, live, event.rival);
-      passRivalTerm(m, live, event.rival);
+      passRivalTerm(m, live, event.rival, event.openTerm);
       return;
     case "own-signature-found":
       onOwnSignatureFound(m, live);

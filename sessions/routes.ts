@@ -62,7 +62,7 @@ import { onReminder, onResend } from "./submissions/reminders.ts";
 import { notifyWatchers } from "./submissions/watches.ts";
 import { isTrustedJudge } from "../src/ledger/secrecy/judges.ts";
 import { onAbsence, onPresence, onSuspects } from "./liveness/attendance.ts";
-import { onDroppedBlocks } from "./log/forks.ts";
+import { mayExamine, onDroppedBlocks } from "./log/forks.ts";
 import { onRivalList } from "./joining/rival-list.ts";
 import { onJudgeRequest } from "./secrecy/approval.ts";
 import { reportStatus } from "./secrecy/duties.ts";
@@ -238,7 +238,11 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
     selfCertifying: true,
     handle: (m, live, body, _signer, from, message) => onCommitted(m, live, body, from, message),
   }),
-  "dropped-blocks": members("dropped-blocks", { handle: onDroppedBlocks }),
+  "dropped-blocks": during("dropped-blocks", {
+    // The sender may have been a member on the dropped branch only, and the only one to know its last block.
+    handle: (m, live, body, signer) =>
+      mayServe(m, live, signer) || mayExamine(m, live, signer) ? onDroppedBlocks(m, live, body) : ignore("too-soon"),
+  }),
   "rival-list": during("rival-list", { handle: onRivalList }),
   suspects: members("suspects", { handle: onSuspects }),
   absence: members("absence", {

@@ -408,7 +408,7 @@ export type InternalEvent =
   /** The log has forked, and the other branch counts. */
   | { readonly type: "branch-lost"; readonly rival: Rival }
   /** These committed blocks are on a branch that does not count. */
-  | { readonly type: "blocks-dropped"; readonly rival: Rival }
+  | { readonly type: "blocks-dropped"; readonly rival: Rival; readonly openTerm?: number | undefined }
   /** A seat transfer was announced. It may not be logged yet. */
   | { readonly type: "seat-passed" }
   | { readonly type: "body-kept"; readonly submission: Hash };

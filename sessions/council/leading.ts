@@ -20,6 +20,7 @@ import {
   requestIdOf,
   roundOfTerm,
   sessionOfTerm,
+  termOf,
   type SignedMessage,
   submissionIdOf,
   termOfCertificate,
@@ -365,14 +366,19 @@ export function yieldIfDisplaced(m: Machine, live: Live): void {
  * The council of a branch that lost to this one cannot serve until the log has passed what it acknowledged there. A
  * higher term does that at once.
  */
-export function passRivalTerm(m: Machine, live: Live, { chain, history, index }: Rival): void {
+export function passRivalTerm(m: Machine, live: Live, { chain, history, index }: Rival, openTerm = 0): void {
   const { ledger } = live;
   // Without a merge, an election now would change the order of the requests that are being sent again.
   if (!supports(live.basis.manifest, "merge")) return;
   const { term } = chain.committed.head;
   const isOutage = hasRecovery(history) || hasRecovery(ledger.history, index);
-  if (isOutage) passTerm(m, live, term);
+  const nextSession = termOf(sessionOfTerm(term) + 1, 0);
+  const isPlausible = [term, nextSession].some((from) => from <= openTerm && openTerm <= from + OPEN_ROUNDS_MAX);
+  if (isOutage) passTerm(m, live, isPlausible ? openTerm : term);
 }
+
+/** Nothing proves a term without a committed block, so this bounds the elections that a liar can cause with one fork. */
+const OPEN_ROUNDS_MAX = 8;
 
 export function passTerm(m: Machine, live: Live, term: number): void {
   const { leading, centralElection } = live;

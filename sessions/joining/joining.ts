@@ -100,9 +100,11 @@ export function continueJoining(m: Machine): void {
 }
 
 function registerLate(m: Machine, live: Live): void {
-  if (isSilent(m) || takesPart(live.ledger.maps, m.self) || !mayComeLate(live, m.now)) return;
+  if (isSilent(m) || takesPart(live.ledger.maps, m.self)) return;
+  const isAdmitted = showAdmission(m, live);
+  if (!isAdmitted && !mayComeLate(live, m.now)) return;
   m.joining.attempt += 1;
-  if (!showAdmission(m, live)) {
+  if (!isAdmitted) {
     const sages = sagesOf(m);
     const sage = sages[m.joining.attempt % Math.max(1, sages.length)];
     if (sage !== undefined) sendRegistration(m, sage);

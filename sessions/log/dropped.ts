@@ -50,11 +50,13 @@ export function keepDropped(
       parseBlocks(blocks)?.some(({ block }) => block.entries.some(concerns)),
   );
   let bytes = 0;
-  const committed = (isConcerned ? groups : [])
+  const openTerm = old.acknowledged?.term ?? 0;
+  const hasOpenTerm = supports(old.basis.manifest, "droppedTerms") && openTerm > old.chain.committed.head.term;
+  const committed = (isConcerned || hasOpenTerm ? groups : [])
     .slice(0, GROUPS_MAX)
     .filter((group) => (bytes += encodeBody("committed", group).length) < LOG_RANGE_BYTES_MAX - 64);
   if (committed.length === 0) return;
-  const message = signed(m, "dropped-blocks", { committed });
+  const message = signed(m, "dropped-blocks", { committed, ...(hasOpenTerm && { openTerm }) });
   const own = facts.filter((each) => each.type === "signed" && each.message.signer === m.self);
   const awaited = supports(old.basis.manifest, "merge") ? own.slice(-AWAITED_MAX) : [];
   fresh.forks.dropped = { message, awaited, showings: 0 };

@@ -89,11 +89,23 @@ function request(m: Machine, probe: ForkProbe, from: number): void {
 }
 
 /** Also called when the peer has not answered in time. */
-export function endProbe(m: Machine, { forks }: Live): void {
+export function endProbe(m: Machine, live: Live): void {
+  const { forks } = live;
   if (forks.probe === null) return;
-  if (forks.pausedUntil.size >= REMEMBERED_MAX) forks.pausedUntil.clear();
-  forks.pausedUntil.set(forks.probe.peer, m.now + PAUSE * m.timing.deadMs);
+  pause(m, live, forks.probe.peer);
   forks.probe = null;
+}
+
+function pause(m: Machine, { forks: { pausedUntil } }: Live, peer: NodeId): void {
+  if (pausedUntil.size >= REMEMBERED_MAX) pausedUntil.clear();
+  pausedUntil.set(peer, m.now + PAUSE * m.timing.deadMs);
+}
+
+/** A stranger's blocks are checked no more often than a probe would fetch them. A yes uses up its turn. */
+export function mayExamine(m: Machine, live: Live, peer: NodeId): boolean {
+  if (m.now < (live.forks.pausedUntil.get(peer) ?? 0)) return false;
+  pause(m, live, peer);
+  return true;
 }
 
 /** Returns whether the answer belongs to the running probe. */
@@ -201,14 +213,14 @@ function decide(m: Machine, live: Live, rival: Rival, peer: NodeId): void {
 }
 
 /** A peer has switched to this node's branch and shows what it dropped. */
-export function onDroppedBlocks(m: Machine, live: Live, { committed }: BodyOf<"dropped-blocks">): Validity {
+export function onDroppedBlocks(m: Machine, live: Live, { committed, openTerm }: BodyOf<"dropped-blocks">): Validity {
   const found =
     !supports(live.basis.manifest, "forkRepair") || live.forks.replay !== null
       ? "invalid"
       : readRival(live, null, committed);
   if (typeof found === "string" || found.rival === null) return ignore("no-fork");
   report(m, live, found.rival, false);
-  emit(m, { type: "blocks-dropped", rival: found.rival });
+  emit(m, { type: "blocks-dropped", rival: found.rival, openTerm });
   return ACCEPT;
 }
 

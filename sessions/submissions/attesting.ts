@@ -136,7 +136,9 @@ export function onAttestation(m: Machine, live: Live, { submission }: Attestatio
   hold(m, live, submission, [message]);
   const at = provenTime(m, live, submission);
   if (item === undefined || before !== undefined || at === undefined) return ACCEPT;
-  notify(m, { type: "submission-attested", submission, at });
+  // The submitter already knows a better time if the receipt is earlier.
+  if (at < (ledger.submissions.get(submission)?.at ?? Infinity))
+    notify(m, { type: "submission-attested", submission, at });
   if (!isRush(m, live)) shareProof(m, live, live.attested.get(submission) as Attested);
   return ACCEPT;
 }

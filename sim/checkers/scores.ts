@@ -3,6 +3,7 @@
  * computes, both with the freeze and without it.
  */
 import { type Board, type BoardCell, boardOf } from "../../src/contest/index.ts";
+import { openAdmission } from "../../src/ledger/administration/late-admission.ts";
 import { hiddenFrom } from "../../src/ledger/administration/orders.ts";
 import type { Ledger } from "../../src/ledger/state.ts";
 import { type Hash, type Manifest, PANEL } from "../../src/model/index.ts";
@@ -22,12 +23,15 @@ export const scores: CheckerMaker = ({ contest, isHonest }) => {
   const measure = scenario.scoring?.rules.rankBy ?? scenario.scoring?.rules.tieBreak;
   /** Submissions to problems in which a solver can still improve its result. */
   const improvable = new Set<Hash>();
+  const admittedAt = new Map<string, number>();
   const checked = new Set<string>();
   return {
     name: NAME,
     survivesForks: true,
     committed({ block }) {
       for (const entry of block.entries) {
+        const admission = entry.type === "admission" ? openAdmission(entry.message) : undefined;
+        if (admission !== undefined) admittedAt.set(admission.node, block.at);
         if (entry.type === "receipt") {
           const kind = kindOf(scenario, entry.problem);
           if (objectiveOf(kind) !== undefined || (kind === "program" && measure !== undefined))
@@ -50,21 +54,25 @@ export const scores: CheckerMaker = ({ contest, isHonest }) => {
         const name = `${state.live.chain.committed.head.hash}/${from}`;
         if (checked.has(name)) continue;
         checked.add(name);
-        for (const what of differences(scenario, state.live.ledger, from, state.now))
+        for (const what of differences(scenario, state.live.ledger, from, state.now, admittedAt))
           throw new Violation(NAME, `node ${host.index}: ${what}`);
       }
     },
   };
 };
 
-function* differences(scenario: Scenario, ledger: Ledger, from: number | null, now: number): Generator<string> {
+function* differences(
+  scenario: Scenario,
+  ledger: Ledger,
+  from: number | null,
+  now: number,
+  admittedAt: ReadonlyMap<string, number>,
+): Generator<string> {
   const { rules } = ledger.basis.manifest;
   yield* wrongFreeze(ledger, from, now);
   const teams = rankedTeams(ledger);
   const attempts = attemptsOf(ledger).filter(({ team }) => teams.has(team));
-  const { finalized, merges } = ledger.administration;
-  // A team that a merge admits after the finalization gets no row. Invariant 15 checks that the rows stay the same.
-  const unlisted = sum(merges.map(({ at, admissions }) => (finalized !== null && at >= finalized.at ? admissions : 0)));
+  const unlisted = joinedAfterFinalizing(ledger, admittedAt);
   const board = boardOf(ledger.standings, from);
   if (board.rows.length < teams.size - unlisted || board.rows.some(({ team }) => !teams.has(team)))
     yield "the scoreboard lists the wrong teams";
@@ -72,6 +80,18 @@ function* differences(scenario: Scenario, ledger: Ledger, from: number | null, n
   yield* wrongCells(scenario, rules, board, visible);
   yield* wrongRows(rules, board);
   if (from !== null) yield* wrongCells(scenario, rules, boardOf(ledger.standings, null), attempts);
+}
+
+/** How many teams came too late for a row. Invariant 15 checks that the final rows stay the same. */
+function joinedAfterFinalizing({ administration }: Ledger, admittedAt: ReadonlyMap<string, number>): number {
+  const finalizedAt = administration.finalized?.at ?? Infinity;
+  const merges = administration.merges.filter(({ at }) => at >= finalizedAt);
+  const actions = merges.flatMap(({ failed }) => failed.map(({ order }) => order.action));
+  return (
+    sum(merges.map(({ admissions }) => admissions)) +
+    sum(actions.map((action) => (action.type === "teams" ? action.teams.length : 0))) +
+    [...admittedAt.values()].filter((at) => at >= finalizedAt).length
+  );
 }
 
 function* wrongCells(

@@ -10,6 +10,13 @@ export const SCORE_MUTANTS: readonly (readonly [string, string, string, string, 
     `submission.noise ??= globalThis.noise = ((globalThis.noise ?? 0) + 70_001) % 600_000;
      const entry = { ...boardEntryOf(submission), at: submission.at + submission.noise };`,
   ],
+  [
+    "late-joiner-unlisted",
+    "a contestant who joins a running contest gets no row",
+    "src/ledger/administration/late-admission.ts",
+    "if (ledger.administration.finalized === null) setTeams",
+    "if (false) setTeams",
+  ],
   ["penalty-forgotten", "wrong attempts cost no penalty", "src/contest/cell.ts", "penalized += 1;", "penalized += 0;"],
   [
     "penalty-unranked",

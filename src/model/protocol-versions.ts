@@ -93,6 +93,10 @@ export const CAPABILITIES = {
   joinLinks: 5,
   /** A window that opened during a pause on the other side of a fork can last until the contest ends. */
   pausedStarts: 5,
+  /** Someone whom a sage accepted in time takes part, even if the log learns of it after the end. */
+  delayedAdmissions: 5,
+  /** A node that has left a branch names the highest term that it acknowledged there. */
+  droppedTerms: 5,
 } as const;
 
 export type Capability = keyof typeof CAPABILITIES;

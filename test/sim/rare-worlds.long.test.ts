@@ -8,6 +8,11 @@ for (const [seed, what] of [
   [8210359, "a leader that restarts with its clock ahead dates no block by it"],
   [8211775, "a window that opened in an unheard pause lasts until the contest ends"],
   [8211810, "a submission that waits for a check of the clock is its submitter's"],
+  [8320127, "a submitter is not told of an attested time that is later than its receipt"],
+  [8320484, "a node that was a member only on the losing branch can show its blocks"],
+  [8321206, "a registration in the last second is logged after the end"],
+  [8321829, "a team that was added while the other side finalized keeps its submission"],
+  [8321884, "a member that acknowledged an uncommitted term on the losing branch serves again"],
 ] as const)
   test(`rare worlds: ${what}`, async () => {
     const { exitCode, stdout } = await dikast(["sim", "replay", String(seed)]);

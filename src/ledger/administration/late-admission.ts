@@ -47,7 +47,10 @@ export function validateAdmission(
   // A node that was admitted before the start and is not on the member list was removed from it, or withdrew.
   if (!late || at < basis.startsAt || (closesAt !== null && at >= closesAt)) return "closed";
   if (administration.seats.heldBy(signer).length === 0) return "not-a-sage";
-  if (administration.finalized !== null || isOver(administration.timeline, now)) return "over";
+  const { finalized, timeline } = administration;
+  const wasInTime =
+    supports(basis.manifest, "delayedAdmissions") && !isOver(timeline, at) && at < (finalized?.at ?? Infinity);
+  if (!wasInTime && (finalized !== null || isOver(timeline, now))) return "over";
   const most = supports(maps.manifest, "guests") ? MEMBERS_MAX : MEMBERS_MAX_1;
   return maps.members.size + maps.guests.size >= most ? "full" : undefined;
 }
@@ -74,7 +77,7 @@ export function admit(ledger: Ledger, found: Admission): LedgerChange {
   const displayName = distinctName(taken, found.displayName);
   if (role === "guest") admitGuest(ledger.maps, { id, displayName });
   else admitMember(ledger.maps, { id, displayName, role, capabilities, region });
-  // A merge can admit a node after the finalization, so that its submissions are kept.
+  // A node can be admitted after the finalization, so that its submissions are kept.
   if (ledger.administration.finalized === null) setTeams(ledger.standings, teamsOf(ledger));
   return { type: "admitted", member: { id, displayName } };
 }

@@ -63,6 +63,13 @@ export function applyTeams(ledger: Ledger, teams: readonly TeamEntry[]): void {
   maps.guests = guests;
 }
 
+/** Teams that the other side of a fork added miss the final scoreboard, but keep their logins and submissions. */
+export function enrollForPractice(ledger: Ledger, teams: readonly TeamEntry[]): void {
+  const added = teams.filter(({ id, enrolled }) => enrolled === true && !takesPart(ledger.maps, id));
+  if (supports(ledger.basis.manifest, "delayedAdmissions") && validateTeams(ledger, added) === undefined)
+    applyTeams(ledger, added);
+}
+
 export function isNewLogin({ administration }: Ledger, { id, login }: TeamEntry): boolean {
   const known = administration.teams.get(id);
   return known?.enrolled === true && login !== undefined && login !== known.login;

@@ -3,6 +3,7 @@ import { type Action, type Instant, requestIdOf } from "../../model/index.ts";
 import type { SignedFact } from "../../model/messages/merge.ts";
 import { carryOut, openOrder, validateAdminCommand } from "../administration/orders.ts";
 import type { AdminCommandError, LoggedAdminCommand } from "../administration/state.ts";
+import { enrollForPractice } from "../administration/teams.ts";
 import { applyRestart } from "../administration/windows.ts";
 import { type Ledger, type LedgerChange, voided } from "../state.ts";
 import type { DeferredCommand, MergeDraft } from "./state.ts";
@@ -83,6 +84,7 @@ function execute(ledger: Ledger, order: LoggedAdminCommand): Extract<LedgerChang
   const isTooLate = action.type === "freeze" && ledger.administration.finalized !== null;
   const fault = isTooLate ? "finalized" : validateAdminCommand(ledger, action, at);
   const meaning = fault === undefined ? "applies" : meaningOf(action, fault);
+  if (action.type === "teams" && fault === "finalized") enrollForPractice(ledger, action.teams);
   if (meaning === "conflicts") return { type: "ordered", order, fault: fault as AdminCommandError };
   const subject = subjectOf(action);
   const isSuperseded =

@@ -210,4 +210,8 @@ export const logRange = struct({
 });
 
 /** A node that switched branches shows the blocks that it dropped, so that their receipts keep their times (§5). */
-export const droppedBlocks = struct({ committed: list(committed, 4096, 1) });
+export const droppedBlocks = struct({
+  committed: list(committed, 4096, 1),
+  /** A later term, in which the sender acknowledged a block that it did not see committed. */
+  openTerm: optional(integer(0, TERM_MAX)),
+});

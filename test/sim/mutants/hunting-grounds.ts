@@ -252,6 +252,7 @@ const ORGANIZED = {
   "merge-drops-overrides": inOutage("override"),
   "merge-drops-starts": (scenario) => forks(scenario) && scenario.manifest.windowMs !== undefined,
   "merge-wipes-scoreboard": forks,
+  "late-joiner-unlisted": forks,
   "merge-invents-reason": inOutage("extend"),
   "rival-term-unpassed": (scenario) => forks(scenario) && scenario.sessionMs > scenario.livenessMs,
   "freeze-backdated": ({ freezeMs, agenda }) => freezeMs > 5000 && agenda.closesMs !== null,
