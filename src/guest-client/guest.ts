@@ -97,6 +97,8 @@ export interface Guest extends Transport {
   importKey(text: string): Promise<void>;
   /** Returns a URL that signs in at that host. The key is in the fragment, which browsers do not send. */
   addressAt(host: GuestHost): string;
+  /** Continues at this address. @throws NodeError if the contest is not there */
+  switchHost(address: string): Promise<GuestHost>;
 }
 
 /** The prefix of a text that is encrypted for this guest, in hex (`sessions/guests/view.ts`). */
@@ -423,6 +425,10 @@ class BrowserGuest implements Guest {
     const plain = openPayload(this.#store.key().box, fromBase64(sealed));
     if (plain === undefined) throw new NodeError("DIKAST_GUEST_KEY", "the host's reply could not be decrypted");
     return JSON.parse(new TextDecoder().decode(plain)) as Record<string, OwnGrade>;
+  }
+
+  async switchHost(address: string): Promise<GuestHost> {
+    return await this.#hosts.switchTo(address);
   }
 
   drafts(): Drafts {

@@ -120,6 +120,13 @@ export class Hosts {
     return address === undefined ? undefined : await this.#enter(address);
   }
 
+  /** Continues at a host that none of the known ones has named. @throws NodeError */
+  async switchTo(address: string): Promise<GuestHost> {
+    const connection = await this.#enter(address);
+    this.#connecting = Promise.resolve(connection);
+    return this.#reached(this.#entered(connection).invitation.host);
+  }
+
   /** Makes the next connection begin with another host, because this one is full. */
   moveOn(): void {
     this.#last = this.#otherAddress() ?? this.#last;

@@ -131,6 +131,38 @@ test("the stick is pulled out, the laptop is lost, and a page that stayed open r
   assert.equal((await run(["audit", archive]).ended).code, 0);
 });
 
+test("an open page takes a waiting submission to a replacement at another address", { skip: NO_BROWSER }, async (t) => {
+  const browser = await startBrowser();
+  t.after(async () => await browser.close());
+  const { directory, laptop, spare, contest, address, pupil, results } = await homework(t);
+  await pupil("Ada");
+  await laptop.open(contest);
+  const bea = await newPage(browser);
+  await bea.goto(address);
+  await enter(bea, "Bea");
+  await bea.locator('.problem-list a[href*="/problems/"]').first().click();
+  await submit(bea, SOURCES.WA);
+  await results(laptop, 1);
+  const file = path.join(directory, "lesson.dikast-backup");
+  await command(laptop, "backup", file);
+  await laptop.kill();
+  await bea.getByRole("button", { name: "Enter a new address" }).waitFor();
+  await submit(bea, SOURCES.AC);
+
+  const elsewhere = `127.0.0.1:${await freePort()}`;
+  await bea.getByRole("button", { name: "Enter a new address" }).click();
+  await bea.getByLabel("The new address").fill(` ${elsewhere}/c/${contest.slice(0, 12)}/ `);
+  await bea.keyboard.press("Enter");
+  await bea.getByText("This contest cannot be reached at that address.").waitFor();
+  await checkView(bea, "guest-new-address");
+  await spare.ok("restore", file, "--continue");
+  await spare.start(["sage", "--contest", contest, "--guests", elsewhere]);
+  await bea.getByRole("button", { name: "Connect", exact: true }).click();
+  await bea.waitForURL(`http://${elsewhere}/**`);
+  const judged = (await results(spare, 2)).map(({ displayName, verdict }) => `${displayName} ${verdict}`);
+  assert.deepEqual(judged, ["Bea WA", "Bea AC"]);
+});
+
 test("a lab computer returns the work of a pupil who has signed out, and leads the next class to its own contest", {
   skip: NO_BROWSER,
 }, async (t) => {

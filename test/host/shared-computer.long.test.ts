@@ -138,7 +138,10 @@ test("work belongs to the login", { skip: NO_BROWSER }, async (t) => {
       problem: "sum",
       decision: { type: "mark", points: 80 },
     });
-    await home.reload();
+    await home.goto(`${homework.address}/problems`);
+    await home.getByText("With marks and late work: 80/100").waitFor();
+    await inspect(home, "pupil-marked");
+    await home.goto(`http://${guests}/home/`);
     await home.getByText("80/100 points").waitFor();
     await inspect(home, "pupil-home");
     await home.getByRole("button", { name: "Sign out" }).click();

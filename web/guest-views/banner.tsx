@@ -10,6 +10,7 @@ import { loginTexts } from "../texts/en/login.ts";
 import { move } from "./failover.ts";
 import { SaveKey } from "./key.tsx";
 import { hasLogin } from "./login.tsx";
+import { NewAddress } from "./new-address.tsx";
 
 const OFFERED_HOSTS_MAX = 3;
 /** Safari deletes a site's storage after seven days without a visit. A shorter contest may still be extended. */
@@ -49,6 +50,7 @@ export function HostBanner({ guest }: { readonly guest: Guest }) {
           {words.continueUnencrypted(nameOfHost(other))}
         </button>
       ))}
+      <NewAddress guest={guest} />
     </div>
   );
 }

@@ -14,6 +14,7 @@ import { isPaged, ownStandings } from "../state/standings.ts";
 import { clock } from "../state/time.ts";
 import { t } from "../texts/index.ts";
 import { Letter, styleOf } from "./letter.tsx";
+import { OwnGrade } from "./own-grade.tsx";
 
 const NO_ROWS = signal({ from: 0, count: 0 });
 const received = signal<BoardPart | null>(null);
@@ -78,6 +79,9 @@ export function ProblemList() {
           <h1>{words.title}</h1>
           {board.value?.rules === "ioi" && ownRow.value !== undefined && (
             <strong>{words.total(outOf(ownRow.value.pointsMicros))}</strong>
+          )}
+          {isClass.value && ownRow.value !== undefined && board.value !== undefined && (
+            <OwnGrade judged={board.value.rules === "ioi" ? ownRow.value.pointsMicros / 1e6 : ownRow.value.solved} />
           )}
           <RulesLink />
         </div>

@@ -13,9 +13,12 @@ const HASHED_SCRIPT = /^[\w-]+-[A-Z2-7]{8}\.js$/;
 /**
  * Stands in for a script of another version, which a page asks for if it stayed open during an upgrade. The server
  * does this because the pages of earlier releases cannot. Each script reloads a tab only once, so there is no loop.
+ * The browser asks first if a text is half written.
  */
 const RELOAD = `if (sessionStorage.getItem(import.meta.url) === null) {
   sessionStorage.setItem(import.meta.url, "");
+  if ([...document.querySelectorAll("textarea:not([readonly])")].some(({ value }) => value !== ""))
+    addEventListener("beforeunload", (event) => event.preventDefault(), { once: true });
   location.reload();
 }
 throw new Error("This page is from another version of dikast.");

@@ -49,6 +49,12 @@ export const login: Translation<typeof loginTexts> = {
     moved: (host) => `${host} antwortet nicht mehr. Du wurdest mit deiner ganzen Arbeit hierher umgeleitet.`,
     continueUnencrypted: (host) => `Weiter bei ${host} (unverschlüsselt)`,
   },
+  newAddress: {
+    open: "Neue Adresse eingeben",
+    label: "Die neue Adresse von der Wettbewerbsleitung",
+    connect: "Verbinden",
+    failed: "Dieser Wettbewerb ist unter der Adresse nicht erreichbar.",
+  },
   erase: {
     confirm: "Abmelden und löschen",
     nodeWarning:

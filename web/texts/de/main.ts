@@ -126,6 +126,7 @@ export const main: Translation<typeof t> = {
       unsent: "Noch nicht übermittelt",
       upsolved: "Nach dem Ende gelöst",
     },
+    grade: (points) => `Mit Bewertungen und späten Abgaben: ${points}`,
     total: (points) => `Gesamt: ${points}`,
     skipToEditor: "Zum Editor springen",
     points: (points) => `${points} Punkte`,

@@ -47,6 +47,12 @@ export const loginTexts = translated("login", {
 
     continueUnencrypted: (host: string) => `Continue at ${host} (not encrypted)`,
   },
+  newAddress: {
+    open: "Enter a new address",
+    label: "The new address that the organizer gave you",
+    connect: "Connect",
+    failed: "This contest cannot be reached at that address.",
+  },
   erase: {
     confirm: "Sign out and erase",
     nodeWarning:

@@ -123,6 +123,7 @@ export const t = translated("main", {
       upsolved: "Solved after the end",
       none: "",
     },
+    grade: (points: string) => `With marks and late work: ${points}`,
     total: (points: string) => `Total: ${points}`,
     skipToEditor: "Skip to the editor",
     points: (points: string) => `${points} points`,

@@ -47,6 +47,12 @@ export const login: Translation<typeof loginTexts> = {
 
     continueUnencrypted: (host) => `Continuar en ${host} (sin cifrar)`,
   },
+  newAddress: {
+    open: "Introducir otra dirección",
+    label: "La nueva dirección que te dio la organización",
+    connect: "Conectar",
+    failed: "No se puede acceder a este concurso en esa dirección.",
+  },
   erase: {
     confirm: "Cerrar sesión y borrar",
     nodeWarning:

@@ -104,6 +104,7 @@ export const main: Translation<typeof t> = {
     pending: "Evaluando",
   },
   problems: {
+    grade: (points) => `Con notas y entregas tardías: ${points}`,
     total: (points) => `Total: ${points}`,
     skipToEditor: "Ir al editor",
     title: "Problemas",

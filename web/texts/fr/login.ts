@@ -49,6 +49,12 @@ export const login: Translation<typeof loginTexts> = {
     moved: (host) => `${host} ne répond plus. Vous avez été redirigé ici avec tout votre travail.`,
     continueUnencrypted: (host) => `Continuer sur ${host} (non chiffré)`,
   },
+  newAddress: {
+    open: "Saisir une nouvelle adresse",
+    label: "La nouvelle adresse donnée par l’organisateur",
+    connect: "Se connecter",
+    failed: "Ce concours est injoignable à cette adresse.",
+  },
   erase: {
     confirm: "Se déconnecter et effacer",
     nodeWarning:

@@ -126,6 +126,7 @@ export const main: Translation<typeof t> = {
       unsent: "Pas encore transmise",
       upsolved: "Résolu après la fin",
     },
+    grade: (points) => `Avec les notes et les retards : ${points}`,
     total: (points) => `Total : ${points}`,
     skipToEditor: "Aller à l’éditeur",
     points: (points) => `${points} pts`,

@@ -45,6 +45,12 @@ export const login: Translation<typeof loginTexts> = {
     moved: (host) => `${host} が応答しなくなったため、作業内容とともにこちらへ移動しました。`,
     continueUnencrypted: (host) => `${host} で続ける（暗号化なし）`,
   },
+  newAddress: {
+    open: "新しいアドレスを入力",
+    label: "主催者から案内された新しいアドレス",
+    connect: "接続",
+    failed: "そのアドレスではこのコンテストに接続できません。",
+  },
   erase: {
     confirm: "ログアウトして消去",
     nodeWarning:

@@ -119,6 +119,7 @@ export const main: Translation<typeof t> = {
       unsent: "未送信",
       upsolved: "終了後に正解",
     },
+    grade: (points) => `採点と期限後の提出を含む得点：${points}`,
     total: (points) => `合計：${points}`,
     skipToEditor: "エディタへ移動",
     points: (points) => `${points} 点`,

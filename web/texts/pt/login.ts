@@ -46,6 +46,12 @@ export const login: Translation<typeof loginTexts> = {
     moved: (host) => `${host} parou de responder. Você foi trazido para cá com todo o seu trabalho.`,
     continueUnencrypted: (host) => `Continuar em ${host} (sem criptografia)`,
   },
+  newAddress: {
+    open: "Informar novo endereço",
+    label: "O novo endereço informado pela organização",
+    connect: "Conectar",
+    failed: "Esta competição não está acessível nesse endereço.",
+  },
   erase: {
     confirm: "Sair e apagar",
     nodeWarning:

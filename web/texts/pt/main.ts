@@ -124,6 +124,7 @@ export const main: Translation<typeof t> = {
       unsent: "Ainda não entregue",
       upsolved: "Resolvido após o fim",
     },
+    grade: (points) => `Com notas e entregas atrasadas: ${points}`,
     total: (points) => `Total: ${points}`,
     skipToEditor: "Ir para o editor",
     points: (points) => `${points} pontos`,

@@ -46,6 +46,12 @@ export const login: Translation<typeof loginTexts> = {
     moved: (host) => `${host} перестал отвечать. Вы перенесены сюда со всей своей работой.`,
     continueUnencrypted: (host) => `Продолжить на ${host} (без шифрования)`,
   },
+  newAddress: {
+    open: "Ввести новый адрес",
+    label: "Новый адрес, который сообщил организатор",
+    connect: "Подключиться",
+    failed: "По этому адресу соревнование недоступно.",
+  },
   erase: {
     confirm: "Выйти и стереть",
     nodeWarning:

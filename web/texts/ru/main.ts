@@ -124,6 +124,7 @@ export const main: Translation<typeof t> = {
       unsent: "Ещё не доставлена",
       upsolved: "Дорешана",
     },
+    grade: (points) => `С учётом оценок и поздних работ: ${points}`,
     total: (points) => `Всего: ${points}`,
     skipToEditor: "Перейти к редактору",
     points: (points) => `${points} б.`,

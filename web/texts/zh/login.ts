@@ -45,6 +45,12 @@ export const login: Translation<typeof loginTexts> = {
     moved: (host) => `${host} 没有响应。你和你的全部内容已转移到这里。`,
     continueUnencrypted: (host) => `前往 ${host} 继续（未加密）`,
   },
+  newAddress: {
+    open: "输入新地址",
+    label: "组织者提供的新地址",
+    connect: "连接",
+    failed: "无法通过该地址访问这场比赛。",
+  },
   erase: {
     confirm: "退出并清除",
     nodeWarning: "这将清除此浏览器中的草稿和设置。dikast 会继续运行并保留自己的副本。运行 dikast web 可再次登录。",

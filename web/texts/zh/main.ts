@@ -119,6 +119,7 @@ export const main: Translation<typeof t> = {
       unsent: "尚未送达",
       upsolved: "赛后通过",
     },
+    grade: (points) => `计入评分和迟交后：${points}`,
     total: (points) => `总分：${points}`,
     skipToEditor: "跳到编辑器",
     points: (points) => `${points} 分`,

@@ -1,0 +1,56 @@
+/** Lets a guest whose hosts are all gone continue at a replacement, which the page cannot find by itself. */
+import { useState } from "preact/hooks";
+import type { Guest } from "../../src/guest-client/index.ts";
+import { loginTexts } from "../texts/en/login.ts";
+import { move } from "./failover.ts";
+
+export function NewAddress({ guest }: { readonly guest: Guest }) {
+  const words = loginTexts().newAddress;
+  const [state, setState] = useState<"closed" | "open" | "connecting" | "failed">("closed");
+  const [typed, setTyped] = useState("");
+  const connect = async (): Promise<void> => {
+    setState("connecting");
+    await move(await guest.switchHost(hostIn(typed)));
+  };
+  if (state === "closed")
+    return (
+      <button type="button" class="button compact" onClick={() => setState("open")}>
+        {words.open}
+      </button>
+    );
+  return (
+    <form
+      class="new-address"
+      onSubmit={(event) => {
+        event.preventDefault();
+        connect().catch(() => setState("failed"));
+      }}
+    >
+      <label for="new-address">{words.label}</label>
+      <input
+        id="new-address"
+        type="text"
+        inputMode="url"
+        required
+        ref={focus}
+        value={typed}
+        onInput={(event) => setTyped(event.currentTarget.value)}
+      />
+      <button type="submit" class="button compact" disabled={state === "connecting"}>
+        {words.connect}
+      </button>
+      {state === "failed" && <strong role="alert">{words.failed}</strong>}
+    </form>
+  );
+}
+
+function focus(input: HTMLInputElement | null): void {
+  input?.focus();
+}
+
+/** Accepts a bare address, or a link to a contest's page there. @throws TypeError */
+function hostIn(typed: string): string {
+  const text = typed.trim();
+  const { origin, pathname } = new URL(/^https?:\/\//i.test(text) ? text : `${location.protocol}//${text}`);
+  return origin + pathname.replace(/\/(c\/.*)?$/, "");
+}
