@@ -6,6 +6,7 @@ import { checked, withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { byPrefix, deliver, textFrom } from "../support/admin-commands.ts";
 import { print, printable, printJson, styled } from "../support/output.ts";
+import { noteIfSlow } from "../support/slow.ts";
 import { orderOf } from "../../src/model/order-request.ts";
 
 type Clarifications = Extract<AdministrationReply, { readonly type: "clarifications" }>;
@@ -39,12 +40,13 @@ function registerAsk(clarify: Command): void {
     .action(async (words: readonly string[], options: SharedOptions & { readonly problem?: string }) => {
       const text = await textFrom(words);
       await withApi(options, async (api) => {
-        await deliver(
+        const delivery = deliver(
           api,
           options,
           { type: "ask", problem: options.problem ?? null, text },
           "question sent; `dikast clarify list` shows the answer",
         );
+        await noteIfSlow("no confirmation yet; still trying, so do not ask it again", delivery);
       });
     });
 }

@@ -1,7 +1,7 @@
 /** `dikast class …`: lasting lists of people, each with one login for all of a class's contests. */
 import { type Command, InvalidArgumentError } from "commander";
 import type { ListChange, PersonView } from "../../src/api/operations/index.ts";
-import { type SharedOptions, withSharedOptions } from "../support/options.ts";
+import { type SharedOptions, withDirectoryOptions } from "../support/options.ts";
 import { CommandError, counted, EXIT_USAGE, print, printable, printJson, styled } from "../support/output.ts";
 import { callClasses } from "./class/call.ts";
 import { type ImportOptions, printTable, uploadOf, withListOptions } from "./roster.ts";
@@ -41,7 +41,7 @@ Examples:
 `,
     );
   const command = (name: string, description: string): Command =>
-    withSharedOptions(parent.command(name, { isDefault: name === "list" })).description(description);
+    withDirectoryOptions(parent.command(name, { isDefault: name === "list" })).description(description);
   addClassCommands(command);
   addPersonCommands(command);
 }

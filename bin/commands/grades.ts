@@ -5,7 +5,7 @@ import { type Command, InvalidArgumentError } from "commander";
 import type { Spreadsheet } from "../../src/archive/index.ts";
 import { writeAtomic } from "../../src/files/index.ts";
 import { withReading } from "../support/api.ts";
-import { rootDirectory, type SharedOptions, withSharedOptions } from "../support/options.ts";
+import { rootDirectory, type SharedOptions, withDirectoryOptions, withSharedOptions } from "../support/options.ts";
 import { print, printable, printJson, styled, table } from "../support/output.ts";
 import { callClasses } from "./class/call.ts";
 
@@ -44,7 +44,7 @@ Examples:
 }
 
 export function registerGradeBook(program: Command): void {
-  withSharedOptions(program.command("gradebook"))
+  withDirectoryOptions(program.command("gradebook"))
     .description("list a class's points in all of its contests, or a club's standings")
     .argument("[classes...]", "their names or ids (default: all)")
     .option(...OUT, spreadsheetFile)

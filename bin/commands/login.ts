@@ -3,6 +3,7 @@ import type { Command } from "commander";
 import { withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { CommandError, EXIT_USAGE, print, printable, printJson } from "../support/output.ts";
+import { noteIfSlow } from "../support/slow.ts";
 import { readSecret } from "../support/secret.ts";
 import { TEAM_SEAT_TEXTS } from "../support/team-seat.ts";
 
@@ -29,7 +30,10 @@ Example:
       const reply = await withApi(options, async (api) =>
         username === undefined
           ? await api.call("team-sign-out", {})
-          : await api.call("team-sign-in", { username, password: await readSecret("Password") }),
+          : await noteIfSlow(
+              "looking for a machine that can sign you in …",
+              api.call("team-sign-in", { username, password: await readSecret("Password") }),
+            ),
       );
       if (options.json === true) printJson(reply);
       else if (!("name" in reply)) print("signed out");

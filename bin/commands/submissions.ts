@@ -7,6 +7,7 @@ import { checked, withContestOf, withReading } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { byPrefix } from "../support/admin-commands.ts";
 import { print, printJson, table, verdictText } from "../support/output.ts";
+import { noteIfSlow } from "../support/slow.ts";
 import { namedTests, phaseText, pointsText, timeText, verdictLines } from "../support/submissions.ts";
 
 const SHOWN_MAX = 10_000;
@@ -28,7 +29,8 @@ Examples:
     .action(async (prefix: string | undefined, options: SharedOptions) => {
       await withReading(await withContestOf(prefix, options), async (api) => {
         const info = await api.request({ type: "node" });
-        const asked = checked(await api.request({ type: "submissions", of: info.node, countMax: SHOWN_MAX }));
+        const request = api.request({ type: "submissions", of: info.node, countMax: SHOWN_MAX });
+        const asked = checked(await noteIfSlow("no answer yet; still trying …", request));
         const all = asked.submissions.toReversed();
         const shown =
           prefix === undefined ? all : [byPrefix(all, ({ submission }) => submission, prefix, "submission")];

@@ -18,14 +18,12 @@ import {
   printJson,
   printNote,
 } from "../support/output.ts";
+import { noteIfSlow, SLOW_MS } from "../support/slow.ts";
 import { withFolderOptions } from "../support/problem-folder.ts";
 import { readProgramFiles } from "../support/program-files.ts";
 import { phaseText, verdictLines, withDetail } from "../support/submissions.ts";
 import { SOURCE_BYTES_MAX } from "../../src/model/messages/evaluation.ts";
 import { mayBeAnswers, packAnswers } from "../support/answer-files.ts";
-
-/** People who see nothing for this long press Ctrl-C and submit again, which costs a second attempt. */
-const SLOW_MS = 5_000;
 
 interface SubmitOptions extends SharedOptions {
   readonly problem?: string;
@@ -84,8 +82,8 @@ Examples:
           source: Buffer.from(source).toString("base64"),
         })) as [FileOfCommand, ...FileOfCommand[]];
         const submit = { type: "submit", problem, language, ...main, companions } as const;
-        const slow = setTimeout(() => printNote("no answer yet; still trying, so do not submit it again\n"), SLOW_MS);
-        const { submission } = checked(await api.request(submit).finally(() => clearTimeout(slow)));
+        const note = "no answer yet; still trying, so do not submit it again";
+        const { submission } = checked(await noteIfSlow(note, api.request(submit)));
         if (options.json === true) printJson({ type: "submitted", submission, contest, contestName, problem: to?.id });
         else print(`submitted ${submission}\n${printable(`to ${contestName}, problem ${to?.label}: ${to?.name}`)}`);
         if (options.watch === true) await watch(api, submission, options.json === true);

@@ -84,6 +84,13 @@ export class GitRepository {
     return names.split("\0").filter((name) => name !== "");
   }
 
+  /** The files of a merge that differ from all of its parents, as after a conflict. */
+  async resolvedFiles(commit: string): Promise<readonly string[]> {
+    if ((await this.#text("rev-list", "--no-walk", "--merges", commit)) === "") return [];
+    const names = await this.#text("diff-tree", "-c", "--no-commit-id", "--name-only", "-r", "-z", commit);
+    return names.split("\0").filter((name) => name !== "");
+  }
+
   /** The file as it was committed. @throws if it is larger than `bytesMax`. */
   async content(commit: string, file: string, bytesMax: number): Promise<Buffer> {
     const size = Number(await this.#text("cat-file", "-s", `${commit}:${file}`));

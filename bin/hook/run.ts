@@ -127,6 +127,8 @@ async function enqueue(run: Run, commit: string, target: Target, usual: string |
     return void report.skipped.push("skipped, as the commit message asks");
   for (const file of (await repository.changedFiles(commit, "M")).filter(isStarter))
     skip(run, file, "it is an attachment; move it into the problem's folder");
+  for (const file of (await repository.resolvedFiles(commit)).filter(isProgram))
+    skip(run, file, "this commit is a merge; use `dikast submit` if you want it judged");
   const isRebasing = await repository.isRebasing();
   const byContest = new Map<string, Queued>();
   for (const file of (await repository.changedFiles(commit)).filter(isProgram)) {

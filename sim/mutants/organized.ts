@@ -50,7 +50,7 @@ export const ORGANIZED_MUTANTS: readonly (readonly [
     "rival-term-unpassed",
     "after a fork, the leader stays in a term in which the other branch's council cannot vote",
     "sessions/council/leading.ts",
-    "if (isOutage) passTerm(m, live, term);",
+    "if (isOutage) passTerm(m, live, isPlausible ? openTerm : term);",
     "",
   ],
   [

@@ -56,6 +56,14 @@ export function troubleOf(
   return failures.length === 0 ? null : whySageIsUnreachable(failures);
 }
 
+/** A node that has been in the running contest has reached its sage before, so that machine may have been lost. */
+export function troubleInContest(trouble: string | null, isSage: boolean): string | null {
+  if (trouble?.startsWith("the sage") !== true) return trouble;
+  if (isSage) return "the organizers' other machines do not answer, and no other node is connected";
+  const [cause, ...remedies] = trouble.split("; ");
+  return [cause, "if another machine has taken over, run `dikast peers --connect ADDRESS`", ...remedies].join("; ");
+}
+
 /** The most likely cause, from how each address of the sages has failed. */
 export function whySageIsUnreachable(
   all: readonly DialFailure[],

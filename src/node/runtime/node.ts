@@ -17,6 +17,7 @@ import { laneOf } from "./message-priority.ts";
 import type { Logger } from "./logging.ts";
 import { judgeWith } from "./judging.ts";
 import type { Authority, AuthorityReply } from "./authority.ts";
+import { troubleInContest } from "../network/connectivity.ts";
 import { NetworkWatch } from "./network-watch.ts";
 import { inviteAddresses } from "../organizer/addresses.ts";
 import type { Practice } from "../practice/index.ts";
@@ -360,14 +361,19 @@ export class RunningNode {
   }
 
   connectivity(): Connectivity {
-    return this.#network.connectivity();
+    const network = this.#network.connectivity();
+    if (this.state.live === null) return network;
+    return { ...network, trouble: troubleInContest(network.trouble, this.organized !== undefined) };
   }
 
   /** Whether others can reach this node. For a sage that depends on the addresses in its invite. */
   reachability(): Check {
     const own = this.sages().find(({ id }) => id === this.id);
     if (own === undefined) return reachCheck(this.reach(), false);
-    return inviteCheck(own.addresses, this.connectivity(), this.settings.internet === "on");
+    const check = inviteCheck(own.addresses, this.connectivity(), this.settings.internet === "on");
+    // The invite also has the other sages' addresses.
+    const isPartial = this.sages().length > 1 && check.text.startsWith("the invite");
+    return isPartial ? { ...check, text: `this machine's part of ${check.text}` } : check;
   }
 
   counters(): NodeCounters {

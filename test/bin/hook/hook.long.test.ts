@@ -309,6 +309,18 @@ test("hook: a rebase replays an old draft: it is not submitted", async (t) => {
   assert.deepEqual(node.sent, ["One hello hello.py new"]);
 });
 
+test("hook: a solution that was edited in a merge is named as not submitted", async (t) => {
+  const { repository, node, commit } = await worldOf(t, "One");
+  await repository.commit({ "hello.py": "base" });
+  await repository.git("checkout", "-b", "other");
+  await repository.commit({ "hello.py": "theirs" });
+  await repository.git("checkout", "-");
+  await repository.commit({ "hello.py": "ours" });
+  await assert.rejects(repository.git("merge", "other"));
+  assert.match((await commit({ "hello.py": "both" })).skipped.join(), /hello\.py.*is a merge/);
+  assert.deepEqual(node.sent, []);
+});
+
 test("hook: a hooks folder that all repositories share: it runs only where it was installed", async (t) => {
   const [own, other, shared] = [await newRepository(t), await newRepository(t), await temporaryDirectory(t)];
   for (const each of [own, other]) await each.git("config", "core.hooksPath", shared);

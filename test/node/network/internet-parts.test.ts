@@ -4,7 +4,7 @@ import { createSocket } from "node:dgram";
 import { test } from "node:test";
 import { type ContestId, hashOf } from "../../../src/model/index.ts";
 import { scopeOf, websocketAddress, websocketUrl } from "../../../src/node/network/addresses.ts";
-import { troubleOf, whySageIsUnreachable } from "../../../src/node/network/connectivity.ts";
+import { troubleInContest, troubleOf, whySageIsUnreachable } from "../../../src/node/network/connectivity.ts";
 import { proxyFor } from "../../../src/node/network/http-proxy.ts";
 import { createLibp2pNetwork } from "../../../src/node/network/index.ts";
 import { askStun, serveStun } from "../../../src/node/network/stun.ts";
@@ -59,6 +59,13 @@ test("an unreachable sage: the cause follows from how its addresses failed", () 
   const interfaces = [{ address: "10.20.0.5", prefix: 24 }];
   for (const [address, reason, cause] of cases)
     assert.match(whySageIsUnreachable([loopback, { address, reason, message: "" }], interfaces), cause);
+});
+
+test("a sage that is lost during a contest: members hear of the takeover first, and a standby gets no advice for them", () => {
+  const failures = [{ address: "/ip4/192.0.2.7/tcp/1", reason: "silent", message: "" }];
+  const trouble = whySageIsUnreachable(failures, [{ address: "10.20.0.5", prefix: 24 }]);
+  assert.match(troubleInContest(trouble, false), /192\.0\.2\.7.*peers --connect.*--websocket/);
+  assert.match(troubleInContest(trouble, true), /^the organizers' other machines do not answer/);
 });
 
 test("a node that has lost every connection does not only blame its relay", () => {
