@@ -29,7 +29,7 @@ export function NewAddress({ guest }: { readonly guest: Guest }) {
       <label for="new-address">{words.label}</label>
       <input
         id="new-address"
-        type="text"
+        class="input"
         inputMode="url"
         required
         ref={focus}

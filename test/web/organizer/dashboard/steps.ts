@@ -43,14 +43,6 @@ export async function answerQuickly(user: User, question: string, answer: string
   await isAnswered(card);
 }
 
-export async function answerEverybody(user: User, question: string, answer: string): Promise<void> {
-  const card = entry(user.page, question);
-  await user.click(card.getByLabel("send to all teams"));
-  await user.write(card.getByLabel("Write an answer"), answer);
-  await user.press("Send", card);
-  await isAnswered(card);
-}
-
 export async function postNotice(user: User, text: string): Promise<void> {
   await go(user, "Clarifications");
   await user.write(user.page.getByLabel("Text"), text);
