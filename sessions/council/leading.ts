@@ -377,7 +377,7 @@ export function passRivalTerm(m: Machine, live: Live, { chain, history, index }:
   if (isOutage) passTerm(m, live, isPlausible ? openTerm : term);
 }
 
-/** Nothing proves a term without a committed block, so this bounds the elections that a liar can cause with one fork. */
+/** Nothing proves a term without a committed block, so this bounds the elections that a liar gets from a fork. */
 const OPEN_ROUNDS_MAX = 8;
 
 export function passTerm(m: Machine, live: Live, term: number): void {

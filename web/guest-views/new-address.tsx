@@ -1,4 +1,4 @@
-/** Lets a guest whose hosts are all gone continue at a replacement, which the page cannot find by itself. */
+/** Lets a guest whose hosts are all gone continue at a replacement, which the page cannot find on its own. */
 import { useState } from "preact/hooks";
 import type { Guest } from "../../src/guest-client/index.ts";
 import { loginTexts } from "../texts/en/login.ts";
