@@ -12,7 +12,7 @@ export const oneLeader: CheckerMaker = ({ contest, isHonest, contradicted, fork 
    * By scope, session, round and the clusters that the believing node knows: late inputs change a session's clusters.
    */
   const elected = new Map<string, { readonly leader: NodeId; readonly voters: readonly NodeId[] }>();
-  const maps = new Map<number, string>();
+  const maps = new Map<number, { readonly session: number; readonly clusters: string }>();
   /** Votes that honest nodes announced or sent. A vote that became durable just as its node died has no notice. */
   const cast = new Set<string>();
   /**
@@ -35,7 +35,8 @@ export const oneLeader: CheckerMaker = ({ contest, isHonest, contradicted, fork 
       if (notice.type === "vote-cast") {
         cast.add(`${notice.scope}/${notice.session}/${notice.round}/${notice.candidate} by ${host.id}`);
       }
-      if (notice.type === "session-started") maps.set(host.index, JSON.stringify(notice.clusters));
+      if (notice.type === "session-started")
+        maps.set(host.index, { session: notice.session, clusters: JSON.stringify(notice.clusters) });
       if (notice.type === "leader-elected") {
         const ballot = `${notice.scope}/${notice.session}/${notice.round}/${notice.leader}`;
         for (const voter of notice.voters) {
@@ -45,11 +46,14 @@ export const oneLeader: CheckerMaker = ({ contest, isHonest, contradicted, fork 
             throw new Violation(NAME, `node ${host.index} believes in a vote that was never cast`);
           }
         }
-        const map = notice.scope === "central" ? "" : maps.get(host.index);
+        const known = maps.get(host.index);
+        const map = notice.scope === "central" ? "" : known?.clusters;
         const round = `${notice.scope}/${notice.session}/${notice.round}/${map}`;
         const other = elected.get(round);
+        // A node that catches up reports a past session's leaders, but not the draws that a recovery made in it.
+        const isPastSession = notice.session < (known?.session ?? 0);
         const isOtherCouncil =
-          notice.scope === "central" &&
+          (notice.scope === "central" || isPastSession) &&
           mayHaveTwoCouncils() &&
           !notice.voters.some((each) => other?.voters.includes(each));
         if (other !== undefined && other.leader !== notice.leader && !isOtherCouncil && !isLiedTo()) {

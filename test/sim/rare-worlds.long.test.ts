@@ -13,6 +13,7 @@ for (const [seed, what] of [
   [8321206, "a registration in the last second is logged after the end"],
   [8321829, "a team that was added while the other side finalized keeps its submission"],
   [8321884, "a member that acknowledged an uncommitted term on the losing branch serves again"],
+  [8431765, "a late joiner learns the leaders of two draws of a past session"],
 ] as const)
   test(`rare worlds: ${what}`, async () => {
     const { exitCode, stdout } = await dikast(["sim", "replay", String(seed)]);
