@@ -155,7 +155,10 @@ function* brokenTimeline(seen: Sightings, ledger: Ledger, isBinding: IsBinding):
   const wasRefused = [...seen.commands.values()].some(({ id, action }) => action.type === "extend" && !isBinding(id));
   // And for one that counted on a pause which the other side had ended sooner.
   const countOf = (type: Action["type"]): number => commands.filter(({ action }) => action.type === type).length;
-  const mayEndLater = endedTwice || wasRefused || countOf("resume") > (timeline.pauses?.length ?? 0);
+  const missedResume = ledger.administration.merges.some((merge) =>
+    merge.commands.some(({ action, at }) => action.type === "resume" && at < lastAt && lastAt <= merge.at),
+  );
+  const mayEndLater = endedTwice || wasRefused || missedResume || countOf("resume") > (timeline.pauses?.length ?? 0);
   const mostMs = mayEndLater ? Math.max(durationMs, lastAt - timeline.startsAt + addedMs) : durationMs;
   if (timeline.durationMs < durationMs || timeline.durationMs > mostMs)
     yield `the contest lasts ${timeline.durationMs} ms instead of ${durationMs}`;

@@ -175,9 +175,10 @@ export class Organizer {
     this.#isBusy = (desk?.state.requests.size ?? 0) > 0;
     if (desk === undefined || this.#isBusy) return;
     const { teams: logged, finalized } = desk.ledger.administration;
+    // A planned edit can come before the import, and then does not say that the team is on the roster.
     const teams = this.#dueTeams()
-      .filter(({ id }) => !logged.has(id))
-      .map((team) => ({ ...team, revision: 1, enrolled: true as const }));
+      .filter(({ id }) => logged.get(id)?.enrolled !== true)
+      .map((team) => ({ ...team, revision: (logged.get(team.id)?.revision ?? 0) + 1, enrolled: true as const }));
     if (teams.length > 0 && finalized === null) return this.#issue(desk, { type: "teams", teams });
     const type = this.#dueStep(desk);
     const command = type && this.#choose(desk, { seat: 0, type }, random);

@@ -14,6 +14,8 @@ for (const [seed, what] of [
   [8321829, "a team that was added while the other side finalized keeps its submission"],
   [8321884, "a member that acknowledged an uncommitted term on the losing branch serves again"],
   [8431765, "a late joiner learns the leaders of two draws of a past session"],
+  [8441166, "a team that is edited before the roster is logged gets its seat"],
+  [8441291, "an early end that is logged during a pause which the other side had ended is not backdated"],
 ] as const)
   test(`rare worlds: ${what}`, async () => {
     const { exitCode, stdout } = await dikast(["sim", "replay", String(seed)]);
