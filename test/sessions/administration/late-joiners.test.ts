@@ -167,8 +167,8 @@ test("late joiners: an admission is refused if it predates the start, is not a s
     ["not-a-sage"],
   );
   assert.deepEqual(
-    faults(LATE, (n) => [one(n)], 60_000),
-    ["over"],
+    faults(LATE, (n) => [admitted(n, 4, { at: STARTS_AT + 60_000 }), one(n)], 60_000),
+    ["over", "admitted"],
   );
   assert.deepEqual(
     faults(LATE, (n) => [{ ...one(n), signature: new Uint8Array(64) }]),
