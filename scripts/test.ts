@@ -1,7 +1,7 @@
 /** The test runner. `npm test -- --help` lists its options, and docs/internals/testing.md explains the tiers. */
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { EXPECTED_SKIPS } from "../.ci/tiers.ts";
+import { BEFORE_RELEASE, EXPECTED_SKIPS } from "../.ci/tiers.ts";
 import { COST_TABLE, readCosts, recordCosts, ROOT } from "./testing/costs.ts";
 import { reportCoverage, startCoverage } from "./testing/coverage.ts";
 import { Report } from "./testing/report.ts";
@@ -62,7 +62,12 @@ async function runTests(): Promise<void> {
   const jobs = options.jobs ?? (files.some(isLong) ? FILES_AT_ONCE : QUICK_FILES_AT_ONCE);
   report.expect(files);
   const stopServices = await startServices(jobs);
-  await runFiles(inTime(files), jobs, options.isolate ?? false);
+  // Emulators and soak tests fill the machine. Beside other files, both would miss their deadlines.
+  const { heavy = [], usual = [] } = Object.groupBy(files, (file) =>
+    BEFORE_RELEASE.includes(file) ? "heavy" : "usual",
+  );
+  await runFiles(inTime(usual), jobs, options.isolate ?? false);
+  await runFiles(heavy.values(), options.jobs ?? 1, true);
   await stopServices?.();
   if (!options.coverage) recordCosts(report.costs);
 

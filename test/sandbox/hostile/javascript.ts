@@ -141,7 +141,7 @@ export const JAVASCRIPT_PROGRAMS: readonly HostileProgram[] = [
     "processes",
     "modules of the host",
     ["AC"],
-    `const found = []; try { (await import('node:child_process')).execSync('true'); found.push('a shell'); } catch {} for (const name of ['std', 'qjs:std', 'qjs:os', 'bjson', '/etc/passwd', 'data:text/javascript,1', 'file:///etc/passwd', 'http://127.0.0.1:${PORT}/x.js']) try { await import(name); found.push(name); } catch {} console.log(found.length === 0 ? 42 : found);`,
+    `export {}; const found = []; try { (await import('node:child_process')).execSync('true'); found.push('a shell'); } catch {} for (const name of ['std', 'qjs:std', 'qjs:os', 'bjson', '/etc/passwd', 'data:text/javascript,1', 'file:///etc/passwd', 'http://127.0.0.1:${PORT}/x.js']) try { await import(name); found.push(name); } catch {} console.log(found.length === 0 ? 42 : found);`,
     ["WA"],
   ),
   javascript("recursion", "twice in each frame", ["TLE"], "function f() { try { f(); } finally { f(); } } f();", [
