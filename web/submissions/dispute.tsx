@@ -5,14 +5,14 @@ import { call } from "../node.ts";
 import { toast } from "../parts/announce.tsx";
 import { Dialog } from "../parts/dialog.tsx";
 import { resource } from "../resource.ts";
-import { t } from "../texts/index.ts";
+import { disputeTexts } from "../texts/en/disputes.ts";
 
 const REASON_CHARACTERS_MAX = 500;
 
 const disputes = resource("disputes", {});
 
 export function Dispute({ submission }: { readonly submission: SubmissionView }) {
-  const words = t().submissions;
+  const words = disputeTexts();
   const [isOpen, setOpen] = useState(false);
   const [isPossible, setPossible] = useState<boolean | null>(null);
   useEffect(() => {
@@ -24,13 +24,13 @@ export function Dispute({ submission }: { readonly submission: SubmissionView })
   }, [submission.submission, submission.verdict]);
   const known = disputes.value;
   const dispute = known?.disputes.findLast((each) => each.submission === submission.submission);
-  if (dispute !== undefined) return <span class="verdict tone-pending">{words.disputeStates[dispute.state]}</span>;
+  if (dispute !== undefined) return <span class="verdict tone-pending">{words.states[dispute.state]}</span>;
   if (known === null || isPossible === null) return null;
-  if (!isPossible) return submission.verdict === "AC" ? null : <small class="muted">{words.noDispute}</small>;
+  if (!isPossible) return submission.verdict === "AC" ? null : <small class="muted">{words.notAllowed}</small>;
   return (
     <>
       <button type="button" class="button" disabled={known.left === 0} onClick={() => setOpen(true)}>
-        {words.dispute}
+        {words.open}
       </button>
       {isOpen && <Form submission={submission} left={known.left} onClose={() => setOpen(false)} />}
     </>
@@ -44,7 +44,7 @@ interface FormProps {
 }
 
 function Form({ submission, left, onClose }: FormProps) {
-  const words = t().submissions;
+  const words = disputeTexts();
   const [reason, setReason] = useState("");
   const [isSending, setSending] = useState(false);
   const [fault, setError] = useState<string | null>(null);
@@ -53,7 +53,7 @@ function Form({ submission, left, onClose }: FormProps) {
     try {
       await call("dispute", { submission: submission.submission, reason: reason.trim() });
       await disputes.reload();
-      toast(words.disputed);
+      toast(words.sent);
       onClose();
     } catch (error) {
       setError(error instanceof Error ? error.message : String(error));
@@ -61,7 +61,7 @@ function Form({ submission, left, onClose }: FormProps) {
     }
   };
   return (
-    <Dialog title={words.disputeTitle} onClose={onClose}>
+    <Dialog title={words.title} onClose={onClose}>
       <form
         class="dialog-form"
         onSubmit={(event) => {
@@ -69,9 +69,9 @@ function Form({ submission, left, onClose }: FormProps) {
           void send();
         }}
       >
-        <p>{words.disputeMore}</p>
+        <p>{words.more}</p>
         <label class="field">
-          {words.disputeReason}
+          {words.reason}
           <textarea
             class="input"
             required
@@ -86,9 +86,9 @@ function Form({ submission, left, onClose }: FormProps) {
           </p>
         )}
         <div class="dialog-actions">
-          <span class="muted small">{words.disputesLeft(left)}</span>
+          <span class="muted small">{words.left(left)}</span>
           <button type="submit" class="button primary" disabled={isSending || reason.trim() === ""}>
-            {words.disputeSend}
+            {words.send}
           </button>
         </div>
       </form>

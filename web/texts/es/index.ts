@@ -16,6 +16,7 @@ export { questions } from "./questions.ts";
 export { quit } from "./quit.ts";
 export { rules } from "./rules.ts";
 export { thanks } from "./thanks.ts";
+export { disputes } from "./disputes.ts";
 export { errors } from "./errors.ts";
 export { explanations } from "./explanations.ts";
 export { sandbox } from "./sandbox.ts";

@@ -259,7 +259,6 @@ export const main: Translation<typeof t> = {
     delayDetails: "Detalles técnicos",
     subtask: (number) => `Subtarea ${number}`,
     failedTestLater: "Al terminar verás aquí el primer caso que este programa falla.",
-    noDispute: "Este veredicto no se puede impugnar aquí. Si te parece incorrecto, pregunta a la organización.",
     overridden: (before: string) =>
       `La organización cambió este resultado. La evaluación había dado: ${before}. Motivo:`,
     samplesPassed: "Ejemplos superados",
@@ -300,21 +299,6 @@ export const main: Translation<typeof t> = {
     notText: (size) => `Archivo binario, ${size}`,
     edit: "Abrir en el editor",
     proof: "Comprobante del veredicto",
-    dispute: "Impugnar",
-    disputeTitle: "Impugnar este veredicto",
-    disputeMore:
-      "Un tribunal de otras máquinas, elegidas al azar, evaluará de nuevo tu envío. Su veredicto es definitivo.",
-    disputesLeft: (count) => (count === 1 ? "Te queda 1 impugnación." : `Te quedan ${count} impugnaciones.`),
-    disputeReason: "Motivo",
-    disputeSend: "Enviar impugnación",
-    disputed: "Impugnación enviada. Tu envío se evaluará de nuevo.",
-    disputeStates: {
-      waiting: "Impugnado: esperando un tribunal",
-      hearing: "Impugnado: se está evaluando de nuevo",
-      upheld: "Impugnado: veredicto confirmado",
-      overturned: "Impugnado: veredicto modificado",
-      undecided: "Impugnado: el tribunal no llegó a una decisión",
-    },
     verdictOf: (problem, verdict) => `Problema ${problem}: ${verdict}`,
     testsFailed: (passed, failed) =>
       `Superados: ${passed}. Fallados: ${failed}. No se muestran los casos omitidos tras un fallo.`,

@@ -2,6 +2,7 @@
 export { backup } from "./backup.ts";
 export { board } from "./board.ts";
 export { connections } from "./connections.ts";
+export { disputes } from "./disputes.ts";
 export { errors } from "./errors.ts";
 export { explanations } from "./explanations.ts";
 export { functions } from "./functions.ts";
