@@ -95,8 +95,13 @@ describe("clang, as a part of the evaluator", () => {
     try {
       for (let i = 0; i < 20; i++) await worker.run(source(i));
       const before = worker.rssBytes;
-      for (let i = 0; i < 60; i++) await worker.run(source(i));
-      const grown = worker.rssBytes - before;
+      const sizes = [];
+      for (let i = 0; i < 60; i++) {
+        await worker.run(source(i));
+        sizes.push(worker.rssBytes);
+      }
+      // A single reading may include garbage, or the memory of V8's optimizing compiler.
+      const grown = Math.min(...sizes.slice(-30)) - before;
       // Each compile's memory is 20 MB: keeping any would show.
       assert.ok(grown < 100 * 1024 * 1024, `${grown} bytes`);
     } finally {
