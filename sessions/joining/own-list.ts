@@ -3,12 +3,13 @@ import { type NodeId, supports } from "../../src/model/index.ts";
 import { send } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 
-/** Final results are never given up. */
-export const FINAL_WEIGHT = Number.MAX_SAFE_INTEGER;
+/** More than any number of submissions, so final results give way only to other final results. */
+export const FINAL_WEIGHT = 2 ** 40;
 
 export function weightOf({ ledger, forks }: Live): number {
-  if (ledger.administration.finalized !== null) return FINAL_WEIGHT;
-  return Math.max(ledger.submissions.size, forks.listWeight ?? 0);
+  if (ledger.administration.finalized === null) return Math.max(ledger.submissions.size, forks.listWeight ?? 0);
+  // Practice continues afterwards, and must not change which results prevail.
+  return ledger.submissions.values().reduce((weight, { practice }) => weight + (practice ? 0 : 1), FINAL_WEIGHT);
 }
 
 export function showOwnList(m: Machine, live: Live, peer: NodeId, isAnswer: boolean): void {

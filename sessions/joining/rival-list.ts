@@ -26,9 +26,10 @@ export function onRivalList(m: Machine, live: Live, body: BodyOf<"rival-list">, 
   const memberList = openMemberList(m.config.verifier, m.contest, manifest, seats, certificate);
   if (memberList?.epoch !== 0 || !certificate.votes.some(({ sage }) => isTrusted(sage))) return ignore("bad-roster");
   const own = weightOf(live);
-  const isHeavier = own !== FINAL_WEIGHT && (weight > own || (weight === own && hash < rosterHash));
+  const isHeavier = weight > own || (weight === own && hash < rosterHash);
   // A weight cannot be verified, so only a node with nothing to lose takes a member's word for it.
-  if (!isHeavier || !(own === 0 || isTrusted(signer))) {
+  const isBelieved = own === 0 || (own < FINAL_WEIGHT ? isTrusted(signer) : seats.isHolder(signer));
+  if (!isHeavier || !isBelieved) {
     if (!isAnswer) showOwnList(m, live, signer, true);
     if (isTrusted(signer)) passTerm(m, live, head.term);
     return ACCEPT;

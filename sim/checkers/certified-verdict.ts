@@ -57,7 +57,7 @@ export function validateCertificate(
  */
 function isReservedVerdict(
   contest: ContestWorld,
-  { submission, attempt, cluster }: Statement,
+  { submission, attempt, cluster, sealed }: Statement,
   signers: ReadonlySet<NodeId>,
   mustBeLogged: boolean,
 ): boolean {
@@ -75,7 +75,11 @@ function isReservedVerdict(
   const isTrusted = (node: NodeId): boolean =>
     named.includes(nodeOf.get(node) ?? -1) || ledgers.some(({ administration }) => administration.seats.wasSage(node));
   if (![...signers].some(isTrusted)) return false;
-  if (!mustBeLogged || named.length === 0) return true;
+  // A freeze that a merge brings voids a readable verdict that was still on its way.
+  const mayBeFrozen =
+    sealed === undefined &&
+    ledgers.some((ledger) => ledger.administration.merges.length > 0 && ledger.submissions.get(submission)?.sealed);
+  if (!mustBeLogged || (named.length === 0 && !mayBeFrozen)) return true;
   return ledgers.some(({ submissions, disputes }) =>
     [submissions.get(submission)?.verdict, ...disputes.heard.flatMap(({ before, after }) => [before, after])].some(
       (verdict) =>

@@ -16,6 +16,8 @@ for (const [seed, what] of [
   [8431765, "a late joiner learns the leaders of two draws of a past session"],
   [8441166, "a team that is edited before the roster is logged gets its seat"],
   [8441291, "an early end that is logged during a pause which the other side had ended is not backdated"],
+  [8450364, "a merged freeze voids a readable verdict in the same block"],
+  [8451860, "two sides that each started and finalized the contest end on one log"],
 ] as const)
   test(`rare worlds: ${what}`, async () => {
     const { exitCode, stdout } = await dikast(["sim", "replay", String(seed)]);
