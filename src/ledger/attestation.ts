@@ -8,6 +8,7 @@ import {
   type Instant,
   type NodeId,
   type SignedMessage,
+  supports,
   type Verifier,
   verifyMessage,
 } from "../model/index.ts";
@@ -36,7 +37,9 @@ export function attestedTime(
     if (attestation?.submission === submission) times.set(signer, attestation.at);
   }
   const isSage = (node: NodeId): boolean => ledger.administration.seats.isHolder(node) || keepsVouching(ledger, node);
-  const proved = [...times].flatMap(([signer, at]) => (isSage(signer) ? [at] : []));
+  // A sage may have started the contest earlier, with a member list that has since given way to this one.
+  const earliest = supports(ledger.basis.manifest, "standbys") ? ledger.basis.startsAt : 0;
+  const proved = [...times].flatMap(([signer, at]) => (isSage(signer) ? [Math.max(at, earliest)] : []));
   for (const { council, at: from } of councils) {
     const sorted = council.flatMap((member) => times.get(member) ?? []).sort((a, b) => a - b);
     const at = sorted[majorityOf(council.length) - 1];

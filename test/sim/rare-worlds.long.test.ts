@@ -18,6 +18,7 @@ for (const [seed, what] of [
   [8441291, "an early end that is logged during a pause which the other side had ended is not backdated"],
   [8450364, "a merged freeze voids a readable verdict in the same block"],
   [8451860, "two sides that each started and finalized the contest end on one log"],
+  [8461603, "a time that a sage attested before the prevailing start counts as that start"],
 ] as const)
   test(`rare worlds: ${what}`, async () => {
     const { exitCode, stdout } = await dikast(["sim", "replay", String(seed)]);
