@@ -14,6 +14,7 @@ import { forward, notify, send, setTimer, setTimerAt } from "../effects.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
 import type { WindowView } from "../views.ts";
+import { readsAsOrganizer } from "./reading.ts";
 import { dropRequest } from "./requests.ts";
 
 export const STATEMENTS_TIMER = "statements";
@@ -34,13 +35,14 @@ export function windowView(m: Machine): WindowView | undefined {
     durationMs:
       startedAt === null ? windowMs + (timeline.extraMs?.[self] ?? 0) : ownTimeline(timeline, self).durationMs,
     startedAt,
-    isClosed: isClosedTo(ledger, self, now),
+    isClosed: isClosed(m),
     mayStart: validateStart(ledger, self, now) === undefined,
   };
 }
 
-export function isClosed({ live, self, now }: Machine): boolean {
-  return live !== null && isClosedTo(live.ledger, self, now);
+export function isClosed(m: Machine): boolean {
+  const { live, self, now } = m;
+  return live !== null && isClosedTo(live.ledger, self, now) && !readsAsOrganizer(m, live.ledger);
 }
 
 /** The contest ends for a contestant with its own time, and for everyone else with the last contestant's. */

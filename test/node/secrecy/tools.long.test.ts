@@ -130,6 +130,8 @@ test("secrecy, real nodes: evaluators: solvers: a dispute, a hand-over, and test
 
   // p3 is no solver any more. As the guest's host it holds the guest's ciphertext, and its old key must not open it.
   await order({ type: "freeze" }, "spare");
+  // A guest that polls for long runs into the host's rate limit, so the waiting is done at the host.
+  await until("the host knows of the freeze", () => network.node("p3").status().frozen);
   await until("the guest sees the freeze", async () => (await guest.ask("status", {}, () => {})).status.frozen);
   const source = Buffer.from(`${RIGHT}# LATER-SOURCE\n`).toString("base64");
   const { submission } = await guest.ask(
@@ -137,6 +139,7 @@ test("secrecy, real nodes: evaluators: solvers: a dispute, a hand-over, and test
     { problem: "a", language: "python3", filename: "a.py", source },
     () => {},
   );
+  await until("the host has the verdict", () => ledger("p3").submissions.get(submission)?.verdict != null);
   const view = async () => (await guest.ask("submission", { submission }, () => {})).submission;
   await until(
     "the guest has its verdict and details",

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { boardOf } from "../../../sessions/view.ts";
 import { campaignScenario, runScenario } from "../../../sim/index.ts";
 import { begin, type Script } from "./script.ts";
 
@@ -145,4 +146,17 @@ test("standbys: the standby and the seat's next holder both miss the start: they
   const [outage] = scenario.faults;
   assert.deepEqual([outage.type, outage.atMs], ["isolate-sages", 10_416], "the seed stands for another world now");
   assert.equal(runScenario(scenario).failure, undefined);
+});
+
+test("standbys: one sees the scoreboard of a contest with windows before the log names it", () => {
+  const s = withStandby({
+    participants: 3,
+    evaluators: "organizers",
+    manifest: { windowMs: 60_000 },
+    lateJoiners: { 1: 30_000 },
+  });
+  for (let second = 30; s.state(1)?.live == null && second < 60; second += 0.001) s.until(second);
+  assert.equal(s.ledger(1).administration.seats.isHolder(s.id(1)), false);
+  assert.notEqual(boardOf(s.state(1)), null);
+  assert.equal(boardOf(s.state(2)), null, "a contestant has to start first");
 });
