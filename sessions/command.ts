@@ -15,7 +15,7 @@ import { submissionView } from "./submissions/view.ts";
 import { reply, watch } from "./submissions/watches.ts";
 import { boardOf, peersOf, statusOf, submissionsOf } from "./view.ts";
 import { acceptLoss, REPAIRING } from "./repair/repair.ts";
-import { takeBack } from "./guests/taking-back.ts";
+import { takeBack, takeSourceBack } from "./guests/taking-back.ts";
 
 const LOG_IS_LATER = {
   type: "failed",
@@ -86,6 +86,7 @@ export function onCommand(m: Machine, request: string, command: ParticipantComma
       registerGuest(m, request, command.message);
       return;
     case "present":
+      takeSourceBack(m, command.message);
       presentForGuest(m, request, command.message);
       return;
     case "return-receipt":

@@ -48,7 +48,7 @@ export {
   seenBy,
 } from "./guests/view.ts";
 export { isRegistered } from "./joining/joining.ts";
-export { compareCopies, type HeldCopy, type IssuedReceipt } from "./guests/receipts.ts";
+export { compareCopies, wantedSources, type HeldCopy, type IssuedReceipt } from "./guests/receipts.ts";
 export { blockerText } from "./administration/blocker-text.ts";
 export { blockersAt, settlingCommands } from "./administration/finishing.ts";
 export { cutOffOf } from "./administration/merge-view.ts";

@@ -102,7 +102,7 @@ function* besideLarge(): Restoring<readonly StoredRecord[]> {
 /** Bodies of settled submissions stay in the store only: they are most of it at councils and sages. */
 function* restoreBodies(m: Machine, live: Live): Restoring<void> {
   const { submissions, pending } = live.ledger;
-  const held = collects(m) ? new Set<string>() : undefined;
+  const held = collects(m) || m.config.authorities !== undefined ? new Set<string>() : undefined;
   const wanted: Hash[] = [];
   const look = (records: readonly StoredRecord[]): void => {
     for (const { key } of records) {
@@ -118,5 +118,7 @@ function* restoreBodies(m: Machine, live: Live): Restoring<void> {
     const message = record && decodeMessage(record.value, SUBMISSION_BYTES_MAX + 1024);
     if (message !== undefined) live.bodies.set(id, message);
   }
-  if (held !== undefined) for (const id of submissions.keys()) if (!held.has(id)) live.uncollected.set(id, 0);
+  if (held === undefined) return;
+  if (!collects(m)) live.storedSources = held;
+  else for (const id of submissions.keys()) if (!held.has(id)) live.uncollected.set(id, 0);
 }

@@ -236,6 +236,8 @@ export interface Live {
   ended: boolean;
   /** administration/collecting, at sages: the missing sources, each with the number of requests so far. */
   readonly uncollected: Map<Hash, number>;
+  /** At a new sage that the log does not name yet: the sources in its store, such as those from a backup. */
+  storedSources?: Set<string>;
   /** How many of the most recently requested sources have not arrived. */
   awaitedSources: number;
 }

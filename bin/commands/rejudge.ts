@@ -16,6 +16,7 @@ import {
   print,
   printable,
   printJson,
+  printNote,
   Progress,
   table,
   verdictText,
@@ -32,6 +33,7 @@ interface RejudgeOptions extends SharedOptions {
   readonly preview?: true;
 }
 
+const SOURCES_WAIT_MS = 10_000;
 const POLL_MS = 300;
 
 export function registerRejudge(program: Command): void {
@@ -105,7 +107,13 @@ async function start(api: ApiClient, options: RejudgeOptions): Promise<void> {
   const id = await deliver(api, options, orderOf(command), "rejudging started; waiting for the new verdicts");
   const progress = new Progress();
   let preview = await previewOf(api, id);
+  let warnAtMs = performance.now() + SOURCES_WAIT_MS;
   while (preview.status === "judging") {
+    if (performance.now() > warnAtMs) {
+      warnAtMs = Number.POSITIVE_INFINITY;
+      progress.clear();
+      await warnOfMissingSources(api, id);
+    }
     progress.show(`${preview.judged} of ${preview.submissions} rejudged`);
     await delay(POLL_MS);
     preview = await previewOf(api, id);
@@ -118,6 +126,15 @@ async function start(api: ApiClient, options: RejudgeOptions): Promise<void> {
   } else if (options.json !== true && preview.status === "judged") {
     print(`\nnot applied yet; run dikast rejudge apply ${id.slice(0, 8)}, or dikast rejudge cancel ${id.slice(0, 8)}`);
   }
+}
+
+async function warnOfMissingSources(api: ApiClient, id: string): Promise<void> {
+  const { uncollected } = checked(await api.request({ type: "life" })).life;
+  if (uncollected === 0) return;
+  printNote(
+    `sources that this machine does not have yet: ${uncollected}; the rejudging waits for those that it needs, until ` +
+      `their authors reconnect or you run dikast rejudge cancel ${id.slice(0, 8)}\n`,
+  );
 }
 
 async function selectionOf(api: ApiClient, options: RejudgeOptions): Promise<Selection> {

@@ -23,6 +23,7 @@ import type { Leading, Live, Machine } from "../state.ts";
 export const BACKGROUND_TIMER = "background";
 /** Background tasks per cluster: enough to keep its members busy while a block is in flight. */
 const IN_WORK_PER_CLUSTER = 3;
+const SOURCE_ATTEMPTS = 4;
 const ASKED_BODY_PREFIX = "body/for/";
 
 /** Called when a block is committed or a source arrives. */
@@ -38,7 +39,8 @@ export function pumpBackground(m: Machine, live: Live): void {
   let room = window - inWork.size;
   for (const submission of waiting.values()) {
     if (room <= 0) break;
-    room -= 1;
+    // A source that is lost for good must not hold up all other rejudging and practice.
+    if ((leading.bodiesAsked.get(submission.id)?.attempt ?? 0) < SOURCE_ATTEMPTS) room -= 1;
     prepare(m, live, submission);
   }
   // A new leader may lack the sources of tasks that are already assigned.

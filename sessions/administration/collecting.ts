@@ -28,6 +28,21 @@ export function collects(m: Machine): boolean {
   return m.live !== null && mayOrder(m.live.ledger, m.self);
 }
 
+/** Called when the log makes this node a sage. */
+export function startCollecting(m: Machine, live: Live): void {
+  for (const id of live.ledger.submissions.keys())
+    if (!live.bodies.has(id) && live.storedSources?.has(id) !== true) live.uncollected.set(id, 0);
+  delete live.storedSources;
+  scheduleCollecting(m, live);
+}
+
+/** Whether this node is a sage, or is about to be one, and does not have the source of a logged submission. */
+export function lacksSource(m: Machine, live: Live, id: Hash): boolean {
+  if (collects(m)) return live.uncollected.has(id);
+  const isMissing = live.ledger.submissions.has(id) && live.storedSources?.has(id) !== true;
+  return isMissing && m.config.authorities !== undefined;
+}
+
 /** Called when a receipt is committed or the node starts. */
 export function scheduleCollecting(m: Machine, live: Live): void {
   if (live.uncollected.size > 0) setTimer(m, COLLECT_TIMER, Math.max(COLLECT_MS, m.timing.heartbeatMs));
@@ -66,9 +81,12 @@ export function collect(m: Machine, live: Live, messages: readonly SignedMessage
   for (const message of messages) {
     if (message.kind !== SUBMISSION_KIND) continue;
     const id = submissionIdOf(message);
-    if (!live.uncollected.has(id) || !verifyMessage(m.config.verifier, m.contest, message)) continue;
+    if (!lacksSource(m, live, id) || !verifyMessage(m.config.verifier, m.contest, message)) continue;
+    if (!collects(m)) (live.storedSources ??= new Set()).add(id);
     live.uncollected.delete(id);
     store(m, { key: BODY_KEY_PREFIX + id, value: encodeMessage(message) });
+    // A leader that has looked for it before must look in its own store again.
+    live.leading?.bodiesAsked.delete(id);
     live.awaitedSources -= 1;
     // With a pause after every answer, a sage would fall behind at 43 submissions a second.
     if (live.awaitedSources === 0 && live.uncollected.size >= COLLECTED_MAX) setTimer(m, COLLECT_TIMER, 0);

@@ -8,7 +8,7 @@ import type { Live, Machine } from "../state.ts";
 import { followEnd } from "../session.ts";
 import { notifyWatchers } from "../submissions/watches.ts";
 import { pumpBackground } from "./background.ts";
-import { collects, keepOwnCopy, scheduleCollecting } from "./collecting.ts";
+import { collects, keepOwnCopy, scheduleCollecting, startCollecting } from "./collecting.ts";
 import { readersOf } from "../../src/ledger/administration/authority.ts";
 import type { AdministrationReply } from "./commands.ts";
 import { type Failed, faulty } from "./faults.ts";
@@ -84,8 +84,7 @@ export function onQuestionLogged(m: Machine, { question }: Extract<LedgerChange,
 export function onTransferLogged(m: Machine, live: Live, message: SignedMessage): void {
   const to = codec.decode(authority, message.body, AUTHORITY_BYTES_MAX)?.to;
   if (to === m.self) {
-    for (const id of live.ledger.submissions.keys()) if (!live.bodies.has(id)) live.uncollected.set(id, 0);
-    scheduleCollecting(m, live);
+    startCollecting(m, live);
     requestStatements(m, live);
   } else if (!collects(m)) live.uncollected.clear();
   for (const { id, asker, problem, content, answers, resealed } of live.ledger.administration.questions.values()) {

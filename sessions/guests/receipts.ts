@@ -7,6 +7,7 @@ import { receiptOf } from "../../src/ledger/merge/facts.ts";
 import type { Ledger } from "../../src/ledger/state.ts";
 import { codec, type Hash, type NodeId, type SignedMessage, signMessage, supports } from "../../src/model/index.ts";
 import { GUEST_RECEIPT_KIND, guestReceipt } from "../../src/model/messages/guest-receipt.ts";
+import { lacksSource } from "../administration/collecting.ts";
 import { mayAdministerSoon } from "../administration/transfers.ts";
 import type { Live, Machine } from "../state.ts";
 
@@ -36,6 +37,12 @@ export function lacks({ submissions, administration, basis }: Ledger, submission
   const logged = submissions.get(submission);
   if (logged === undefined) return true;
   return at !== null && administration.finalized === null && logged.at > Math.max(at, basis.startsAt);
+}
+
+/** The copies that are in the log, but whose source this sage does not have. */
+export function wantedSources(m: Machine, copies: readonly HeldCopy[]): readonly Hash[] {
+  const { live } = m;
+  return copies.flatMap(({ submission }) => submission ?? []).filter((id) => live !== null && lacksSource(m, live, id));
 }
 
 /** Compares a browser's copies with the log. Returns those that it must give back, and the receipts that it lacks. */

@@ -18,8 +18,10 @@ import {
   guestReceipt,
 } from "../../src/model/messages/guest-receipt.ts";
 import { START_KIND } from "../../src/model/messages/jury.ts";
+import { collect, lacksSource } from "../administration/collecting.ts";
 import { submitRequest } from "../administration/requests.ts";
 import type { ParticipantCommand, ParticipantReply } from "../commands.ts";
+import { onBodies } from "../council/bodies.ts";
 import { setTimer, signed, store } from "../effects.ts";
 import { nextMergePart, signMerge } from "../log/merging.ts";
 import type { Live, Machine } from "../state.ts";
@@ -67,6 +69,16 @@ export function takeBack(m: Machine, command: Returned): ParticipantReply {
     returned.set(submission.submission, { ...submission, at: inContest(submission.at), council: [m.self] });
   }
   return { type: "taken-back", isTaken: true };
+}
+
+/** A node may have given the log back without its sources. A rejudging may be waiting for this one. */
+export function takeSourceBack(m: Machine, message: SignedMessage): void {
+  const { live } = m;
+  if (live === null || message.kind !== SUBMISSION_KIND) return;
+  const id = submissionIdOf(message);
+  if (!lacksSource(m, live, id)) return;
+  collect(m, live, [message]);
+  if (!lacksSource(m, live, id)) onBodies(m, live, [message]);
 }
 
 /** Undefined unless a sage signed it for this guest, and the guest signed the messages that it describes. */

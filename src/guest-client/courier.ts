@@ -6,6 +6,7 @@ import type { GuestHost } from "../api/operations/guests.ts";
 import { fromBase64 } from "../model/base64.ts";
 import { allCopies, Copies } from "./copies.ts";
 import { DRAFTS } from "./drafts.ts";
+import { returnSources } from "./giving-back.ts";
 import { ENTER_MS_MAX, HostConnection } from "./host.ts";
 import { newKey } from "./key.ts";
 import { type GuestMemory, nameIn } from "./memory.ts";
@@ -61,7 +62,12 @@ export async function queueLost(
   if (held.length === 0) return;
   const host = await HostConnection.enter(address, newKey, contest, memory.device());
   const copies = held.map(({ submission, at }) => ({ submission, at }));
-  const { missing } = await host.ask("compare-copies", { copies }, undefined, AbortSignal.timeout(ENTER_MS_MAX));
+  const { missing, sources } = await host.ask(
+    "compare-copies",
+    { copies },
+    undefined,
+    AbortSignal.timeout(ENTER_MS_MAX),
+  );
   for (const { owner, submission } of held) {
     if (submission === null || !missing.includes(submission)) continue;
     const name = nameIn(contest, `unlogged/${submission}`);
@@ -71,6 +77,7 @@ export async function queueLost(
     memory.write(name, JSON.stringify(content));
     memory.addTo(nameIn(contest, "unlogged"), submission);
   }
+  await returnSources(host, new Copies(memory, () => ""), sources);
 }
 
 async function enterAny(

@@ -1,13 +1,30 @@
 /** Fetches the receipts for a browser's copies, and gives back what the host's log has lost. */
+import { fromBase64 } from "../model/base64.ts";
+import type { Copies } from "./copies.ts";
 import type { HostConnection } from "./host.ts";
 import { isUnknown } from "./hosts.ts";
-import type { GuestOutbox } from "./outbox.ts";
-import type { GuestStore } from "./store.ts";
+import { type GuestOutbox, isFinal } from "./outbox.ts";
+import type { GuestStore, Unlogged } from "./store.ts";
 
 const RETRY_MS = 1_500;
 const RETRY_MS_MAX = 30_000;
 /** A host of 0.4.0 lacks the operation, and one that is gone is asked again when the guest reconnects. */
 const FAILURES_MAX = 3;
+
+/** Returns false if the host could not take them all now. */
+export async function returnSources(host: HostConnection, copies: Copies, ids: readonly string[]): Promise<boolean> {
+  for (const id of ids) {
+    const copy = copies.contentOf(id) as Unlogged | null;
+    if (copy === null) continue;
+    try {
+      await host.ask("deliver", { sealed: host.sealed(fromBase64(copy.message)), receipt: null });
+    } catch (error) {
+      // The host keeps the source even if it would no longer accept the submission.
+      if (!isFinal(error)) return false;
+    }
+  }
+  return true;
+}
 
 export class CopyKeeper {
   readonly #store: GuestStore;
@@ -69,7 +86,7 @@ export class CopyKeeper {
     const key = store.key().text;
     const copies = store.copies.own().map(({ submission, at }) => ({ submission, at }));
     if (copies.length === 0) return true;
-    const { missing, receipts, name } = await host.ask("compare-copies", { copies });
+    const { missing, receipts, name, sources } = await host.ask("compare-copies", { copies });
     // Someone else may have signed in meanwhile.
     if (store.key().text !== key) return true;
     for (const receipt of receipts) store.copies.addReceipt(receipt);
@@ -77,7 +94,8 @@ export class CopyKeeper {
     const lost = missing.filter((id) => id === null || store.lost(id));
     const isRefused = lost.includes(null) && !(await this.#outbox.giveBack(host, null));
     if (lost.length > 0) await this.#outbox.presentAgain(host);
+    const areReturned = await returnSources(host, store.copies, sources);
     const awaitsReceipts = receipts.length > 0 && store.copies.own().some(({ at }) => at === null);
-    return isRefused || (lost.length === 0 && !awaitsReceipts);
+    return isRefused || (lost.length === 0 && !awaitsReceipts && areReturned);
   }
 }

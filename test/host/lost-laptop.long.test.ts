@@ -4,6 +4,8 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { describe, test } from "node:test";
+import { queueLost } from "../../src/guest-client/courier.ts";
+import { GuestMemory } from "../../src/guest-client/memory.ts";
 import { formatRecoveryKey } from "../../src/model/recovery-key.ts";
 import { formatInvite, parseInvite } from "../../src/node/config/index.ts";
 import { start } from "../support/command.ts";
@@ -146,6 +148,35 @@ describe("a lost laptop", { concurrency: true }, () => {
     await spare.kill("SIGTERM");
     await spare.start(["join", invite]);
     await w.finish(spare);
+  });
+
+  test("restore --continue: a node has the log but no sources: a browser returns them", async (t) => {
+    const [address, storage] = [`127.0.0.1:${await freePort()}`, newStorage()];
+    const w = await begin(t, "--guests", address);
+    const { contest, laptop, spare, node } = w;
+    await w.joinAndStart();
+    await (await signIn(address, contest)).call("submit", programOf("WA"));
+    await w.verdictsAt(laptop, 1);
+    await command(laptop, "backup", w.place("backup"));
+    const guest = await signIn(address, contest, storage);
+    for (let count = 0; count < 4; count += 1) await guest.call("submit", programOf("AC"));
+    await w.verdictsAt(laptop, 5);
+    await guest.call("submissions", { of: null });
+    await until("the node has the log", async () => (await w.statusAt(node)).judged === 5);
+    await laptop.kill();
+
+    // The open tab does not know this address.
+    const other = `127.0.0.1:${await freePort()}`;
+    await command(spare, "restore", w.place("backup"), "--continue");
+    await spare.start(["web", "--guests", other], "page");
+    const missing = async () => (await spare.call(contest, "life")).life.uncollected;
+    await until("only the sources from after the backup are missing", async () => (await missing()) === 4);
+    const rejudging = spare.ok("rejudge", "--verdict", "AC", "--apply");
+    await until("it has begun", async () => (await spare.call(contest, "rejudgings")).rejudgings.length === 1);
+    await spare.ok("rejudge", "--verdict", "WA", "--apply");
+    await queueLost(`http://${other}`, new GuestMemory(storage), contest);
+    await rejudging;
+    assert.equal(await missing(), 0);
   });
 
   test("restore --continue: the backup knows no node: the nodes find it, and the old laptop steps down", async (t) => {

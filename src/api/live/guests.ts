@@ -1,5 +1,5 @@
 /** Handlers for the operations that only guests use. */
-import { compareCopies, guestNameOf, type ParticipantCommand } from "../../../sessions/index.ts";
+import { compareCopies, wantedSources, guestNameOf, type ParticipantCommand } from "../../../sessions/index.ts";
 import { decodeMessage, encodeMessage, sealPayload, SUBMISSION_KIND, submissionIdOf } from "../../model/index.ts";
 import { START_KIND } from "../../model/messages/jury.ts";
 import { ApiError, malformed } from "../client/errors.ts";
@@ -100,7 +100,13 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
   "compare-copies": ({ node, caller }, { copies }) => {
     const { missing, receipts } = compareCopies(node.state, caller, copies);
     const encoded = receipts.map((each) => ({ ...each, receipt: toBase64(encodeMessage(each.receipt)) }));
-    return { type: "copies", name: guestNameOf(node.state, caller) ?? null, missing, receipts: encoded };
+    return {
+      type: "copies",
+      name: guestNameOf(node.state, caller) ?? null,
+      missing,
+      receipts: encoded,
+      sources: wantedSources(node.state, copies),
+    };
   },
   "give-back": async (context, request) => {
     const { node, caller: guest } = context;

@@ -132,6 +132,8 @@ export const GUEST_OPERATIONS = {
       name: string | null;
       missing: readonly (Hash | null)[];
       receipts: readonly IssuedReceipt<string>[];
+      /** These are in the log, but the host lacks their source. */
+      sources: readonly Hash[];
     }>(),
     allow: ["guest"],
     when: "online",

@@ -41,6 +41,7 @@ async function checkPage(contest, { teacher }) {
   const shown = ofContest((await teacher.ask(contest.id, "jury-submissions")).submissions);
   learnTimes(contest, shown);
   assert.deepEqual(shownOf(shown), expectedOf(counted(contest)));
+  assert.equal((await teacher.call(contest.id, "life")).life.uncollected, 0, "the teacher has every source");
 }
 
 /** A submission's time lies between the click and the first sight of its verdict, and never changes afterwards. */
