@@ -9,7 +9,7 @@ export const FINAL_WEIGHT = 2 ** 40;
 export function weightOf({ ledger, forks }: Live): number {
   if (ledger.administration.finalized === null) return Math.max(ledger.submissions.size, forks.listWeight ?? 0);
   // Practice continues afterwards, and must not change which results prevail.
-  return ledger.submissions.values().reduce((weight, { practice }) => weight + (practice ? 0 : 1), FINAL_WEIGHT);
+  return FINAL_WEIGHT + [...ledger.submissions.values()].filter(({ practice }) => !practice).length;
 }
 
 export function showOwnList(m: Machine, live: Live, peer: NodeId, isAnswer: boolean): void {
