@@ -59,6 +59,8 @@ const WITHDRAWAL_KEY = STORED.withdrawal;
 const AUTHORITIES_KEY = STORED.seats;
 const PROBLEM_KEYS_KEY = STORED.problemKeys;
 const MEMBER_LIST_POLL_MS = 3000;
+const SAGE_SILENCE_MS = 4 * MEMBER_LIST_POLL_MS;
+const UNANSWERED_ATTEMPTS = 6;
 /** After a reclaim, thousands of nodes may have to resend their admissions. They spread them over this time. */
 const SHOWN_WITHIN_MS = 3000;
 /** The maximum number of stored future reveals: a few sessions for all sages. */
@@ -90,7 +92,11 @@ export function continueJoining(m: Machine): void {
   const peers = [...m.peers].flatMap(([id, { connected }]) => (connected && !sages.includes(id) ? [id] : []));
   const peer = peers[m.joining.attempt % Math.max(1, peers.length)];
   const isCutOff = !sages.some((each) => m.peers.get(each)?.connected === true);
-  const asksPeers = isCutOff || isSage(m, m.self);
+  // A sage that hangs keeps its connections open.
+  const isUnanswered =
+    m.joining.attempt > UNANSWERED_ATTEMPTS &&
+    sages.every((each) => m.now - (m.peers.get(each)?.heardAt ?? 0) > SAGE_SILENCE_MS);
+  const asksPeers = isCutOff || isUnanswered || isSage(m, m.self);
   if (peer !== undefined && asksPeers && (m.manifest !== null || m.joining.attempt > sages.length + 1))
     requestContest(m, peer);
   // A node that is waiting for the start polls often, because it may have missed the member list's gossip.

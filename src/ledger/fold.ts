@@ -80,6 +80,8 @@ export function applyBlock(ledger: Ledger, block: Block, verifier: Verifier): re
   const favours = biasedAssignments(ledger, block, verifier, choices);
   const favoured = new Set<LogEntry>(favours.map(({ entry }) => entry));
   for (const entry of block.entries) {
+    if (entry.type === "order" && supports(ledger.basis.manifest, "mergedCommandsFirst"))
+      changes.push(...runDeferred(ledger));
     if (favoured.has(entry)) changes.push(voided("assignment", "not-least-loaded"));
     else if (isBanned && !STRUCTURAL.has(entry.type)) changes.push(voided(entry.type, "banned-leader"));
     else if (entry.type === "assignment") changes.push(applyAssignment(ledger, entry, block, choices.get(entry)));

@@ -97,6 +97,8 @@ export const CAPABILITIES = {
   delayedAdmissions: 5,
   /** A node that has left a branch names the highest term that it acknowledged there. */
   droppedTerms: 5,
+  /** Merged commands that need not wait any longer take effect before a new command in the same block. */
+  mergedCommandsFirst: 5,
 } as const;
 
 export type Capability = keyof typeof CAPABILITIES;

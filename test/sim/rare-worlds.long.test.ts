@@ -19,6 +19,10 @@ for (const [seed, what] of [
   [8450364, "a merged freeze voids a readable verdict in the same block"],
   [8451860, "two sides that each started and finalized the contest end on one log"],
   [8461603, "a time that a sage attested before the prevailing start counts as that start"],
+  [8470382, "nodes that a hung sage never answered find its standby"],
+  [8470530, "nodes that registered with a hung sage find its standby before the start"],
+  [8471338, "a merged override takes effect before a finalization in the same block"],
+  [8471541, "an early end and an extension in one block begin the scheduled freeze"],
 ] as const)
   test(`rare worlds: ${what}`, async () => {
     const { exitCode, stdout } = await dikast(["sim", "replay", String(seed)]);

@@ -29,6 +29,10 @@ export function* wrongFreeze(ledger: Ledger, from: number | null, now: number): 
   const movedAt = commands.findLast(({ action }) => action.type === "extend")?.at ?? 0;
   const inForce = switches.findLast(({ at }) => at <= movedAt);
   if (isCovered && inForce?.action.type === "freeze" && inForce.at <= from) return;
+  // One command can bring the freeze on, and the next one in the same block extend the contest again.
+  const isReachedAfter = (count: number): boolean =>
+    freezeMs !== null && new ContestClock(manifest, startsAt, commands.slice(0, count)).leftMs(from) <= freezeMs;
+  if (commands.some(({ at }, index) => at === from && isReachedAfter(index + 1))) return;
   const lastLift = switches.findLastIndex(({ action }) => action.type === "unfreeze");
   if (!switches.slice(lastLift + 1).some(({ at }) => at === from) && !isScheduled(from))
     yield "the freeze begins at a time that neither the schedule nor a command gives";

@@ -46,7 +46,7 @@ const CONCERN_VERDICTS: ReadonlySet<Action["type"]> = new Set([
   "publish-keys",
 ]);
 
-/** Called after each block. */
+/** Called after each block, and before each new command. */
 export function runDeferred(ledger: Ledger): readonly LedgerChange[] {
   const { administration } = ledger;
   if (administration.deferred.length === 0) return [];
