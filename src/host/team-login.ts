@@ -17,6 +17,7 @@ import { version } from "./version.ts";
 
 /** Hosts announce themselves every 15 seconds. */
 const FIND_HOST_MS = 20_000;
+const RETURN_MS = 10_000;
 /** Enough for a satellite link, or for one lost packet. */
 const ADDRESS_ATTEMPT_MS = 2_000;
 
@@ -50,6 +51,7 @@ class StoredLogin implements TeamLogin {
   readonly #listeners = new Set<() => void>();
   #saved: Saved | undefined;
   #ownHost: Promise<OwnHost> | undefined;
+  #returnTimer: NodeJS.Timeout | undefined;
   #isClosed = false;
 
   constructor(node: ServiceNode, dataDirectory: string) {
@@ -59,6 +61,7 @@ class StoredLogin implements TeamLogin {
 
   async close(): Promise<void> {
     this.#isClosed = true;
+    clearInterval(this.#returnTimer);
     await (await this.#ownHost?.catch(() => undefined))?.close();
   }
 
@@ -85,6 +88,7 @@ class StoredLogin implements TeamLogin {
   }
 
   signOut(): void {
+    clearInterval(this.#returnTimer);
     const storage = this.#undelivered();
     FILE.remove(this.#dataDirectory);
     if (Object.keys(storage).length > 0) FILE.writeSync(this.#dataDirectory, { address: null, name: "", storage });
@@ -108,12 +112,29 @@ class StoredLogin implements TeamLogin {
   async #findHost(): Promise<string | null> {
     for (const untilMs = Date.now() + FIND_HOST_MS; Date.now() < untilMs; await delay(200)) {
       const { state } = this.#node;
-      const hosts = hostsOf(state);
-      const host = hosts.find(({ node }) => this.#node.sages().some(({ id }) => id === node)) ?? hosts[0];
-      const address = state.guests.pages[0] ?? host?.pages[0];
+      const address = state.guests.pages[0] ?? this.#organizerAddress() ?? hostsOf(state)[0]?.pages[0];
       if (address !== undefined) return address;
     }
     return null;
+  }
+
+  #organizerAddress(): string | undefined {
+    const sages = this.#node.sages();
+    return hostsOf(this.#node.state).find(({ node }) => sages.some(({ id }) => id === node))?.pages[0];
+  }
+
+  /**
+   * Leaves a lost host, or the last resort, once an organizer's machine is back. Only that machine signs receipts,
+   * and asks for the sources that its backup lacks. @throws NodeError if it does not answer
+   */
+  async #returnToOrganizer(guest: Guest): Promise<void> {
+    const { state } = this.#node;
+    const current = guest.status.peek().host?.node;
+    const hasHost = state.guests.pages.length > 0 || hostsOf(state).some(({ node }) => node === current);
+    const address = this.#organizerAddress();
+    if (hasHost || address === undefined) return;
+    await guest.switchHost(address);
+    for (const listener of this.#listeners) listener();
   }
 
   async #open(saved: Saved): Promise<Guest> {
@@ -154,6 +175,11 @@ class StoredLogin implements TeamLogin {
     // A contest that is only being read takes no commands, and needs no seat.
     await this.#setTeam(proof).catch(() => undefined);
     this.#saved = saved;
+    clearInterval(this.#returnTimer);
+    this.#returnTimer = setInterval(
+      () => void this.#returnToOrganizer(guest).catch(() => undefined),
+      RETURN_MS,
+    ).unref();
     this.team = {
       id: guest.id,
       get name() {
