@@ -4,7 +4,7 @@ import type { AdminCommand, ParticipantReply, ParticipantState } from "../../ses
 import { isPaused } from "../../src/contest/index.ts";
 import { hiddenFrom, unfinished } from "../../src/ledger/administration/orders.ts";
 import type { Ledger } from "../../src/ledger/state.ts";
-import type { NodeId, Signer } from "../../src/model/index.ts";
+import type { NodeId, Signer, TeamEntry } from "../../src/model/index.ts";
 import { isSecretLevel } from "../../src/model/secrecy.ts";
 import type { IdealKeys } from "../crypto/ideal.ts";
 import type { RandomStream } from "../engine/random.ts";
@@ -46,6 +46,8 @@ export class Organizer {
   readonly #at: OrganizedWorld;
   /** Every login key that was made, by its id. */
   readonly #logins = new Map<NodeId, Signer>();
+  /** Each team's latest reset that was acknowledged. */
+  readonly #resets = new Map<NodeId, { readonly login: NodeId; readonly revision: number }>();
   #isBusy = false;
 
   constructor(at: OrganizedWorld) {
@@ -145,9 +147,11 @@ export class Organizer {
       if (reply.type === "failed") onRefused?.();
       if (reply.type === "ordered" && command.type === "restart-window") this.#at.startAgain(command.node);
       if (reply.type !== "ordered" || command.type !== "teams") return;
-      for (const { id, login } of command.teams) {
+      for (const { id, login, revision } of command.teams) {
         const signer = login && this.#logins.get(login);
-        if (signer !== undefined) this.#at.guests.logins.set(id, signer);
+        if (signer === undefined || !this.#isNewer(signer.id, this.#resets.get(id)?.login)) continue;
+        this.#at.guests.logins.set(id, signer);
+        this.#resets.set(id, { login: signer.id, revision });
       }
     });
   }
@@ -180,9 +184,25 @@ export class Organizer {
       .filter(({ id }) => logged.get(id)?.enrolled !== true)
       .map((team) => ({ ...team, revision: (logged.get(team.id)?.revision ?? 0) + 1, enrolled: true as const }));
     if (teams.length > 0 && finalized === null) return this.#issue(desk, { type: "teams", teams });
+    const restored = this.#undoneResets(desk);
+    if (restored.length > 0 && finalized === null) return this.#issue(desk, { type: "teams", teams: restored });
     const type = this.#dueStep(desk);
     const command = type && this.#choose(desk, { seat: 0, type }, random);
     if (command !== undefined) this.#issue(desk, command);
+  }
+
+  /** The teams that an edit has given an older login. A real machine finds them with `TeamStore.restoreResets`. */
+  #undoneResets({ ledger }: Desk): readonly TeamEntry[] {
+    return [...this.#resets].flatMap(([id, { login, revision }]) => {
+      const logged = ledger.administration.teams.get(id);
+      if (logged?.enrolled !== true || logged.revision < revision) return [];
+      return this.#isNewer(login, logged.login) ? [{ ...logged, login, revision: logged.revision + 1 }] : [];
+    });
+  }
+
+  #isNewer(login: NodeId, other: NodeId | undefined): boolean {
+    const keys = [...this.#logins.keys()];
+    return other === undefined || keys.indexOf(other) < keys.indexOf(login);
   }
 
   /** The next step towards the state in which a run may end. */

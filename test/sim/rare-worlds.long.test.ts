@@ -23,6 +23,7 @@ for (const [seed, what] of [
   [8470530, "nodes that registered with a hung sage find its standby before the start"],
   [8471338, "a merged override takes effect before a finalization in the same block"],
   [8471541, "an early end and an extension in one block begin the scheduled freeze"],
+  [8480865, "an edit on the other side of a fork does not undo the reset of a login"],
 ] as const)
   test(`rare worlds: ${what}`, async () => {
     const { exitCode, stdout } = await dikast(["sim", "replay", String(seed)]);

@@ -13,6 +13,7 @@ import type { Roster, TeamRecord, TeamStore } from "../roster/index.ts";
 import { followRegistry, notifyFollowers, readRegistry, saveEdit } from "./file.ts";
 import { withNames } from "./pseudonyms.ts";
 import {
+  adoptPerson,
   classNamed,
   type ClassRecord,
   isErased,
@@ -185,7 +186,7 @@ export class ClassLink {
       const ours = people.get(theirs.id);
       // An erasure is final, whatever was edited elsewhere meanwhile.
       if (isErased(ours) || !(isErased(theirs) || theirs.revision > (ours?.revision ?? 0))) continue;
-      people.set(theirs.id, theirs);
+      adoptPerson(people, theirs);
       if (isErased(theirs)) for (const each of contests.keys()) erasing.add(each);
       isChanged = true;
     }

@@ -2,7 +2,7 @@
 import { randomBytes } from "node:crypto";
 import type { ListedRows } from "../../contest/roster/index.ts";
 import { findNamed } from "../../model/find-named.ts";
-import { type Details, type Login, TeamError } from "../roster/index.ts";
+import { type Details, type Login, newSecretKey, passwordFields, TeamError } from "../roster/index.ts";
 
 /** Organizers' machines exchange these through their contests, and the higher revision wins. */
 export interface Revised {
@@ -27,6 +27,8 @@ export interface Person extends Revised, Details, Pick<Login, "username" | "pass
   readonly name: string;
   /** The person's keys in each contest are derived from this. A reset replaces it. */
   readonly secret: string;
+  /** How often the login has been reset. */
+  readonly resets?: number;
   readonly listed?: ListedRows | undefined;
   /** By the id of the class. */
   readonly places: Readonly<Record<string, Place>>;
@@ -65,6 +67,19 @@ export function put<T extends Revised>(records: Map<string, T>, record: T): void
   const before = records.get(record.id);
   if (JSON.stringify(before) === JSON.stringify(record)) return;
   records.set(record.id, { ...record, revision: Math.max(Date.now(), (before?.revision ?? 0) + 1) });
+}
+
+export function withNewLogin(person: Person, password: string): Person {
+  return { ...person, ...passwordFields(password), secret: newSecretKey(), resets: (person.resets ?? 0) + 1 };
+}
+
+/** Takes another machine's later edit of a person, but keeps a reset that the other machine had not heard of. */
+export function adoptPerson(people: Registry["people"], theirs: Person | Tombstone): void {
+  const ours = people.get(theirs.id);
+  people.set(theirs.id, theirs);
+  if (!isPerson(ours) || !isPerson(theirs)) return;
+  const { password, isGenerated, secret, resets = 0 } = ours;
+  if (resets > (theirs.resets ?? 0)) put(people, { ...theirs, password, isGenerated, secret, resets });
 }
 
 /** The entry of this id, and those that it was merged into. */

@@ -284,6 +284,7 @@ export class Roster {
   async #publishLocally(): Promise<void> {
     const { store, dataDirectory } = this.#options;
     if (store.all().size === 0) return;
+    if (!this.#isStopped) await store.restoreResets();
     if (!this.#isStopped) await publishToSage(this.#options, store);
     const text = await this.file();
     if (text !== this.#copy) await keepRosterCopy(dataDirectory, text);

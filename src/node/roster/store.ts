@@ -1,9 +1,18 @@
 /** The team records in the organizers' shared map. */
 import type { NodeId } from "../../model/index.ts";
 import type { LwwEntry, LwwMap } from "../desk/index.ts";
-import type { TeamRecord } from "./records.ts";
+import { type Login, RETIRED, type TeamRecord } from "./records.ts";
 
 const PREFIX = "team/";
+const RESET_PREFIX = "reset/";
+/** Far more resets of one team than a partition will see, and few enough to fit into one entry. */
+const REPLACED_KEYS_MAX = 16;
+
+/** A team's current login after a reset. It has its own entry, which edits of the team's details leave alone. */
+interface Reset {
+  readonly login: Login;
+  readonly replacedKeys: readonly Login["loginKey"][];
+}
 
 export interface StoredTeam {
   /** Null if the team was removed, or replaced by a reset before the start. */
@@ -47,9 +56,39 @@ export class TeamStore {
     const values = [
       ...removed.map((id) => [PREFIX + id, "null"] as const),
       ...records.map((record) => [PREFIX + record.id, JSON.stringify(record)] as const),
+      ...removed.filter((id) => this.#resetOf(id) !== null).map((id) => [RESET_PREFIX + id, "null"] as const),
+      ...records.flatMap((record) => {
+        const reset = this.#resetAfter(record);
+        return reset === null ? [] : [[RESET_PREFIX + record.id, JSON.stringify(reset)] as const];
+      }),
     ];
     const changed = new Map(values.filter(([key, value]) => this.#desk.get(key)?.value !== value));
     await this.#desk.writeAll(changed, "");
     return changed.size > 0;
+  }
+
+  /** A machine that had not heard of a reset may have edited the team later, and so brought the old login back. */
+  async restoreResets(): Promise<void> {
+    const restored = this.records().flatMap((record) => {
+      const [reset, { login }] = [this.#resetOf(record.id), record];
+      if (reset === null || login === null || login.issue === RETIRED) return [];
+      return reset.replacedKeys.includes(login.loginKey) ? [{ ...record, login: reset.login }] : [];
+    });
+    await this.write(restored);
+  }
+
+  #resetOf(id: NodeId): Reset | null {
+    return JSON.parse(this.#desk.get(RESET_PREFIX + id)?.value ?? "null") as Reset | null;
+  }
+
+  /** Null if writing this record leaves the team's reset as it is. */
+  #resetAfter({ id, login }: TeamRecord): Reset | null {
+    const before = (JSON.parse(this.#desk.get(PREFIX + id)?.value ?? "null") as TeamRecord | null)?.login;
+    if (login === null || before == null) return null;
+    const reset = this.#resetOf(id);
+    if (reset?.login.loginKey === login.loginKey) return { ...reset, login };
+    if (login.loginKey === before.loginKey) return null;
+    const keys = [...(reset?.replacedKeys ?? []), before.loginKey].filter((key) => key !== login.loginKey);
+    return { login, replacedKeys: keys.slice(-REPLACED_KEYS_MAX) };
   }
 }

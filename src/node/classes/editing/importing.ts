@@ -2,7 +2,6 @@
 import type { ListChange } from "../../../api/views/index.ts";
 import { loginKeysOf, type Match, matchPeople, plainNameOf, type RosterRow } from "../../../contest/roster/index.ts";
 import { distinctName, nameKey } from "../../../model/index.ts";
-import { newSecretKey, passwordFields } from "../../roster/index.ts";
 import {
   afterLeaving,
   CLASS_PEOPLE_MAX,
@@ -13,7 +12,16 @@ import {
   sharedCategory,
   withPlace,
 } from "./people.ts";
-import { type ClassRecord, everyoneIn, isMember, membersOf, type Person, refuse, type Registry } from "../records.ts";
+import {
+  type ClassRecord,
+  everyoneIn,
+  isMember,
+  membersOf,
+  type Person,
+  refuse,
+  type Registry,
+  withNewLogin,
+} from "../records.ts";
 
 export interface Imported {
   /** The person of each row. */
@@ -120,8 +128,7 @@ export function importList(
       if (from !== undefined) person = afterLeaving(person, from.id);
     } else if (known.name === name && JSON.stringify(person) !== JSON.stringify(known))
       changes.push({ type: "changed", name });
-    if (hasOtherPassword && mode === "replay")
-      person = { ...person, ...passwordFields(row.password), secret: newSecretKey() };
+    if (hasOtherPassword && mode === "replay") person = withNewLogin(person, row.password);
     return savePerson(registry, withPlace(person, target.id, place));
   });
   for (const person of isWhole ? before.filter(({ id }) => !matched.has(id)) : []) {

@@ -15,6 +15,7 @@ import {
   type Place,
   put,
   refuse,
+  withNewLogin,
   type Registry,
 } from "../records.ts";
 
@@ -162,7 +163,7 @@ function halvesOf(name: string, first = "", last = ""): readonly [string, string
 
 /** An empty password is generated. */
 export function resetPerson(registry: Registry, person: Person, password: string): Person {
-  return savePerson(registry, { ...person, ...passwordFields(password), secret: newSecretKey() });
+  return savePerson(registry, withNewLogin(person, password));
 }
 
 /** Without `from` the person joins a further class, and without `to` they only leave. */
