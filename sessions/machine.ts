@@ -74,7 +74,7 @@ export function* participantRestoring(config: ParticipantConfig): Restoring<Part
     local: [],
     pending: [],
     batching: newBatching(),
-    joining: { attempt: 0, rejectedBy: new Set(), seats: null, withdrawal: null, resendTo: null, admission: null },
+    joining: { attempt: 0, rejectedBy: new Set(), seats: null, withdrawal: null, resendTo: new Set(), admission: null },
     manifest: null,
     manifestMessage: null,
     admission: null,
@@ -150,7 +150,7 @@ function dispatch(m: Machine, event: OtherEvent): void {
       if (event.type === "peer-connected") askTimeOnConnection(m, event.peer);
       // A sage may come back with an older store, so it is shown this node's admission again.
       else if (m.live === null && m.admission !== null && sagesOf(m).includes(event.peer))
-        m.joining.resendTo ??= event.peer;
+        m.joining.resendTo.add(event.peer);
       return;
     case "evaluation-progressed":
       if (m.live !== null) onEvaluationProgressed(m, m.live, event);

@@ -124,8 +124,8 @@ export interface Joining {
   seats: Seats | null;
   /** This node's signed withdrawal, kept until the sages have confirmed it. */
   withdrawal: SignedMessage | null;
-  /** A sage that reclaimed its seat and may not have this node's admission. */
-  resendTo: NodeId | null;
+  /** The sages that may not know this node's admission, until they answer. */
+  readonly resendTo: Set<NodeId>;
   /** The signed admission, which a late joiner shows to the leader. */
   admission: SignedMessage | null;
   /** True if the owner chose a new name and the sages refused it. */

@@ -378,7 +378,7 @@ export function passRivalTerm(m: Machine, live: Live, { chain, history, index }:
 }
 
 /** Nothing proves a term without a committed block, so this bounds the elections that a liar gets from a fork. */
-const OPEN_ROUNDS_MAX = 8;
+export const OPEN_ROUNDS_MAX = 8;
 
 export function passTerm(m: Machine, live: Live, term: number): void {
   const { leading, centralElection } = live;

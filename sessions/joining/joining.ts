@@ -84,7 +84,7 @@ export function continueJoining(m: Machine): void {
     if (withdrawal !== null) forward(m, sage, withdrawal);
     else if (proof !== null && m.admission?.team !== proof.team) sendRegistration(m, sage);
     else if (!isSilent(m) && (m.admission === null || wantsOtherName(m))) sendRegistration(m, sage);
-    else if (showAgain(m)) sendRegistration(m, m.joining.resendTo ?? sage);
+    else for (const each of showAgain(m)) sendRegistration(m, each);
     // A rejected node may still follow as an observer.
     if (isSilent(m) || proof !== null || m.admission !== null || m.joining.rejectedBy.size > 0) requestContest(m, sage);
   }
@@ -168,6 +168,8 @@ export function learnAuthorities(m: Machine, messages: readonly SignedMessage[])
     if (value === undefined || from === undefined || !seats.apply(message, m.config.verifier, m.contest)) continue;
     const isClaim = value.standby === undefined && value.serial % EPOCH_SERIALS === 0;
     if (isClaim) claim = value;
+    // The sage may be lost before it has told its new standby who is registered.
+    if (value.standby === true && m.admission !== null && value.to !== m.self) m.joining.resendTo.add(value.to);
     if (value.to !== m.self) m.effects.push({ type: "remember-peer", peer: value.to, addresses: value.addresses });
     notify(m, {
       type: "authority-passed",
@@ -309,7 +311,7 @@ const signedKeys = codec.struct({
 function onWelcome(m: Machine, body: codec.ShapeOf<typeof welcome>, signer: NodeId): Validity {
   if (!learnManifest(m, body.manifest)) return reject("wrong-manifest");
   if (!isSage(m, signer)) return reject("not-a-sage");
-  if (m.joining.resendTo === signer) m.joining.resendTo = null;
+  m.joining.resendTo.delete(signer);
   for (const { peer, addresses } of body.peers) m.effects.push({ type: "remember-peer", peer, addresses });
   m.registered = Math.max(m.registered, body.registered);
   const admitted = admissionIn(m, body.admission);
@@ -358,7 +360,7 @@ export const JOINING_ROUTES = {
     screen: (m, body) => (body.node === m.self && mayBeRejected(m, body.code) ? undefined : ignore("not-for-me")),
     handle(m, body, signer) {
       if (!isSage(m, signer)) return reject("not-a-sage");
-      if (m.joining.resendTo === signer) m.joining.resendTo = null;
+      m.joining.resendTo.delete(signer);
       if (onNameRejected(m, body.code, body.reason)) return ACCEPT;
       if (body.code === "banned") forgetAdmission(m);
       m.joining.rejectedBy.add(signer);

@@ -15,5 +15,11 @@ export function weightOf({ ledger, forks }: Live): number {
 export function showOwnList(m: Machine, live: Live, peer: NodeId, isAnswer: boolean): void {
   const { rosterCertificate: certificate } = m;
   if (certificate === null || !supports(live.basis.manifest, "standbys")) return;
-  send(m, peer, "rival-list", { certificate, weight: weightOf(live), head: live.chain.committed.head, isAnswer });
+  send(m, peer, "rival-list", {
+    certificate,
+    weight: weightOf(live),
+    head: live.chain.committed.head,
+    isAnswer,
+    hasLeft: false,
+  });
 }

@@ -21,17 +21,17 @@ export function scheduleAdmissionResend(m: Machine): boolean {
   const seat = joining.seats?.lastReclaimed ?? null;
   const holder = seat === null ? undefined : joining.seats?.holderOf(seat);
   if (holder === undefined || holder === m.self || m.live !== null || joining.admission === null) return false;
-  joining.resendTo = holder;
+  joining.resendTo.add(holder);
   joining.attempt = 0;
   return true;
 }
 
-/** @returns whether the node should register again, to get an answer from that sage. */
-export function showAgain(m: Machine): boolean {
+/** @returns the sages with which the node should register again, to get their answer. */
+export function showAgain(m: Machine): readonly NodeId[] {
   const { resendTo, admission } = m.joining;
-  if (resendTo === null || admission === null) return false;
-  send(m, resendTo, "admissions", { messages: [admission] });
-  return true;
+  if (admission === null) return [];
+  for (const sage of resendTo) send(m, sage, "admissions", { messages: [admission] });
+  return [...resendTo];
 }
 
 /**

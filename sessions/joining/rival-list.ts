@@ -4,8 +4,8 @@
  */
 import { memberListHashOf, openMemberList } from "../../src/ledger/certificates/member-list.ts";
 import { newLogHistory } from "../../src/ledger/forks.ts";
-import { type BodyOf, type NodeId, supports } from "../../src/model/index.ts";
-import { passTerm, standDown } from "../council/leading.ts";
+import { type BodyOf, type NodeId, roundOfTerm, supports } from "../../src/model/index.ts";
+import { OPEN_ROUNDS_MAX, passTerm, standDown } from "../council/leading.ts";
 import { notify } from "../effects.ts";
 import { OWN_LEDGER } from "../log/folding.ts";
 import { beginReplay } from "../log/replay.ts";
@@ -15,7 +15,7 @@ import { newLive } from "./new-contest.ts";
 import { FINAL_WEIGHT, showOwnList, weightOf } from "./own-list.ts";
 
 export function onRivalList(m: Machine, live: Live, body: BodyOf<"rival-list">, signer: NodeId): Validity {
-  const { certificate, weight, head, isAnswer } = body;
+  const { certificate, weight, head, isAnswer, hasLeft } = body;
   const { manifest, rosterHash } = live.basis;
   const { seats } = m.joining;
   const hash = memberListHashOf(certificate);
@@ -25,6 +25,10 @@ export function onRivalList(m: Machine, live: Live, body: BodyOf<"rival-list">, 
   const isTrusted = (node: NodeId): boolean => seats.isHolder(node) || seats.seats.includes(node);
   const memberList = openMemberList(m.config.verifier, m.contest, manifest, seats, certificate);
   if (memberList?.epoch !== 0 || !certificate.votes.some(({ sage }) => isTrusted(sage))) return ignore("bad-roster");
+  if (hasLeft) {
+    if (isTrusted(signer) || roundOfTerm(head.term) <= OPEN_ROUNDS_MAX) passTerm(m, live, head.term);
+    return ACCEPT;
+  }
   const own = weightOf(live);
   const isHeavier = weight > own || (weight === own && hash < rosterHash);
   // A weight cannot be verified, so only a node with nothing to lose takes a member's word for it.

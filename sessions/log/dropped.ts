@@ -14,7 +14,7 @@ import {
   supports,
 } from "../../src/model/index.ts";
 import { type Fact, fact } from "../../src/model/messages/merge.ts";
-import { signedMessage } from "../../src/model/signing.ts";
+import { type SignedMessage, signedMessage } from "../../src/model/signing.ts";
 import { isBehindAcknowledged } from "../council/validate-block.ts";
 import { forward, setTimer, signed, store } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
@@ -59,6 +59,18 @@ export function keepDropped(
   const message = signed(m, "dropped-blocks", { committed, ...(hasOpenTerm && { openTerm }) });
   const own = facts.filter((each) => each.type === "signed" && each.message.signer === m.self);
   const awaited = supports(old.basis.manifest, "merge") ? own.slice(-AWAITED_MAX) : [];
+  keep(m, fresh, message, awaited);
+}
+
+/** Blocks under another member list cannot be verified, so the list is shown instead. Call this before it is replaced. */
+export function keepDroppedList(m: Machine, fresh: Live): void {
+  const { rosterCertificate: certificate } = m;
+  const { acknowledged: head } = fresh;
+  if (certificate === null || head === null || head.index < 0) return;
+  keep(m, fresh, signed(m, "rival-list", { certificate, weight: 0, head, isAnswer: true, hasLeft: true }), []);
+}
+
+function keep(m: Machine, fresh: Live, message: SignedMessage, awaited: Fact[]): void {
   fresh.forks.dropped = { message, awaited, showings: 0 };
   store(m, { key: STORED.dropped, value: codec.encode(storedDropped, { message, awaited }) });
 }

@@ -16,7 +16,7 @@ import { forkAt } from "./forks.ts";
 import { beginReplay, continueReplay } from "./replay.ts";
 import { salvage } from "./salvage.ts";
 import { markReviewed } from "./review.ts";
-import { keepDropped } from "./dropped.ts";
+import { keepDropped, keepDroppedList } from "./dropped.ts";
 
 export function beginSwitch(m: Machine, live: Live, rival: Rival): void {
   standDown(m, live);
@@ -51,6 +51,7 @@ function finishSwitch(m: Machine, old: Live, { fresh, rival, own, ownKeys, certi
   // What matters in the dropped blocks is stored before they are deleted.
   const facts = salvage(m, fresh, { index, ledger: old.ledger, blocks, isBelieved, isOwn: true });
   if (certificate === undefined) keepDropped(m, old, fresh, own, facts);
+  else keepDroppedList(m, fresh);
   const keys = [...ownKeys, ...[...old.storedTail].map(tailKey)];
   const list = certificate === undefined ? [] : [{ key: STORED.roster, value: encodeCertificate(certificate) }];
   m.rosterCertificate = certificate ?? m.rosterCertificate;

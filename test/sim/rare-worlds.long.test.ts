@@ -24,6 +24,8 @@ for (const [seed, what] of [
   [8471338, "a merged override takes effect before a finalization in the same block"],
   [8471541, "an early end and an extension in one block begin the scheduled freeze"],
   [8480865, "an edit on the other side of a fork does not undo the reset of a login"],
+  [8490615, "a standby learns of the registrations that its lost sage had not passed on"],
+  [8490936, "a council member of the losing member list serves again"],
 ] as const)
   test(`rare worlds: ${what}`, async () => {
     const { exitCode, stdout } = await dikast(["sim", "replay", String(seed)]);

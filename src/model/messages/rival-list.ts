@@ -10,4 +10,6 @@ export const rivalList = struct({
   head: logHead,
   /** An answer is not answered again. */
   isAnswer: boolean,
+  /** The sender has already left this list. `head` is then the last block that it acknowledged under it. */
+  hasLeft: boolean,
 });
