@@ -111,6 +111,8 @@ export function onInternalEvent(m: Machine, event: InternalEvent): void {
       onOwnSignatureFound(m, live);
       return;
     case "tail-adopted":
+      // The leader of the previous session can be a candidate, and its own last block may just have been replaced.
+      if (live.leading?.inFlight != null) standDown(m, live);
       tryWin(m, live);
       return;
     case "body-kept":

@@ -302,6 +302,8 @@ export interface Forks {
   replay: Replay | null;
   /** What a sage said of the log that this node has switched to. It counts until this node has caught up. */
   listWeight?: number;
+  /** The weights that members of another member list have reported for it. */
+  reportedWeights?: Map<NodeId, { readonly list: Hash; readonly weight: number }>;
   /** log/review: the losing branch that is being folded, those that wait, and the last blocks of those that were. */
   review: Replay | null;
   toReview: Rival[];

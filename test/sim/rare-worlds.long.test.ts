@@ -26,6 +26,8 @@ for (const [seed, what] of [
   [8480865, "an edit on the other side of a fork does not undo the reset of a login"],
   [8490615, "a standby learns of the registrations that its lost sage had not passed on"],
   [8490936, "a council member of the losing member list serves again"],
+  [8501497, "a member list prevails although no sage is left on its side"],
+  [8501758, "a leader that adopts a voter's blocks as a candidate gives up its own"],
 ] as const)
   test(`rare worlds: ${what}`, async () => {
     const { exitCode, stdout } = await dikast(["sim", "replay", String(seed)]);
