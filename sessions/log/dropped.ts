@@ -62,7 +62,7 @@ export function keepDropped(
   keep(m, fresh, message, awaited);
 }
 
-/** Blocks under another member list cannot be verified, so the list is shown instead. Call this before it is replaced. */
+/** Blocks under another member list cannot be verified, so the list is shown. Call this before replacing it. */
 export function keepDroppedList(m: Machine, fresh: Live): void {
   const { rosterCertificate: certificate } = m;
   const { acknowledged: head } = fresh;
