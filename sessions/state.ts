@@ -300,7 +300,7 @@ export interface Forks {
   readonly pausedUntil: Map<NodeId, number>;
   /** While this is set the node is switching branches, and its log does not grow. */
   replay: Replay | null;
-  /** What a sage said of the log that this node has switched to. It counts until this node has caught up. */
+  /** The confirmed weight of the log that this node has switched to. It counts until this node has caught up. */
   listWeight?: number;
   /** The weights that members of another member list have reported for it. */
   reportedWeights?: Map<NodeId, { readonly list: Hash; readonly weight: number }>;
