@@ -31,6 +31,7 @@ import { viewOf } from "./view.ts";
 import { freeId } from "./write-problem.ts";
 import { contestIgnoresPrompts } from "../packages/index.ts";
 import { formatSignature } from "../model/functions/signature.ts";
+import type { Preset } from "../contest/settings/index.ts";
 
 /** Pages are notified at most this often. */
 const NOTIFY_INTERVAL_MS = 250;
@@ -89,12 +90,16 @@ export class ContestSetup implements EditorTarget {
     return await draftsIn(this.#tools.home);
   }
 
-  async make(what: { readonly name: string; readonly isClass?: boolean } | { readonly folder: string }): Promise<void> {
+  async make(
+    what:
+      | { readonly name: string; readonly isClass?: boolean; readonly preset?: Preset | undefined }
+      | { readonly folder: string },
+  ): Promise<void> {
     await this.#inTurn(async () => {
       const { home } = this.#tools;
       const folder =
         "name" in what
-          ? await newFolder(home, what.name, what.isClass === true)
+          ? await newFolder(home, what.name, what.preset ?? (what.isClass === true ? "lesson" : undefined))
           : await existingFolder(home, what.folder);
       await this.uploads.clear();
       await removeLeftUploads(folder);

@@ -5,12 +5,13 @@ import { exists, ifMissing, isFile, writeAtomic } from "../files/index.ts";
 import { CONTEST_KEYS } from "../packages/contest-yaml/index.ts";
 import { readContestFile } from "../packages/index.ts";
 import { shortName } from "../packages/import/index.ts";
-import { contestYaml } from "../packages/template/index.ts";
+import { contestYaml, presetLines } from "../packages/template/index.ts";
 import { copyContest, type CopyOptions } from "./copy.ts";
 import { SetupError } from "./errors.ts";
 import { withValue, writtenIn } from "./yaml-edit.ts";
 import { DRAFTS_FILE } from "./drafts/index.ts";
 import { classOfFolder } from "../api/classes/index.ts";
+import type { Preset } from "../contest/settings/index.ts";
 
 const MADE_FOLDER = "made";
 const LISTED_MAX = 50;
@@ -45,24 +46,12 @@ async function remember(home: string, folder: string): Promise<void> {
   await DRAFTS_FILE.write(home, folders);
 }
 
-/** A class has one lesson and gets grades, and its tests stay on the teacher's machine. */
-const CLASS_SETTINGS = [
-  [CONTEST_KEYS.duration, "45m"],
-  [CONTEST_KEYS.freezeDuration, null],
-  [CONTEST_KEYS.evaluators, "organizers"],
-  [CONTEST_KEYS.pointsPerTest, true],
-  [CONTEST_KEYS.ignorePrompts, true],
-  [CONTEST_KEYS.hideScoreboard, true],
-  // Every installed language: no other machine has to download it.
-  [CONTEST_KEYS.languages, null],
-] as const;
-
 /** The level that the page recommends. */
-const CONTEST_SETTINGS = [[CONTEST_KEYS.evaluators, "solvers"]] as const;
+const CONTEST_SETTINGS = { evaluators: "evaluators: solvers" };
 
 /** The folder gets a contest.yaml that explains every setting, and no problem yet. */
-export async function newFolder(home: string, name: string, isClass: boolean): Promise<string> {
-  return await createFolder(home, name, async (folder, title) => await begin(folder, title, isClass));
+export async function newFolder(home: string, name: string, preset?: Preset): Promise<string> {
+  return await createFolder(home, name, async (folder, title) => await begin(folder, title, preset));
 }
 
 export async function copiedFolder(home: string, from: string, options: CopyOptions): Promise<string> {
@@ -101,9 +90,12 @@ async function createFolder(
   }
 }
 
-async function begin(folder: string, name: string, isClass = false): Promise<void> {
-  let text = contestYaml(path.basename(folder), "later");
-  for (const [keys, value] of isClass ? CLASS_SETTINGS : CONTEST_SETTINGS) text = withValue(text, keys, value);
+async function begin(folder: string, name: string, preset?: Preset): Promise<void> {
+  const text = contestYaml(
+    path.basename(folder),
+    "later",
+    preset === undefined ? CONTEST_SETTINGS : presetLines(preset),
+  );
   await writeAtomic(path.join(folder, "contest.yaml"), withValue(text, CONTEST_KEYS.name, name), { isNew: true });
 }
 

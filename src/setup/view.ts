@@ -12,6 +12,7 @@ import { type NamedProblem, namedProblems } from "./problem-list.ts";
 import type { Reading } from "./reading.ts";
 import { settingsIn } from "./settings.ts";
 import { writtenIn } from "./yaml-edit.ts";
+import { presetOf } from "../contest/settings/index.ts";
 
 const NOT_READ: Judged = { state: "done", text: "", findings: [], proposal: null };
 /** The drop zone already says that a new contest needs problems. */
@@ -41,6 +42,8 @@ export function viewOf({ folder, reading, verifier, rehearsal, served }: Seen): 
   const [[durationKey], [freezeKey]] = [CONTEST_KEYS.duration, CONTEST_KEYS.freezeDuration];
   // The contest cannot be read while it has no problems, but its settings can.
   const stated = contest ?? settingsIn(text);
+  const preset = stated && presetOf(stated.settings);
+  if (preset !== undefined) settings["preset"] = preset;
   const named =
     namedProblems(text) ??
     contest?.problems.map(({ id }) => ({ id })) ??

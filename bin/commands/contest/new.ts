@@ -1,9 +1,10 @@
 /** `dikast contest new DIR` */
 import { fileURLToPath } from "node:url";
-import type { Command } from "commander";
+import { type Command, Option } from "commander";
 import { installedPacks } from "../../../sandbox/packs/index.ts";
 import { createContest, readExample } from "../../../src/packages/template/index.ts";
 import { print, printJson } from "../../support/output.ts";
+import { type Preset, PRESET_NAMES } from "../../../src/contest/settings/index.ts";
 
 export function registerNew(contest: Command): void {
   contest
@@ -11,25 +12,31 @@ export function registerNew(contest: Command): void {
     .summary("create a folder with a commented contest.yaml and a sample problem")
     .description("Create a contest folder with a commented contest.yaml and a small problem.")
     .argument("<dir>", "a new or empty folder")
+    .addOption(new Option("--preset <name>", "start with the settings for a class").choices(PRESET_NAMES))
     .option(
       "--example <kind>",
       "start from an example instead: function, output-only, communication, generated, optimization, fastest, or all",
     )
     .option("--json", "print JSON Lines")
-    .action(async (directory: string, options: { readonly json?: true; readonly example?: string }) => {
-      const examples = fileURLToPath(new URL("../../../examples/kinds", import.meta.url));
-      const example = options.example === undefined ? undefined : await readExample(examples, options.example);
-      const files = await createContest(directory, example);
-      const folders = new Set(files.slice(1).map((file) => `${file.split("/")[0]}/`));
-      if (options.json === true) printJson({ type: "contest-created", directory, files });
-      else {
-        print(
-          `${files.length} files in ${directory}: contest.yaml, and the sample problem${folders.size > 1 ? "s" : ""} in ${[...folders].join(", ")}.`,
-        );
-        const packs = installedPacks().map(({ language }) => language);
-        if (packs.length > 0)
-          print(`Installed, but not offered until you add them to "languages": ${packs.join(", ")}.`);
-        print(`Next: edit contest.yaml, then  dikast contest check ${directory}`);
-      }
-    });
+    .action(
+      async (
+        directory: string,
+        options: { readonly json?: true; readonly example?: string; readonly preset?: Preset },
+      ) => {
+        const examples = fileURLToPath(new URL("../../../examples/kinds", import.meta.url));
+        const example = options.example === undefined ? undefined : await readExample(examples, options.example);
+        const files = await createContest(directory, example, options.preset);
+        const folders = new Set(files.slice(1).map((file) => `${file.split("/")[0]}/`));
+        if (options.json === true) printJson({ type: "contest-created", directory, files });
+        else {
+          print(
+            `${files.length} files in ${directory}: contest.yaml, and the sample problem${folders.size > 1 ? "s" : ""} in ${[...folders].join(", ")}.`,
+          );
+          const packs = installedPacks().map(({ language }) => language);
+          if (packs.length > 0 && options.preset === undefined)
+            print(`Installed, but not offered until you add them to "languages": ${packs.join(", ")}.`);
+          print(`Next: edit contest.yaml, then  dikast contest check ${directory}`);
+        }
+      },
+    );
 }

@@ -8,6 +8,7 @@ import { type Contracts, typed } from "./operation.ts";
 import { rosterUpload } from "./roster.ts";
 import { base64, flag } from "./schemas.ts";
 import type { Setup, Taken } from "./setup.ts";
+import { PRESET_NAMES } from "../../contest/settings/index.ts";
 
 const ITEMS_MAX = 1_000;
 
@@ -47,10 +48,13 @@ export const DRAFT_OPERATIONS = {
     allow: ["owner"],
   },
   "take-from-library": { request: v.object({ directory: line }), allow: ["owner"] },
-  /** Creates a contest of that name, or opens a local folder that is empty or holds a contest. */
+  /** Creates a contest of that name, or opens a local folder that is empty or holds a contest. `isClass` is a lesson. */
   make: {
     request: v.union(
-      [v.object({ name: line, isClass: flag }), v.object({ folder: line })],
+      [
+        v.object({ name: line, isClass: flag, preset: v.optional(v.picklist(PRESET_NAMES)) }),
+        v.object({ folder: line }),
+      ],
       "must have a name or a folder",
     ),
     allow: ["owner"],

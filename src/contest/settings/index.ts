@@ -13,6 +13,7 @@ export {
   type SettingKind,
   type ValueOf,
 } from "./row.ts";
+export { type Preset, PRESET_NAMES, presetOf, PRESETS } from "./presets.ts";
 export { CONTEST_DURATION_MAX_MS, CONTEST_SETTINGS, PROBLEM_SETTINGS } from "./table.ts";
 
 export { type ContestSettings, type StatedSettings, withDefaults, withoutDefaults } from "./values.ts";

@@ -152,6 +152,18 @@ export const CONTEST_SETTINGS = {
     help: "Whether contestants may register while the contest runs. They get no extra time.",
     default: true,
   },
+  exam: {
+    keys: ["exam"],
+    section: "people",
+    storedIn: { manifest: "registration.exam", optional: true },
+    kind: { type: "boolean" },
+    control: "none",
+    label: "Exam",
+    help:
+      "While a pupil takes the exam, their login's other contests are closed. Only the class list can take part, " +
+      "and the problems stay closed to those who were absent, so that they can take it later.",
+    default: false,
+  },
   oneDevice: {
     keys: ["one_device"],
     section: "people",

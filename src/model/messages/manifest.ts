@@ -209,7 +209,8 @@ export const manifest = struct({
      * session.
      */
     fillsClusters: optional(boolean),
-    /** Limits that the organizers' hosts put on their guests. With either, no other host serves guests. */
+    /** Limits that the organizers' hosts put on their guests. With any, no other host serves guests. */
+    exam: optional(boolean),
     oneDevice: optional(boolean),
     loginAddresses: optional(text(LOGIN_ADDRESSES_CHARACTERS_MAX)),
   }),
@@ -276,7 +277,8 @@ export function validateManifest(value: Manifest): string | undefined {
 
 function validateOfficialRules(value: Manifest): string | undefined {
   const { feedback, scoreMode } = value.rules;
-  const { oneDevice, loginAddresses } = value.registration;
+  const { exam, oneDevice, loginAddresses } = value.registration;
+  if (exam !== undefined && !supports(value, "exams")) return "an exam needs version 6 of the protocol";
   if (
     ((feedback ?? oneDevice ?? loginAddresses) !== undefined || scoreMode === "last") &&
     !supports(value, "officialRules")

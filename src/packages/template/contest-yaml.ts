@@ -1,6 +1,10 @@
 /** The contest.yaml of a new contest, made from the table of settings. */
 import {
+  CONTEST_SETTINGS,
   defaultText,
+  type Preset,
+  PRESETS,
+  type SettingName,
   PROBLEM_SETTINGS,
   type Section,
   SECTIONS,
@@ -42,6 +46,16 @@ export function contestYaml(
     ...settingsIn(section as Section).map((row) => `${explanation(row)}\n${values[row.keys[0]] ?? entry(row)}\n`),
   ]);
   return [HEADER, ...sections].join("\n");
+}
+
+/** A preset's lines of YAML by key, for `given`. */
+export function presetLines(preset: Preset): Readonly<Record<string, string>> {
+  const lines = Object.entries(PRESETS[preset]).map(([name, value]) => {
+    const row: Setting = CONTEST_SETTINGS[name as SettingName];
+    const [key] = row.keys;
+    return [key, value === null ? commented(entry(row)) : `${key}: ${value}`] as const;
+  });
+  return Object.fromEntries(lines);
 }
 
 function entry(row: Setting): string {

@@ -9,18 +9,19 @@ import { randomUUID } from "node:crypto";
 import { mkdir, readdir, writeFile } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import { ContestError } from "../errors.ts";
-import { contestYaml } from "./contest-yaml.ts";
+import { contestYaml, presetLines } from "./contest-yaml.ts";
 import { sampleProblem } from "./sample-problem.ts";
 import type { Example } from "./examples.ts";
+import type { Preset } from "../../contest/settings/index.ts";
 
-export { contestYaml } from "./contest-yaml.ts";
+export { contestYaml, presetLines } from "./contest-yaml.ts";
 export { readExample } from "./examples.ts";
 
 /**
  * Writes a commented contest.yaml and a sample problem into a new or empty folder, and returns the files. @throws
  * ContestError if the folder is not empty.
  */
-export async function createContest(directory: string, example?: Example): Promise<readonly string[]> {
+export async function createContest(directory: string, example?: Example, preset?: Preset): Promise<readonly string[]> {
   const present = await readdir(directory).catch((error: NodeJS.ErrnoException) => {
     if (error.code === "ENOENT") return [];
     throw new ContestError(
@@ -41,7 +42,10 @@ export async function createContest(directory: string, example?: Example): Promi
     .slice(0, 64);
   const problem = Object.entries(sampleProblem(randomUUID())).map(([path, text]) => [`sum/${path}`, text] as const);
   const files = [
-    ["contest.yaml", contestYaml(id || "contest", "sample", example?.settings)] as const,
+    [
+      "contest.yaml",
+      contestYaml(id || "contest", "sample", { ...(preset && presetLines(preset)), ...example?.settings }),
+    ] as const,
     ...(example?.files ?? problem),
   ];
   for (const [path, text] of files) {
