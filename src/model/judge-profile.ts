@@ -71,6 +71,7 @@ const RELEASED_PROFILES: ReadonlyMap<string, string> = new Map([
   ["b9a9d64639c92a60e9fefb708a28341ee4026a53c94eef895f8cfdf3dd361bef", "f2bfc31"],
   ["faaa7179d667542f7c76c39a97005015c683c51eb38003e0ef390e808dd5decb", "23db08c"],
   ["8c3684744b7c0802dcafb4096da96bdddc5f7acda0aa58bc59d9f0db03d0f00e", "7d256bc"],
+  ["3ea0abbcd3f818676d0f035f5396e52ec9d20a16324a205bdca2c4ff58f3001b", "780ddfc"],
 ]);
 
 /** The release whose embedded sandbox has this profile. */

@@ -16,6 +16,7 @@ const RECORDED = [
   { commit: "f2bfc31", boardHash: "79ee2bfa6accc774b1c307cc821ad2f0202632600ed20759c22741b191612f88" },
   { commit: "23db08c", boardHash: "991939bc608e18cb4bfc3a076272193a577573f929f3edbddc727395ab015d51" },
   { commit: "7d256bc", boardHash: "794e944249d499be865e69eaca343fb8cbdae76933f068d4166d3fd9f78ae7e0" },
+  { commit: "780ddfc", boardHash: "991e7720a38d8f20d5d31555b904c21fa5f4fab67d6a9bc197f6ab8e1d55a021" },
 ] as const;
 
 for (const { commit, boardHash } of RECORDED) {

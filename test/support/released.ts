@@ -12,7 +12,7 @@ import { tarEntries } from "../../sandbox/wasm/clang/tar.ts";
 export const RELEASES = path.resolve(import.meta.dirname, "..", "fixtures", "released");
 
 /** The commits of all releases, oldest first. */
-export const RELEASED_COMMITS = ["85cd43f", "f2bfc31", "23db08c", "7d256bc"];
+export const RELEASED_COMMITS = ["85cd43f", "f2bfc31", "23db08c", "7d256bc", "780ddfc"];
 
 /** The lines of every release's record of this kind, which `scripts/record-release.ts` wrote. */
 export function recordedLines(kind: "endpoints.jsonl" | "modules.txt"): string[] {
@@ -32,7 +32,8 @@ export interface ReleasedSample extends Disposable {
    * `sage`, `ada`, `bob`, `cleo` (data directories), `contest`, `contest.packed`, `contest.dikast-archive`,
    * `contest.invite`, `board.json`, `standings.json`. From f2bfc31 on also `token.json` and `scenario.yaml`, and from
    * 23db08c on `secret/`, a contest at `solvers` with a roster, an override and a freeze. From 7d256bc on also
-   * `term/`, two contests in one data directory with their grades and a backup.
+   * `term/`, two contests in one data directory with their grades and a backup. From 780ddfc on also `class/`, a class
+   * with a function problem, a mark, a recovery key, a pupil's node and an encrypted backup.
    */
   readonly directory: string;
 }

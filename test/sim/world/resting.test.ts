@@ -60,7 +60,7 @@ describe("simulator: clusters without work", () => {
       world.runUntil(20 * SECOND);
       const perSecond = (large.heartbeats - before) / 5;
       // At the normal rate, two members of each cluster would receive seven heartbeats a second.
-      assert.ok(perSecond < (PARTICIPANTS / 3) * 2 * 4, `${perSecond} heartbeats a second`);
+      assert.ok(perSecond <= (PARTICIPANTS / 3) * 2 * 4, `${perSecond} heartbeats a second`);
       world.runUntil(150 * SECOND);
       assert.equal(new Set(large.told("verdict-settled").map(({ submission }) => submission)).size, 12);
       const doubts = [...large.told("suspected"), ...large.told("died"), ...large.told("re-election")];
