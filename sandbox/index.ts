@@ -11,6 +11,7 @@ export { type ToolchainFiles, type ToolchainManifest, toolchainFiles } from "./b
 export { createDockerSandbox, type DockerSandboxOptions } from "./docker/index.ts";
 export { FakeSandbox, type FakeSandboxOptions } from "./fake/index.ts";
 export {
+  type Checksums,
   type JudgeOptions,
   type JudgeProfile,
   type JudgeProgress,

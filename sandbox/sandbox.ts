@@ -22,6 +22,9 @@ export interface SourceFile {
   readonly bytes: Uint8Array;
 }
 
+/** The SHA-256 of each file of a package, in hexadecimal, by the file's relative name. */
+export type Checksums = Readonly<Record<string, string>>;
+
 export interface JudgeTask {
   readonly language: Language;
   /** The first file is the main one. */
@@ -29,6 +32,8 @@ export interface JudgeTask {
   readonly problem: Problem;
   /** Where the problem's package lies, unpacked and immutable; `Problem`'s file names are relative to it. */
   readonly packageDirectory: string;
+  /** With these, every file is verified as it is read, and a damaged one gives JE instead of a wrong verdict. */
+  readonly checksums?: Checksums | undefined;
   /** `all`: what a submission is judged on. `samples`: `data/sample` only, every test is run. */
   readonly tests: "all" | "samples";
   /**

@@ -9,7 +9,7 @@ import { REPAIR_ADVICE } from "../../src/node/runtime/index.ts";
 import { ask, withReading } from "../support/api.ts";
 import { confirm } from "../support/confirm.ts";
 import { dataDirectory, rootDirectory, type SharedOptions, withSharedOptions } from "../support/options.ts";
-import { CommandError, print, printable, printJson } from "../support/output.ts";
+import { CommandError, print, printable, printJson, printNote } from "../support/output.ts";
 import { readSecret } from "../support/secret.ts";
 
 interface RepairOptions extends SharedOptions {
@@ -37,6 +37,15 @@ Examples:
     .action(repair);
 }
 
+/** A read-only contest cannot do this, nor can a node of 0.5.0. The report of their last start is still shown. */
+async function verifyProblems(options: RepairOptions): Promise<void> {
+  try {
+    await ask(options, { type: "verify-problems" });
+  } catch (error) {
+    printNote(printable(`the problems were not verified: ${(error as Error).message}`));
+  }
+}
+
 async function repair(options: RepairOptions): Promise<void> {
   const [root, directory] = [rootDirectory(options), dataDirectory(options)];
   // This also finds a contest whose membership.json is lost.
@@ -50,7 +59,8 @@ async function repair(options: RepairOptions): Promise<void> {
     options.from === undefined
       ? undefined
       : { file: path.resolve(options.from), passphrase: async () => await readSecret("Passphrase") };
-  if (!isRunning) await repairStopped(root, directory, { backup });
+  if (isRunning) await verifyProblems(options);
+  else await repairStopped(root, directory, { backup });
   if (membershipIn(directory) === undefined)
     throw new CommandError(
       "DIKAST_DAMAGED",
@@ -64,7 +74,7 @@ async function repair(options: RepairOptions): Promise<void> {
   const say = (line: string): void => (options.json === true ? undefined : print(printable(line)));
   const { findings = [], missing = null, isRepairing = false } = damage ?? {};
   for (const line of damage === null ? ["no damage was found"] : findings) say(line);
-  if (findings.length > 0) say(`damaged files are kept in ${damage?.keptIn}`);
+  if (damage !== null && (await exists(damage.keptIn))) say(`damaged files are kept in ${damage.keptIn}`);
   if (missing !== null) say(missing);
   const isAccepted =
     options.acceptLoss === true &&

@@ -19,7 +19,7 @@ export async function withIncludes(task: JudgeTask): Promise<readonly SourceFile
   const included = new Set<string>();
   for (const file of sets.flatMap((set) => set.files)) {
     const name = file.slice(file.lastIndexOf("/") + 1);
-    const bytes = await readPackageFile(task.packageDirectory, file);
+    const bytes = await readPackageFile(task.packageDirectory, file, task.checksums);
     sources.set(name, { name, bytes: constantsInFile(bytes, constants) });
     included.add(name);
   }

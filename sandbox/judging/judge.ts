@@ -15,7 +15,7 @@ import type { JudgeOptions, JudgeTask } from "../sandbox.ts";
 import { customGrader } from "./custom-grader.ts";
 import { resultDigest } from "./digest.ts";
 import { earnedMicros, isCertain, StoppedEarly } from "./early-stop.ts";
-import type { JudgeEngine } from "./engine.ts";
+import { type JudgeEngine, withChecksums } from "./engine.ts";
 import { explainOutcome } from "./explanation.ts";
 import { addedGroups, firstError, type GradedNode, scoresUnaccepted } from "./grading.ts";
 import { GroupWalk } from "./group-walk.ts";
@@ -40,7 +40,7 @@ import { compileFunction } from "./functions/compile.ts";
 export async function judge(task: JudgeTask, engine: JudgeEngine, options: JudgeOptions = {}): Promise<JudgeResult> {
   options.signal?.throwIfAborted();
   try {
-    return await judgeOrThrow(task, engine, options);
+    return await judgeOrThrow(task, withChecksums(engine, task.checksums), options);
   } catch (error) {
     options.signal?.throwIfAborted();
     const reason = error instanceof Error ? error.message : String(error);

@@ -19,7 +19,7 @@ export async function compilePackageProgram(
   const sources = await Promise.all(
     files.map(async (file) => ({
       name: file.slice(file.lastIndexOf("/") + 1),
-      bytes: constantsInFile(markedToUtf8(await readPackageFile(packageDirectory, file)), constants),
+      bytes: constantsInFile(markedToUtf8(await readPackageFile(packageDirectory, file, engine.checksums)), constants),
     })),
   );
   const compileLimits = { timeMs: limits.compilationTimeMs, memoryMiB: limits.compilationMemoryMiB };

@@ -141,7 +141,8 @@ interface PassOutcome extends TestOutcome {
  * @throws JudgeError if the judge, the validator or this machine failed.
  */
 export async function runTest(run: TestRun, validator: PreparedValidator, engine: JudgeEngine): Promise<TestOutcome> {
-  let input = run.ownInput ?? markedToUtf8(await readPackageFile(run.packageDirectory, run.test.inputFile));
+  let input =
+    run.ownInput ?? markedToUtf8(await readPackageFile(run.packageDirectory, run.test.inputFile, engine.checksums));
   let feedbackBefore: PassOutcome["feedback"] = {};
   let [cost, memoryBytes] = [0, 0];
   for (let pass = 1; ; pass++) {
@@ -166,14 +167,16 @@ async function runPass(
   engine: JudgeEngine,
 ): Promise<PassOutcome> {
   const { test, packageDirectory } = run;
-  const submissionInput = { args: test.args ?? [], stdin: input, ...(await submissionFiles(run)) };
+  const submissionInput = { args: test.args ?? [], stdin: input, ...(await submissionFiles(run, engine)) };
   if (run.callee !== undefined)
     return { ...(await runCall(run, run.callee, submissionInput, validator, engine)), feedback: {} };
   if (validator.communication !== undefined)
     return { ...(await runManaged(run, submissionInput, validator, validator.communication, engine)), feedback: {} };
   if (validator.type === "interactive" && !(PLAIN_PASS in feedbackBefore)) {
     const answer =
-      run.ownInput === undefined ? markedToUtf8(await readPackageFile(packageDirectory, test.answerFile)) : NOTHING;
+      run.ownInput === undefined
+        ? markedToUtf8(await readPackageFile(packageDirectory, test.answerFile, engine.checksums))
+        : NOTHING;
     const { program, limits } = required(validator);
     const callInput = {
       ...validatorInput(run, validator, input, answer, new Uint8Array()),
@@ -204,7 +207,7 @@ async function runPass(
   const given = run.makesAnswer === true && run.passesMax > 1 ? outcome.stdout : run.ownAnswer;
   if (run.ownInput !== undefined && given === undefined)
     return { ...measured(outcome, ENDED_WELL), ...made, feedback: {} };
-  const answer = given ?? markedToUtf8(await readPackageFile(packageDirectory, test.answerFile));
+  const answer = given ?? markedToUtf8(await readPackageFile(packageDirectory, test.answerFile, engine.checksums));
   const validate = async (stdout: Uint8Array): Promise<PassOutcome> => {
     if (validator.type === "default")
       return { ...judgeByComparison({ ...outcome, stdout }, answer, test), feedback: {} };
@@ -242,7 +245,7 @@ async function runCall(
   });
   const answer =
     run.ownInput === undefined
-      ? markedToUtf8(await readPackageFile(run.packageDirectory, run.test.answerFile))
+      ? markedToUtf8(await readPackageFile(run.packageDirectory, run.test.answerFile, engine.checksums))
       : run.ownAnswer;
   if (answer !== undefined && validator.type === "default") {
     const mismatch = compareResult(call, answer, run.test.validatorArgs);
@@ -275,7 +278,7 @@ async function runManaged(
   if (failed !== undefined) return stopped(outcome, failed);
   if (checker === undefined || run.ownInput !== undefined)
     return { ...measured(outcome, judged ?? ENDED_WELL), ...(run.makesAnswer === true ? { answer: output } : {}) };
-  const answer = markedToUtf8(await readPackageFile(run.packageDirectory, test.answerFile));
+  const answer = markedToUtf8(await readPackageFile(run.packageDirectory, test.answerFile, engine.checksums));
   const { program, limits } = required(checker);
   const checked = await engine.runner.run(program, validatorInput(run, checker, input.stdin, answer, output), limits);
   return measured(outcome, judgeValidator(checked));
@@ -289,7 +292,8 @@ export async function checkOutput(
   validator: PreparedValidator,
   engine: JudgeEngine,
 ): Promise<TestOutcome> {
-  const read = async (file: string): Promise<Uint8Array> => markedToUtf8(await readPackageFile(packageDirectory, file));
+  const read = async (file: string): Promise<Uint8Array> =>
+    markedToUtf8(await readPackageFile(packageDirectory, file, engine.checksums));
   const outcome: RunOutcome = { status: { type: "exited", code: 0 }, stdout, stderr: NOTHING, cost: 0, memoryBytes: 0 };
   const answer = await read(test.answerFile);
   if (validator.type === "default") return judgeByComparison(outcome, answer, test);
@@ -299,7 +303,10 @@ export async function checkOutput(
 }
 
 /** Files of the test by their paths in the submission's working directory. */
-async function submissionFiles(run: TestRun): Promise<Pick<RunInput, "files" | "writableDirectory">> {
+async function submissionFiles(
+  run: TestRun,
+  engine: JudgeEngine,
+): Promise<Pick<RunInput, "files" | "writableDirectory">> {
   const { submission, test, packageDirectory } = run;
   const directory = WORKING_DIRECTORIES[submission.type];
   const writing = run.fileWriting && directory !== undefined ? { writableDirectory: directory } : {};
@@ -309,7 +316,7 @@ async function submissionFiles(run: TestRun): Promise<Pick<RunInput, "files" | "
   const files: Record<string, Uint8Array> = {};
   for (const file of test.extraFiles) {
     const name = file.startsWith(folder) ? file.slice(folder.length) : file.slice(file.lastIndexOf("/") + 1);
-    files[directory + name] = await readPackageFile(packageDirectory, file);
+    files[directory + name] = await readPackageFile(packageDirectory, file, engine.checksums);
   }
   return { files, ...writing };
 }

@@ -159,7 +159,8 @@ test("damage: a sage that has judged twelve submissions", async (t) => {
         (text) => text.includes(path.basename(name)) && !text.includes("nothing is lost"),
       );
       if (!admitsLoss || (kind === "bit" && !name.endsWith(".bundle"))) assert.deepEqual(results, intact.results, what);
-      if (warnings.length > 0 && damaged !== undefined)
+      // Unpacked tests are a cache, and another copy of them could leak a secret.
+      if (warnings.length > 0 && damaged !== undefined && !name.startsWith("problems"))
         assert.deepEqual(
           found(`damaged/**/${path.basename(name)}`).map((kept) => readFileSync(kept)),
           [damaged],

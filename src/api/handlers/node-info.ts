@@ -33,7 +33,7 @@ export type ServiceNode = Pick<
   | "manifest"
   | "organizing"
 > & {
-  readonly library: Pick<RunningNode["library"], "openCount">;
+  readonly library: Pick<RunningNode["library"], "openCount"> & Partial<Pick<RunningNode["library"], "verifyAll">>;
   readonly archived?: Omit<RunningNode["archived"], "appearance" | "rootKeys" | "open"> &
     Partial<RunningNode["archived"]>;
   readonly named?: RunningNode["named"];

@@ -20,6 +20,7 @@ export const NODE_HANDLERS: Handlers<typeof NODE_OPERATIONS, Context> = {
   },
   connections: ({ node }) => ({ type: "connections", peers: node.peers(), network: node.connectivity?.() ?? null }),
   readiness: async ({ node }) => ({ type: "readiness", readiness: await node.readiness() }),
+  "verify-problems": async ({ node }) => await node.library.verifyAll?.(),
   "accept-loss": async (context) => {
     await askMachine<"status">(context, { type: "accept-loss" });
     context.node.damage?.dismiss();

@@ -29,6 +29,8 @@ export const NODE_OPERATIONS = {
   },
   /** Checks whether this node is ready to take part. */
   readiness: { reply: typed<{ type: "readiness"; readiness: Readiness }>(), allow: ["socket"], when: "online" },
+  /** Verifies the problems on the disk and repairs them. The reply to `node` has the findings. */
+  "verify-problems": { allow: ["socket"], when: "online" },
   /** Continues without the lost data that no reachable machine has, and clears the report of damage. */
   "accept-loss": { allow: ["owner"], when: "online" },
   /** Leaves the contest. This is possible only before the start. */

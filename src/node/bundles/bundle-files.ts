@@ -186,6 +186,11 @@ export class BundleFiles {
     return partial;
   }
 
+  /** Turns a damaged bundle into a partial download, so that only its damaged chunks are fetched again. */
+  async markIncomplete(id: Hash): Promise<void> {
+    await replaceFile(this.#data(id), `${this.#data(id)}.partial`).catch(ifMissing(undefined));
+  }
+
   /** The file of a complete bundle. */
   pathOf(id: Hash): string {
     return path.resolve(this.#data(id));

@@ -5,7 +5,8 @@ import type { RepairView } from "../../../sessions/index.ts";
 import type { DamageView } from "../../api/views/index.ts";
 import type { NodeMachine } from "../../core/index.ts";
 import { stateFile } from "../../files/index.ts";
-import type { Hash } from "../../model/index.ts";
+import type { Hash, NodeId } from "../../model/index.ts";
+import type { LibraryDamage } from "./problem-library.ts";
 
 /** Damaged files are moved here, and stay until the contest is deleted. */
 export const DAMAGED_FOLDER = "damaged";
@@ -17,6 +18,8 @@ const finding = v.object({
   outcome: v.picklist(["repaired", "from-backup", "fetching", "records-lost", "lost"]),
   /** The bundle that is being fetched. */
   bundle: v.exactOptional(v.custom<Hash>((id) => typeof id === "string")),
+  /** Names the verdicts that may rest on the damaged file. */
+  doubt: v.exactOptional(v.string()),
 });
 export type Finding = v.InferOutput<typeof finding>;
 
@@ -32,8 +35,17 @@ const OUTCOMES: Readonly<Record<Finding["outcome"], string>> = {
   lost: "there is no other copy, so what it held must be entered again",
 };
 
-function findingText({ file, problem, outcome }: Finding): string {
-  return `${file} ${problem}; ${OUTCOMES[outcome]}`;
+function findingText({ file, problem, outcome, doubt }: Finding): string {
+  return `${file} ${problem}; ${doubt ?? OUTCOMES[outcome]}`;
+}
+
+/** More ids would not fit in a message. The suggested command rejudges all of them. */
+const DOUBTS_NAMED_MAX = 20;
+
+function doubtText(problem: string, submissions: readonly Hash[]): string {
+  const named = submissions.slice(0, DOUBTS_NAMED_MAX).map((id) => id.slice(0, 8));
+  const more = submissions.length > named.length ? ` and ${submissions.length - named.length} more` : "";
+  return `it was repaired, but an earlier version of dikast may have used it for the verdicts of ${named.join(", ")}${more}; the organizer should run \`dikast rejudge --problem ${problem}\``;
 }
 
 function missingText({ blocks, blocksBefore, completeUntil }: RepairView): string {
@@ -70,6 +82,13 @@ export class DamageReport {
     );
   }
 
+  /** Records damage that was found while the node was running. It replaces an earlier finding about the same file. */
+  report(damage: LibraryDamage, self: NodeId): void {
+    const found = this.#findingOf(damage, self);
+    const earlier = this.#findings.find((each) => (each.bundle ?? each.file) === (found.bundle ?? found.file));
+    this.#set([...this.#findings.filter((each) => each !== earlier), { ...earlier, ...found }]);
+  }
+
   /** A bundle that the contest needs is still fetched. */
   dismiss(): void {
     this.#set([]);
@@ -92,6 +111,22 @@ export class DamageReport {
       advice: isIncomplete && repair.isStuck ? REPAIR_ADVICE : null,
       keptIn: path.join(this.#directory, DAMAGED_FOLDER),
     };
+  }
+
+  #findingOf(damage: LibraryDamage, self: NodeId): Finding {
+    const { bundle } = damage;
+    if (damage.type === "bundle")
+      return { file: `bundles/${bundle}.bundle`, problem: "is damaged or missing", outcome: "fetching", bundle };
+    const found: Finding = {
+      file: `problems/${bundle}`,
+      problem: `had a damaged or missing file of the problem ${damage.problem}`,
+      outcome: "repaired",
+    };
+    if (!damage.mayHaveBeenUsed) return found;
+    const signed = [...(this.#machine.participant.live?.ledger.submissions.values() ?? [])]
+      .filter(({ problem, verdict }) => problem === damage.problem && verdict?.voters.includes(self) === true)
+      .map(({ id }) => id);
+    return signed.length === 0 ? found : { ...found, doubt: doubtText(damage.problem, signed) };
   }
 
   /** Every node has the log, but only the council and the sages had the sources. */

@@ -1,5 +1,12 @@
 /** Between the machine's evaluation requests and a sandbox. */
-import { type Hash, isLanguage, type JudgeResult, type Language } from "../../model/index.ts";
+import {
+  type EvaluationOutcome,
+  type EvaluationRequest,
+  type Hash,
+  isLanguage,
+  type JudgeResult,
+  type Language,
+} from "../../model/index.ts";
 import type { Sandbox } from "../../../sandbox/index.ts";
 import { programLanguagesOf } from "../../../sandbox/packs/using/index.ts";
 import type { Judge } from "../driver/index.ts";
@@ -26,11 +33,14 @@ export function judgeWith(
   library: ProblemLibrary,
   canJudge: (language: Language) => boolean = () => true,
 ): Judge {
-  return async (request, { signal, onProgress }) => {
+  const attempt = async (
+    request: EvaluationRequest,
+    { signal, onProgress }: Parameters<Judge>[1],
+  ): Promise<EvaluationOutcome | "damaged"> => {
     if (request.language !== "text" && !isLanguage(request.language))
       return { type: "abstained", reason: `unknown language ${request.language}` };
     const name = request.bundle ? lockedName(request.bundle) : revisionName(request.problem, request.revision);
-    const { problem, directory, release } = await library.use(name, signal, PROBLEM_WAIT_MS);
+    const { problem, directory, checksums, verify, release } = await library.use(name, signal, PROBLEM_WAIT_MS);
     let result: JudgeResult;
     try {
       const foreign = [request.language, ...programLanguagesOf(problem)].find((language) => !canJudge(language));
@@ -42,10 +52,12 @@ export function judgeWith(
           sources: request.files.map(({ filename, source }) => ({ name: filename, bytes: source })),
           problem,
           packageDirectory: directory,
+          checksums,
           tests: "all",
         },
         { signal, onProgress: ({ done, total }) => onProgress(done, total) },
       );
+      if (result.verdict === "JE" && !(await verify())) return "damaged";
     } finally {
       release();
     }
@@ -57,5 +69,13 @@ export function judgeWith(
       memoryBytes: problem.limits.memoryMiB * 2 ** 20,
     };
     return { type: "judged", result, limits, languages: programLanguagesOf(problem) };
+  };
+  return async (request, hooks) => {
+    const first = await attempt(request, hooks);
+    if (first !== "damaged") return first;
+    const second = await attempt(request, hooks);
+    return second === "damaged"
+      ? { type: "abstained", reason: "this machine's disk keeps damaging the tests" }
+      : second;
   };
 }

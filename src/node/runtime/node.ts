@@ -29,7 +29,7 @@ import type { OrganizedContest } from "../organizer/index.ts";
 import type { ProblemView } from "./problem-text.ts";
 import { ContestPacks } from "./contest-packs.ts";
 import { ContestProblems, type ReleasedKey, type ReplacedNotice } from "./contest-problems.ts";
-import { ProblemLibrary, type ProblemStatus } from "./problem-library.ts";
+import { type LibraryDamage, ProblemLibrary, type ProblemStatus } from "./problem-library.ts";
 import { type Check, DiskWatch, inviteCheck, reachCheck, type Readiness } from "../readiness/index.ts";
 import { checkReadiness } from "./diagnostics.ts";
 import type { NodeCounters, NodeNotice, NodeOptions, NoticeListener } from "./options.ts";
@@ -199,10 +199,7 @@ export class RunningNode {
     this.successors.start();
     this.#problems.expect();
     this.#packs.expect();
-    void this.damage.fetchBundles(async (bundle) => {
-      await this.library.keep([bundle], 0);
-      return await this.archived.files.isComplete(bundle);
-    });
+    this.#fetchDamagedBundles();
     // Fetches everything, in case another sage fails.
     if (this.organized !== undefined) this.#problems.keepOpenBundles(0);
     void this.#authority.takeOver();
@@ -337,6 +334,19 @@ export class RunningNode {
 
   peers(): readonly PeerStatus[] {
     return this.#network.peers();
+  }
+
+  problemDamaged(damage: LibraryDamage): void {
+    this.#logger.error(damage, "a problem's files were damaged");
+    this.damage.report(damage, this.id);
+    this.#fetchDamagedBundles();
+  }
+
+  #fetchDamagedBundles(): void {
+    void this.damage.fetchBundles(async (bundle) => {
+      await this.library.keep([bundle], 0);
+      return await this.archived.files.isComplete(bundle);
+    });
   }
 
   /** Receives the library's progress. */

@@ -6,13 +6,14 @@
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { readdir, rm, stat } from "node:fs/promises";
 import path from "node:path";
+import type { Checksums } from "../../../sandbox/index.ts";
 import type { ProblemState } from "../../api/views/index.ts";
 import type { Hash, NodeId, Problem } from "../../model/index.ts";
 import { type BundleFiles, fetchBundle, type FetchOptions } from "../bundles/index.ts";
 import type { Host } from "../network/host.ts";
 import { openSealed, PROBLEM_FILE } from "../packing/index.ts";
 import type { Logger } from "./logging.ts";
-import { isUnchanged, noteChecksum } from "./unpacked-checksum.ts";
+import { inspectUnpacked, isUnchanged, noteChecksum } from "./unpacked-checksum.ts";
 
 /** The delay before retrying a fetch that no peer could serve, or that did not fit on the disk. */
 const RETRY_FIRST_MS = 100;
@@ -20,6 +21,7 @@ const RETRY_MAX_MS = 5_000;
 /** A node's first seconds are reserved for registration and the first elections. */
 const FIRST_FETCH_MS = 6_000;
 const SETTLED_MS = 1_000;
+const REPAIR_WAIT_MS = 20_000;
 const PROBLEM_FILE_BYTES_MAX = 16 * 1024 * 1024;
 /** The minimum interval between progress reports. */
 const PROGRESS_EVERY_MS = 250;
@@ -42,6 +44,19 @@ export interface ProblemOnDisk {
 export interface ProblemInUse extends ProblemOnDisk {
   readonly release: () => void;
 }
+
+/** A problem in use whose files can be checked against its bundle. */
+export interface VerifiableProblem extends ProblemInUse {
+  readonly checksums: Checksums;
+  /** Returns false if the files are damaged. The next use then unpacks them again. */
+  readonly verify: () => Promise<boolean>;
+}
+
+export type LibraryDamage =
+  /** They have been unpacked again. */
+  | { readonly type: "tests"; readonly bundle: Hash; readonly problem: string; readonly mayHaveBeenUsed: boolean }
+  /** It has to be fetched again. */
+  | { readonly type: "bundle"; readonly bundle: Hash };
 
 export interface ProblemStatus {
   readonly problem: string;
@@ -66,6 +81,12 @@ export interface ProblemLibraryOptions {
   readonly onFetched?: (problem: string, bundle: Hash) => void;
   readonly onOpened?: (problem: string) => void;
   readonly onChanged?: (status: ProblemStatus) => void;
+  readonly onDamage?: (damage: LibraryDamage) => void;
+}
+
+interface Unpacked extends ProblemOnDisk {
+  readonly bytes: number;
+  readonly checksums: Checksums;
 }
 
 interface Entry extends LibraryEntry {
@@ -75,12 +96,12 @@ interface Entry extends LibraryEntry {
   fault: string | null;
   notifiedMs: number;
   /** Set while it is unpacked on disk, with its size and its number of users. */
-  unpacked: (ProblemOnDisk & { readonly bytes: number }) | null;
+  unpacked: Unpacked | null;
   users: number;
   usedAt: number;
   work: Promise<void> | null;
-  /** Resolves once the checksum has been written into the unpacked folder. */
-  checksum?: Promise<void>;
+  /** Set from the moment its unpacked files are found damaged until they are replaced. */
+  damage: { readonly mayHaveBeenUsed: boolean } | null;
 }
 
 export class ProblemLibrary {
@@ -113,6 +134,7 @@ export class ProblemLibrary {
         users: 0,
         usedAt: 0,
         work: null,
+        damage: null,
       };
       this.#entries.set(given.problem, entry);
       this.#open(entry).catch(() => undefined); // Told to the callers that wait for it.
@@ -153,7 +175,7 @@ export class ProblemLibrary {
   }
 
   /** Waits until the problem is here and open. @throws when the signal fires or the problem is none of the contest. */
-  async use(problem: string, signal: AbortSignal, waitMs?: number): Promise<ProblemInUse> {
+  async use(problem: string, signal: AbortSignal, waitMs?: number): Promise<VerifiableProblem> {
     const entry = this.#entries.get(problem);
     if (entry === undefined) throw new Error(`the problem ${problem} is not known at this node`);
     entry.users += 1;
@@ -175,7 +197,20 @@ export class ProblemLibrary {
       held = false;
       entry.users -= 1;
     };
-    return { problem: entry.unpacked.problem, directory: entry.unpacked.directory, release };
+    const { unpacked } = entry;
+    const verify = async (): Promise<boolean> => await this.#verify(entry, unpacked);
+    return { problem: unpacked.problem, directory: unpacked.directory, checksums: unpacked.checksums, release, verify };
+  }
+
+  /** Reads every problem that is here, and repairs what it can without waiting for another node. */
+  async verifyAll(): Promise<void> {
+    for (const entry of this.#entries.values()) {
+      const hasBundle = await this.#verifyBundle(entry);
+      if (entry.unpacked === null || (await this.#verify(entry, entry.unpacked))) continue;
+      // A full disk must not block the report. The repair continues in the background.
+      const deadline = AbortSignal.timeout(hasBundle ? REPAIR_WAIT_MS : 0);
+      await withSignal(this.#open(entry), deadline).catch(() => undefined);
+    }
   }
 
   /**
@@ -190,7 +225,10 @@ export class ProblemLibrary {
       if (known === undefined)
         this.#keeping.set(
           bundle,
-          this.#fetchToKeep(bundle, onProgress).catch(() => undefined),
+          this.#fetchToKeep(bundle, onProgress)
+            .catch(() => undefined)
+            // If it is damaged later, it has to be fetched again.
+            .finally(() => this.#keepFromMs.delete(bundle)),
         );
     }
     this.#wake();
@@ -211,23 +249,12 @@ export class ProblemLibrary {
   }
 
   async #prepare(entry: Entry): Promise<void> {
-    const { problem, bundle, content } = entry;
+    const { problem, bundle } = entry;
     const target = path.join(this.#options.directory, bundle);
     for (let failures = 0; ; failures += 1) {
       this.#abort.signal.throwIfAborted();
       try {
-        let bytes: number | undefined;
-        if (existsSync(target) && !(await isUnchanged(target))) await rm(target, { recursive: true, force: true });
-        if (!existsSync(target)) {
-          await this.#fetch(entry);
-          const key = await this.#keyOf(entry);
-          const { files } = await openSealed(this.#options.files.chunks(bundle), key, target, content ?? undefined);
-          bytes = files.reduce((sum, { size }) => sum + size, 0);
-          // Without its checksum, the problem is only unpacked again at the next start.
-          entry.checksum = noteChecksum(target, this.#abort.signal).catch(() => undefined);
-        }
-        const read = readProblem(target, problem);
-        entry.unpacked = { problem: read, directory: target, bytes: bytes ?? (await bytesBelow(target)) };
+        entry.unpacked = (await this.#reuse(entry, target)) ?? (await this.#unpack(entry, target));
         break;
       } catch (error) {
         this.#abort.signal.throwIfAborted();
@@ -237,6 +264,10 @@ export class ProblemLibrary {
     }
     this.#clock += 1;
     entry.usedAt = this.#clock;
+    if (entry.damage !== null) {
+      this.#options.onDamage?.({ type: "tests", bundle, problem: entry.unpacked.problem.id, ...entry.damage });
+      entry.damage = null;
+    }
     const wasOpen = entry.state === "open";
     this.#change(entry, { state: "open", fault: null });
     if (!wasOpen) {
@@ -244,6 +275,52 @@ export class ProblemLibrary {
       this.#options.onOpened?.(problem);
     }
     await this.#makeRoom(entry);
+  }
+
+  /** The files that an earlier process unpacked, if they are intact. */
+  async #reuse(entry: Entry, directory: string): Promise<Unpacked | undefined> {
+    if (!existsSync(directory)) return undefined;
+    const found = await inspectUnpacked(directory);
+    if (found.state === "intact") {
+      const problem = readProblem(directory, entry.problem);
+      return { problem, directory, checksums: found.checksums, bytes: await bytesBelow(directory) };
+    }
+    if (found.state === "damaged") entry.damage ??= { mayHaveBeenUsed: found.mayHaveBeenUsed };
+    await rm(directory, { recursive: true, force: true });
+    return undefined;
+  }
+
+  async #unpack(entry: Entry, directory: string): Promise<Unpacked> {
+    // A bundle that has been on the disk for a while, or that did not open, may be damaged too.
+    if (entry.state === "open" || entry.state === "failed") await this.#verifyBundle(entry);
+    await this.#fetch(entry);
+    const key = await this.#keyOf(entry);
+    const chunks = this.#options.files.chunks(entry.bundle);
+    const { files } = await openSealed(chunks, key, directory, entry.content ?? undefined);
+    const checksums = noteChecksum(directory, files);
+    const bytes = files.reduce((sum, { size }) => sum + size, 0);
+    return { problem: readProblem(directory, entry.problem), directory, checksums, bytes };
+  }
+
+  async #verify(entry: Entry, used: Unpacked): Promise<boolean> {
+    const isIntact = await isUnchanged(used.directory, used.checksums);
+    // Another evaluation has found the damage first, and the files were replaced while this one was reading them.
+    if (entry.unpacked !== used) return false;
+    if (isIntact) return true;
+    entry.unpacked = null;
+    entry.damage = { mayHaveBeenUsed: false };
+    return false;
+  }
+
+  /** Returns whether the bundle is here and intact. A damaged one becomes a partial download. */
+  async #verifyBundle({ bundle, state }: Entry): Promise<boolean> {
+    const { files, onDamage } = this.#options;
+    const hasArrived = state === "open" || state === "sealed" || (await files.isComplete(bundle));
+    if (!hasArrived) return false;
+    if (await files.verify(bundle).catch(() => false)) return true;
+    await files.markIncomplete(bundle);
+    onDamage?.({ type: "bundle", bundle });
+    return false;
   }
 
   async #fetch(entry: Entry): Promise<void> {
@@ -326,11 +403,8 @@ export class ProblemLibrary {
     let bytes = unpacked.reduce((sum, entry) => sum + (entry.unpacked?.bytes ?? 0), 0);
     for (const entry of unpacked.toSorted((a, b) => a.usedAt - b.usedAt)) {
       if (bytes <= this.#options.cacheBytesMax) return;
-      if (entry === kept || entry.users > 0) continue;
-      // Deleting a folder fails if a file appears in it meanwhile.
-      await entry.checksum;
       const folder = entry.unpacked;
-      if (entry.users > 0 || folder === null) continue;
+      if (entry === kept || entry.users > 0 || folder === null) continue;
       entry.unpacked = null;
       bytes -= folder.bytes;
       await rm(folder.directory, { recursive: true, force: true });

@@ -118,6 +118,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     logger: options.logger,
     onFetched: (_problem, bundle) => network.announceBundle(bundle),
     onChanged: (status) => onProblem.forEach((listener) => listener(status)),
+    onDamage: (damage): void => node.problemDamaged(damage),
   });
   for (const { key, value } of await section(store, "library/").read({ from: "", to: KEY_END }))
     library.release(key, value);
