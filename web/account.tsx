@@ -11,6 +11,7 @@ import { signOutGuest } from "./guest-views/leaving.tsx";
 import { hasLogin } from "./guest-views/login.tsx";
 import { loginTexts } from "./texts/en/login.ts";
 import { Install } from "./guest-views/install.tsx";
+import { Unsubmitted } from "./problem/reminder.tsx";
 
 export function Account({ name, onClose }: { readonly name: string; readonly onClose: () => void }) {
   const words = loginTexts().erase;
@@ -34,6 +35,7 @@ export function Account({ name, onClose }: { readonly name: string; readonly onC
       {self !== null && !isSafe && <GuestKey />}
       {self !== null && <p role="status">{loginTexts().drafts[draftState.value]}</p>}
       {isWaiting && <p class="message tone-slow">{loginTexts().undelivered}</p>}
+      <Unsubmitted class="message" onFollow={onClose} />
       {self !== null && <Install />}
       {isAsking && (
         <p class="message tone-slow" role="alert">

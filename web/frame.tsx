@@ -40,6 +40,7 @@ const Account = lazy(async () => (await import("./account.tsx")).Account);
 const Quit = lazy(async () => (await import("./quit.tsx")).Quit);
 const HostBanner = lazy(async () => (await import("./views/guest.tsx")).HostBanner);
 const WaitingCount = lazy(async () => (await import("./organizer/dashboard/waiting-count.tsx")).WaitingCount);
+const Reminder = lazy(async () => (await import("./problem/reminder.tsx")).Reminder);
 const Banners = lazy(async () => (await import("./banners.tsx")).Banners);
 
 const NAVIGATION = ["problems", "submissions", "board", "questions", "network"] as const satisfies readonly IconName[];
@@ -277,6 +278,7 @@ function Connection() {
       )}
       {hello.value?.isReadOnly === true && <div class="banner tone-slow">{t().frame.readOnly}</div>}
       {hasBanners && <Banners />}
+      {isClass.value && <Reminder />}
     </div>
   );
 }

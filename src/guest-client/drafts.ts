@@ -79,6 +79,11 @@ export class Drafts {
     return this.#own(name)?.text ?? null;
   }
 
+  /** The host's versions of one draft, without merging them. */
+  readHeld(signed: readonly string[], name: string): readonly string[] {
+    return signed.flatMap((each) => this.#open(each) ?? []).flatMap((each) => (each.name === name ? [each.text] : []));
+  }
+
   /** Returns false if the storage is full. This tab then has the draft, and can still send it. */
   write(name: string, text: string, at = Date.now()): boolean {
     const own = this.#own(name);

@@ -12,5 +12,5 @@ export { GuestMemory, nameIn } from "./memory.ts";
 export { type Checked, type Guest, type GuestOptions, type HostStatus, openGuest } from "./guest.ts";
 export { allCopies } from "./copies.ts";
 export { deliverAll, queueLost } from "./courier.ts";
-export { type DraftChange, type Drafts, migrateDrafts } from "./drafts.ts";
+export { type DraftChange, Drafts, migrateDrafts } from "./drafts.ts";
 export { signOut } from "./sign-out.ts";

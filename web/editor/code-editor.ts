@@ -32,6 +32,7 @@ import type { Language } from "../../src/model/language.ts";
 import { grammarOf, indentationOf } from "./languages.ts";
 import { MarkFollower, markView } from "./mark-view.ts";
 import type { Workbench } from "./workbench.ts";
+import { strayView } from "./stray-view.ts";
 
 export interface EditorOptions {
   readonly parent: HTMLElement;
@@ -192,7 +193,7 @@ export class CodeEditor {
     if (this.#open?.id === id) this.#view.dispatch({ effects: this.#grammar.reconfigure(grammar) });
   }
 
-  #stateOf({ text, label }: OpenDocument): EditorState {
+  #stateOf({ text, label, language }: OpenDocument): EditorState {
     const { onRun, onSubmit, onType } = this.#options;
     return EditorState.create({
       doc: text,
@@ -206,6 +207,7 @@ export class CodeEditor {
         this.#bindings.of([]),
         codeLook,
         markView,
+        strayView(language),
         foldGutter(),
         highlightActiveLineGutter(),
         highlightActiveLine(),

@@ -5,12 +5,14 @@ import { personalTemplates } from "../state/editor-settings.ts";
 import { read, requestPersistence, stored, write } from "../state/settings.ts";
 import { isSame, type SourceFile } from "./files.ts";
 import { TEMPLATES } from "./templates.ts";
+import type { Progress } from "./unsubmitted.ts";
 
 const PREFIX = "dikast/draft/";
 
 interface StoredDraft {
   readonly at: number;
   readonly files: readonly SourceFile[];
+  readonly progress?: Progress | undefined;
 }
 
 export interface DraftId {
@@ -41,10 +43,16 @@ export function draftOf(id: DraftId, initial = templateOf(id.language)): readonl
   return parse(read(keyOf(id)))?.files ?? initial;
 }
 
+/** The draft's files, if they have been submitted as they are. */
+export function submittedDraft(id: DraftId): readonly SourceFile[] | undefined {
+  const draft = parse(read(keyOf(id)));
+  return draft?.progress === "submitted" ? draft.files : undefined;
+}
+
 /** Returns false if the storage is full. Another contest's drafts are never deleted to make room. */
-export function saveDraft(id: DraftId, files: readonly SourceFile[]): boolean {
+export function saveDraft(id: DraftId, files: readonly SourceFile[], progress?: Progress): boolean {
   requestPersistence();
-  return write(keyOf(id), JSON.stringify({ at: Date.now(), files } satisfies StoredDraft));
+  return write(keyOf(id), JSON.stringify({ at: Date.now(), files, progress } satisfies StoredDraft));
 }
 
 export function onDraftOfOtherTab(id: () => DraftId, listener: (files: readonly SourceFile[]) => void): () => void {
@@ -94,9 +102,9 @@ function isFile(file: unknown): file is SourceFile {
 function parse(text: string | null): StoredDraft | undefined {
   if (text === null) return undefined;
   try {
-    const { at, files } = JSON.parse(text) as { readonly at?: unknown; readonly files?: unknown };
+    const { at, files, progress } = JSON.parse(text) as Partial<StoredDraft>;
     if (typeof at !== "number" || !Array.isArray(files) || files.length === 0) return undefined;
-    return files.every(isFile) ? { at, files } : undefined;
+    return files.every(isFile) ? { at, files, progress } : undefined;
   } catch {
     return undefined;
   }

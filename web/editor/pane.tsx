@@ -9,13 +9,13 @@ import { fontSize, keyBindings } from "../state/editor-settings.ts";
 import { clock } from "../state/time.ts";
 import { t } from "../texts/index.ts";
 import type { CodeEditor } from "./code-editor.ts";
-import { FileDialog } from "./file-dialog.tsx";
 import { otherLanguageOfFile } from "../../src/model/other-languages.ts";
 import { FILES_MAX, languageOf, plainName, SOURCE_BYTES_MAX, type SourceFile, textOf } from "./files.ts";
 import { takeSource } from "./open-source.ts";
 import type { Workbench } from "./workbench.ts";
 import { afterEnd } from "../state/classroom.ts";
 
+const FileDialog = lazy(async () => (await import("./file-dialog.tsx")).FileDialog);
 const Versions = lazy(async () => (await import("./versions.tsx")).Versions);
 
 interface PaneProps {

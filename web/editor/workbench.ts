@@ -8,12 +8,14 @@ import {
   keepVersion,
   LAST_LANGUAGE,
   saveDraft,
+  submittedDraft,
   onDraftOfOtherTab,
   templateOf,
   type Version,
   versionsOf,
 } from "./drafts.ts";
 import { isSame, languageOf, type SourceFile } from "./files.ts";
+import type { Progress } from "./unsubmitted.ts";
 
 /** A browser crash loses at most this much typing. */
 const SAVE_DELAY_MS = 250;
@@ -23,6 +25,8 @@ interface Beginning {
   readonly starters?: Readonly<Partial<Record<Language, string>>> | undefined;
   readonly language?: Language | null | undefined;
   readonly isClass?: boolean | undefined;
+  /** The program only makes the answer files, and is not submitted itself. */
+  readonly isOutputOnly?: boolean;
 }
 
 export class Workbench {
@@ -40,6 +44,9 @@ export class Workbench {
   /** Views subscribe to this instead of `files`, which changes with every keystroke. */
   readonly names = computed(() => this.files.value.map(({ name }) => name).join("/"));
   readonly versions: Signal<readonly Version[]>;
+  /** The files that were last submitted, as far as this editor knows. */
+  readonly #submitted = signal<readonly SourceFile[] | undefined>(undefined);
+  readonly isSubmitted = computed(() => isSame(this.files.value, this.#submitted.value ?? []));
   readonly #beginning: Beginning;
   readonly #unsubscribe: () => void;
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -52,9 +59,10 @@ export class Workbench {
     this.allowed = allowed;
     this.language = signal(this.#firstLanguage());
     this.files = signal(draftOf(this.#draftId(), this.#template()));
+    this.#submitted.value = submittedDraft(this.#draftId());
     const endStorage = onDraftOfOtherTab(
       () => this.#draftId(),
-      (files) => this.#replace(files),
+      (files) => this.#load(files),
     );
     const save = (): void => this.save();
     addEventListener("pagehide", save);
@@ -84,7 +92,7 @@ export class Workbench {
     write(LAST_LANGUAGE, language);
     write(this.#languageKey(), language);
     this.current.value = 0;
-    this.#replace(draftOf(this.#draftId(), this.#template()));
+    this.#load(draftOf(this.#draftId(), this.#template()));
   }
 
   /** Updates the text of the open file. */
@@ -177,7 +185,27 @@ export class Workbench {
     this.#timer = undefined;
     // The draft must open again even if the suggested language changes.
     write(this.#languageKey(), this.language.peek());
-    this.isSaved.value = saveDraft(this.#draftId(), this.files.peek());
+    this.isSaved.value = saveDraft(this.#draftId(), this.files.peek(), this.#progress());
+  }
+
+  /** The reply can take long, so the draft may have changed, or this editor may be closed. */
+  noteSubmitted(language: Language, files: readonly SourceFile[]): void {
+    if (language === this.language.peek()) this.#submitted.value = files;
+    this.save();
+    const id = { ...this.#draftId(), language };
+    if (isSame(files, draftOf(id, []))) saveDraft(id, files, "submitted");
+  }
+
+  #progress(): Progress | undefined {
+    if (this.isSubmitted.peek()) return "submitted";
+    const files = this.files.peek();
+    const isUntouched = isSame(files, this.#template()) || files.every(({ text }) => text.trim() === "");
+    return isUntouched || this.#beginning.isOutputOnly === true ? undefined : "unsubmitted";
+  }
+
+  #load(files: readonly SourceFile[]): void {
+    this.#submitted.value = submittedDraft(this.#draftId());
+    this.#replace(files);
   }
 
   #change(files: readonly SourceFile[]): void {

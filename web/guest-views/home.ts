@@ -101,7 +101,8 @@ function showOwn(): void {
   // What an open contest says about a closed one is newer than what the browser remembers of it.
   const reported = open.flatMap((contest) => Object.entries(all.get(contest)?.closed ?? {})).toReversed();
   for (const [contest, overview] of reported)
-    if (!open.includes(contest) || !all.has(contest)) all.set(contest, overview);
+    if (!open.includes(contest) || !all.has(contest))
+      all.set(contest, { ...overview, comments: all.get(contest)?.comments ?? [] });
   own.value = all;
 }
 

@@ -3,6 +3,7 @@ import type { OwnGrade } from "../../src/api/views/index.ts";
 import { boardOf, hasMaximum, newStandings, record, unpacked } from "../../src/contest/index.ts";
 import { type Guest, nameIn } from "../../src/guest-client/index.ts";
 import { memory } from "./contests.ts";
+import { unreadComments } from "./reminders.ts";
 
 export interface Overview {
   readonly name: string;
@@ -12,6 +13,8 @@ export interface Overview {
   /** Null if there is nothing to count yet. `of` is null if there is no maximum. */
   readonly result: { readonly unit: "micros" | "solved"; readonly got: number; readonly of: number | null } | null;
   readonly remark?: "late" | "excused" | undefined;
+  /** The times of the teacher's comments that were unread when the host was last asked. */
+  readonly comments?: readonly number[];
   /** The same person's closed contests, for which this browser needs no key. */
   readonly closed?: Readonly<Record<string, Overview>>;
 }
@@ -41,6 +44,7 @@ export async function updateOverview(guest: Guest, contest: string): Promise<voi
     dueAt,
     result,
     ...(marked && shown(marked, result?.unit)),
+    comments: hasBegun ? await unreadComments(guest, contest).catch(() => overviewIn(contest)?.comments ?? []) : [],
     closed: Object.fromEntries(closed),
   };
   // Someone else may have signed in meanwhile.

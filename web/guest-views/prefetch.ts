@@ -19,6 +19,7 @@ export function prefetch(): void {
       await Promise.all([
         import("../views/problem.tsx"),
         import("../editor/code-editor.ts"),
+        import("../editor/file-dialog.tsx"),
         import("../editor/versions.tsx"),
         import("../views/submissions.tsx"),
         import("../settings.tsx"),

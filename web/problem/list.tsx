@@ -150,7 +150,7 @@ function Row({ problem, isBefore }: { readonly problem: ProblemView; readonly is
       <td>
         <span class="problem-name">
           <Letter label={label} fate={fate} />
-          {balloon !== undefined && (
+          {balloon !== undefined && !isClass.value && (
             <span class="problem-balloon" title={words.balloon} style={{ backgroundColor: balloon }} />
           )}
           <span class="problem-title">

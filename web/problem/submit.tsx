@@ -67,7 +67,9 @@ export function useSubmit(bench: Workbench, onSending: () => void): readonly [()
     setWarning(null);
     onSending();
     try {
-      const submission = await submit(bench.problem, bench.language.peek(), bench.files.peek());
+      const [language, files] = [bench.language.peek(), bench.files.peek()];
+      const submission = await submit(bench.problem, language, files);
+      bench.noteSubmitted(language, files);
       submitted.value = [...submitted.peek(), attempt.fingerprint].slice(-FINGERPRINTS_MAX);
       attempt.untilMs = performance.now() + DOUBLE_CLICK_MS;
       if (submission === null) toast(words.savedOffline, { tone: "slow" });

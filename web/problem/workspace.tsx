@@ -104,6 +104,7 @@ function Solver({ page, contest }: { readonly page: ProblemPage; readonly contes
         starters: page.starters,
         language: import.meta.site ? siteFacts.language : classroom.peek()?.language,
         isClass: classroom.peek()?.isClass,
+        isOutputOnly: page.answers !== undefined,
       }),
     [contest, page.id, page.languages.join()],
   );
@@ -166,7 +167,7 @@ function Solver({ page, contest }: { readonly page: ProblemPage; readonly contes
           onStop={() => runner.stop()}
           onSubmit={send}
         />
-        <RunPanel page={page} bench={bench} runner={runner} tab={tab} onTab={setTab} tests={tests} />
+        <RunPanel page={page} bench={bench} runner={runner} tab={tab} onTab={setTab} tests={tests} onSubmit={send} />
       </Split>
       {submitDialog}
     </>

@@ -29,9 +29,10 @@ interface PanelProps {
   readonly tab: RunTab;
   readonly onTab: (tab: RunTab) => void;
   readonly tests: Signal<readonly CustomTest[]>;
+  readonly onSubmit: (() => void) | undefined;
 }
 
-export function RunPanel({ page, bench, runner, tab, onTab, tests }: PanelProps) {
+export function RunPanel({ page, bench, runner, tab, onTab, tests, onSubmit }: PanelProps) {
   const words = t().run;
   const mine = submissions.value?.filter(({ problem }) => problem === page.id) ?? [];
   const state = runner.state.value;
@@ -80,7 +81,9 @@ export function RunPanel({ page, bench, runner, tab, onTab, tests }: PanelProps)
           // The node may be unreachable, and then the view of the results cannot be loaded.
           <p class="message tone-bad">{state.reason}</p>
         ) : (
-          state.type !== "idle" && <Results state={state} runner={runner} />
+          state.type !== "idle" && (
+            <Results state={state} runner={runner} onSubmit={bench.isSubmitted.value ? undefined : onSubmit} />
+          )
         )}
         {GuestRuns && <GuestRuns page={page} language={bench.language.value} />}
       </div>

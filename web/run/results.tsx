@@ -16,15 +16,18 @@ import { SandboxNote } from "./sandbox-note.tsx";
 import type { Runner, RunState, TestRun } from "./runner.ts";
 import { type CallReport, describeCall } from "../../src/model/functions/call-report.ts";
 import { functionTexts } from "../texts/en/functions.ts";
+import { workTexts } from "../texts/en/work.ts";
 
 interface ResultsProps {
   readonly state: RunState;
   readonly scrolls?: boolean;
   /** With it, the results are explained and lead to the editor. */
   readonly runner?: Runner | undefined;
+  /** Given while the program is not submitted. */
+  readonly onSubmit?: (() => void) | undefined;
 }
 
-export function Results({ state, scrolls = true, runner }: ResultsProps) {
+export function Results({ state, scrolls = true, runner, onSubmit }: ResultsProps) {
   const words = t().run;
   const element = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -40,11 +43,21 @@ export function Results({ state, scrolls = true, runner }: ResultsProps) {
   if (state.type === "idle") return null;
   if (state.type === "failed") return <p class="message tone-bad">{state.reason}</p>;
   const compileLog = state.type === "done" ? state.compileLog : "";
+  const hasPassed =
+    state.type === "done" && state.runs.length > 0 && state.runs.every(({ verdict }) => verdict === "AC");
   return (
     <div class="results" ref={element}>
       <p class="results-head" role="status">
         {headOf(state)}
       </p>
+      {hasPassed && onSubmit !== undefined && (
+        <p class="message tone-pending">
+          <span>{workTexts().notSubmitted}</span>
+          <button type="button" class="button compact" onClick={onSubmit}>
+            {workTexts().submitNow}
+          </button>
+        </p>
+      )}
       {state.type === "done" && state.verdict === "JE" ? (
         <p class="remark">{isMachineFailure(compileLog) ? words.busy : compileLog.replace(/^judge error: /, "")}</p>
       ) : (
@@ -109,8 +122,9 @@ export function Run({
         <strong>
           {title ?? (run.sample === null ? words.test(run.custom ?? 1) : t().problems.sample(run.sample))}
         </strong>
-        {isOwn && run.verdict === "AC" && run.expected === null ? (
-          <span class="verdict tone-quiet">{words.ran}</span>
+        {/* Only a submission is accepted. A pupil who reads that word here thinks that the work is done. */}
+        {run.verdict === "AC" ? (
+          <span class="verdict tone-quiet">{isOwn && run.expected === null ? words.ran : workTexts().passed}</span>
         ) : (
           <VerdictBadge verdict={run.verdict} />
         )}

@@ -19,6 +19,8 @@ import { isStorageBlocked } from "../state/settings.ts";
 import { homeTexts } from "../texts/en/home.ts";
 import { loginTexts } from "../texts/en/login.ts";
 import { t } from "../texts/index.ts";
+import { hasUnsubmittedWork, stillUnread } from "../guest-views/reminders.ts";
+import { workTexts } from "../texts/en/work.ts";
 
 export { loadGuestHome } from "../guest-views/home.ts";
 
@@ -97,6 +99,9 @@ function Contests() {
 }
 
 function signOut(): void {
+  const open = contests.peek().filter(({ contest, stage }) => stage === "running" && hasUnsubmittedWork(contest));
+  const question = [workTexts().unsubmitted, ...open.map(({ name }) => name), "", workTexts().signOutAnyway];
+  if (open.length > 0 && !confirm(question.join("\n"))) return;
   if (hasLogin() || confirm(loginTexts().erase.guestWarning)) signOutGuest();
 }
 
@@ -114,12 +119,25 @@ function List({ contests: listed }: { readonly contests: readonly ListedContest[
             {name}
           </a>
           <Facts overview={own.value.get(contest) ?? null} stage={stage} />
+          <UnreadComments contest={contest} />
           {memory.waitingIn(contest) > 0 && (
             <small class="muted">{homeTexts().waiting(memory.waitingIn(contest))}</small>
           )}
         </li>
       ))}
     </ul>
+  );
+}
+
+function UnreadComments({ contest }: { readonly contest: ListedContest["contest"] }) {
+  const count = stillUnread(contest, own.value.get(contest)?.comments).length;
+  if (count === 0) return null;
+  return (
+    <small>
+      <a class="verdict tone-pending" href={urlAt(contestPath(contest), "/questions")} data-leaves>
+        {workTexts().unreadComments(count)}
+      </a>
+    </small>
   );
 }
 

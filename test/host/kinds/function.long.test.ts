@@ -80,7 +80,7 @@ test("a function problem is solved by nodes and a guest, and audited", { skip: N
     await runInPage("takes 2 arguments, but target is missing");
     await input.fill("[1, 2, 7], 9");
     await page.getByLabel("Expected result").fill("[2,1]");
-    await runInPage("Accepted");
+    await runInPage("Passed");
     await page.getByLabel("Expected result").fill("[0,1]");
     await runInPage("twoSum([1, 2, 7], 9) returned [1, 2]; expected [0, 1]");
     await checkView(page, "function-custom");

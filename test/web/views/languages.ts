@@ -214,7 +214,7 @@ test("page: drafts: what 0.3.0 stored follows to another port, and Open in edito
   await page.getByRole("tab", { name: /^Submissions/ }).click();
   await page.getByRole("link", { name: /^Wrong answer/ }).click();
   await page.getByRole("button", { name: "Open in editor" }).click();
-  await page.getByText("Your previous draft is under Earlier versions").waitFor();
+  await page.getByRole("log").getByText("Your previous draft is under Earlier versions").waitFor();
   await eventually("the node has the version", async () =>
     (await storedEntries(directory)).some(({ key, text }) => key.includes("versions") && text.includes("my new idea")),
   );

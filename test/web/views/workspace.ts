@@ -64,11 +64,7 @@ test("page: custom tests are saved and compared, starting with the input that 0.
   await page.getByRole("tab", { name: "Custom tests" }).click();
   await page.getByRole("button", { name: "Run", exact: true }).click();
   await page.getByText("2 of 3 tests failed.").waitFor();
-  assert.deepEqual(await page.locator(".run .verdict").allTextContents(), [
-    "Accepted",
-    "Wrong answer",
-    "Runtime error",
-  ]);
+  assert.deepEqual(await page.locator(".run .verdict").allTextContents(), ["Passed", "Wrong answer", "Runtime error"]);
 });
 
 for (const viewport of [

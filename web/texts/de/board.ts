@@ -53,4 +53,6 @@ export const board: Translation<typeof boardTexts> = {
     unofficial: "Außer Konkurrenz",
     revealed: (team, problem) => `${team}: Aufgabe ${problem} (außer Konkurrenz)`,
   },
+  behind: "Verborgene Ergebnisse zeigen",
+  behindMore: "Du siehst die verborgenen Ergebnisse. Zeige diesen Bildschirm nicht den Teilnehmenden.",
 };

@@ -9,4 +9,5 @@ export const connections: Translation<typeof connectionTexts> = {
   relayed: (relay) => `Über ${relay}`,
   dependents: (count) => `Rechner, die über diesen verbunden sind und ohne ihn die Verbindung verlieren: ${count}.`,
   trouble: (cause) => `Netzwerkproblem: ${cause}`,
+  invite: (fact, remedy) => `Hinweis: ${fact}; ${remedy}.`,
 };

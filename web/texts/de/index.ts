@@ -23,3 +23,4 @@ export { sandbox } from "./sandbox.ts";
 export { site } from "./site.ts";
 export { stress } from "./stress.ts";
 export { thanks } from "./thanks.ts";
+export { work } from "./work.ts";

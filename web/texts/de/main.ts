@@ -56,6 +56,13 @@ export const main: Translation<typeof t> = {
     notificationsUnsupported:
       "Dieser Browser kann sie nicht anzeigen. Der Tab-Titel zeigt stattdessen die Zahl der Neuigkeiten.",
     rules: "Regeln",
+    dashboard: "Übersicht",
+    class: "Klasse",
+    grades: "Noten",
+    make: "Einladen",
+    rejudging: "Neubewertung",
+    results: "Ergebnisse",
+    ceremony: "Siegerehrung",
   },
   account: {
     organizer: "Leitung",
@@ -224,6 +231,7 @@ export const main: Translation<typeof t> = {
     templateLanguage: "Sprache der Vorlage",
     templateFor: (language) => `Vorlage für ${language}`,
     restoreTemplate: "Standard wiederherstellen",
+    languages: { text: "Text" },
   },
   run: {
     busy: "Der Rechner ist überlastet, daher wurde dein Programm gestoppt. Versuche es gleich noch einmal.",
@@ -327,6 +335,7 @@ export const main: Translation<typeof t> = {
     started: "Der Wettbewerb hat begonnen",
     over: "Der Wettbewerb ist vorbei",
     overMore: "Weitere Einsendungen zählen nicht für die Rangliste.",
+    asked: "Neue Rückfrage",
   },
   board: {
     search: "Team suchen",
@@ -345,5 +354,9 @@ export const main: Translation<typeof t> = {
     about: "Thema",
     question: "Frage",
     send: "Senden",
+    sentComment: "Kommentar",
+  },
+  orders: {
+    kept: "Das Netzwerk hat gerade keinen Leiter. Deine Änderung ist gespeichert und gilt, sobald einer gewählt ist.",
   },
 };

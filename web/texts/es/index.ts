@@ -22,3 +22,4 @@ export { explanations } from "./explanations.ts";
 export { sandbox } from "./sandbox.ts";
 export { site } from "./site.ts";
 export { stress } from "./stress.ts";
+export { work } from "./work.ts";

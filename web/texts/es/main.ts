@@ -214,6 +214,7 @@ export const main: Translation<typeof t> = {
     templateLanguage: "Lenguaje de la plantilla",
     templateFor: (language) => `Plantilla de ${language}`,
     restoreTemplate: "Restaurar la original",
+    languages: { text: "Texto" },
   },
   run: {
     busy: "La máquina está demasiado ocupada, así que se detuvo tu programa. Vuelve a intentarlo en un momento.",

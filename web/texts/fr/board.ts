@@ -55,4 +55,6 @@ export const board: Translation<typeof boardTexts> = {
     unofficial: "Hors concours",
     revealed: (team, problem) => `${team} : problème ${problem} (hors concours)`,
   },
+  behind: "Afficher les résultats masqués",
+  behindMore: "Vous voyez les résultats masqués. Ne montrez pas cet écran aux participants.",
 };

@@ -9,4 +9,5 @@ export const connections: Translation<typeof connectionTexts> = {
   relayed: (relay) => `Relayée par ${relay}`,
   dependents: (count) => `Machines qui dépendent de celle-ci et seront coupées si elle s’arrête : ${count}.`,
   trouble: (cause) => `Problème de réseau : ${cause}`,
+  invite: (fact, remedy) => `Remarque : ${fact} ; ${remedy}.`,
 };

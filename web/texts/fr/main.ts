@@ -56,6 +56,13 @@ export const main: Translation<typeof t> = {
     notificationsUnsupported:
       "Ce navigateur ne peut pas les afficher. Le titre de l’onglet indique le nombre de nouveautés.",
     rules: "Règles",
+    dashboard: "Tableau de bord",
+    class: "Classe",
+    grades: "Notes",
+    make: "Inviter",
+    rejudging: "Réévaluation",
+    results: "Résultats",
+    ceremony: "Cérémonie",
   },
   account: {
     organizer: "Organisateur",
@@ -222,6 +229,7 @@ export const main: Translation<typeof t> = {
     templateLanguage: "Langage du modèle",
     templateFor: (language) => `Modèle pour ${language}`,
     restoreTemplate: "Rétablir le modèle par défaut",
+    languages: { text: "Texte" },
   },
   run: {
     busy: "La machine est surchargée : votre programme a été arrêté. Réessayez dans un instant.",
@@ -325,6 +333,7 @@ export const main: Translation<typeof t> = {
     started: "Le concours a commencé",
     over: "Le concours est terminé",
     overMore: "Les soumissions suivantes ne comptent pas pour le classement.",
+    asked: "Nouvelle question",
   },
   board: {
     search: "Chercher une équipe",
@@ -343,5 +352,9 @@ export const main: Translation<typeof t> = {
     about: "Sujet",
     question: "Question",
     send: "Envoyer",
+    sentComment: "Commentaire",
+  },
+  orders: {
+    kept: "Le réseau n’a pas de leader pour le moment. Votre modification est enregistrée et prendra effet après son élection.",
   },
 };

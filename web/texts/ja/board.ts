@@ -49,4 +49,6 @@ export const board: Translation<typeof boardTexts> = {
     unofficial: "オープン参加",
     revealed: (team, problem) => `${team}：問題 ${problem}（オープン参加）`,
   },
+  behind: "非公開の結果を表示",
+  behindMore: "非公開の結果を表示しています。この画面を参加者に見せないでください。",
 };

@@ -9,4 +9,5 @@ export const connections: Translation<typeof connectionTexts> = {
   relayed: (relay) => `${relay} が中継`,
   dependents: (count) => `${count} 台のノードがこのマシンを経由しており、停止すると切断されます。`,
   trouble: (cause) => `ネットワークの問題：${cause}`,
+  invite: (fact, remedy) => `注意：${fact}。${remedy}。`,
 };

@@ -50,6 +50,13 @@ export const main: Translation<typeof t> = {
     again: "再試行",
     notificationsUnsupported: "このブラウザでは通知を表示できません。代わりにタブのタイトルに新着件数を表示します。",
     rules: "ルール",
+    dashboard: "ダッシュボード",
+    class: "クラス",
+    grades: "成績",
+    make: "招待",
+    rejudging: "リジャッジ",
+    results: "結果",
+    ceremony: "表彰式",
   },
   account: {
     organizer: "運営",
@@ -213,6 +220,7 @@ export const main: Translation<typeof t> = {
     templateLanguage: "テンプレートの言語",
     templateFor: (language) => `${language} のテンプレート`,
     restoreTemplate: "初期設定に戻す",
+    languages: { text: "テキスト" },
   },
   run: {
     busy: "マシンが混み合っているため、プログラムを停止しました。少し待ってからもう一度お試しください。",
@@ -314,6 +322,7 @@ export const main: Translation<typeof t> = {
     started: "コンテストが始まりました",
     over: "コンテストは終了しました",
     overMore: "これ以降の提出は順位表に影響しません。",
+    asked: "新しい質問",
   },
   board: {
     search: "チームを検索",
@@ -332,5 +341,7 @@ export const main: Translation<typeof t> = {
     about: "対象",
     question: "質問",
     send: "送信",
+    sentComment: "コメント",
   },
+  orders: { kept: "現在リーダーがいません。変更は保存され、リーダーの選出後に反映されます。" },
 };

@@ -54,4 +54,6 @@ export const board: Translation<typeof boardTexts> = {
     unofficial: "Não oficial",
     revealed: (team, problem) => `${team}: problema ${problem} (não oficial)`,
   },
+  behind: "Mostrar resultados ocultos",
+  behindMore: "Você está vendo os resultados ocultos. Não mostre esta tela aos competidores.",
 };

@@ -9,4 +9,5 @@ export const connections: Translation<typeof connectionTexts> = {
   relayed: (relay) => `Retransmitida por ${relay}`,
   dependents: (count) => `Máquinas que dependem desta e perdem a conexão se ela parar: ${count}.`,
   trouble: (cause) => `Problema de rede: ${cause}`,
+  invite: (fact, remedy) => `Observação: ${fact}; ${remedy}.`,
 };

@@ -54,6 +54,13 @@ export const main: Translation<typeof t> = {
     again: "Tentar de novo",
     notificationsUnsupported: "Este navegador não pode exibi-las. O título da aba mostra o número de novidades.",
     rules: "Regras",
+    dashboard: "Painel",
+    class: "Turma",
+    grades: "Notas",
+    make: "Convidar",
+    rejudging: "Rejulgamento",
+    results: "Resultados",
+    ceremony: "Cerimônia",
   },
   account: {
     organizer: "Organização",
@@ -221,6 +228,7 @@ export const main: Translation<typeof t> = {
     templateLanguage: "Linguagem do modelo",
     templateFor: (language) => `Modelo para ${language}`,
     restoreTemplate: "Restaurar o padrão",
+    languages: { text: "Texto" },
   },
   run: {
     busy: "A máquina está sobrecarregada, por isso seu programa foi interrompido. Tente de novo em instantes.",
@@ -324,6 +332,7 @@ export const main: Translation<typeof t> = {
     started: "A competição começou",
     over: "A competição terminou",
     overMore: "Novas submissões não afetam o placar.",
+    asked: "Nova pergunta",
   },
   board: {
     search: "Buscar equipe",
@@ -342,5 +351,7 @@ export const main: Translation<typeof t> = {
     about: "Assunto",
     question: "Pergunta",
     send: "Enviar",
+    sentComment: "Comentário",
   },
+  orders: { kept: "A rede está sem líder. Sua alteração foi salva e valerá assim que um for eleito." },
 };

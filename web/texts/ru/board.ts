@@ -53,4 +53,6 @@ export const board: Translation<typeof boardTexts> = {
     unofficial: "Вне конкурса",
     revealed: (team, problem) => `${team}: задача ${problem} (вне конкурса)`,
   },
+  behind: "Показать скрытые результаты",
+  behindMore: "Вы видите скрытые результаты. Не показывайте этот экран участникам.",
 };

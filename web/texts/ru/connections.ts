@@ -9,4 +9,5 @@ export const connections: Translation<typeof connectionTexts> = {
   relayed: (relay) => `Через ${relay}`,
   dependents: (count) => `Узлов, которые потеряют связь, если этот компьютер остановится: ${count}.`,
   trouble: (cause) => `Проблема с сетью: ${cause}`,
+  invite: (fact, remedy) => `Примечание: ${fact}; ${remedy}.`,
 };

@@ -54,6 +54,13 @@ export const main: Translation<typeof t> = {
     again: "Повторить",
     notificationsUnsupported: "Этот браузер не может их показывать. Число новых событий показано в заголовке вкладки.",
     rules: "Правила",
+    dashboard: "Панель",
+    class: "Класс",
+    grades: "Оценки",
+    make: "Пригласить",
+    rejudging: "Перепроверка",
+    results: "Итоги",
+    ceremony: "Награждение",
   },
   account: {
     organizer: "Организатор",
@@ -218,6 +225,7 @@ export const main: Translation<typeof t> = {
     templateLanguage: "Язык шаблона",
     templateFor: (language) => `Шаблон для ${language}`,
     restoreTemplate: "Вернуть исходный",
+    languages: { text: "Текст" },
   },
   run: {
     busy: "Компьютер перегружен, поэтому программа была остановлена. Повторите попытку чуть позже.",
@@ -319,6 +327,7 @@ export const main: Translation<typeof t> = {
     started: "Соревнование началось",
     over: "Соревнование окончено",
     overMore: "Дальнейшие посылки не влияют на таблицу.",
+    asked: "Новый вопрос",
   },
   board: {
     search: "Найти команду",
@@ -337,5 +346,7 @@ export const main: Translation<typeof t> = {
     about: "Тема",
     question: "Вопрос",
     send: "Отправить",
+    sentComment: "Комментарий",
   },
+  orders: { kept: "Сейчас в сети нет лидера. Изменение сохранено и вступит в силу после его избрания." },
 };

@@ -49,4 +49,6 @@ export const board: Translation<typeof boardTexts> = {
     unofficial: "打星",
     revealed: (team, problem) => `${team}：题目 ${problem}（打星）`,
   },
+  behind: "显示隐藏的结果",
+  behindMore: "你正在查看隐藏的结果，请勿让选手看到此屏幕。",
 };

@@ -9,4 +9,5 @@ export const connections: Translation<typeof connectionTexts> = {
   relayed: (relay) => `经 ${relay} 中继`,
   dependents: (count) => `有 ${count} 个节点依赖这台机器，它停止后这些节点将断开连接。`,
   trouble: (cause) => `网络故障：${cause}`,
+  invite: (fact, remedy) => `注意：${fact}；${remedy}。`,
 };

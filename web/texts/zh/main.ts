@@ -50,6 +50,13 @@ export const main: Translation<typeof t> = {
     again: "重试",
     notificationsUnsupported: "此浏览器无法显示通知。标签页标题会显示新消息的数量。",
     rules: "规则",
+    dashboard: "控制台",
+    class: "班级",
+    grades: "成绩",
+    make: "邀请",
+    rejudging: "重测",
+    results: "结果",
+    ceremony: "颁奖",
   },
   account: {
     organizer: "主办方",
@@ -211,6 +218,7 @@ export const main: Translation<typeof t> = {
     templateLanguage: "模板语言",
     templateFor: (language) => `${language} 模板`,
     restoreTemplate: "恢复默认",
+    languages: { text: "文本" },
   },
   run: {
     busy: "机器太忙，你的程序已被停止。请稍后再试。",
@@ -310,6 +318,7 @@ export const main: Translation<typeof t> = {
     started: "比赛已开始",
     over: "比赛已结束",
     overMore: "之后的提交不影响排行榜。",
+    asked: "新的提问",
   },
   board: {
     search: "查找队伍",
@@ -328,5 +337,7 @@ export const main: Translation<typeof t> = {
     about: "主题",
     question: "问题",
     send: "发送",
+    sentComment: "评语",
   },
+  orders: { kept: "网络当前没有领导节点。更改已保存，将在选出后生效。" },
 };

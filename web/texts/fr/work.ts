@@ -1,0 +1,16 @@
+import type { workTexts } from "../en/work.ts";
+import type { Translation } from "../translated.ts";
+
+export const work: Translation<typeof workTexts> = {
+  passed: "Réussi",
+  notSubmitted: "Ce programme n’a pas encore été soumis.",
+  submitNow: "Le soumettre maintenant",
+  endsSoon: "Le temps est presque écoulé.",
+  unsubmitted: "Vous avez du travail non soumis :",
+  signOutAnyway: "Se déconnecter quand même ?",
+  unreadComments: (count) => `Commentaires non lus : ${count}`,
+  punctuation: (line) =>
+    `La ligne ${line} contient un guillemet typographique ou un tiret long, qui ne fonctionne pas dans le code.`,
+  invisible: (line) => `La ligne ${line} contient un caractère invisible ou une espace spéciale.`,
+  fixAll: (count) => `Tout corriger (${count})`,
+};

@@ -1,0 +1,15 @@
+import type { workTexts } from "../en/work.ts";
+import type { Translation } from "../translated.ts";
+
+export const work: Translation<typeof workTexts> = {
+  passed: "Passou",
+  notSubmitted: "Este programa ainda não foi submetido.",
+  submitNow: "Submeter agora",
+  endsSoon: "O tempo está quase acabando.",
+  unsubmitted: "Você tem trabalho não submetido:",
+  signOutAnyway: "Sair mesmo assim?",
+  unreadComments: (count) => `Comentários não lidos: ${count}`,
+  punctuation: (line) => `A linha ${line} tem aspas curvas ou um travessão, que não funcionam no código.`,
+  invisible: (line) => `A linha ${line} tem um caractere invisível ou um espaço especial.`,
+  fixAll: (count) => `Corrigir tudo (${count})`,
+};
