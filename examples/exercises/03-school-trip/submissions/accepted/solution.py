@@ -1,0 +1,3 @@
+people = int(input())
+seats = int(input())
+print((people + seats - 1) // seats)

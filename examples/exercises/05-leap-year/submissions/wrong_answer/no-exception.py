@@ -1,0 +1,2 @@
+year = int(input())
+print("yes" if year % 4 == 0 else "no")

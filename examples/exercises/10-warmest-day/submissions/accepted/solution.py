@@ -1,0 +1,3 @@
+days = int(input())
+temperatures = [int(word) for word in input().split()]
+print(temperatures.index(max(temperatures)) + 1)
