@@ -19,6 +19,10 @@ export const NODE_HANDLERS: Handlers<typeof NODE_OPERATIONS, Context> = {
     return { ...shared, ...hidden, node: context.guest, role: "participant" };
   },
   connections: ({ node }) => ({ type: "connections", peers: node.peers(), network: node.connectivity?.() ?? null }),
+  network: async ({ node, state }) => {
+    const { networkOverview } = await import("../handlers/network.ts");
+    return { type: "network", network: await networkOverview(node, state) };
+  },
   readiness: async ({ node }) => ({ type: "readiness", readiness: await node.readiness() }),
   "verify-problems": async ({ node }) => await node.library.verifyAll?.(),
   "accept-loss": async (context) => {

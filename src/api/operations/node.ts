@@ -8,6 +8,7 @@ import type { Written } from "../handlers/downloads.ts";
 import type { MachineReply } from "../handlers/machine.ts";
 import type { StoredEntry } from "../handlers/page-storage.ts";
 import { DOWNLOAD_KINDS, type NodeInfo } from "../views/index.ts";
+import type { NetworkOverview } from "../views/network.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { absolutePath, flag, integer, text } from "./schemas.ts";
 
@@ -26,6 +27,12 @@ export const NODE_OPERATIONS = {
     allow: ["owner", "socket"],
     when: "online",
     invalidatedBy: ["network-changed"],
+  },
+  /** It changes with every block, so the page that shows it polls. */
+  network: {
+    reply: typed<{ type: "network"; network: NetworkOverview | null }>(),
+    allow: ["owner", "guest"],
+    when: "window-open",
   },
   /** Checks whether this node is ready to take part. */
   readiness: { reply: typed<{ type: "readiness"; readiness: Readiness }>(), allow: ["socket"], when: "online" },

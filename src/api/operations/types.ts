@@ -34,6 +34,8 @@ export type PageEvent =
       readonly organizes?: boolean;
       /** True if a helper's link is for the jury. */
       readonly isJury?: boolean;
+      /** True on the page of `dikast demo`, which also has `DEMO_OPERATIONS`. */
+      readonly isDemo?: boolean;
       /** True if the page shows an archive, and there is no network behind it. */
       readonly archived?: boolean;
       /** The path below which this contest's page lives, if the server has a home page with several contests. */

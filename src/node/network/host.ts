@@ -5,7 +5,7 @@
 import { hash } from "node:crypto";
 import { type GossipSub, gossipsub } from "@libp2p/gossipsub";
 import { type Identify, identify } from "@libp2p/identify";
-import type { Libp2p, PrivateKey, Upgrader } from "@libp2p/interface";
+import type { Libp2p, PeerId, PrivateKey, Upgrader } from "@libp2p/interface";
 import type { TransportManager } from "@libp2p/interface-internal";
 import type { kadDHT } from "@libp2p/kad-dht";
 import { type Ping, ping } from "@libp2p/ping";
@@ -49,6 +49,8 @@ export interface HostOptions {
   /** The one gossip topic of the contest. */
   readonly topic: string;
   readonly connectionsMax?: number;
+  /** Whether to refuse all connections with a peer. */
+  readonly isBlocked?: (peer: PeerId) => boolean;
 }
 
 export function messageIdOf(data: Uint8Array): Uint8Array {
@@ -56,7 +58,7 @@ export function messageIdOf(data: Uint8Array): Uint8Array {
 }
 
 export async function createHost(options: HostOptions): Promise<Host> {
-  const { announced = () => [] } = options;
+  const { announced = () => [], isBlocked = () => false } = options;
   return await createLibp2p<HostServices>({
     start: false,
     privateKey: options.privateKey,
@@ -64,6 +66,7 @@ export async function createHost(options: HostOptions): Promise<Host> {
     transports: [racingTcp()],
     connectionEncrypters: [fastNoise()],
     streamMuxers: [thriftyYamux()],
+    connectionGater: { denyInboundEncryptedConnection: isBlocked, denyOutboundEncryptedConnection: isBlocked },
     connectionManager: {
       maxConnections: options.connectionsMax ?? CONNECTIONS_MAX,
       maxParallelDials: DIALS_MAX * 2,

@@ -134,6 +134,15 @@ export class Libp2pNetwork implements Network {
     if (this.#options.serves === true) await this.serveOthers();
   }
 
+  /** Cuts this node off from exactly these peers, until the next call. The demo splits its network with it. */
+  block(peers: readonly NodeId[]): void {
+    this.#peers.block(peers);
+  }
+
+  isBlocked(peer: PeerId): boolean {
+    return this.#peers.isBlocked(peer.toString());
+  }
+
   send(to: NodeId, message: SignedMessage): void {
     if (to === this.id) return;
     this.#counters.sent += 1;
@@ -321,6 +330,7 @@ export async function createLibp2pNetwork(options: Libp2pNetworkOptions): Promis
     privateKey,
     listen: options.listen,
     announced: () => network?.addresses() ?? [],
+    isBlocked: (peer) => network?.isBlocked(peer) === true,
     topic,
     ...(options.connectionsMax === undefined ? {} : { connectionsMax: options.connectionsMax }),
   });

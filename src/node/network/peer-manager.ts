@@ -53,6 +53,7 @@ export class PeerManager {
   readonly #connected = new Map<NodeId, Connected>();
   readonly #dialling = new Set<NodeId>();
   readonly #bannedUntilMs = new Map<NodeId, number>();
+  #blocked: ReadonlySet<NodeId> = new Set();
   #timer: NodeJS.Timeout | undefined;
   #nextUnneededMs = 0;
 
@@ -138,6 +139,19 @@ export class PeerManager {
     this.hangUp(id);
   }
 
+  /** Replaces the blocked peers. Those that are no longer blocked are dialled at once. */
+  block(ids: readonly NodeId[]): void {
+    const before = this.#blocked;
+    this.#blocked = new Set(ids);
+    for (const connection of this.#host.getConnections())
+      if (this.isBlocked(connection.remotePeer.toString())) connection.abort(new Error("the peer is blocked"));
+    for (const id of before) this.want(id);
+  }
+
+  isBlocked(id: string): boolean {
+    return this.#blocked.has(id as NodeId);
+  }
+
   hangUp(id: NodeId): void {
     void this.#host.hangUp(peerIdOf(id)).catch(() => undefined);
   }
@@ -190,6 +204,7 @@ export class PeerManager {
       (isWanted || peer.restUntilMs <= nowMs) &&
       !this.#answers(peer.id) &&
       !this.#dialling.has(peer.id) &&
+      !this.isBlocked(peer.id) &&
       !this.#bannedUntilMs.has(peer.id)
     );
   }

@@ -130,11 +130,13 @@ export class RunningNode {
       () => this.manifest()?.checkedRuns !== false || this.practice.areTestsReleased(),
     );
     this.#results = new StoredResults(machine);
+    const judge = judgeWith(sandbox, library, (language) => this.#packs.canJudge(language));
+    const alterOutcome = options.alterOutcome ?? ((_request, outcome) => outcome);
     this.#driver = new Driver({
       machine: this.#results,
       store: section(options.store, "machine/"),
       network,
-      judge: judgeWith(sandbox, library, (language) => this.#packs.canJudge(language)),
+      judge: async (request, hooks) => await alterOutcome(request, await judge(request, hooks)),
       slots: Math.max(1, slots),
       isReadOnly: this.isReadOnly,
       now: () => instant(Date.now()),
@@ -400,6 +402,11 @@ export class RunningNode {
     for (const connection of this.#network.host.getConnections()) connection.abort(new Error("the node crashed"));
     await Promise.all([halted, this.#network.stop()]);
     await this.stop();
+  }
+
+  /** See {@link Libp2pNetwork.block}. */
+  block(peers: readonly NodeId[]): void {
+    this.#network.block(peers);
   }
 
   async stop(): Promise<void> {

@@ -1,5 +1,5 @@
 /** What a node is started with, and what it reports. */
-import type { SignedMessage, ContestId, NodeId } from "../../model/index.ts";
+import type { SignedMessage, ContestId, EvaluationOutcome, EvaluationRequest, NodeId } from "../../model/index.ts";
 import type { Sandbox } from "../../../sandbox/index.ts";
 import type { NodeRole, ParticipantConfig } from "../../../sessions/index.ts";
 import type { Settings } from "../config/index.ts";
@@ -30,6 +30,11 @@ export interface NodeOptions {
   readonly sandbox: () => Promise<Sandbox>;
   /** For tests and measurements: sees every message that arrives, directly or by gossip. */
   readonly onMessage?: (message: SignedMessage) => void;
+  /** For the demo and tests: replaces each result before the node signs it, which makes the node a liar. */
+  readonly alterOutcome?: (
+    request: EvaluationRequest,
+    outcome: EvaluationOutcome,
+  ) => EvaluationOutcome | Promise<EvaluationOutcome>;
   /** Called on an internal error or a disk failure. The process must then exit. */
   readonly onFatal: (error: unknown) => void;
 }

@@ -13,7 +13,7 @@
 import { randomBytes } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { ApiError, errorBody } from "../../api/client/index.ts";
-import { splitPath } from "../../model/contest-path.ts";
+import { HOME_PATH, splitPath } from "../../model/contest-path.ts";
 import { checkHost, checkRead, checkWrite, type Exposure, OWN_HEADER } from "../http/guard.ts";
 import { pageHeaders } from "../http/headers.ts";
 import { answerOperation } from "../http/operation-requests.ts";
@@ -194,7 +194,9 @@ export class PageServer {
     if (known !== undefined) {
       const search = invite === null ? "" : `?invite=${encodeURIComponent(invite)}`;
       const fragment = known.hasFragment ? "" : `#key=${pageKeyOf(known.token)}`;
-      const location = `${front ?? base}/${search}${fragment}`;
+      // The demo links to the form for a new contest.
+      const view = query.get("view") === "make" ? `${HOME_PATH}/make` : `${front ?? base}/`;
+      const location = `${view}${search}${fragment}`;
       response.writeHead(303, { ...redirect, location, "set-cookie": cookieOf(this.port, known.token) }).end();
       return;
     }
