@@ -44,8 +44,9 @@ interface Verdict {
 /** The demo submits one solution at a time, so the events between two results belong to the second. */
 function runDemo(checkout: string, env: NodeJS.ProcessEnv): readonly Verdict[] {
   const args = [path.join(checkout, "bin", "main.ts"), "demo", "--once", "--json"];
-  // An election would distort the stages. Older checkouts neither kill a leader nor know the flag.
-  if (execFileSync(process.execPath, [...args, "--help"], { env }).includes("--no-kill")) args.push("--no-kill");
+  // An election or a liar would distort the stages. Older checkouts have neither, and do not know the flags.
+  const help = execFileSync(process.execPath, [...args, "--help"], { env });
+  args.push(...["--no-kill", "--all"].filter((flag) => help.includes(flag)));
   const lines = execFileSync(process.execPath, args, { encoding: "utf8", env }).trim().split("\n");
   const lastAt = new Map<string, number>();
   return lines.flatMap((line) => {

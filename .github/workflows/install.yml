@@ -46,4 +46,4 @@ jobs:
       - run: npm install --global ./dikast-*.tgz
         shell: bash
       - run: dikast doctor
-      - run: dikast demo --once
+      - run: dikast demo --once --all

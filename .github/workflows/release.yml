@@ -55,7 +55,7 @@ jobs:
           Start-Process (Get-Item dikast-*-setup.exe) /S -Wait
           [Environment]::GetEnvironmentVariable("Path", "User").Split(";")[-1] | Add-Content $env:GITHUB_PATH
       - run: dikast doctor
-      - run: dikast demo --once
+      - run: dikast demo --once --all
 
   install-script:
     needs: build
@@ -71,7 +71,7 @@ jobs:
           name: downloads
       - run: sh install.sh "file://$PWD"
       - run: ~/.local/bin/dikast doctor
-      - run: ~/.local/bin/dikast demo --once
+      - run: ~/.local/bin/dikast demo --once --all
 
   deb-and-image:
     needs: build
@@ -89,9 +89,9 @@ jobs:
           name: downloads
       - run: sudo apt-get update && sudo apt-get install -y ./dikast-*-linux-${{ matrix.arch }}.deb
       - run: dikast doctor
-      - run: dikast demo --once
+      - run: dikast demo --once --all
       - run: docker load --input dikast-*-image-${{ matrix.arch }}.tar
-      - run: docker run --rm --init --network none dikast demo --once
+      - run: docker run --rm --init --network none dikast demo --once --all
 
   draft:
     if: github.ref_type == 'tag'

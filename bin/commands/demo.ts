@@ -24,7 +24,8 @@ export function registerDemo(program: Command): void {
       9,
     )
     .option("--contest <directory>", "a contest folder, or a folder of problem packages (default: the demo contest)")
-    .option("--once", "submit every jury solution, kill the leader meanwhile, check the results, and exit")
+    .option("--once", "judge a dozen solutions, kill the leader, make a judge lie, check the results, and exit")
+    .option("--all", "with --once: submit every jury solution, as --contest and --archive also do")
     .option("--no-kill", "with --once: do not kill the leader")
     .option("--archive <file>", "with --once: save the contest's archive, with its reference solutions")
     .option("--concurrency <k>", "with --once: how many submissions to judge at a time", number(1, 1_000), 1)
@@ -44,10 +45,12 @@ export function registerDemo(program: Command): void {
     .addHelpText(
       "after",
       `
-The demo prints submissions, verdicts and the scoreboard. It keeps running, and prints a command that you can use to submit
-from a second terminal. Ctrl-C stops it and removes its data. A participant that crashes is restarted and catches up.
+The demo opens a page that shows the network. While it is open, the participants submit, and you can kill the leader, make
+judges lie and split the network. The terminal prints the same events, and a command that submits from a second terminal.
+Ctrl-C stops the demo and removes its data. A participant that crashes is restarted and catches up.
 
-With --once it submits everything in each problem's submissions/ folder, and kills the central leader during the judging.
+With --once it submits a few quick solutions, and then makes one judge lie, who must be outvoted. With --all it submits
+everything in each problem's submissions/ folder instead. Either way, it kills the central leader during the judging.
 Participants share processes, so that node is halted inside its process: its unfinished work is dropped and its connections
 are reset. The election is timed until the new leader commits its first block, and the old one then restarts from its disk.
 The new log must have every receipt and verdict that the old leader had, and the pending submissions must get verdicts.
@@ -59,13 +62,14 @@ Examples:
   dikast demo
   dikast demo --nodes 15
   dikast demo --once
+  dikast demo --once --all
   dikast demo --once --contest packages/ --json
 `,
     )
     .action(begin);
 }
 
-/** Starts the page first, because it appears long before the network has loaded. */
+/** Starts the page first, so that it can show how the network starts. The browser opens on the first verdicts. */
 async function begin(options: DemoOptions): Promise<void> {
   if (options.nodes < PARTICIPANTS_MIN || options.nodes > PARTICIPANTS_MAX) {
     const range = `${PARTICIPANTS_MIN} to ${PARTICIPANTS_MAX}`;
@@ -74,6 +78,8 @@ async function begin(options: DemoOptions): Promise<void> {
   }
   if (options.archive !== undefined && options.once !== true)
     throw new CommandError("DIKAST_USAGE", "--archive needs --once", EXIT_USAGE);
+  if (options.all === true && options.once !== true)
+    throw new CommandError("DIKAST_USAGE", "--all needs --once", EXIT_USAGE);
   if (options.kill === false && options.once !== true)
     throw new CommandError("DIKAST_USAGE", "--no-kill needs --once", EXIT_USAGE);
   if (options.clusterSize !== undefined) checkClusterSize(options.clusterSize, options.nodes);
@@ -96,17 +102,15 @@ async function begin(options: DemoOptions): Promise<void> {
 
 /** `--once` runs without a page. */
 async function startDemoPage(directory: string, options: DemoOptions): Promise<DemoPage | undefined> {
-  const { web, open, once: isCampaign, json, nodes } = options;
+  const { web, once: isCampaign, json, nodes } = options;
   // If the contest is missing, the demo is about to fail with a message.
   const isMissing = options.contest !== undefined && !existsSync(options.contest);
   if (web === "off" || isCampaign === true || isMissing) return undefined;
   const { DemoPage } = await import("../demo/page.ts");
-  const { showPage } = await import("../../src/host/page.ts");
   const page = await DemoPage.start({ directory, port: web, participants: nodes });
   const address = page.server.addressWithToken;
   if (json === true) printJson({ type: "page", at: Date.now(), address });
   else print(`Open the contest in your browser: ${styled("bold", address)}\n`);
-  if (open && json !== true) await showPage(page.server, directory);
   return page;
 }
 

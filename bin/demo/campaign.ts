@@ -1,4 +1,4 @@
-/** `demo --once`: submits every jury solution and compares each verdict with the one that its folder expects. */
+/** `demo --once`: submits jury solutions and compares each verdict with the one that its folder expects. */
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import type { SubmissionView } from "../../sessions/index.ts";
@@ -110,12 +110,6 @@ export async function runCampaign(
 
 async function judged(attempt: Attempt, node: NodeProcess, onPhase: OnPhase): Promise<AttemptResult> {
   onPhase("queued");
-  const files = await Promise.all(
-    attempt.files.map(async (file) => ({
-      filename: path.basename(file),
-      source: (await readFile(file)).toString("base64"),
-    })),
-  );
   const startedMs = performance.now();
   const endMs = startedMs + VERDICT_MS_MAX;
   let submission: Hash | undefined;
@@ -123,7 +117,7 @@ async function judged(attempt: Attempt, node: NodeProcess, onPhase: OnPhase): Pr
   let remark = "";
   while (performance.now() < endMs) {
     try {
-      submission ??= await submit(attempt, node, files);
+      submission ??= await submit(attempt, node);
       const view = await settled(node, submission, endMs, onPhase);
       if (view === undefined) break;
       const asExpected = meets(view, attempt.expectation);
@@ -174,11 +168,10 @@ async function judged(attempt: Attempt, node: NodeProcess, onPhase: OnPhase): Pr
 /** A node that has just been restarted knows the contest only after a moment. */
 const RETRIED: ReadonlySet<string> = new Set(["DIKAST_DEMO_CHILD", "DIKAST_NOT_JOINED", "DIKAST_NOT_STARTED"]);
 
-async function submit(
-  { problem, language }: Attempt,
-  node: NodeProcess,
-  [main, ...companions]: readonly { readonly filename: string; readonly source: string }[],
-): Promise<Hash> {
+export async function submit({ problem, language, files }: Attempt, node: NodeProcess): Promise<Hash> {
+  const [main, ...companions] = await Promise.all(
+    files.map(async (file) => ({ filename: path.basename(file), source: (await readFile(file)).toString("base64") })),
+  );
   if (main === undefined) throw new RangeError("no files");
   return checked(await node.request({ type: "submit", problem, language, ...main, companions })).submission;
 }

@@ -28,7 +28,8 @@ export class Child {
   readonly #ready = Promise.withResolvers<Readonly<Record<string, unknown>>>();
   readonly #onProgress: (line: Readonly<Record<string, unknown>>) => void;
   readonly #exited = Promise.withResolvers<string>();
-  #reply: PromiseWithResolvers<Readonly<Record<string, unknown>>> | undefined;
+  readonly #replies = new Map<number, (reply: unknown) => void>();
+  #requests = 0;
   #stderr = "";
   #hasExited = false;
 
@@ -94,13 +95,13 @@ export class Child {
     this.#process.stdin?.write(`${line}\n`);
   }
 
-  /** Returns the next line of type `reply`, so ask one thing at a time. @throws ChildError if it exits */
-  async ask(line: string): Promise<Readonly<Record<string, unknown>>> {
-    this.#reply = Promise.withResolvers();
-    this.writeLine(line);
-    const reply = await Promise.race([this.#reply.promise, this.exited]);
-    if (typeof reply === "string") throw new ChildError(`${this.name} ended (${reply})`);
-    return reply;
+  /** Sends a JSON line, and returns the `reply` of the line that has the same id. @throws ChildError if it exits */
+  async ask(request: object): Promise<unknown> {
+    const id = (this.#requests += 1);
+    const reply = new Promise((resolve) => this.#replies.set(id, resolve));
+    const failure = this.exited.then((reason) => Promise.reject(new ChildError(`${this.name} ended (${reason})`)));
+    this.writeLine(JSON.stringify({ id, request }));
+    return await Promise.race([reply, failure]).finally(() => this.#replies.delete(id));
   }
 
   /** Closes its input to ask it to exit, and kills it after a timeout. */
@@ -117,8 +118,11 @@ export class Child {
   }
 
   #onLine(line: string): void {
-    if (line.startsWith('{"type":"warmed"')) this.#onProgress(JSON.parse(line) as Readonly<Record<string, unknown>>);
-    if (line.startsWith('{"type":"reply"')) this.#reply?.resolve(JSON.parse(line) as Readonly<Record<string, unknown>>);
+    if (/^\{"type":"warm(ing|ed)"/.test(line)) this.#onProgress(JSON.parse(line) as Readonly<Record<string, unknown>>);
+    if (line.startsWith('{"type":"reply"')) {
+      const { id, reply } = JSON.parse(line) as { readonly id: number; readonly reply: unknown };
+      this.#replies.get(id)?.(reply);
+    }
     if (!line.startsWith('{"type":"ready"')) return;
     this.#ready.resolve(JSON.parse(line) as Readonly<Record<string, unknown>>);
   }

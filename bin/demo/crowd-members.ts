@@ -1,10 +1,9 @@
 /** Participants that start in one process, each behind the interface of a separate process. */
 import type { SubmissionView } from "../../sessions/index.ts";
+import type { NodeId } from "../../src/model/index.ts";
+import type { Placed } from "../../src/ledger/scheduling/placement.ts";
 import type { Child } from "./child.ts";
-import type { ProcessHandle } from "./node-process.ts";
-
-/** The reason that a member's `exited` gives after {@link Crowd.killLeader}. */
-export const KILLED = "killed by the demo";
+import { KILLED, type ProcessHandle } from "./node-process.ts";
 
 export type LoggedSubmission = Pick<SubmissionView, "submission" | "receivedAt" | "settledAt" | "verdict">;
 
@@ -17,8 +16,22 @@ export interface KilledLeader {
   readonly submissions: readonly LoggedSubmission[];
 }
 
+/** What the demo asks of a process with several participants (`crowd.ts`). */
+export type CrowdRequest =
+  | { readonly type: "kill-leader"; readonly whileJudging: boolean }
+  | { readonly type: "restart" }
+  /** Starts another participant, and replies with its id. */
+  | { readonly type: "add"; readonly name: string; readonly directory: string }
+  | { readonly type: "hold-results" }
+  | { readonly type: "lie"; readonly names: readonly string[]; readonly submission: string | undefined }
+  /** No connection can cross between the two sides. Empty sides heal the network. */
+  | { readonly type: "split"; readonly sides: readonly [readonly NodeId[], readonly NodeId[]] }
+  /** Replies with the cluster that would get each task now, or null. */
+  | { readonly type: "place"; readonly tasks: readonly Placed[] };
+
 export class Crowd {
   readonly #names: readonly string[];
+  readonly #added = new Map<string, Promise<unknown>>();
   readonly #start: () => Child;
   readonly #onKilled = new Map<string, (reason: string) => void>();
   readonly #restarts = new Map<string, Promise<unknown>>();
@@ -34,10 +47,20 @@ export class Crowd {
     return (this.#child ??= this.#start());
   }
 
+  /** Returns undefined if the process has died. Its nodes then run on their own, out of the demo's reach. */
+  async ask<Reply>(request: CrowdRequest): Promise<Reply | undefined> {
+    return (await this.child.ask(request).catch(() => undefined)) as Reply | undefined;
+  }
+
+  add(name: string, directory: string): void {
+    this.#added.set(name, this.ask({ type: "add", name, directory }));
+  }
+
   member(name: string): ProcessHandle {
     const { child } = this;
     const index = this.#names.indexOf(name);
     const restarted = this.#restarts.get(name);
+    const added = this.#added.get(name);
     return {
       get pid() {
         return child.pid;
@@ -47,8 +70,8 @@ export class Crowd {
       },
       exited: Promise.race([child.exited, new Promise<string>((resolve) => this.#onKilled.set(name, resolve))]),
       get ready() {
-        return Promise.all([child.ready, restarted]).then(([{ nodes }]) => ({
-          node: (nodes as readonly string[])[index],
+        return Promise.all([child.ready, added, restarted]).then(([{ nodes }, id]) => ({
+          node: id ?? (nodes as readonly string[])[index],
         }));
       },
       // The whole network stops together.
@@ -57,13 +80,11 @@ export class Crowd {
     };
   }
 
-  /** Kills the central leader, if it is here and submissions are being judged. It is dead until `restart`. */
-  async killLeader(restart: Promise<void>): Promise<KilledLeader | undefined> {
-    const reply = await this.child.ask("kill-leader").catch(() => undefined);
-    const killed = reply?.["killed"] as KilledLeader | undefined;
+  /** Kills the central leader until `restart`, if it is here. With `whileJudging`, a submission must be pending too. */
+  async killLeader(restart: Promise<void>, whileJudging: boolean): Promise<KilledLeader | undefined> {
+    const killed = await this.ask<KilledLeader>({ type: "kill-leader", whileJudging });
     if (killed === undefined) return undefined;
-    const restarted = Promise.race([restart, this.child.exited]).then(() => this.child.ask("restart"));
-    restarted.catch(() => undefined);
+    const restarted = Promise.race([restart, this.child.exited]).then(() => this.ask({ type: "restart" }));
     this.#restarts.set(killed.name, restarted);
     this.#onKilled.get(killed.name)?.(KILLED);
     return killed;

@@ -2,7 +2,7 @@
  * Runs several demo participants in one process, so that code is loaded and optimized only once.
  * Arguments: the evaluator's socket (or `fake`), then a name and a data directory for each node. The process reads the
  * invite from standard input and prints `ready` with the node ids. It exits when its input ends or a node fails; the
- * demo then restarts each node in its own process. The input lines `kill-leader` and `restart` affect only one node.
+ * demo then restarts each node in its own process. Every further input line is a `CrowdRequest`.
  */
 import path from "node:path";
 import process from "node:process";
@@ -11,20 +11,23 @@ import { isConcealed } from "../../src/model/sealed-verdict.ts";
 import { serveApi } from "../../src/servers/socket/index.ts";
 import { loadSettings, saveMembership } from "../../src/node/config/index.ts";
 import { fastSigner, loadOrCreateKey } from "../../src/node/identity/index.ts";
-import { openLog, openSandbox, startNode } from "../../src/node/runtime/index.ts";
+import { openLog, openSandbox, type RunningNode, startNode } from "../../src/node/runtime/index.ts";
 import { lockDirectory, openStore } from "../../src/node/store/index.ts";
 import { openInvite } from "../support/invites.ts";
 import { printJson } from "../support/output.ts";
 import { version } from "../../src/host/version.ts";
-import type { KilledLeader } from "./crowd-members.ts";
+import { placeTask } from "../../src/ledger/scheduling/placement.ts";
+import type { NodeId } from "../../src/model/index.ts";
+import type { CrowdRequest, KilledLeader } from "./crowd-members.ts";
+import { Liars } from "./lies.ts";
 
 type Invite = ReturnType<typeof openInvite>;
 
 interface Member {
-  readonly id: string;
+  readonly node: RunningNode;
   stop(): Promise<void>;
   /** Checks and kills in one step, so that no verdict or election can come in between. */
-  killIfLeading(): KilledLeader | undefined;
+  killIfLeading(whileJudging: boolean): KilledLeader | undefined;
   /** Starts a killed node again from its data directory. */
   restartIfKilled(): Promise<Member>;
 }
@@ -60,8 +63,10 @@ async function join(name: string, dataDirectory: string, evaluator: string, invi
     store,
     logger: log.logger,
     sandbox: () => sandbox,
+    alterOutcome: async (request, outcome) => await liars.alter(name, request, outcome),
     onFatal: fail,
   });
+  applySplit(node);
   await saveMembership(dataDirectory, { ...membership, displayName: name, usedAt: Date.now() });
   const api = await serveApi({ node, dataDirectory, version: version(), pageAddress: () => null, onStop: end });
   const release = async (): Promise<void> => {
@@ -71,17 +76,19 @@ async function join(name: string, dataDirectory: string, evaluator: string, invi
   };
   let killed: Promise<void> | undefined;
   return {
-    id: node.id,
+    node,
     async stop() {
       if (killed !== undefined) return await killed;
       await api.close();
       await node.stop();
       await release();
     },
-    killIfLeading() {
+    killIfLeading(whileJudging) {
+      if (killed !== undefined) return undefined;
       const { isCentralLeader, central, pending, undelivered } = node.status();
       // The demo may not know the id of an undelivered submission yet, and would submit it a second time.
-      if (!isCentralLeader || central === null || pending === 0 || undelivered > 0) return undefined;
+      if (!isCentralLeader || central === null || undelivered > 0) return undefined;
+      if (whileJudging && pending === 0) return undefined;
       // The node's views would hide other participants' verdicts while the scoreboard is frozen.
       const submissions = [...(node.state.live?.ledger.submissions.values() ?? [])].map(({ id, at, verdict }) => ({
         submission: id,
@@ -101,16 +108,47 @@ async function join(name: string, dataDirectory: string, evaluator: string, invi
   };
 }
 
+function applySplit(node: RunningNode): void {
+  node.block(sides[0].includes(node.id) ? sides[1] : sides[0]);
+}
+
 async function onLine(line: string): Promise<void> {
-  if (line === "kill-leader") {
-    let killed: KilledLeader | undefined;
-    for (const member of await Promise.all(joining)) killed ??= member.killIfLeading();
-    printJson({ type: "reply", killed });
-  } else if (line === "restart") {
-    joining = joining.map(async (member) => await (await member).restartIfKilled());
-    await Promise.all(joining);
-    printJson({ type: "reply" });
-  } else invite.resolve(openInvite(line));
+  if (!line.startsWith("{")) return invite.resolve(openInvite(line));
+  const { id, request } = JSON.parse(line) as { readonly id: number; readonly request: CrowdRequest };
+  printJson({ type: "reply", id, reply: await answer(request) });
+}
+
+async function answer(request: CrowdRequest): Promise<unknown> {
+  switch (request.type) {
+    case "kill-leader": {
+      let killed: KilledLeader | undefined;
+      for (const member of await Promise.all(joining)) killed ??= member.killIfLeading(request.whileJudging);
+      return killed;
+    }
+    case "restart":
+      joining = joining.map(async (member) => await (await member).restartIfKilled());
+      await Promise.all(joining);
+      return undefined;
+    case "add": {
+      const member = join(request.name, request.directory, evaluator, invite.promise);
+      joining.push(member);
+      return (await member).node.id;
+    }
+    case "hold-results":
+      return liars.hold();
+    case "lie":
+      return liars.set(request.names, request.submission);
+    case "split":
+      sides = request.sides;
+      for (const { node } of await Promise.all(joining)) applySplit(node);
+      return undefined;
+    case "place": {
+      // A node that is dead or cut off has an old log.
+      const ledgers = (await Promise.all(joining)).flatMap(({ node }) => node.state.live?.ledger ?? []);
+      const [newest] = ledgers.toSorted((a, b) => b.blockAt - a.blockAt);
+      return newest && request.tasks.map((task) => placeTask(newest, task, Date.now()) ?? null);
+    }
+  }
 }
 
 function fail(error: unknown): void {
@@ -118,6 +156,8 @@ function fail(error: unknown): void {
   process.exit(1);
 }
 
+const liars = new Liars();
+let sides: readonly [readonly NodeId[], readonly NodeId[]] = [[], []];
 const invite = Promise.withResolvers<Invite>();
 const ended = Promise.withResolvers<void>();
 const end = (): void => ended.resolve();
@@ -134,7 +174,7 @@ let joining = Array.from({ length: places.length / 2 }, (_, index) => {
 });
 const members = await Promise.race([Promise.all(joining), ended.promise]).catch(fail);
 if (Array.isArray(members)) {
-  printJson({ type: "ready", nodes: members.map(({ id }) => id) });
+  printJson({ type: "ready", nodes: members.map(({ node }) => node.id) });
   await ended.promise;
   await Promise.allSettled(joining.map(async (member) => await (await member).stop()));
 }

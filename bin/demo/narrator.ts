@@ -2,10 +2,10 @@
 import process from "node:process";
 import type { NodeId } from "../../src/model/index.ts";
 import { noticeLine, type NoticeNames } from "../support/notices.ts";
-import { print, printable, printJson, styled } from "../support/output.ts";
+import { print, printJson, styled } from "../support/output.ts";
 import { wrapped } from "../support/paragraphs.ts";
 import type { AnyNotice, NodeProcess } from "./node-process.ts";
-import { StatusLine } from "./status-line.ts";
+import { type Activity, StatusLine } from "./status-line.ts";
 
 /** Events that are printed with the name of the reporting node. */
 const LOCAL: ReadonlySet<string> = new Set(["evaluation-finished", "escalated", "caught-up", "submission-refused"]);
@@ -26,7 +26,7 @@ const ROUTINE: ReadonlySet<string> = new Set([
   "returned",
 ]);
 /** `--once` prints one line of its own for each submission instead. */
-const OF_SUBMISSIONS: ReadonlySet<string> = new Set(["submission-accepted", "verdict-settled"]);
+const OF_SUBMISSIONS: ReadonlySet<string> = new Set(["submission-accepted", "verdict-settled", "disputed"]);
 /** How many events are remembered for deduplication. Old ones do not recur. */
 const SEEN_MAX = 20_000;
 const COLUMNS_DEFAULT = 80;
@@ -75,8 +75,8 @@ export class Narrator {
   }
 
   /** Names the activity to show as progress, until the next call. */
-  waitFor(activity: string | undefined, detail = ""): void {
-    if (!this.#json && !this.#quiet) this.#status.set(activity, printable(detail));
+  waitFor(activity: Activity | undefined): void {
+    if (!this.#json && !this.#quiet) this.#status.set(activity);
   }
 
   say(line: string): void {
@@ -125,7 +125,10 @@ export class Narrator {
       return;
     }
     const { verbose = false, once = false } = this.#options;
-    if (!verbose && (ROUTINE.has(notice.type) || (once && OF_SUBMISSIONS.has(notice.type)))) return;
+    const isWanted = once
+      ? !ROUTINE.has(notice.type) && !OF_SUBMISSIONS.has(notice.type)
+      : !ROUTINE.has(notice.type) || isInTimeline(notice);
+    if (!verbose && !isWanted) return;
     const line = SILENT.has(notice.type) ? undefined : noticeLine(notice, this.names);
     if (line === undefined) return;
     this.say(`${LOCAL.has(notice.type) ? `${node.name}: ` : ""}${line}`);
@@ -144,6 +147,12 @@ export class Narrator {
       this.#elections.add(`${notice.session}/${notice.scope}/${notice.round}`);
     }
   }
+}
+
+/** The live demo prints the routine events that its page lists. */
+function isInTimeline(notice: AnyNotice): boolean {
+  if (notice.type === "leader-elected") return notice.scope === "central";
+  return ["session-started", "assigned", "died", "returned"].includes(notice.type);
 }
 
 /** The key by which duplicate reports are recognized. Undefined for events that are not printed. */

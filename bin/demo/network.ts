@@ -5,12 +5,13 @@
 import { mkdirSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import path from "node:path";
-import { LANGUAGES } from "../../src/model/index.ts";
+import type { Placed } from "../../src/ledger/scheduling/placement.ts";
+import { LANGUAGES, type NodeId } from "../../src/model/index.ts";
 import type { Contest } from "../../src/packages/index.ts";
 import { CommandError } from "../support/output.ts";
 import { Child } from "./child.ts";
-import { Crowd, KILLED, type KilledLeader } from "./crowd-members.ts";
-import { type AnyNotice, NodeProcess } from "./node-process.ts";
+import { Crowd, type CrowdRequest, type KilledLeader } from "./crowd-members.ts";
+import { type AnyNotice, KILLED, NodeProcess } from "./node-process.ts";
 
 export interface DemoNetworkOptions {
   readonly directory: string;
@@ -65,14 +66,18 @@ const START_GAP_MS = 130;
 
 export class DemoNetwork {
   readonly sage: NodeProcess;
-  readonly participants: readonly NodeProcess[];
+  readonly participants: NodeProcess[];
   readonly directory: string;
   readonly program: string;
   /** Each central leader's term, with the time when the sage learned of its first committed block. */
   readonly terms: { readonly term: number; readonly at: number }[] = [];
   readonly #crowds: readonly Crowd[];
+  readonly #makeParticipant: (name: string, crowd: Crowd | undefined) => NodeProcess;
+  readonly #listeners = new Set<DemoNetworkOptions["onNotice"]>();
   readonly #evaluator: Child | undefined;
   readonly #warmed = new Map<string, PromiseWithResolvers<void>>();
+  /** The languages that are loading, each with the step that it has reached. */
+  readonly #loading = new Map<string, string>();
   #invite = Promise.withResolvers<string>();
 
   constructor(options: DemoNetworkOptions) {
@@ -86,6 +91,9 @@ export class DemoNetwork {
       options.sandbox === "fake"
         ? undefined
         : new Child("the evaluator", options.evaluator, evaluatorArgs, {}, (line) => {
+            if (line["type"] === "warming")
+              return void this.#loading.set(line["language"] as string, line["step"] as string);
+            this.#loading.delete(line["language"] as string);
             options.onWarmed(line["language"] as string, line["tookMs"] as number);
             this.#warmed.get(line["language"] as string)?.resolve();
           });
@@ -131,14 +139,9 @@ export class DemoNetwork {
       (invite) => crowds.forEach((crowd) => crowd.child.writeLine(invite)),
       () => undefined,
     );
-    this.participants = names.map((name, index) =>
-      this.#makeNode(
-        options,
-        name,
-        () => ["join", ...shared, "--listen", "/ip4/127.0.0.1/tcp/0"],
-        crowds[index % processes],
-      ),
-    );
+    this.#makeParticipant = (name, crowd) =>
+      this.#makeNode(options, name, () => ["join", ...shared, "--listen", "/ip4/127.0.0.1/tcp/0"], crowd);
+    this.participants = names.map((name, index) => this.#makeParticipant(name, crowds[index % processes]));
   }
 
   get nodes(): readonly NodeProcess[] {
@@ -165,8 +168,14 @@ export class DemoNetwork {
 
   /** Begins to load compilers and runtimes. This slows the network's start down. */
   warm(languages: readonly string[]): void {
-    for (const language of languages) this.#warmed.set(language, Promise.withResolvers());
-    this.#evaluator?.writeLine(`warm ${languages.join(" ")}`);
+    const cold = languages.filter((language) => !this.#warmed.has(language));
+    for (const language of cold) this.#warmed.set(language, Promise.withResolvers());
+    if (cold.length > 0) this.#evaluator?.writeLine(`warm ${cold.join(" ")}`);
+  }
+
+  /** What the sandbox is loading. */
+  loading(): string {
+    return [...this.#loading.values()].join("; ") || "starting the sandbox";
   }
 
   /** Resolves when there is nothing to wait for before submitting in this language. */
@@ -176,12 +185,58 @@ export class DemoNetwork {
   }
 
   /** See {@link Crowd.killLeader}. Killing its process would take other participants with it. */
-  async killLeader(restart: Promise<void>): Promise<KilledLeader | undefined> {
+  async killLeader(restart: Promise<void>, whileJudging = true): Promise<KilledLeader | undefined> {
     for (const crowd of this.#crowds) {
-      const killed = await crowd.killLeader(restart);
+      const killed = await crowd.killLeader(restart, whileJudging);
       if (killed !== undefined) return killed;
     }
     return undefined;
+  }
+
+  /** No participant signs a result until {@link setLiars} is called. */
+  async holdResults(): Promise<void> {
+    await this.#askAll({ type: "hold-results" });
+  }
+
+  /** From now on exactly these participants sign Accepted for a wrong `submission`, or for every wrong one. */
+  async setLiars(names: readonly string[], submission?: string): Promise<void> {
+    await this.#askAll({ type: "lie", names, submission });
+  }
+
+  /** Cuts these participants off from all other nodes. An empty list heals the network. */
+  async split(cutOff: readonly NodeId[]): Promise<void> {
+    const others = this.nodes.flatMap(({ id }) => (id === undefined || cutOff.includes(id) ? [] : [id]));
+    await this.#askAll({ type: "split", sides: [cutOff, others] });
+  }
+
+  /** The cluster that would get each task now. */
+  async place(tasks: readonly Placed[]): Promise<readonly (number | null)[]> {
+    return (await this.#crowds[0]?.ask<readonly (number | null)[]>({ type: "place", tasks })) ?? [];
+  }
+
+  /** False once a shared process has died, because nodes that run on their own cannot be made to misbehave. */
+  get isControllable(): boolean {
+    return this.#crowds.every(({ child }) => !child.hasExited);
+  }
+
+  /** Starts one more participant, who registers late. */
+  addParticipant(): void {
+    const { length } = this.participants;
+    const crowd = this.#crowds[length % this.#crowds.length];
+    const node = this.#makeParticipant(nameOf(length), crowd);
+    crowd?.add(node.name, node.dataDirectory);
+    this.participants.push(node);
+    node.start();
+  }
+
+  nameOf(id: NodeId): string {
+    return this.nodes.find((node) => node.id === id)?.name ?? `…${id.slice(-6)}`;
+  }
+
+  /** Passes on every node's notices until the returned function is called. */
+  subscribe(listener: DemoNetworkOptions["onNotice"]): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
   }
 
   async stop(): Promise<void> {
@@ -194,6 +249,10 @@ export class DemoNetwork {
   kill(): void {
     for (const node of this.nodes) node.kill();
     this.#evaluator?.kill();
+  }
+
+  async #askAll(request: CrowdRequest): Promise<void> {
+    await Promise.all(this.#crowds.map(async (crowd) => await crowd.ask(request)));
   }
 
   #makeNode(options: DemoNetworkOptions, name: string, args: () => readonly string[], crowd?: Crowd): NodeProcess {
@@ -210,6 +269,7 @@ export class DemoNetwork {
         if (node === this.sage && notice.type === "block-committed" && notice.term > (this.terms.at(-1)?.term ?? -1))
           this.terms.push({ term: notice.term, at: Date.now() });
         options.onNotice(node, notice);
+        for (const listener of this.#listeners) listener(node, notice);
       },
       onDied: (node, reason, startsAgain) => {
         if (reason !== KILLED) options.onDied(node, reason, startsAgain);

@@ -22,6 +22,8 @@ export interface NodeProcessOptions {
   readonly onDied: (node: NodeProcess, reason: string, startsAgain: boolean) => void;
 }
 
+/** The reason that `exited` gives when the demo has killed a node on purpose, which it may do any number of times. */
+export const KILLED = "killed by the demo";
 const RESTARTS_MAX = 10;
 
 export class NodeProcess {
@@ -100,7 +102,7 @@ export class NodeProcess {
       const startsAgain = this.id !== undefined && this.#restarts < RESTARTS_MAX;
       this.#options.onDied(this, reason, startsAgain);
       if (!startsAgain) return;
-      this.#restarts += 1;
+      if (reason !== KILLED) this.#restarts += 1;
       this.#child = this.#options.spawn(true);
       this.#api = this.#follow(this.#child);
     });

@@ -1,19 +1,24 @@
-/** `demo --once`: judges every solution, kills the leader meanwhile, and audits the archive. */
+/** `demo --once`: judges solutions, kills the leader meanwhile, makes a judge lie, and audits the archive. */
 import path from "node:path";
 import { formatMs } from "../../src/model/format.ts";
+import type { NodeId } from "../../src/model/index.ts";
 import type { Contest } from "../../src/packages/index.ts";
 import { checked } from "../support/api.ts";
 import { boardText } from "../support/board.ts";
 import { printJson, styled } from "../support/output.ts";
 import { audit, auditOutcome, saveArchive } from "./audit.ts";
 import { type Attempt, type AttemptResult, attemptsOf, runCampaign } from "./campaign.ts";
+import { deceive } from "./deception.ts";
+import { Examples, shortStory } from "./examples.ts";
 import { FailOver } from "./fail-over.ts";
 import type { Narrator } from "./narrator.ts";
 import type { DemoNetwork } from "./network.ts";
 import type { NodeProcess } from "./node-process.ts";
-import { compareBoards, describeUnexpected, resultLines, resultTable, summaryOf } from "./report.ts";
+import { compareBoards, describeOutcome, describeUnexpected, resultLines, resultTable, summaryOf } from "./report.ts";
 
 export interface OnceOptions {
+  readonly all?: true;
+  readonly contest?: string;
   readonly archive?: string;
   readonly json?: true;
   readonly verbose?: true;
@@ -24,6 +29,14 @@ export interface OnceOptions {
 /** There should be verdicts to lose. Beyond that, an early election costs no time, because compilers still load. */
 const VERDICTS_BEFORE_KILL = 2;
 
+/** The killed leader may need this long to be back in its cluster. */
+const CLUSTER_MS_MAX = 15_000;
+
+/** Whether only a few solutions are judged. */
+export function isShort({ all, contest, archive }: OnceOptions): boolean {
+  return all !== true && contest === undefined && archive === undefined;
+}
+
 /** Returns whether every check passed. */
 export async function runOnce(
   network: DemoNetwork,
@@ -31,8 +44,10 @@ export async function runOnce(
   contest: Contest,
   options: OnceOptions,
 ): Promise<boolean> {
-  narrator.waitFor("loading the compilers");
-  const { attempts, leftOut } = attemptsOf(contest, await network.languages());
+  const { attempts: all, leftOut } = attemptsOf(contest, await network.languages());
+  const attempts = isShort(options) ? shortStory(all) : all;
+  if (isShort(options))
+    narrator.say(`submitting ${attempts.length} of the ${all.length} solutions; --all submits every one`);
   for (const { submission, reason } of leftOut) {
     narrator.say(styled("yellow", `skipped ${submission}: ${reason}`));
     narrator.event("left-out", { submission, reason });
@@ -40,8 +55,10 @@ export async function runOnce(
   await Promise.all(network.participants.map(pressStart));
   const failOver = options.kill === false ? undefined : new FailOver(network, narrator);
   const results = await judgeAll(attempts, network, narrator, failOver, options);
-  narrator.waitFor("comparing the scoreboards");
+  narrator.waitFor("checking that nothing was lost");
   const survived = (await failOver?.finish()) ?? true;
+  const isLieCaught = !isShort(options) || (await showLie(network, narrator, attempts));
+  narrator.waitFor("comparing the scoreboards");
   const nodes = network.nodes.filter(({ isUp }) => isUp);
   const { equal, board, different } = await compareBoards(nodes);
   narrator.event("boards", { equal, different });
@@ -72,11 +89,30 @@ export async function runOnce(
   narrator.paragraph(text);
   narrator.event("audit", { ...report, passed });
   if (options.json === true) printJson(summary);
-  return isRight && equal && survived && passed;
+  return isRight && equal && survived && isLieCaught && passed;
+}
+
+/** Makes one judge accept a wrong solution. Returns false if it did so and the log does not show it as outvoted. */
+async function showLie(network: DemoNetwork, narrator: Narrator, attempts: readonly Attempt[]): Promise<boolean> {
+  const attempt = new Examples(attempts).wrong();
+  if (attempt === undefined || narrator.counts().clusters < 2) {
+    narrator.say("no judge lies: that needs at least two clusters");
+    return true;
+  }
+  narrator.waitFor("making a judge lie");
+  const onLying = ([liar]: readonly NodeId[]): void => {
+    const lie = `lies, and signs AC for ${attempt.label} ${attempt.path}`;
+    if (liar !== undefined) narrator.say(styled(["yellow", "bold"], `${network.nameOf(liar)} ${lie}`));
+  };
+  const outcome = await deceive(network, { by: "judge", attempt, onLying, waitMs: CLUSTER_MS_MAX });
+  narrator.say(outcome.type === "unavailable" ? "no judge lied: no cluster was complete" : describeOutcome(outcome));
+  narrator.event("lie", { outcome });
+  if (outcome.type === "outvoted") return attempt.expectation.verdicts.includes(outcome.verdict);
+  return outcome.type === "unavailable";
 }
 
 /** With individual windows, a participant can submit only after pressing Start. */
-async function pressStart(node: NodeProcess): Promise<void> {
+export async function pressStart(node: NodeProcess): Promise<void> {
   const reply = await node.request({ type: "status" }).catch(() => undefined);
   if (reply?.status.window?.mayStart === true) checked(await node.request({ type: "start-window" }));
 }
@@ -95,9 +131,10 @@ async function judgeAll(
   let done = 0;
   const showProgress = (): void => {
     const [oldest] = judging;
-    if (oldest === undefined) narrator.waitFor("loading the compilers (up to a minute the first time)");
-    else narrator.waitFor("judging", `${oldest.label} ${oldest.path}`);
+    if (oldest === undefined) narrator.waitFor(() => network.loading());
+    else narrator.waitFor(`judging ${done + 1} of ${attempts.length}: ${oldest.label} ${oldest.path}`);
   };
+  showProgress();
   const onResult = (result: AttemptResult): void => {
     const { attempt, verdict, asExpected, tookMs, by, voters, remark } = result;
     done += 1;

@@ -1,8 +1,8 @@
 /** The demo's page. It shows startup progress, and then the contest as the first participant sees it. */
-import type { RemoteService } from "../../src/api/client/index.ts";
 import { type PageServer, StartingBackend } from "../../src/servers/page/index.ts";
 import { startPage } from "../../src/host/page.ts";
 import { version } from "../../src/host/version.ts";
+import type { DemoBackend } from "./backend.ts";
 import type { AnyNotice } from "./node-process.ts";
 
 export interface DemoPageOptions {
@@ -18,7 +18,7 @@ export class DemoPage {
   readonly #starting: StartingBackend;
   readonly #total: number;
   readonly #seen = new Set<string>();
-  #remote: RemoteService | undefined;
+  #backend: DemoBackend | undefined;
 
   constructor(server: PageServer, starting: StartingBackend, participants: number) {
     this.server = server;
@@ -36,24 +36,30 @@ export class DemoPage {
   }
 
   onNotice(notice: AnyNotice): void {
-    if (this.#remote !== undefined) return;
+    if (this.#backend !== undefined) return;
     if (notice.type === "admitted") this.#report(`${notice.displayName} is registered`);
     if (notice.type === "roster") this.#report("the list of participants is signed");
     if (notice.type === "leader-elected" && notice.scope === "central") this.#report("a leader is elected");
   }
 
+  get isOpen(): boolean {
+    return this.#backend?.isOpen === true;
+  }
+
+  get isElsewhere(): boolean {
+    return this.#backend?.isElsewhere === true;
+  }
+
   /** The network is up. */
-  async show(dataDirectory: string): Promise<void> {
-    // This imports most of a node's modules, so it is loaded only after the page is up.
-    const { RemoteService } = await import("../../src/api/client/index.ts");
-    this.#remote = new RemoteService({ dataDirectory, version: version() });
-    this.server.setBackend(this.#remote);
+  show(backend: DemoBackend): void {
+    this.#backend = backend;
+    this.server.setBackend(backend);
   }
 
   /** Open pages show `failure` as the reason why there is no contest. */
   async stop(failure?: unknown): Promise<void> {
     await this.server.close(failure);
-    this.#remote?.close();
+    await this.#backend?.close();
   }
 
   /** Every node reports the same events, so duplicates are dropped. */

@@ -1,5 +1,6 @@
 /** The results of `demo --once`: the table, the comparison of all nodes' scoreboards, and the summary line. */
 import { formatMs } from "../../src/model/format.ts";
+import type { ControlOutcome } from "../../src/api/operations/demo.ts";
 import type { Board } from "../../src/contest/index.ts";
 import type { NoticeNames } from "../support/notices.ts";
 import { fitted, printable, styled, table, verdictText, widthOf } from "../support/output.ts";
@@ -25,6 +26,32 @@ export function describeUnexpected({ attempt, verdict, remark }: AttemptResult):
   const found = `${attempt.label} ${attempt.path} got ${verdict ?? "no verdict"}`;
   const cause = remark === "" ? "" : ` (${remark})`;
   return `${styled(["red", "bold"], "not as expected:")} ${found}, and should get ${attempt.expectation.verdicts.join(" or ")}${cause}`;
+}
+
+const list = (names: readonly string[]): string => new Intl.ListFormat("en").format(names);
+const good = (text: string): string => styled(["green", "bold"], text);
+
+export function describeOutcome(outcome: ControlOutcome): string {
+  switch (outcome.type) {
+    case "judged":
+      return good(`${list(outcome.judges)} judged the example: ${outcome.verdict}`);
+    case "elected":
+      return good(`${outcome.leader} was elected in ${formatMs(outcome.electionMs)}`);
+    case "outvoted":
+      return good(`${list(outcome.liars)} was outvoted: ${list(outcome.judges)} signed ${outcome.verdict}`);
+    case "corrected":
+      return good(`${list(outcome.judges)} corrected the false AC of ${list(outcome.liars)} to ${outcome.verdict}`);
+    case "split":
+      return outcome.submission === null
+        ? "the network was healed before the next verdict"
+        : good(`the others keep judging without ${list(outcome.cutOff)}`);
+    case "healed":
+      return good(`healed: all ${outcome.machines} machines have the same ${outcome.blocks} blocks`);
+    case "unavailable":
+      return styled("yellow", "nothing was done: there are no suitable machines or solutions right now");
+    case "timeout":
+      return styled(["red", "bold"], "the log did not show the outcome in time");
+  }
 }
 
 /** With the time, the count and the verdict, they fill 80 columns. */

@@ -21,11 +21,13 @@ import { Narrator, namesOf } from "./narrator.ts";
 import { DemoNetwork } from "./network.ts";
 import type { NodeProcess } from "./node-process.ts";
 import type { DemoPage } from "./page.ts";
-import { type OnceOptions, runOnce } from "./once.ts";
+import { attemptsOf } from "./campaign.ts";
+import { Examples, shortStory } from "./examples.ts";
+import { CORES_FOR_ALL_AT_ONCE, LiveDemo } from "./live.ts";
+import { isShort, type OnceOptions, pressStart, runOnce } from "./once.ts";
 
 export interface DemoOptions extends OnceOptions {
   readonly nodes: number;
-  readonly contest?: string;
   readonly once?: true;
   readonly sessionLength: number;
   readonly clusterSize?: number;
@@ -43,8 +45,8 @@ export interface DemoStage {
 }
 
 const CLUSTER_SIZE_DEFAULT = 3;
-/** With fewer cores, preparing clang would hold up the start of the network. */
-const CORES_FOR_ALL_AT_ONCE = 4;
+/** While the participants submit, a scoreboard after every verdict would bury the events. */
+const BOARD_DELAY_MS = { quiet: 1_000, busy: 30_000 };
 const READY_MS_MAX = 120_000;
 
 /** Exits the process when the demo ends. @throws if the contest is invalid or the network does not start */
@@ -94,7 +96,7 @@ export async function runDemo({ directory, page, interrupted }: DemoStage, optio
       narrator.onNotice(node, notice);
       page?.onNotice(notice);
       if (notice.type === "board-changed" && options.once !== true)
-        boardPrinter.changed(() => node.request({ type: "board" }));
+        boardPrinter.changed(() => network.sage.request({ type: "board" }), page?.isOpen === true);
     },
     onDied: (node, reason, startsAgain) => {
       const after = startsAgain ? "; restarting it" : "";
@@ -148,7 +150,7 @@ function printContest(narrator: Narrator, contest: Contest, { nodes, once, verbo
   for (const warning of contest.warnings) narrator.plain(styled("yellow", `  note: ${formatWarning(warning)}`));
   narrator.plain("");
   narrator.say(`starting a peer-to-peer network of 1 organizer and ${nodes} participants`);
-  narrator.waitFor("starting the nodes");
+  narrator.waitFor("building the program");
   narrator.event("contest", {
     name: contest.name,
     problems: contest.problems.map(({ id, label, name }) => ({ id, label, name })),
@@ -163,15 +165,17 @@ async function present(
   page: DemoPage | undefined,
 ): Promise<undefined> {
   const startedMs = performance.now();
-  const warm = (languages: readonly string[]): void => {
-    network.warm(languages);
-    if (options.sandbox !== "fake") narrator.detail("loading compilers (up to a minute the first time) …");
-  };
-  // A campaign waits longest for the compilers, whereas someone who watches the page waits for the network.
-  const needed = options.once === true ? languagesOf(contest) : [];
+  const { attempts } = attemptsOf(contest, LANGUAGES);
+  const examples = new Examples(attempts);
+  const submitted = isShort(options) ? shortStory(attempts) : attempts;
+  const needed = [
+    ...new Set(options.once === true ? submitted.map(({ language }) => language) : [examples.language ?? []].flat()),
+  ];
   const isCrowded = availableParallelism() < CORES_FOR_ALL_AT_ONCE;
   const later: readonly string[] = isCrowded ? needed.filter((each) => each === "c" || each === "cpp") : [];
-  if (options.once === true) warm(needed.filter((each) => !later.includes(each)));
+  network.warm(needed.filter((each) => !later.includes(each)));
+  const up = (): number => network.nodes.filter(({ id }) => id !== undefined).length;
+  narrator.waitFor(() => `starting the nodes: ${up()} of ${network.nodes.length} are up`);
   await network.ready();
   narrator.waitFor("electing leaders");
   const { central, clusters } = await leadersElected(network);
@@ -182,19 +186,29 @@ async function present(
   const formed = clusters === 0 ? "" : `formed ${counted(clusters, "cluster")} and `;
   narrator.say(`${styled(["bold", "green"], "ready")}: they ${formed}elected ${leader} central leader`);
   narrator.event("ready", { readyMs });
-  const [first] = network.participants;
-  if (first !== undefined) await page?.show(first.dataDirectory);
   if (options.once === true) {
     if (!(await runOnce(network, narrator, contest, options))) process.exitCode = EXIT_NOT_ACCEPTED;
     return undefined;
   }
-  warm(LANGUAGES);
-  printSubmitCommand(network, narrator, contest);
-  return await new Promise<never>(() => {});
-}
-
-function languagesOf({ problems }: Contest): readonly string[] {
-  return [...new Set(problems.flatMap((each) => each.package.submissions.flatMap(({ language }) => language ?? [])))];
+  const live = new LiveDemo(network, narrator, examples);
+  if (contest.settings.late) live.replaceExcluded();
+  await Promise.all(network.participants.slice(1).map(pressStart));
+  // A script gets only the submissions that it makes itself, until it opens the page.
+  if (options.json !== true && examples.language !== undefined) {
+    narrator.waitFor(() => network.loading());
+    await network.warmed(examples.language);
+    narrator.waitFor("judging the first submissions");
+    await live.open();
+    narrator.waitFor(undefined);
+  }
+  if (options.json === true || page === undefined) network.warm(LANGUAGES);
+  page?.show(new (await import("./backend.ts")).DemoBackend(network, live.controls));
+  printSubmitCommand(network, narrator, contest, examples);
+  if (page === undefined) return await new Promise<never>(() => {});
+  narrator.plain(`The others submit while this page is open: ${styled("bold", page.server.addressWithToken)}\n`);
+  if (options.open && options.json !== true)
+    await (await import("../../src/host/page.ts")).showPage(page.server, network.directory);
+  return await live.keepSubmitting(page);
 }
 
 /** Waits until every node knows its leaders, and so can take submissions. Returns what the last one saw. */
@@ -224,12 +238,12 @@ async function leadersElected(network: DemoNetwork): Promise<Pick<Status, "centr
   return seen;
 }
 
-function printSubmitCommand(network: DemoNetwork, narrator: Narrator, contest: Contest): void {
+function printSubmitCommand(network: DemoNetwork, narrator: Narrator, contest: Contest, examples: Examples): void {
   const [node] = network.participants;
   const [problem] = contest.problems;
   if (node === undefined || problem === undefined) return;
-  const example = problem.package.submissions.find(({ expectation }) => expectation?.verdicts.includes("AC") === true)
-    ?.files[0];
+  const accepted = problem.package.submissions.filter(({ expectation }) => expectation?.verdicts.includes("AC"));
+  const example = (accepted.find(({ language }) => language === examples.language) ?? accepted[0])?.files[0];
   const file =
     example === undefined ? "FILE" : path.relative(process.cwd(), path.join(problem.package.directory, example));
   const words = ["submit", file, "--problem", problem.label, "--watch", "--data-dir", node.dataDirectory];
@@ -238,7 +252,7 @@ function printSubmitCommand(network: DemoNetwork, narrator: Narrator, contest: C
   narrator.paragraph(
     `The participants' data directories are in the same folder: ${network.participants.map(({ name }) => name.toLowerCase()).join(", ")}. Ctrl-C ends the demo.`,
   );
-  narrator.plain("With --once, it submits every solution and kills the leader meanwhile.\n");
+  narrator.plain("With --once, it kills a leader and makes a judge lie without the page.\n");
   narrator.event("submit-command", { command });
 }
 
@@ -252,15 +266,18 @@ class BoardPrinter {
     this.#narrator = narrator;
   }
 
-  changed(fetch: () => Promise<ReplyOf<"board">>): void {
+  changed(fetch: () => Promise<ReplyOf<"board">>, isBusy: boolean): void {
     if (this.#timer !== undefined) return;
-    this.#timer = setTimeout(() => {
-      this.#timer = undefined;
-      void fetch().then(
-        (reply) => this.#show(reply.board),
-        () => undefined,
-      );
-    }, 1_000);
+    this.#timer = setTimeout(
+      () => {
+        this.#timer = undefined;
+        void fetch().then(
+          (reply) => this.#show(reply.board),
+          () => undefined,
+        );
+      },
+      isBusy ? BOARD_DELAY_MS.busy : BOARD_DELAY_MS.quiet,
+    );
     this.#timer.unref();
   }
 

@@ -1,16 +1,18 @@
-/** Says on standard error what the demo is waiting for: in one live line on a terminal, and now and then elsewhere. */
-import { columns, fitted, isTerminal, printNote, Progress, styled } from "../support/output.ts";
+/** Says what the demo is waiting for: in one live line on a terminal, and elsewhere when it changes. */
+import { columns, fitted, isTerminal, printable, printNote, Progress, styled } from "../support/output.ts";
 
 const REDRAW_MS = 200;
-/** Without a terminal, the silence before an activity is first named, and before it is named again. */
-const SILENCE_MS = { first: 2_000, again: 5_000 };
+/** Without a terminal, an activity is named only after this much silence. */
+const SILENCE_MS = 2_000;
+
+/** A function is asked again at each redraw. */
+export type Activity = string | (() => string);
 
 export class StatusLine {
   readonly #time: () => string;
   readonly #progress = new Progress();
   #timer: NodeJS.Timeout | undefined;
-  #activity: string | undefined;
-  #detail = "";
+  #activity: Activity | undefined;
   #named: string | undefined;
   #printedMs = Date.now();
 
@@ -19,9 +21,8 @@ export class StatusLine {
   }
 
   /** `undefined` removes the line. */
-  set(activity: string | undefined, detail = ""): void {
+  set(activity: Activity | undefined): void {
     this.#activity = activity;
-    this.#detail = detail;
     if (activity === undefined) {
       clearInterval(this.#timer);
       this.#timer = undefined;
@@ -38,13 +39,12 @@ export class StatusLine {
   #draw(): void {
     // In `demo | tee`, another process writes to the terminal, and would do so in the middle of a live line.
     const isLive = isTerminal("stdout") && isTerminal("stderr");
-    const silenceMs = this.#named === this.#activity ? SILENCE_MS.again : SILENCE_MS.first;
-    if (!isLive && Date.now() - this.#printedMs < silenceMs) return;
-    const text = `${this.#time()} ${this.#activity} ${this.#detail}`.trimEnd();
-    const line = styled("dim", fitted(`${text} …`, (columns() || 80) - 1));
+    const activity = typeof this.#activity === "function" ? this.#activity() : (this.#activity ?? "");
+    if (!isLive && (activity === this.#named || Date.now() - this.#printedMs < SILENCE_MS)) return;
+    const line = styled("dim", fitted(`${this.#time()} ${printable(activity)} …`, (columns() || 80) - 1));
     if (isLive) this.#progress.show(line);
     else printNote(`${line}\n`);
-    this.#named = this.#activity;
+    this.#named = activity;
     this.#printedMs = Date.now();
   }
 }

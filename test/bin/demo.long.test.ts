@@ -158,15 +158,15 @@ test("demo --once: a submission that is not as its folder says: exit code 3, the
 });
 
 test("demo --once: the output tells the story in two screens of 80 columns, and names what was not as expected", async () => {
-  const { stdout } = await start(["demo", "--once", "--sandbox", "fake", "--concurrency", "9"]).ended;
+  const { stdout } = await start(["demo", "--once", "--all", "--sandbox", "fake", "--concurrency", "9"]).ended;
   assert.deepEqual(
     stdout.split("\n").filter((line) => line.length > 80),
     [],
   );
   // The fake sandbox rejects all of the demo's solutions.
   assert.match(stdout, /not as expected: A accepted\/count\.cpp got WA, and should get AC/);
-  assert.match(stdout, /^\d+ of 27 verdicts as expected$/m);
+  assert.match(stdout, /^\d+ of 30 verdicts as expected$/m);
   assert.match(stdout, /killed the central leader, .* was elected in .*; nothing was lost .*\nthe archive is valid/s);
-  const story = stdout.replace(/^not as expected:.*?(?=^\d+ of 27)/ms, "");
-  assert.ok(story.split("\n").length <= 56, story);
+  const story = stdout.replace(/^not as expected:.*?(?=^\d+ of 30)/ms, "");
+  assert.ok(story.split("\n").length <= 59, story);
 });

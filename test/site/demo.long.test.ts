@@ -88,7 +88,7 @@ for (const { name, skip, start: startDriver } of browsers)
     await driver.evaluate(`void document.querySelector('nav a[href$="/submissions"]').click()`);
     await until(
       "all are judged",
-      `document.querySelectorAll(".row-link").length === 27 && !document.querySelector("main .tone-pending")`,
+      `document.querySelectorAll(".row-link").length === 30 && !document.querySelector("main .tone-pending")`,
     );
     await driver.evaluate(`void (indexedDB.open("dikast-practice/${String(contest)}").onsuccess = ({ target }) =>
       (target.result.transaction("texts").objectStore("texts").getAll().onsuccess = (read) =>
@@ -101,5 +101,5 @@ for (const { name, skip, start: startDriver } of browsers)
         : `${problem}/${file}: ${results[index]?.verdict} ${results[index]?.compileLog}`,
     );
     assert.deepEqual(unexpected, []);
-    assert.equal(results.length, 27);
+    assert.equal(results.length, 30);
   });

@@ -1,0 +1,2 @@
+// The last parenthesis is missing.
+console.log("split";
