@@ -47,6 +47,7 @@ async function writeTerm(root: string, length: number): Promise<void> {
       startsAt: week,
       endsAt: week,
       hasPoints: true,
+      weight: 1,
       problems: PROBLEMS,
       teams,
       marks,

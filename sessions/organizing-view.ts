@@ -98,7 +98,7 @@ function adminCommandView(ledger: Ledger, { id, by, at, action }: LoggedAdminCom
     text: "reason" in action ? action.reason : "text" in action ? action.text : "",
     byMs: action.type === "extend" ? action.byMs : action.type === "extra-time" ? action.extraMs : null,
     flag:
-      (action.type === "disqualify" && action.out) ||
+      ("out" in action && action.out) ||
       (action.type === "answer" && action.toAll) ||
       (action.type === "judge" && action.trusted),
   };

@@ -42,6 +42,7 @@ export function statusOf(m: Machine): Status {
   const own = live && ownTimeline(live.ledger.administration.timeline, m.self);
   const upgrade = upgradeStatus(m);
   const window = windowView(m);
+  const withdrawn = live?.ledger.standings.rules.withdrawn;
   return {
     node: m.self,
     role: m.config.role,
@@ -57,6 +58,8 @@ export function statusOf(m: Machine): Status {
     final: (live?.ledger.administration.finalized ?? null) !== null,
     registered: live?.ledger.maps.members.size ?? m.registered,
     ...((live?.ledger.maps.guests.size ?? 0) === 0 ? {} : { guests: live?.ledger.maps.guests.size ?? 0 }),
+    ...(m.manifest?.registration.exam === true && { isExam: true as const }),
+    ...(withdrawn && { withdrawn }),
     ...(secrecy === undefined ? {} : { secrecy }),
     session: view?.session ?? null,
     sessionEndsAt: live === null || view === undefined ? null : sessionStart(live.basis, view.session + 1),

@@ -44,6 +44,9 @@ export interface Status {
   readonly registered: number;
   /** The number of participants in browsers. Absent if there are none or it is not known yet. */
   readonly guests?: number;
+  readonly isExam?: true;
+  /** The ids of the problems that no longer count. */
+  readonly withdrawn?: readonly string[];
   /** Absent if the contest keeps nothing secret. */
   readonly secrecy?: SecrecyStatus;
   readonly session: number | null;
@@ -112,6 +115,8 @@ export interface SubmissionView {
   readonly settledAt: Instant | null;
   /** True if it was received after the end. It is judged but not scored. */
   readonly practice: boolean;
+  /** Present if it is practice, but the deadline has been extended since. It then counts in the grades. */
+  readonly isPunctual?: true;
   /** Present if this machine judged it alone, after the contest. It is not in the log and has no certificate. */
   readonly local?: true;
   /** True while it is being rejudged or retried. An existing verdict stands meanwhile. */

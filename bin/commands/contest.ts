@@ -10,6 +10,7 @@ import { registerReplace } from "./contest/replace.ts";
 import { registerStored } from "./contest/stored.ts";
 import { defineStart } from "./open.ts";
 import { registerKeys } from "./contest/secrecy.ts";
+import { registerWeights } from "./contest/weights.ts";
 
 export function registerContest(program: Command): void {
   const contest = program.command("contest").description("create, check and pack a contest, or manage the running one");
@@ -25,6 +26,7 @@ export function registerContest(program: Command): void {
   defineStart(contest.command("start"));
   registerAdministration(contest);
   registerReplace(contest);
+  registerWeights(contest);
   registerKeys(contest);
   contest.addHelpText(
     "after",

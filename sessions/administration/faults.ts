@@ -73,6 +73,7 @@ const SENTENCES: Readonly<Record<AdministrationFailure, string>> = {
   "started-already": "you have already started",
   "no-start": "this team has not pressed Start, so there is no window to restart",
   "no-restarts": "this contest was created by a version of dikast that cannot restart windows; give extra time instead",
+  "no-withdrawals": "a contest of dikast 0.5.0 or earlier cannot withdraw a problem; give it the weight 0 instead",
   "start-paused": "the contest is paused; start when it resumes",
   "too-many": "too many requests are waiting; try again later",
 };

@@ -17,6 +17,7 @@ import { provenTime } from "./attesting.ts";
 import { currentTests } from "./details.ts";
 import { isClosed } from "../administration/windows.ts";
 import { withOverride } from "../../src/contest/index.ts";
+import { hasBecomePunctual } from "../../src/ledger/grading.ts";
 
 export function submissionView(m: Machine, id: Hash): SubmissionView | undefined {
   const logged = m.live?.ledger.submissions.get(id);
@@ -31,6 +32,7 @@ export function submissionView(m: Machine, id: Hash): SubmissionView | undefined
     const view = {
       ...viewOfLogged(readable, item, detail),
       ...waits,
+      ...(m.live !== null && hasBecomePunctual(m.live.ledger, logged) && { isPunctual: true as const }),
       ...(claimedAt === undefined ? {} : { claimedAt }),
     };
     const { groupScoresMicros: _groups, testValues: _values, ...withoutGroups } = view;

@@ -210,6 +210,7 @@ function* brokenSubmissions(seen: Sightings, ledger: Ledger, isInResults: IsBind
 function subjectOf(action: Action): string | undefined {
   if (action.type === "freeze" || action.type === "unfreeze") return "freeze";
   if (action.type === "override") return `override/${action.submission}`;
+  if (action.type === "withdraw") return `withdraw/${action.problem}`;
   if (action.type === "replace") return `tests/${action.problem}`;
   const isAboutNode = action.type === "disqualify" || action.type === "extra-time" || action.type === "judge";
   return isAboutNode ? `${action.type}/${action.node}` : undefined;
@@ -243,6 +244,8 @@ function isInForce({ id, at, action }: LoggedAdminCommand, ledger: Ledger): bool
     }
     case "extra-time":
       return administration.timeline.extraMs?.[action.node] === action.extraMs;
+    case "withdraw":
+      return ledger.standings.rules.withdrawn?.includes(action.problem) === action.out;
     case "restart-window":
       return administration.timeline.restarts?.[action.node]?.some((restartedAt) => restartedAt <= at) === true;
     case "disqualify":

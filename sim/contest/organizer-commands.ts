@@ -160,6 +160,13 @@ export const COMMANDS: Readonly<Record<OrganizerStep, Chooser>> = {
       extraMs: random.between(1000, 10_000),
       reason,
     })),
+  withdraw: ({ ledger: { standings }, random }) =>
+    withAny(random, standings.rules.problems, ({ id }) => ({
+      type: "withdraw",
+      problem: id,
+      out: standings.rules.withdrawn?.includes(id) !== true,
+      reason,
+    })),
   "restart-window": ({ ledger, random }) =>
     withAny(random, Object.keys(ledger.administration.timeline.starts ?? {}) as NodeId[], (node) => ({
       type: "restart-window",

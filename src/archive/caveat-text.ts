@@ -22,6 +22,8 @@ export function caveatText(
       return `a rejudging of ${counted(caveat.count, "submission")} has not been applied`;
     case "replaced-tests":
       return `${counted(caveat.count, "verdict")} of problem ${label(caveat.problem)} came from tests that were replaced`;
+    case "stale-late-work":
+      return `${counted(caveat.count, "late submission")} to problem ${label(caveat.problem)} cannot be judged on the current tests; give a mark instead`;
     case "final-tests":
       return `the final tests of problem ${label(caveat.problem)} have not finished`;
   }

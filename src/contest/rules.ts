@@ -21,6 +21,8 @@ export interface ScoringRules extends Timeline {
   /** Decides between teams with equal points, or with equal problems and penalty. */
   readonly tieBreak?: Measure | undefined;
   readonly problems: readonly ScoredProblem[];
+  /** The ids of the problems that no longer count. */
+  readonly withdrawn?: readonly string[];
 }
 
 export interface ScoredProblem {

@@ -1,6 +1,6 @@
 /** A team's own time: an individual window that opens when the team presses Start, and extra time. */
 import type { Instant, NodeId } from "../model/index.ts";
-import type { JudgedSubmission } from "./rules.ts";
+import type { JudgedSubmission, ScoringRules } from "./rules.ts";
 import { elapsedMs, isOver, type Timeline } from "./timeline.ts";
 
 /**
@@ -51,7 +51,11 @@ export function isOverFor(timeline: Timeline, team: NodeId, at: number): boolean
  * Whether a submission that is not practice is scored. After a restart all of them are, because the extra time that
  * an earlier window had may have been taken back for the new one.
  */
-export function isScored(timeline: Timeline, { submitter, at, afterEnd }: JudgedSubmission): boolean {
+export function isScored(
+  timeline: Timeline & Pick<ScoringRules, "withdrawn">,
+  { submitter, problem, at, afterEnd }: JudgedSubmission,
+): boolean {
+  if (timeline.withdrawn?.includes(problem) === true) return false;
   return afterEnd === true || timeline.restarts?.[submitter] !== undefined || !isOverFor(timeline, submitter, at);
 }
 

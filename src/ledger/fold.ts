@@ -52,6 +52,7 @@ import { recordSolves } from "./secrecy/solvers.ts";
 import { problemOf } from "./secrecy/tests.ts";
 import { fitsProblem } from "./disputes/finding.ts";
 import { hasAllowedProfile } from "./profiles.ts";
+import { revisionFor } from "./secrecy/tests.ts";
 
 /**
  * Folds one committed block. `verifier` checks its signatures; blocks from this node's own store were checked before.
@@ -199,7 +200,7 @@ function applyAssignment(
   const isKnown = entry.cluster === TRUSTED || ledger.scheduler.clusters[entry.cluster] !== undefined;
   if (!isKnown) return voided("assignment", "unknown-cluster");
   if (ledger.scheduler.drawn.index === block.index) return voided("assignment", "clusters-changed");
-  const current = ledger.administration.revisions.get(submission.problem)?.length ?? 0;
+  const current = revisionFor(ledger, submission, block.at);
   const revision = submission.verdict === null ? Math.min(current, submission.revision ?? current) : current;
   if (entry.cluster === TRUSTED) {
     const { session } = entry;

@@ -36,6 +36,8 @@ export function attemptsOf(ledger: Ledger): readonly Attempt[] {
     );
   const clock = clockAt(Number.POSITIVE_INFINITY);
   const dismissed = new Set(commands.flatMap(({ action }) => (action.type === "dismiss" ? action.submission : [])));
+  const isWithdrawn = new Map<string, boolean>();
+  for (const { action } of commands) if (action.type === "withdraw") isWithdrawn.set(action.problem, action.out);
   const counts = ({ submitter, at, loggedAt, practice }: LedgerSubmission, start: number | undefined): boolean => {
     // A team that never opened its window can still practice after the end.
     if (practice && manifest.windowMs !== undefined && at < (start ?? Number.POSITIVE_INFINITY)) return false;
@@ -55,7 +57,7 @@ export function attemptsOf(ledger: Ledger): readonly Attempt[] {
     .flatMap((submission) => {
       const { id, submitter: team, problem, at } = submission;
       const start = timeline.laterStarts?.[team]?.findLast((time) => time <= at) ?? timeline.starts?.[team];
-      if (dismissed.has(id) || !counts(submission, start)) return [];
+      if (dismissed.has(id) || isWithdrawn.get(problem) === true || !counts(submission, start)) return [];
       const minute = Math.max(0, Math.floor(clock.elapsedMs(at, start) / 60_000));
       return [{ team, problem, at, minute, ...resultOf(ledger, submission, rulingOn(submission, commands)) }];
     });

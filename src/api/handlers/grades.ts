@@ -1,6 +1,6 @@
 /** The grades of a live contest. */
 import { logOf } from "../../../sessions/index.ts";
-import { type Board, boardOf, endOf, newStandings, ownTimeline, record } from "../../contest/index.ts";
+import { type Board, endOf, type JudgedSubmission, ownTimeline } from "../../contest/index.ts";
 import type { Ledger } from "../../ledger/state.ts";
 import { judged, type LedgerSubmission } from "../../ledger/submission.ts";
 import type { Hash, NodeId } from "../../model/index.ts";
@@ -15,9 +15,10 @@ import {
   type Entrant,
   mergedBy,
   pointsFrom,
-  totalOf,
+  isDue,
+  weightedTotal,
 } from "../../contest/grades/index.ts";
-import { resultsIn } from "../../ledger/grading.ts";
+import { boardFrom, isOnTime, resultsIn } from "../../ledger/grading.ts";
 import type { SavedGrades } from "../../node/classes/index.ts";
 import { RETIRED, type TeamRecord } from "../../node/roster/index.ts";
 import type { OwnGrade } from "../views/index.ts";
@@ -42,7 +43,12 @@ export async function resultsAt(node: ServiceNode): Promise<ContestResults | nul
   const ledger = logOf(node.state)?.ledger;
   if (ledger === undefined) return null;
   const classList = new Map(teams.flatMap(({ name, listed }) => (listed == null ? [] : [[name, listed] as const])));
-  return { ...resultsIn(ledger, entrantsOf(teams)), classList, marks: marksAt(node) };
+  return {
+    ...resultsIn(ledger, entrantsOf(teams)),
+    classList,
+    marks: marksAt(node),
+    now: (node.stateNow?.() ?? node.state).now,
+  };
 }
 
 /** @throws ApiError if a part of the log is missing */
@@ -53,7 +59,14 @@ export async function gradesAt(node: ServiceNode): Promise<SavedGrades> {
   if (results === null || ledger === undefined) {
     const entrants = entrantsOf(await node.organizing.roster.teams());
     const teams = Array.from(entrants, ([team, entrant]) => ({ ...entrant, ...emptyGrade(team, 0) }));
-    const unstarted = { startsAt: null, endsAt: null, hasPoints: false, problems: [], warnings: [] };
+    const unstarted = {
+      startsAt: null,
+      endsAt: null,
+      hasPoints: false,
+      weight: marks.weight ?? 1,
+      problems: [],
+      warnings: [],
+    };
     return { ...unstarted, contest: node.contest, name: node.manifest()?.name ?? "", teams, marks };
   }
   const warnings: string[] = [];
@@ -78,16 +91,20 @@ export async function ownGrade(node: ServiceNode, team: NodeId): Promise<OwnGrad
 }
 
 /** Null if the team did not take part. */
-export function pointsIn({ teams, problems }: SavedGrades, team: NodeId): Omit<OwnGrade, "dueAt"> | null {
+export function pointsIn({ teams, problems, weight = 1 }: SavedGrades, team: NodeId): Omit<OwnGrade, "dueAt"> | null {
   const person = teams.find((each) => each.team === team)?.person;
   const own = teams.filter((each) => each.team === team || (person !== undefined && each.person === person));
   const [grade] = mergedBy(own, () => "");
   if (grade === undefined) return null;
-  const { micros, possibleMicros, ...flags } = totalOf(
-    grade.cells,
-    problems.map(({ maxMicros }) => maxMicros),
-  );
-  return { points: pointsFrom(micros), possible: possibleMicros && pointsFrom(possibleMicros), ...flags };
+  const { micros, possibleMicros, open, ...flags } = weightedTotal(grade, problems);
+  return {
+    points: pointsFrom(micros),
+    possible: possibleMicros && pointsFrom(possibleMicros),
+    ...flags,
+    ...(weight !== 1 && { weight }),
+    ...(open === "pending" && { isPending: true }),
+    ...(!isDue(grade, Date.now()) && { isNotDue: true }),
+  };
 }
 
 type LocalResults = ReadonlyMap<Hash, Awaited<ReturnType<typeof judgeHere>>>;
@@ -100,8 +117,9 @@ export async function judgeWaiting(node: ServiceNode, signal: AbortSignal): Prom
   const results = new Map<Hash, Awaited<ReturnType<typeof judgeHere>>>();
   for (const { id } of loggedSubmissions(node).filter(isWaiting)) {
     // The judges work through the same queue meanwhile.
-    const current = logOf(node.state)?.ledger.submissions.get(id);
-    if (current === undefined || !isWaiting(current)) continue;
+    const ledger = logOf(node.state)?.ledger;
+    const current = ledger?.submissions.get(id);
+    if (ledger === undefined || current === undefined || !isWaiting(current) || !isOnTime(ledger, current)) continue;
     const result = await judgeHere(node, id, signal).catch(unlessMissing);
     if (result !== undefined && result.verdict !== "JE") results.set(id, result);
   }
@@ -110,26 +128,26 @@ export async function judgeWaiting(node: ServiceNode, signal: AbortSignal): Prom
 
 /** `ledger` must be the one that this node can read. `left` counts the submissions that still have no result. */
 export function boardWith(ledger: Ledger, results: LocalResults): { readonly board: Board; readonly left: number } {
-  const standings = { ...newStandings(ledger.standings.rules, []), teams: ledger.standings.teams };
+  const counted: JudgedSubmission[] = [];
   let left = 0;
   for (const submission of ledger.submissions.values()) {
-    if (submission.practice || submission.dismissed) continue;
+    if (!isOnTime(ledger, submission) || submission.dismissed) continue;
     const entry = judged(submission);
     const result = submission.verdict === null ? results.get(submission.id) : undefined;
     if (result === undefined) {
       if (isWaiting(submission)) left += 1;
-      record(standings, entry);
+      counted.push(entry);
     } else {
       // A running time only breaks ties in the ranking, which the grades do not have.
       const { verdict, scoreMicros, groupScoresMicros = [], testValues } = result;
-      record(standings, { ...entry, verdict, scoreMicros, groupScoresMicros, ...(testValues && { testValues }) });
+      counted.push({ ...entry, verdict, scoreMicros, groupScoresMicros, ...(testValues && { testValues }) });
     }
   }
-  return { board: boardOf(standings, null), left };
+  return { board: boardFrom(ledger, counted), left };
 }
 
-function isWaiting({ verdict, phase, practice }: LedgerSubmission): boolean {
-  return verdict === null && phase !== "dead-letter" && !practice;
+function isWaiting({ verdict, phase }: LedgerSubmission): boolean {
+  return verdict === null && phase !== "dead-letter";
 }
 
 /** The source of a new submission takes a moment to reach this machine. */

@@ -7,6 +7,8 @@ import type { ServiceNode } from "./node-info.ts";
 
 const PREFIX = "mark/";
 const LATE_KEY = "late-work";
+/** Followed by a problem's id, or by nothing for the whole contest. */
+const WEIGHT_PREFIX = "weight/";
 
 export function marksAt({ organizing: { desk } }: ServiceNode): Marks {
   const decisions = desk
@@ -14,7 +16,23 @@ export function marksAt({ organizing: { desk } }: ServiceNode): Marks {
     .filter(({ key, value }) => key.startsWith(PREFIX) && value !== "")
     .map(({ key, value }) => [key.slice(PREFIX.length), JSON.parse(value) as Decision] as const);
   const lateDeduction = JSON.parse(desk.get(LATE_KEY)?.value ?? "null") as number | null;
-  return { lateDeduction, decisions: Object.fromEntries(decisions) };
+  const weights = desk
+    .entries()
+    .filter(({ key }) => key.startsWith(WEIGHT_PREFIX))
+    .map(({ key, value }) => [key.slice(WEIGHT_PREFIX.length), Number(value)] as const);
+  const { "": weight = 1, ...problemWeights } = Object.fromEntries(weights);
+  return {
+    lateDeduction,
+    decisions: Object.fromEntries(decisions),
+    ...(weights.length > 0 && { weight, problemWeights }),
+  };
+}
+
+/** A null `problem` means the whole contest. @throws ApiError */
+export async function setWeight(node: ServiceNode, problem: string | null, weight: number): Promise<void> {
+  if (problem !== null && node.manifest()?.problems.some(({ id }) => id === problem) !== true)
+    throw new ApiError("DIKAST_NOT_FOUND", `there is no problem ${problem}`);
+  await node.organizing.desk.write(WEIGHT_PREFIX + (problem ?? ""), String(weight), "");
 }
 
 export async function setLateWork({ organizing: { desk } }: ServiceNode, deduction: number | null): Promise<void> {
@@ -75,5 +93,5 @@ export function lastEditOfGrades({ organizing: { desk } }: ServiceNode): number 
 }
 
 function affectsGrades(key: string): boolean {
-  return key === LATE_KEY || key.startsWith(PREFIX) || key.startsWith("team/");
+  return key === LATE_KEY || [PREFIX, WEIGHT_PREFIX, "team/"].some((prefix) => key.startsWith(prefix));
 }

@@ -78,13 +78,13 @@ export const CLASSROOM_HANDLERS: Handlers<typeof CLASSROOM_OPERATIONS, Context> 
     if (results === null || log === null) throw new ApiError("DIKAST_NO_BOARD", "the contest has not started");
     const open = caveatsOf(log.ledger, state.now);
     const here = local && boardWith(log.ledger, local);
-    const board = here?.board ?? results.board;
+    const gradedBoard = here?.board ?? results.gradedBoard;
     const caveats = open.flatMap((each): readonly Caveat[] => {
       if (each.type !== "unjudged" || here === undefined) return [each];
       return here.left === 0 ? [] : [{ type: "unjudged", count: here.left }];
     });
     const { gradesOf } = await import("../../archive/index.ts");
-    return await gradesOf({ ...results, board }, !isOver(results.rules, state.now), caveats);
+    return await gradesOf({ ...results, gradedBoard }, !isOver(results.rules, state.now), caveats);
   },
   "start-window": async (context) => await askMachine<"started">(context, { type: "start" }),
   "reopen-time": async ({ node, state: { live, now } }, { team, fromNowMs, reason }) => {

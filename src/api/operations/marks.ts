@@ -5,6 +5,7 @@ import { type Contracts, typed } from "./operation.ts";
 import { hash, integer, nodeId, problem } from "./schemas.ts";
 
 const POINTS_MAX = 1e9;
+const WEIGHT_MAX = 100;
 const percent = integer(0, 100);
 
 const decision = v.variant("type", [
@@ -29,4 +30,12 @@ export const MARK_OPERATIONS = {
   },
   /** Counts everyone's late work, less this many percent. With null, it counts only where `mark` says so. */
   "late-work": { request: v.object({ deduction: v.nullable(percent) }), allow: ["organizer"] },
+  /** Multiplies a problem's points and maximum in the grades. A null `problem` weights the contest in the grade book. */
+  weight: {
+    request: v.object({
+      problem: v.nullable(problem),
+      weight: v.pipe(v.number(), v.minValue(0), v.maxValue(WEIGHT_MAX)),
+    }),
+    allow: ["organizer"],
+  },
 } satisfies Contracts;

@@ -60,5 +60,10 @@ export interface OwnGrade {
   readonly possible: number | null;
   readonly isLate: boolean;
   readonly isExcused: boolean;
+  /** What the points and the maximum are multiplied by in the term's total. The default is 1. */
+  readonly weight?: number;
+  /** Work is submitted, but the hidden tests have not run, so `points` means nothing yet. */
+  readonly isPending?: boolean;
+  readonly isNotDue?: boolean;
   readonly dueAt: number | null;
 }

@@ -1,9 +1,10 @@
 /** The grade book: people by contests. For a club, it is the season's standings. */
 import { byRank, ranksOf, SOLVED_POINTS } from "./combined.ts";
 import { withListColumns } from "./grades.ts";
-import { mergedBy, percentOf, sumOfMaxima, totalOf } from "./marks.ts";
+import { mergedBy, percentOf, sumOfMaxima } from "./marks.ts";
 import { type ListedTeam, pointsFrom, type Sheet } from "./sheet.ts";
 import type { ContestGrades, EntrantGrade } from "./summary.ts";
+import { isDue, weightedMaximum, weightedTotal } from "./total.ts";
 
 export interface BookPerson {
   readonly id: string;
@@ -16,8 +17,11 @@ export interface BookPerson {
 export interface BookCell {
   readonly points: number;
   readonly possible: number | null;
-  /** `dropped` means that the contest is not among this person's best. */
-  readonly flags: readonly ("late" | "excused" | "missing" | "disqualified" | "dropped")[];
+  /**
+   * `dropped` means that the contest is not among this person's best. With `not-due`, and with `pending` while the
+   * hidden tests have not run, there are no points yet.
+   */
+  readonly flags: readonly ("late" | "excused" | "missing" | "disqualified" | "dropped" | "not-due" | "pending")[];
 }
 
 export interface BookRow extends BookPerson {
@@ -33,7 +37,13 @@ export interface BookRow extends BookPerson {
 export interface GradeBook {
   readonly isRanked: boolean;
   readonly hasPoints: boolean;
-  readonly contests: readonly { readonly contest: string; readonly name: string; readonly possible: number | null }[];
+  readonly contests: readonly {
+    readonly contest: string;
+    readonly name: string;
+    readonly possible: number | null;
+    /** Applies to the totals. The cells and `possible` are the contest's own points. */
+    readonly weight: number;
+  }[];
   readonly rows: readonly BookRow[];
 }
 
@@ -42,47 +52,56 @@ export interface BookOptions {
   readonly isRanked: boolean;
   readonly best: number | null;
   readonly personOf: (grade: EntrantGrade) => string;
+  /** Without it, all work is due. */
+  readonly now?: number | undefined;
 }
 
 /** `people` are in the order of their list. Those who have left without a result are left out. */
 export function gradeBookOf(
   people: readonly BookPerson[],
   all: readonly ContestGrades[],
-  { isRanked, best, personOf }: BookOptions,
+  { isRanked, best, personOf, now }: BookOptions,
 ): GradeBook {
   const started = all.filter(({ startsAt }) => startsAt !== null).sort((a, b) => (a.startsAt ?? 0) - (b.startsAt ?? 0));
   const hasPoints = started.some((each) => each.hasPoints);
   const columns = started.map((each) => {
     const scale = hasPoints && !each.hasPoints ? SOLVED_POINTS : 1;
-    const maxima = each.problems.map(({ maxMicros }) => maxMicros && maxMicros * scale);
+    const problems = each.problems.map(({ maxMicros, weight = 1 }) => ({ maxMicros, weight: weight * scale }));
     const grades = new Map(mergedBy(each.teams, personOf).map((grade) => [personOf(grade), grade]));
-    return { contest: each.contest, name: each.name, scale, maxima, grades };
+    return { contest: each.contest, name: each.name, weight: each.weight ?? 1, problems, grades };
   });
   const rowOf = (person: BookPerson): BookRow => {
-    const results = columns.map(({ grades, maxima, scale }) => {
+    const results = columns.map(({ grades, problems, weight }) => {
       const grade = grades.get(person.id);
       if (grade === undefined) return null;
-      const total = totalOf(grade.cells, maxima);
-      return { grade, total, score: total.micros * scale, penalty: hasPoints ? 0 : grade.penalty };
+      const total = weightedTotal(grade, problems, now);
+      return { grade, total, weight, score: Math.round(total.micros * weight), penalty: hasPoints ? 0 : grade.penalty };
     });
-    const due = results.flatMap((each) => (each === null || each.total.isExcused ? [] : [each]));
+    const due = results
+      .filter((each) => each !== null)
+      // What is worth nothing must not take one of the best places.
+      .filter(({ total, weight }) => weight > 0 && total.possibleMicros !== 0 && total.open === undefined);
     const isByShare = !isRanked && due.every(({ total }) => total.possibleMicros !== null);
-    const shareOf = ({ score, total }: (typeof due)[number]): number =>
-      isByShare ? score / (total.possibleMicros || 1) : 0;
+    const shareOf = ({ total }: (typeof due)[number]): number =>
+      isByShare ? total.micros / (total.possibleMicros || 1) : 0;
     const counted = due.toSorted((a, b) => shareOf(b) - shareOf(a) || byRank(a, b));
     const dropped = new Set(counted.splice(best ?? counted.length));
     const micros = counted.reduce((sum, { score }) => sum + score, 0);
-    const possibleMicros = sumOfMaxima(counted.map(({ total }) => total.possibleMicros));
+    const possibleMicros = sumOfMaxima(
+      counted.map(({ total, weight }) => total.possibleMicros && Math.round(total.possibleMicros * weight)),
+    );
     const cells = results.map((each): BookCell | null => {
       if (each === null) return null;
-      const { grade, total, score } = each;
+      const { grade, total } = each;
       const flags: BookCell["flags"][number][] = [];
       if (grade.isDisqualified === true) flags.push("disqualified");
       else if (total.isExcused) flags.push("excused");
+      else if (total.open !== undefined) flags.push(total.open);
       else if (total.isLate) flags.push("late");
-      else if (grade.submissions === 0 && score === 0) flags.push("missing");
+      else if (grade.submissions === 0 && total.micros === 0 && total.possibleMicros !== 0 && isDue(grade, now))
+        flags.push("missing");
       if (dropped.has(each)) flags.push("dropped");
-      return { points: pointsFrom(score), possible: pointsOrNull(total.possibleMicros), flags };
+      return { points: pointsFrom(total.micros), possible: pointsOrNull(total.possibleMicros), flags };
     });
     return {
       ...person,
@@ -95,10 +114,11 @@ export function gradeBookOf(
     };
   };
   const rows = people.map(rowOf).filter(({ status, cells }) => status === "member" || cells.some(Boolean));
-  const contests = columns.map(({ contest, name, maxima }) => ({
+  const contests = columns.map(({ contest, name, problems, weight }) => ({
     contest,
     name,
-    possible: pointsOrNull(sumOfMaxima(maxima)),
+    possible: pointsOrNull(weightedMaximum(problems)),
+    weight,
   }));
   return { isRanked, hasPoints, contests, rows: isRanked ? ranked(rows) : rows };
 }
@@ -118,12 +138,14 @@ const FLAG_NOTES = [
   ["late", "Late"],
   ["disqualified", "Disqualified"],
   ["dropped", "Not counted"],
+  ["not-due", "Not due yet"],
+  ["pending", "Waiting for the hidden tests"],
 ] as const;
 
 export function bookSheet({ isRanked, hasPoints, contests, rows }: GradeBook): Sheet {
   const hasPenalty = isRanked && !hasPoints;
   const headings = [
-    ...contests.map(({ name }) => name),
+    ...contests.map(({ name, weight = 1 }) => (weight === 1 ? name : `${name} (weight ${weight})`)),
     "Total",
     "Possible",
     "Percent",
@@ -137,7 +159,7 @@ export function bookSheet({ isRanked, hasPoints, contests, rows }: GradeBook): S
       return names.length === 0 ? "" : `${label}: ${names.join(", ")}`;
     });
     const results = [
-      ...cells.map((cell) => (cell?.flags.includes("excused") ? "Excused" : (cell?.points ?? ""))),
+      ...cells.map(sheetCell),
       total,
       possible ?? "",
       percent ?? "",
@@ -148,4 +170,14 @@ export function bookSheet({ isRanked, hasPoints, contests, rows }: GradeBook): S
     return { name, listed, results };
   });
   return withListColumns(lines, headings);
+}
+
+/** False if the cell's 0 is not a result. */
+export function hasResult({ flags }: BookCell): boolean {
+  return !flags.some((flag) => flag === "excused" || flag === "not-due" || flag === "pending");
+}
+
+function sheetCell(cell: BookCell | null): string | number {
+  if (cell?.flags.includes("excused")) return "Excused";
+  return cell !== null && hasResult(cell) ? cell.points : "";
 }

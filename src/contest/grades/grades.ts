@@ -1,8 +1,9 @@
 /** A row for each contestant, as a grade book has them: in the order of the class list, or else alphabetically. */
 import { teamColumns } from "../export/index.ts";
-import { mergedBy, percentOf, type ProblemGrade, type TeamGrade, totalOf } from "./marks.ts";
+import { mergedBy, percentOf, type ProblemGrade, type TeamGrade } from "./marks.ts";
 import { compareNames, type ContestResults, type ListedTeam, pointsFrom, type Sheet } from "./sheet.ts";
 import { contestGradesOf } from "./summary.ts";
+import { isGraded, weightedTotal } from "./total.ts";
 
 interface Line {
   readonly name: string;
@@ -18,13 +19,12 @@ interface Graded extends Line {
 const position = ({ listed }: Graded): number => listed?.position ?? Number.MAX_SAFE_INTEGER;
 
 export function gradeSheet(contest: ContestResults): Sheet {
-  const { board, disqualified, classList } = contest;
+  const { board, disqualified, classList, now } = contest;
   const { hasPoints, problems, teams } = contestGradesOf("", contest);
-  const maxima = problems.map(({ maxMicros }) => maxMicros);
   const rows = new Map(board.rows.map((row) => [row.team, row]));
   const details = teamColumns(board.rows);
   const resultHeadings = [
-    ...board.problems.map(({ label, name }) => `${label}. ${name}`),
+    ...problems.map(({ label, name, weight = 1 }) => `${label}. ${name}${weight === 1 ? "" : ` (weight ${weight})`}`),
     hasPoints ? "Total" : "Solved",
     "Percent",
     "Submissions",
@@ -36,13 +36,14 @@ export function gradeSheet(contest: ContestResults): Sheet {
   });
   const ranked = mergedBy(present, ({ team, person }) => person ?? team).map((grade): Graded => {
     const { name, cells, row } = grade;
-    const total = totalOf(cells, maxima);
+    const total = weightedTotal(grade, problems, now);
+    const hasTotal = !total.isExcused && total.open === undefined;
     const results = [
-      ...cells.map(({ micros, source }) => (source === "excused" ? "" : pointsFrom(micros))),
-      total.isExcused ? "" : pointsFrom(total.micros),
-      percentOf(total) ?? "",
+      ...cells.map((cell) => (isGraded(grade, cell, now) ? pointsFrom(cell.micros) : "")),
+      hasTotal ? pointsFrom(total.micros) : "",
+      hasTotal ? (percentOf(total) ?? "") : "",
       grade.submissions,
-      noteOn(grade, problems),
+      total.open === "not-due" ? "Not due yet" : noteOn(grade, problems),
     ];
     return { name, listed: classList?.get(name), details: details.map((column) => column.of(row)), results };
   });
@@ -62,6 +63,7 @@ const NOTES: Readonly<Record<string, (cell: ProblemGrade) => boolean>> = {
   Late: ({ late, source }) => late !== undefined && (source === "late" || source === "mark"),
   "Late, not counted": ({ late, source }) => late !== undefined && source === undefined,
   "Marked by the teacher": ({ source }) => source === "mark",
+  "Waiting for the hidden tests": ({ awaits }) => awaits === "tests",
   Excused: ({ source }) => source === "excused",
 };
 

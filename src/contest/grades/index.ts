@@ -1,5 +1,13 @@
 /** The grades of one contest, the grade book of a class, and the standings of several contests added up. */
-export { type BookCell, type BookPerson, type BookRow, bookSheet, type GradeBook, gradeBookOf } from "./book.ts";
+export {
+  type BookCell,
+  type BookPerson,
+  type BookRow,
+  bookSheet,
+  type GradeBook,
+  gradeBookOf,
+  hasResult,
+} from "./book.ts";
 export { type CombinedContest, combinedSheet, contestantsIn } from "./combined.ts";
 export { gradeSheet } from "./grades.ts";
 export { decisionKey, mergedBy, percentOf, type ProblemGrade, totalOf } from "./marks.ts";
@@ -14,3 +22,4 @@ export {
   type Sheet,
 } from "./sheet.ts";
 export { type ContestGrades, contestGradesOf, emptyGrade, type EntrantGrade } from "./summary.ts";
+export { isDue, isGraded, weightedTotal } from "./total.ts";

@@ -5,6 +5,8 @@ import { hasMaximum, isPending } from "../cell.ts";
 import type { JudgedSubmission, ScoredProblem, ScoringRules } from "../rules.ts";
 import { boardOf, newStandings, record } from "../standings.ts";
 import { type ContestResults, type Decision, MICROS } from "./sheet.ts";
+import { endOf } from "../timeline.ts";
+import { ownTimeline } from "../windows.ts";
 
 /** Points are in millionths. Under ICPC rules, a solved problem is one point. */
 export interface ProblemGrade {
@@ -14,6 +16,8 @@ export interface ProblemGrade {
   /** Present if late work is the only work, or is better. `micros` is its worth without a deduction. */
   readonly late?: { readonly micros: number; readonly submission: string; readonly at: number };
   readonly decision?: Decision;
+  /** Why there are no points yet: nothing was submitted, or the hidden tests have not run. */
+  readonly awaits?: "work" | "tests";
 }
 
 export interface TeamGrade {
@@ -23,6 +27,8 @@ export interface TeamGrade {
   readonly submissions: number;
   readonly pending: number;
   readonly penalty: number;
+  /** The end of the team's own time. Null during a pause. */
+  readonly dueAt?: number | null;
 }
 
 export function decisionKey(team: string, problem: string): string {
@@ -37,7 +43,8 @@ export function maximumOf({ type }: Pick<ScoringRules, "type">, problem: ScoredP
 
 /** In the order of the scoreboard. */
 export function teamGradesOf(results: ContestResults): readonly TeamGrade[] {
-  const { board, submissions, late = [], overridden, marks } = results;
+  const { rules, submissions, late = [], overridden, awaitingTests, marks } = results;
+  const board = results.gradedBoard ?? results.board;
   const microsOf = (cell: BoardCell | undefined): number =>
     board.rules === "ioi" ? (cell?.pointsMicros ?? 0) : Number(cell?.solved === true) * MICROS;
   const isOverridden = ({ id }: JudgedSubmission): boolean => overridden?.has(id) === true;
@@ -60,6 +67,9 @@ export function teamGradesOf(results: ContestResults): readonly TeamGrade[] {
       if (decision?.type === "mark") return { ...facts, micros: Math.round(decision.points * MICROS), source: "mark" };
       const chosen = decision?.type === "override" ? own.find(({ id }) => id === decision.submission) : undefined;
       if (chosen !== undefined && isOverridden(chosen)) return { ...facts, micros: awardOf(chosen), source: "mark" };
+      const tried = own.filter(({ problem }) => problem === cell.problem);
+      if (tried.length === 0) return { ...facts, micros: onTime, awaits: "work" };
+      if (tried.some(({ id }) => awaitingTests?.has(id))) return { ...facts, micros: onTime, awaits: "tests" };
       const deduction = decision?.type === "late" ? decision.deduction : (marks?.lateDeduction ?? null);
       // Points that the teacher gave to a late submission count in full, unless this work has its own deduction.
       const counted = decision?.type === "late" ? [] : made.filter(isOverridden).map(awardOf);
@@ -73,7 +83,14 @@ export function teamGradesOf(results: ContestResults): readonly TeamGrade[] {
     );
     const pending = cells.reduce((sum, cell) => sum + cell.pending, shownLate.filter(isPending).length);
     const count = own.length - ownLate.length + shownLate.length;
-    return { team, cells: grades, submissions: count, pending, penalty: penaltyMinutes };
+    return {
+      team,
+      cells: grades,
+      submissions: count,
+      pending,
+      penalty: penaltyMinutes,
+      dueAt: endOf(ownTimeline(rules, team)),
+    };
   });
 }
 
@@ -89,7 +106,10 @@ function boardWithLateWork({ rules, board, submissions, late = [] }: ContestResu
 export function mergedGrade<Grade extends TeamGrade>(first: Grade, second: TeamGrade): Grade {
   const cells = first.cells.map((cell, index) => {
     const other = second.cells[index] ?? cell;
-    const better = (isFixed(other) - isFixed(cell) || other.micros - cell.micros) > 0 ? other : cell;
+    const better =
+      (isFixed(other) - isFixed(cell) || other.micros - cell.micros || isTried(other) - isTried(cell)) > 0
+        ? other
+        : cell;
     const late = better.late ?? cell.late ?? other.late;
     return late === undefined || late.micros < better.micros ? better : { ...better, late };
   });
@@ -149,4 +169,8 @@ function awardOf({ awardedMicros, verdict }: JudgedSubmission): number {
 
 function isFixed({ source }: ProblemGrade): number {
   return Number(source === "mark" || source === "excused");
+}
+
+function isTried({ awaits }: ProblemGrade): number {
+  return Number(awaits !== "work");
 }

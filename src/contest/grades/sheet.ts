@@ -27,6 +27,10 @@ export interface Marks {
   readonly lateDeduction: number | null;
   /** By `decisionKey`. */
   readonly decisions: Readonly<Record<string, Decision>>;
+  /** What the contest's points and maximum are multiplied by in the grade book. The default is 1. */
+  readonly weight?: number;
+  /** The same for each problem within the contest, by its id. */
+  readonly problemWeights?: Readonly<Record<string, number>>;
 }
 
 /** What the organizer knows about a team today, which may be newer than the log. */
@@ -43,7 +47,13 @@ export interface ContestResults {
   readonly rules: ScoringRules;
   /** Without a freeze. */
   readonly board: Board;
+  /** Present if the grades count more than the scoreboard does, because an extension has made late work punctual. */
+  readonly gradedBoard?: Board | undefined;
   readonly submissions: readonly JudgedSubmission[];
+  /** The ids of the submissions whose points are unknown, because only the samples have run. */
+  readonly awaitingTests?: ReadonlySet<string>;
+  /** Without it, all work is due. */
+  readonly now?: number;
   /** The names of those who are no longer on the board. */
   readonly disqualified: readonly string[];
   /** By the name on the scoreboard, which is unique. */

@@ -27,9 +27,11 @@ export async function gradedContests(
   for (const known of contestsIn(options.root).filter(isWanted)) {
     try {
       const saved = known.isRunning ? undefined : GRADES_FILE.read(known.directory);
+      // The summaries of 0.5.0 have no weight. They ignore extensions, and do not say when work is due.
+      const isUsable = saved?.isCurrent === true && saved.grades.weight !== undefined;
       contests.push({
         known,
-        grades: saved?.isCurrent === true ? saved.grades : await opener.withNode(known, gradesAt),
+        grades: isUsable ? saved.grades : await opener.withNode(known, gradesAt),
       });
     } catch (error) {
       faults.push(`${nameOf(known)} is left out, because it could not be read: ${(error as Error).message}`);

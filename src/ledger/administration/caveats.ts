@@ -4,9 +4,11 @@ import type { Hash } from "../../model/index.ts";
 import { STATEMENT_ONLY } from "../../model/statement-only.ts";
 import { unattestedClaim } from "../attestation.ts";
 import { problemsWithPretests } from "../secrecy/final-tests.ts";
-import { judgedRevision } from "../secrecy/tests.ts";
+import { isPretested, judgedRevision, testsAt } from "../secrecy/tests.ts";
 import type { Ledger } from "../state.ts";
 import { unfinished } from "./orders.ts";
+import { followsTests, isErased } from "./rejudging.ts";
+import { hasBecomePunctual } from "../grading.ts";
 
 export type Caveat =
   | { readonly type: "running" }
@@ -19,7 +21,8 @@ export type Caveat =
       readonly count: number;
       readonly judged: number;
     }
-  | { readonly type: "replaced-tests"; readonly problem: string; readonly count: number }
+  /** `stale-late-work` cannot be rejudged, because the contest is final or from before protocol 6. */
+  | { readonly type: "replaced-tests" | "stale-late-work"; readonly problem: string; readonly count: number }
   | { readonly type: "final-tests"; readonly problem: string };
 
 export function caveatsOf(ledger: Ledger, at: number): readonly Caveat[] {
@@ -30,7 +33,9 @@ export function caveatsOf(ledger: Ledger, at: number): readonly Caveat[] {
     ({ status }) => status === "judging" || status === "judged",
   );
   const rejudged = new Set(open.flatMap(({ submissions }) => submissions.map(({ id }) => id)));
-  const unjudged = [...ledger.pending.values()].filter(({ practice, verdict }) => !practice && verdict === null).length;
+  const unjudged = [...ledger.pending.values()].filter(
+    (each) => each.verdict === null && (!each.practice || hasBecomePunctual(ledger, each)),
+  ).length;
   const delayed = [...administration.claims].filter((id) => {
     const submission = ledger.submissions.get(id);
     // Points do not depend on the time, unless the delay turned the submission into practice.
@@ -39,6 +44,7 @@ export function caveatsOf(ledger: Ledger, at: number): readonly Caveat[] {
   }).length;
   // An override stands, whatever the panel finds.
   const undecided = [...ledger.disputes.open.values()].filter(({ submission }) => submission.override === undefined);
+  const isOver = isOverForAll(administration.timeline, at);
   const counts = [
     { type: "unjudged", count: unjudged },
     { type: "judge-errors", count: deadLetters },
@@ -46,7 +52,7 @@ export function caveatsOf(ledger: Ledger, at: number): readonly Caveat[] {
     { type: "disputes", count: Math.min(disputes, undecided.length) },
   ] as const;
   return [
-    ...(isOverForAll(administration.timeline, at) ? [] : [{ type: "running" } as const]),
+    ...(isOver ? [] : [{ type: "running" } as const]),
     ...counts.filter(({ count }) => count > 0),
     ...open
       .filter(({ id }) => !ledger.secrecy.finalRuns.has(id))
@@ -56,12 +62,14 @@ export function caveatsOf(ledger: Ledger, at: number): readonly Caveat[] {
         return { type: "rejudging", rejudging: id, problem: other === undefined ? problem : null, ...counted };
       }),
     ...outdatedVerdicts(ledger, rejudged),
-    ...problemsWithPretests(ledger).map((problem) => ({ type: "final-tests", problem }) as const),
+    // Until the end, it is no news that the final tests have not run.
+    ...(isOver ? problemsWithPretests(ledger) : []).map((problem) => ({ type: "final-tests", problem }) as const),
   ];
 }
 
 /** Verdicts that count and come from tests that have been replaced since. An override is the jury's last word. */
-function outdatedVerdicts({ administration, submissions }: Ledger, rejudged: ReadonlySet<Hash>): readonly Caveat[] {
+function outdatedVerdicts(ledger: Ledger, rejudged: ReadonlySet<Hash>): readonly Caveat[] {
+  const { administration, submissions } = ledger;
   const harmless = new Set(
     administration.orders.flatMap(({ action }) =>
       action.type === "replace" && action.reason === STATEMENT_ONLY ? [action.sealedBundle] : [],
@@ -69,11 +77,21 @@ function outdatedVerdicts({ administration, submissions }: Ledger, rejudged: Rea
   );
   return [...administration.revisions].flatMap(([problem, revisions]) => {
     const current = revisions.findLastIndex(({ sealedBundle }) => sealedBundle && !harmless.has(sealedBundle)) + 1;
-    let count = 0;
-    for (const each of current === 0 ? [] : submissions.values()) {
-      if (each.problem !== problem || each.practice || each.dismissed || each.override !== undefined) continue;
-      if ((judgedRevision(each) ?? current) < current && !rejudged.has(each.id)) count += 1;
+    const haveFinalTestsRun = testsAt(ledger, problem).finalTests === undefined;
+    let [replaced, stale] = [0, 0];
+    for (const each of submissions.values()) {
+      if (each.problem !== problem || each.dismissed || each.override !== undefined || rejudged.has(each.id)) continue;
+      if (isErased(ledger, each)) continue;
+      const isOutdated = (judgedRevision(each) ?? current) < current;
+      const missedFinalTests =
+        haveFinalTestsRun && isPretested(ledger, each) && each.verdict?.statement.verdict === "AC";
+      if (followsTests(ledger, each)) replaced += Number(isOutdated);
+      else stale += Number(isOutdated || missedFinalTests);
     }
-    return count === 0 ? [] : [{ type: "replaced-tests", problem, count } as const];
+    const found = [
+      { type: "replaced-tests", problem, count: replaced },
+      { type: "stale-late-work", problem, count: stale },
+    ] as const;
+    return found.filter(({ count }) => count > 0);
   });
 }

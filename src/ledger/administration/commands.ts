@@ -18,6 +18,7 @@ export type AdminCommandError =
   | "no-window"
   | "no-start"
   | "no-restarts"
+  | "no-withdrawals"
   | "cannot-settle"
   | "frozen"
   | "not-frozen"

@@ -47,6 +47,7 @@ import { applyExtraTime, applyRestart, setTimeline, validateExtraTime, validateR
 import { afterExtension, afterUnfreeze, hiddenFrom, isScheduled } from "./hidden-from.ts";
 import { awaitedDisputes, closeDisputes, dismiss, dismissible, maySettle } from "./settling.ts";
 import { profilesAt, UPGRADES_MAX } from "../profiles.ts";
+import { applyWithdrawal, validateWithdrawal } from "./withdrawals.ts";
 
 /** Decodes an admin command. Neither its signature nor its signer's authority is checked here. */
 export function openOrder(message: SignedMessage): Order | undefined {
@@ -118,6 +119,8 @@ function validateAction(ledger: Ledger, action: Action, at: number): AdminComman
       return validateOverride(ledger, action);
     case "extra-time":
       return validateExtraTime(ledger, action, at);
+    case "withdraw":
+      return validateWithdrawal(ledger, action);
     case "restart-window":
       return validateRestart(ledger, action.node, at);
     case "pause":
@@ -272,6 +275,9 @@ export function carryOut(ledger: Ledger, order: LoggedAdminCommand): void {
       return;
     case "extra-time":
       applyExtraTime(ledger, action);
+      return;
+    case "withdraw":
+      applyWithdrawal(ledger, action);
       return;
     case "restart-window":
       applyRestart(ledger, action.node);

@@ -1,7 +1,7 @@
 /**
  * Rejudging: selects submissions and collects their new verdicts. The old ones stand until the organizer applies them.
  */
-import type { Hash, Instant, NodeId, Selection, Verdict } from "../../model/index.ts";
+import { type Hash, type Instant, type NodeId, type Selection, supports, type Verdict } from "../../model/index.ts";
 import { recordDone } from "../scheduling/scheduler.ts";
 import type { Ledger } from "../state.ts";
 import { isSealed, type LedgerSubmission, type LedgerVerdict, rescore } from "../submission.ts";
@@ -46,10 +46,15 @@ export function isErased({ administration }: Ledger, { submitter }: LedgerSubmis
   return administration.teams.get(submitter)?.erased === true;
 }
 
+/** Late work can count in a grade, so it needs the same tests as any other. Older contests judge it only once. */
+export function followsTests({ basis, administration }: Ledger, { practice }: LedgerSubmission): boolean {
+  return !practice || (supports(basis.manifest, "lateRejudging") && administration.finalized === null);
+}
+
 function isSelected(ledger: Ledger, selection: Selection, submission: LedgerSubmission): boolean {
-  if (isErased(ledger, submission)) return false;
-  const { verdict, practice, dismissed, phase, rejudging } = submission;
-  if (verdict === null || phase !== "settled" || practice || dismissed || rejudging !== null) return false;
+  if (isErased(ledger, submission) || !followsTests(ledger, submission)) return false;
+  const { verdict, dismissed, phase, rejudging } = submission;
+  if (verdict === null || phase !== "settled" || dismissed || rejudging !== null) return false;
   return (
     (selection.problem === null || selection.problem === submission.problem) &&
     (selection.language === null || selection.language === submission.language) &&

@@ -29,6 +29,7 @@ import { isTrustedJudge } from "../secrecy/judges.ts";
 import { type Ledger, type LedgerChange, voided } from "../state.ts";
 import { mayOrder } from "./authority.ts";
 import { isCountersigned, isCurrentLogin } from "./teams.ts";
+import { isSecretLevel } from "../../model/secrecy.ts";
 
 export type StartError =
   | "no-window"
@@ -147,6 +148,11 @@ export function applyRestart(ledger: Ledger, team: NodeId): void {
 
 type ExtraTime = Extract<Action, { readonly type: "extra-time" }>;
 
+/** Running the final tests publishes them, unless only trusted judges have them. */
+export function allowsExtraTime({ secrecy, basis: { manifest } }: Ledger): boolean {
+  return secrecy.finalRuns.size === 0 || (supports(manifest, "exams") && isSecretLevel(manifest));
+}
+
 /** As with the contest's end, time that a team has already used cannot be taken back. */
 export function validateExtraTime(
   ledger: Ledger,
@@ -156,7 +162,7 @@ export function validateExtraTime(
   const { timeline } = ledger.administration;
   const byMs = extraMs - (timeline.extraMs?.[node] ?? 0);
   if (!supports(ledger.basis.manifest, "overrides") || !isContestant(ledger, node) || byMs === 0) return "unknown-node";
-  if (ledger.secrecy.finalRuns.size > 0) return "final-tests-begun";
+  if (!allowsExtraTime(ledger)) return "final-tests-begun";
   const own = ownTimeline(timeline, node);
   return byMs < 0 && own.durationMs + byMs < elapsedMs(own, at) ? "too-short" : undefined;
 }

@@ -101,6 +101,7 @@ const DERIVED: ReadonlySet<Action["type"]> = new Set(["pause", "resume", "extend
 /** If two commands have the same subject, the later one is in force. */
 function subjectOf(action: Action): string | undefined {
   if (action.type === "override") return `override/${action.submission}`;
+  if (action.type === "withdraw") return `withdraw/${action.problem}`;
   if (action.type === "replace") return `tests/${action.problem}`;
   const isAboutNode = action.type === "extra-time" || action.type === "disqualify" || action.type === "judge";
   return isAboutNode ? `${action.type}/${action.node}` : undefined;

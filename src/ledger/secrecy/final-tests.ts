@@ -2,7 +2,7 @@
 import { isOverForAll, type JudgedSubmission, lastCounted } from "../../contest/index.ts";
 import { type Action, type Hash, hashOf, type NodeId } from "../../model/index.ts";
 import { isSecretLevel } from "../../model/secrecy.ts";
-import { isErased, requeue } from "../administration/rejudging.ts";
+import { followsTests, isErased, requeue } from "../administration/rejudging.ts";
 import type { LoggedAdminCommand, AdminCommandError, Rejudging } from "../administration/state.ts";
 import type { Ledger } from "../state.ts";
 import { isSealed, type LedgerSubmission } from "../submission.ts";
@@ -20,7 +20,7 @@ function pretested(ledger: Ledger, problem: string): readonly LedgerSubmission[]
     return ledger.basis.manifest.rules.type === "icpc" ? verdict === "AC" : verdict !== "CE";
   };
   const made = [...ledger.submissions.values()].filter(
-    (each) => each.problem === problem && !each.practice && !isErased(ledger, each),
+    (each) => each.problem === problem && followsTests(ledger, each) && !isErased(ledger, each),
   );
   const replaced = problemOf(ledger, problem)?.optimization === undefined ? undefined : replacedAmong(ledger, made);
   const due = made.filter((each) => isPretested(ledger, each) && mayScore(each) && replaced?.has(each.id) !== true);
@@ -85,12 +85,16 @@ export function validateFinalTests(
 }
 
 /** A verdict from the pretests that arrived later would replace the final one. */
-function hasOpenWork({ pending, disputes, administration }: Ledger, problem: string): boolean {
+function hasOpenWork(ledger: Ledger, problem: string): boolean {
+  const { pending, disputes, administration } = ledger;
   const rejudged = [...administration.rejudgings.values()].flatMap(({ status, submissions }) =>
     status === "judging" || status === "judged" ? submissions : [],
   );
   const disputed = [...disputes.open.values()].map(({ submission }) => submission);
-  return [...pending.values(), ...disputed, ...rejudged].some((each) => each.problem === problem && !each.practice);
+  // New late work can keep arriving, so it is left for a further run.
+  const isAwaited = (each: LedgerSubmission): boolean =>
+    !each.practice || (followsTests(ledger, each) && each.verdict !== null);
+  return [...pending.values(), ...disputed, ...rejudged].some((each) => each.problem === problem && isAwaited(each));
 }
 
 /** The order may be repeated, for instance when a dispute has turned a rejection into a pretest pass. */

@@ -1,7 +1,20 @@
 /** The jury's overrides, extra time, and the start of an individual window (docs/guides/homework.md). */
-import { bytes, hash, integer, literal, nodeId, nullable, oneOf, type ShapeOf, struct, text, union } from "../codec.ts";
+import {
+  boolean,
+  bytes,
+  hash,
+  integer,
+  literal,
+  nodeId,
+  nullable,
+  oneOf,
+  type ShapeOf,
+  struct,
+  text,
+  union,
+} from "../codec.ts";
 import { countersignature } from "./countersignature.ts";
-import { DURATION_MS_MAX, INSTANT_MAX } from "./manifest.ts";
+import { DURATION_MS_MAX, INSTANT_MAX, SHORT_NAME } from "./manifest.ts";
 
 export const REASON_CHARACTERS_MAX = 300;
 export const START_KIND = "start";
@@ -38,6 +51,13 @@ export const juryActions = [
   }),
   /** Lets a team that has started press Start once more, for a whole new window. */
   struct({ type: literal("restart-window"), node: nodeId, reason: text(REASON_CHARACTERS_MAX) }),
+  /** Since protocol 6: a problem no longer counts. With `out` false, it counts again. */
+  struct({
+    type: literal("withdraw"),
+    problem: text(60, SHORT_NAME),
+    out: boolean,
+    reason: text(REASON_CHARACTERS_MAX),
+  }),
 ] as const;
 
 /**

@@ -49,6 +49,7 @@ export function bookOf(
   classes: readonly ClassRecord[],
   contests: readonly ContestGrades[],
   best: number | null,
+  now = Date.now(),
 ): GradeBook {
   const personOf = ({ team, person }: EntrantGrade): string => personBehind(registry, team, person)?.id ?? team;
   const people = new Map<string, BookPerson>();
@@ -73,5 +74,5 @@ export function bookOf(
     people.set(id, { id, name: grade.name, listed: undefined, unofficial: false, status: "unlisted" });
   }
   const isRanked = classes.every(({ kind }) => kind === "club");
-  return gradeBookOf([...people.values()], columns, { isRanked, best, personOf });
+  return gradeBookOf([...people.values()], columns, { isRanked, best, personOf, now });
 }

@@ -6,7 +6,8 @@ import {
   MICROS,
   percentOf,
   type ProblemGrade,
-  totalOf,
+  isGraded,
+  weightedTotal,
 } from "../../../src/contest/grades/index.ts";
 import { namesakeLabeler } from "../../../src/contest/roster/index.ts";
 import { urlAt } from "../../base.ts";
@@ -20,6 +21,9 @@ import { FormDialog } from "../jury/form-dialog.tsx";
 import { juryPath } from "../jury/paths.ts";
 import { useReply } from "../jury/reply.ts";
 import { teams as roster } from "../roster/state.ts";
+import { gradeTexts } from "../../texts/en/organizer/grades.ts";
+import { contestNow } from "../../state/contest.ts";
+import { WeightsButton } from "./weights.tsx";
 
 type Problem = ReplyOf<"marks">["grades"]["problems"][number];
 type Field = (name: string) => string;
@@ -50,6 +54,7 @@ export function MarksTable() {
         <button type="button" class="button" onClick={() => setChosen("late-work")}>
           {words.lateWork}
         </button>
+        <WeightsButton grades={value.grades} />
         {value.class !== null && (
           <a class="button" href={urlAt(undefined, classPath(value.class.id))} data-leaves>
             {words.allOf(value.class.name)}
@@ -61,10 +66,11 @@ export function MarksTable() {
           <thead>
             <tr>
               <th scope="col">{words.name}</th>
-              {problems.map(({ id, label, name, maxMicros }) => (
+              {problems.map(({ id, label, name, maxMicros, weight = 1 }) => (
                 <th key={id} scope="col" title={name}>
                   {label}
                   {maxMicros !== null && <small>{words.outOf(points(maxMicros))}</small>}
+                  {weight !== 1 && <small>{gradeTexts().weight(weight)}</small>}
                 </th>
               ))}
               <th scope="col">{words.total}</th>
@@ -95,9 +101,10 @@ export function MarksTable() {
 }
 
 /** Says why the points differ from the scoreboard's, or could. */
-export function remarkOn({ source, late }: ProblemGrade): string {
+export function remarkOn({ source, late, awaits }: ProblemGrade): string {
   const { flags } = peopleTexts();
   if (source === "excused") return flags.excused;
+  if (awaits === "tests") return flags.pending;
   const remarks = [late && flags.late, source === "mark" && flags.marked, late && !source && flags.dropped];
   return remarks.filter(Boolean).join(", ");
 }
@@ -113,11 +120,8 @@ function Row({
   readonly problems: readonly Problem[];
   readonly onChoose: (chosen: Chosen) => void;
 }) {
-  const total = totalOf(
-    grade.cells,
-    problems.map(({ maxMicros }) => maxMicros),
-  );
-  const percent = percentOf(total);
+  const total = weightedTotal(grade, problems, contestNow());
+  const percent = total.open === undefined ? percentOf(total) : null;
   return (
     <tr>
       <th scope="row">
@@ -135,13 +139,13 @@ function Row({
               disabled={grade.isDisqualified}
               onClick={() => onChoose({ grade, problem, cell })}
             >
-              {cell.source === "excused" ? "–" : points(cell.micros)}
+              {isGraded(grade, cell, contestNow()) ? points(cell.micros) : "–"}
             </button>
             <small>{remarkOn(cell)}</small>
           </td>
         );
       })}
-      <td class="class-total">{total.isExcused ? "–" : points(total.micros)}</td>
+      <td class="class-total">{total.isExcused || total.open !== undefined ? "–" : points(total.micros)}</td>
       <td>{percent === null ? "" : `${points(percent * MICROS)}%`}</td>
     </tr>
   );

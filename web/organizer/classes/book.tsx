@@ -1,6 +1,6 @@
 /** The grade book of a class, or the standings of a club. A contest's heading leads to its marks. */
 import { useState } from "preact/hooks";
-import type { BookCell, BookRow, GradeBook } from "../../../src/contest/grades/index.ts";
+import { type BookCell, type BookRow, type GradeBook, hasResult } from "../../../src/contest/grades/index.ts";
 import { contestPath } from "../../../src/model/contest-path.ts";
 import { urlAt } from "../../base.ts";
 import { call } from "../../node.ts";
@@ -14,6 +14,7 @@ import { ActionButton } from "../action-button.tsx";
 import { saveSpreadsheet } from "../setup/spreadsheet.ts";
 import { Notes, Pending } from "./parts.tsx";
 import { type ClassProps, detailsOf, PersonDialogs, type Task } from "./person-dialogs.tsx";
+import { gradeTexts } from "../../texts/en/organizer/grades.ts";
 
 export function Book(props: ClassProps) {
   const { of, reload } = props;
@@ -93,12 +94,13 @@ function Head({ book }: { readonly book: GradeBook }) {
         <th scope="col">{words.name}</th>
         <th scope="col">{words.total}</th>
         <th scope="col">{book.isRanked && !book.hasPoints ? words.penalty : words.percent}</th>
-        {book.contests.map(({ contest, name, possible }) => (
+        {book.contests.map(({ contest, name, possible, weight }) => (
           <th key={contest} scope="col">
             <ActionButton class="compact" onAction={async () => await openGrades(contest)}>
               {name}
             </ActionButton>
             {possible !== null && <small>{words.outOf(figure(possible))}</small>}
+            {weight !== 1 && <small>{gradeTexts().weight(weight)}</small>}
           </th>
         ))}
       </tr>
@@ -146,7 +148,7 @@ function cellOf(cell: BookCell | null, key: number, usual: number | null) {
   const own = possible === usual || possible === null ? "" : `/${figure(possible)}`;
   return (
     <td key={key} class={flags.includes("dropped") ? "muted" : ""}>
-      {!flags.includes("excused") && figure(cell.points) + own}
+      {hasResult(cell) && figure(cell.points) + own}
       {flags.length > 0 && <small>{flags.map((flag) => peopleTexts().flags[flag]).join(", ")}</small>}
     </td>
   );

@@ -47,6 +47,7 @@ export function AuditLogTab() {
 function wordsOf({ order, flag, byMs, override, commentOn }: AdminCommandView): string {
   const words = dashboardTexts().auditLog;
   if (commentOn !== undefined) return classTexts().comment;
+  if (order === "withdraw" && !flag) return words.withdrawBack;
   if (order === "disqualify" && !flag) return words.disqualifyBack;
   if (order === "judge" && !flag) return words.judgeRemoved;
   if (order === "extend") return dashboardTexts().clock.minutes(Math.round((byMs ?? 0) / MINUTE_MS));

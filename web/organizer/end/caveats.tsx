@@ -151,6 +151,8 @@ function describe(caveat: Caveat): readonly [text: string, action?: ComponentChi
         words.replaced(caveat.count, labelOf(caveat.problem)),
         button(words.rejudge, async () => await call("rejudge-and-apply", { problem: caveat.problem })),
       ];
+    case "stale-late-work":
+      return [words.staleLateWork(caveat.count, labelOf(caveat.problem)), review(juryPath())];
     case "final-tests": {
       const canRun = life.value?.unfinished.isRunning === false && life.value.unfinished.rejudgings === 0;
       return [

@@ -237,6 +237,7 @@ export const dashboardTexts = translated("organizer/dashboard", {
     order: "Action",
     about: "Details",
     judgeRemoved: "Trusted judge removed",
+    withdrawBack: "Problem restored",
     disqualifyBack: "Reinstated",
     orders: {
       notice: "Announcement",
@@ -255,6 +256,7 @@ export const dashboardTexts = translated("organizer/dashboard", {
       dismiss: "Submission dismissed",
       override: "Result overridden",
       "extra-time": "Extra time",
+      withdraw: "Problem withdrawn",
       "restart-window": "Window restarted",
       replace: "Tests replaced",
       judge: "Trusted judge added",

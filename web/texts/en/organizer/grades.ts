@@ -24,6 +24,22 @@ export const gradeTexts = translated("organizer/grades", {
   apply: "Apply",
   replaced: (count: number, problem: string) =>
     `Problem ${problem}: ${counted(count, "verdict comes", "verdicts come")} from tests that you have replaced.`,
+  staleLateWork: (count: number, problem: string) =>
+    `Problem ${problem}: ${counted(count, "late submission")} cannot be judged on the current tests. Give a mark instead.`,
+  weights: "Weights",
+  weightsMore: "Points and their maximum are multiplied by the weight. With 0, the work is shown but does not count.",
+  wholeWeight: "The whole assignment, in the grade book",
+  weight: (weight: number) => `weight ${weight}`,
+  withdraw: "Withdraw",
+  withdrawMore: "The problem will no longer count on the scoreboard or in the grades. You can restore it.",
+  restore: "Restore",
+  endsForGood:
+    "The contest will end in five seconds. The hidden tests start within a minute, and then it cannot be reopened for everyone.",
+  laterSitting: "Later sitting",
+  laterSittingMore:
+    "The exam opens now for this pupil alone, under the same rules. The result goes into the same column of the grade book.",
+  noLaterSitting: "After this, no one can take the exam later.",
+  tooOldToRejudge: "A contest of dikast 0.5.0 or earlier cannot rejudge late work.",
   rejudge: "Rejudge and apply",
   finalTests: (problem: string) => `Problem ${problem}: the final tests have not finished.`,
   runFinalTests: "Run them now",

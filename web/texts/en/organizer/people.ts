@@ -82,6 +82,8 @@ export const peopleTexts = translated("organizer/people", {
     excused: "excused",
     missing: "missing",
     disqualified: "disqualified",
+    "not-due": "not due yet",
+    pending: "submitted",
     dropped: "not counted",
     marked: "your mark",
   },

@@ -233,6 +233,7 @@ export const dashboard: Translation<typeof dashboardTexts> = {
     order: "Acción",
     about: "Detalles",
     judgeRemoved: "Juez de confianza retirado",
+    withdrawBack: "Problema restablecido",
     disqualifyBack: "Readmitido",
     orders: {
       notice: "Anuncio",
@@ -251,6 +252,7 @@ export const dashboard: Translation<typeof dashboardTexts> = {
       override: "Resultado modificado",
       "extra-time": "Tiempo extra",
       "close-disputes": "Impugnaciones cerradas",
+      withdraw: "Problema retirado",
       "restart-window": "Tiempo reiniciado",
       replace: "Casos reemplazados",
       judge: "Juez de confianza añadido",

@@ -31,6 +31,22 @@ export const grades: Translation<typeof gradeTexts> = {
   apply: "Aplicar",
   replaced: (count, problem) =>
     `Problema ${problem}: ${plural(count, { one: "# veredicto procede", other: "# veredictos proceden" })} de casos que has reemplazado.`,
+  staleLateWork: (count: number, problem: string) =>
+    `Problema ${problem}: hay envíos tardíos (${count}) que no se pueden evaluar con los casos actuales. Pon una nota.`,
+  weights: "Pesos",
+  weightsMore: "Los puntos y su máximo se multiplican por el peso. Con 0, el trabajo se muestra, pero no cuenta.",
+  wholeWeight: "Toda la tarea, en el libro de notas",
+  weight: (weight: number) => `peso ${weight}`,
+  withdraw: "Retirar",
+  withdrawMore: "El problema dejará de contar en la clasificación y en las notas. Puedes restablecerlo.",
+  restore: "Restablecer",
+  endsForGood:
+    "El concurso terminará en cinco segundos. Los casos ocultos empiezan en un minuto, y después no se podrá reabrir para todos.",
+  laterSitting: "Examen aplazado",
+  laterSittingMore:
+    "El examen se abre ahora solo para esta persona, con las mismas reglas. El resultado va a la misma columna del libro de notas.",
+  noLaterSitting: "Después, nadie podrá hacer el examen más tarde.",
+  tooOldToRejudge: "Un concurso de dikast 0.5.0 o anterior no puede reevaluar los envíos tardíos.",
   rejudge: "Reevaluar y aplicar",
   finalTests: (problem) => `Problema ${problem}: las pruebas finales no han terminado.`,
   runFinalTests: "Ejecutarlas ahora",

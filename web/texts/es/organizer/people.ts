@@ -83,6 +83,8 @@ export const people: Translation<typeof peopleTexts> = {
     excused: "exento",
     missing: "sin entregar",
     disqualified: "descalificado",
+    "not-due": "aún en plazo",
+    pending: "entregado",
     dropped: "no cuenta",
     marked: "tu nota",
   },

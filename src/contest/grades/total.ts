@@ -1,0 +1,51 @@
+/** One person's total in one contest, with the problems' weights and without what is not due yet. */
+import { type ProblemGrade, sumOfMaxima, type TeamGrade, type Total, totalOf } from "./marks.ts";
+
+export interface WeightedProblem {
+  readonly maxMicros: number | null;
+  /** The default is 1. A withdrawn problem has 0. */
+  readonly weight?: number;
+}
+
+export interface WeightedTotal extends Total {
+  /** Present if there is no result yet: nothing is submitted or due, or the hidden tests have not run. */
+  readonly open?: "not-due" | "pending";
+}
+
+export function isDue({ dueAt }: Pick<TeamGrade, "dueAt">, now: number | undefined): boolean {
+  if (now === undefined || dueAt === undefined) return true;
+  return dueAt !== null && dueAt <= now;
+}
+
+/** False if the cell's 0 is not a result. */
+export function isGraded(grade: TeamGrade, { source, awaits }: ProblemGrade, now: number | undefined): boolean {
+  if (source === "excused" || awaits === "tests") return false;
+  return awaits !== "work" || isDue(grade, now);
+}
+
+export function weightedMaximum(problems: readonly WeightedProblem[]): number | null {
+  return sumOfMaxima(problems.map(worthOf));
+}
+
+/** Until the person's time is over, the maximum leaves out the problems that they have not submitted. */
+export function weightedTotal(grade: TeamGrade, problems: readonly WeightedProblem[], now?: number): WeightedTotal {
+  const weighted = problems.flatMap((problem, index) => {
+    const { weight = 1 } = problem;
+    const cell: ProblemGrade = grade.cells[index] ?? { micros: 0 };
+    return weight === 0 ? [] : [{ ...cell, micros: Math.round(cell.micros * weight), worth: worthOf(problem) }];
+  });
+  const counted = isDue(grade, now) ? weighted : weighted.filter(({ awaits }) => awaits !== "work");
+  const total = totalOf(
+    counted,
+    counted.map(({ worth }) => worth),
+  );
+  if (weighted.length === 0) return { ...total, isExcused: false };
+  if (counted.some(({ awaits }) => awaits === "tests")) return { ...total, open: "pending" };
+  const isNotDue = counted.length < weighted.length && counted.every(({ source }) => source === "excused");
+  return isNotDue ? { ...total, isExcused: false, open: "not-due" } : total;
+}
+
+function worthOf({ maxMicros, weight = 1 }: WeightedProblem): number | null {
+  if (weight === 0) return 0;
+  return maxMicros === null ? null : Math.round(maxMicros * weight);
+}
