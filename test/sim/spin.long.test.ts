@@ -50,3 +50,36 @@ for (const broken of ["NO_JUSTIFICATION", "NO_DROPPED"]) {
     assert.match(check([broken], "dropped.pml"), /assertion violated/);
   });
 }
+
+test("spin: with a standby, a removal or a restored backup, no irreversible step loses what was accepted", {
+  skip,
+}, () => {
+  const report = check([], "organizers.pml");
+  assert.match(report, /errors: 0/, report);
+  assert.doesNotMatch(report, /Search not completed|max search depth too small/);
+});
+
+for (const [what, defines, assertion] of [
+  [
+    "without the guard, a standby ends an extended contest",
+    ["NO_GUARD", "STORY=calm", "WATCHED=EXTENSION"],
+    "promised",
+  ],
+  [
+    "without the guard, finalizing drops the standby's room",
+    ["NO_GUARD", "STORY=calm", "WATCHED=STANDBY_ROOM"],
+    "promised",
+  ],
+  ["a restored backup that believes its log loses what came later", ["NO_MARK", "STORY=restoring"], "promised"],
+  ["a node that gives up on dropped facts loses them", ["NO_KEEPING", "STORY=restoring"], "promised"],
+  [
+    "a removed machine whose branch can win finalizes the contest",
+    ["NO_REMOVAL", "STORY=removing", "WATCHED=0"],
+    "&64",
+  ],
+  ["without a rule for two final branches, the emptier one can win", ["NO_FULLER"], ">="],
+] as const) {
+  test(`spin: ${what}`, { skip }, () => {
+    assert.match(check(defines, "organizers.pml"), new RegExp(`assertion violated.*${assertion}`));
+  });
+}
