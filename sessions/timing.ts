@@ -17,11 +17,15 @@ export interface Timing {
   readonly suspicion: "measured" | "fixed";
   /** A member that is silent for this long is dead, and its work is reassigned. */
   readonly deadMs: number;
-  /** Bounds of the random wait before candidacy (§4); within them it follows the measured round trips. */
+  /** Bounds of the range of the wait before candidacy (§4); within them it follows the measured round trips. */
   readonly electionSpreadMinMs: number;
   readonly electionSpreadMaxMs: number;
   /** The order of candidates: by lot from beacon and round, or by random waits as in Raft (for comparison). */
   readonly electionOrder: "lot" | "random";
+  /** With random waits: a fixed part, such as the first 150 ms of Raft's 150 to 300 ms. */
+  readonly electionDelayMs: number;
+  /** With random waits: their distribution. The mean is always half the range. */
+  readonly electionWaits: "uniform" | "triangular" | "exponential" | "fixed";
   /** Bounds of the election timer (§4). */
   readonly electionTimeoutMinMs: number;
   readonly electionTimeoutMaxMs: number;
@@ -81,6 +85,8 @@ export const DEFAULT_TIMING: Timing = {
   electionSpreadMinMs: 60,
   electionSpreadMaxMs: 1500,
   electionOrder: "lot",
+  electionDelayMs: 0,
+  electionWaits: "uniform",
   electionTimeoutMinMs: 400,
   electionTimeoutMaxMs: 6000,
   centralGraceMs: 700,

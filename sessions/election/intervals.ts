@@ -41,11 +41,25 @@ export function candidacyWait(
 ): number {
   const { electionSpreadMaxMs, electionOrder } = m.timing;
   if (buggify(m, "stand-at-once")) return 0;
-  if (electionOrder === "random") return randomWait(m, spread(m, voters, failures));
+  if (electionOrder === "random") return m.timing.electionDelayMs + drawWait(m, spread(m, voters, failures));
   const own = lotOf(live, ballot, m.self);
   const before = candidates.filter((node) => node !== m.self && lotOf(live, ballot, node) < own).length;
   const step = stepOf(m, voters) * 2 ** Math.min(failures, WIDENINGS_MAX);
   return Math.min(electionSpreadMaxMs, before * step) + randomWait(m, Math.min(electionSpreadMaxMs, step) / 2);
+}
+
+function drawWait(m: Machine, rangeMs: number): number {
+  const meanMs = rangeMs / 2;
+  switch (m.timing.electionWaits) {
+    case "uniform":
+      return randomWait(m, rangeMs);
+    case "triangular":
+      return randomWait(m, meanMs) + randomWait(m, meanMs);
+    case "exponential":
+      return -meanMs * Math.log(1 - randomWait(m, 1));
+    case "fixed":
+      return meanMs;
+  }
 }
 
 /**

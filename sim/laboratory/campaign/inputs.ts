@@ -14,6 +14,7 @@ import {
   readStudy,
   type Study,
   UNITS,
+  Deviations,
 } from "../scenario/index.ts";
 import { medianRoundTripMs, readAvailability, readMatrix } from "../worlds/index.ts";
 import { type Imported, importTracked } from "./imports.ts";
@@ -45,6 +46,7 @@ export interface Inputs {
   readonly isModule: boolean;
   /** Why the results may depend on something that is not stored with them. */
   readonly warnings: readonly string[];
+  readonly deviations?: Deviations;
 }
 
 const NAME = "scenario.yaml";
@@ -76,8 +78,19 @@ export async function loadInputs(file: string): Promise<Inputs | { readonly prob
     ...[...names].map((name) => ({ name, place: placeOf(name) })),
     ...(imported?.files ?? []).map((place) => ({ name: undefined, place })),
   ]);
-  const warnings = imported === undefined ? [] : extensionWarnings(study, imported);
-  return { study, text, extension, files, folder, sources, isModule: imported?.hasCommonJs !== true, warnings };
+  const deviations = new Deviations(study, Object.keys(extension.roles));
+  const warnings = [...deviations.warnings, ...(imported === undefined ? [] : extensionWarnings(study, imported))];
+  return {
+    study,
+    text,
+    extension,
+    files,
+    folder,
+    sources,
+    isModule: imported?.hasCommonJs !== true,
+    warnings,
+    deviations,
+  };
 }
 
 function extensionWarnings(

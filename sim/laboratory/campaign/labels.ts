@@ -14,6 +14,12 @@ export function settingText(name: string, value: Value): string {
   return typeof value === "number" ? amountText(value, unitOfAxis(name) ?? "share") : value;
 }
 
+/** A value on an axis, followed by what ran if that is something else. */
+export function axisText({ deviations }: Inputs, name: string, value: Value): string {
+  const ran = deviations?.ranInstead(name, value);
+  return ran === undefined ? settingText(name, value) : `${settingText(name, value)} (ran ${ran})`;
+}
+
 /** Three digits are more than most intervals justify. */
 function rounded(value: number): number {
   return Number(value.toPrecision(3));

@@ -3,7 +3,7 @@ import type { PlotData, PlotPoint, Series } from "../figures/index.ts";
 import { type Axis, coordinatesOf, KEY_OF, MEASURE_OF, type Plot, pointCount, type Value } from "../scenario/index.ts";
 import { marksOf, notesOf } from "./caveats.ts";
 import type { Inputs } from "./inputs.ts";
-import { measureText, settingText } from "./labels.ts";
+import { axisText, measureText, settingText } from "./labels.ts";
 import { type Finding, isFormula, type Summary } from "./summary.ts";
 
 /** If `x` is a measure, each line runs along the first other axis. Any further axes are held at their first values. */
@@ -12,7 +12,10 @@ export function plotData(inputs: Inputs, plot: Plot, { findings }: Summary): Plo
   const isScatter = study.measures.includes(plot.x) && !study.axes.some((axis) => axis.name === plot.x);
   const lines = study.axes.find((axis) => axis.name === plot.lines);
   const along = study.axes.find((axis) => (isScatter ? axis !== lines : axis.name === plot.x));
-  const isNumeric = isScatter || along?.values.every((value) => typeof value === "number") === true;
+  // A value that ran as another one has no true place on a scale, so the axis then has a label for each value.
+  const isExact = (value: Value): boolean =>
+    typeof value === "number" && inputs.deviations?.ranInstead(plot.x, value) === undefined;
+  const isNumeric = isScatter || along?.values.every(isExact) === true;
   const byPoint = Map.groupBy(findings, ({ point }) => point);
   const shown: Finding[] = [];
   let absent = 0;
@@ -27,7 +30,7 @@ export function plotData(inputs: Inputs, plot: Plot, { findings }: Summary): Plo
     const common = { y: mean, low, high, isUnseen, isLowerBound: y.cutOff > 0, label: marksOf(y) };
     if (!isScatter || x === undefined) return [{ ...common, x: isNumeric ? Number(along?.values[place]) : place }];
     shown.push(x);
-    const setting = along === undefined ? "" : settingText(along.name, along.values[place] ?? "");
+    const setting = along === undefined ? "" : axisText(inputs, along.name, along.values[place] ?? "");
     const label = [setting, marksOf(x) && `x${marksOf(x)}`, marksOf(y) && `y${marksOf(y)}`].join(" ").trim();
     return [{ ...common, x: x.estimate.mean, across: x.estimate, label }];
   };
@@ -41,7 +44,7 @@ export function plotData(inputs: Inputs, plot: Plot, { findings }: Summary): Plo
         return isShown ? pointAt(point, (along && places[study.axes.indexOf(along)]) ?? 0, measure) : [];
       });
       const color = lines === undefined ? index : line;
-      return { name: seriesName(plot, lines, value, measure), points, isDashed: index > 0, color };
+      return { name: seriesName(inputs, plot, lines, value, measure), points, isDashed: index > 0, color };
     }),
   );
   const held = study.axes.filter((axis) => axis !== along && axis !== lines);
@@ -50,10 +53,11 @@ export function plotData(inputs: Inputs, plot: Plot, { findings }: Summary): Plo
   return {
     title: titleOf(inputs, first),
     xLabel: isScatter ? titleOf(inputs, plot.x) : axisLabel,
-    ...(isNumeric ? {} : { categories: (along?.values ?? [""]).map((value) => settingText(plot.x, value)) }),
+    ...(isNumeric ? {} : { categories: (along?.values ?? [""]).map((value) => axisText(inputs, plot.x, value)) }),
     series: series.filter((each) => each.points.length > 0),
     notes: [
-      ...held.map(({ name, values: [value = ""] }) => `Only ${name} ${settingText(name, value)} is shown.`),
+      ...held.map(({ name, values: [value = ""] }) => `Only ${name} ${axisText(inputs, name, value)} is shown.`),
+      ...fixedNotes(inputs),
       ...notesOf(shown),
       ...(shown.some(({ estimate }) => estimate.isUnseen)
         ? ["Dotted: every seed had this value, and the line shows what they may have missed."]
@@ -67,14 +71,23 @@ export function plotData(inputs: Inputs, plot: Plot, { findings }: Summary): Plo
   };
 }
 
+/** A figure is often shown without its report, so it also names the deviations that no axis shows. */
+function fixedNotes(inputs: Inputs): readonly string[] {
+  const arms = inputs.study.axes.find(({ name }) => name === "arm")?.settings ?? [];
+  const changed = [inputs.study.fixed, ...arms]
+    .flatMap((settings) => Object.entries(settings))
+    .filter(([name, value]) => inputs.deviations?.ranInstead(name, value) !== undefined);
+  return [...new Set(changed.map(([name, value]) => `${name} is ${axisText(inputs, name, value)}.`))];
+}
+
 function titleOf({ extension }: Inputs, measure: string): string {
   const about = extension.measures[measure]?.about ?? MEASURE_OF.get(measure)?.about ?? measure;
   return about.charAt(0).toUpperCase() + about.slice(1);
 }
 
 /** The title already names the first measure. */
-function seriesName(plot: Plot, lines: Axis | undefined, value: Value | null, measure: string): string {
-  const setting = lines === undefined || value === null ? "" : settingText(lines.name, value);
+function seriesName(inputs: Inputs, plot: Plot, lines: Axis | undefined, value: Value | null, measure: string): string {
+  const setting = lines === undefined || value === null ? "" : axisText(inputs, lines.name, value);
   const line = lines === undefined || lines.name === "arm" ? setting : `${lines.name} ${setting}`;
   if (measure === plot.y[0]) return line === "" && plot.y.length > 1 ? measure : line;
   const other = measure.endsWith(".formula") ? "formula" : measure;

@@ -8,7 +8,7 @@ import type { Estimate } from "../statistics/index.ts";
 import { notesOf, warningsOf } from "./caveats.ts";
 import { csvLine } from "./csv.ts";
 import type { Inputs } from "./inputs.ts";
-import { intervalText, settingText } from "./labels.ts";
+import { axisText, intervalText } from "./labels.ts";
 import { plotData } from "./plot-data.ts";
 import { columnsOf, type Results, rowOf } from "./results.ts";
 import { type Caveats, type Summary, summarize, unitOf } from "./summary.ts";
@@ -139,7 +139,7 @@ function tablesOf(
   const { study } = inputs;
   const points = Array.from({ length: pointCount(study) }, (_, point) => point);
   const found = points.map((point) => [
-    ...settingsOf(study, point).map((value, index) => settingText(study.axes[index]?.name ?? "", value)),
+    ...settingsOf(study, point).map((value, index) => axisText(inputs, study.axes[index]?.name ?? "", value)),
     ...study.measures.map((measure) => {
       const finding = findings.find((each) => each.point === point && each.measure === measure);
       return finding === undefined ? "–" : `${finding.cutOff > 0 ? "≥ " : ""}${intervalText(inputs, finding)}`;
@@ -162,9 +162,9 @@ function tablesOf(
     head: ["measure", "change", "where", "difference"],
     rows: comparisons.map(({ measure, axis, from, to, at, difference, ...caveats }) => [
       measure,
-      `${axis}: ${settingText(axis, from)} → ${settingText(axis, to)}`,
+      `${axis}: ${axisText(inputs, axis, from)} → ${axisText(inputs, axis, to)}`,
       Object.entries(at)
-        .map(([name, value]) => `${name} ${settingText(name, value)}`)
+        .map(([name, value]) => `${name} ${axisText(inputs, name, value)}`)
         .join(", "),
       intervalText(inputs, { measure, estimate: difference, ...caveats }),
     ]),

@@ -2,7 +2,7 @@
 import type { Notice } from "../../../sessions/index.ts";
 import type { Host } from "../../index.ts";
 import type { Failures } from "./failures.ts";
-import { type Gauge, isMeasured, shareOf, spreadOf, type Wait, type Watched } from "./gauge.ts";
+import { type Gauge, isMeasured, meanOf, shareOf, spreadOf, type Wait, type Watched } from "./gauge.ts";
 
 interface Election {
   readonly startedMs: number;
@@ -15,14 +15,14 @@ export function electionGauge(watched: Watched): Gauge {
   const { contest, dishonest } = watched;
   const elections = new Map<string, Election>();
   const sessions = new Set<number>();
-  const clusters: boolean[] = [];
+  const clusters: { readonly size: number; readonly isBad: boolean }[] = [];
   const drawn = (atMs: number, { session, clusters: maps }: Extract<Notice, { type: "session-started" }>): void => {
     if (sessions.has(session)) return;
     sessions.add(session);
     const isInForce = atMs < watched.toMs && atMs + contest.scenario.sessionMs > watched.fromMs;
     for (const [cluster, members] of maps.entries()) {
       const bad = members.filter((id) => dishonest.has(contest.nodeOf.get(id) ?? -1)).length;
-      if (isInForce) clusters.push(bad * 2 > members.length);
+      if (isInForce) clusters.push({ size: members.length, isBad: bad * 2 > members.length });
       if (isMeasured(watched, atMs))
         elections.set(`${cluster}/${session}`, { startedMs: atMs, tookMs: undefined, round: 0 });
     }
@@ -45,8 +45,13 @@ export function electionGauge(watched: Watched): Gauge {
     read() {
       const all = [...elections.values()];
       return {
-        badClusters: shareOf(clusters, (isBad) => isBad),
+        badClusters: shareOf(clusters, ({ isBad }) => isBad),
+        clusterMembers: meanOf(clusters.map(({ size }) => size)),
         elections: all.length,
+        electionRounds: {
+          value: meanOf(all.map(({ round }) => round + 1)),
+          isLowerBound: all.some(({ tookMs }) => tookMs === undefined),
+        },
         lostRounds: shareOf(all, ({ round, tookMs }) => round > 0 || tookMs === undefined),
         ...spreadOf("electionTime", all.map(waitOf)),
       };

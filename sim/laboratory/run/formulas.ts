@@ -1,22 +1,38 @@
 /** Theoretical values for a point, to compare with its runs. They are NaN where there is no formula. */
 import { splitVote, wrongMajority } from "../../index.ts";
-import type { Point } from "../scenario/index.ts";
+import { clusterSizesOf, designOf, type Point } from "../scenario/index.ts";
+import { meanOf } from "./gauge.ts";
 import { number } from "./scenario.ts";
 
 /** @param dishonest how many evaluators judge otherwise than honest ones */
 export function formulas(point: Point, dishonest: number): Readonly<Record<string, number>> {
-  const [nodes, size] = [number(point, "nodes"), Math.min(number(point, "nodes"), number(point, "clusterSize"))];
-  const [spread, latency] = [number(point, "electionSpreadMax"), number(point, "latency")];
-  const isRaft = point["electionOrder"] === "random" && spread === number(point, "electionSpreadMin");
-  const isGuessed = number(point, "guessing") > 0;
+  const members = number(point, "nodes") + number(point, "jurors");
+  const sizes = clusterSizesOf(point);
+  const overClusters = (ofSize: (size: number) => number): number => meanOf(sizes.map(ofSize));
+  const badClusters = { "badClusters.formula": overClusters((size) => wrongMajority(members, dishonest, size)) };
+  if (designOf(point) === "single") return badClusters;
+
+  const spread = number(point, "electionSpreadMax");
+  const latency = number(point, "latency");
+  const splitVotes = (size: number): number => splitVote(size, size, Math.min(1, latency / spread));
+  // Half of the elections have seen their first candidate by then; it needs a request and an answer.
+  const medianMs = (size: number): number =>
+    number(point, "electionDelay") + spread * (1 - 2 ** (-1 / size)) + 2 * latency;
   return {
-    "badClusters.formula": wrongMajority(nodes, dishonest, size),
-    "lostRounds.formula": isRaft ? splitVote(size, size, latency / spread) : Number.NaN,
-    // Half of the elections have seen their first candidate by then; it needs a request and an answer.
-    "electionTime.formula": isRaft ? spread * (1 - 2 ** (-1 / size)) + 2 * latency : Number.NaN,
-    "verdictLatency.formula": timeInQueueingSystem(point, Math.floor((nodes + number(point, "jurors")) / size)),
-    "freeRides.formula": isGuessed ? number(point, "accepted") : Number.NaN,
+    ...badClusters,
+    "lostRounds.formula": fitsRaftModel(point) ? overClusters(splitVotes) : Number.NaN,
+    "electionTime.formula": fitsRaftModel(point) ? overClusters(medianMs) : Number.NaN,
+    "verdictLatency.formula": timeInQueueingSystem(point, sizes.length),
+    "freeRides.formula":
+      number(point, "guessing") > 0 && point["problems"] === "one" ? number(point, "accepted") : Number.NaN,
   };
+}
+
+/** Ongaro assumes uniform timers of one fixed range, and one latency between all nodes. */
+function fitsRaftModel(point: Point): boolean {
+  if (point["electionOrder"] !== "random" || point["electionWaits"] !== "uniform") return false;
+  if (number(point, "electionSpreadMin") < number(point, "electionSpreadMax")) return false;
+  return point["matrix"] === "none" && point["regions"] === 1;
 }
 
 /**
@@ -28,6 +44,7 @@ function timeInQueueingSystem(point: Point, servers: number): number {
   const load = (number(point, "submissions") * serviceMs) / 1000 / servers;
   const isMarkov = point["arrivals"] === "random" && point["evaluationTimes"] === "exponential";
   if (!isMarkov || point["problems"] !== "one" || point["slots"] !== 1 || load >= 1) return Number.NaN;
+  if (point["evaluators"] !== "all") return Number.NaN;
   if (point["scheduling"] === "random") return serviceMs / (1 - load);
   if (point["scheduling"] !== "two-choices") return Number.NaN;
   let services = 0;

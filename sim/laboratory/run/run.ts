@@ -3,11 +3,12 @@
  */
 import type { Notice } from "../../../sessions/index.ts";
 import { ContestWorld, idealKeys, withShortCuts } from "../../index.ts";
-import { EVALUATOR_ROLES, KEYS, type Point } from "../scenario/index.ts";
+import { designOf, EVALUATOR_ROLES, type Point, rolesWith } from "../scenario/index.ts";
 import type { Availability, LatencyMatrix } from "../worlds/index.ts";
 import { type Cast, freeRideGauge, playRoles } from "./cast.ts";
 import { beginCentralJudge } from "./central-judge.ts";
 import { playCheaters } from "./cheating.ts";
+import { costGauge } from "./costs.ts";
 import { type CrashPlan, electionGauge, failOverGauge } from "./elections.ts";
 import type { Extension, RunView, SubmissionRecord } from "./extension.ts";
 import { Failures } from "./failures.ts";
@@ -18,6 +19,7 @@ import { pendingGauge } from "./pending.ts";
 import { presenceGauge } from "./presence.ts";
 import { castOf, isSageAtRisk, measuredTime, number, optional, scenarioOf } from "./scenario.ts";
 import { placementRuleOf } from "./schedulers.ts";
+import { beginSingleJudge, singleJudgeGauge } from "./single-judge.ts";
 import { steeringGauge } from "./steering.ts";
 import { SubmissionBook } from "./submission-book.ts";
 import { submissionGauge } from "./submissions.ts";
@@ -56,11 +58,8 @@ export function perform(point: Point, seed: number, around: Surroundings, listen
 
 function run(point: Point, seed: number, around: Surroundings, listeners: RunListeners): Outcome {
   const { extension, matrix, availability } = around;
-  const roles = [
-    ...KEYS.filter((key) => key.section === "roles").map((key) => key.name),
-    ...Object.keys(extension.roles),
-  ];
-  const cast = castOf(point, seed, [...new Set(roles)]);
+  const cast = castOf(point, seed, rolesWith(Object.keys(extension.roles)));
+  const design = designOf(point);
   // The built-in gauges need only a sage's or the submitter's notices. Custom code and replays may listen to any node.
   const isHeard =
     listeners.prepared !== undefined || Object.keys({ ...extension.measures, ...extension.roles }).length > 0;
@@ -71,7 +70,7 @@ function run(point: Point, seed: number, around: Surroundings, listeners: RunLis
   const { world } = contest;
   const cheaters = Object.hasOwn(extension.roles, "cheating") ? [] : (cast.get("cheating") ?? []);
   playRoles(contest, cast, extension.roles);
-  playCheaters(contest, cheaters, number(point, "cheatersWait"));
+  if (design === "dikast") playCheaters(contest, cheaters, number(point, "cheatersWait"));
   const dishonest = new Set(
     [...cast].flatMap(([role, nodes]) =>
       Object.hasOwn(EVALUATOR_ROLES, role) || Object.hasOwn(extension.roles, role) ? nodes : [],
@@ -82,7 +81,6 @@ function run(point: Point, seed: number, around: Surroundings, listeners: RunLis
   failures.schedule(availability);
   const book = new SubmissionBook(watched, failures.gone);
   const traffic = trafficGauge(watched, messageCost(point));
-  const isCentral = point["design"] === "central";
   const protocolGauges = (): readonly Gauge[] => [
     pendingGauge(watched, isSageAtRisk(point)),
     electionGauge(watched),
@@ -90,14 +88,15 @@ function run(point: Point, seed: number, around: Surroundings, listeners: RunLis
     presenceGauge(watched),
     freeRideGauge(cast),
     traffic,
-    { read: () => formulas(point, dishonest.size) },
   ];
   const gauges: readonly Gauge[] = [
-    isCentral
+    design !== "dikast"
       ? { isWaiting: () => book.isWaiting(), read: () => book.close(number(point, "deadline"), cheaters, false) }
       : submissionGauge(watched, book, number(point, "deadline"), cheaters),
     failOverGauge(watched, crashPlan(point), failures),
-    ...(isCentral ? [] : protocolGauges()),
+    ...(design === "dikast" ? protocolGauges() : []),
+    ...(design === "single" ? [singleJudgeGauge(watched)] : []),
+    ...(design === "central" ? [] : [costGauge(watched, book), { read: () => formulas(point, dishonest.size) }]),
     ownMeasures(extension, watched, book.records, point, cast),
   ];
   const listening = gauges.filter((gauge) => gauge.noticed !== undefined);
@@ -107,7 +106,12 @@ function run(point: Point, seed: number, around: Surroundings, listeners: RunLis
     },
   });
   listeners.prepared?.(contest, cast);
-  if (isCentral) beginCentralJudge(watched, book);
+  if (design === "central") beginCentralJudge(watched, book);
+  else if (design === "single")
+    beginSingleJudge(watched, book, {
+      timeoutMs: number(point, "evaluationSilent"),
+      lieOf: (judge, { node }) => (cheaters.includes(judge) && cheaters.includes(node) ? "AC" : undefined),
+    });
   else contest.begin();
   world.runUntil(watched.toMs * 1000);
   world.runWhile(() => gauges.some((gauge) => gauge.isWaiting?.() === true), watched.endMs * 1000, SLICE_MICROS);

@@ -12,7 +12,7 @@ import {
   Randomness,
   type Scenario,
 } from "../../index.ts";
-import type { Point } from "../scenario/index.ts";
+import { type Point, roleCountsOf } from "../scenario/index.ts";
 import type { LatencyMatrix } from "../worlds/index.ts";
 import type { Watched } from "./gauge.ts";
 import { problemSetWorkload, SOLVED_SHARES } from "./problem-set.ts";
@@ -50,16 +50,9 @@ export function castOf(point: Point, seed: number, roles: readonly string[]): Re
   const order = new Randomness(seed)
     .stream(-1, "laboratory/cast")
     .shuffle(Array.from({ length: nodes }, (_, index) => sages + index));
-  let [next, sum] = [0, 0];
-  return new Map(
-    roles.flatMap((role) => {
-      sum += number(point, role);
-      const end = Math.round(sum * nodes);
-      const cast = order.slice(next, end);
-      next = Math.max(next, end);
-      return cast.length === 0 ? [] : [[role, cast] as const];
-    }),
-  );
+  const unassigned = [...order];
+  const counts = [...roleCountsOf(point, roles)].filter(([, count]) => count > 0);
+  return new Map(counts.map(([role, count]) => [role, unassigned.splice(0, count)]));
 }
 
 export function measuredTime(point: Point): Pick<Watched, "fromMs" | "toMs" | "endMs"> {

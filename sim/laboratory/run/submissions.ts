@@ -51,7 +51,8 @@ export function submissionGauge(
         ledger.disputes.unchecked.has(logged)
       );
     });
-  let [evaluations, trusted, sessionFromMs, session] = [0, 0, 0, -1];
+  let sessionFromMs = 0;
+  let session = -1;
   // Disputes and checks are heard at the start of a session, so the run waits only if one starts in time.
   const isHearingNear = (): boolean =>
     sessionFromMs > watched.toMs || sessionFromMs + contest.scenario.sessionMs < watched.endMs;
@@ -61,10 +62,7 @@ export function submissionGauge(
       if (notice.type === "verdict-settled") settled(atMs, host, notice);
       else if (notice.type === "session-started" && notice.session > session)
         [session, sessionFromMs] = [notice.session, atMs];
-      else if (notice.type === "evaluation-started" && isMeasured(watched, atMs)) {
-        evaluations += 1;
-        if (host.index < contest.scenario.sages) trusted += 1;
-      } else if (notice.type === "dispute-heard") {
+      else if (notice.type === "dispute-heard") {
         const record = recordNamed(notice.submission);
         if (record !== undefined) record.lastVerdict = notice.after;
         wrong.delete(notice.submission);
@@ -72,14 +70,7 @@ export function submissionGauge(
     },
     read() {
       for (const { planned, takenMs } of contest.taken) book.made(planned, takenMs);
-      const readings = book.close(deadlineMs, cheaters, mayBeCorrected());
-      const { length } = book.records;
-      return {
-        ...readings,
-        evaluations: length === 0 ? Number.NaN : evaluations / length,
-        trustedShare: length === 0 ? Number.NaN : trusted / length,
-        trustedWork: evaluations === 0 ? Number.NaN : trusted / evaluations,
-      };
+      return book.close(deadlineMs, cheaters, mayBeCorrected());
     },
   };
 }

@@ -9,7 +9,7 @@ export const BASIC_KEYS: readonly Key[] = [
     standard: "20",
     min: 3,
     max: 14_000,
-    about: "contestants' nodes; all of them evaluate",
+    about: "contestants' nodes; `evaluators` says whether they judge",
   },
   {
     section: "contest",
@@ -18,7 +18,7 @@ export const BASIC_KEYS: readonly Key[] = [
     standard: "1",
     min: 1,
     max: 31,
-    about: "organizers' nodes; they neither submit nor evaluate",
+    about: "organizers' nodes; they never submit, and are the trusted judges",
   },
   {
     section: "contest",
@@ -52,7 +52,7 @@ export const BASIC_KEYS: readonly Key[] = [
     standard: "3",
     min: 1,
     max: 99,
-    about: "nodes that judge a submission together",
+    about: "the smallest cluster; leftover nodes enlarge some. 1: a single judge, as a baseline",
   },
   {
     section: "contest",
@@ -61,7 +61,7 @@ export const BASIC_KEYS: readonly Key[] = [
     standard: "5",
     min: 1,
     max: 99,
-    about: "nodes that keep the log",
+    about: "nodes that replicate the log; at least 3",
   },
   {
     section: "contest",
@@ -71,7 +71,7 @@ export const BASIC_KEYS: readonly Key[] = [
     mayBeNone: true,
     min: 1,
     max: 99,
-    about: "evaluators asked at first; none: the whole cluster",
+    about: "evaluators asked at first; none: the smallest majority of the cluster",
   },
   {
     section: "contest",
@@ -103,7 +103,7 @@ export const BASIC_KEYS: readonly Key[] = [
     standard: "3",
     min: 1,
     max: 20,
-    about: "clusters tried before a submission is given up",
+    about: "clusters tried before a submission goes to a sage or is given up",
   },
   {
     section: "contest",
@@ -188,7 +188,7 @@ export const BASIC_KEYS: readonly Key[] = [
     standard: "300 ms",
     min: 1,
     max: 86_400_000,
-    about: "what running one submission takes on an ordinary node",
+    about: "what running one submission takes on an ordinary node, ±20 %",
   },
   {
     section: "work",

@@ -33,7 +33,7 @@ export const MEASURES: readonly Measure[] = [
   { name: "wrongAtEnd", unit: "share", about: "verdicts that are wrong after disputes and checks" },
   ...spread("verdictLatency", "from submitting to the verdict at the submitter"),
   { name: "pending", unit: "number", about: "submissions in the log without a verdict, mean over time" },
-  { name: "evaluations", unit: "number", about: "evaluations for each submission" },
+  { name: "evaluations", unit: "number", about: "runs for each submission, including queued ones and reruns" },
   { name: "trustedShare", unit: "share", about: "submissions that a sage ran, including those that it ran again" },
   { name: "trustedWork", unit: "share", about: "the sages' part of all evaluations" },
   {
@@ -41,6 +41,7 @@ export const MEASURES: readonly Measure[] = [
     unit: "share",
     about: "dishonest nodes whose submission would at some moment have gone to a dishonest majority",
   },
+  { name: "clusterMembers", unit: "number", about: "members of the clusters that were drawn, mean" },
   { name: "badClusters", unit: "share", about: "drawn clusters with a majority of dishonest evaluators" },
   {
     name: "freeRides",
@@ -50,6 +51,7 @@ export const MEASURES: readonly Measure[] = [
   { name: "online", unit: "share", about: "machines that are up, mean over time; sages do not count" },
   { name: "leaderless", unit: "share", about: "time in which no central leader can reach a majority of its council" },
   { name: "elections", unit: "count", about: "elections of cluster leaders" },
+  { name: "electionRounds", unit: "number", about: "rounds until a cluster has its leader, mean" },
   { name: "lostRounds", unit: "share", about: "elections without a leader after the first round" },
   ...spread("electionTime", "from a session's start to its clusters' leaders"),
   ...spread("failOver", "from a leader's crash until there is a leader again"),
@@ -57,7 +59,7 @@ export const MEASURES: readonly Measure[] = [
   {
     name: "lostRounds.formula",
     unit: "share",
-    about: "lostRounds by Ongaro's formula for split votes (electionOrder random, both spreads equal)",
+    about: "lostRounds by Ongaro's formula for split votes (electionOrder random, uniform waits, both spreads equal)",
   },
   { name: "electionTime.formula", unit: "duration", about: "electionTime.p50: the first of so many random waits" },
   { name: "freeRides.formula", unit: "share", about: "freeRides of guessing nodes: the share of right submissions" },

@@ -11,7 +11,7 @@ export const EVALUATOR_ROLES: Readonly<Record<string, string>> = {
   abstaining: "always abstain",
   plotting: "collude on every other submission",
   reforming: "err on the first submissions only",
-  guessing: "run nothing, and claim the verdict that is most frequent",
+  guessing: "run nothing, and claim AC with the digest of an honest run",
   copying: "run nothing, and repeat what another evaluator found: what results without commitments allow",
   cheating: "submit incorrect programs when their friends would judge them, and accept only those falsely",
 };

@@ -177,7 +177,7 @@ test("invite: of a new contest: its host is a valid host name, and older contest
     const invite = parseInvite(released);
     assert.equal(typeof invite, "object");
     if (!released.includes("?")) assert.equal(formatInvite(invite), released);
-    assert.deepEqual(parseInvite(released.replace("://", "://join/")), invite);
+    assert.deepEqual(parseInvite(released.replace(/:\/\/(join\/)?/, "://join/")), invite);
   }
 });
 
