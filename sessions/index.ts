@@ -51,7 +51,7 @@ export { isRegistered } from "./joining/joining.ts";
 export { compareCopies, wantedSources, type HeldCopy, type IssuedReceipt } from "./guests/receipts.ts";
 export { blockerText } from "./administration/blocker-text.ts";
 export { blockersAt, settlingCommands } from "./administration/finishing.ts";
-export { cutOffOf } from "./administration/merge-view.ts";
+export { cutOffOf, standingDoubts } from "./guard/doubts.ts";
 export { isClosed } from "./administration/windows.ts";
 export { checkInvariants } from "./invariants.ts";
 export type {

@@ -17,6 +17,7 @@ import { newBatching } from "./batching/load.ts";
 import { onCommand } from "./command.ts";
 import type { ParticipantConfig } from "./config.ts";
 import { hasBatches, peerOf } from "./effects.ts";
+import { newGuard } from "./guard/state.ts";
 import { newGuests } from "./guests/state.ts";
 import { onInternalEvent } from "./internal-events.ts";
 import { announceKeys } from "./joining/keys.ts";
@@ -91,6 +92,7 @@ export function* participantRestoring(config: ParticipantConfig): Restoring<Part
     castVote: null,
     repair: null,
     fence: -1,
+    guard: newGuard(),
     guests: newGuests(),
     secrets: newSecrets(),
     upgrades: newUpgrades(),

@@ -4,6 +4,7 @@ import type { Action, Hash, Instant, NodeId, Offence, Verdict } from "../src/mod
 import type { MergeSummary } from "./administration/commands.ts";
 import type { ClockWarning } from "./clock/state.ts";
 import type { Choice } from "../src/ledger/submission.ts";
+import type { Doubt } from "../src/model/doubts.ts";
 
 export type Notice =
   /** A participant joined the running contest. */
@@ -27,6 +28,8 @@ export type Notice =
    * A sage reclaimed its seat and opened the contest with a different member list, so no one else accepts this node's.
    */
   | { readonly type: "roster-superseded" }
+  /** At an organizer's machine: the final tests are due, and wait for other machines or for a person. */
+  | { readonly type: "final-tests-withheld"; readonly doubts: readonly Doubt[] }
   | { readonly type: "roster"; readonly epoch: number; readonly members: number; readonly startsAt: Instant }
   | { readonly type: "keys-released"; readonly keys: readonly { readonly problem: string; readonly key: string }[] }
   | {

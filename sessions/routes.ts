@@ -71,6 +71,7 @@ import { onKeyRequest, onKeys } from "./secrecy/key-exchange.ts";
 import { onAttestation } from "./submissions/attesting.ts";
 import { onStatementRequest } from "./administration/windows.ts";
 import { onSandboxReport } from "./upgrades/switching.ts";
+import { noteOlderReport, onSyncReport, onSyncRequest } from "./guard/reports.ts";
 
 interface LiveRoute<T> {
   readonly screen?: (m: Machine, live: Live, body: T, signer: NodeId, from: NodeId) => Validity | undefined;
@@ -393,7 +394,15 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
   }),
   hello: during("hello", { handle: onHello }),
   // Sages answer too.
-  bearings: during("bearings", { handle: onStatusReply }),
+  bearings: during("bearings", {
+    handle(m, live, body, signer) {
+      const validity = onStatusReply(m, live, body, signer);
+      noteOlderReport(m, live, body.head, signer);
+      return validity;
+    },
+  }),
+  "sync-request": during("sync-request", { handle: onSyncRequest }),
+  "sync-report": during("sync-report", { handle: onSyncReport }),
 };
 
 /** Indexed by an untrusted kind. */

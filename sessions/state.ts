@@ -37,6 +37,7 @@ import type { Chain } from "../src/ledger/chain.ts";
 import type { LogHistory } from "../src/ledger/forks.ts";
 import type { LinkedBlock, LogRules } from "../src/ledger/linked-block.ts";
 import type { Ledger, LedgerBasis, LedgerChange } from "../src/ledger/state.ts";
+import type { Guard } from "./guard/state.ts";
 import type { Guests } from "./guests/state.ts";
 import type { Folding } from "./log/folding.ts";
 import type { ElectionScope, Notice } from "./notices.ts";
@@ -106,6 +107,8 @@ export interface Machine {
   repair: Repair | null;
   /** repair/fence: −1 if it has never lost any. */
   fence: number;
+  /** guard/ */
+  readonly guard: Guard;
   /** guests/ */
   readonly guests: Guests;
   /** secrecy/ */

@@ -14,6 +14,9 @@ import { CLUSTER_ELECTION_TIMER } from "./election/cluster-scope.ts";
 import { onTaskTimer, TASK_TIMER_PREFIX } from "./evaluation/coordinator.ts";
 import { ASSIGNMENT_TIMER_PREFIX, onAssignmentTimer, resendOldAssignments } from "./evaluation/dispatch.ts";
 import { EVALUATION_TIMER_PREFIX, onEvaluationTimer } from "./evaluation/evaluator.ts";
+import { onGuardTimer } from "./administration/command.ts";
+import { askWitnesses } from "./guard/restored.ts";
+import { GUARD_TIMER } from "./guard/waiting.ts";
 import { HOSTING_TIMER, onHostingTimer } from "./guests/hosts.ts";
 import { mergeReturned, RETURNED_TIMER } from "./guests/taking-back.ts";
 import { continueJoining, JOIN_TIMER } from "./joining/joining.ts";
@@ -55,7 +58,10 @@ const HANDLERS: Readonly<Record<string, TimerHandler>> = {
   [DISCOVERY_TIMER]: onDiscoveryTimer,
   [CATCH_UP_TIMER]: onCatchUpTimer,
   [OUTBOX_TIMER]: (m) => deliver(m),
-  [RECOVERY_TIMER]: onRecoveryTimer,
+  [RECOVERY_TIMER](m, live) {
+    onRecoveryTimer(m, live);
+    askWitnesses(m, live);
+  },
   [MEMBER_RECOVERY_TIMER]: onMemberRound,
   [CENSORSHIP_TIMER]: onCensorshipTimer,
   [REQUESTS_TIMER]: (m) => deliverRequests(m),
@@ -65,6 +71,7 @@ const HANDLERS: Readonly<Record<string, TimerHandler>> = {
     onShortageTimer(m, live);
     resendOldAssignments(m, live);
   },
+  [GUARD_TIMER]: onGuardTimer,
   [ROLL_TIMER]: onRollTimer,
   [PRESENCE_TIMER]: reportPresence,
   [IGNORED_TIMER]: onIgnoredTimer,

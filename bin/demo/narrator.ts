@@ -173,6 +173,7 @@ function keyOf(node: NodeProcess, notice: AnyNotice): string | undefined {
     case "registration-rejected":
     case "name-refused":
     case "roster-superseded":
+    case "final-tests-withheld":
       return `${notice.type} ${node.name}`;
     case "roster":
       return `roster ${notice.epoch}`;

@@ -6,7 +6,7 @@ import { orderOf } from "../../src/model/order-request.ts";
 import type { AdminCommand } from "../../sessions/index.ts";
 import { checked, withApi } from "./api.ts";
 import type { SharedOptions } from "./options.ts";
-import { CommandError, EXIT_USAGE, print, printJson } from "./output.ts";
+import { CommandError, EXIT_USAGE, print, printable, printJson } from "./output.ts";
 import { confirm } from "./confirm.ts";
 
 /** With a leader this takes milliseconds. Without one, the node keeps trying after the command has exited. */
@@ -25,9 +25,9 @@ export async function sendAdminCommand(options: SharedOptions, command: AdminCom
   return await withApi(options, async (api) => await deliver(api, options, orderOf(command), done));
 }
 
-export const FORCE_HELP = "do it even if most of the contest's machines are out of reach";
+export const FORCE_HELP = "do it even if other machines may have something that this one lacks";
 
-/** For a command that cannot be undone. If most machines are out of reach, it needs a yes or `--force`. */
+/** For a command that cannot be undone. */
 export async function sendIrreversibleCommand(
   options: SharedOptions & { readonly force?: true },
   command: AdminCommand,
@@ -35,11 +35,19 @@ export async function sendIrreversibleCommand(
 ): Promise<void> {
   const send = async (force: boolean): Promise<Hash> =>
     await withApi(options, async (api) => await deliver(api, options, { ...orderOf(command), force }, done));
+  await withConfirmation(options, send);
+}
+
+/** If the node may not have heard everything, the step needs a yes or `--force`. */
+export async function withConfirmation(
+  options: SharedOptions & { readonly force?: true },
+  send: (force: boolean) => Promise<unknown>,
+): Promise<void> {
   try {
     await send(options.force === true);
   } catch (error) {
     if ((error as { readonly code?: string }).code !== "DIKAST_CUT_OFF") throw error;
-    const { message } = error as Error;
+    const message = printable((error as Error).message);
     const isConfirmed = options.json === true ? undefined : await confirm(`${message}.\nContinue anyway?`);
     if (isConfirmed !== true)
       throw new CommandError(

@@ -7,6 +7,7 @@ import { clockWarningText } from "./clock-warning.ts";
 import { counted, printable, shortId, styled, verdictText } from "./output.ts";
 import { refusalText } from "./refusal-text.ts";
 import { choiceText } from "./choice-text.ts";
+import { doubtLines } from "./doubts.ts";
 
 export interface NoticeNames {
   /** A node's display name. */
@@ -163,6 +164,8 @@ export function noticeLine(notice: Notice | SageNotice | DiskNotice, names: Noti
           ? `${does(notice.to, "is", "are")} the organizer's node again`
           : `${name(notice.to)} took over from ${name(notice.from)} as the organizer's node`,
       );
+    case "final-tests-withheld":
+      return doubtLines({ doubts: notice.doubts, withholdsFinalTests: true }).join("\n");
     case "roster-superseded":
       return styled(
         "red",

@@ -56,7 +56,7 @@ export const MEANINGS: Readonly<Record<string, string>> = {
   ROSTER_FILE: "A class list or a DOMjudge file cannot be read. The message names the row and the cause.",
   UNKNOWN_TEAM: "No team has this name, username or id.",
   NO_ROSTERS: "The contest was created by a version of dikast without rosters.",
-  CUT_OFF: "Most machines are out of reach, so finalizing or publishing keys needs --force.",
+  CUT_OFF: "This machine may not have heard everything, so a step that cannot be undone needs --force.",
   DISQUALIFIED: "The team has been disqualified.",
   EMPTY: "The text is empty.",
   ENDED: "The contest is over.",

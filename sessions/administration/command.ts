@@ -24,6 +24,8 @@ import { signed } from "../effects.ts";
 import { overrideActionOf } from "./overriding.ts";
 import { blockersAt, isDelivering } from "./finishing.ts";
 import { freezeBeforeShortening } from "./older-freezes.ts";
+import { isGuarded } from "../../src/model/doubts.ts";
+import { holdForReports, releaseCommands } from "../guard/waiting.ts";
 
 type Reply = (body: AdministrationReply | Failed, final: boolean) => void;
 
@@ -49,7 +51,7 @@ export function onAdministrationCommand(
       start(m, live, request, reply);
       return;
     case "order":
-      issue(m, live, request, command.wish, reply);
+      issue(m, live, request, command.wish, reply, command.force === true);
       return;
     case "clarifications":
       reply({ type: "clarifications", notices: noticesOf(live), questions: questionsOf(m, live) }, true);
@@ -107,7 +109,14 @@ function start(m: Machine, live: Live, request: string, reply: Reply): void {
   else reply({ type: "sent", id: submitRequest(m, signed(m, START_KIND, { at: m.now }), request) }, false);
 }
 
-function issue(m: Machine, live: Live, request: string, command: AdminCommand, reply: Reply): void {
+/** The log may have grown while a command waited, so it is checked again. */
+export function onGuardTimer(m: Machine, live: Live): void {
+  for (const [request, command] of releaseCommands(m, live))
+    issue(m, live, request, command, (body, final) => m.effects.push({ type: "reply", request, body, final }), true);
+}
+
+/** `isCleared`: the guard has no doubts, or a person has overruled them. */
+function issue(m: Machine, live: Live, request: string, command: AdminCommand, reply: Reply, isCleared: boolean): void {
   if (!mayAdministerSoon(m, live, m.self)) {
     reply(notOrganizer(m), true);
     return;
@@ -125,6 +134,7 @@ function issue(m: Machine, live: Live, request: string, command: AdminCommand, r
   if (fault !== undefined) reply(faulty(live.ledger, fault, m.now, action.type), true);
   else if (isFull(m)) reply(faulty(live.ledger, "too-many", m.now), true);
   else {
+    if (isGuarded(action.type) && !isCleared && holdForReports(m, live, request, action.type, command)) return;
     freezeBeforeShortening(m, live, action);
     reply({ type: "sent", id: submitRequest(m, signAdminCommand(m, action), request) }, false);
   }
@@ -175,7 +185,7 @@ function actionOf(m: Machine, live: Live, command: AdminCommand): Action | Admin
 }
 
 function isFull(m: Machine): boolean {
-  return m.requests.size >= REQUESTS_WAITING_MAX;
+  return m.requests.size + m.guard.waiting.size >= REQUESTS_WAITING_MAX;
 }
 
 function textFailure(text: string): Failed | undefined {

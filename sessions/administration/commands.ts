@@ -48,7 +48,12 @@ export type AdministrationCommand =
   /** Replies `sent` at once and `asked` when it is logged, or `failed`. */
   | { readonly type: "ask"; readonly problem: string | null; readonly text: string }
   /** Replies `sent` at once and `ordered` when it is logged, or `failed`. Sages and the organizer only. */
-  | { readonly type: "order"; readonly wish: AdminCommand }
+  | {
+      readonly type: "order";
+      readonly wish: AdminCommand;
+      /** A person has decided to take an irreversible step, whatever this machine has not heard. */
+      readonly force?: boolean;
+    }
   /** Opens the individual window. Replies `sent` at once and `started` when it is logged, or `failed`. */
   | { readonly type: "start" }
   /** Answer: `clarifications`. */
@@ -70,6 +75,7 @@ export type AdministrationFailure =
   | "empty"
   | "no-reason"
   | "clock-disputed"
+  | "cut-off"
   | "too-long";
 
 export interface NoticeView {

@@ -26,6 +26,7 @@ const SENTENCES: Readonly<Record<AdministrationFailure, string>> = {
   disqualified: "the organizers have disqualified this participant",
   "login-reset": LOGIN_RESET,
   "no-rosters": "this contest was created by a version of dikast without rosters",
+  "cut-off": "this machine may not have heard everything, and this step cannot be undone",
   "clock-disputed":
     "other machines or browsers disagree about the time, and by one of the clocks the contest is still running; settle that on the dashboard or with `dikast contest clock`",
   empty: "the text is empty",

@@ -9,10 +9,8 @@ import { keepsSecrets } from "../../src/ledger/secrecy/judges.ts";
 import { judgedRevision, problemOf } from "../../src/ledger/secrecy/tests.ts";
 import type { Ledger, LedgerSubmission } from "../../src/ledger/state.ts";
 import type { NodeId } from "../../src/model/index.ts";
-import { isHeardWithin } from "../liveness/dead-nodes.ts";
-import { majorityOfEach } from "../../src/ledger/certificates/quorum.ts";
 import type { Live, Machine } from "../state.ts";
-import type { AdministrationView, MergeFinding, MergeSummary, MergeView } from "./commands.ts";
+import type { MergeFinding, MergeSummary, MergeView } from "./commands.ts";
 import { faulty } from "./faults.ts";
 
 const FINDINGS_SHOWN_MAX = 500;
@@ -105,22 +103,4 @@ function conflictsOf(ledger: Ledger, submission: LedgerSubmission): readonly Mer
     "old-tests": (judgedRevision(submission) ?? Number.POSITIVE_INFINITY) <= revision,
   };
   return (Object.keys(conflicts) as (keyof typeof conflicts)[]).filter((type) => conflicts[type]);
-}
-
-/** A sage greets the council every few seconds. */
-const HEARD_WITHIN_MS = 20_000;
-
-/** Undefined unless this node is an organizer's and most members are out of its reach. */
-export function cutOffOf(m: Machine): AdministrationView["cutOff"] {
-  if (m.live === null || !mayOrder(m.live.ledger, m.self)) return undefined;
-  const { ledger, chain } = m.live;
-  const { maps, attendance, excluded } = ledger;
-  const isHeard = (node: NodeId): boolean =>
-    node === m.self || isHeardWithin(m, node, Math.max(HEARD_WITHIN_MS, m.timing.deadMs, m.timing.recoveryMs / 8));
-  const { councils } = chain.committed;
-  // While the council answers, the log says who is present.
-  const hasCouncil = majorityOfEach(councils, new Set(councils.flat().filter(isHeard)));
-  const members = [...maps.members.keys()].filter((node) => !excluded.has(node));
-  const reachable = members.filter((node) => (hasCouncil ? !attendance.absent.has(node) : isHeard(node))).length;
-  return 2 * reachable < members.length ? { reachable, members: members.length } : undefined;
 }

@@ -31,7 +31,8 @@ import { changedBy } from "../../src/ledger/administration/rejudging.ts";
 import type { LoggedQuestion, Rejudging } from "../../src/ledger/administration/state.ts";
 import { unattestedClaim } from "../../src/ledger/attestation.ts";
 import { readableLedger, readableRejudging } from "../secrecy/readable.ts";
-import { cutOffOf, mergeViews } from "./merge-view.ts";
+import { cutOffOf } from "../guard/doubts.ts";
+import { mergeViews } from "./merge-view.ts";
 import { isScheduled } from "../../src/ledger/administration/hidden-from.ts";
 import { unheardResume } from "./unheard-resume.ts";
 

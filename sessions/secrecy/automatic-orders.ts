@@ -13,6 +13,7 @@ import type { Live, Machine } from "../state.ts";
 import { channelFor, testsKeyFor } from "./keyring.ts";
 import { awaitsMerge } from "../log/merging.ts";
 import { unheardResume } from "../administration/unheard-resume.ts";
+import { mayStartFinalTests } from "../guard/waiting.ts";
 
 /** Final tests rule out an extension, so the organizer gets this long after the end to order one. */
 const FINAL_TESTS_DELAY_MS = 60_000;
@@ -25,8 +26,14 @@ export function sendAutomaticCommand(m: Machine, live: Live): void {
   if (awaitsMerge(m, live) || [...m.requests.values()].some(({ message }) => message.kind === ORDER_KIND)) return;
   const action = dueActions(m, live).find((each) => validateAdminCommand(live.ledger, each, m.now) === undefined);
   m.secrets.orderDueSince = action === undefined ? null : (m.secrets.orderDueSince ?? m.now);
-  if (action === undefined || m.now - (m.secrets.orderDueSince ?? m.now) < rank * STAGGER * m.timing.deadMs) return;
-  if (action.type === "final-tests") m.secrets.finalTestsOrderedAt.set(action.problem, m.now);
+  if (action?.type !== "final-tests") m.guard.withholdsFinalTests = false;
+  const turnAt = (m.secrets.orderDueSince ?? m.now) + rank * STAGGER * m.timing.deadMs;
+  if (action === undefined || m.now < turnAt) return;
+  // The other commands only carry out what the log has decided, such as a finalization that publishes the keys.
+  if (action.type === "final-tests") {
+    if (!mayStartFinalTests(m, live, turnAt)) return;
+    m.secrets.finalTestsOrderedAt.set(action.problem, m.now);
+  }
   submitRequest(m, signAdminCommand(m, action));
 }
 

@@ -1,6 +1,11 @@
 /** The organizers of a simulated contest. They import the roster, follow the agenda, and finalize the contest. */
 import type { SageCommand } from "../../sage/index.ts";
-import type { AdminCommand, ParticipantReply, ParticipantState } from "../../sessions/index.ts";
+import {
+  type AdminCommand,
+  finalTestsOrder,
+  type ParticipantReply,
+  type ParticipantState,
+} from "../../sessions/index.ts";
 import { isPaused } from "../../src/contest/index.ts";
 import { hiddenFrom, unfinished } from "../../src/ledger/administration/orders.ts";
 import type { Ledger } from "../../src/ledger/state.ts";
@@ -13,6 +18,7 @@ import type { World } from "../world/world.ts";
 import type { GuestCrowd } from "./guests.ts";
 import { COMMANDS } from "./organizer-commands.ts";
 import { GUEST_KEYS_FROM, nodesFrom, type OrganizerStep, type PlannedStep, type Scenario } from "./scenario.ts";
+import { problemsWithPretests } from "../../src/ledger/secrecy/final-tests.ts";
 
 interface OrganizedWorld {
   readonly scenario: Scenario;
@@ -39,6 +45,8 @@ const ENROLL_MICROS = 310_000;
 const OPEN_MICROS = 2_000_000;
 /** A step that does not apply, or is refused, is tried this many times. */
 const TRIES_MAX = 16;
+/** After the last fault, the machines have met again by then. */
+const PATIENCE_MS = 10_000;
 const LOGIN_KEYS_FROM = 2 * GUEST_KEYS_FROM;
 export const SEAT_STEPS: ReadonlySet<string> = new Set(["transfer", "give-back", "reclaim"]);
 
@@ -49,6 +57,8 @@ export class Organizer {
   /** Each team's latest reset that was acknowledged. */
   readonly #resets = new Map<NodeId, { readonly login: NodeId; readonly revision: number }>();
   #isBusy = false;
+  /** The machines at which a person has overruled the guard. */
+  readonly overruledAt = new Set<number>();
 
   constructor(at: OrganizedWorld) {
     this.#at = at;
@@ -56,6 +66,7 @@ export class Organizer {
 
   begin(): void {
     const { scenario, world } = this.#at;
+    if (scenario.finalTests === true) this.#watchFinalTests();
     if (scenario.agenda === undefined) return;
     world.at(ENROLL_MICROS, () => {
       const teams = this.#dueTeams();
@@ -140,10 +151,30 @@ export class Organizer {
     return COMMANDS[type]({ scenario, ledger, now: state.now, seat: keys.signer(seat).id, random, staff, newLogin });
   }
 
-  #issue({ node }: Desk, command: AdminCommand | SageCommand, onRefused?: () => void): void {
-    const body = SEAT_STEPS.has(command.type) ? command : { type: "order", wish: command };
+  /** Half of the organizers overrule the guard at once. The others do so only when no machine will come back. */
+  #overrulesGuard(): boolean {
+    const { scenario, world } = this.#at;
+    return scenario.seed % 2 === 0 || world.now >= (scenario.safetyMs + PATIENCE_MS) * 1000;
+  }
+
+  #watchFinalTests(): void {
+    this.#at.world.after(LOOK_MICROS, () => this.#watchFinalTests());
+    const desk = this.#deskOf(0);
+    if (desk?.state.guard.withholdsFinalTests !== true || !this.#overrulesGuard()) return;
+    const { state, ledger } = desk;
+    const [problem] = problemsWithPretests(ledger);
+    if (problem !== undefined && state.live !== null && state.requests.size === 0)
+      this.#issue(desk, finalTestsOrder(state, state.live, problem), undefined, true);
+  }
+
+  #issue(desk: Desk, command: AdminCommand | SageCommand, onRefused?: () => void, force = false): void {
+    const { node } = desk;
+    if (force) this.overruledAt.add(node);
+    const body = SEAT_STEPS.has(command.type) ? command : { type: "order", wish: command, force };
     this.#at.world.command(node, body, (answer) => {
       const reply = answer as ParticipantReply;
+      if (reply.type === "failed" && reply.code === "cut-off" && this.#overrulesGuard())
+        return this.#at.world.after(0, () => this.#issue(desk, command, onRefused, true));
       if (reply.type === "failed") onRefused?.();
       if (reply.type === "ordered" && command.type === "restart-window") this.#at.startAgain(command.node);
       if (reply.type !== "ordered" || command.type !== "teams") return;
@@ -176,7 +207,7 @@ export class Organizer {
     const isOpenedByHand = scenario.teamNodes !== undefined || scenario.mishap !== undefined;
     if (desk === undefined && isOpenedByHand && world.now >= OPEN_MICROS && world.hosts[opener]?.status === "up")
       world.command(opener, { type: "open-contest", inMs: null } as SageCommand);
-    this.#isBusy = (desk?.state.requests.size ?? 0) > 0;
+    this.#isBusy = desk !== undefined && desk.state.requests.size + desk.state.guard.waiting.size > 0;
     if (desk === undefined || this.#isBusy) return;
     const { teams: logged, finalized } = desk.ledger.administration;
     // A planned edit can come before the import, and then does not say that the team is on the roster.

@@ -1,7 +1,10 @@
 /** The parameters of a refusal. They travel beside its code, so that the page can say them in any language. */
 import type { Language } from "./language.ts";
+import type { Doubt, GuardedStep } from "./doubts.ts";
 
 export interface ErrorDetails {
+  readonly step?: GuardedStep;
+  readonly doubts?: readonly Doubt[];
   readonly bytesMax?: number;
   readonly charactersMax?: number;
   readonly filesMax?: number;

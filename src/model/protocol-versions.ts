@@ -105,6 +105,12 @@ export const CAPABILITIES = {
   lateRejudging: 6,
   /** An organizer can withdraw a problem. */
   withdrawals: 6,
+  /** Before an irreversible step, the organizer's machines tell each other what they have not logged yet. */
+  syncReports: 6,
+  /** A removed machine's branch loses and its commands are held, and the recovery key can be replaced. */
+  removals: 6,
+  /** Of two finalized branches, the one with more submissions counts. */
+  fullerFinal: 6,
 } as const;
 
 export type Capability = keyof typeof CAPABILITIES;

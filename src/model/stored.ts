@@ -38,6 +38,8 @@ export const STORED = {
   forgotten: "session/forgotten",
   /** The highest term in which it may have signed them. */
   fence: "session/fence",
+  /** By node: earlier machines have confirmed the log of this standby or successor. */
+  caughtUp: "session/caught-up/",
   /** Forks that this node has seen, by their first block. */
   fork: "session/fork/",
   /** The blocks of a branch that this node has left, until it has shown them to the sages and the council. */

@@ -125,7 +125,7 @@ test("the stick is pulled out, the laptop is lost, and a page that stayed open r
 
   await assert.rejects(command(spare, "contest", "settle", "disputes"), { code: "DIKAST_CANNOT_SETTLE" });
   await spare.ok("contest", "settle", "running");
-  await until("it is final", async () => await command(spare, "contest", "finalize"));
+  await until("it is final", async () => await command(spare, "contest", "finalize", "--force"));
   const archive = path.join(directory, "homework.dikast");
   await spare.ok("export", "--archive", archive);
   assert.equal((await run(["audit", archive]).ended).code, 0);

@@ -65,7 +65,7 @@ async function begin(t, ...options) {
     /** Finalizes, stops and audits. */
     async finish(machine, ...audit) {
       await machine.end(contest);
-      await until("the scoreboard is shown", async () => await command(machine, "contest", "unfreeze"));
+      await until("the scoreboard is shown", async () => await command(machine, "contest", "unfreeze", "--force"));
       await until("it is finalized", async () => await command(machine, "contest", "finalize", "--force"));
       await until("the keys are published", async () => (await statusAt(machine)).secrecy.keys === "published");
       await machine.kill("SIGTERM");

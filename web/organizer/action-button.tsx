@@ -4,6 +4,9 @@ import { useState } from "preact/hooks";
 import { toast } from "../parts/announce.tsx";
 import { Dialog } from "../parts/dialog.tsx";
 import { t } from "../texts/index.ts";
+import { NodeError } from "../node.ts";
+import { mergeTexts } from "../texts/en/organizer/merges.ts";
+import { doubtsText } from "./doubts.ts";
 
 interface ActionButtonProps {
   readonly children: ComponentChildren;
@@ -12,21 +15,32 @@ interface ActionButtonProps {
   readonly disabled?: boolean;
   /** A confirmation dialog for an irreversible action. `yes` is the label of its button. */
   readonly confirm?: { readonly title: string; readonly text: ComponentChildren; readonly yes: string };
-  /** Errors, and the result `kept` of `order()`, are shown as toasts. */
-  readonly onAction: () => Promise<unknown>;
+  /**
+   * Errors, and the result `kept` of `order()`, are shown as toasts. If the node refuses an irreversible step because
+   * it may not have heard everything, a dialog says so, and a yes repeats the action with `force`.
+   */
+  readonly onAction: (force: boolean) => Promise<unknown>;
 }
 
 export function ActionButton({ children, class: kind = "", disabled = false, confirm, onAction }: ActionButtonProps) {
   const [isOpen, setOpen] = useState(false);
   const [isBusy, setBusy] = useState(false);
+  const [warning, setWarning] = useState<ActionButtonProps["confirm"]>(undefined);
+  const dialog = warning ?? (isOpen ? confirm : undefined);
+  const close = (): void => {
+    setOpen(false);
+    setWarning(undefined);
+  };
   const give = async (): Promise<void> => {
     if (isBusy) return;
     setBusy(true);
     try {
-      if ((await onAction()) === "kept") toast(t().orders.kept, { tone: "slow" });
-      setOpen(false);
+      if ((await onAction(warning !== undefined)) === "kept") toast(t().orders.kept, { tone: "slow" });
+      close();
     } catch (error) {
-      toast(error instanceof Error ? error.message : String(error), { tone: "bad" });
+      const refusal = warningFor(error);
+      if (refusal !== undefined) setWarning(refusal);
+      else toast(error instanceof Error ? error.message : String(error), { tone: "bad" });
     } finally {
       setBusy(false);
     }
@@ -45,19 +59,32 @@ export function ActionButton({ children, class: kind = "", disabled = false, con
         {isBusy && confirm === undefined && <span class="spinner" />}
         {children}
       </button>
-      {isOpen && confirm !== undefined && (
-        <Dialog title={confirm.title} onClose={() => setOpen(false)}>
-          <div>{confirm.text}</div>
+      {dialog !== undefined && (
+        <Dialog title={dialog.title} onClose={close}>
+          <div>{dialog.text}</div>
           <div class="dialog-actions">
-            <button type="button" class="button" onClick={() => setOpen(false)}>
+            <button type="button" class="button" onClick={close}>
               {t().common.cancel}
             </button>
             <button type="button" class="button primary" aria-disabled={isBusy} onClick={() => void give()}>
-              {confirm.yes}
+              {isBusy && <span class="spinner" />}
+              {dialog.yes}
             </button>
           </div>
         </Dialog>
       )}
     </>
   );
+}
+
+function warningFor(error: unknown): ActionButtonProps["confirm"] {
+  const { step, doubts = [] } = (error instanceof NodeError && error.details) || {};
+  if (step === undefined) return undefined;
+  const words = mergeTexts();
+  const text = (
+    <p class="message tone-bad" role="alert">
+      {doubtsText(doubts)} {words.losses[step]}
+    </p>
+  );
+  return { title: words.cannotBeUndone, text, yes: step === "finalize" ? words.finalizeAnyway : words.continueAnyway };
 }

@@ -8,7 +8,7 @@ import { isJuryLink } from "../state/contest.ts";
 const LOGGED_MS = 4_000;
 
 /**
- * `onSent` receives the id of the signed command. `force` confirms it although most machines are out of reach.
+ * `onSent` receives the id of the signed command. `force` confirms it although the node may not have heard everything.
  * Returns `kept` if it is still queued. @throws NodeError if invalid
  */
 export async function order(

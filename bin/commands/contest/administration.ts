@@ -59,8 +59,9 @@ export function registerAdministration(contest: Command): void {
   simple(contest, "freeze", "freeze the public scoreboard now", "the scoreboard is frozen");
   withSharedOptions(contest.command("unfreeze"))
     .description("reveal the scoreboard, after the end or after a manual freeze")
-    .action(async (options: SharedOptions) => {
-      await sendAdminCommand(options, { type: "unfreeze" }, async () => {
+    .option("--force", FORCE_HELP)
+    .action(async (options: SharedOptions & { readonly force?: true }) => {
+      await sendIrreversibleCommand(options, { type: "unfreeze" }, async () => {
         const { frozenFrom } = (await ask(options, { type: "life" })).life;
         if (frozenFrom === null) return "the scoreboard shows all results";
         return `the scoreboard shows the results until ${clock(frozenFrom)}, when the scheduled freeze began`;
@@ -118,7 +119,7 @@ async function caveatLines(options: SharedOptions, life: AdministrationView): Pr
     const { caveats } = await api.call("caveats", {});
     return [
       ...caveats.map((caveat) => `the results may still change: ${caveatText(caveat, problems)}`),
-      ...(life.finalized === null ? blockerLines((await api.call("blockers", {})).blockers) : []),
+      ...(life.finalized === null ? await blockerLines(api, (await api.call("blockers", {})).blockers) : []),
     ];
   });
 }

@@ -16,6 +16,7 @@ const PLAIN: ReadonlySet<string> = new Set([
   "registration-rejected",
   "name-refused",
   "roster-superseded",
+  "final-tests-withheld",
   "disk-changed",
   "clock-changed",
   "problem-replaced",

@@ -18,6 +18,7 @@ import { rejudgeAndApply } from "../handlers/rejudging.ts";
 import type { CLASSROOM_OPERATIONS } from "../operations/classroom.ts";
 import type { Handlers } from "../operations/router.ts";
 import type { Context } from "./context.ts";
+import { withMachineNames } from "../handlers/guarded.ts";
 
 export const CLASSROOM_HANDLERS: Handlers<typeof CLASSROOM_OPERATIONS, Context> = {
   classroom: async (context) => ({ type: "classroom", ...(await classroomOf(context)) }),
@@ -59,7 +60,8 @@ export const CLASSROOM_HANDLERS: Handlers<typeof CLASSROOM_OPERATIONS, Context> 
         "DIKAST_CANNOT_SETTLE",
         `a contest from before dikast 0.5.0 cannot skip this: ${blockerText(blocker)}`,
       );
-    for (const command of settlingCommands(state, state.live, blocker)) await askMachine(context, orderOf(command));
+    for (const command of settlingCommands(state, state.live, blocker))
+      await withMachineNames(context.node, askMachine(context, { ...orderOf(command), force: request.force }));
   },
   "rejudge-and-apply": async ({ node }, request) => ({
     type: "rejudging-started",
@@ -68,7 +70,7 @@ export const CLASSROOM_HANDLERS: Handlers<typeof CLASSROOM_OPERATIONS, Context> 
   "run-final-tests": async ({ node, state }, request) => {
     if (state.live === null) throw new ApiError("DIKAST_NO_BOARD", "the contest has not started");
     const command = finalTestsOrder(state, state.live, problemId(node, request.problem));
-    await sendToLog(node, orderOf(command));
+    await withMachineNames(node, sendToLog(node, { ...orderOf(command), force: request.force }));
   },
   grades: async ({ node, signal }, { judgeHere }) => {
     const local = judgeHere ? await judgeWaiting(node, signal) : undefined;

@@ -1,9 +1,8 @@
 /** Handlers for running the contest: registration, admin commands, rejudging, authority and trusted judges. */
 import path from "node:path";
-import { type AdminCommand, cutOffOf, judgesView, logOf, type ParticipantState } from "../../../sessions/index.ts";
+import { type AdminCommand, judgesView, logOf, standingDoubts } from "../../../sessions/index.ts";
 import { rejudgeable } from "../../ledger/administration/rejudging.ts";
 import { type NodeId, protocolOf, toHex } from "../../model/index.ts";
-import { isIrreversible } from "../../model/messages/orders.ts";
 import { orderOf } from "../../model/order-request.ts";
 import { BundleFiles } from "../../node/bundles/index.ts";
 import { formatInvite, membershipIn } from "../../node/config/index.ts";
@@ -15,20 +14,12 @@ import { type ORGANIZER_OPERATIONS, REASON_LENGTH_MAX } from "../operations/orga
 import type { Handlers } from "../operations/router.ts";
 import type { Context } from "./context.ts";
 import { auditLogOf } from "../handlers/authors.ts";
+import { namedDoubts, withMachineNames } from "../handlers/guarded.ts";
 
 function withProblemIds(node: ServiceNode, command: AdminCommand): AdminCommand {
   if (command.type === "rejudge")
     return { ...command, selection: { ...command.selection, problem: problemId(node, command.selection.problem) } };
   return "problem" in command ? ({ ...command, problem: problemId(node, command.problem) } as AdminCommand) : command;
-}
-
-function refuseIfCutOff(state: ParticipantState, command: AdminCommand): void {
-  const cutOff = isIrreversible(command) ? cutOffOf(state) : undefined;
-  if (cutOff === undefined) return;
-  const reason =
-    `this machine can reach only ${cutOff.reachable} of the contest's ${cutOff.members} machines. If the others are still ` +
-    "running, what they have accepted since the connection was lost will not count, and that cannot be undone";
-  throw refused({ type: "failed", code: "cut-off", reason });
 }
 
 /** With `to` null, takes the authority back. */
@@ -66,8 +57,13 @@ export const ORGANIZER_HANDLERS: Handlers<typeof ORGANIZER_OPERATIONS, Context> 
       reason: reason.slice(0, REASON_LENGTH_MAX).toWellFormed(),
     }),
   order: async (context, { wish: command, force }) => {
-    if (!force) refuseIfCutOff(context.state, command);
-    return await askMachine<"ordered">(context, orderOf(withProblemIds(context.node, command)));
+    const order = { ...orderOf(withProblemIds(context.node, command)), force };
+    return await withMachineNames(context.node, askMachine<"ordered">(context, order));
+  },
+  doubts: ({ node, state }) => {
+    const isOpen = state.live?.ledger.administration.finalized === null && node.isReadOnly !== true;
+    const doubts = state.live !== null && isOpen ? namedDoubts(node, standingDoubts(state, state.live)) : [];
+    return { type: "doubts", doubts, withholdsFinalTests: state.guard.withholdsFinalTests };
   },
   orders: ({ node }) => ({ type: "orders", orders: auditLogOf(node) }),
   rejudgings: async (context) => await askMachine<"rejudgings">(context, { type: "rejudgings" }),

@@ -16,6 +16,9 @@ import type { KeptBackup } from "./home.ts";
 
 type NamedTime = TeamTime & { readonly team: NodeId; readonly displayName: string };
 
+/** Starts the final tests although this machine may not have heard everything. */
+const force = v.optional(v.boolean(), false);
+
 export const CLASSROOM_OPERATIONS = {
   classroom: {
     reply: typed<{ type: "classroom" } & Classroom>(),
@@ -71,7 +74,7 @@ export const CLASSROOM_OPERATIONS = {
     ],
   },
   /** Issues the admin commands that remove one kind of blocker, and replies when they are logged. */
-  settle: { request: v.object({ blocker: v.picklist(SETTLED_TYPES) }), allow: ["organizer"], when: "online" },
+  settle: { request: v.object({ blocker: v.picklist(SETTLED_TYPES), force }), allow: ["organizer"], when: "online" },
   /** Rejudges a problem, and applies the new verdicts as soon as they are all there. */
   "rejudge-and-apply": {
     request: v.object({ problem }),
@@ -80,7 +83,7 @@ export const CLASSROOM_OPERATIONS = {
     when: "online",
   },
   /** The final tests start automatically within a minute of the end. This starts them at once. */
-  "run-final-tests": { request: v.object({ problem }), allow: ["organizer"], when: "online" },
+  "run-final-tests": { request: v.object({ problem, force }), allow: ["organizer"], when: "online" },
   /**
    * A spreadsheet with a row for each contestant. It includes what a freeze hides. With `judgeHere`, this machine first
    * judges the submissions that have no verdict yet.

@@ -11,6 +11,7 @@ import type { MachineView, OrganizerView } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { absolutePath, anyText, flag, hash, integer, nodeId, problem, text } from "./schemas.ts";
 import type { AuditEntry } from "../handlers/authors.ts";
+import type { Doubt } from "../../model/doubts.ts";
 
 export const REASON_LENGTH_MAX = 200;
 
@@ -104,7 +105,7 @@ export const ORGANIZER_OPERATIONS = {
   },
   /**
    * Issues an admin command: an answer, an announcement, a pause, … The machine checks the node's authority. `force`
-   * confirms a command that cannot be undone, although most members are out of reach.
+   * confirms a command that cannot be undone, although this machine may not have heard everything.
    */
   order: {
     request: v.object({ wish: adminCommand, force: v.optional(v.boolean(), false) }),
@@ -112,6 +113,12 @@ export const ORGANIZER_OPERATIONS = {
     progress: typed<Sent>(),
     allow: ["owner"],
     when: "online",
+  },
+  /** What would keep this machine from taking an irreversible step without `force`. */
+  doubts: {
+    reply: typed<{ type: "doubts"; doubts: readonly Doubt[]; withholdsFinalTests: boolean }>(),
+    allow: ["organizer"],
+    invalidatedBy: ["contest-changed", "authority-passed"],
   },
   /** The audit log of admin commands, newest first. */
   orders: {

@@ -1,5 +1,5 @@
 /** Heartbeats, their replies, and rejoining (protocol.md §8). */
-import { integer, list, nodeId, nullable, type ShapeOf, struct } from "../codec.ts";
+import { integer, list, nodeId, nullable, oneOf, type ShapeOf, struct } from "../codec.ts";
 import { leaderCertificate, logHead, ROUNDS_MAX, scope } from "./election.ts";
 import { INSTANT_MAX } from "./manifest.ts";
 import { SESSIONS_MAX } from "./member-list.ts";
@@ -55,4 +55,16 @@ export const clockReport = struct({
   own: integer(0, INSTANT_MAX),
   /** How long ago the sage started or its clock jumped. Null if the time has been confirmed since. */
   uncheckedMs: nullable(integer(0, INSTANT_MAX)),
+});
+
+/** sage → sage or member, before an irreversible step (§10). */
+export const syncRequest = struct({ at: integer(0, INSTANT_MAX) });
+export const syncReport = struct({
+  /** The request's `at`, so that a delayed report does not pass for a new one. */
+  askedAt: integer(0, INSTANT_MAX),
+  head: logHead,
+  /** What the node holds beside its log. With `commands` it may hold submissions too. */
+  unlogged: oneOf(["nothing", "submissions", "commands"]),
+  /** When the node joined the contest. Null if it may have lost data itself. */
+  followsSince: nullable(integer(0, INSTANT_MAX)),
 });

@@ -41,6 +41,8 @@ import {
   heartbeat,
   hello,
   clockReport,
+  syncReport,
+  syncRequest,
   timeAnswer,
   timeRequest,
 } from "./liveness.ts";
@@ -263,6 +265,8 @@ export const MESSAGES = {
     "member",
     "answers with the leaders and the head of the log",
   ),
+  "sync-request": row(syncRequest, 64, "normal", "sage", "any node", "asks for anything that the sage's log lacks"),
+  "sync-report": row(syncReport, 512, "normal", "any node", "sage", "the head of its log, and what is not logged yet"),
   "time-request": row(timeRequest, 64, "urgent", "any node", "any node", "asks for the time"),
   "time-answer": row(timeAnswer, 64, "urgent", "any node", "any node", "tells it"),
   "clock-report": row(clockReport, 128, "urgent", "sage", "sage", "the time, and whether it has been confirmed"),

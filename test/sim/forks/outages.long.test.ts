@@ -78,7 +78,7 @@ test("forks: the contest is ended early and finalized: that branch wins, and the
   s.order({ type: "extend", byMs: -3_390_000 });
   const unaware = s.submit(s.far[0]);
   s.until(230);
-  s.order({ type: "finalize" });
+  s.order({ type: "finalize", force: true });
   s.until(250);
   assert.equal(s.ledger(s.near[0]).secrecy.rootKeys.size, 1, "a contestant has the keys");
   const { finalized } = s.ledger().administration;
@@ -104,7 +104,7 @@ for (const [type, isFrozen] of [
     s.until(200);
     s.order({ type: "extend", byMs: -3_390_000 });
     s.until(230);
-    s.order({ type: "finalize" });
+    s.order({ type: "finalize", force: true });
     s.order({ type }, 2);
     s.until(320);
     s.assertRepaired();

@@ -65,9 +65,9 @@ export function begin(options = {}, early = (_script) => {}) {
       signMessage(contest.keys.signer(node), contest.contest, kind, encodeBody(kind, body)),
     /** Cuts the council off from everyone else, or `side` from the rest. */
     cutUntil: (second: number, side = council) => cutUntil(second, side),
-    /** Runs for a second, and asserts that the command took effect. */
-    order(wish: object, sage = 0) {
-      const replies = command(sage, { type: "order", wish });
+    /** Runs for a second, and asserts that the command took effect. `force` overrules the guard. */
+    order({ force = false, ...wish }, sage = 0) {
+      const replies = command(sage, { type: "order", wish, force });
       world.runUntil(world.now + 1e6);
       assert.equal(replies.at(-1)?.type, "ordered", JSON.stringify(replies));
       return replies.at(-1).id;

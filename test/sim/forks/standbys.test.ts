@@ -41,7 +41,7 @@ for (const participants of [1, 5]) {
     s.world.crash(0);
     s.until(410);
     assert.equal(s.describe(frozen, 2), "encrypted at 21 s");
-    s.order({ type: "unfreeze" }, 1);
+    s.order({ type: "unfreeze", force: true }, 1);
     finalize(s, 1);
     assert.equal(s.describe(frozen, 2), "AC at 21 s");
   });

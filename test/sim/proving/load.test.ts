@@ -181,7 +181,7 @@ for (const fallback of [true, false]) {
       for (const node of range(1, 6)) world.crash(node);
       until(40);
       const replies = [];
-      world.command(0, { type: "order", wish: { type: "finalize" } }, (reply) => replies.push(reply));
+      world.command(0, { type: "order", wish: { type: "finalize" }, force: true }, (reply) => replies.push(reply));
       until(70);
       assert.notEqual(ledger().administration.finalized, null, JSON.stringify(replies));
     });

@@ -208,7 +208,7 @@ export function Unfreeze({ isPrimary = false }: { readonly isPrimary?: boolean }
     <ActionButton
       class={isPrimary ? "primary" : ""}
       confirm={{ title, text: `${more} ${revealingPublishes()}`, yes: title }}
-      onAction={async () => await order({ type: "unfreeze" })}
+      onAction={async (force) => await order({ type: "unfreeze" }, undefined, force)}
     >
       {title}
     </ActionButton>

@@ -33,6 +33,7 @@ import { UnheardResume } from "./unheard-resume.tsx";
 import { BackupState } from "../../parts/backup-state.tsx";
 import { usePolled } from "../../parts/polled.ts";
 import { resource } from "../../resource.ts";
+import { GuardWarning } from "./guard.tsx";
 
 const backupReply = resource("kept-backup", {});
 
@@ -59,6 +60,7 @@ export function OverviewTab() {
         <AddressWarning />
         <CaveatList shown={decisions.value} />
         <UnheardResume />
+        <GuardWarning />
         <Warnings />
         {warnings.value.length + decisions.value.length === 0 &&
           life.value?.unheardResume === undefined &&

@@ -54,7 +54,7 @@ function BlockerRow({ type, ids, canSettle, heardAt }: Blocker) {
         <ActionButton
           class="compact"
           confirm={{ title: words[type].button, text: words[type].more, yes: words[type].button }}
-          onAction={async () => await call("settle", { blocker: type })}
+          onAction={async (force) => await call("settle", { blocker: type, force })}
         >
           {words[type].button}
         </ActionButton>

@@ -12,6 +12,7 @@ import { mergeTexts } from "../../texts/en/organizer/merges.ts";
 import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
 import { EndNow } from "../dashboard/clock-controls.tsx";
+import { doubtsReply } from "../dashboard/guard.tsx";
 import { juryPath, mainFilter } from "../jury/paths.ts";
 import { saveSpreadsheet } from "../setup/spreadsheet.ts";
 import { AcceptTimes, KeepVerdicts } from "./decisions.tsx";
@@ -32,7 +33,8 @@ export function Caveats() {
   const merged =
     status.value?.final === true ? 0 : (life.value?.merges ?? []).reduce((sum, each) => sum + each.decisions, 0);
   const isCutOff = status.value?.final !== true && life.value?.cutOff !== undefined;
-  if (caveats.value.length + merged === 0 && !isCutOff)
+  const isInDoubt = isCutOff || (doubtsReply.value?.doubts.length ?? 0) > 0;
+  if (caveats.value.length + merged === 0 && !isInDoubt)
     return (
       <p class="message tone-good">
         <Icon name="check" />
@@ -85,7 +87,7 @@ export async function saveGrades(format: "xlsx" | "csv", judgeHere = false): Pro
   if (sheet.warnings.length > 0) toast(gradeTexts().downloaded, { tone: "slow" });
 }
 
-const button = (label: string, onAction: () => Promise<unknown>) => (
+const button = (label: string, onAction: (force: boolean) => Promise<unknown>) => (
   <ActionButton class="compact" onAction={onAction}>
     {label}
   </ActionButton>
@@ -157,7 +159,11 @@ function describe(caveat: Caveat): readonly [text: string, action?: ComponentChi
       const canRun = life.value?.unfinished.isRunning === false && life.value.unfinished.rejudgings === 0;
       return [
         words.finalTests(labelOf(caveat.problem)),
-        canRun && button(words.runFinalTests, async () => await call("run-final-tests", { problem: caveat.problem })),
+        canRun &&
+          button(
+            words.runFinalTests,
+            async (force) => await call("run-final-tests", { problem: caveat.problem, force }),
+          ),
       ];
     }
   }

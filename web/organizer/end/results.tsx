@@ -19,8 +19,8 @@ import { BlockerList, blockers } from "./blockers.tsx";
 import { caveats } from "./caveats.tsx";
 import { Files } from "./files.tsx";
 import { mergeTexts } from "../../texts/en/organizer/merges.ts";
-import { call } from "../../node.ts";
-import type { AdministrationView } from "../../../sessions/index.ts";
+import { doubtsReply, GuardWarning } from "../dashboard/guard.tsx";
+import { doubtsText } from "../doubts.ts";
 import { finalizingPublishes } from "./publishing.ts";
 import { Website } from "./website.tsx";
 import { websiteTexts } from "../../texts/en/organizer/website.ts";
@@ -30,6 +30,7 @@ export function ResultsView() {
   return (
     <div class="sheet">
       <h1>{isClass.value ? t().frame.grades : endTexts().title}</h1>
+      <GuardWarning />
       <div class="setup setup-after">{life.value !== null && <Grades />}</div>
       {isClass.value ? (
         <details class="class-folded">
@@ -96,25 +97,17 @@ function Finalize() {
   const words = endTexts().finalize;
   if (status.value?.final === true) return <p>{words.done}</p>;
   const [withholdKeys, setWithholdKeys] = useState(false);
-  const [lateCutOff, setLateCutOff] = useState<AdministrationView["cutOff"]>(undefined);
   const level = status.value?.secrecy?.level;
   const left = blockers.value;
   if (left === null || life.value === null) return null;
-  const cutOff = life.value?.cutOff ?? lateCutOff;
-  const warning = cutOff && (
+  const doubts = doubtsReply.value?.doubts ?? [];
+  const warning = doubts.length > 0 && (
     <p class="message tone-bad end-warning" role="alert">
-      {mergeTexts().cutOff(cutOff.reachable, cutOff.members)}
+      {doubtsText(doubts)} {mergeTexts().losses.finalize}
     </p>
   );
-  const finalize = async (): Promise<unknown> => {
-    try {
-      return await order({ type: "finalize", withholdKeys }, undefined, cutOff !== undefined);
-    } catch (error) {
-      // The connection may have been lost since the page last heard. The dialog then shows the warning.
-      setLateCutOff((await call("life", {})).life.cutOff);
-      throw error;
-    }
-  };
+  const finalize = async (force: boolean): Promise<unknown> =>
+    await order({ type: "finalize", withholdKeys }, undefined, force || doubts.length > 0);
   const staysOutdated = caveats.value?.some(({ type }) => type === "replaced-tests" || type === "delayed") === true;
   const consequences = [
     words.more,
@@ -153,7 +146,7 @@ function Finalize() {
               {consequences.join(" ")}
             </>
           ),
-          yes: cutOff === undefined ? words.button : mergeTexts().finalizeAnyway,
+          yes: doubts.length === 0 ? words.button : mergeTexts().finalizeAnyway,
         }}
         onAction={finalize}
       >

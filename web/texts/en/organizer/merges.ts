@@ -26,11 +26,28 @@ export const mergeTexts = translated("organizer/merges", {
   review: "Review submission",
   findings,
   cutOff: (reachable: number, members: number) =>
-    `This machine can reach ${reachable === 0 ? "none" : `only ${reachable}`} of the contest's ${members} machines. If the others are still running, what they have accepted since the connection was lost will not count.`,
+    `This machine can reach ${reachable === 0 ? "none" : `only ${reachable}`} of the contest's ${members} machines.`,
   mayMissSome: "Most of the contest's machines are out of reach. They may have submissions that this machine lacks.",
   unheardResume: (time: string) =>
     `Teams that were out of reach when you resumed the contest stayed paused for another ${time}.`,
   giveTimeBack: "Give the time back",
   giveTimeBackMore: "This extends the contest for all teams, including those that could compete meanwhile.",
+  doubts: {
+    silent: (name: string) => `The organizer's machine “${name}” does not answer.`,
+    ahead: (name: string) => `“${name}” has submissions or commands that have not arrived here yet.`,
+    restored:
+      "This machine took the contest over from a lost one, and may lack its latest work. Reconnect the other machines, and open the contest once in every browser that was used.",
+    merging: "This machine is still merging the two parts of the contest after an outage.",
+  },
+  losses: {
+    "final-tests": "If the contest was extended elsewhere, the final tests will end it early and may be revealed.",
+    unfreeze: "If the contest was extended elsewhere, teams that still compete will see the hidden results.",
+    finalize: "Submissions and commands that were accepted elsewhere will not count.",
+    "publish-keys": "Teams that still compete elsewhere will get the tests and everyone's programs.",
+  },
+  finalTestsWait: "The final tests are waiting, because the contest may have been extended elsewhere.",
+  startFinalTests: "Start the final tests",
+  cannotBeUndone: "This cannot be undone",
+  continueAnyway: "Continue anyway",
   finalizeAnyway: "Finalize anyway",
 });

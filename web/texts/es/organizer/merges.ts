@@ -26,12 +26,29 @@ export const merges: Translation<typeof mergeTexts> = {
     "both-moved-end":
       "Ambas partes movieron el final del concurso, y se aplican los dos cambios. Revisa la hora de finalización.",
   },
-  cutOff: (reachable, members) =>
-    `Esta máquina solo alcanza ${reachable} de las ${members} máquinas del concurso. Si las demás siguen funcionando, no contará lo que hayan aceptado desde el corte.`,
+  cutOff: (reachable, members) => `Esta máquina solo alcanza ${reachable} de las ${members} máquinas del concurso.`,
   unheardResume: (time) =>
     `Los equipos que estaban sin conexión cuando reanudaste el concurso siguieron en pausa ${time} más.`,
   giveTimeBack: "Devolver el tiempo",
   giveTimeBackMore:
     "Esto prolonga el concurso para todos los equipos, incluidos los que pudieron competir mientras tanto.",
+  doubts: {
+    silent: (name) => `La máquina de la organización «${name}» no responde.`,
+    ahead: (name) => `«${name}» tiene envíos u órdenes que aún no han llegado aquí.`,
+    restored:
+      "Esta máquina sustituyó a otra que se perdió, y puede faltarle lo más reciente. Vuelve a conectar las demás máquinas y abre el concurso una vez en cada navegador que se usó.",
+    merging: "Esta máquina aún está uniendo las dos partes del concurso tras un corte.",
+  },
+  losses: {
+    "final-tests":
+      "Si el concurso se prolongó en otra máquina, las pruebas finales lo terminarán antes y podrían revelarse.",
+    unfreeze: "Si el concurso se prolongó en otra máquina, los equipos que aún compiten verán los resultados ocultos.",
+    finalize: "No contarán los envíos ni las órdenes que se aceptaron en otras máquinas.",
+    "publish-keys": "Los equipos que aún compiten en otra parte recibirán las pruebas y todos los programas.",
+  },
+  finalTestsWait: "Las pruebas finales esperan, porque el concurso pudo prolongarse en otra máquina.",
+  startFinalTests: "Iniciar las pruebas finales",
+  cannotBeUndone: "Esto no se puede deshacer",
+  continueAnyway: "Continuar de todos modos",
   finalizeAnyway: "Finalizar de todos modos",
 };

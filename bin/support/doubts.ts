@@ -1,0 +1,19 @@
+/** What this machine has not heard, before a step that cannot be undone. */
+import { type Doubt, doubtText } from "../../src/model/doubts.ts";
+import { printable, styled } from "./output.ts";
+
+interface Doubts {
+  readonly doubts: readonly Doubt[];
+  readonly withholdsFinalTests: boolean;
+}
+
+export const NO_DOUBTS: Doubts = { doubts: [], withholdsFinalTests: false };
+
+export function doubtLines({ doubts, withholdsFinalTests }: Doubts): readonly string[] {
+  const lines = doubts.map(doubtText);
+  if (withholdsFinalTests)
+    lines.push(
+      "the final tests are waiting, because the contest may have been extended elsewhere; to start them, run: dikast contest settle final-tests-due",
+    );
+  return lines.map((line) => styled("yellow", printable(line)));
+}

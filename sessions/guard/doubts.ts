@@ -1,0 +1,81 @@
+/** The one guard for steps that no merge can undo (protocol.md §10, "The guard"). */
+import { mayOrder } from "../../src/ledger/administration/authority.ts";
+import { majorityOfEach } from "../../src/ledger/certificates/quorum.ts";
+import { displayNameOf } from "../../src/ledger/clusters/history.ts";
+import type { Doubt, GuardedStep } from "../../src/model/doubts.ts";
+import { type NodeId, supports } from "../../src/model/index.ts";
+import type { AdministrationView } from "../administration/commands.ts";
+import { isHeardWithin } from "../liveness/dead-nodes.ts";
+import type { Live, Machine } from "../state.ts";
+import { isInOwnLog, isMerging, otherOrganizers } from "./reports.ts";
+
+/** A sage greets the council and the other sages every few seconds. */
+const HEARD_WITHIN_MS = 20_000;
+
+/** Why this machine must not take the step on its own. Only answers to what it has asked since `since` count. */
+export function doubtsAbout(m: Machine, live: Live, step: GuardedStep, since: number): readonly Doubt[] {
+  const doubts = otherOrganizers(m).flatMap((node) => doubtAboutMachine(m, live, node, step, since) ?? []);
+  if (isMerging(m, live)) doubts.push({ type: "merging" });
+  const cutOff = needsAllSubmissions(step) ? cutOffOf(m, m.now - since) : undefined;
+  return [...doubts, ...ownDoubts(m, live, cutOff)];
+}
+
+/** What is known without asking, for a warning in advance. */
+export function standingDoubts(m: Machine, live: Live): readonly Doubt[] {
+  const isGreeting = supports(live.basis.manifest, "fallback") && m.now > live.basis.startsAt + HEARD_WITHIN_MS;
+  const silent = isGreeting ? otherOrganizers(m).filter((node) => !isHeardWithin(m, node, latelyMs(m))) : [];
+  return [...silent.map((node) => machineDoubt(live, "silent", node)), ...ownDoubts(m, live, cutOffOf(m))];
+}
+
+/**
+ * A submission that arrives after the final tests or the unfreezing still counts. Only a command, such as an extension,
+ * can make those two premature, so they do not wait for contestants who have gone home.
+ */
+function needsAllSubmissions(step: GuardedStep): boolean {
+  return step === "finalize" || step === "publish-keys";
+}
+
+function doubtAboutMachine(m: Machine, live: Live, node: NodeId, step: GuardedStep, since: number): Doubt | undefined {
+  const report = m.guard.reports.get(node);
+  // It may be running another room, or the organizer may have extended the contest there.
+  if (report === undefined || report.askedAt < since || report.askedAt > m.now)
+    return machineDoubt(live, "silent", node);
+  // The link has just come back, and one of the two has yet to catch up or to switch branches.
+  if (!isInOwnLog(live, report.head)) return machineDoubt(live, "ahead", node);
+  // It has switched to this log, but what it accepted meanwhile is not merged yet.
+  if (report.unlogged === "commands") return machineDoubt(live, "ahead", node);
+  if (report.unlogged === "submissions" && needsAllSubmissions(step)) return machineDoubt(live, "ahead", node);
+  return undefined;
+}
+
+function machineDoubt({ ledger }: Live, type: "silent" | "ahead", node: NodeId): Doubt {
+  return { type, node, name: displayNameOf(ledger.maps, node) ?? `node ${node.slice(-6)}` };
+}
+
+function ownDoubts({ guard }: Machine, { ledger }: Live, cutOff: AdministrationView["cutOff"]): readonly Doubt[] {
+  const doubts: Doubt[] = [];
+  // Whatever a restored machine lacks can no longer change final results.
+  if (ledger.administration.finalized === null) {
+    if (guard.mayBeBehind) doubts.push({ type: "restored", at: guard.appointedAt ?? 0 });
+  }
+  if (cutOff !== undefined) doubts.push({ type: "members", ...cutOff });
+  return doubts;
+}
+
+function latelyMs({ timing }: Machine): number {
+  return Math.max(HEARD_WITHIN_MS, timing.deadMs, timing.recoveryMs / 8);
+}
+
+/** Undefined unless this node is an organizer's and most members are out of its reach. */
+export function cutOffOf(m: Machine, withinMs = latelyMs(m)): AdministrationView["cutOff"] {
+  if (m.live === null || !mayOrder(m.live.ledger, m.self)) return undefined;
+  const { ledger, chain } = m.live;
+  const { maps, attendance, excluded } = ledger;
+  const isHeard = (node: NodeId): boolean => isHeardWithin(m, node, withinMs);
+  const { councils } = chain.committed;
+  // While the council answers, the log says who is present.
+  const hasCouncil = majorityOfEach(councils, new Set(councils.flat().filter(isHeard)));
+  const members = [...maps.members.keys()].filter((node) => !excluded.has(node));
+  const reachable = members.filter((node) => (hasCouncil ? !attendance.absent.has(node) : isHeard(node))).length;
+  return 2 * reachable < members.length ? { reachable, members: members.length } : undefined;
+}

@@ -1,0 +1,64 @@
+/** An organizer's machine asks other machines whether they have anything that its log lacks. */
+import { hashIn } from "../../src/ledger/forks.ts";
+import { type BodyOf, type LogHead, type NodeId, ORDER_KIND, supports } from "../../src/model/index.ts";
+import { send, sendAll } from "../effects.ts";
+import { greet } from "../liveness/greeting.ts";
+import { awaitsMerge } from "../log/merging.ts";
+import { ACCEPT, ignore, type Validity } from "../routing.ts";
+import type { Live, Machine } from "../state.ts";
+import { awaitingReceipt, holdsEarlierTime } from "../submissions/attesting.ts";
+
+type Report = BodyOf<"sync-report">;
+
+/** Includes machines whose appointment is not logged yet, because they may already be running a room. */
+export function otherOrganizers(m: Machine): readonly NodeId[] {
+  return m.joining.seats?.holders().filter((node) => node !== m.self) ?? [];
+}
+
+export function requestReports(m: Machine, live: Live, nodes: readonly NodeId[]): void {
+  if (nodes.length === 0) return;
+  // The greeting makes either side fetch the blocks that it lacks, or notice a fork.
+  greet(m, live, nodes);
+  if (supports(live.basis.manifest, "syncReports")) sendAll(m, nodes, "sync-request", { at: m.now });
+}
+
+export function onSyncRequest(m: Machine, live: Live, { at }: BodyOf<"sync-request">, signer: NodeId): Validity {
+  if (m.joining.seats?.isHolder(signer) !== true) return ignore("not-a-sage");
+  const { head } = live.chain.committed;
+  send(m, signer, "sync-report", { askedAt: at, head, unlogged: unloggedAt(m, live), followsSince: followsSince(m) });
+  return ACCEPT;
+}
+
+function unloggedAt(m: Machine, live: Live): Report["unlogged"] {
+  const hasCommands = [...m.requests.values()].some(({ message }) => message.kind === ORDER_KIND);
+  if (hasCommands || isMerging(m, live)) return "commands";
+  const hasSubmissions = awaitingReceipt(m, live).length > 0 || holdsEarlierTime(m, live) || m.guests.returned.size > 0;
+  return hasSubmissions ? "submissions" : "nothing";
+}
+
+export function isMerging(m: Machine, live: Live): boolean {
+  return live.forks.replay !== null || live.forks.review !== null || awaitsMerge(m, live);
+}
+
+function followsSince({ guard, repair, admission }: Machine): Report["followsSince"] {
+  if (guard.mayBeBehind || repair !== null) return null;
+  return guard.appointedAt ?? admission?.at ?? 0;
+}
+
+export function onSyncReport(m: Machine, live: Live, report: Report, signer: NodeId): Validity {
+  const { reports, mayBeBehind } = m.guard;
+  const isWanted = m.joining.seats?.isHolder(signer) === true || (mayBeBehind && live.ledger.maps.members.has(signer));
+  if (!isWanted) return ignore("not-asked");
+  reports.set(signer, report);
+  return ACCEPT;
+}
+
+/** A contest from before protocol 6 may have nodes that send no reports, so the answer to a greeting stands for one. */
+export function noteOlderReport(m: Machine, live: Live, head: LogHead, signer: NodeId): void {
+  if (supports(live.basis.manifest, "syncReports")) return;
+  onSyncReport(m, live, { askedAt: m.now, head, unlogged: "nothing", followsSince: 0 }, signer);
+}
+
+export function isInOwnLog({ ledger, chain }: Live, { index, hash }: LogHead): boolean {
+  return hashIn(ledger.history, index, chain.committed.head) === hash;
+}

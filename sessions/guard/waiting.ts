@@ -1,0 +1,81 @@
+/** An irreversible step waits a few seconds for the other machines' reports. Then it is taken, or left to a person. */
+import { type GuardedStep, refusalText } from "../../src/model/doubts.ts";
+import { LIVING_MAX } from "../../src/model/index.ts";
+import type { AdminCommand } from "../administration/commands.ts";
+import { failed } from "../administration/faults.ts";
+import { notify, setTimer } from "../effects.ts";
+import { greet } from "../liveness/greeting.ts";
+import type { Live, Machine } from "../state.ts";
+import { doubtsAbout } from "./doubts.ts";
+import { otherOrganizers, requestReports } from "./reports.ts";
+import { askWitnesses, checkWitnesses } from "./restored.ts";
+
+export const GUARD_TIMER = "guard";
+const TICK_MS = 50;
+const ASK_AGAIN_MS = 20 * TICK_MS;
+
+function timeoutMs({ timing }: Machine): number {
+  return 2 * timing.deadMs;
+}
+
+/** Returns false if there is no one to ask and nothing in doubt, so that the command can be signed at once. */
+export function holdForReports(
+  m: Machine,
+  live: Live,
+  request: string,
+  step: GuardedStep,
+  command: AdminCommand,
+): boolean {
+  if (doubtsAbout(m, live, step, m.now).length === 0) return false;
+  m.guard.waiting.set(request, { step, command, since: m.now, waitedMs: 0 });
+  ask(m, live);
+  setTimer(m, GUARD_TIMER, TICK_MS);
+  return true;
+}
+
+function ask(m: Machine, live: Live): void {
+  requestReports(m, live, otherOrganizers(m));
+  greet(m, live, live.chain.committed.councils.flat());
+  askWitnesses(m, live);
+}
+
+/** Called at each tick. Refuses the commands whose time is up, and returns those that may be signed, by request. */
+export function releaseCommands(m: Machine, live: Live): ReadonlyMap<string, AdminCommand> {
+  const { waiting } = m.guard;
+  const released = new Map<string, AdminCommand>();
+  checkWitnesses(m, live);
+  for (const [request, each] of waiting) {
+    const { step, command, since } = each;
+    const doubts = doubtsAbout(m, live, step, since);
+    each.waitedMs += TICK_MS;
+    if (doubts.length === 0) {
+      waiting.delete(request);
+      released.set(request, command);
+    } else if (each.waitedMs >= timeoutMs(m)) {
+      waiting.delete(request);
+      const body = { ...failed("cut-off", refusalText(step, doubts)), details: { step, doubts } };
+      m.effects.push({ type: "reply", request, body, final: true });
+    } else if (each.waitedMs % ASK_AGAIN_MS === 0) {
+      ask(m, live);
+      // The council may be dead although most members are there.
+      if (doubts.some(({ type }) => type === "members"))
+        greet(m, live, [...live.ledger.maps.members.keys()].slice(0, LIVING_MAX));
+    }
+  }
+  if (waiting.size > 0) setTimer(m, GUARD_TIMER, TICK_MS);
+  return released;
+}
+
+/** Called repeatedly while the final tests are due. Tells the organizer once if they have to wait. */
+export function mayStartFinalTests(m: Machine, live: Live, dueSince: number): boolean {
+  // The step has been taken, here or elsewhere. The other problems and the retries only complete it.
+  if (live.ledger.secrecy.finalRuns.size > 0) return true;
+  const doubts = doubtsAbout(m, live, "final-tests", Math.max(dueSince, m.now - m.timing.deadMs));
+  if (doubts.length === 0) return true;
+  requestReports(m, live, otherOrganizers(m));
+  if (!m.guard.withholdsFinalTests && m.now - dueSince >= timeoutMs(m)) {
+    m.guard.withholdsFinalTests = true;
+    notify(m, { type: "final-tests-withheld", doubts });
+  }
+  return false;
+}

@@ -1,0 +1,45 @@
+/** The steps that no merge can undo, and the reasons not to take one yet (protocol.md §10, "The guard"). */
+import { utcText } from "./time.ts";
+import type { NodeId } from "./ids.ts";
+
+/** What each step puts at risk if this machine's log is incomplete. */
+const LOSSES = {
+  "final-tests": "If the contest was extended elsewhere, the final tests would end it early and could be revealed",
+  unfreeze: "If the contest was extended elsewhere, teams that still compete would see the hidden results",
+  finalize: "Submissions and commands that were accepted elsewhere would not count",
+  "publish-keys": "Teams that still compete elsewhere would get the tests and everyone's programs",
+} as const;
+
+export type GuardedStep = keyof typeof LOSSES;
+
+export function isGuarded(command: string): command is GuardedStep {
+  return Object.hasOwn(LOSSES, command);
+}
+
+export type Doubt =
+  /** Another organizer's machine has not answered, or has something that this machine's log lacks. */
+  | { readonly type: "silent" | "ahead"; readonly node: NodeId; readonly name: string }
+  /** This machine took the contest over at that time, and no earlier machine has confirmed its log. */
+  | { readonly type: "restored"; readonly at: number }
+  | { readonly type: "members"; readonly reachable: number; readonly members: number }
+  /** This machine is repairing a fork. */
+  | { readonly type: "merging" };
+
+export function doubtText(doubt: Doubt): string {
+  switch (doubt.type) {
+    case "silent":
+      return `the organizer's machine "${doubt.name}" does not answer`;
+    case "ahead":
+      return `the organizer's machine "${doubt.name}" has submissions or commands that have not arrived here yet`;
+    case "restored":
+      return `this machine took the contest over at ${utcText(doubt.at)}, and may lack what other nodes or browsers have from before`;
+    case "members":
+      return `this machine can reach only ${doubt.reachable} of the contest's ${doubt.members} machines`;
+    case "merging":
+      return "this machine is still merging the two parts of the contest after an outage";
+  }
+}
+
+export function refusalText(step: GuardedStep, doubts: readonly Doubt[]): string {
+  return `${doubts.map(doubtText).join("; ")}. ${LOSSES[step]}, and that cannot be undone`;
+}

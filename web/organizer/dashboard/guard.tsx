@@ -1,0 +1,34 @@
+/** Warns that this machine may not know everything, and lets a person start the final tests that wait for that. */
+import { call } from "../../node.ts";
+import { usePolled } from "../../parts/polled.ts";
+import { resource } from "../../resource.ts";
+import { mergeTexts } from "../../texts/en/organizer/merges.ts";
+import { ActionButton } from "../action-button.tsx";
+import { doubtsText } from "../doubts.ts";
+
+export const doubtsReply = resource("doubts", {});
+
+export function GuardWarning() {
+  const words = mergeTexts();
+  const { doubts = [], withholdsFinalTests = false } = usePolled(doubtsReply) ?? {};
+  // Absent contestants have a warning of their own.
+  const shown = doubts.filter(({ type }) => type !== "members");
+  if (shown.length === 0 && !withholdsFinalTests) return null;
+  return (
+    <ul class="caveats">
+      <li class="message tone-slow">
+        <span>
+          {doubtsText(shown)} {withholdsFinalTests && words.finalTestsWait}
+        </span>
+        {withholdsFinalTests && (
+          <ActionButton
+            class="compact"
+            onAction={async (force) => await call("settle", { blocker: "final-tests-due", force })}
+          >
+            {words.startFinalTests}
+          </ActionButton>
+        )}
+      </li>
+    </ul>
+  );
+}

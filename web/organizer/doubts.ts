@@ -1,0 +1,21 @@
+/** What this machine has not heard, before a step that cannot be undone. */
+import type { Doubt } from "../../src/model/doubts.ts";
+import { mergeTexts } from "../texts/en/organizer/merges.ts";
+
+export function doubtsText(doubts: readonly Doubt[]): string {
+  return doubts.map(sentenceOf).join(" ");
+}
+
+function sentenceOf(doubt: Doubt): string {
+  const words = mergeTexts();
+  switch (doubt.type) {
+    case "silent":
+    case "ahead":
+      return words.doubts[doubt.type](doubt.name);
+    case "restored":
+    case "merging":
+      return words.doubts[doubt.type];
+    case "members":
+      return words.cutOff(doubt.reachable, doubt.members);
+  }
+}
