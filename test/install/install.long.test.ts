@@ -123,7 +123,7 @@ for (const kind of ["package", "git"] as const) {
       });
       // Both kinds come from the same build, so only one of them needs the whole demo.
       if (kind === "git") run("dikast", ["contest", "new", "small"], work, environment);
-      const contest = kind === "git" ? ["--nodes", "3", "--contest", "small"] : ["--nodes", "4"];
+      const contest = kind === "git" ? ["--nodes", "3", "--contest", "small"] : ["--nodes", "4", "--all"];
       const lines = run("dikast", ["demo", "--once", ...contest, "--json"], work, environment)
         .trim()
         .split("\n");

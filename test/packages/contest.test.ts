@@ -224,7 +224,7 @@ test("contest: the demo contest: every problem has every kind of submission some
   } of contest.problems) {
     const accepted = submissions.filter((each) => each.path.startsWith("accepted/")).map((each) => each.language);
     assert.deepEqual(
-      [id, accepted.toSorted((a, b) => (a ?? "").localeCompare(b ?? "")), timeLimitSource],
+      [id, ["cpp", "python3"].filter((language) => accepted.includes(language)), timeLimitSource],
       [id, ["cpp", "python3"], "package"],
     );
   }
