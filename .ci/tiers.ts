@@ -1,9 +1,13 @@
 /** When each `*.long.test.ts` file runs. Every file that these rules leave over is in one of CI's rotating shares. */
 import { existsSync } from "node:fs";
 
-/** These run for every commit: hostile programs, secrecy, fail-over, released data, and each way into the product. */
+/** These run for every commit: hostile programs, secrecy, failures, stored data, and each way into the product. */
 export const CORE: readonly string[] = [
+  "test/bin/demo.long.test.ts",
   "test/bin/node-commands.long.test.ts",
+  "test/host/classes.long.test.ts",
+  "test/host/damage.long.test.ts",
+  "test/host/lost-laptop.long.test.ts",
   "test/host/many-contests.long.test.ts",
   "test/install/install.long.test.ts",
   "test/node/failures/failures.long.test.ts",
@@ -34,7 +38,7 @@ export const BEFORE_RELEASE: readonly string[] = [
 ];
 
 /** The time for the core and one share on two cores. The checks, builds and quick tests need about ten minutes more. */
-export const INTEGRATION_SECONDS = 20 * 60;
+export const INTEGRATION_SECONDS = 25 * 60;
 
 const hasOutsideData = existsSync(new URL("../../shared", import.meta.url));
 

@@ -71,7 +71,7 @@ async function runTests(): Promise<void> {
   await stopServices?.();
   if (!options.coverage) recordCosts(report.costs);
 
-  if (options.again) await retry(report.failedFiles);
+  if (options.again) await retry(report.failedFiles.filter(isLong));
   if (options.coverage) reportCoverage();
   report.printSummary();
   process.exitCode = report.failedFiles.length > 0 ? 1 : 0;
@@ -92,7 +92,10 @@ function* inTime(chosen: readonly string[]): Generator<string> {
   }
 }
 
-/** A flaky file does not fail the run, so that an unrelated change is not blocked. Its cause still has to be fixed. */
+/**
+ * A flaky long file does not fail the run, so that an unrelated change is not blocked. Its cause still has to be fixed.
+ * Quick files are never retried, because `npm test` has to pass the first time for everyone.
+ */
 async function retry(failed: readonly string[]): Promise<void> {
   if (failed.length === 0 || failed.length > AGAIN_MAX) return;
   console.log(`\nRetrying, one at a time: ${failed.join(", ")}\n`);

@@ -13,7 +13,7 @@ Runs the test files whose path contains a PART, or all files of the chosen tiers
   --quick           the quick tests (the default)
   --long            the integration tests
   --release         the tests before a release
-  --ci              the quick tests, the core of the integration tests, and this commit's share of the others
+  --ci              the core of the integration tests, and this commit's share of the others
   --share=N         with --ci or --long: the core and share N
   --start-within=S  with a share: leave out its files that have not started after S seconds
   --not=PART        leave out the files whose path contains PART
@@ -21,7 +21,7 @@ Runs the test files whose path contains a PART, or all files of the chosen tiers
   --isolate         share no process, evaluator or browser between files
   --jobs=N          run N files at once
   --strict          fail on a skip whose reason is not in .ci/tiers.ts
-  --again           retry a few failed files once, and report those that pass as flaky
+  --again           retry a few failed long files once, and report those that pass as flaky
   --coverage        report the product code that the tests did not run
   --verbose         print a line for every file, and the output of tests that pass`;
 
@@ -76,7 +76,7 @@ export function select(options: Options, costs: Costs): Selection {
     .sort();
   const integration = all.filter((file) => isLong(file) && !BEFORE_RELEASE.includes(file));
   const hasLong = options.long ?? options.ci ?? false;
-  const hasQuick = options.quick ?? options.ci ?? !(hasLong || options.release);
+  const hasQuick = options.quick ?? !(hasLong || options.release);
   if (options.share !== undefined && !hasLong) throw new RangeError("--share needs --ci or --long.");
   const rotation = options.ci || options.share !== undefined ? rotate(integration, costs, options.share) : undefined;
   const long = [...(hasLong ? (rotation?.files ?? integration) : []), ...(options.release ? BEFORE_RELEASE : [])];

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { type Contest, ContestError, PackageError, parseInstantMs, readContest } from "../../src/packages/index.ts";
 import { packageFiles, writeFolder } from "../support/folders.ts";
+import { NEEDS_LINKS } from "../support/links.ts";
 
 const NAMES = ["bakery", "orchard", "reserve"] as const;
 
@@ -197,29 +198,33 @@ test("contest files: start times with the name of a zone, summer and winter", ()
   assert.equal(at("2027-10-02 10:00:00 Europe/Atlantis"), undefined);
 });
 
-test("contest files: links: shared headers are followed, secrets are not, parts that stay at home never matter", async () => {
-  await using made = await folder({
-    "headers/validation.h": "// shared\n",
-    "orchard/output_validators/v/v.cpp": "int main() {}\n",
-  });
-  const within = (path: string): string => join(made.directory, path);
-  await symlink("../../../headers/validation.h", within("orchard/output_validators/v/validation.h"));
-  await mkdir(within("orchard/generators"));
-  await symlink("/nowhere/at/all", within("orchard/generators/old"));
-  const { warnings } = await readContest(made.directory);
-  assert.deepEqual(
-    warnings.filter(({ message }) => message.includes("link")).map(({ file, message }) => `${file}: ${message}`),
-    [
-      "orchard/generators/old: ignored: a broken link",
-      'orchard/output_validators/v/validation.h: is a link to "headers/validation.h" outside of the package, which is distributed with it',
-    ],
-  );
-  await writeFile(join(made.directory, "../diary.txt"), "mine\n");
-  await mkdir(within("orchard/attachments"));
-  await symlink("../../../diary.txt", within("orchard/attachments/diary.txt"));
-  await assert.rejects(readContest(made.directory), (error) => {
-    assert.ok(error instanceof PackageError);
-    assert.equal(error.code, "DIKAST_PACKAGE_LINK_ESCAPES");
-    return true;
-  });
-});
+test(
+  "contest files: links: shared headers are followed, secrets are not, parts that stay at home never matter",
+  NEEDS_LINKS,
+  async () => {
+    await using made = await folder({
+      "headers/validation.h": "// shared\n",
+      "orchard/output_validators/v/v.cpp": "int main() {}\n",
+    });
+    const within = (path: string): string => join(made.directory, path);
+    await symlink("../../../headers/validation.h", within("orchard/output_validators/v/validation.h"));
+    await mkdir(within("orchard/generators"));
+    await symlink("/nowhere/at/all", within("orchard/generators/old"));
+    const { warnings } = await readContest(made.directory);
+    assert.deepEqual(
+      warnings.filter(({ message }) => message.includes("link")).map(({ file, message }) => `${file}: ${message}`),
+      [
+        "orchard/generators/old: ignored: a broken link",
+        'orchard/output_validators/v/validation.h: is a link to "headers/validation.h" outside of the package, which is distributed with it',
+      ],
+    );
+    await writeFile(join(made.directory, "../diary.txt"), "mine\n");
+    await mkdir(within("orchard/attachments"));
+    await symlink("../../../diary.txt", within("orchard/attachments/diary.txt"));
+    await assert.rejects(readContest(made.directory), (error) => {
+      assert.ok(error instanceof PackageError);
+      assert.equal(error.code, "DIKAST_PACKAGE_LINK_ESCAPES");
+      return true;
+    });
+  },
+);

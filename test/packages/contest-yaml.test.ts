@@ -13,6 +13,7 @@ import { contestYaml } from "../../src/packages/template/index.ts";
 import { parseYaml } from "../../src/packages/yaml.ts";
 import { readStudy } from "../../sim/laboratory/scenario/index.ts";
 import { packageFiles, writeFolder } from "../support/folders.ts";
+import { NEEDS_LINKS } from "../support/links.ts";
 
 const MINUTE = 60_000;
 
@@ -144,7 +145,7 @@ test("contest: time factors, files, limits with units and libraries reach the pr
   ]);
 });
 
-test("contest: a library cannot distribute files from outside the contest", async () => {
+test("contest: a library cannot distribute files from outside the contest", NEEDS_LINKS, async () => {
   await using outside = await writeFolder({ "private.h": "" });
   await using folder = await writeFolder({
     ...within("a", packageFiles("")),

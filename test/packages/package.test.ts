@@ -8,6 +8,7 @@ import { formatWarning, PackageError, readPackage } from "../../src/packages/ind
 import { testsOf } from "../../src/model/problem.ts";
 import { packageFiles, writeFolder } from "../support/folders.ts";
 import { realPackages } from "../support/real-packages.ts";
+import { NEEDS_LINKS } from "../support/links.ts";
 
 const MODERN = "problem_format_version: 2025-09\nname: N\nuuid: 1\n";
 
@@ -299,12 +300,12 @@ test("packages: no problem.yaml, no folder, no tests, no answer: each its own co
   assert.match(error.message, /^data\/secret\/1\.in: the test has no answer file/);
 });
 
-test("packages: a link out of the package: refused; one inside: followed", async () => {
+test("packages: a link out of the package: refused; one inside: followed", NEEDS_LINKS, async () => {
   await using folder = await writeFolder(packageFiles("name: N\n"));
   await symlink("1.in", join(folder.directory, "data/secret/2.in"));
   await symlink("1.ans", join(folder.directory, "data/secret/2.ans"));
   assert.equal(testsOf((await readPackage(folder.directory)).problem.root).length, 2);
-  await symlink("/etc/passwd", join(folder.directory, "data/secret/3.in"));
+  await symlink(import.meta.filename, join(folder.directory, "data/secret/3.in"));
   await assert.rejects(readPackage(folder.directory), { code: "DIKAST_PACKAGE_LINK_ESCAPES" });
 });
 

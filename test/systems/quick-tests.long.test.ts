@@ -12,13 +12,8 @@ import { openWindows } from "./wine.ts";
 const WINE_GAPS = [
   // It comes without these programs.
   /spawn(Sync)? (git|tar|openssl) ENOENT/,
-  // Creating a symbolic link fails, or reports success and creates nothing.
+  // It cannot create the links that some integration tests need.
   /ENOTSUP: .*, symlink /,
-  /- bundle: .* a link that leads out/,
-  /- contest files: links:/,
-  /- contest: a library cannot distribute files from outside/,
-  /- packages: a link out of the package/,
-  /- import: .* follows no link/,
 ];
 /** These integration tests run too, because they use files, sockets, processes or the sandbox, and no Linux program. */
 const PORTABLE = [

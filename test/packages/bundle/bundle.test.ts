@@ -15,6 +15,7 @@ import { validatePath, PathSet } from "../../../src/packages/paths.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { collect, inPieces } from "../../support/streams.ts";
 import { PACKAGE, readTree, type Tree, writeTree } from "../../support/trees.ts";
+import { NEEDS_LINKS } from "../../support/links.ts";
 
 /** A bundle of whatever index, to see what a reader says to one that our writer would refuse. */
 function forged(files: readonly { path: string; size: number; sha256: Uint8Array }[], content: Uint8Array): Uint8Array {
@@ -148,16 +149,20 @@ test("bundle: hostile indexes: each refused before a file is written", async (t)
   assert.deepEqual(await readdir(directory), []);
 });
 
-test("bundle: a target that exists, a file that changes while it is packed, a link that leads out: refused", async (t) => {
-  const directory = await temporaryDirectory(t);
-  const source = await writeTree(path.join(directory, "p"), PACKAGE);
-  const plan = await planPackageBundle(source);
-  await assert.rejects(unpackBundle(packBundle(plan), source), { code: "DIKAST_BUNDLE_TARGET_EXISTS" });
-  await writeFile(path.join(source, "data/secret/1.in"), "y\n");
-  await assert.rejects(collect(packBundle(plan)), { code: "DIKAST_BUNDLE_CHANGED" });
-  await symlink("/etc/hostname", path.join(source, "data/secret/2.in"));
-  await assert.rejects(planPackageBundle(source), { code: "DIKAST_PACKAGE_LINK_ESCAPES" });
-});
+test(
+  "bundle: a target that exists, a file that changes while it is packed, a link that leads out: refused",
+  NEEDS_LINKS,
+  async (t) => {
+    const directory = await temporaryDirectory(t);
+    const source = await writeTree(path.join(directory, "p"), PACKAGE);
+    const plan = await planPackageBundle(source);
+    await assert.rejects(unpackBundle(packBundle(plan), source), { code: "DIKAST_BUNDLE_TARGET_EXISTS" });
+    await writeFile(path.join(source, "data/secret/1.in"), "y\n");
+    await assert.rejects(collect(packBundle(plan)), { code: "DIKAST_BUNDLE_CHANGED" });
+    await symlink(import.meta.filename, path.join(source, "data/secret/2.in"));
+    await assert.rejects(planPackageBundle(source), { code: "DIKAST_PACKAGE_LINK_ESCAPES" });
+  },
+);
 
 test("bundle: generated files are added to the folder's files, or replace them", async (t) => {
   const directory = await temporaryDirectory(t);

@@ -11,6 +11,7 @@ import { temporaryDirectory } from "../../support/directories.ts";
 import { BATCH } from "../../support/polygon.ts";
 import { type Tree, writeTree } from "../../support/trees.ts";
 import { CMS, DMOJ, FPS, HYDRO, TPS } from "./sources.ts";
+import { NEEDS_LINKS } from "../../support/links.ts";
 
 async function imported(t: TestContext, files: Tree) {
   const root = await temporaryDirectory(t);
@@ -228,7 +229,7 @@ test("import: what is not supported is named", async (t) => {
   for (const [files, cause] of refused) await assert.rejects(imported(t, files), cause);
 });
 
-test("import: never replaces a folder, and follows no link out of the problem", async (t) => {
+test("import: never replaces a folder, and follows no link out of the problem", NEEDS_LINKS, async (t) => {
   const root = await temporaryDirectory(t);
   await writeTree(root, { "sum/1.in": "1", "sum/1.out": "1", "private.txt": "", "linked/1.in": "1" });
   await assert.rejects(importProblems(path.join(root, "sum"), root), /already exists/);

@@ -31,6 +31,7 @@ import {
   verifyPack,
 } from "../../../sandbox/packs/index.ts";
 import { unpack } from "../../../sandbox/packs/unpack.ts";
+import { NEEDS_LINKS } from "../../support/links.ts";
 
 const DESCRIPTION = { language: "go", version: "Go 1", sources: ["https://example.org/go"] };
 const FILES = new Map([
@@ -139,7 +140,7 @@ async function registry(t) {
   return { downloads, requests };
 }
 
-test("unpacking: on Windows a link becomes a copy, so that the pack has the same files", async (t) => {
+test("unpacking: on Windows a link becomes a copy, so that the pack has the same files", NEEDS_LINKS, async (t) => {
   const [source, target] = [scratch(t), scratch(t)];
   writeFileSync(path.join(source, "z"), "licence");
   symlinkSync("z", path.join(source, "a"));
