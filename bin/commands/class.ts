@@ -34,7 +34,7 @@ export function registerClass(program: Command): void {
 A contest belongs to a class if its contest.yaml says "class: NAME". These commands also work while dikast is not running.
 
 Examples:
-  dikast class create 9A
+  dikast class new 9A
   dikast class import 9A 9a.xlsx
   dikast class move "Ada Lovelace" --from 9B --to 9A
   dikast gradebook 9A --out term.xlsx
@@ -56,13 +56,14 @@ function addClassCommands(command: NewCommand): void {
       async (name: string | undefined, options: Options) =>
         await (name === undefined ? listClasses(options) : listPeople(name, options)),
     );
-  command("create", "create an empty class")
-    .argument("<name>", "its name")
-    .option("--club", "it has standings instead of grades, and names that every machine can see")
-    .action(async (name: string, options: Options) => {
-      const reply = await callClasses(options, "create-class", { name, kind: options.club ? "club" : "class" });
-      report(options, reply, `Created ${name}. Add "class: ${name}" to the contest.yaml of its contests.`);
-    });
+  for (const word of ["new", "create"])
+    command(word, "create an empty class")
+      .argument("<name>", "its name")
+      .option("--club", "it has standings instead of grades, and names that every machine can see")
+      .action(async (name: string, options: Options) => {
+        const reply = await callClasses(options, "create-class", { name, kind: options.club ? "club" : "class" });
+        report(options, reply, `Created ${name}. Add "class: ${name}" to the contest.yaml of its contests.`);
+      });
   withListOptions(command("import", "bring a class up to date with a list; everyone keeps their password"))
     .argument(...CLASS)
     .argument("<files...>", "a class list (CSV, xlsx, ods)")
@@ -84,7 +85,7 @@ function addClassCommands(command: NewCommand): void {
     .argument("[contest]", "only this contest, which joins the class of --to")
     .option("--to <class>", CLASS[1])
     .option("--club", "make clubs instead of classes")
-    .option("--yes", "do it (default: show a preview)")
+    .option("-y, --yes", "do it (default: show a preview)")
     .action(group);
 }
 
@@ -136,7 +137,7 @@ function addPersonCommands(command: NewCommand): void {
     });
   command("erase", "remove a person's name, columns, marks, drafts and programs from this machine")
     .argument(...PERSON)
-    .option("--yes", "do it, which cannot be undone (default: show a preview)")
+    .option("-y, --yes", "do it, which cannot be undone (default: show a preview)")
     .action(erase);
 }
 
@@ -170,7 +171,7 @@ async function listClasses(options: Options): Promise<void> {
     contests: String(contests.length),
   }));
   if (rows.length > 0) printTable(rows);
-  else print("There are no classes yet. Create one with: dikast class create NAME");
+  else print("There are no classes yet. Create one with: dikast class new NAME");
   if (reply.ungrouped > 0)
     print(`${counted(reply.ungrouped, "contest has", "contests have")} logins but no class. See: dikast class group`);
 }

@@ -21,7 +21,7 @@ export function registerHelpers(program: Command): void {
   withSharedOptions(helpers.command("list", { isDefault: true }))
     .description("list the links")
     .action(async (options: SharedOptions) => show(options, (await ask(options, "helpers")).links));
-  withSharedOptions(helpers.command("add"))
+  withSharedOptions(helpers.command("add").aliases(["new", "create"]))
     .description("create a link for one person")
     .argument("<name>", "the name that the audit log shows")
     .addOption(new Option("--for <tasks...>", "what the link allows").choices(HELPER_SCOPES).makeOptionMandatory())

@@ -3,6 +3,7 @@ import process from "node:process";
 import { Command } from "commander";
 import { fitParagraphs } from "../support/paragraphs.ts";
 import { version } from "../../src/host/version.ts";
+import { AFTER_HELP, HELP_TOPICS } from "./help-topics.ts";
 
 type Register = (program: Command, allCommands: () => Promise<Command>) => void;
 /** The line in `dikast --help`, and the module that defines the command. */
@@ -28,6 +29,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, Row>>>> = {
   "More for contestants": {
     begin: ["start your individual window", async () => (await import("./homework.ts")).registerBegin],
     login: ["sign in as a team of the roster", async () => (await import("./login.ts")).registerLogin],
+    logout: ["sign out of your team", async () => (await import("./login.ts")).registerLogout],
     statement: ["show a problem's statement", async () => (await import("./problems.ts")).registerStatement],
     run: ["compile and run a program in the sandbox", async () => (await import("./run.ts")).registerRun],
     stress: ["search for an input on which a solution is wrong", async () => (await import("./stress.ts")).registerStress],
@@ -73,6 +75,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, Row>>>> = {
     restore: ["bring a backup to this machine", async () => (await import("./backup.ts")).registerRestore],
     repair: ["check stored data, and repair what is damaged", async () => (await import("./repair.ts")).registerRepair],
     evaluator: ["list or stop the background compiler process", async () => (await import("./evaluator.ts")).registerEvaluator],
+    version: ["print the version", async () => (await import("./version.ts")).registerVersion],
   },
   Research: {
     sim: ["simulate contest networks", async () => (await import("./sim.ts")).registerSim],
@@ -87,6 +90,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, Row>>>> = {
 export const PREFERRED_NAMES: ReadonlyMap<string, string> = new Map([
   ["open", "contest start"],
   ["roster", "team"],
+  ["class create", "class new"],
   ["registration ban", "team ban"],
   ["contest disqualify", "team disqualify"],
   ["contest extra-time", "team extra-time"],
@@ -96,27 +100,6 @@ export const PREFERRED_NAMES: ReadonlyMap<string, string> = new Map([
 /** Commander's own width if there is no terminal. */
 const HELP_COLUMNS = 80;
 
-const AFTER_HELP = `
-Examples:
-  dikast demo                           try a whole contest on this machine
-  dikast sage --contest my-contest/     host a contest and print its invite
-  dikast join dikast://…                join a contest
-  dikast submit sum.cpp --problem A --watch
-
-Exit codes:
-  0    success; for \`submit --watch\`, the solution was accepted
-  1    the command failed; the message says why
-  2    the command line is invalid
-  3    the command ran, but the result is negative: a verdict other than
-       AC, an invalid archive, or an unexpected verdict in \`demo --once\`
-  130  interrupted
-
-With --json, every line of standard output is a JSON object with a "type" field. Errors have the type "error" and a "code".
-
-Settings come from the command line first, then from the environment (DIKAST_…), then from dikast.yaml in the data
-directory or the working directory. The data directory is ~/.dikast unless you set --data-dir or DIKAST_DATA_DIR.
-`;
-
 export function createProgram(): Command {
   return new Command("dikast")
     .description("Programming contests without a server: the contestants' own machines judge and keep the score.")
@@ -124,7 +107,7 @@ export function createProgram(): Command {
     .helpOption("-h, --help", "show help")
     .commandsGroup("Help:")
     .helpCommand("help [command]", "show help for a command")
-    .showHelpAfterError("(run dikast --help for a list of commands)")
+    .showHelpAfterError("(run dikast help --all for a list of commands)")
     .addHelpText("after", AFTER_HELP)
     .exitOverride()
     .enablePositionalOptions()
@@ -168,8 +151,16 @@ export async function loadCommands(program: Command, args: readonly string[]): P
   const [first, second] = args.filter((arg) => !arg.startsWith("-"));
   const typed = first === "help" ? second : first;
   const named = typed === "host" ? "sage" : typed;
-  const isKnown = Object.values(GROUPS).some((rows) => Object.hasOwn(rows, named ?? ""));
-  await addCommands(program, (name) => (name === named ? "load" : isKnown ? "skip" : "list"));
+  const topic = first === "help" ? HELP_TOPICS.get(second ?? "") : undefined;
+  if (topic !== undefined) {
+    program.command("help <topic>").action(() => void process.stdout.write(fitParagraphs(topic, helpColumns())));
+  } else if (Object.values(GROUPS).some((rows) => Object.hasOwn(rows, named ?? ""))) {
+    await addCommands(program, (name) => (name === named ? "load" : "skip"));
+  } else if (named === undefined && !args.includes("--all")) {
+    await addCommands(program, (name) => (Object.hasOwn(GROUPS["Common commands"] ?? {}, name) ? "list" : "skip"));
+  } else {
+    await addCommands(program, () => "list");
+  }
 }
 
 /** For the reference page and for shell completion. */

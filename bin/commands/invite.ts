@@ -19,7 +19,7 @@ export function registerInvite(program: Command): void {
   withSharedOptions(program.command("invite"))
     .description("show this contest's invite as text or as a QR code, or write it to a file")
     .option("--qr", "show it as a QR code")
-    .option("--out <file>", "write it to a file for `dikast join FILE`")
+    .option("-o, --out <file>", "write it to a file for `dikast join FILE`")
     .option(
       "--valid <duration>",
       "an invite that expires, such as 2h or 30m (with `registration: token`)",

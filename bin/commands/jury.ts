@@ -25,6 +25,7 @@ import { explanationText } from "./judging/explanation.ts";
 
 type Listed = ReplyOf<"jury-submissions">["submissions"][number];
 interface Options extends SharedOptions, Pick<RequestOf<"jury-submissions">, "team" | "problem" | "limit"> {
+  readonly watch?: true;
   readonly follow?: true;
   readonly summary?: true;
   readonly similar?: true;
@@ -43,12 +44,13 @@ export function registerJury(program: Command): void {
     .argument("[submission]", "the id of the submission to show, or a prefix of it")
     .option("--team <name>", "list only teams whose name contains this")
     .option("-p, --problem <problem>", "list only this problem")
-    .option("--language <language>", "list only this language")
+    .option("-l, --language <language>", "list only this language")
     .option("--verdict <verdict>", "list only this verdict, or `pending`", (text) =>
       /^pending$/i.test(text) ? "pending" : text.toUpperCase(),
     )
     .option("--limit <count>", "list at most this many", Number, 100)
-    .option("-f, --follow", "keep listing submissions as they arrive and are judged")
+    .option("-w, --watch", "keep listing submissions as they arrive and are judged")
+    .option("-f, --follow", "the same as --watch")
     .option("--summary", "show the results of the --team, or the statistics of the --problem")
     .option("--similar", "show solutions that resemble the submission, or the most similar pairs of the --problem")
     .option("--test <name>", "show this test's input and output (default: the first failed test)")
@@ -119,7 +121,7 @@ async function list(api: ApiClient, options: Options): Promise<void> {
     if (problem !== undefined) await showProblem(api, problem, json);
     return;
   }
-  if (options.follow === true) return await follow(api, options);
+  if (options.watch === true || options.follow === true) return await follow(api, options);
   const { total, submissions } = await api.call("jury-submissions", options);
   if (options.json === true) return submissions.forEach((submission) => printJson({ type: "submission", submission }));
   const info = await api.call("node", {});

@@ -14,6 +14,7 @@ import { CommandError, print, printJson } from "../support/output.ts";
 interface LogOptions extends SharedOptions {
   readonly lines: number;
   readonly level: Level;
+  readonly watch?: true;
   readonly follow?: true;
 }
 
@@ -25,7 +26,8 @@ export function registerLog(program: Command): void {
     .description("show a node's log, even if the node is not running")
     .option("-n, --lines <n>", "number of lines to show", readCount, 100)
     .addOption(new Option("--level <level>", "the lowest level to show").choices(LEVEL_NAMES).default("info"))
-    .option("-f, --follow", "keep printing new lines")
+    .option("-w, --watch", "keep printing new lines")
+    .option("-f, --follow", "the same as --watch")
     .addHelpText(
       "after",
       `
@@ -33,7 +35,7 @@ The log is stored in log/dikast.log in the contest's data directory, with one JS
 --log-level option sets how much it logs.
 
 Examples:
-  dikast log --follow
+  dikast log --watch
   dikast log --level warn --lines 1000
   dikast log --json | jq .entry.type
 `,
@@ -49,7 +51,7 @@ Examples:
         options.json === true ? printJson({ type: "log", entry }) : print(logLineText(entry));
       const { size } = await stat(file);
       for (const entry of await lastLines(file, size, options)) say(entry);
-      if (options.follow === true) await follow(file, size, options.level, say);
+      if (options.watch === true || options.follow === true) await follow(file, size, options.level, say);
     });
 }
 

@@ -1,4 +1,4 @@
-/** `dikast login`: take part from this node with a login of the organizer's roster. */
+/** `dikast login` and `logout`: take part from this node with a login of the organizer's roster. */
 import type { Command } from "commander";
 import { withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
@@ -7,11 +7,23 @@ import { noteIfSlow } from "../support/slow.ts";
 import { readSecret } from "../support/secret.ts";
 import { TEAM_SEAT_TEXTS } from "../support/team-seat.ts";
 
+export function registerLogout(program: Command): void {
+  withSharedOptions(program.command("logout"))
+    .description("forget your team's login; undelivered submissions wait until you sign in again")
+    .action(signOut);
+}
+
+async function signOut(options: SharedOptions): Promise<void> {
+  const reply = await withApi(options, async (api) => await api.call("team-sign-out", {}));
+  if (options.json === true) printJson(reply);
+  else print("signed out");
+}
+
 export function registerLogin(program: Command): void {
   withSharedOptions(program.command("login"))
     .description("sign in as a team of the organizer's roster; this node's commands and page then act as that team")
     .argument("[username]", "the username on your login card")
-    .option("--sign-out", "forget the login; undelivered submissions wait until you sign in again")
+    .option("--sign-out", "the same as `dikast logout`")
     .addHelpText(
       "after",
       `
@@ -27,16 +39,16 @@ Example:
     .action(async (username: string | undefined, options: SharedOptions & { readonly signOut?: true }) => {
       if ((username === undefined) !== (options.signOut === true))
         throw new CommandError("DIKAST_USAGE", "give either a username or --sign-out", EXIT_USAGE);
-      const reply = await withApi(options, async (api) =>
-        username === undefined
-          ? await api.call("team-sign-out", {})
-          : await noteIfSlow(
-              "looking for a machine that can sign you in …",
-              api.call("team-sign-in", { username, password: await readSecret("Password") }),
-            ),
+      if (username === undefined) return await signOut(options);
+      const reply = await withApi(
+        options,
+        async (api) =>
+          await noteIfSlow(
+            "looking for a machine that can sign you in …",
+            api.call("team-sign-in", { username, password: await readSecret("Password") }),
+          ),
       );
       if (options.json === true) printJson(reply);
-      else if (!("name" in reply)) print("signed out");
       else
         print(
           `signed in as ${printable(reply.name)}${reply.teamSeat == null ? "" : `\n${TEAM_SEAT_TEXTS[reply.teamSeat]}`}`,

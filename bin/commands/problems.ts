@@ -142,8 +142,8 @@ export function registerStatement(program: Command): void {
   withSharedOptions(program.command("statement"))
     .description("show a problem's statement, limits and samples")
     .argument("<problem>", "the problem's letter or short name")
-    .option("--language <code>", "the statement's language, such as en or sv (default: en, or the first available)")
-    .option("--out <directory>", "save the statement, samples and attachments to a new folder")
+    .option("-l, --language <code>", "the statement's language, such as en or sv (default: en, or the first available)")
+    .option("-o, --out <directory>", "save the statement, samples and attachments to a new folder")
     .addHelpText(
       "after",
       `

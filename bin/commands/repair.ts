@@ -15,6 +15,7 @@ import { readSecret } from "../support/secret.ts";
 interface RepairOptions extends SharedOptions {
   readonly from?: string;
   readonly acceptLoss?: true;
+  readonly yes?: true;
 }
 
 export function registerRepair(program: Command): void {
@@ -22,6 +23,7 @@ export function registerRepair(program: Command): void {
     .description("check a contest's stored data, and repair what is damaged")
     .option("--from <backup>", "take what is missing from this backup; the node must be stopped")
     .option("--accept-loss", "continue without what no machine has, and clear the report")
+    .option("-y, --yes", "with --accept-loss: do not ask")
     .addHelpText(
       "after",
       `
@@ -76,10 +78,11 @@ async function repair(options: RepairOptions): Promise<void> {
   for (const line of damage === null ? ["no damage was found"] : findings) say(line);
   if (damage !== null && (await exists(damage.keptIn))) say(`damaged files are kept in ${damage.keptIn}`);
   if (missing !== null) say(missing);
+  const needsConsent = missing !== null && options.json !== true && options.yes !== true;
   const isAccepted =
     options.acceptLoss === true &&
     damage !== null &&
-    (missing === null || options.json === true || ((await confirm("Continue without what is missing?")) ?? true));
+    (!needsConsent || ((await confirm("Continue without what is missing?")) ?? true));
   if (isAccepted) {
     await (isRunning ? ask(options, { type: "accept-loss" }) : repairStopped(root, directory, { acceptsLoss: true }));
     say(missing === null ? "the report is cleared" : "the contest continues with what this node and the others have");

@@ -53,7 +53,7 @@ export function addRosterCommands(parent: Command): void {
     .argument("<files...>", "a list, or files that belong together, such as teams.tsv and accounts.tsv")
     .option("--dry-run", "show the columns and the teams, and change nothing");
   withListOptions(importing).action(importFiles);
-  withDetails(command("add"))
+  withDetails(command("add").aliases(["new", "create"]))
     .description("add a team with a login")
     .argument("<name>", "the name on the scoreboard")
     .option("--password <text>", "its password (default: generated)")
@@ -98,11 +98,11 @@ export function addRosterCommands(parent: Command): void {
     .description("write login cards as a page to print")
     .argument("[teams...]", "only these teams")
     .option("--address <url>", "the guests' address (default: this node's)")
-    .option("--out <file>", "the file to write", "login-cards.html")
+    .option("-o, --out <file>", "the file to write", "login-cards.html")
     .action(writeCards);
   command("export")
     .description("write the teams with their passwords as CSV; put it into a contest folder to use it again")
-    .option("--out <file>", "the file to write", ROSTER_FILE)
+    .option("-o, --out <file>", "the file to write", ROSTER_FILE)
     .action(async (options: OutOptions) => {
       const { text } = await withApi(options, async (api) => await api.call("roster-file", {}));
       if (text === null) throw noLogins();

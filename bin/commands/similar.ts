@@ -31,7 +31,7 @@ export function registerSimilar(program: Command): void {
     .description("find copied solutions, even with renamed variables, rewritten loops or a different layout")
     .argument("<archive>", "an archive written by `dikast export --archive`, or a folder of solutions")
     .option("--template <file...>", "starter code that everyone was given, which is ignored", [])
-    .option("--out <file>", "write an HTML report that works offline")
+    .option("-o, --out <file>", "write an HTML report that works offline")
     .option("--keys <file>", "the organizer's key file (dikast contest keys), if the keys are not published")
     .option("--least <share>", "the lowest similarity to list, from 0 to 1", share, 0.08)
     .option("--json", "print JSON Lines: every pair in the same language, most similar first")

@@ -12,8 +12,9 @@ export function registerStop(program: Command): void {
   withSharedOptions(program.command("stop"))
     .description("stop the running node; it resumes where it left off when you start it again")
     .option("--all", "stop dikast with all of its contests")
+    .option("-y, --yes", "do not ask, even if others depend on this node")
     .addHelpText("after", '\nExamples:\n  dikast stop\n  dikast stop --contest "Week 3"\n  dikast stop --all\n')
-    .action(async (options: SharedOptions & { readonly all?: true }) => {
+    .action(async (options: SharedOptions & { readonly all?: true; readonly yes?: true }) => {
       const root = rootDirectory(options);
       const isIdle = options.contest === undefined && !contestsIn(root).some(({ isRunning }) => isRunning);
       const running = contestsIn(root).filter(({ isRunning }) => isRunning);
@@ -22,7 +23,8 @@ export function registerStop(program: Command): void {
       const warnings = (await Promise.all(stopped.map(warningsAbout))).flat();
       for (const warning of warnings) printNote(`${warning}\n`);
       // Only a person at a terminal is asked. A script gets the warnings and goes ahead.
-      if (warnings.length > 0 && options.json !== true && (await confirm("Stop it anyway?")) === false)
+      const mayAsk = options.json !== true && options.yes !== true;
+      if (warnings.length > 0 && mayAsk && (await confirm("Stop it anyway?")) === false)
         return print("the node keeps running");
       if ((options.all === true || isIdle) && (await askProcess(root, { type: "stop" })) !== undefined)
         return options.json === true ? printJson({ type: "stopping" }) : print("dikast is stopping");

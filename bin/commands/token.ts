@@ -15,7 +15,7 @@ const USUAL: readonly Scope[] = ["read", "submit"];
 
 export function registerToken(program: Command): void {
   const token = program.command("token").description("manage access tokens for the node's HTTP API (--api)");
-  withDirectoryOptions(token.command("new"))
+  withDirectoryOptions(token.command("new").alias("create"))
     .description("create a token and print it; it is shown only once")
     .argument("<name>", "a name to recognize the token by")
     .option("--scope <scopes...>", `its permissions: ${SCOPES.join(", ")} (default: ${USUAL.join(" ")})`, readScope)

@@ -35,7 +35,7 @@ const BUNDLED = {
 
 /** The bundle that can run these arguments, or undefined. */
 function bundleFor(args) {
-  const [first, second] = args.filter((arg) => !arg.startsWith("-"));
+  const [first, second] = args.filter((arg, index) => !arg.startsWith("-") && args[index - 1] !== "--data-dir");
   const name = (first === "help" ? second : first) ?? "help";
   return Object.hasOwn(BUNDLED, name) ? name : undefined;
 }

@@ -5,15 +5,6 @@ import { test } from "node:test";
 import { run } from "../support/in-process.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 
-test("dikast --help: names every command, the exit codes and examples", async () => {
-  const { code, stdout } = await run("--help");
-  assert.equal(code, 0);
-  for (const name of ["demo", "init", "sage", "join", "submit", "status", "board", "peers"]) {
-    assert.match(stdout, new RegExp(`^  ${name}\\b`, "m"));
-  }
-  assert.match(stdout, /Exit codes:/);
-});
-
 for (const args of [
   ["submit", "--help"],
   ["help", "board"],

@@ -75,18 +75,19 @@ for (const [what, source, message] of [
 test("test runner: a failure in a shared suite: the file that uses it is retried, and fails again", async (t) => {
   const tests = {
     "test/suite.ts": `${IMPORT} export const suite = () => test("a", () => Promise.reject(new Error()));`,
-    "test/a.test.ts": 'import { suite } from "./suite.ts"; suite();',
+    "test/a.long.test.ts": 'import { suite } from "./suite.ts"; suite();',
   };
-  const { status, stdout } = await run(t, tests, "--again");
+  const { status, stdout } = await run(t, tests, "--long", "--again");
   assert.equal(status, 1);
-  assert.match(stdout, /Retrying, one at a time: test\/a.test.ts\n/);
+  assert.match(stdout, /Retrying, one at a time: test\/a.long.test.ts\n/);
 });
 
-test("test runner: a file that passes on retry is called flaky", async (t) => {
+test("test runner: a long file that passes on retry is called flaky, and a quick one is never retried", async (t) => {
   const flaky = 'import fs from "node:fs"; if (!fs.existsSync("seen")) { fs.mkdirSync("seen"); process.exit(3); }';
-  const { status, stdout } = await run(t, { "test/a.test.ts": PASSES + flaky }, "--again");
+  const { status, stdout } = await run(t, { "test/a.long.test.ts": PASSES + flaky }, "--long", "--again");
   assert.equal(status, 0);
-  assert.match(stdout, /FLAKY test\/a.test.ts/);
+  assert.match(stdout, /FLAKY test\/a.long.test.ts/);
+  assert.equal((await run(t, { "test/a.test.ts": PASSES + flaky }, "--again")).status, 1);
 });
 
 test("test runner: a long file reports all its tests, even after a pause at its top level", async (t) => {

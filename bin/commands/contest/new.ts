@@ -9,6 +9,7 @@ import { type Preset, PRESET_NAMES } from "../../../src/contest/settings/index.t
 export function registerNew(contest: Command): void {
   contest
     .command("new")
+    .alias("create")
     .summary("create a folder with a commented contest.yaml and a sample problem")
     .description("Create a contest folder with a commented contest.yaml and a small problem.")
     .argument("<dir>", "a new or empty folder")

@@ -36,7 +36,7 @@ export function registerPack(contest: Command): void {
 who has it can read the problems. Packing again with the same keys gives the same bytes.`,
     )
     .argument("<dir>", "the folder of the contest")
-    .requiredOption("--out <path>", "a new folder, or a file, if the name ends in .dikast")
+    .requiredOption("-o, --out <path>", "a new folder, or a file, if the name ends in .dikast")
     .option("--keys <file>", "the key file, created if it is missing (default: the output's name with .keys.json)")
     .option("--force", "pack even if the check finds errors")
     .addOption(sandboxOption())

@@ -58,7 +58,7 @@ function hasPanels(
 export function registerKeys(contest: Command): void {
   withSharedOptions(contest.command("keys"))
     .description("save the problems' keys for an auditor, or publish withheld keys")
-    .option("--out <file>", "write the keys to this file, for `dikast audit --keys`")
+    .option("-o, --out <file>", "write the keys to this file, for `dikast audit --keys`")
     .option("--publish", "publish the keys after `dikast contest finalize --withhold-keys`")
     .option("--force", FORCE_HELP)
     .addHelpText(

@@ -12,6 +12,7 @@ interface Options {
 export function registerScenario(sim: Command): void {
   sim
     .command("new")
+    .alias("create")
     .description("create a starter scenario that explains every key and runs in under a minute")
     .argument("<file>", "the file to write, such as study.yaml")
     .option("--from <study>", "copy a bundled study instead, such as elections")

@@ -30,7 +30,7 @@ export function registerStudy(sim: Command): void {
       "Run a study: every combination of its values with every seed. Results are stored in a folder next to the scenario. Finished runs are kept, so after Ctrl-C or with more seeds the same command runs only what is missing.",
     )
     .argument("<file>", "the scenario")
-    .option("--out <dir>", "the results folder (default: the scenario's name plus -results)")
+    .option("-o, --out <dir>", "the results folder (default: the scenario's name plus -results)")
     .option("--jobs <n>", "worker processes (default: one per core)", parseCount)
     .option("--fresh", "discard earlier results")
     .option("--json", "print JSON Lines: one object per run, then a summary")
@@ -42,7 +42,7 @@ export function registerStudy(sim: Command): void {
     .command("report")
     .description("regenerate the tables, plots and report from finished runs")
     .argument("<file>", "the scenario")
-    .option("--out <dir>", "the results folder (default: the scenario's name plus -results)")
+    .option("-o, --out <dir>", "the results folder (default: the scenario's name plus -results)")
     .option("--json", "print JSON Lines: one object per point and measure, and one per comparison")
     .action(async (file: string, options: Omit<RunOptions, "jobs">) => {
       const inputs = await inputsIn(file, options);
