@@ -163,6 +163,7 @@ export const MEANINGS: Readonly<Record<string, string>> = {
   NO_STATEMENT: "The problem has no statement in that language.",
   NO_TIME_LIMIT: "The problem states no time limit.",
   NO_TOKEN: "The contest has no entry code, so its invites cannot expire.",
+  NO_WITHDRAWALS: "A contest of dikast 0.5.0 or earlier cannot withdraw a problem. Give it the weight 0 instead.",
   NO_RESTARTS: "The contest was created by a version of dikast that cannot restart a window. Give extra time instead.",
   NO_START: "The team has not pressed Start, so its window cannot be restarted.",
   NO_WINDOW: "The contest has no individual windows.",

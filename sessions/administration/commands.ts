@@ -192,6 +192,8 @@ export interface AdministrationView {
     readonly receivedAt: Instant;
     readonly practice: boolean;
   }[];
+  /** At an organizer: what this contest would refuse, so that the page does not offer it. */
+  readonly refuses?: Readonly<Record<"extensions" | "extraTime" | "withdrawals" | "lateRejudging", boolean>>;
   /** At an organizer: the forks that were repaired. */
   readonly merges?: readonly MergeView[];
   /**

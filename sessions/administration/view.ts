@@ -35,6 +35,8 @@ import { cutOffOf } from "../guard/doubts.ts";
 import { mergeViews } from "./merge-view.ts";
 import { isScheduled } from "../../src/ledger/administration/hidden-from.ts";
 import { unheardResume } from "./unheard-resume.ts";
+import { allowsExtraTime } from "../../src/ledger/administration/windows.ts";
+import { supports } from "../../src/model/protocol-versions.ts";
 
 export function administrationView(m: Machine, live: Live): AdministrationView {
   const { ledger } = live;
@@ -84,6 +86,12 @@ function organizerParts(m: Machine, live: Live): Partial<AdministrationView> {
   const [merges, cutOff, unheard] = [mergeViews(live.ledger), cutOffOf(m), unheardResume(m, live)];
   return {
     delayed: delayedOf(live.ledger),
+    refuses: {
+      extensions: live.ledger.secrecy.finalRuns.size > 0,
+      extraTime: !allowsExtraTime(live.ledger),
+      withdrawals: !supports(live.basis.manifest, "withdrawals"),
+      lateRejudging: !supports(live.basis.manifest, "lateRejudging"),
+    },
     ...(merges.length === 0 ? {} : { merges }),
     ...(cutOff === undefined ? {} : { cutOff }),
     ...(unheard === undefined ? {} : { unheardResume: unheard }),

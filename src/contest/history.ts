@@ -11,6 +11,8 @@ export interface PastSubmission {
   readonly at: number;
   readonly verdict: Verdict | null;
   readonly isPractice: boolean;
+  /** It has passed the samples, and the hidden tests have not run. */
+  readonly awaitsTests?: true;
   /** Only for a partial solution. `ofMicros` is null if the problem has no maximum. */
   readonly partial?: { readonly pointsMicros: number; readonly ofMicros: number | null };
 }
@@ -29,10 +31,13 @@ export function pastSubmissionOf(
   { submission, problem, language, sentAt, receivedAt, verdict, scoreMicros, practice }: Submitted,
   problems: readonly { readonly id: string; readonly label: string; readonly name: string }[],
   points: readonly Worth[] | null,
+  secrecy?: { readonly samplesOnly?: true; readonly pretests: readonly string[] },
 ): PastSubmission {
   const { label = "", name: problemName = problem } = problems.find(({ id }) => id === problem) ?? {};
   const at = receivedAt ?? sentAt ?? 0;
   const past = { submission, problem, label, problemName, language, at, verdict, isPractice: practice };
+  if (verdict === "AC" && secrecy?.samplesOnly === true && secrecy.pretests.includes(problem))
+    return { ...past, awaitsTests: true };
   const worth = points?.find(({ id }) => id === problem);
   if (worth === undefined || verdict === null || scoreMicros === null) return past;
   // The points of an optimization problem depend on the other teams.

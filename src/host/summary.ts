@@ -3,7 +3,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import * as v from "valibot";
 import { gradesAt, lastEditOfGrades } from "../api/classes/index.ts";
 import type { NodeService } from "../api/service/index.ts";
-import { type PastSubmission, pastSubmissionOf } from "../contest/index.ts";
+import { endOf, type PastSubmission, pastSubmissionOf, withOvertime } from "../contest/index.ts";
 import { stateFile, type StateFile } from "../files/index.ts";
 import { type Schedule, SCHEDULE_FILE } from "../node/config/index.ts";
 import type { RunningNode } from "../node/runtime/index.ts";
@@ -67,7 +67,10 @@ export class SummaryKeeper {
     const node = this.#node;
     const manifest = node.manifest();
     if (manifest === null) return;
-    const { startsAt, endsAt, final } = node.status();
+    const { startsAt, endsAt: ownEnd, final, secrecy } = node.status();
+    const timeline = node.organizing.isOrganizer ? node.state.live?.ledger.administration.timeline : undefined;
+    // A later sitting must be resumed after a restart, however long ago the others have finished.
+    const endsAt = timeline === undefined ? ownEnd : endOf(withOvertime(timeline));
     const schedule: Schedule = { startsAt, endsAt: node.state.live === null ? null : endsAt, isFinal: final };
     await this.#write(SCHEDULE_FILE, schedule);
     const editedAt = lastEditOfGrades(node);
@@ -80,7 +83,7 @@ export class SummaryKeeper {
     const reply = this.#service.ask("submissions", { of, countMax: SUBMISSIONS_MAX }, { signal });
     const timeout = new Promise<undefined>((resolve) => signal.addEventListener("abort", () => resolve(undefined)));
     const history = (await Promise.race([reply, timeout]))?.submissions.map((each) =>
-      pastSubmissionOf(each, manifest.problems, points),
+      pastSubmissionOf(each, manifest.problems, points, secrecy),
     );
     if (history !== undefined) await this.#write(HISTORY_FILE, history);
   }

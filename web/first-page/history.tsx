@@ -86,7 +86,8 @@ export function History({ all, fault }: { readonly all: readonly Past[] | null; 
   );
 }
 
-function Result({ of: { verdict, partial } }: { readonly of: Past }) {
+function Result({ of: { verdict, partial, awaitsTests } }: { readonly of: Past }) {
+  if (awaitsTests) return <span class="verdict tone-quiet">{t().problems.results.submitted}</span>;
   if (partial === undefined) return <VerdictBadge verdict={verdict} />;
   const score = [partial.pointsMicros, partial.ofMicros].flatMap((micros) => (micros === null ? [] : points(micros)));
   return <span class="verdict tone-slow">{`${t().submissions.partial} · ${score.join("/")}`}</span>;

@@ -36,6 +36,11 @@ async function pastIn(guest: Guest, contest: string, contestName: string): Promi
   const { submissions } = await guest.ask("submissions", {}, () => {});
   if (submissions.length === 0) return [];
   const { problems } = await guest.ask("problems", {}, () => {});
+  const { status } = await guest.ask("status", {}, () => {});
   const { points } = await guest.ask("node", {}, () => {});
-  return submissions.map((each) => ({ ...pastSubmissionOf(each, problems, points), contest, contestName }));
+  return submissions.map((each) => ({
+    ...pastSubmissionOf(each, problems, points, status.secrecy),
+    contest,
+    contestName,
+  }));
 }

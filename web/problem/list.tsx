@@ -45,9 +45,21 @@ const ownRow = computed(() => {
 
 const isHidden = computed(() => status.value?.frozen === true && isHiddenBoard.value);
 
+function isWithdrawn(problem: string): boolean {
+  return status.value?.withdrawn?.includes(problem) === true;
+}
+
+/** Only the samples have run, and they give no points. A later sitting begins after everyone else's hidden tests. */
+const arePointsUnknown = computed(() => {
+  const { secrecy, phase } = status.value ?? {};
+  return secrecy?.samplesOnly === true && (phase !== "ended" || secrecy.pretests.length > 0);
+});
+
 /** `75/100`, or only the points if a problem has no maximum. */
 function outOf(earnedMicros: number, problem?: string): string {
-  const counted = (nodeInfo.value?.points ?? []).filter(({ id }) => problem === undefined || id === problem);
+  const counted = (nodeInfo.value?.points ?? []).filter(({ id }) =>
+    problem === undefined ? !isWithdrawn(id) : id === problem,
+  );
   const isBounded = counted.length > 0 && counted.every(hasMaximum);
   const full = counted.reduce((sum, { pointsMicros }) => sum + pointsMicros, 0);
   return t().problems.points(points(earnedMicros) + (isBounded ? `/${points(full)}` : ""));
@@ -77,10 +89,10 @@ export function ProblemList() {
       {!isBefore && (
         <div class="sheet-head">
           <h1>{words.title}</h1>
-          {board.value?.rules === "ioi" && ownRow.value !== undefined && (
+          {!arePointsUnknown.value && board.value?.rules === "ioi" && ownRow.value !== undefined && (
             <strong>{words.total(outOf(ownRow.value.pointsMicros))}</strong>
           )}
-          {isClass.value && ownRow.value !== undefined && board.value !== undefined && (
+          {!arePointsUnknown.value && isClass.value && ownRow.value !== undefined && board.value !== undefined && (
             <OwnGrade judged={board.value.rules === "ioi" ? ownRow.value.pointsMicros / 1e6 : ownRow.value.solved} />
           )}
           <RulesLink />
@@ -144,6 +156,8 @@ function Row({ problem, isBefore }: { readonly problem: ProblemView; readonly is
   const result = results.value.get(id);
   const { limits, isOutputOnly } =
     (isBefore || isArchived.value ? null : rules.value?.problems.find((each) => each.id === id)) ?? {};
+  const { attempts = 0, pending = 0 } = result?.mine ?? {};
+  const isSubmitted = arePointsUnknown.value && !isOutputOnly && fate !== "unsent" && attempts + pending > 0;
   const isScored = board.value?.rules === "ioi";
   return (
     <tr>
@@ -179,6 +193,10 @@ function Row({ problem, isBefore }: { readonly problem: ProblemView; readonly is
       <td>
         {state !== "open" ? (
           <span class="muted small">{stateOf(problem)}</span>
+        ) : isWithdrawn(id) ? (
+          <span class="muted">{words.results.withdrawn}</span>
+        ) : isSubmitted ? (
+          <span class="fate">{words.results.submitted}</span>
         ) : result?.mine?.valueMicros !== undefined && status.value?.frozen === true ? (
           t().submissions.value(points(result.mine.valueMicros))
         ) : isScored && result?.mine !== undefined && result.mine.attempts > 0 ? (

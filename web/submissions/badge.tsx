@@ -6,7 +6,7 @@ import { describeResult, type Judged } from "../state/results.ts";
 import { now } from "../state/time.ts";
 import { t } from "../texts/index.ts";
 import { withoutCommands } from "../without-commands.ts";
-import { afterEnd } from "../state/classroom.ts";
+import { afterEnd, isAfterEnd } from "../state/classroom.ts";
 
 /** A submission that is undelivered for longer than this is waiting for a leader. */
 const DELIVERY_MS = 3000;
@@ -21,7 +21,9 @@ export function SubmissionBadge({ submission }: { readonly submission: Submissio
   return (
     <>
       <State submission={submission} />
-      {submission.practice && <span class="verdict tone-quiet practice-badge">{t().submissions[afterEnd.value]}</span>}
+      {isAfterEnd(submission) && (
+        <span class="verdict tone-quiet practice-badge">{t().submissions[afterEnd.value]}</span>
+      )}
     </>
   );
 }

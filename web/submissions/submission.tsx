@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import type { SubmissionView } from "../../sessions/index.ts";
 import { pointsOf } from "../../src/contest/index.ts";
 import { openSourceNext } from "../editor/open-source.ts";
-import { afterEnd, classroom, isClass } from "../state/classroom.ts";
+import { afterEnd, isAfterEnd, classroom, isClass } from "../state/classroom.ts";
 import { describeResult } from "../state/results.ts";
 import { outageTexts } from "../texts/en/outages.ts";
 import { toast } from "../parts/announce.tsx";
@@ -96,7 +96,7 @@ export function Submission({ submission, others }: SubmissionProps) {
       <Comments submission={submission.submission} />
       <Subtasks submission={submission} />
       <TestValues submission={submission} />
-      {submission.practice && <p class="message tone-quiet">{t().editor[afterEnd.value]}</p>}
+      {isAfterEnd(submission) && <p class="message tone-quiet">{t().editor[afterEnd.value]}</p>}
       {submission.rejudging && <p class="message tone-pending">{words.rejudging}</p>}
       {compileLog !== null && compileLog !== "" && <Output title={words.compiler} text={compileLog} />}
       {verdict !== null && <Tests submission={submission} />}

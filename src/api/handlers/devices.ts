@@ -3,12 +3,13 @@
  * are on the organizers' desk, so their other hosts, standbys and backups have them too.
  */
 import { guestNameOf } from "../../../sessions/index.ts";
-import { isOverForAll } from "../../contest/index.ts";
+import { isOverFor, isOverForAll } from "../../contest/index.ts";
 import type { NodeId } from "../../model/index.ts";
 import { ADDRESS_RANGES_SYNTAX, AddressRanges } from "../../platform/index.ts";
 import { ApiError, malformed } from "../client/errors.ts";
 import type { DevicesView, Refusal, Visit } from "../views/index.ts";
 import type { ServiceNode } from "./node-info.ts";
+import { submissionsBy } from "../../ledger/submission-index.ts";
 
 /** For each team. */
 const REFUSALS_MAX = 5;
@@ -34,6 +35,16 @@ interface Place {
 
 let parsed = new AddressRanges("");
 
+export function isExam(node: ServiceNode): boolean {
+  return node.manifest()?.registration.exam === true;
+}
+
+/** Whether the contest limits its logins at any time. */
+export function hasLimits(node: ServiceNode): boolean {
+  const { oneDevice, loginAddresses } = node.manifest()?.registration ?? {};
+  return isExam(node) || oneDevice === true || loginAddresses !== undefined;
+}
+
 export class Devices {
   readonly #node: ServiceNode;
 
@@ -43,8 +54,7 @@ export class Devices {
 
   /** After the end, contestants may look at their results and practice from anywhere. */
   get areLimited(): boolean {
-    const { oneDevice, loginAddresses } = this.#node.manifest()?.registration ?? {};
-    if (oneDevice !== true && loginAddresses === undefined) return false;
+    if (!hasLimits(this.#node)) return false;
     const { live, now } = this.#node.state;
     return live === null || !isOverForAll(live.ledger.administration.timeline, now);
   }
@@ -65,9 +75,19 @@ export class Devices {
     return guestNameOf(this.#node.state, key) !== undefined;
   }
 
+  /** Whether the team has missed the exam, and may still be given a later sitting. */
+  wasAbsent(team: NodeId): boolean {
+    const ledger = this.#node.state.live?.ledger;
+    if (ledger === undefined || !isExam(this.#node)) return false;
+    const { timeline, finalized } = ledger.administration;
+    if (finalized !== null || !isOverFor(timeline, team, this.#now)) return false;
+    return this.#read(`device/${team}`) === undefined && submissionsBy(ledger, team).every(({ practice }) => practice);
+  }
+
   /** Ties the team to this device, unless it has one. That takes effect at once, and is durable when this resolves. */
   async claim(team: NodeId, origin: Origin): Promise<void> {
-    if (this.#isOneDevice && this.isTeam(team) && this.#placeOf(team).holder === null)
+    // In an exam, the place also records that the pupil was there.
+    if ((this.#isOneDevice || isExam(this.#node)) && this.isTeam(team) && this.#placeOf(team).holder === null)
       await this.#setPlace(team, { holder: { ...origin, at: this.#now } });
   }
 

@@ -1,9 +1,10 @@
 /** Renders a problem's files for the page. */
-import { concat, hashOf, type Language } from "../../model/index.ts";
+import { concat, hashOf, type Language, type NodeId } from "../../model/index.ts";
 import { startersIn } from "../../model/starter-code.ts";
 import type { ProblemText } from "../../node/runtime/index.ts";
 import type { ProblemPage } from "../views/index.ts";
 import type { ServiceNode } from "./node-info.ts";
+import { hasLimits } from "./devices.ts";
 
 export async function renderPage(
   { files, ...text }: ProblemText,
@@ -24,11 +25,26 @@ export async function renderPage(
 }
 
 /**
- * Browsers fetch images and PDFs without a guest's session. With individual windows their address therefore contains
- * a secret, which only the problem's page reveals. It is the same at every host.
+ * Browsers fetch images and PDFs without a guest's session. With individual windows or limits on logins their address
+ * therefore contains a secret, which only the problem's page reveals. It is the same at every host.
  */
-export function guestFolderOf({ state }: ServiceNode, problem: string): string | undefined {
-  if (state.manifest?.windowMs === undefined || state.problemKeys === null) return undefined;
-  const secret = hashOf(concat(new TextEncoder().encode(`dikast/3/files\0${problem}\0`), state.problemKeys.body));
-  return `${problem}~${secret.slice(0, 32)}`;
+export function guestFolderOf(node: ServiceNode, problem: string): string | undefined {
+  return node.manifest()?.windowMs === undefined && !hasLimits(node) ? undefined : withSecret(node, problem);
+}
+
+/** With limits on logins, the address also says whom it was given to. It stops working if the login is reset. */
+export function personalFolderOf(
+  node: ServiceNode,
+  problem: string,
+  guest: NodeId,
+  device: string,
+): string | undefined {
+  const login = node.state.live?.ledger.administration.teams.get(guest)?.login;
+  return withSecret(node, [problem, guest, device].join("~"), login);
+}
+
+function withSecret({ state }: ServiceNode, name: string, salt = ""): string | undefined {
+  if (state.problemKeys === null) return undefined;
+  const secret = hashOf(concat(new TextEncoder().encode(`dikast/3/files\0${name}\0${salt}`), state.problemKeys.body));
+  return `${name}~${secret.slice(0, 32)}`;
 }

@@ -16,6 +16,9 @@ import type { Handlers } from "../operations/router.ts";
 import { parseRequest } from "../operations/schemas.ts";
 import type { Context, Hosting } from "./context.ts";
 import { verdictProofOf } from "../handlers/verdict-proof.ts";
+import { isExam } from "../handlers/devices.ts";
+
+const LOGINS_ONLY = "this exam is only for the class list; sign in with your login";
 
 export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting> = {
   invitation: async ({ node, state, addresses }) => {
@@ -34,7 +37,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
       needsToken: manifest.registration.policy === "token",
       keepsDrafts: node.organizing.isOrganizer,
       at: now,
-      closed: closedReason(node),
+      closed: hasLogins && isExam(node) ? LOGINS_ONLY : closedReason(node),
     };
   },
   hosts: ({ node, state, addresses, caller }, { clock }) => {
@@ -63,10 +66,12 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
     const { from, box } = await unlock(node, request.locator, request.box);
     return { type: "unlocked", from, box: toBase64(box) };
   },
-  register: async ({ node, caller, signal }, { sealed }) => ({
-    type: "registered",
-    name: await register(node, signedBy(node, caller, sealed), signal),
-  }),
+  register: async ({ node, caller, signal }, { sealed }) => {
+    const isKnown = guestNameOf(node.state, caller) !== undefined || node.organizing.roster.recordOf(caller) !== null;
+    if (!isKnown && isExam(node) && (await hasLoginsAt(node)))
+      throw new ApiError("DIKAST_LOGIN_REFUSED", LOGINS_ONLY, { status: 403 });
+    return { type: "registered", name: await register(node, signedBy(node, caller, sealed), signal) };
+  },
   present: async (context, { sealed }) => {
     const message = signedBy(context.node, context.caller, sealed);
     return await askMachine<"submitted" | "started" | "asked" | "disputed" | "sent">(context, {

@@ -14,22 +14,22 @@ import { hasLoginsAt } from "../handlers/logins.ts";
 import { askMachine } from "../handlers/machine.ts";
 import { namedAt, type ServiceOptions } from "../handlers/node-info.ts";
 import { noteSeen } from "../handlers/presence.ts";
-import { guestFolderOf } from "../handlers/problem-page.ts";
+import { guestFolderOf, personalFolderOf } from "../handlers/problem-page.ts";
 import type { Context, Hosting } from "../live/context.ts";
 import { GUEST_HANDLERS } from "../live/guests.ts";
 import { LIVE_ROUTES } from "../live/index.ts";
 import { GUEST_OPERATIONS } from "../operations/guests.ts";
 import { implement, route, routeNamed, type Routes } from "../operations/router.ts";
 import { STALE_AFTER } from "../operations/table.ts";
-import type { GuestHost, PageEvent } from "../operations/types.ts";
+import type { GuestHost, PageEvent, ReplyOf } from "../operations/types.ts";
 import { guestAudience } from "./audiences.ts";
 import { ANYONE, EventHub } from "./events.ts";
 import { GuestRuns } from "./guest-runs.ts";
 import { GuestSessions } from "./guest-sessions.ts";
 import { contextOf, type ProblemFile, problemFile } from "./service.ts";
 import { PagedStreams } from "./paged-streams.ts";
-import { LoginGate } from "./login-gate.ts";
-import type { Origin } from "../handlers/devices.ts";
+import { LoginGate, type Purpose } from "./login-gate.ts";
+import { hasLimits, type Origin } from "../handlers/devices.ts";
 
 export interface GuestCall extends OperationHooks {
   readonly signal: AbortSignal;
@@ -43,6 +43,11 @@ const ROUTES: Routes<Context & Hosting> = { ...LIVE_ROUTES, ...implement(GUEST_O
 
 /** The limits on logins do not apply to the caller of these. The last two check the author of what they carry. */
 const UNLIMITED: ReadonlySet<string> = new Set(["register", "hosts", "deliver", "save-drafts"]);
+
+function purposeOf(name: string): Purpose {
+  if (name === "present" || routeNamed(ROUTES, name)?.when === "window-open") return "work";
+  return name === "clarifications" || name === "test-detail" ? "hints" : "overview";
+}
 
 /** More than any contest has problems. */
 const CACHED_PAGES_MAX = 200;
@@ -72,7 +77,7 @@ export class GuestService {
     const { node } = options;
     this.#options = options;
     this.#sessions = new GuestSessions(node.contest, node.id, fastVerifier);
-    this.#gate = new LoginGate(node);
+    this.#gate = new LoginGate(options);
     this.#events = new EventHub(node, guestAudience(options));
     this.#runs = new GuestRuns(() => {
       const { evaluating, queued } = node.status();
@@ -96,6 +101,7 @@ export class GuestService {
 
   #announce(addresses: readonly string[]): void {
     this.#addresses = addresses;
+    this.#gate.setServed(addresses.length > 0);
     if (!this.#isAnnounced) return;
     // A node that is shutting down no longer accepts commands.
     askMachine(this.#options, { type: "serve-guests", pages: addresses }).catch(() => undefined);
@@ -143,8 +149,7 @@ export class GuestService {
     const isPublic = routeNamed(ROUTES, name)?.allow.includes("visitor") === true;
     const guest = isPublic ? ANYONE : this.#guestOf(call.session);
     const origin = { device: this.#sessions.deviceOf(call.session), address: call.address ?? "" };
-    const isWork = name === "present" || routeNamed(ROUTES, name)?.when === "window-open";
-    if (!isPublic && !UNLIMITED.has(name)) this.#gate.admit(guest, origin, isWork);
+    if (!isPublic && !UNLIMITED.has(name)) this.#gate.admit(guest, origin, purposeOf(name));
     const target = { ...contextOf(this.#options, guest), ...this.#hosting(guest, origin, call.signal) };
     return await route(ROUTES, name, request, {
       ...call,
@@ -154,6 +159,7 @@ export class GuestService {
         if (when === "window-open" && isClosed(target.state))
           throw new ApiError("DIKAST_NOT_STARTED", "your time has not started; press Start first");
         const reply = await (isCached === true ? this.#cached(JSON.stringify([name, parsed]), run) : run());
+        if (name === "problem-page") return this.#withOwnFolder(reply as ReplyOf<"problem-page">, guest, origin);
         return namedAt(this.#options.node, reply);
       },
     });
@@ -204,11 +210,25 @@ export class GuestService {
     return this.#sessions.isReset(session, this.#options.node.state.live?.ledger);
   }
 
-  async file(folder: string, path: string): Promise<ProblemFile | undefined> {
+  /** `address` is the client's. @throws ApiError */
+  async file(folder: string, path: string, address = ""): Promise<ProblemFile | undefined> {
     const { node } = this.#options;
-    if (node.manifest()?.windowMs === undefined) return await problemFile(node, folder, path);
-    const [problem = ""] = folder.split("~");
-    return folder === guestFolderOf(node, problem) ? await problemFile(node, problem, path) : undefined;
+    const [problem = "", guest = "", device = ""] = folder.split("~");
+    if (folder === personalFolderOf(node, problem, guest as NodeId, device))
+      this.#gate.admit(guest as NodeId, { device, address }, "hints");
+    else if (this.#gate.needsLogin) return undefined;
+    else if (node.manifest()?.windowMs !== undefined && folder !== guestFolderOf(node, problem)) return undefined;
+    return await problemFile(node, problem, path);
+  }
+
+  /** A statement is rendered once for everyone, so the guest's own addresses are put in afterwards. */
+  #withOwnFolder(reply: ReplyOf<"problem-page">, guest: NodeId, { device }: Origin): unknown {
+    const { node } = this.#options;
+    const { id, folder } = reply.page;
+    const own = hasLimits(node) ? personalFolderOf(node, id, guest, device) : undefined;
+    return own === undefined || folder === undefined
+      ? reply
+      : JSON.parse(JSON.stringify(reply).replaceAll(folder, own));
   }
 
   /** Undefined if browsers are not to run this language. */
@@ -225,7 +245,7 @@ export class GuestService {
     return {
       caller,
       addresses: this.#addresses,
-      admit: (guest) => this.#gate.admit(guest, origin, false),
+      admit: (guest) => this.#gate.admit(guest, origin, "delivery"),
       enter: (entry, device) => {
         const entered = this.#sessions.enter(entry, (node.stateNow?.() ?? node.state).now, device);
         const refusal = this.#gate.refusalOf(entered.guest, {

@@ -2,11 +2,28 @@
 import { isClosed, seenBy } from "../../../sessions/index.ts";
 import type { NodeId } from "../../model/index.ts";
 import { ApiError } from "../client/errors.ts";
-import { Devices, type Origin } from "../handlers/devices.ts";
-import type { ServiceNode } from "../handlers/node-info.ts";
+import { Devices, isExam, type Origin } from "../handlers/devices.ts";
+import type { ServiceNode, ServiceOptions } from "../handlers/node-info.ts";
 import { deviceLabel, type LoginRefusal } from "../views/index.ts";
+import { rootOf } from "../../node/config/index.ts";
+import { isInAnotherExam, type Served, servedContests } from "./exams.ts";
 
-const MESSAGES: Readonly<Record<LoginRefusal["reason"], string>> = {
+/**
+ * What a request does with the contest.
+ *
+ * - `work`: it reads or solves the problems. Only this takes the team's place or counts as an attempt.
+ * - `hints`: it reads texts that may give the problems away.
+ * - `overview`: it reads times and results, as a pupil's home page does for every contest in the background.
+ * - `delivery`: it brings work that a browser has saved, and learns nothing.
+ */
+export type Purpose = "work" | "hints" | "overview" | "delivery";
+
+type Reason = LoginRefusal["reason"] | "login";
+
+const MESSAGES: Readonly<Record<Reason, string>> = {
+  login: "sign in to see this contest's problems",
+  exam: "this contest is closed while you take an exam",
+  absent: "you have not taken this exam; ask your teacher for a later sitting",
   address: "logins do not work from this network address; ask the organizers",
   device: "this login is tied to another device; ask the organizers to move it here",
   host: "this contest limits its logins, so they work only at the organizers' address",
@@ -17,44 +34,55 @@ const WATCH_MS = 2_000;
 export class LoginGate {
   readonly #node: ServiceNode;
   readonly #devices: Devices;
+  readonly #served: Served;
 
-  constructor(node: ServiceNode) {
+  constructor({ node, dataDirectory }: ServiceOptions) {
+    this.#served = { node, root: rootOf(dataDirectory) };
     this.#node = node;
     this.#devices = new Devices(node);
   }
 
+  /** An exam closes other contests only while its own guests are served. */
+  setServed(isServed: boolean): void {
+    if (isServed) servedContests.add(this.#served);
+    else servedContests.delete(this.#served);
+  }
+
+  /** An exam's problems stay private after its end, because someone may take it later. */
+  get needsLogin(): boolean {
+    return isExam(this.#node) || this.#devices.areLimited;
+  }
+
   /** What a page shows instead of the contest. It may sign in first, so that the organizers learn who was refused. */
   refusalOf(guest: NodeId, origin: Origin): LoginRefusal | undefined {
-    const reason = this.#reasonAgainst(guest, origin);
-    if (reason === undefined || (reason !== "host" && !this.#devices.isTeam(guest))) return undefined;
+    const reason = this.#reasonAgainst(guest, origin, "work");
+    if (reason === undefined || reason === "login") return undefined;
+    if (reason !== "host" && !this.#devices.isTeam(guest)) return undefined;
     return { reason, device: deviceLabel(origin.device), address: origin.address };
   }
 
-  /**
-   * Only a request that `isWork` takes the team's place or counts as an attempt, because a pupil's home page reads
-   * every contest in the background. @throws ApiError
-   */
-  admit(guest: NodeId, origin: Origin, isWork: boolean): void {
-    if (!this.#devices.areLimited) return;
-    const reason = this.#reasonAgainst(guest, origin);
+  /** @throws ApiError */
+  admit(guest: NodeId, origin: Origin, purpose: Purpose): void {
+    const reason = this.#reasonAgainst(guest, origin, purpose);
     // The desk changes at once. A full disk must neither lock a team out nor let one in.
     if (reason === undefined) {
-      if (isWork && this.#hasStarted(guest)) this.#devices.claim(guest, origin).catch(() => undefined);
+      if (purpose === "work" && this.#devices.areLimited && this.#hasStarted(guest))
+        this.#devices.claim(guest, origin).catch(() => undefined);
       return;
     }
-    if (isWork && reason !== "host") this.#devices.noteRefusal(guest, origin, reason).catch(() => undefined);
+    if (purpose === "work" && (reason === "address" || reason === "device"))
+      this.#devices.noteRefusal(guest, origin, reason).catch(() => undefined);
     const message = `${MESSAGES[reason]} (device ${deviceLabel(origin.device)}, address ${origin.address})`;
     throw new ApiError("DIKAST_LOGIN_REFUSED", message, { status: 403 });
   }
 
   /** Admits an open page again and again, until it is refused or the returned function is called. @throws ApiError */
   watch(guest: NodeId, origin: Origin, isReset: () => boolean, onRefused: (error: ApiError) => void): () => void {
-    if (!this.#devices.areLimited) return () => {};
-    this.admit(guest, origin, true);
+    this.admit(guest, origin, "work");
     const timer = setInterval(() => {
       try {
         // A page with the old password must not take the place that the reset has freed.
-        if (!isReset()) this.admit(guest, origin, true);
+        if (!isReset()) this.admit(guest, origin, "work");
       } catch (error) {
         clearInterval(timer);
         onRefused(error as ApiError);
@@ -63,9 +91,18 @@ export class LoginGate {
     return () => clearInterval(timer);
   }
 
-  /** Only the organizers' machines know where a team is. */
-  #reasonAgainst(guest: NodeId, origin: Origin): LoginRefusal["reason"] | undefined {
-    if (this.#devices.areLimited && !this.#node.organizing.isOrganizer) return "host";
+  #reasonAgainst(guest: NodeId, origin: Origin, purpose: Purpose): Reason | undefined {
+    // Homework that was submitted before an exam must not become late because of it.
+    if (purpose !== "delivery" && isInAnotherExam(this.#served, guest)) return "exam";
+    if (!this.needsLogin) return undefined;
+    const { isOrganizer, roster } = this.#node.organizing;
+    // Only the organizers' machines know where a team is.
+    if (!isOrganizer) return "host";
+    if (purpose === "work" || purpose === "hints") {
+      // Anyone can make up a key and get a session for it.
+      if (!this.#devices.isTeam(guest) && roster.recordOf(guest) === null) return "login";
+      if (this.#devices.wasAbsent(guest)) return "absent";
+    }
     return this.#devices.reasonAgainst(guest, origin);
   }
 

@@ -12,6 +12,7 @@ import type { NodeInfo, OperationName, PageEvent, ProgressOf, ReplyOf, RequestOf
 import { ownerAudience, ownerRoles } from "./audiences.ts";
 import { EventHub } from "./events.ts";
 import { callAsTeam, infoAsTeam, isForTeam, listenAsTeam, statusAsTeam } from "./team.ts";
+import { ApiError } from "../client/errors.ts";
 
 export interface ProblemFile {
   readonly path: string;
@@ -45,15 +46,23 @@ export class NodeService {
   }
 
   /** `name` and `request` are untrusted. @throws ApiError, or the signal's reason */
-  async call(name: string, request: unknown, hooks: OperationHooks = {}, extraRole?: Role): Promise<unknown> {
+  async call(
+    name: string,
+    request: unknown,
+    hooks: OperationHooks & { readonly roles?: readonly Role[] } = {},
+    extraRole?: Role,
+  ): Promise<unknown> {
     const { node, teamLogin } = this.#options;
+    // A helper's rights come from the organizer, and end when this machine hands the contest over.
+    if (hooks.roles !== undefined && !node.organizing.isOrganizer)
+      throw new ApiError("DIKAST_NOT_AN_ORGANIZER", "this machine no longer organizes the contest; ask for a new link");
     const when = routeNamed(LIVE_ROUTES, name)?.when;
     if (when === "online") assertOnline(node);
     if (when === "complete") assertComplete(node);
     const team = teamLogin?.team ?? null;
     return await route(LIVE_ROUTES, name, request, {
       ...hooks,
-      roles: [...ownerRoles(node), ...(extraRole === undefined ? [] : [extraRole])],
+      roles: hooks.roles ?? [...ownerRoles(node), ...(extraRole === undefined ? [] : [extraRole])],
       target: contextOf(this.#options, null),
       around: async (run, contract) => {
         if (team === null) return namedAt(node, await run());

@@ -35,5 +35,6 @@ export function deviceLabel(device: string): string {
 
 /** What a refused contestant is told. `device` is its label. */
 export interface LoginRefusal extends Omit<Visit, "at"> {
-  readonly reason: Refusal["reason"] | "host";
+  /** `exam`: the login is taking an exam in another contest. `absent`: it has missed this one. */
+  readonly reason: Refusal["reason"] | "host" | "exam" | "absent";
 }

@@ -104,6 +104,23 @@ export class Roster {
     return [...teams.values()].sort((a, b) => COLLATOR.compare(a.name, b.name));
   }
 
+  /** Null unless the organizers have imported or edited this team. */
+  recordOf(id: NodeId): TeamRecord | null {
+    return this.#options.store.recordOf(id);
+  }
+
+  /** The teams of this contest that belong to the same person, or have the same login, as a team of another. */
+  teamsLike({ person, login }: TeamRecord): readonly NodeId[] {
+    const isSame = (own: TeamRecord): boolean => {
+      if (person !== undefined && own.person === person) return true;
+      return login !== null && own.login?.username === login.username && own.login.password === login.password;
+    };
+    return this.#options.store
+      .records()
+      .filter(isSame)
+      .map(({ id }) => id);
+  }
+
   /** Whether this key was removed from the roster, or replaced by a reset. */
   hasDropped(id: NodeId): boolean {
     return this.#options.store.hasDropped(id);

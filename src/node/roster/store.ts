@@ -43,6 +43,10 @@ export class TeamStore {
     return teams;
   }
 
+  recordOf(id: NodeId): TeamRecord | null {
+    return JSON.parse(this.#desk.get(PREFIX + id)?.value ?? "null") as TeamRecord | null;
+  }
+
   hasDropped(id: NodeId): boolean {
     return this.#desk.get(PREFIX + id)?.value === "null";
   }

@@ -5,7 +5,7 @@
  * - `POST /guest/OPERATION` works as on the owner's page, with the session in the header `x-dikast`.
  * - `POST /guest/entry-code` trades the short entry code for the registration token, without a session.
  * - `GET /guest/events` needs the same header, so browsers read it with `fetch` and not with EventSource.
- * - `/files/…`, `/assets/…`, `/toolchains/…` and the page need no session.
+ * - `/files/…`, `/assets/…`, `/toolchains/…` and the page need no session. A restricted file's address is a secret.
  * - `POST /guest/contests` lists the contests at this address, for the page at `/home`.
  *
  * A request names its contest with a path such as `/c/5f0c19a2e7b4`, or with `?contest=ID`.
@@ -242,7 +242,10 @@ export class GuestServer {
       const [oldest] = base === "" ? this.#contests.all : [];
       const desk = (served ?? oldest)?.desk;
       if (!isAsset && desk === undefined) throw notFound();
-      if (!isAsset && desk !== undefined) return await sendFile(desk, pathname.slice(7), response);
+      if (!isAsset && desk !== undefined) {
+        const file: Desk["file"] = async (folder, name) => await desk.file(folder, name, this.#addressOf(request));
+        return await sendFile({ file }, pathname.slice(7), response);
+      }
       const gzip = /\bgzip\b/.test(String(request.headers["accept-encoding"])) && !/\.(woff2|webp|png)$/.test(pathname);
       return await this.#assets.send(pathname.slice(8), response, gzip);
     }

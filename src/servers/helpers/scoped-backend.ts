@@ -6,6 +6,7 @@ import { type HelperLink, LINK_OPERATIONS } from "../../api/operations/serving.t
 import { allows } from "../../api/operations/table.ts";
 import { httpError } from "../http/responses.ts";
 import type { CallHooks, PageBackend } from "../page/backend.ts";
+import type { Role } from "../../api/operations/operation.ts";
 
 const ROUTES: Routes<HelperLink> = implement(LINK_OPERATIONS, {
   helper: ({ name, scopes }) => ({ type: "helper", name, scopes }),
@@ -22,10 +23,15 @@ export class ScopedBackend implements PageBackend {
 
   async call(operation: string, request: unknown, hooks: CallHooks): Promise<unknown> {
     if (operation === "helper") return await route(ROUTES, operation, {}, { roles: ["visitor"], target: this.#link });
+    // The router checks the same roles, but would answer that there is no such operation.
     if (!this.#may(operation)) throw notAllowed();
     const fields = typeof request === "object" ? request : null;
     // The link decides whose name is recorded, not the request.
-    const reply = await this.#node.call(operation, { ...fields, by: this.#link.name }, hooks);
+    const reply = await this.#node.call(
+      operation,
+      { ...fields, by: this.#link.name },
+      { ...hooks, roles: this.#roles },
+    );
     if (operation === "node") return withoutPrivate(reply as NodeInfo);
     return operation === "balloons" ? withoutHidden(reply as BalloonsReply) : reply;
   }
@@ -41,11 +47,12 @@ export class ScopedBackend implements PageBackend {
     throw notAllowed();
   }
 
+  get #roles(): readonly Role[] {
+    return this.#link.scopes.map((scope) => `helper:${scope}` as const);
+  }
+
   #may(operation: string): boolean {
-    return allows(
-      operation,
-      this.#link.scopes.map((scope) => `helper:${scope}` as const),
-    );
+    return allows(operation, this.#roles);
   }
 
   /** A helper learns only that something has changed. */

@@ -7,8 +7,13 @@ import { errorBody, type OperationHooks } from "../../api/client/index.ts";
 import { parseJson, readBody } from "./request-body.ts";
 import { sendJson } from "./responses.ts";
 import { jsonLine, openStream, type Write } from "./stream.ts";
+import type { Role } from "../../api/operations/operation.ts";
 
-export type CallHooks = OperationHooks & { readonly signal: AbortSignal };
+export type CallHooks = OperationHooks & {
+  readonly signal: AbortSignal;
+  /** Given if the caller is not the owner. */
+  readonly roles?: readonly Role[];
+};
 
 /** @throws whatever fails before the first progress update */
 export async function answerOperation(

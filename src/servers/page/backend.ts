@@ -46,7 +46,7 @@ export abstract class OrganizerBackend implements PageBackend {
     if (row === undefined) return await this.#node.call(operation, request, hooks);
     // The node refuses this unless its owner is an organizer.
     if (!row.allow.includes("owner")) await this.#node.call("contest-folder", {}, hooks);
-    const caller = { ...hooks, roles: ["owner", "organizer"], target: {} } as const;
+    const caller = { ...hooks, roles: hooks.roles ?? (["owner", "organizer"] as const), target: {} };
     const reply = this.#last.then(async () => await route(this.operations, operation, request, caller));
     this.#last = reply.catch(() => undefined);
     return await reply;

@@ -24,7 +24,7 @@ export function ClockControls() {
   return (
     <div class="dashboard-clock">
       {phase === "running" && <Pause />}
-      <Extension />
+      {life.value?.refuses?.extensions !== true && <Extension />}
       {phase === "running" && <EndNow />}
       <Freeze />
     </div>
@@ -50,10 +50,16 @@ export function EndNow({ class: kind = "" }: { readonly class?: string }) {
   const mustBeLogged = (result: "done" | "kept"): void => {
     if (result === "kept") throw new Error(words.endNowLate);
   };
+  if (life.value?.refuses?.extensions === true) return null;
+  const hasFinalTests = (status.value?.secrecy?.pretests.length ?? 0) > 0;
   return (
     <ActionButton
       class={kind}
-      confirm={{ title: words.endNow, text: words.endNowMore, yes: words.endNow }}
+      confirm={{
+        title: words.endNow,
+        text: hasFinalTests ? gradeTexts().endsForGood : words.endNowMore,
+        yes: words.endNow,
+      }}
       onAction={end}
     >
       {words.endNow}
@@ -196,7 +202,7 @@ function Freeze() {
     return <ActionButton onAction={async () => await order({ type: "freeze" })}>{words.freeze}</ActionButton>;
   }
   // A scheduled freeze can be lifted only after the contest.
-  if (state.freeze === "auto" && !state.over) return null;
+  if (state.freeze === "auto" && state.unfinished.isRunning) return null;
   return <Unfreeze />;
 }
 

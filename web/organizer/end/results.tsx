@@ -112,6 +112,7 @@ function Finalize() {
   const consequences = [
     words.more,
     staysOutdated ? gradeTexts().finalizeAnyway : "",
+    status.value?.isExam === true ? gradeTexts().noLaterSitting : "",
     finalizingPublishes(withholdKeys),
   ];
   return (

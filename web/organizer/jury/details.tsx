@@ -13,7 +13,7 @@ import { Difference } from "../../run/difference.tsx";
 import { ExplainedTest } from "../../run/explained.tsx";
 import { Output } from "../../run/results.tsx";
 import { isClass } from "../../state/classroom.ts";
-import { labelOf, isJuryLink } from "../../state/contest.ts";
+import { labelOf, isJuryLink, life, status } from "../../state/contest.ts";
 import { describeResult } from "../../state/results.ts";
 import { SubmissionBadge } from "../../submissions/badge.tsx";
 import { Comments } from "../../submissions/comments.tsx";
@@ -31,6 +31,7 @@ import { Similar } from "./similar.tsx";
 import { juryTexts } from "../../texts/en/organizer/jury.ts";
 import { TestValues } from "../../submissions/test-values.tsx";
 import { functionTexts } from "../../texts/en/functions.ts";
+import { gradeTexts } from "../../texts/en/organizer/grades.ts";
 
 type Submission = ReplyOf<"jury-submission">["submission"];
 
@@ -47,6 +48,7 @@ export function Details({ id }: { readonly id: string }) {
   const { submitter, displayName, problem, elapsedMs, language } = submission;
   const source = <Source key="source" submission={submission} others={previous === null ? [] : [previous]} />;
   const { columns } = t().submissions;
+  const isTooOld = submission.practice && life.value?.refuses?.lateRejudging === true;
   return (
     <JuryPage fault={fault}>
       <div class="sheet-head">
@@ -56,11 +58,14 @@ export function Details({ id }: { readonly id: string }) {
         {!isJuryLink.value && (
           <>
             <ActionButton
-              disabled={submission.phase !== "settled" || submission.rejudging || submission.practice}
+              disabled={
+                submission.phase !== "settled" || submission.rejudging || isTooOld || status.value?.final === true
+              }
               onAction={async () => await rejudge(submission)}
             >
               {juryTexts().rejudge}
             </ActionButton>
+            {isTooOld && <small class="muted">{gradeTexts().tooOldToRejudge}</small>}
             <OverrideButton submission={submission} />
           </>
         )}

@@ -2,11 +2,12 @@
 import { useState } from "preact/hooks";
 import { call, type ReplyOf } from "../../node.ts";
 import { duration } from "../../parts/time.tsx";
-import { contestNow, status } from "../../state/contest.ts";
+import { contestNow, life, status } from "../../state/contest.ts";
 import { now } from "../../state/time.ts";
 import { juryTexts } from "../../texts/en/organizer/jury.ts";
 import { order } from "../commands.ts";
 import { FormDialog } from "./form-dialog.tsx";
+import { gradeTexts } from "../../texts/en/organizer/grades.ts";
 
 const MINUTE_MS = 60_000;
 const MINUTES_MAX = 31 * 24 * 60;
@@ -17,7 +18,7 @@ type Mode = "total" | "from-now" | "restart";
 export function ExtraTimeButton({ of }: { readonly of: TeamTime }) {
   /** Decided when the dialog opens, so that its field does not change its meaning while someone types. */
   const [mode, setMode] = useState<Mode | null>(null);
-  if (status.value?.final === true) return null;
+  if (status.value?.final === true || life.value?.refuses?.extraTime === true) return null;
   const words = juryTexts();
   const open = (): void => {
     const endsAt = of.startedAt === null ? (status.peek()?.endsAt ?? null) : of.endsAt;
@@ -28,7 +29,9 @@ export function ExtraTimeButton({ of }: { readonly of: TeamTime }) {
   return (
     <>
       <button type="button" class="button compact" onClick={open}>
-        {words.extraTime}
+        {status.value?.isExam === true && life.value?.over === true && (of.endsAt ?? 0) <= now.value
+          ? gradeTexts().laterSitting
+          : words.extraTime}
       </button>{" "}
       {status.value?.window !== undefined && of.startedAt !== null && (
         <RestartButton onClick={() => setMode("restart")} />
@@ -64,9 +67,16 @@ function ExtraTimeDialog({ of, isTotal, onClose }: DialogProps & { readonly isTo
     await call("reopen-time", { team: of.team, fromNowMs: extraMs, reason });
     return "done";
   };
+  const isSitting = !isTotal && status.value?.isExam === true;
+  const fromNowMore = isSitting ? gradeTexts().laterSittingMore : words.reopenMore;
   return (
-    <FormDialog title={`${words.extraTime}: ${of.displayName}`} submit={words.save} onSubmit={send} onClose={onClose}>
-      <p>{isTotal ? words.extraTimeMore : words.reopenMore}</p>
+    <FormDialog
+      title={`${isSitting ? gradeTexts().laterSitting : words.extraTime}: ${of.displayName}`}
+      submit={words.save}
+      onSubmit={send}
+      onClose={onClose}
+    >
+      <p>{isTotal ? words.extraTimeMore : fromNowMore}</p>
       <Minutes label={isTotal ? words.extraMinutes : words.minutesFromNow} initialMs={isTotal ? of.extraMs : 0} />
       <Reason />
     </FormDialog>

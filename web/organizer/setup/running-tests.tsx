@@ -8,6 +8,9 @@ import { BasicsDialog } from "./editor/basics.tsx";
 import { openSaved } from "./editor/form.ts";
 import { ReplaceTests } from "./replace-tests.tsx";
 import { withToast } from "./state.ts";
+import { gradeTexts } from "../../texts/en/organizer/grades.ts";
+import { ActionButton } from "../action-button.tsx";
+import { order } from "../commands.ts";
 
 interface Chosen {
   readonly dialog: "tests" | "basics";
@@ -48,6 +51,7 @@ export function RunningTests() {
             <span class="setup-buttons">
               {button(setupTexts().problems.edit, title, () => void withToast(async () => await edit(problem, title)))}
               {button(text.replace.button, title, () => setChosen({ dialog: "tests", problem, title }))}
+              <Withdraw problem={problem} title={title} />
             </span>
           </div>
         );
@@ -55,5 +59,21 @@ export function RunningTests() {
       {chosen?.dialog === "tests" && <ReplaceTests {...chosen} isRunning onClose={close} />}
       {chosen?.dialog === "basics" && <BasicsDialog {...chosen} onClose={close} />}
     </section>
+  );
+}
+
+function Withdraw({ problem, title }: Omit<Chosen, "dialog">) {
+  const words = gradeTexts();
+  if (life.value?.refuses?.withdrawals !== false) return null;
+  const out = status.value?.withdrawn?.includes(problem) !== true;
+  const confirm = { title: `${words.withdraw}: ${title}`, text: words.withdrawMore, yes: words.withdraw };
+  return (
+    <ActionButton
+      class="compact"
+      {...(out && { confirm })}
+      onAction={async () => await order({ type: "withdraw", problem, out, reason: "" })}
+    >
+      {out ? words.withdraw : words.restore}
+    </ActionButton>
   );
 }

@@ -11,6 +11,8 @@ export const login: Translation<typeof loginTexts> = {
   reset:
     "Die Leitung hat deinen Zugang zurückgesetzt. Melde dich mit dem neuen Passwort an. Deine Einsendungen bleiben erhalten.",
   refused: {
+    exam: "Das ist gesperrt, solange du eine Prüfung schreibst.",
+    absent: "Du hast diese Prüfung nicht mitgeschrieben. Frage deine Lehrkraft nach einem Nachtermin.",
     device: "Dieser Zugang ist an ein anderes Gerät gebunden.",
     address: "Aus diesem Netz ist keine Anmeldung möglich.",
     host: "Dieser Wettbewerb funktioniert nur unter der Adresse der Jury.",

@@ -131,6 +131,8 @@ export const main: Translation<typeof t> = {
       tried: "Versucht",
       pending: "Wird bewertet",
       unsent: "Noch nicht übermittelt",
+      submitted: "Abgegeben",
+      withdrawn: "Zurückgezogen, zählt nicht",
       upsolved: "Nach dem Ende gelöst",
     },
     grade: (points) => `Mit Bewertungen und späten Abgaben: ${points}`,

@@ -10,6 +10,8 @@ export const loginTexts = translated("login", {
   without: "Join without a login",
   reset: "The organizers have reset your login. Sign in with the new password. Your submissions are kept.",
   refused: {
+    exam: "This is closed while you take an exam.",
+    absent: "You have not taken this exam. Ask your teacher for a later sitting.",
     device: "This login is tied to another device.",
     address: "Logins do not work from this network.",
     host: "This contest works only at the organizers' address.",

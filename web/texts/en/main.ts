@@ -120,6 +120,8 @@ export const t = translated("main", {
       tried: "Attempted",
       pending: "Judging",
       unsent: "Not delivered yet",
+      submitted: "Submitted",
+      withdrawn: "Withdrawn, does not count",
       upsolved: "Solved after the end",
       none: "",
     },

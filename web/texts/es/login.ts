@@ -10,6 +10,8 @@ export const login: Translation<typeof loginTexts> = {
   without: "Participar sin usuario",
   reset: "La organización ha restablecido tu acceso. Inicia sesión con la contraseña nueva. Tus envíos se conservan.",
   refused: {
+    exam: "Esto está cerrado mientras haces un examen.",
+    absent: "No has hecho este examen. Pide a tu docente hacerlo otro día.",
     device: "Este acceso está vinculado a otro dispositivo.",
     address: "No se puede acceder desde esta red.",
     host: "Este concurso solo funciona en la dirección de la organización.",

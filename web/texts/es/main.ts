@@ -119,6 +119,8 @@ export const main: Translation<typeof t> = {
     columns: { problem: "Problema", solvedBy: "Resuelto por", mine: "Tu resultado" },
     results: {
       unsent: "Aún sin entregar",
+      submitted: "Enviado",
+      withdrawn: "Retirado, no cuenta",
       upsolved: "Resuelto tras el final",
       solved: "Resuelto",
       partial: "Resuelto en parte",

@@ -11,6 +11,8 @@ export const login: Translation<typeof loginTexts> = {
   reset:
     "Les organisateurs ont réinitialisé vos identifiants. Connectez-vous avec le nouveau mot de passe. Vos soumissions sont conservées.",
   refused: {
+    exam: "Cette page est fermée pendant votre examen.",
+    absent: "Vous n’avez pas passé cet examen. Demandez un rattrapage à votre enseignant.",
     device: "Ces identifiants sont liés à un autre appareil.",
     address: "La connexion est impossible depuis ce réseau.",
     host: "Ce concours ne fonctionne qu’à l’adresse des organisateurs.",

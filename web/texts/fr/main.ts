@@ -131,6 +131,8 @@ export const main: Translation<typeof t> = {
       tried: "Tenté",
       pending: "Évaluation en cours",
       unsent: "Pas encore transmise",
+      submitted: "Soumis",
+      withdrawn: "Retiré, ne compte pas",
       upsolved: "Résolu après la fin",
     },
     grade: (points) => `Avec les notes et les retards : ${points}`,

@@ -124,6 +124,8 @@ export const main: Translation<typeof t> = {
       tried: "提出済み",
       pending: "ジャッジ中",
       unsent: "未送信",
+      submitted: "提出済み",
+      withdrawn: "取り下げ（採点対象外）",
       upsolved: "終了後に正解",
     },
     grade: (points) => `採点と期限後の提出を含む得点：${points}`,

@@ -10,6 +10,8 @@ export const login: Translation<typeof loginTexts> = {
   without: "Participar sem usuário",
   reset: "A organização redefiniu seu acesso. Entre com a nova senha. Suas submissões foram mantidas.",
   refused: {
+    exam: "Isto fica fechado enquanto você faz uma prova.",
+    absent: "Você não fez esta prova. Peça uma segunda chamada ao professor.",
     device: "Este acesso está vinculado a outro dispositivo.",
     address: "Não é possível entrar a partir desta rede.",
     host: "Esta competição só funciona no endereço da organização.",

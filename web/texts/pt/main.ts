@@ -129,6 +129,8 @@ export const main: Translation<typeof t> = {
       tried: "Tentado",
       pending: "Julgando",
       unsent: "Ainda não entregue",
+      submitted: "Enviado",
+      withdrawn: "Retirado, não conta",
       upsolved: "Resolvido após o fim",
     },
     grade: (points) => `Com notas e entregas atrasadas: ${points}`,

@@ -129,6 +129,8 @@ export const main: Translation<typeof t> = {
       tried: "Были попытки",
       pending: "Тестируется",
       unsent: "Ещё не доставлена",
+      submitted: "Отправлено",
+      withdrawn: "Снята, не учитывается",
       upsolved: "Дорешана",
     },
     grade: (points) => `С учётом оценок и поздних работ: ${points}`,

@@ -10,6 +10,8 @@ export const login: Translation<typeof loginTexts> = {
   without: "不用账号加入",
   reset: "主办方已重置你的账号，请用新密码登录。你的提交记录仍然保留。",
   refused: {
+    exam: "考试期间，此页面暂时关闭。",
+    absent: "你没有参加这场考试，请向老师申请补考。",
     device: "该账号已绑定到另一台设备。",
     address: "无法从当前网络登录。",
     host: "本比赛只能通过主办方的地址参加。",

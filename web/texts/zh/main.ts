@@ -124,6 +124,8 @@ export const main: Translation<typeof t> = {
       tried: "已尝试",
       pending: "评测中",
       unsent: "尚未送达",
+      submitted: "已提交",
+      withdrawn: "已撤回，不计分",
       upsolved: "赛后通过",
     },
     grade: (points) => `计入评分和迟交后：${points}`,

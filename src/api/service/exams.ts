@@ -1,0 +1,36 @@
+/** The exams that this process serves. While a pupil takes one, the data directory's other contests are closed to them. */
+import { awaitsStart, isOverFor, isOverForAll } from "../../contest/index.ts";
+import type { NodeId } from "../../model/index.ts";
+import { isExam } from "../handlers/devices.ts";
+import type { ServiceNode } from "../handlers/node-info.ts";
+
+export interface Served {
+  readonly node: ServiceNode;
+  /** The data directory. */
+  readonly root: string;
+}
+
+/** Every contest is listed, because a standby learns only later whether its own is an exam. */
+export const servedContests = new Set<Served>();
+
+export function isInAnotherExam({ node, root }: Served, team: NodeId): boolean {
+  const exams = [...servedContests].filter((each) => each.root === root && each.node !== node && isUnderWay(each.node));
+  // Two exams at the same time must not lock each other.
+  if (exams.length === 0 || isTaking(node, team)) return false;
+  const record = node.organizing.roster.recordOf(team);
+  if (record === null) return false;
+  return exams.some(({ node: exam }) => exam.organizing.roster.teamsLike(record).some((id) => isTaking(exam, id)));
+}
+
+function isUnderWay(node: ServiceNode): boolean {
+  if (!isExam(node) || node.isReadOnly === true) return false;
+  const { live, now } = node.stateNow?.() ?? node.state;
+  return live !== null && now >= live.basis.startsAt && !isOverForAll(live.ledger.administration.timeline, now);
+}
+
+function isTaking(node: ServiceNode, team: NodeId): boolean {
+  const { live, now } = node.stateNow?.() ?? node.state;
+  if (live === null || !isUnderWay(node)) return false;
+  const { timeline } = live.ledger.administration;
+  return !awaitsStart(timeline, team) && !isOverFor(timeline, team, now);
+}
