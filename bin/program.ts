@@ -3,6 +3,7 @@ import process from "node:process";
 import { CommanderError } from "commander";
 import { unblockTerminal } from "../src/platform/index.ts";
 import { createProgram, loadCommands } from "./commands/index.ts";
+import { keepBackupAfter } from "./support/keep-backup.ts";
 import { EXIT_FAILURE, EXIT_USAGE, reportError } from "./support/output.ts";
 
 /** The commands that other machines or a browser wait for. */
@@ -31,7 +32,7 @@ export async function main(): Promise<void> {
 
 /** Prints the command's error, if there is one, and sets the exit code. */
 export async function runCommand(args: readonly string[]): Promise<void> {
-  const program = createProgram();
+  const program = createProgram().hook("postAction", keepBackupAfter);
   await loadCommands(program, args);
   try {
     await program.parseAsync(args, { from: "user" });

@@ -1,6 +1,6 @@
 /** `dikast backup --keep`: a folder in which the backup is kept current. */
 import path from "node:path";
-import { chooseBackupFolder } from "../../src/host/backup/folder.ts";
+import { chooseBackupFolder, refreshBackup, unencryptedBackups } from "../../src/host/backup/folder.ts";
 import { askProcess } from "../../src/host/control-client.ts";
 import { keptBackupIn, keptBackupText } from "../../src/node/config/index.ts";
 import { CommandError, print, printable, printJson, printNote } from "../support/output.ts";
@@ -13,7 +13,16 @@ export async function keepBackup(root: string, given: string | null, passphrase:
   if (reply === undefined) await chooseBackupFolder(root, folder, passphrase);
 }
 
-export function showKeptBackup(root: string, isJson: boolean): void {
+/** Compares the drive with the data directory, and saves what it lacks. */
+export async function checkKeptBackup(root: string): Promise<void> {
+  const reply = await askProcess(root, { type: "refresh-backup" });
+  if (reply?.type === "failed") throw new CommandError(reply.code as `DIKAST_${string}`, reply.message);
+  if (reply === undefined) await refreshBackup(root, undefined, { verifies: true });
+}
+
+export async function showKeptBackup(root: string, isJson: boolean): Promise<void> {
+  for (const file of await unencryptedBackups(root))
+    printNote(`note: ${printable(file)} is not encrypted; delete it if you no longer need it\n`);
   const kept = keptBackupIn(root);
   if (isJson) return printJson({ type: "kept-backup", kept });
   if (kept === null) return print("no backup is kept current; choose a folder with `dikast backup --keep FOLDER`");

@@ -1,6 +1,6 @@
 /** `dikast backup` and `dikast restore`: a whole data directory in one file. */
 import path from "node:path";
-import type { Command } from "commander";
+import { type Command, InvalidArgumentError } from "commander";
 import { restoreBackup } from "../../src/host/backup/restore.ts";
 import { type BackupResult, writeBackup } from "../../src/host/backup/write.ts";
 import { askProcess } from "../../src/host/control-client.ts";
@@ -9,7 +9,8 @@ import { contestsIn, type KnownContest } from "../../src/node/config/index.ts";
 import { rootDirectory, type SharedOptions, withDirectoryOptions } from "../support/options.ts";
 import { CommandError, counted, EXIT_USAGE, print, printable, printJson, printNote } from "../support/output.ts";
 import { readSecret } from "../support/secret.ts";
-import { keepBackup, showKeptBackup } from "./backup-folder.ts";
+import { checkKeptBackup, keepBackup, showKeptBackup } from "./backup-folder.ts";
+import { backupSource, bringBack, listGenerations } from "./backup-generations.ts";
 
 interface BackupOptions extends SharedOptions {
   readonly passphrase?: true;
@@ -24,13 +25,14 @@ export function registerBackup(program: Command): void {
     .argument("[file]", "where to write it (default: dikast-DATE.dikast-backup)")
     .option("--passphrase", "encrypt it with a passphrase from the terminal or standard input")
     .option("--move", "for a change of machine: the contests become read-only here, and continue there")
-    .option("--keep [folder]", "keep a backup current in this folder, such as a USB stick; alone, show its state")
+    .option("--keep [folder]", "keep a backup current in this folder, such as a USB stick; alone, check it")
     .option("--no-keep", "stop keeping it current")
     .addHelpText(
       "after",
       `
 A backup can be made while contests run. It opens every hidden test and grade, so keep it safe or give it a passphrase.
-It includes the folders that your contests and drafts were made from, wherever they are.
+It includes the folders that your contests and drafts were made from, wherever they are. If the file exists and has something that
+the new backup lacks, it is kept under another name. If a contest is damaged, the backup is written and the exit code is 1.
 
 Examples:
   dikast backup
@@ -53,6 +55,7 @@ Examples:
       if (reply?.type === "failed") throw new CommandError(reply.code as `DIKAST_${string}`, reply.message);
       const result =
         (reply?.result as BackupResult | undefined) ?? (await writeBackup(root, { file, passphrase, isMove }));
+      warnOf(result);
       if (options.json === true) return printJson({ type: "backup", ...result, isMove });
       print(`saved ${counted(result.contests, "contest")} to ${file}`);
       for (const folder of result.missing)
@@ -61,12 +64,20 @@ Examples:
     });
 }
 
+/** A running process of 0.5.0 reports neither. */
+function warnOf({ kept = null, damage = [] }: Partial<BackupResult>): void {
+  if (kept !== null) printNote(`note: the old file is kept as ${printable(`${kept.file}, because ${kept.reason}`)}\n`);
+  for (const text of damage) printNote(`dikast: ${printable(text)}, and so has this backup; see \`dikast repair\`\n`);
+  if (damage.length > 0) process.exitCode = 1;
+}
+
 async function keep(root: string, file: string | undefined, options: BackupOptions): Promise<void> {
   const folder = typeof options.keep === "string" ? options.keep : null;
   if (file !== undefined || options.move === true || folder === "" || (folder === null && options.passphrase === true))
     throw new CommandError("DIKAST_USAGE", "use --keep FOLDER [--passphrase], --keep or --no-keep", EXIT_USAGE);
   if (options.keep !== true) await keepBackup(root, folder, options.passphrase === true ? await newPassphrase() : null);
-  showKeptBackup(root, options.json === true);
+  else await checkKeptBackup(root);
+  await showKeptBackup(root, options.json === true);
 }
 
 async function newPassphrase(): Promise<string> {
@@ -77,10 +88,19 @@ async function newPassphrase(): Promise<string> {
   return passphrase;
 }
 
+interface RestoreOptions extends SharedOptions {
+  readonly continue?: true;
+  readonly list?: true;
+  readonly generation?: number;
+}
+
 export function registerRestore(program: Command): void {
   withDirectoryOptions(program.command("restore"))
     .description("bring a backup into an empty data directory")
-    .argument("[file]", "a file written by `dikast backup`")
+    .argument("[file]", "a file written by `dikast backup`, or the folder of an automatic backup")
+    .option("--list", "list its generations; without a file, those of this machine's automatic backup")
+    .option("--generation <number>", "restore this generation (default: the newest)", readGeneration)
+    .option("--contest <name>", "bring only this deleted contest back into the data directory")
     .option(
       "--continue",
       "run the contests on this machine from now on; without a file, those that were restored earlier",
@@ -96,16 +116,19 @@ from the guests' browsers. If the original returns, it contributes what it has a
 Examples:
   dikast restore term.dikast-backup
   dikast restore term.dikast-backup --continue
+  dikast restore /media/me/STICK --list
+  dikast restore /media/me/STICK --generation 41 --data-dir last-week
+  dikast restore --contest "Week 3"
 `,
     )
-    .action(async (file: string | undefined, options: SharedOptions & { readonly continue?: true }) => {
+    .action(async (file: string | undefined, options: RestoreOptions) => {
       const root = rootDirectory(options);
-      const restored =
-        file === undefined
-          ? contestsIn(root).filter(({ directory }) => isRestored(directory))
-          : await restoreBackup(path.resolve(file), root, async () => await readSecret("Passphrase"));
-      if (file === undefined && (options.continue !== true || restored.length === 0))
-        throw new CommandError("DIKAST_USAGE", "name the backup file to restore", EXIT_USAGE);
+      if (options.list === true) {
+        if ((options.continue ?? options.generation ?? options.contest) !== undefined)
+          throw new CommandError("DIKAST_USAGE", "--list restores nothing, so use it alone", EXIT_USAGE);
+        return await listGenerations(await backupSource(root, file), options.json === true);
+      }
+      const restored = await restore(root, file, options);
       if (options.continue === true) await continueHere(root, restored);
       const contests = restored.map(({ contest, name, directory }) => ({
         contest,
@@ -125,9 +148,39 @@ Examples:
     });
 }
 
+function readGeneration(text: string): number {
+  if (!/^[1-9]\d{0,11}$/.test(text)) throw new InvalidArgumentError("Expected a number from `dikast restore --list`.");
+  return Number(text);
+}
+
+async function restore(
+  root: string,
+  given: string | undefined,
+  options: RestoreOptions,
+): Promise<readonly KnownContest[]> {
+  const { contest, generation } = options;
+  if (contest !== undefined) return await bringBack(root, await backupSource(root, given), contest, generation);
+  if (given === undefined) {
+    const waiting = contestsIn(root).filter(({ directory }) => isRestored(directory));
+    if (options.continue === true && generation === undefined && waiting.length > 0) return waiting;
+    throw new CommandError("DIKAST_USAGE", "name the backup file to restore", EXIT_USAGE);
+  }
+  const { file, passphrase } = await backupSource(root, given);
+  return await restoreBackup(file, root, passphrase, {
+    generation,
+    onRead: ({ savedAt, isCutOff }) => {
+      if (savedAt !== undefined && options.json !== true)
+        print(`the backup is complete up to ${new Date(savedAt).toLocaleString()}`);
+      if (isCutOff === true)
+        printNote("note: the file ends with an incomplete save; if it is a copy, the original may have more\n");
+    },
+  });
+}
+
 /** A process that is running may have the contests open for reading, so it does the work itself. */
 async function continueHere(root: string, contests: readonly KnownContest[]): Promise<void> {
-  const reply = await askProcess(root, { type: "continue-restored", contest: null });
+  const contest = contests.length === 1 ? (contests[0]?.contest ?? null) : null;
+  const reply = await askProcess(root, { type: "continue-restored", contest });
   if (reply?.type === "failed") throw new CommandError(reply.code as `DIKAST_${string}`, reply.message);
   const { continueRestored } = await import("../../src/host/takeover/from-backup.ts");
   for (const known of contests) await continueRestored(known);

@@ -24,6 +24,11 @@ const OF_FIRST_CONTEST: Readonly<Record<string, RegExp>> = {
 /** These go last, so that an interrupted deletion leaves a contest that stays off and can be deleted again. */
 const LAST = ["membership.json.spare", "membership.json", "left"];
 
+/** Whether an entry of the data directory belongs to its first contest. */
+export function isOfFirstContest(name: string): boolean {
+  return OF_FIRST_CONTEST[""]?.test(name) === true || [...LAST, ROSTER_FILE].includes(name);
+}
+
 /** Reads only the small files beside the store, so it also works for a contest that can no longer be opened. */
 export async function lossesOf({ directory, role, source }: KnownContest): Promise<ContestLosses> {
   const history = await historyIn(directory);

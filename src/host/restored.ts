@@ -4,12 +4,28 @@
  */
 import { existsSync } from "node:fs";
 import path from "node:path";
+import { readStateText, writeAtomic } from "../files/index.ts";
 
 export const READ_ONLY_FILE = "read-only";
+/** In the data directory. The page restores generations here, each as a data directory of its own. */
+export const RESTORED_FOLDER = "restored-backups";
 
 export const RESTORED =
   "this contest is open only for reading, because it was restored from a backup or moved to another machine; to run it here, use `dikast restore --continue`";
 
 export function isRestored(directory: string): boolean {
   return existsSync(path.join(directory, READ_ONLY_FILE));
+}
+
+/** A contest that was read-only when it was saved is as old as it was then, so its mark stays. */
+export async function markRestored(directory: string, savedAt: number | undefined): Promise<void> {
+  if (isRestored(directory)) return;
+  const time = savedAt === undefined ? "" : ` of ${new Date(savedAt).toISOString()}`;
+  await writeAtomic(path.join(directory, READ_ONLY_FILE), `This contest was restored from a backup${time}.\n`);
+}
+
+/** When the backup of a read-only contest was saved. Backups of 0.5.0 and earlier do not say. */
+export function backupTimeOf(directory: string): number | null {
+  const time = /backup of (\S+Z)\./.exec(readStateText(path.join(directory, READ_ONLY_FILE)) ?? "")?.[1];
+  return Date.parse(time ?? "") || null;
 }

@@ -2,6 +2,7 @@
 import { useSignal } from "@preact/signals";
 import { withBase } from "../base.ts";
 import { call } from "../node.ts";
+import { backupTexts } from "../texts/en/backup.ts";
 import { homeTexts } from "../texts/en/home.ts";
 import { messageOf } from "./join.tsx";
 
@@ -21,6 +22,7 @@ export function Backup() {
     try {
       const reply = await call("backup", { passphrase: passphrase.value || null, isMove: isMove.value });
       [file.value, missing.value, isMove.value] = [reply.file, reply.missing, false];
+      fault.value = reply.damage.length === 0 ? "" : backupTexts().hasDamage(reply.damage.join("; "));
       const href = withBase(`/downloads/${reply.file}`);
       Object.assign(document.createElement("a"), { href, download: reply.file }).click();
     } catch (error) {

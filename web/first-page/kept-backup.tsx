@@ -7,13 +7,14 @@ import { usePolled } from "../parts/polled.ts";
 import { resource } from "../resource.ts";
 import { backupTexts } from "../texts/en/backup.ts";
 import { homeTexts } from "../texts/en/home.ts";
+import { Generations } from "./generations.tsx";
 import { messageOf } from "./join.tsx";
 
 const reply = resource("backup-folder", {});
 
 export function KeptBackup() {
   const words = backupTexts();
-  const { kept, drives = [] } = usePolled(reply) ?? {};
+  const { kept, drives = [], unencrypted = [] } = usePolled(reply) ?? {};
   const [folder, passphrase, again, fault] = [useSignal(""), useSignal(""), useSignal(""), useSignal("")];
   const isBusy = useSignal(false);
   useEffect(() => void (folder.value ||= drives[0] ?? ""), [drives[0]]);
@@ -71,6 +72,12 @@ export function KeptBackup() {
           <code style={{ overflowWrap: "anywhere" }}>{kept.folder}</code>
           <BackupState kept={kept} />
           {kept.isOnSameDisk && <p class="message tone-slow">{words.sameDisk}</p>}
+          {unencrypted.length > 0 && (
+            <p class="message tone-slow" style={{ overflowWrap: "anywhere" }}>
+              {words.unencrypted(unencrypted.join(", "))}
+            </p>
+          )}
+          {kept.fault?.type !== "missing" && <Generations />}
         </>
       )}
       {fault.value !== "" && (

@@ -1,8 +1,10 @@
 /** Restores a backup on a machine that has no contests yet. */
 import { useSignal } from "@preact/signals";
+import type { BackupGenerations } from "../../src/api/operations/home.ts";
 import { toBase64 } from "../../src/model/base64.ts";
 import { call } from "../node.ts";
 import { homeTexts } from "../texts/en/home.ts";
+import { GenerationChoice } from "./generations.tsx";
 import { messageOf } from "./join.tsx";
 
 /** Base64 adds a third, and a request may have 2 MiB. */
@@ -22,11 +24,25 @@ export function Restore() {
   const isBusy = useSignal(false);
   const uploaded = useSignal(0);
   const fault = useSignal("");
+  const list = useSignal<BackupGenerations | null>(null);
+  const chosen = useSignal(1);
   const restore = async (file: File | null, passphrase: string | null): Promise<void> => {
     [isBusy.value, fault.value] = [true, ""];
     try {
-      if (file !== null) await upload(file, (share) => (uploaded.value = share));
-      await call("restore", { passphrase });
+      if (file !== null) {
+        list.value = null;
+        await upload(file, (share) => (uploaded.value = share));
+      }
+      if (list.value === null) {
+        const found = await call("backup-generations", { upload: { passphrase } });
+        chosen.value = found.generations[0]?.number ?? 1;
+        if (found.generations.length > 1 || found.damaged > 0) {
+          list.value = found;
+          isBusy.value = false;
+          return;
+        }
+      }
+      await call("restore", { passphrase, generation: chosen.value });
       location.reload();
     } catch (error) {
       isLocked.value = (error as { readonly code?: string }).code === "DIKAST_PASSPHRASE";
@@ -53,15 +69,16 @@ export function Restore() {
         />
       </label>
       {isLocked.value && (
-        <>
-          <label class="field">
-            {words.itsPassphrase}
-            <input class="input" name="passphrase" type="password" required autocomplete="off" />
-          </label>
-          <button type="submit" class="button" disabled={isBusy.value}>
-            {words.restore}
-          </button>
-        </>
+        <label class="field">
+          {words.itsPassphrase}
+          <input class="input" name="passphrase" type="password" required autocomplete="off" />
+        </label>
+      )}
+      {list.value !== null && <GenerationChoice list={list.value} chosen={chosen} />}
+      {(isLocked.value || list.value !== null) && (
+        <button type="submit" class="button" disabled={isBusy.value}>
+          {words.restore}
+        </button>
       )}
       {isBusy.value && <p role="status">{words.restoring}</p>}
       {isBusy.value && <progress class="progress" aria-label={words.restoring} value={uploaded.value} />}

@@ -1,5 +1,5 @@
 /** Writes the files that the page offers for download. The data directory keeps the latest one of each kind. */
-import { mkdir } from "node:fs/promises";
+import { mkdir, readdir, rm } from "node:fs/promises";
 import path from "node:path";
 import {
   archiveNameOf,
@@ -10,7 +10,7 @@ import {
   standingsTsv,
 } from "../../contest/export/index.ts";
 import { API_VERSIONS } from "../../clics/index.ts";
-import { statOf, writeAtomic } from "../../files/index.ts";
+import { ifMissing, statOf, writeAtomic } from "../../files/index.ts";
 import type { Hash } from "../../model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { DownloadKind } from "../views/index.ts";
@@ -49,12 +49,25 @@ export async function writeDownload(
 ): Promise<{ readonly type: "download"; readonly file: string } & Written> {
   const contestName = node.manifest()?.name ?? "Contest";
   const name = FILES[what](contestName);
-  const file = full ? name.replace(/-standings\./, "-unfrozen-standings.") : name;
+  const file = full ? unfrozen(name) : name;
   const target = path.join(dataDirectory, FOLDER, file);
   const work =
     writing.get(target) ?? write(node, what, target, contestName, full).finally(() => writing.delete(target));
   writing.set(target, work);
   return { type: "download", file, ...(await work) };
+}
+
+function unfrozen(name: string): string {
+  return name.replace(/-standings\./, "-unfrozen-standings.");
+}
+
+/** Deletes this contest's exports only. The folder also has the organizer's installers and the page's backups. */
+export async function removeDownloads(dataDirectory: string, contestName = "Contest"): Promise<void> {
+  const own = Object.values(FILES).flatMap((nameOf) => [nameOf(contestName), unfrozen(nameOf(contestName))]);
+  const folder = path.join(dataDirectory, FOLDER);
+  for (const name of await readdir(folder).catch(ifMissing([])))
+    if (own.some((each) => name === each || (name.startsWith(`${each}.`) && name.endsWith(".partial"))))
+      await rm(path.join(folder, name), { force: true, maxRetries: 5 });
 }
 
 /** The path of a written file, or undefined if there is none of that name. */

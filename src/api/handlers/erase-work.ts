@@ -1,11 +1,10 @@
 /** Removes what some contestants wrote from this machine. The log has only hashes of programs, so it still verifies. */
-import { rm } from "node:fs/promises";
-import path from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { forgetDetail } from "../../../sessions/index.ts";
 import { type Hash, type NodeId, STORED } from "../../model/index.ts";
 import { RESULTS_PREFIX } from "../../node/runtime/index.ts";
 import { ApiError } from "../client/errors.ts";
+import { removeDownloads } from "./downloads.ts";
 import { eraseDrafts } from "./guest-drafts.ts";
 import type { ServiceNode, ServiceOptions } from "./node-info.ts";
 
@@ -39,7 +38,7 @@ export async function eraseWork(
     ]),
   );
   await node.archived?.store.purge?.();
-  await rm(path.join(dataDirectory, "downloads"), { recursive: true, force: true, maxRetries: 5 });
+  await removeDownloads(dataDirectory, node.manifest()?.name);
   if (erased.length < all.length)
     throw new ApiError(
       "DIKAST_UNJUDGED",

@@ -50,6 +50,21 @@ export interface ContestLosses {
   readonly keptSource: string | null;
 }
 
+export interface BackupGeneration {
+  readonly number: number;
+  readonly savedAt: number;
+  /** Null for a backup of 0.5.0 or earlier, which does not list them. */
+  readonly contests: readonly { readonly contest: string; readonly name: string }[] | null;
+  /** The contests, classes and folders that were deleted or damaged after it. */
+  readonly lastCopyOf: readonly string[];
+}
+
+export interface BackupGenerations {
+  /** The intact ones, newest first. */
+  readonly generations: readonly BackupGeneration[];
+  readonly damaged: number;
+}
+
 interface ContestsReply {
   readonly type: "contests";
   readonly earlier: readonly EarlierContest[];
@@ -90,20 +105,45 @@ export const BACKUP_OPERATIONS = {
   /** Writes a backup for `GET /downloads/FILE`. With `isMove` the contests stop, and are read-only here afterwards. */
   backup: {
     request: v.object({ passphrase, isMove: flag }),
-    reply: typed<{ type: "backup"; contests: number; missing: readonly string[]; file: string }>(),
+    reply: typed<{
+      type: "backup";
+      contests: number;
+      missing: readonly string[];
+      damage: readonly string[];
+      file: string;
+    }>(),
     allow: ["owner"],
   },
   /** `kept` is null unless a backup is kept current. `drives` are suggestions for its folder. */
   "backup-folder": {
-    reply: typed<{ type: "backup-folder"; kept: KeptBackup | null; drives: readonly string[] }>(),
+    reply: typed<{
+      type: "backup-folder";
+      kept: KeptBackup | null;
+      drives: readonly string[];
+      unencrypted: readonly string[];
+    }>(),
     allow: ["owner"],
   },
   /** Keeps a backup current in this folder, and replies when the first one is written. Null stops that. */
   "keep-backup": { request: v.object({ folder: v.nullable(absolutePath), passphrase }), allow: ["owner"] },
+  /** Verifies the automatic backup against the data directory, and saves what it lacks. */
+  "refresh-backup": { allow: ["owner"] },
+  /** Lists the automatic backup or, with `upload`, the file that was uploaded. */
+  "backup-generations": {
+    request: v.object({ upload: v.optional(v.object({ passphrase })) }),
+    reply: typed<{ type: "backup-generations" } & BackupGenerations>(),
+    allow: ["owner"],
+  },
+  /** Restores a generation of the automatic backup into a new folder, or brings one of its contests back. */
+  "restore-generation": {
+    request: v.object({ generation: integer(1), contest: v.optional(hash) }),
+    reply: typed<{ type: "restored-generation"; folder: string }>(),
+    allow: ["owner"],
+  },
   /** Uploads a backup for `restore`, in order. */
   "backup-piece": { request: v.object({ at: integer(0), bytes: base64 }), allow: ["owner"] },
   /** After `DIKAST_PASSPHRASE` the upload is kept for another attempt. */
-  restore: { request: v.object({ passphrase }), allow: ["owner"] },
+  restore: { request: v.object({ passphrase, generation: v.optional(integer(1)) }), allow: ["owner"] },
 } satisfies Contracts;
 
 export const HOME_OPERATIONS = {

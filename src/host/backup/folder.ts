@@ -1,42 +1,71 @@
-/**
- * A backup that is kept in a folder, such as a USB stick. Each one is complete before an older one is touched, so the
- * drive can be pulled out at any moment.
- */
+/** The automatic backup in a folder, such as on a USB stick: choosing the folder, and keeping it current. */
 import { randomBytes } from "node:crypto";
-import { mkdir, readdir, realpath, rm, rmdir, stat } from "node:fs/promises";
+import { mkdir, readdir, realpath, rmdir, stat } from "node:fs/promises";
 import path from "node:path";
 import { ApiError } from "../../api/client/index.ts";
-import { ifUnreadable, isFolder, replaceFile, statOf } from "../../files/index.ts";
-import { BACKUP_FOLDER_FILE, BACKUP_STATE_FILE, type BackupFault } from "../../node/config/index.ts";
-import { type OpenContests, writeBackup } from "./write.ts";
+import { ifUnreadable, isFolder } from "../../files/index.ts";
+import {
+  BACKUP_FOLDER_FILE,
+  BACKUP_STATE_FILE,
+  type BackupFault,
+  backupStateIn,
+  LATEST_BACKUP,
+  missingDrive,
+} from "../../node/config/index.ts";
+import { lockSoon } from "../../node/store/index.ts";
+import { headerOf, type Passphrase } from "./header.ts";
+import { rewrite, saveGeneration, type SaveOptions } from "./save.ts";
+import type { OpenContests } from "./sources.ts";
 
-export const LATEST = "latest.dikast-backup";
-const EARLIER = "earlier.dikast-backup";
-const INCOMING = "incoming.dikast-backup";
-/** The earlier backup is replaced this often. It is for a mistake or a bad sector that the latest one has too. */
-const EARLIER_MS = 3_600_000;
+export const LATEST = LATEST_BACKUP;
+/** Commands save the backup themselves while dikast is not running, and several may run at once. */
+const LOCK_FOLDER = "lock.backup";
+const LOCK_WAIT_MS = 120_000;
 
-interface Target {
-  readonly folder: string;
-  readonly passphrase: string | null;
-}
-
-/** The backups in the chosen folder, the newest first. There are none while its drive is missing. */
-export async function keptBackups(root: string): Promise<readonly { file: string; passphrase: string | null }[]> {
+/** The files with data in the chosen folder, the newest first. There are none while its drive is missing. */
+export async function keptBackups(
+  root: string,
+): Promise<readonly { file: string; passphrase: string | null; isEncrypted: boolean }[]> {
   const { folder, passphrase = null } = BACKUP_FOLDER_FILE.read(root) ?? {};
   if (folder === undefined) return [];
-  const names: readonly string[] = await readdir(folder).catch(ifUnreadable([]));
-  return [INCOMING, LATEST, EARLIER]
-    .filter((name) => names.includes(name))
-    .map((name) => ({ file: path.join(folder, name), passphrase }));
+  const names = await readdir(folder).catch(ifUnreadable<string[]>([]));
+  const backups = [];
+  for (const name of names
+    .filter((each) => each.endsWith(".dikast-backup"))
+    .sort()
+    .reverse()) {
+    const file = path.join(folder, name);
+    const header = await headerOf(file).catch(ifUnreadable(undefined));
+    if (header !== undefined && header.isEarlier !== true)
+      backups.push({ file, passphrase, isEncrypted: header.salt !== null });
+  }
+  return backups;
 }
 
-let lastWork: Promise<unknown> = Promise.resolve();
+/** The files that a new passphrase does not protect, because dikast only set them aside. */
+export async function unencryptedBackups(root: string): Promise<readonly string[]> {
+  return (await keptBackups(root)).flatMap(({ file, passphrase, isEncrypted }) =>
+    passphrase === null || isEncrypted ? [] : file,
+  );
+}
 
-async function inTurn<T>(work: () => Promise<T>): Promise<T> {
-  const result = lastWork.then(work, work);
-  lastWork = result;
-  return await result;
+/** @throws ApiError */
+export async function ownBackup(root: string): Promise<{ readonly file: string; readonly passphrase: Passphrase }> {
+  const { folder, passphrase } = BACKUP_FOLDER_FILE.read(root) ?? {};
+  if (folder === undefined)
+    throw new ApiError("DIKAST_NOT_FOUND", `${root} has no automatic backup; name the backup's file`);
+  if (!(await isFolder(folder))) throw new ApiError("DIKAST_NOT_FOUND", missingDrive(folder).message);
+  return { file: path.join(folder, LATEST), passphrase: async () => passphrase ?? "" };
+}
+
+async function inTurn<T>(root: string, work: () => Promise<T>): Promise<T> {
+  await mkdir(path.join(root, LOCK_FOLDER), { recursive: true, mode: 0o700 });
+  const lock = await lockSoon(path.join(root, LOCK_FOLDER), LOCK_WAIT_MS);
+  try {
+    return await work();
+  } finally {
+    await lock.release();
+  }
 }
 
 /**
@@ -49,9 +78,9 @@ export async function chooseBackupFolder(
   passphrase: string | null,
   running?: OpenContests,
 ): Promise<void> {
-  await inTurn(async () => {
-    if (parent === null) return BACKUP_FOLDER_FILE.remove(root);
-    if (!(await isFolder(root))) throw new ApiError("DIKAST_NO_CONTEST", `there is nothing to back up in ${root}`);
+  if (parent === null) return BACKUP_FOLDER_FILE.remove(root);
+  if (!(await isFolder(root))) throw new ApiError("DIKAST_NO_CONTEST", `there is nothing to back up in ${root}`);
+  await inTurn(root, async () => {
     if (!(await isFolder(parent)))
       throw new ApiError("DIKAST_NOT_FOUND", `${parent} is not a folder; is the drive plugged in?`);
     if (`${await realpath(parent)}${path.sep}`.startsWith(`${await realpath(root)}${path.sep}`))
@@ -65,53 +94,41 @@ export async function chooseBackupFolder(
     const folder = path.basename(parent) === name ? parent : path.join(parent, name);
     try {
       await mkdir(folder, { recursive: true, mode: 0o700 });
-      await save(root, { folder, passphrase }, running);
+      if (before !== undefined && before.passphrase !== passphrase) {
+        await rewrite({ folder, passphrase: before.passphrase }, passphrase);
+        if (before.folder === folder) await BACKUP_FOLDER_FILE.write(root, { ...before, passphrase });
+      }
+      await saveGeneration(root, { folder, passphrase }, { running, verifies: true });
     } catch (error) {
       await Promise.allSettled([rmdir(folder)]);
       throw error instanceof ApiError ? error : new ApiError("DIKAST_BACKUP", faultOf(parent, error).message);
     }
-    if (before?.passphrase !== passphrase) await rm(path.join(folder, EARLIER), { force: true });
     const isOnSameDisk = (await stat(folder)).dev === (await stat(root)).dev;
     await BACKUP_FOLDER_FILE.write(root, { folder, passphrase, isOnSameDisk });
   });
 }
 
-/** Records and returns why it failed, or null. */
-export async function refreshBackup(root: string, running?: OpenContests): Promise<BackupFault | null> {
-  return await inTurn(async () => {
+/** Records and returns why the backup is not current, or null. */
+export async function refreshBackup(
+  root: string,
+  running?: OpenContests,
+  options: SaveOptions = {},
+): Promise<BackupFault | null> {
+  if (BACKUP_FOLDER_FILE.read(root) === undefined) return null;
+  return await inTurn(root, async () => {
     const target = BACKUP_FOLDER_FILE.read(root);
     if (target === undefined) return null;
     try {
-      await save(root, target, running);
-      return null;
+      return await saveGeneration(root, target, { running, ...options });
     } catch (error) {
       const fault = faultOf(target.folder, error);
-      const state = BACKUP_STATE_FILE.read(root) ?? { savedAt: null, bytes: 0, fault: null };
-      if (state.fault?.message !== fault.message) await BACKUP_STATE_FILE.write(root, { ...state, fault });
+      const state = backupStateIn(root);
+      // The next attempt verifies the whole file.
+      if (state.fault?.message !== fault.message)
+        await BACKUP_STATE_FILE.write(root, { ...state, fault, intactFile: "" });
       return fault;
     }
   });
-}
-
-/** The folder is never created here. Without its drive, it would land in the empty mount point. */
-async function save(root: string, { folder, passphrase }: Target, running?: OpenContests): Promise<void> {
-  const [file, latest, earlier] = [path.join(folder, INCOMING), path.join(folder, LATEST), path.join(folder, EARLIER)];
-  for (const name of await readdir(folder)) if (name.startsWith(`${INCOMING}.`)) await rm(path.join(folder, name));
-  const savedAt = Date.now();
-  const last = await statOf(latest);
-  const isOwn = last !== undefined && last.size === BACKUP_STATE_FILE.read(root)?.bytes;
-  const write = async () => await writeBackup(root, { file, passphrase, needsIntact: true }, running);
-  const { bytes } = await write().catch(async (error: unknown) => {
-    if (faultOf(folder, error).type !== "full" || !isOwn || (await statOf(earlier)) === undefined) throw error;
-    await rm(earlier);
-    return await write();
-  });
-  // If this data directory is an old copy, the file that it finds may be the only one with the newer data.
-  if (last !== undefined && !isOwn) await replaceFile(latest, path.join(folder, `found-${savedAt}.dikast-backup`));
-  else if (isOwn && Math.abs(savedAt - ((await statOf(earlier))?.mtimeMs ?? 0)) > EARLIER_MS)
-    await replaceFile(latest, earlier);
-  await replaceFile(file, latest);
-  await BACKUP_STATE_FILE.write(root, { savedAt, bytes, fault: null });
 }
 
 function faultOf(folder: string, error: unknown): BackupFault {
@@ -119,8 +136,7 @@ function faultOf(folder: string, error: unknown): BackupFault {
   if (["ENOSPC", "EDQUOT"].includes(code))
     return { type: "full", message: `the drive of ${folder} is full; it needs room for two backups` };
   const isOfFolder = file?.startsWith(folder) === true;
-  if (isOfFolder && ["ENOENT", "ENOTDIR", "ENODEV", "ENXIO"].includes(code))
-    return { type: "missing", message: `${folder} is missing; plug its drive in again` };
+  if (isOfFolder && ["ENOENT", "ENOTDIR", "ENODEV", "ENXIO"].includes(code)) return missingDrive(folder);
   // The system's message names a temporary file, and so would be new each time.
   return { type: "failed", message: isOfFolder ? `${folder} cannot be written (${code})` : message };
 }

@@ -2,8 +2,10 @@
 import { readdir, stat } from "node:fs/promises";
 import path from "node:path";
 import { ifUnreadable } from "../../files/index.ts";
-import { BACKUP_FOLDER_FILE } from "../../node/config/index.ts";
-import type { OpenContests } from "./write.ts";
+import { BACKUP_FOLDER_FILE, type BackupFault, contestsIn, keptBackupIn } from "../../node/config/index.ts";
+import { holderOf } from "../../node/store/index.ts";
+import { processFolder } from "../control-client.ts";
+import type { OpenContests } from "./sources.ts";
 
 const CHECK_MS = 5_000;
 /** After a backup the keeper rests this many times as long as it took, so a large one or a slow drive costs little. */
@@ -12,6 +14,12 @@ const REST_FACTOR = 20;
 const UNWATCHED_MS = 600_000;
 /** These change without anything to back up. */
 const IGNORED = /^(?:backup-|lock|log$|LOG|process$|contests$|downloads$|store$)|\.(?:sock|partial)$/;
+
+/** For commands. A running process notices their changes itself. */
+export async function refreshIfStopped(root: string): Promise<BackupFault | null> {
+  if ((await holderOf(processFolder(root))) !== undefined) return null;
+  return await (await import("./folder.ts")).refreshBackup(root);
+}
 
 export class BackupKeeper {
   readonly #root: string;
@@ -58,9 +66,9 @@ export class BackupKeeper {
   async #refreshIfChanged(): Promise<string | undefined> {
     const folder = BACKUP_FOLDER_FILE.read(this.#root)?.folder;
     if (folder === undefined) return undefined;
-    const { LATEST, refreshBackup } = await import("./folder.ts");
+    const { refreshBackup } = await import("./folder.ts");
     const [fingerprint, at] = [await this.#fingerprint(), Date.now()];
-    const isThere = (await stat(path.join(folder, LATEST)).catch(ifUnreadable(undefined))) !== undefined;
+    const isThere = keptBackupIn(this.#root)?.fault === null;
     const isSame = fingerprint === this.#saved.fingerprint && Math.abs(at - this.#saved.at) < UNWATCHED_MS;
     if (isThere && isSame && this.#warning === undefined) return undefined;
     const fault = await refreshBackup(this.#root, this.#running);
@@ -70,9 +78,12 @@ export class BackupKeeper {
     return undefined;
   }
 
-  /** The sizes and times of the open contests' own files. */
+  /** The sizes and times of the contests' own files. A command can change a contest that is not open. */
   async #fingerprint(): Promise<string> {
-    const folders = this.#running.runs.flatMap(({ directory }) => [directory, path.join(directory, "store")]);
+    const folders = [
+      ...contestsIn(this.#root).map(({ directory }) => directory),
+      ...this.#running.runs.map(({ directory }) => path.join(directory, "store")),
+    ];
     const lines: string[] = [];
     for (const folder of new Set([this.#root, ...folders])) {
       for (const name of await readdir(folder).catch(ifUnreadable([]))) {

@@ -1,5 +1,5 @@
 /** The home page's handlers that write and restore backups. */
-import { appendFile, mkdir, rm } from "node:fs/promises";
+import { appendFile, mkdir, mkdtemp, rm } from "node:fs/promises";
 import path from "node:path";
 import { ApiError, malformed } from "../../api/client/index.ts";
 import type { BACKUP_OPERATIONS } from "../../api/operations/home.ts";
@@ -8,6 +8,8 @@ import { statOf } from "../../files/index.ts";
 import { keptBackupIn } from "../../node/config/index.ts";
 import { otherDrives } from "../../platform/index.ts";
 import type { PageHost } from "../pages.ts";
+import { RESTORED_FOLDER } from "../restored.ts";
+import type { Passphrase } from "./header.ts";
 
 const BACKUP = "dikast.dikast-backup";
 const UPLOAD = "uploaded";
@@ -32,17 +34,45 @@ export const BACKUP_HANDLERS: Handlers<typeof BACKUP_OPERATIONS, { readonly host
     // A move cannot be repeated, so no later backup may replace its file.
     const file = inDownloads(root, request.isMove ? `dikast-move-${Date.now()}.dikast-backup` : BACKUP);
     await mkdir(path.dirname(file), { recursive: true, mode: 0o700 });
-    const { contests, missing } = await writeBackup(root, { ...request, file }, host);
-    return { type: "backup", contests, missing, file: path.basename(file) };
+    // The browser has downloaded the last one.
+    await rm(file, { force: true });
+    const { contests, missing, damage } = await writeBackup(root, { ...request, file }, host);
+    return { type: "backup", contests, missing, damage, file: path.basename(file) };
   },
   "backup-folder": async ({ host }) => {
     const kept = keptBackupIn(host.options.root);
     const drives = kept === null ? await otherDrives(process.platform, process.env["USER"] ?? "") : [];
-    return { type: "backup-folder", kept, drives };
+    const unencrypted =
+      kept?.isEncrypted === true ? await (await import("./folder.ts")).unencryptedBackups(host.options.root) : [];
+    return { type: "backup-folder", kept, drives, unencrypted };
   },
   "keep-backup": async ({ host }, { folder, passphrase }) => {
     const { chooseBackupFolder } = await import("./folder.ts");
     await chooseBackupFolder(host.options.root, folder, passphrase, host);
+  },
+  "refresh-backup": async ({ host }) => {
+    const { refreshBackup } = await import("./folder.ts");
+    await refreshBackup(host.options.root, host, { verifies: true });
+  },
+  "backup-generations": async ({ host: { options } }, { upload }) => {
+    const { generationsIn } = await import("./read.ts");
+    if (upload !== undefined)
+      return { type: "backup-generations", ...(await withUpload(options.root, upload.passphrase, generationsIn)) };
+    const { file, passphrase } = await (await import("./folder.ts")).ownBackup(options.root);
+    return { type: "backup-generations", ...(await generationsIn(file, passphrase)) };
+  },
+  "restore-generation": async ({ host }, { generation, contest }) => {
+    const { root } = host.options;
+    const { restoreBackup, restoreContest } = await import("./restore.ts");
+    const { file, passphrase } = await (await import("./folder.ts")).ownBackup(root);
+    if (contest !== undefined) {
+      await restoreContest(file, root, passphrase, { generation, contest });
+      return { type: "restored-generation", folder: root };
+    }
+    await mkdir(path.join(root, RESTORED_FOLDER), { recursive: true, mode: 0o700 });
+    const folder = await mkdtemp(path.join(root, RESTORED_FOLDER, `${generation}-`));
+    await restoreBackup(file, folder, passphrase, { generation });
+    return { type: "restored-generation", folder };
   },
   "backup-piece": async ({ host }, { at, bytes }) => {
     const file = inDownloads(host.options.root, UPLOAD);
@@ -51,17 +81,28 @@ export const BACKUP_HANDLERS: Handlers<typeof BACKUP_OPERATIONS, { readonly host
     if (at !== ((await statOf(file))?.size ?? 0)) throw malformed("the upload was interrupted; choose the file again");
     await appendFile(file, bytes, { mode: 0o600 });
   },
-  restore: async ({ host }, request) => {
+  restore: async ({ host }, { passphrase, generation }) => {
     const { restoreBackup } = await import("./restore.ts");
-    const file = inDownloads(host.options.root, UPLOAD);
-    const needed = new ApiError("DIKAST_PASSPHRASE", "this backup needs its passphrase");
-    try {
-      await restoreBackup(file, host.options.root, async () => request.passphrase ?? (await Promise.reject(needed)));
-    } catch (error) {
-      if ((error as ApiError).code !== needed.code) await rm(file, { force: true });
-      throw error;
-    }
-    await rm(file, { force: true });
+    await withUpload(host.options.root, passphrase, async (file, ask) => {
+      await restoreBackup(file, host.options.root, ask, { generation });
+      await rm(file, { force: true });
+    });
     void host.opener.resumeAll();
   },
 };
+
+/** A failure deletes the upload, unless another passphrase may help. */
+async function withUpload<T>(
+  root: string,
+  passphrase: string | null,
+  use: (file: string, ask: Passphrase) => Promise<T>,
+): Promise<T> {
+  const file = inDownloads(root, UPLOAD);
+  const needed = new ApiError("DIKAST_PASSPHRASE", "this backup needs its passphrase");
+  try {
+    return await use(file, async () => passphrase ?? (await Promise.reject(needed)));
+  } catch (error) {
+    if ((error as ApiError).code !== needed.code) await rm(file, { force: true });
+    throw error;
+  }
+}

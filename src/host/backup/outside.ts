@@ -17,7 +17,7 @@ export interface Outside {
 
 export async function outsideOf(root: string): Promise<Outside> {
   const isOutside = (folder: string): boolean => !`${folder}${path.sep}`.startsWith(`${root}${path.sep}`);
-  const sources = [...new Set(contestsIn(root).flatMap(({ source }) => source ?? []))].filter(isOutside);
+  const sources = [...new Set(contestsIn(root).flatMap(({ source }) => source ?? []))].filter(isOutside).sort();
   const names = new Map<string, string>();
   const taken = new Set<string>();
   for (const folder of new Set([...sources, ...(DRAFTS_FILE.read(root) ?? []).filter(isOutside)])) {

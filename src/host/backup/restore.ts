@@ -1,20 +1,20 @@
-/** Brings a backup into an empty data directory. */
-import { createReadStream, existsSync } from "node:fs";
-import { type FileHandle, mkdir, mkdtemp, open, readdir, rm } from "node:fs/promises";
+/** Brings a backup into an empty data directory, or one of its contests back into the directory that it came from. */
+import { existsSync } from "node:fs";
+import { mkdir, mkdtemp, open, readdir, rm } from "node:fs/promises";
 import path from "node:path";
-import { buffer } from "node:stream/consumers";
-import { pipeline } from "node:stream/promises";
-import { createGunzip } from "node:zlib";
 import { DRAFTS_FILE } from "../../setup/drafts/index.ts";
 import { ApiError } from "../../api/client/index.ts";
-import { move, writeAtomic } from "../../files/index.ts";
-import { contestsIn, type KnownContest, saveMembership } from "../../node/config/index.ts";
-import { openStore, type Store } from "../../node/store/index.ts";
-import { READ_ONLY_FILE } from "../restored.ts";
-import { type About, damaged, decrypted, FORMAT, FRAME, framesIn, type Header, keyFrom } from "./format.ts";
+import { move, replaceFile } from "../../files/index.ts";
+import { isErased, readRegistry, saveEdit } from "../../node/classes/index.ts";
+import { contestsIn, type KnownContest, markLeft, saveMembership } from "../../node/config/index.ts";
+import { loadKey } from "../../node/identity/index.ts";
+import { isOfFirstContest } from "../removal.ts";
+import { markRestored } from "../restored.ts";
+import type { About } from "./format.ts";
+import { headerOf, type Passphrase } from "./header.ts";
+import { contentsOf, type Selection } from "./read.ts";
+import { unpack } from "./unpack.ts";
 
-const HEADER_BYTES_MAX = 256;
-const BATCH_BYTES = 4 * 1024 * 1024;
 /** If the new machine has its own settings already, it keeps them. */
 const SETTINGS_FILES: ReadonlySet<string> = new Set(["preferences.json", "preferences.json.spare", "dikast.yaml"]);
 
@@ -22,23 +22,24 @@ const SETTINGS_FILES: ReadonlySet<string> = new Set(["preferences.json", "prefer
 export async function restoreBackup(
   file: string,
   root: string,
-  passphrase: () => Promise<string>,
+  passphrase: Passphrase,
+  { generation, onRead }: Pick<Selection, "generation"> & { readonly onRead?: (about: About) => void } = {},
 ): Promise<readonly KnownContest[]> {
-  const { salt, start, usedAt, isUsed } = await headerOf(file);
+  const { usedAt, used } = await headerOf(file);
   if (contestsIn(root).length > 0 || existsSync(path.join(root, "key"))) throw notEmpty(root, "a key or contests");
-  const key = salt === null ? undefined : await keyFrom(await passphrase(), salt);
   await mkdir(root, { recursive: true, mode: 0o700 });
   const work = await mkdtemp(path.join(root, ".restoring-"));
   try {
-    const about = await unpackFrom(file, start, key, work);
-    await adjust(work, root, { ...about, isMove: about.isMove && !isUsed });
+    const about = await unpackBackup(file, work, passphrase, { generation });
+    onRead?.(about);
+    await adjust(work, root, { ...about, isMove: about.isMove && used !== 1 });
     const isKept = (name: string): boolean => SETTINGS_FILES.has(name) && existsSync(path.join(root, name));
     const names = (await readdir(work)).filter((name) => !isKept(name));
     const taken = names.find((name) => existsSync(path.join(root, name)));
     if (taken !== undefined) throw notEmpty(root, taken);
     // Nothing runs without the key, so it comes last.
     for (const name of names.toSorted((a, b) => Number(a === "key") - Number(b === "key")))
-      await move(path.join(work, name), path.join(root, name));
+      await replaceFile(path.join(work, name), path.join(root, name));
     // A file on a read-only disk cannot be marked.
     if (about.isMove && usedAt !== undefined) await markUsed(file, usedAt).catch(() => undefined);
   } finally {
@@ -48,20 +49,51 @@ export async function restoreBackup(
 }
 
 /** Writes a backup's contents to a folder exactly as they were saved. @throws ApiError, or errors of the disk */
-export async function unpackBackup(file: string, folder: string, passphrase: () => Promise<string>): Promise<void> {
-  const { salt, start } = await headerOf(file);
-  await unpackFrom(file, start, salt === null ? undefined : await keyFrom(await passphrase(), salt), folder);
+export async function unpackBackup(
+  file: string,
+  folder: string,
+  passphrase: Passphrase,
+  selection?: Selection,
+): Promise<About> {
+  return await unpack(contentsOf(file, passphrase, selection), folder);
 }
 
-async function unpackFrom(file: string, start: number, key: Buffer | undefined, folder: string): Promise<About> {
-  return await pipeline(
-    createReadStream(file, { start }),
-    (source: AsyncIterable<Buffer>) => (key === undefined ? source : decrypted(source, key)),
-    createGunzip(),
-    async (source: AsyncIterable<Buffer>) => await unpack(source, folder),
-  ).catch((error: unknown) => {
-    throw String((error as NodeJS.ErrnoException).code).startsWith("Z_") ? damaged() : error;
-  });
+/** Adds a contest that was deleted or lost. It is read-only, like any restored contest. @throws ApiError */
+export async function restoreContest(
+  file: string,
+  root: string,
+  passphrase: Passphrase,
+  selection: Selection & { readonly contest: string },
+): Promise<void> {
+  const { contest } = selection;
+  if (contestsIn(root).some((each) => each.contest === contest))
+    throw new ApiError("DIKAST_BACKUP", "this machine still has that contest, and a restore never replaces one");
+  if ((await loadKey(root)) === undefined)
+    throw new ApiError("DIKAST_BACKUP", `${root} has no key yet; restore the whole backup instead`);
+  const work = await mkdtemp(path.join(root, ".restoring-"));
+  try {
+    const { savedAt } = await unpackBackup(file, work, passphrase, selection);
+    let folder = contestsIn(work).find((each) => each.contest === contest)?.directory;
+    if (folder === undefined) throw new ApiError("DIKAST_NO_CONTEST", "this generation does not have that contest");
+    if (String(await loadKey(work)) !== String(await loadKey(root))) throw notEmpty(root, "another key");
+    if (folder === work) {
+      folder = await mkdtemp(path.join(work, "first-"));
+      for (const name of (await readdir(work)).filter(isOfFirstContest))
+        await move(path.join(work, name), path.join(folder, name));
+    }
+    await markRestored(folder, savedAt);
+    await markLeft(folder, false);
+    // Someone who was erased in the meantime must be erased from this contest too.
+    if ([...readRegistry(root).people.values()].some(isErased))
+      await saveEdit(root, ({ erasing }) => erasing.add(contest));
+    await mkdir(path.join(root, "contests"), { recursive: true, mode: 0o700 });
+    const stem = path.join(root, "contests", contest.slice(0, 12));
+    let target = stem;
+    for (let number = 2; existsSync(target); number += 1) target = `${stem}-${number}`;
+    await replaceFile(folder, target);
+  } finally {
+    await rm(work, { recursive: true, force: true });
+  }
 }
 
 async function markUsed(file: string, at: number): Promise<void> {
@@ -73,89 +105,16 @@ function notEmpty(root: string, what: string): ApiError {
   return new ApiError("DIKAST_BACKUP", `${root} already has ${what}; restore into an empty directory with --data-dir`);
 }
 
-interface ReadHeader {
-  readonly salt: string | null;
-  /** The offset of the data. */
-  readonly start: number;
-  readonly isUsed: boolean;
-  /** The offset of the digit that says so. */
-  readonly usedAt: number | undefined;
-}
-
-async function headerOf(file: string): Promise<ReadHeader> {
-  const bytes = await buffer(createReadStream(file, { end: HEADER_BYTES_MAX })).catch((cause: unknown) => {
-    throw new ApiError("DIKAST_NOT_FOUND", `${file} cannot be read`, { cause });
-  });
-  const [line = ""] = bytes.toString("latin1").split("\n");
-  let header: Partial<Header> | null = null;
-  try {
-    header = JSON.parse(line) as Partial<Header> | null;
-  } catch {
-    // It is reported below.
-  }
-  if (header?.format !== FORMAT) throw new ApiError("DIKAST_BACKUP", "this file is not a backup of dikast");
-  if (header.version !== 1) throw new ApiError("DIKAST_BACKUP", "this backup needs a newer version of dikast");
-  const salt = typeof header.salt === "string" ? header.salt : null;
-  return { salt, start: line.length + 1, isUsed: header.used === 1, usedAt: /(?<="used":)0/.exec(line)?.index };
-}
-
-/** A name in a backup cannot lead out of the folder. */
-async function placeOf(folder: string, name: Buffer): Promise<string> {
-  const target = path.join(folder, ...name.toString().split("/"));
-  if (!target.startsWith(folder + path.sep)) throw damaged();
-  await mkdir(path.dirname(target), { recursive: true, mode: 0o700 });
-  return target;
-}
-
-async function unpack(source: AsyncIterable<Buffer>, folder: string): Promise<About> {
-  let about: About | undefined;
-  let handle: FileHandle | undefined;
-  let store: Store | undefined;
-  let [key, batch, batchBytes, isComplete] = ["", [] as { key: string; value: Uint8Array }[], 0, false];
-  const flush = async (): Promise<void> => {
-    if (batch.length > 0) await store?.write(batch);
-    [batch, batchBytes] = [[], 0];
-  };
-  const close = async (): Promise<void> => {
-    await Promise.all([store?.close(), handle?.close()]);
-    [store, handle] = [undefined, undefined];
-  };
-  try {
-    for await (const { type, bytes } of framesIn(source)) {
-      if (type === FRAME.file || type === FRAME.store || type === FRAME.end) {
-        await Promise.all([flush(), handle?.sync()]);
-        await close();
-      }
-      isComplete = type === FRAME.end;
-      if (type === FRAME.about) about = JSON.parse(bytes.toString()) as About;
-      else if (type === FRAME.file) handle = await open(await placeOf(folder, bytes), "wx", 0o600);
-      else if (type === FRAME.store) store = await openStore(await placeOf(folder, bytes));
-      else if (type === FRAME.data && handle !== undefined) await handle.writeFile(bytes);
-      else if (type === FRAME.key) key = bytes.toString();
-      else if (type === FRAME.value && store !== undefined) {
-        batch.push({ key, value: new Uint8Array(bytes) });
-        batchBytes += bytes.length;
-        if (batchBytes > BATCH_BYTES) await flush();
-      } else if (!isComplete) throw damaged();
-    }
-  } finally {
-    await close();
-  }
-  if (!isComplete || about === undefined) throw damaged();
-  return about;
-}
-
 /** Marks the contests that must not sign, and points the paths of contest folders at the new data directory. */
 async function adjust(work: string, root: string, about: About): Promise<void> {
   const moved = (file: string): string => {
     const name = about.outside?.[file];
-    if (name !== undefined) return path.join(root, ...name.split("/"));
+    if (typeof name === "string") return path.join(root, ...name.split("/"));
     const rest = file.slice(about.root.length);
     return file.startsWith(about.root) && /^[\\/]/.test(rest) ? path.join(root, ...rest.split(/[\\/]/)) : file;
   };
   for (const known of contestsIn(work)) {
-    if (!about.isMove)
-      await writeAtomic(path.join(known.directory, READ_ONLY_FILE), "This contest was restored from a backup.\n");
+    if (!about.isMove) await markRestored(known.directory, about.savedAt);
     if (known.source != null) await saveMembership(known.directory, { ...known, source: moved(known.source) });
   }
   const drafts = DRAFTS_FILE.read(work) ?? [];

@@ -1,29 +1,38 @@
 /** Writes a data directory to one file: keys, contests, their folders, rosters and drafts, but no caches or logs. */
 import { randomBytes } from "node:crypto";
-import { createWriteStream, existsSync } from "node:fs";
-import { open, readdir, realpath, rm, stat } from "node:fs/promises";
+import { createWriteStream } from "node:fs";
+import { rm, stat } from "node:fs/promises";
 import path from "node:path";
 import { pipeline } from "node:stream/promises";
 import { createGzip } from "node:zlib";
-import { FINDINGS_FILE } from "../../node/runtime/index.ts";
 import { ApiError } from "../../api/client/index.ts";
-import { ifMissing, replaceFile, writeAtomic } from "../../files/index.ts";
-import { readForgotten } from "../../model/forgotten.ts";
-import { STORED } from "../../model/index.ts";
-import { contestsIn } from "../../node/config/index.ts";
-import { KEY_END, lockDirectory, MACHINE, openStore, type Store } from "../../node/store/index.ts";
-import { keyOf } from "../key.ts";
+import { exists, replaceFile, statOf, writeAtomic } from "../../files/index.ts";
+import { BACKUP_TIME_FILE, contestsIn } from "../../node/config/index.ts";
+import { lockDirectory } from "../../node/store/index.ts";
 import { isRestored, READ_ONLY_FILE } from "../restored.ts";
-import { type About, encrypted, FORMAT, FRAME, frame, type Header, keyFrom } from "./format.ts";
-import { outsideOf } from "./outside.ts";
+import {
+  type About,
+  encrypted,
+  FORMAT,
+  FRAME,
+  frame,
+  type Header,
+  type Item,
+  keyFrom,
+  lacking,
+  namesOf,
+} from "./format.ts";
+import { headerOf } from "./header.ts";
+import { aboutOf } from "./read.ts";
+import { damageText, type Group, type OpenContests, sourcesOf } from "./sources.ts";
+
+export type { OpenContests };
 
 export interface BackupRequest {
   readonly file: string;
   readonly passphrase: string | null;
   /** Makes the contests read-only here, so that they can continue where the backup is restored. */
   readonly isMove?: boolean;
-  /** Fails if a contest has lost data, because the backup that this one replaces may still have it. */
-  readonly needsIntact?: boolean;
 }
 
 export interface BackupResult {
@@ -32,26 +41,13 @@ export interface BackupResult {
   readonly bytes: number;
   /** The contests' folders that could not be included, because they no longer exist. */
   readonly missing: readonly string[];
+  /** What is damaged in the data directory, and so in this backup too. */
+  readonly damage: readonly string[];
+  /** The new name of the file that was there before, if replacing it could have lost something. */
+  readonly kept: { readonly file: string; readonly reason: string } | null;
 }
 
-/** The contests that this process has open. Their stores are read in place. */
-export interface OpenContests {
-  readonly runs: readonly {
-    readonly directory: string;
-    readonly store: Store | undefined;
-    readonly end: (reason: unknown) => void;
-    readonly ended: Promise<unknown>;
-    readonly isEnding: boolean;
-  }[];
-}
-
-/** In the data directory and in a contest's folder, these are caches, or belong to this machine or process. */
-const LEFT_OUT =
-  /^(?:backup-(?:folder|state)\.json.*|store(?:\.partial|\.rebuilt)?|damaged|damage\.json.*|problems|log|downloads|languages|process|for-guests|contest-source|page\.json|dikast-page-.*|lock(?:\..*)?|.*\.sock|.*\.dikast-backup)$/;
-/** In a contest folder, these are no part of the contest. */
-const NOT_OF_CONTEST = /^(?:\.git|node_modules|.*\.dikast-backup)$/;
-
-/** @throws ApiError, LockError if another process runs one of the contests, or errors of the disk */
+/** @throws ApiError, LockError if another process runs a contest that should move, or errors of the disk */
 export async function writeBackup(
   root: string,
   request: BackupRequest,
@@ -59,14 +55,17 @@ export async function writeBackup(
 ): Promise<BackupResult> {
   const { file, passphrase, isMove = false } = request;
   const folders = contestsIn(root).map(({ directory }) => directory);
-  if (folders.length === 0 && !["key", "made.json", "classes.json"].some((name) => existsSync(path.join(root, name))))
-    throw new ApiError("DIKAST_NO_CONTEST", `there is nothing to back up in ${root}`);
-  if (folders.length > 0) await keyOf(root);
+  if ((await statOf(file))?.isFile() === false)
+    throw new ApiError("DIKAST_BACKUP", `${file} is not a file; name one, or use --keep for a folder`);
+  if ((await headerOf(file).catch(() => undefined))?.version === 2)
+    throw new ApiError(
+      "DIKAST_BACKUP",
+      `${file} is an automatic backup, and is never replaced; did you mean \`dikast restore\`?`,
+    );
   // They are marked first, so that a crash never leaves two copies that may sign.
   const marks = isMove
     ? folders.filter((each) => !isRestored(each)).map((each) => path.join(each, READ_ONLY_FILE))
     : [];
-  const { names: outside, missing } = await outsideOf(root);
   const partial = `${file}.${randomBytes(4).toString("hex")}.partial`;
   try {
     for (const mark of marks) await writeAtomic(mark, `This contest was moved away with ${file}.\n`);
@@ -74,6 +73,10 @@ export async function writeBackup(
       run.end("moved");
       await run.ended.catch(() => undefined);
     }
+    for (const folder of isMove ? folders : []) await (await lockDirectory(folder)).release();
+    const savedAt = Date.now();
+    const { groups, names: outside, missing } = await sourcesOf(root, running, [file, partial, ...marks]);
+    const { intact, damage } = await verified(groups);
     const header: Header = {
       format: FORMAT,
       version: 1,
@@ -81,16 +84,10 @@ export async function writeBackup(
       salt: passphrase === null ? null : randomBytes(16).toString("hex"),
     };
     const key = passphrase === null ? undefined : await keyFrom(passphrase, header.salt ?? "");
-    const [skipped, places] = [new Set([root, file, partial, ...marks]), new Set([root, ...folders])];
-    const isLeftOut = (each: string): boolean =>
-      skipped.has(each) || (places.has(path.dirname(each)) ? LEFT_OUT : NOT_OF_CONTEST).test(path.basename(each));
     await pipeline(
       async function* () {
-        yield frame(FRAME.about, JSON.stringify({ root, isMove, outside } satisfies About));
-        // The stores come first, so that every bundle that they name is there when the files are read.
-        for (const folder of folders) yield* recordsOf(root, folder, running, request.needsIntact === true);
-        yield* filesAt(root, "", isLeftOut);
-        for (const [folder, name] of Object.entries(outside)) yield* filesAt(folder, name, isLeftOut);
+        yield frame(FRAME.about, JSON.stringify({ root, isMove, outside, savedAt, items: intact } satisfies About));
+        for (const group of groups) for await (const part of group.parts()) yield* (await part.read()).frames;
         yield frame(FRAME.end);
       },
       createGzip({ level: 1, chunkSize: 256 * 1024 }),
@@ -100,69 +97,58 @@ export async function writeBackup(
       },
       createWriteStream(partial, { mode: 0o600, flush: true }),
     );
+    const reason = await reasonToKeep(file, passphrase, intact);
+    const kept = reason === undefined ? null : { file: await keptNameOf(file), reason };
+    const bytes = (await stat(partial)).size;
+    if (kept !== null) await replaceFile(file, kept.file);
     await replaceFile(partial, file);
+    // A data directory on a full or read-only disk needs its backup most.
+    await Promise.allSettled([BACKUP_TIME_FILE.write(root, { savedAt })]);
+    return { file, contests: folders.length, bytes, missing, damage, kept };
   } catch (error) {
     for (const each of [partial, ...marks]) await rm(each, { force: true });
     throw error;
   }
-  return { file, contests: folders.length, bytes: (await stat(file)).size, missing };
 }
 
-function nameOf(root: string, file: string): string {
-  return path.relative(root, file).split(path.sep).join("/");
-}
-
-async function* recordsOf(
-  root: string,
-  folder: string,
-  running: OpenContests,
-  needsIntact: boolean,
-): AsyncGenerator<Buffer> {
-  // One read sees the store at one moment, even while its contest runs.
-  const everything = { from: "", to: KEY_END };
-  let records = await running.runs.find(({ directory }) => directory === folder)?.store?.read(everything);
-  if (records === undefined) {
-    const lock = await lockDirectory(folder);
-    try {
-      const store = await openStore(path.join(folder, "store"));
-      try {
-        records = await store.read(everything);
-      } finally {
-        await store.close();
-      }
-    } finally {
-      await lock.release();
-    }
+/** This is a pass of its own, because the first frame says what is intact. */
+async function verified(groups: readonly Group[]): Promise<{ readonly intact: Item[]; readonly damage: string[] }> {
+  const intact: Item[] = [];
+  const damage: string[] = [];
+  for (const group of groups) {
+    let found: string | undefined;
+    for await (const part of group.parts()) found ??= (await part.read()).damage;
+    if (found === undefined) intact.push(...group.items);
+    else damage.push(damageText(group, found));
   }
-  const mark = needsIntact ? records.find(({ key }) => key === MACHINE + STORED.forgotten) : undefined;
-  const lacksBundle = needsIntact && FINDINGS_FILE.read(folder)?.some(({ outcome }) => outcome === "fetching") === true;
-  if (lacksBundle || (mark !== undefined && !readForgotten(mark.value).isAccepted))
-    throw new ApiError("DIKAST_BACKUP", `the contest in ${folder} has lost data; see \`dikast repair\``);
-  yield frame(FRAME.store, nameOf(root, path.join(folder, "store")));
-  for (const { key, value } of records) yield Buffer.concat([frame(FRAME.key, key), frame(FRAME.value, value)]);
+  return { intact, damage };
 }
 
-/** Follows links, except those that lead back to a folder in `above`. */
-async function* filesAt(
+/** Undefined if the new backup has everything that the file has. */
+async function reasonToKeep(
   file: string,
-  name: string,
-  isLeftOut: (file: string) => boolean,
-  above: readonly string[] = [],
-): AsyncGenerator<Buffer> {
-  const found = await stat(file).catch(ifGone);
-  if (found?.isDirectory() === true) {
-    const real = await realpath(file).catch(ifGone);
-    if (real === undefined || above.includes(real)) return;
-    for (const entry of (await readdir(file).catch(ifGone)) ?? []) {
-      const inner = path.join(file, entry);
-      if (!isLeftOut(inner)) yield* filesAt(inner, path.posix.join(name, entry), isLeftOut, [...above, real]);
-    }
+  passphrase: string | null,
+  items: readonly Item[],
+): Promise<string | undefined> {
+  if (((await statOf(file))?.size ?? 0) === 0) return undefined;
+  let old: About;
+  try {
+    old = await aboutOf(file, async () => passphrase ?? "");
+  } catch (error) {
+    return (error as ApiError).code === "DIKAST_PASSPHRASE"
+      ? "it has another passphrase"
+      : "it is not a readable backup";
   }
-  const handle = found?.isFile() === true ? await open(file).catch(ifGone) : undefined;
-  if (handle === undefined) return;
-  yield frame(FRAME.file, name);
-  for await (const chunk of handle.createReadStream()) yield frame(FRAME.data, chunk as Buffer);
+  if (old.isMove) return "it moves contests to another machine";
+  if (old.items === undefined) return "it is from an earlier version of dikast, which did not list its contents";
+  const lost = namesOf(lacking(old.items, items));
+  return lost.length === 0 ? undefined : `it has data that the new backup lacks: ${lost.join(", ")}`;
 }
 
-/** A running contest has temporary files that come and go. */
-const ifGone = ifMissing(undefined);
+async function keptNameOf(file: string): Promise<string> {
+  const { dir, name, ext } = path.parse(file);
+  const stem = path.join(dir, `${name}.kept-${(await stat(file)).mtime.toLocaleDateString("sv")}`);
+  let kept = stem + ext;
+  for (let number = 2; await exists(kept); number += 1) kept = `${stem}-${number}${ext}`;
+  return kept;
+}

@@ -87,7 +87,7 @@ export class Checkup {
   async #unpack({ file, passphrase }: BackupSource): Promise<string | undefined> {
     const { unpackBackup } = await import("../backup/restore.ts");
     await rm(this.#unpacked, { recursive: true, force: true });
-    await unpackBackup(file, this.#unpacked, passphrase);
+    await unpackBackup(file, this.#unpacked, passphrase, { contest: membershipIn(this.directory)?.contest });
     // Another machine's backup has that machine's votes and keys.
     if (String(await loadKey(this.#unpacked)) !== String(await loadKey(this.root))) return undefined;
     const folder = path.join(this.#unpacked, this.#nameOf(this.directory));

@@ -7,7 +7,7 @@
  * await store.write([{ key: "a/1", value }]); // durable now
  * ```
  */
-export { salvageStore } from "./inspect.ts";
+export { inspectStore, salvageStore } from "./inspect.ts";
 export { blocksWith, LOG_KEYS, MACHINE, PROGRESS_FILE } from "./progress.ts";
 export { loadDatabase, openStore } from "./level-store.ts";
 export { holderOf, type Lock, LockError, lockDirectory, lockSoon, type LockSystem } from "./lock.ts";

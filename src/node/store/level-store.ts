@@ -126,6 +126,7 @@ export class LevelStore implements Store {
           ),
           { sync: true },
         );
+        await this.#progress?.flushDrive();
         this.#progress?.add(batch.flatMap(({ writes }) => writes));
         for (const { resolve } of batch) resolve();
       } catch (error) {
@@ -168,7 +169,7 @@ export async function loadDatabase(): Promise<typeof Level> {
  * @throws StoreError `DIKAST_STORE_DAMAGED`, which leaves the files as they are, `DIKAST_STORE_LOCKED` when another
  * process has it open, or `DIKAST_STORE_OPEN`
  */
-export async function openStore(directory: string): Promise<Store> {
+export async function openStore(directory: string, platform: string = process.platform): Promise<Store> {
   const Database = await loadDatabase();
   const { faults, sequence } = await inspectStore(directory).catch((cause: Error) => {
     throw new StoreError("DIKAST_STORE_OPEN", `cannot open the store ${directory}: ${cause.message}`, { cause });
@@ -184,7 +185,7 @@ export async function openStore(directory: string): Promise<Store> {
     await level.open();
     const [last = ""] = await level.keys({ gte: LOG_KEYS, lt: LOG_KEYS + KEY_END, reverse: true, limit: 1 }).all();
     const blocks = blocksWith((await level.has(MACHINE + STORED.roster)) ? 0 : -1, last);
-    return new LevelStore(level, new Progress(directory, sequence, blocks));
+    return new LevelStore(level, new Progress(directory, sequence, blocks, platform));
   } catch (error) {
     await level.close();
     const locked = (error as { cause?: { code?: string } }).cause?.code === "LEVEL_LOCKED";

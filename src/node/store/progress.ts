@@ -3,6 +3,7 @@
  * like one that a crash interrupted. It is written after each sync and is not synced itself, so it is never ahead.
  */
 import { closeSync, constants, openSync, writeSync } from "node:fs";
+import { open } from "node:fs/promises";
 import path from "node:path";
 import * as v from "valibot";
 import { encodeState, stateFile } from "../../files/index.ts";
@@ -29,12 +30,26 @@ export class Progress {
   #file: number | undefined;
   #sequence: number;
   #blocks: number;
+  readonly #path: string;
+  readonly #platform: string;
 
-  constructor(directory: string, sequence: number, blocks: number) {
-    this.#file = openSync(path.join(directory, PROGRESS_FILE.name), constants.O_WRONLY | constants.O_CREAT, 0o600);
+  constructor(directory: string, sequence: number, blocks: number, platform: string = process.platform) {
+    this.#path = path.join(directory, PROGRESS_FILE.name);
+    this.#platform = platform;
+    this.#file = openSync(this.#path, constants.O_WRONLY | constants.O_CREAT, 0o600);
     this.#sequence = sequence;
     this.#blocks = blocks;
     this.add([]);
+  }
+
+  /**
+   * On macOS, LevelDB's `fsync` leaves the data in the drive's cache. Node's uses `F_FULLFSYNC`, which empties that
+   * cache, whichever file of the drive it is called on.
+   */
+  async flushDrive(): Promise<void> {
+    if (this.#platform !== "darwin") return;
+    await using handle = await open(this.#path, "a");
+    await handle.sync();
   }
 
   add(writes: readonly StoreWrite[]): void {

@@ -5,41 +5,52 @@ import { randomBytes } from "node:crypto";
 import { cp, mkdir, mkdtemp, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
-import { chooseBackupFolder, keptBackups, refreshBackup } from "../../src/host/backup/folder.ts";
-import { restoreBackup } from "../../src/host/backup/restore.ts";
-import { keyOf } from "../../src/host/key.ts";
-import { forgottenMark } from "../../src/model/forgotten.ts";
-import { keptBackupIn, saveMembership } from "../../src/node/config/index.ts";
-import { MACHINE, openStore, section } from "../../src/node/store/index.ts";
-import { temporaryDirectory } from "../support/directories.ts";
+import { chooseBackupFolder, keptBackups, refreshBackup, unencryptedBackups } from "../../../src/host/backup/folder.ts";
+import { generationsIn } from "../../../src/host/backup/read.ts";
+import { writeBackup } from "../../../src/host/backup/write.ts";
+import { restoreBackup } from "../../../src/host/backup/restore.ts";
+import { keyOf } from "../../../src/host/key.ts";
+import { forgottenMark } from "../../../src/model/forgotten.ts";
+import { keptBackupIn, saveMembership } from "../../../src/node/config/index.ts";
+import { MACHINE, openStore, section } from "../../../src/node/store/index.ts";
+import { temporaryDirectory } from "../../support/directories.ts";
 
-async function laptop(t, passphrase = null) {
+async function laptop(t) {
   const directory = await temporaryDirectory(t);
   const [root, stick] = [path.join(directory, "data"), path.join(directory, "USB stick")];
   await Promise.all([mkdir(root), mkdir(stick)]);
   await keyOf(root);
   const write = async (text) => await writeFile(path.join(root, "notes"), text);
   await write("first");
-  await chooseBackupFolder(root, stick, passphrase);
-  const restored = async (file) => {
+  await chooseBackupFolder(root, stick, null);
+  const restored = async (file, generation) => {
     const target = await mkdtemp(path.join(directory, "restored-"));
-    await restoreBackup(file, target, async () => passphrase);
+    await restoreBackup(file, target, async () => "pear lamp", { generation });
     assert.equal(keptBackupIn(target), null, "the folder and its passphrase stay on this machine");
     return await readFile(path.join(target, "notes"), "utf8");
   };
-  const contents = async () => await Promise.all((await keptBackups(root)).map(({ file }) => restored(file)));
+  const contents = async () => {
+    const texts = [];
+    for (const { file, passphrase } of await keptBackups(root))
+      for (const { number } of (await generationsIn(file, async () => passphrase)).generations)
+        texts.push(await restored(file, number));
+    return texts;
+  };
   return { root, stick, write, restored, contents, folder: keptBackupIn(root).folder };
 }
 
-test("backup folder: it has the latest and an earlier backup, and a half-written one is cleared away", async (t) => {
-  const { root, folder, write, contents } = await laptop(t);
+test("backup folder: each change is a generation, and a half-written one is cleared away", async (t) => {
+  const { root, folder, write, contents, restored } = await laptop(t);
   await writeFile(path.join(folder, "incoming.dikast-backup.1234.partial"), "half");
   assert.deepEqual(await contents(), ["first"]);
-  for (const text of ["second", "third"]) {
+  for (const text of ["second", "third", "third"]) {
     await write(text);
     assert.equal(await refreshBackup(root), null);
   }
-  assert.deepEqual(await contents(), ["third", "first"]);
+  assert.deepEqual(await contents(), ["third", "second", "first"]);
+  assert.equal(await restored(path.join(folder, "earlier.dikast-backup")), "first");
+  await cp(path.join(folder, "latest.dikast-backup"), `${root}.copy`);
+  assert.equal(await restored(`${root}.copy`), "third", "the file is complete without its folder");
   assert.equal((await readdir(folder)).length, 2);
 });
 
@@ -47,6 +58,7 @@ test("backup folder: the drive is pulled out: its empty mount point stays empty,
   const { root, stick, write, contents } = await laptop(t);
   await rename(stick, `${stick} in a pocket`);
   await mkdir(stick);
+  assert.equal(keptBackupIn(root).fault.type, "missing");
   await write("second");
   await refreshBackup(root);
   assert.deepEqual([keptBackupIn(root).fault.type, await readdir(stick), await contents()], ["missing", [], []]);
@@ -61,7 +73,7 @@ test("backup folder: a write fails halfway: the last backup stays whole", {
 }, async (t) => {
   const { root, folder, write, contents } = await laptop(t);
   await write(randomBytes(2_000_000));
-  const script = `(await import("${import.meta.resolve("../../src/host/backup/folder.ts")}")).refreshBackup(process.argv[1])`;
+  const script = `(await import("${import.meta.resolve("../../../src/host/backup/folder.ts")}")).refreshBackup(process.argv[1])`;
   spawnSync("sh", [
     "-c",
     'ulimit -f 1000; exec "$@"',
@@ -77,28 +89,35 @@ test("backup folder: a write fails halfway: the last backup stays whole", {
 });
 
 test("backup folder: an old copy of the data directory does not overwrite the newer backup", async (t) => {
-  const { root, folder, write, restored } = await laptop(t);
+  const { root, write, contents } = await laptop(t);
   await cp(root, `${root}-old`, { recursive: true });
   const newer = randomBytes(100).toString("hex");
   await write(newer);
   await refreshBackup(root);
-  await refreshBackup(`${root}-old`);
-  const found = (await readdir(folder)).find((name) => name.startsWith("found-"));
-  assert.equal(await restored(path.join(folder, found)), newer);
+  for (let save = 0; save < 12; save += 1) {
+    await writeFile(path.join(`${root}-old`, "notes"), String(save));
+    await refreshBackup(`${root}-old`);
+  }
+  assert.equal((await contents()).at(-1), newer);
 });
 
 test("backup folder: a bad choice changes nothing, and a new passphrase leaves no plain backup", async (t) => {
-  const { root, stick, folder } = await laptop(t);
+  const { root, stick, folder, write, contents } = await laptop(t);
   await assert.rejects(chooseBackupFolder(root, path.join(stick, "typo"), null), /is not a folder/);
   await assert.rejects(chooseBackupFolder(root, root, null), /outside dikast's data directory/);
   assert.equal(keptBackupIn(root).folder, folder);
+  await write("second");
   await chooseBackupFolder(root, stick, "pear lamp");
-  assert.deepEqual(await readdir(folder), ["latest.dikast-backup"]);
+  assert.deepEqual([await contents(), await unencryptedBackups(root)], [["second", "first"], []]);
+  await assert.rejects(
+    generationsIn(path.join(folder, "latest.dikast-backup"), async () => "pear"),
+    /passphrase/,
+  );
   assert.match(await readFile(path.join(folder, "latest.dikast-backup"), "latin1"), /"salt":"\w+"/);
 });
 
-test("backup folder: a contest that has lost data does not replace the backup, until the loss is accepted", async (t) => {
-  const { root, contents } = await laptop(t);
+test("backup folder: a contest that has lost data is reported until the loss is accepted", async (t) => {
+  const { root } = await laptop(t);
   await saveMembership(root, { contest: "c".repeat(64), role: "sage", sages: [], name: "Homework" });
   const refreshWith = async (mark) => {
     const store = await openStore(path.join(root, "store"));
@@ -107,6 +126,21 @@ test("backup folder: a contest that has lost data does not replace the backup, u
     return await refreshBackup(root);
   };
   assert.match((await refreshWith({})).message, /has lost data/);
-  assert.deepEqual(await contents(), ["first"]);
   assert.equal(await refreshWith({ isAccepted: true }), null);
+});
+
+test("backup folder: the files that 0.5.0 left are kept, and named if they lack the passphrase", async (t) => {
+  const { root, stick, folder, write, contents } = await laptop(t);
+  await rm(path.join(folder, "latest.dikast-backup"));
+  assert.match(keptBackupIn(root).fault.message, /no longer has the last save/);
+  for (const name of ["earlier", "latest"]) {
+    await write(name);
+    await writeBackup(root, { file: path.join(folder, `${name}.dikast-backup`), passphrase: null });
+  }
+  await write("upgraded");
+  await refreshBackup(root);
+  await write("encrypted");
+  await chooseBackupFolder(root, stick, "pear lamp");
+  assert.deepEqual(await contents(), ["encrypted", "upgraded", "latest", "earlier"]);
+  assert.equal((await unencryptedBackups(root)).length, 2);
 });

@@ -1,0 +1,59 @@
+/** Reads a contest's store for a backup. LevelDB never opens it here, because that creates a store that is missing. */
+import path from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { ApiError } from "../../api/client/index.ts";
+import { readForgotten } from "../../model/forgotten.ts";
+import { STORED } from "../../model/index.ts";
+import { inspectStore, KEY_END, MACHINE, salvageStore, type Store } from "../../node/store/index.ts";
+import { filesAt, framesOfFiles, sizesAndTimes } from "./files.ts";
+import { FRAME, frame } from "./format.ts";
+
+const ATTEMPTS = 10;
+const PAUSE_MS = 100;
+
+interface ReadStore {
+  readonly damage: string | undefined;
+  readonly frames: AsyncIterable<Buffer> | Iterable<Buffer>;
+}
+
+/** `open` returns the store if this process has it open. @throws ApiError if its files never keep still */
+export async function readStore(
+  folder: string,
+  name: string,
+  open: () => Store | undefined,
+  mustExist: boolean,
+): Promise<ReadStore> {
+  for (let attempt = 0; attempt < ATTEMPTS; attempt += 1) {
+    // LevelDB does not verify what it reads. One read sees the store at one moment, even while its contest runs.
+    if (open() !== undefined && (await inspectStore(folder)).faults.length === 0) {
+      const records = await open()?.read({ from: "", to: KEY_END });
+      if (records !== undefined) return fromRecords(name, new Map(records.map(({ key, value }) => [key, value])));
+    }
+    const files = await filesAt(folder, name);
+    const { records, faults } = await salvageStore(folder);
+    if (sizesAndTimes(files) !== sizesAndTimes(await filesAt(folder, name))) {
+      await delay(PAUSE_MS);
+      continue;
+    }
+    // A damaged store is copied as its files, so that a restored machine notices the damage too.
+    const [fault] = faults;
+    if (fault !== undefined) return { damage: `store/${fault.file} ${fault.problem}`, frames: framesOfFiles(files) };
+    if (files.some(({ file }) => path.basename(file) === "CURRENT")) return fromRecords(name, records);
+    return { damage: mustExist ? "its store is missing" : undefined, frames: [] };
+  }
+  throw new ApiError("DIKAST_LOCKED", `${folder} kept changing while it was read; try again`);
+}
+
+function fromRecords(name: string, records: ReadonlyMap<string, Uint8Array>): ReadStore {
+  const mark = records.get(MACHINE + STORED.forgotten);
+  const isRepairing = mark !== undefined && !readForgotten(mark).isAccepted;
+  return { damage: isRepairing ? "its repair is not finished" : undefined, frames: framesOfRecords(name, records) };
+}
+
+function* framesOfRecords(name: string, records: ReadonlyMap<string, Uint8Array>): Generator<Buffer> {
+  yield frame(FRAME.store, name);
+  for (const key of Array.from(records.keys(), (each) => Buffer.from(each)).sort(Buffer.compare)) {
+    yield frame(FRAME.key, key);
+    yield frame(FRAME.value, records.get(key.toString()));
+  }
+}
