@@ -1,4 +1,5 @@
 /** `dikast similar`: finds copied solutions. */
+import { once } from "node:events";
 import { createReadStream, globSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
@@ -7,7 +8,13 @@ import { auditArchive, auditDirectory, type StoredSubmission } from "../../src/a
 import { writeAtomic } from "../../src/files/index.ts";
 import { decodeText, languageOfFile } from "../../src/model/index.ts";
 import { fastVerifier } from "../../src/node/identity/index.ts";
-import { type Comparison, compareSolutions, similarityReport, type Solution } from "../../src/similarity/index.ts";
+import {
+  type Ranking,
+  rankSolutions,
+  REPORT_PAIRS_MAX,
+  similarityReport,
+  type Solution,
+} from "../../src/similarity/index.ts";
 import { CommandError, counted, EXIT_USAGE, print, printable, printJson, Progress } from "../support/output.ts";
 import { keysIn } from "../support/key-file.ts";
 import { isSecretLevel } from "../../src/model/secrecy.ts";
@@ -58,28 +65,38 @@ Examples:
           `${from} contains ${solutions.length} solutions, but the limit is ${SOLUTIONS_MAX}; compare one problem at a time`,
         );
       const templates = options.template.flatMap((file) => solutionIn(path.dirname(file), path.basename(file)) ?? []);
-      const comparison = await compareSolutions(solutions, templates);
+      const ranking = await rankSolutions(solutions, templates);
       if (options.out !== undefined) {
         const title = `Similar solutions in ${path.basename(path.resolve(from))}`;
-        await writeAtomic(options.out, similarityReport(comparison, { title, least: options.least }));
+        await writeAtomic(
+          options.out,
+          similarityReport(ranking.top(REPORT_PAIRS_MAX), { title, least: options.least }),
+        );
       }
-      report(comparison, solutions.length, options);
+      if (options.json === true) await printAllPairs(ranking);
+      else report(ranking, solutions.length, options);
     });
 }
 
-function report({ pairs, leftOut }: Comparison, solutions: number, { json, least, out }: SimilarOptions): void {
-  if (json === true) {
-    for (const { left, right, similarity } of pairs)
-      printJson({ type: "pair", left: left.name, right: right.name, similarity: Number(similarity.toFixed(6)) });
-    for (const { name, language } of leftOut) printJson({ type: "left-out", file: name, language });
-    return;
+async function printAllPairs(ranking: Ranking): Promise<void> {
+  for (let rank = 0; rank < ranking.count; rank += 1) {
+    const { left, right, similarity } = ranking.at(rank);
+    printJson({ type: "pair", left: left.name, right: right.name, similarity: Number(similarity.toFixed(6)) });
+    // Millions of lines would pile up in memory in front of a slow reader.
+    if (process.stdout.writableNeedDrain) await once(process.stdout, "drain");
   }
-  const shown = pairs.filter(({ similarity }) => similarity >= least);
-  for (const { left, right, similarity } of shown.slice(0, PAIRS_PRINTED))
+  for (const { name, language } of ranking.leftOut) printJson({ type: "left-out", file: name, language });
+}
+
+function report(ranking: Ranking, solutions: number, { least, out }: SimilarOptions): void {
+  const { count, leftOut } = ranking;
+  let similar = 0;
+  while (similar < count && ranking.at(similar).similarity >= least) similar += 1;
+  for (const { left, right, similarity } of ranking.top(Math.min(similar, PAIRS_PRINTED)).pairs)
     print(`${String(Math.round(100 * similarity)).padStart(3)} %  ${printable(left.name)}  ${printable(right.name)}`);
-  if (shown.length > PAIRS_PRINTED) print(`and ${shown.length - PAIRS_PRINTED} more pairs`);
+  if (similar > PAIRS_PRINTED) print(`and ${similar - PAIRS_PRINTED} more pairs`);
   print(
-    `${counted(solutions, "solution", "solutions")}, ${counted(pairs.length, "pair", "pairs")} compared${shown.length === 0 ? "; none are unusually similar" : ""}`,
+    `${counted(solutions, "solution", "solutions")}, ${counted(count, "pair", "pairs")} compared${similar === 0 ? "; none are unusually similar" : ""}`,
   );
   if (leftOut.length > 0)
     print(`${counted(leftOut.length, "solution", "solutions")} skipped, because their language is not supported`);

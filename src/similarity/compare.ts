@@ -4,6 +4,7 @@
  */
 import type { Language } from "../model/index.ts";
 import { type Expressions, expressionsOf, parserOf } from "./expressions.ts";
+import { PairRanking } from "./ranking.ts";
 
 export interface Solution {
   /** Its file, as reports name it. */
@@ -34,86 +35,141 @@ export interface Comparison {
   readonly pairs: readonly SimilarPair[];
   /** Solutions in languages for which there is no parser. */
   readonly leftOut: readonly Solution[];
+  /** The number of pairs that were compared, if `pairs` has only the most similar ones. */
+  readonly count?: number;
+}
+
+/** All comparable pairs, the most similar first. Their details would take gigabytes, so they are computed on request. */
+export interface Ranking {
+  readonly count: number;
+  readonly leftOut: readonly Solution[];
+  at(rank: number): Omit<SimilarPair, "shared">;
+  top(count: number): Comparison;
+}
+
+interface Parsed {
+  readonly solution: Solution;
+  readonly expressions: Expressions;
+  readonly family: Family;
+}
+
+/** The solutions in one language. */
+interface Family {
+  readonly members: number[];
+  /** For each expression, the solutions that have it, in ascending order. */
+  readonly holders: Map<string, number[]>;
 }
 
 /** C and C++ are one family, because a copy may switch between them. */
 const familyOf = (language: Language): string => (language === "c" ? "cpp" : language);
 
-/** Expressions of the `templates` count for nothing. `pause` is awaited between solutions, to let other work run. */
+/** Like {@link rankSolutions}, with the details of every pair. That suits up to a few hundred solutions. */
 export async function compareSolutions(
   solutions: readonly Solution[],
   templates: readonly Solution[] = [],
   pause?: () => Promise<void>,
 ): Promise<Comparison> {
-  const leftOut: Solution[] = [];
-  const families = new Map<string, { readonly solution: Solution; readonly expressions: Expressions }[]>();
-  for (const solution of solutions) {
-    await pause?.();
-    const parser = await parserOf(solution.language);
-    if (parser === undefined) {
-      leftOut.push(solution);
-      continue;
-    }
-    const family = families.get(familyOf(solution.language)) ?? [];
-    families.set(familyOf(solution.language), family);
-    family.push({ solution, expressions: expressionsOf(parser, solution.text) });
-  }
-  const given = new Set<string>();
-  for (const { language, text } of templates) {
-    const parser = await parserOf(language);
-    if (parser !== undefined) for (const expression of expressionsOf(parser, text).keys()) given.add(expression);
-  }
-  let pairs: SimilarPair[] = [];
-  for (const family of families.values()) pairs = pairs.concat(await pairsOf(family, given, pause));
-  pairs.sort((one, other) => other.similarity - one.similarity || (pairName(one) < pairName(other) ? -1 : 1));
-  return { pairs, leftOut };
+  const ranking = await rankSolutions(solutions, templates, pause);
+  return { pairs: ranking.top(ranking.count).pairs, leftOut: ranking.leftOut };
 }
 
-async function pairsOf(
-  family: readonly { readonly solution: Solution; readonly expressions: Expressions }[],
-  given: ReadonlySet<string>,
-  pause: (() => Promise<void>) | undefined,
-): Promise<readonly SimilarPair[]> {
-  const holders = new Map<string, number>();
-  for (const { expressions } of family)
-    for (const expression of expressions.keys()) holders.set(expression, (holders.get(expression) ?? 0) + 1);
-  const weightOf = (expression: string): number =>
-    given.has(expression) ? 0 : Math.log((family.length + 1) / (holders.get(expression) ?? 1)) ** 3;
-  const weights = family.map(({ expressions }) =>
-    [...expressions.keys()].reduce((sum, each) => sum + weightOf(each), 0),
+/** Expressions of the `templates` count for nothing. `pause` is awaited between solutions, to let other work run. */
+export async function rankSolutions(
+  solutions: readonly Solution[],
+  templates: readonly Solution[] = [],
+  pause?: () => Promise<void>,
+): Promise<Ranking> {
+  const given = new Set(
+    (await parseAll(templates, new Set(), pause)).flatMap(({ expressions }) => [...expressions.keys()]),
   );
-  const pairs: SimilarPair[] = [];
-  for (const [index, left] of family.entries()) {
+  const parsed = await parseAll(solutions, given, pause);
+  const compared = new Set(parsed.map(({ solution }) => solution));
+  const leftOut = solutions.filter((solution) => !compared.has(solution));
+  const ranking = await rankingOf(parsed, pause);
+  const at: Ranking["at"] = (rank) => {
+    const { left, right, similarity } = ranking.at(rank);
+    return { left: (parsed[left] as Parsed).solution, right: (parsed[right] as Parsed).solution, similarity };
+  };
+  const top = (wanted: number): Comparison => {
+    const pairs = Array.from({ length: Math.min(wanted, ranking.count) }, (_, rank) => {
+      const { left, right } = ranking.at(rank);
+      return { ...at(rank), shared: sharedBy(parsed[left] as Parsed, parsed[right] as Parsed) };
+    });
+    return { pairs, leftOut, count: ranking.count };
+  };
+  return { count: ranking.count, leftOut, at, top };
+}
+
+/** Returns them in the order of their names, without those that have no parser. */
+async function parseAll(
+  solutions: readonly Solution[],
+  ignored: ReadonlySet<string>,
+  pause: (() => Promise<void>) | undefined,
+): Promise<readonly Parsed[]> {
+  const parsed: Parsed[] = [];
+  const families = new Map<string, Family>();
+  for (const solution of solutions.toSorted((one, other) => (one.name < other.name ? -1 : 1))) {
     await pause?.();
-    for (const [offset, right] of family.slice(index + 1).entries()) {
-      if (!areComparable(left.solution, right.solution)) continue;
-      const both = (weights[index] ?? 0) + (weights[index + 1 + offset] ?? 0);
-      const shared: { left: Lines; right: Lines; weight: number }[] = [];
-      let common = 0;
-      for (const [expression, lines] of left.expressions) {
-        const other = right.expressions.get(expression);
-        const weight = other === undefined ? 0 : weightOf(expression);
-        if (other === undefined || weight === 0) continue;
-        common += weight;
-        shared.push({ left: lines, right: other, weight });
-      }
-      shared.sort((a, b) => b.weight - a.weight || a.left.from - b.left.from);
-      const ordered = left.solution.name < right.solution.name;
-      pairs.push({
-        left: ordered ? left.solution : right.solution,
-        right: ordered ? right.solution : left.solution,
-        similarity: both === 0 ? 0 : (2 * common) / both,
-        shared: ordered ? shared : shared.map((each) => ({ ...each, left: each.right, right: each.left })),
-      });
+    const parser = await parserOf(solution.language);
+    if (parser === undefined) continue;
+    const family: Family = families.get(familyOf(solution.language)) ?? { members: [], holders: new Map() };
+    families.set(familyOf(solution.language), family);
+    const expressions = new Map([...expressionsOf(parser, solution.text)].filter(([each]) => !ignored.has(each)));
+    family.members.push(parsed.length);
+    for (const expression of expressions.keys()) {
+      const holders = family.holders.get(expression);
+      if (holders === undefined) family.holders.set(expression, [parsed.length]);
+      else holders.push(parsed.length);
+    }
+    parsed.push({ solution, expressions, family });
+  }
+  return parsed;
+}
+
+function weightOf({ members, holders }: Family, expression: string): number {
+  return Math.log((members.length + 1) / (holders.get(expression)?.length ?? 1)) ** 3;
+}
+
+async function rankingOf(parsed: readonly Parsed[], pause: (() => Promise<void>) | undefined): Promise<PairRanking> {
+  const ranking = new PairRanking(parsed.length);
+  const totals: number[] = [];
+  for (const [right, own] of parsed.entries()) {
+    await pause?.();
+    const common = commonWeights(own, right);
+    // A solution has all of its weight in common with itself.
+    totals.push(common[right] ?? 0);
+    for (const left of own.family.members) {
+      if (left >= right) break;
+      if (!areComparable((parsed[left] as Parsed).solution, own.solution)) continue;
+      const both = (totals[left] ?? 0) + (totals[right] ?? 0);
+      ranking.add(left, right, both === 0 ? 0 : (2 * (common[left] ?? 0)) / both);
     }
   }
-  return pairs;
+  ranking.sort();
+  return ranking;
+}
+
+/** The weight that a solution shares with each one up to its own index. */
+function commonWeights({ expressions, family }: Parsed, index: number): Float64Array {
+  const common = new Float64Array(index + 1);
+  for (const expression of expressions.keys()) {
+    const weight = weightOf(family, expression);
+    for (const holder of family.holders.get(expression) ?? []) {
+      if (holder > index) break;
+      common[holder] = (common[holder] ?? 0) + weight;
+    }
+  }
+  return common;
+}
+
+function sharedBy(one: Parsed, other: Parsed): SimilarPair["shared"] {
+  const shared = [...one.expressions].flatMap(([expression, left]) => {
+    const right = other.expressions.get(expression);
+    return right === undefined ? [] : [{ left, right, weight: weightOf(one.family, expression) }];
+  });
+  return shared.sort((a, b) => b.weight - a.weight || a.left.from - b.left.from);
 }
 
 function areComparable(one: Solution, other: Solution): boolean {
   return one.problem === other.problem && (one.group === null || one.group !== other.group);
-}
-
-function pairName({ left, right }: SimilarPair): string {
-  return `${left.name}\0${right.name}`;
 }

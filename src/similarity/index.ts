@@ -6,5 +6,13 @@
  * pairs[0]?.similarity; // the most alike first
  * ```
  */
-export { type Comparison, compareSolutions, type Lines, type SimilarPair, type Solution } from "./compare.ts";
-export { similarityReport } from "./report.ts";
+export {
+  type Comparison,
+  compareSolutions,
+  type Lines,
+  type Ranking,
+  rankSolutions,
+  type SimilarPair,
+  type Solution,
+} from "./compare.ts";
+export { REPORT_PAIRS_MAX, similarityReport } from "./report.ts";

@@ -5,7 +5,7 @@
 import type { Comparison, Lines, SimilarPair } from "./compare.ts";
 
 /** A page with more pairs would open slowly, and no one reads that far. */
-const PAIRS_MAX = 100;
+export const REPORT_PAIRS_MAX = 100;
 /** The maximum number of highlighted expressions. The rarest are the most telling. */
 const MARKS_MAX = 60;
 
@@ -15,15 +15,18 @@ export interface ReportOptions {
   readonly least: number;
 }
 
-export function similarityReport({ pairs, leftOut }: Comparison, { title, least }: ReportOptions): string {
-  const shown = pairs.filter(({ similarity }) => similarity >= least).slice(0, PAIRS_MAX);
+export function similarityReport(
+  { pairs, leftOut, count = pairs.length }: Comparison,
+  { title, least }: ReportOptions,
+): string {
+  const shown = pairs.filter(({ similarity }) => similarity >= least).slice(0, REPORT_PAIRS_MAX);
   const groups = groupsOf(shown).filter((group) => group.length > 2);
   return `<!doctype html>
 <html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
 <title>${escaped(title)}</title><style>${STYLE}</style>
 <h1>${escaped(title)}</h1>
-<p>${pairs.length} pairs compared; the ${shown.length} most alike below. A high place is a reason to read both programs, not a proof.
+<p>${count} pairs compared; the ${shown.length} most alike below. A high place is a reason to read both programs, not a proof.
 Marked lines compute the same thing, rarely seen in others' solutions.</p>
 ${leftOut.length === 0 ? "" : `<p>Not compared, because their language is not supported: ${leftOut.map(({ name }) => escaped(name)).join(", ")}</p>`}
 ${groups.length === 0 ? "" : `<h2>Groups</h2><ul>${groups.map((group) => `<li>${group.map(escaped).join(" · ")}</li>`).join("")}</ul>`}

@@ -58,7 +58,7 @@ async function compare(
   groupOf: (submission: LedgerSubmission) => string,
   signal: AbortSignal,
 ): Promise<Similar> {
-  const { compareSolutions } = await import("../../similarity/index.ts");
+  const { rankSolutions } = await import("../../similarity/index.ts");
   const solutions: Solution[] = [];
   for (const each of submissions.slice(0, TEAMS_MAX)) {
     const files = await sourceFiles(node, each.id).catch(() => []);
@@ -68,15 +68,11 @@ async function compare(
     solutions.push({ name: each.id, language: each.language, text, group: groupOf(each), problem: null });
   }
   // This node may be leading the contest, so it must keep answering meanwhile.
-  const { pairs, leftOut } = await compareSolutions(
-    solutions,
-    [],
-    async () => await setImmediate(undefined, { signal }),
-  );
+  const ranking = await rankSolutions(solutions, [], async () => await setImmediate(undefined, { signal }));
+  const { pairs, leftOut } = ranking.top(PAIRS_MAX);
   const view = ({ name }: Solution): JurySubmission => viewOf(node, logged(node, name as Hash));
   return {
     pairs: pairs
-      .slice(0, PAIRS_MAX)
       .filter(({ similarity }) => similarity > 0)
       .map(({ left, right, similarity }) => ({ left: view(left), right: view(right), similarity })),
     compared: solutions.length - leftOut.length,
