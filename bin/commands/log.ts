@@ -74,7 +74,7 @@ async function lastLines(
   return found.slice(-lines);
 }
 
-/** Runs until interrupted. A node that restarts may rotate the file. */
+/** Runs until interrupted. The node rotates the file when it is full. */
 async function follow(file: string, from: number, level: Level, say: (entry: LogLine) => void): Promise<never> {
   let position = from;
   let rest = "";

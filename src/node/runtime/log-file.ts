@@ -2,21 +2,28 @@
  * The log's destination. A full or missing disk loses log lines and nothing else. Pino's own destination would throw an
  * uncaught error, and its flush would block the process forever.
  */
-import { openSync, write, writeSync } from "node:fs";
+import { closeSync, existsSync, fstatSync, openSync, renameSync, write, writeSync } from "node:fs";
 
 /** The limit on lines that are waiting to be written. Older ones are dropped. */
 const WAITING_CHARACTERS_MAX = 1024 * 1024;
 /** The pause after a write, so that a busy node writes many lines at once. */
 const GATHER_MS = 100;
+/** Beyond this size the file is moved aside, and replaces the one before it. */
+const LOG_BYTES_MAX = 32 * 1024 * 1024;
 
 export class LogFile {
-  readonly #fd: number;
+  readonly #file: string;
+  readonly #bytesMax: number;
+  #fd: number;
   #waiting = "";
   #writing = false;
 
   /** @throws when the file cannot be opened. */
-  constructor(file: string) {
+  constructor(file: string, bytesMax: number = LOG_BYTES_MAX) {
+    this.#file = file;
+    this.#bytesMax = bytesMax;
     this.#fd = openSync(file, "a", 0o600);
+    this.#rotateIfFull();
   }
 
   write(line: string): void {
@@ -36,10 +43,24 @@ export class LogFile {
     }
   }
 
+  #rotateIfFull(): void {
+    try {
+      const full = this.#fd;
+      if (fstatSync(full).size <= this.#bytesMax) return;
+      // It is gone if the last attempt failed halfway, or if someone has deleted it.
+      if (existsSync(this.#file)) renameSync(this.#file, `${this.#file}.1`);
+      this.#fd = openSync(this.#file, "a", 0o600);
+      closeSync(full);
+    } catch {
+      // On Windows, a viewer may hold the file. The next write tries again.
+    }
+  }
+
   #writeNext(): void {
     const text = this.#waiting;
     this.#waiting = "";
     if (text === "") return;
+    this.#rotateIfFull();
     this.#writing = true;
     const next = (): void => {
       this.#writing = false;
