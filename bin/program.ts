@@ -4,7 +4,8 @@ import { CommanderError } from "commander";
 import { unblockTerminal } from "../src/platform/index.ts";
 import { createProgram, loadCommands } from "./commands/index.ts";
 import { keepBackupAfter } from "./support/keep-backup.ts";
-import { EXIT_FAILURE, EXIT_USAGE, reportError } from "./support/output.ts";
+import { withCommandFirst } from "./support/leading-options.ts";
+import { EXIT_FAILURE, EXIT_USAGE, printJson, reportError } from "./support/output.ts";
 
 /** The commands that other machines or a browser wait for. */
 const SERVERS: ReadonlySet<string | undefined> = new Set(["sage", "host", "join", "web", "demo", "directory"]);
@@ -26,12 +27,17 @@ export async function main(): Promise<void> {
   } else if (process.send !== undefined) process.exit(143);
 
   const args = process.argv.slice(2);
-  if (SERVERS.has(args[0])) unblockTerminal();
+  if (SERVERS.has(withCommandFirst(args)[0])) unblockTerminal();
   await runCommand(args);
 }
 
+function usageMessage({ code, message }: CommanderError): string {
+  return code === "commander.help" ? "a command is missing" : message.replace(/^error: /, "");
+}
+
 /** Prints the command's error, if there is one, and sets the exit code. */
-export async function runCommand(args: readonly string[]): Promise<void> {
+export async function runCommand(typed: readonly string[]): Promise<void> {
+  const args = withCommandFirst(typed);
   const program = createProgram().hook("postAction", keepBackupAfter);
   await loadCommands(program, args);
   try {
@@ -40,6 +46,8 @@ export async function runCommand(args: readonly string[]): Promise<void> {
     if (error instanceof CommanderError) {
       // Commander has already printed its message. Help and version are not failures.
       process.exitCode = error.exitCode === 0 ? 0 : EXIT_USAGE;
+      if (error.exitCode !== 0 && typed.includes("--json"))
+        printJson({ type: "error", code: "DIKAST_USAGE", message: usageMessage(error) });
     } else {
       reportError(error, args.includes("--json"));
       process.exitCode ||= EXIT_FAILURE;

@@ -160,6 +160,12 @@ export async function loadCommands(program: Command, args: readonly string[]): P
     await addCommands(program, (name) => (Object.hasOwn(GROUPS["Common commands"] ?? {}, name) ? "list" : "skip"));
   } else {
     await addCommands(program, () => "list");
+    // Commander's own help command takes no options.
+    if (named === undefined)
+      program
+        .command("help", { hidden: true })
+        .option("--all")
+        .action(() => program.help());
   }
 }
 
