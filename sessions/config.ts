@@ -66,6 +66,8 @@ export interface ParticipantConfig {
   readonly placementRule?: PlacementRule;
   /** For the simulator: suppresses notices about blocks and other nodes' submissions, which no observer reads. */
   readonly isUnattended?: boolean;
+  /** For the simulator: this node runs no verdict again, so that disputes and spot checks can be studied alone. */
+  readonly skipsReruns?: boolean;
   /** Encrypts questions and private answers for their readers. Without it they are in the log as plain text. */
   readonly letterBox?: LetterBox;
   /** Needed in contests with `evaluators: organizers` or `solvers`. */

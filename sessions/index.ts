@@ -50,6 +50,8 @@ export {
 export { isRegistered } from "./joining/joining.ts";
 export { compareCopies, wantedSources, type HeldCopy, type IssuedReceipt } from "./guests/receipts.ts";
 export { blockerText } from "./administration/blocker-text.ts";
+export { type ConfirmationProgress, confirmationProgress, isConfirming } from "./confirmation/progress.ts";
+export { askingOrder } from "./evaluation/task.ts";
 export { blockersAt, settlingCommands } from "./administration/finishing.ts";
 export { cutOffOf, standingDoubts } from "./guard/doubts.ts";
 export { isClosed } from "./administration/windows.ts";

@@ -10,6 +10,7 @@ import {
   type Verdict,
 } from "../src/model/index.ts";
 import { notify } from "./effects.ts";
+import { onConfirmed } from "./confirmation/duties.ts";
 import { enqueue, standDown } from "./council/leading.ts";
 import { deposeCentralLeader, watchOrStand } from "./election/central-election.ts";
 import { concernsNode } from "./election/first-clusters.ts";
@@ -70,8 +71,15 @@ export function onLedgerChange(m: Machine, live: Live, change: LedgerChange, ind
       onExcluded(m, live, change.node, change.offence);
       break;
     case "quarantined":
+      notify(m, change);
+      break;
     case "released":
       notify(m, change);
+      // An acquitted node may lead again.
+      if (change.acquitted === true) watchOrStand(m, live);
+      break;
+    case "confirmed":
+      onConfirmed(m, live, change);
       break;
     case "contradicted":
       onContradicted(m, change.challenge);

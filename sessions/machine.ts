@@ -16,6 +16,7 @@ import { type Batch, mayBeCovered, messageOf } from "../src/model/messages/batch
 import { newBatching } from "./batching/load.ts";
 import { onCommand } from "./command.ts";
 import type { ParticipantConfig } from "./config.ts";
+import { onConfirmationEvent, onRerunFinished, onRerunSourceRead } from "./confirmation/duties.ts";
 import { hasBatches, peerOf } from "./effects.ts";
 import { newGuard } from "./guard/state.ts";
 import { newGuests } from "./guests/state.ts";
@@ -158,10 +159,12 @@ function dispatch(m: Machine, event: OtherEvent): void {
       if (m.live !== null) onEvaluationProgressed(m, m.live, event);
       return;
     case "evaluation-finished":
-      if (m.live !== null) onEvaluationFinished(m, m.live, event.task, event.outcome);
+      if (m.live === null || onRerunFinished(m, m.live, event.task, event.outcome)) return;
+      onEvaluationFinished(m, m.live, event.task, event.outcome);
       return;
     case "records-read":
       if (m.live === null || onBodiesRead(m, m.live, event.read, event.records)) return;
+      if (onRerunSourceRead(m, m.live, event.read, event.records)) return;
       if (onSwitchRead(m, m.live, event.read, event.records) || onSalvageRead(m, m.live, event.read, event.records))
         return;
       if (!onReviewRead(m, m.live, event.read, event.records)) onRecordsRead(m, m.live, event.read, event.records);
@@ -231,6 +234,7 @@ function drainInternalQueue(m: Machine): void {
     if (event !== undefined) {
       onInternalEvent(m, event);
       onSecrecyEvent(m, event);
+      onConfirmationEvent(m, event);
       continue;
     }
     if (m.local.length === 0) flushAssignments(m);

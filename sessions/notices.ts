@@ -220,7 +220,10 @@ export type Notice =
    * block.
    */
   | { readonly type: "quarantined"; readonly node: NodeId; readonly index: number }
-  | { readonly type: "released"; readonly node: NodeId; readonly index: number }
+  /** Its results count again. `acquitted`: a panel had excluded it, and an organizer's machine found no lie. */
+  | { readonly type: "released"; readonly node: NodeId; readonly index: number; readonly acquitted?: true }
+  /** An organizer's machine ran these again. A correction also has a notice `dispute-heard`. */
+  | { readonly type: "verdicts-confirmed"; readonly by: NodeId; readonly submissions: readonly Hash[] }
   /**
    * A verdict is disputed, and a panel of `session` or a later one hears it. `by` is null for an outvoted evaluator or
    * a random check.
@@ -252,6 +255,8 @@ export type Notice =
       readonly before: Verdict;
       readonly after: Verdict;
       readonly liars: readonly NodeId[];
+      /** The organizer's machine that decided it, if no panel did. */
+      readonly confirmedBy?: NodeId;
     }
   /** A peer's message was rejected for a noteworthy reason. The driver's log level limits these. */
   | { readonly type: "refused"; readonly kind: string; readonly from: NodeId; readonly code: string };

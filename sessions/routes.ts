@@ -18,6 +18,9 @@ import {
   VOTE_KIND,
 } from "../src/model/index.ts";
 import { notify } from "./effects.ts";
+import { onRerunSources } from "./confirmation/duties.ts";
+import { onConfirmation } from "./confirmation/reporting.ts";
+import { mayRerun } from "./confirmation/sources.ts";
 import { onAck, onAppendRefused } from "./council/leading.ts";
 import { mayRead, onBodies } from "./council/bodies.ts";
 import { onDistrust } from "./council/distrust.ts";
@@ -266,8 +269,10 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
   "log-range": during("log-range", { handle: onLogRange }),
   "submission-request": during("submission-request", {
     handle(m, live, body, signer) {
-      if (!mayRead(live, signer)) return ignore("not-entitled");
-      answerBodies(m, live, signer, body.submissions);
+      const { submissions } = body;
+      const allowed = mayRead(live, signer) ? submissions : submissions.filter((id) => mayRerun(live, signer, id));
+      if (allowed.length === 0) return ignore("not-entitled");
+      answerBodies(m, live, signer, allowed);
       return ACCEPT;
     },
   }),
@@ -276,6 +281,7 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
       isMember(live, signer) || mayHaveSpoken(live, signer) ? undefined : reject("not-in-roster"),
     handle(m, live, body) {
       collect(m, live, body.messages);
+      onRerunSources(m, live, body.messages);
       return onBodies(m, live, body.messages);
     },
   }),
@@ -299,6 +305,9 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
   }),
   [DISPUTE_KIND]: participants(DISPUTE_KIND, {
     handle: (m, live, _body, _signer, _from, message) => onChallenge(m, live, message),
+  }),
+  confirmation: evaluators("confirmation", {
+    handle: (m, live, _body, _signer, _from, message) => onConfirmation(m, live, message),
   }),
   [TRIAL_KIND]: members(TRIAL_KIND, { handle: (m, live, body) => onTrial(m, live, body) }),
   [SUBMISSION_KIND]: participants(SUBMISSION_KIND, {

@@ -30,6 +30,7 @@ import type { ParticipantCommand, ParticipantReply } from "./commands.ts";
 import type { Batching } from "./batching/load.ts";
 import type { ClockState } from "./clock/state.ts";
 import type { ParticipantConfig } from "./config.ts";
+import type { Confirming } from "./confirmation/state.ts";
 import type { Leading } from "./council/state.ts";
 import type { Election } from "./election/state.ts";
 import type { CoordinatedTask, Evaluator, StandbyTask } from "./evaluation/state.ts";
@@ -212,6 +213,8 @@ export interface Live {
   /** evaluation/standby: tasks this node stands by for. */
   readonly standby: Map<string, StandbyTask>;
   readonly evaluator: Evaluator;
+  /** confirmation/ */
+  confirming: Confirming;
   readonly catchUp: CatchUp;
   /** The last committed messages, for those who ask. */
   readonly recent: RecentLog;

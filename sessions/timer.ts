@@ -4,6 +4,7 @@ import { ROUND_TIMER } from "./batching/load.ts";
 import { endRound } from "./batching/round.ts";
 import { onClockTimer } from "./clock/checking.ts";
 import { CLOCK_TIMER } from "./clock/state.ts";
+import { CONFIRMATION_TIMER, onConfirmationTimer } from "./confirmation/duties.ts";
 import { ANNOUNCE_TIMER, announcePending } from "./council/announcing.ts";
 import { CENSORSHIP_TIMER, onCensorshipTimer } from "./council/censorship.ts";
 import { APPEND_TIMER, BATCH_TIMER, onAppendTimer, onPrepareTimer, PREPARE_TIMER, pump } from "./council/leading.ts";
@@ -51,6 +52,7 @@ const HANDLERS: Readonly<Record<string, TimerHandler>> = {
   [CLUSTER_ELECTION_TIMER]: onClusterElectionTimer,
   [CENTRAL_ELECTION_TIMER]: onCentralElectionTimer,
   [APPEND_TIMER]: onAppendTimer,
+  [CONFIRMATION_TIMER]: onConfirmationTimer,
   [BATCH_TIMER]: pump,
   [ANNOUNCE_TIMER]: announcePending,
   [PREPARE_TIMER]: onPrepareTimer,

@@ -128,6 +128,8 @@ export interface SubmissionView {
   readonly scoreMicros: number | null;
   /** Present if the jury has overridden the result. `verdict` and `scoreMicros` then follow its ruling. */
   readonly override?: OverrideView;
+  /** Whether an organizer's machine has checked the peers' verdict. Absent if such a machine judged it to begin with. */
+  readonly confirmation?: "unconfirmed" | "confirmed" | "corrected";
   /** The score of each subtask, if the problem has any. */
   readonly groupScoresMicros?: readonly number[];
   /** Output-only and optimization problems: each hidden test's points or value, or null if it was not accepted. */

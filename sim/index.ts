@@ -26,6 +26,7 @@ export { TraceHash } from "./engine/trace.ts";
 export { TimingWheel } from "./engine/wheel.ts";
 export type { Fault, FaultType } from "./faults/fault.ts";
 export { FaultInjector } from "./faults/injector.ts";
+export { playCoalition } from "./byzantine/coalition.ts";
 export { liar, LIAR_ROLES, type LiarRole } from "./byzantine/liar.ts";
 export { drawScenario } from "./randomized/generate.ts";
 export { campaignScenario, type WorldKind } from "./randomized/campaign.ts";

@@ -36,6 +36,8 @@ import {
 import { openSandbox, type SandboxKind, sandboxOption } from "./judging/sandbox-choice.ts";
 import { keysIn } from "../support/key-file.ts";
 import { formatDuration } from "../../src/model/format.ts";
+import { confirmationCounts } from "../../src/ledger/confirmation/status.ts";
+import { confirmationsText } from "../../src/model/confirmation-counts.ts";
 
 interface AuditCommandOptions {
   readonly contest?: Hash;
@@ -124,6 +126,7 @@ function report(audited: AuditedArchive, tookMs: number, { json }: AuditCommandO
   const { contest, manifest, log, blocks, terms, entries, voids, signatures, sources, opened, bundles, remarks } =
     audited;
   const { judge } = audited;
+  const confirmations = confirmationCounts(audited.ledger);
   const final = log.finalized !== null;
   if (json === true) {
     printJson({
@@ -144,12 +147,14 @@ function report(audited: AuditedArchive, tookMs: number, { json }: AuditCommandO
       boardHash: log.boardHash,
       final,
       unfinished: log.unfinished,
-      disputes: log.disputes.map(({ submission, outcome, by, dissenters, liars }) => ({
+      confirmations,
+      disputes: log.disputes.map(({ submission, outcome, by, dissenters, liars, confirmedBy }) => ({
         submission,
         outcome,
         by,
         dissenters,
         liars,
+        confirmedBy,
       })),
       excluded: log.excluded,
       overrides: overridesIn(log),
@@ -175,11 +180,14 @@ function report(audited: AuditedArchive, tookMs: number, { json }: AuditCommandO
   print(
     `${counted(blocks, "block")} of ${counted(terms, "term")}, ${counted(signatures, "signature")}, ${counted(log.submissions.length, "submission")}, ${counted(sources, "source")}, ${counted(bundles, "bundle")}, ${opened} opened`,
   );
+  print(confirmationsText(confirmations));
   for (const [what, times] of Object.entries(voids)) print(`  void: ${what} (${times})`);
   for (const remark of remarks) print(`  ${styled("yellow", remark)}`);
-  for (const { submission, outcome, before, after } of log.disputes) {
+  for (const { submission, outcome, before, after, confirmedBy } of log.disputes) {
     const verdicts = [before, outcome === "overturned" ? after : null].flatMap((each) => each?.statement.verdict ?? []);
-    print(`  disputed: ${submission.slice(0, 8)} ${verdicts.join(" → ")} (${outcome})`);
+    if (confirmedBy !== undefined && outcome === "overturned")
+      print(`  corrected: ${submission.slice(0, 8)} ${verdicts.join(" → ")} by ${shortId(confirmedBy)}`);
+    else print(`  disputed: ${submission.slice(0, 8)} ${verdicts.join(" → ")} (${outcome})`);
   }
   for (const { submission, judged, verdict, pointsMicros, reason, by } of overridesIn(log)) {
     const points = pointsMicros === null ? "" : `, ${pointsMicros / 1_000_000} points`;

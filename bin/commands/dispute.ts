@@ -61,22 +61,23 @@ function show({ disputes, left }: Disputes, { json }: SharedOptions): void {
 }
 
 function rowOf(view: DisputeView): string[] {
-  const { submission, displayName, problem, byName, dissenters, before, after, liars } = view;
-  const who =
-    byName === null
-      ? dissenters.length > 0
-        ? counted(dissenters.length, "outvoted judge")
-        : "random audit"
-      : printable(byName);
+  const { submission, displayName, problem, before, after, liars } = view;
   const verdicts = [before, after === before ? null : after].filter((verdict) => verdict !== null).map(verdictText);
   return [
     submission.slice(0, 8),
     `${printable(displayName)} on ${problem}`,
-    `disputed by ${who}`,
+    originOf(view),
     verdicts.join(" → "),
     stateText(view),
     liars.length === 0 ? "" : styled("red", `excluded: ${liars.map(shortId).join(", ")}`),
   ];
+}
+
+function originOf({ byName, dissenters, reason, confirmedBy }: DisputeView): string {
+  if (byName !== null) return `disputed by ${printable(byName)}`;
+  if (dissenters.length > 0) return `disputed by ${counted(dissenters.length, "outvoted judge")}`;
+  if (reason !== "") return "reopened after a conviction";
+  return confirmedBy === undefined ? "disputed by random audit" : "checked by the organizer's machine";
 }
 
 function stateText({ state, jury, quorum }: DisputeView): string {

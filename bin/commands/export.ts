@@ -278,7 +278,12 @@ async function standings(options: ExportOptions): Promise<ExportedStandings> {
         `these standings are ${await concealmentAt(api, true)}; organizers get all results with --full\n`,
       );
     const { status } = checked(await api.request({ type: "status" }));
-    return { contestName: status.name ?? "Contest", board };
+    const standings = { contestName: status.name ?? "Contest", board };
+    // A node of an earlier release does not know the operation.
+    const counts = board.frozen ? undefined : await api.call("confirmations", {}).catch(() => undefined);
+    if (counts === undefined) return standings;
+    const { verdicts, confirmed, corrected } = counts;
+    return { ...standings, confirmations: { verdicts, confirmed, corrected } };
   });
 }
 

@@ -20,6 +20,9 @@ interface Delivered {
 /** The message to print once it has taken effect. */
 type Done = string | (() => Promise<string>);
 
+/** For a command that the node may hold back for long. It shows that, and returns the function that stops showing it. */
+type WhileWaiting = () => () => void;
+
 /** Sends an organizer command and reports the result. @throws CommandError with the node's reason if it is invalid. */
 export async function sendAdminCommand(options: SharedOptions, command: AdminCommand, done: Done): Promise<Hash> {
   return await withApi(options, async (api) => await deliver(api, options, orderOf(command), done));
@@ -32,9 +35,13 @@ export async function sendIrreversibleCommand(
   options: SharedOptions & { readonly force?: true },
   command: AdminCommand,
   done: Done,
+  whileWaiting?: WhileWaiting,
 ): Promise<void> {
   const send = async (force: boolean): Promise<Hash> =>
-    await withApi(options, async (api) => await deliver(api, options, { ...orderOf(command), force }, done));
+    await withApi(
+      options,
+      async (api) => await deliver(api, options, { ...orderOf(command), force }, done, whileWaiting),
+    );
   await withConfirmation(options, send);
 }
 
@@ -63,18 +70,27 @@ export async function deliver(
   options: SharedOptions,
   command: Extract<ApiCommand, { readonly type: "ask" | "order" | "dispute" }>,
   done: Done,
+  whileWaiting?: WhileWaiting,
 ): Promise<Hash> {
   let last: Delivered | undefined;
+  const stopShowing = whileWaiting?.();
   const timer = setTimeout(() => {
+    // The node has not signed it yet. The timer starts again when it has.
+    if (last === undefined && whileWaiting !== undefined) return;
     process.stderr.write("signed and queued; it takes effect as soon as the network has logged it\n");
     api.close();
   }, DELIVERY_TIMEOUT_MS);
   try {
-    for await (const body of api.stream(command)) last = checked(body);
+    for await (const body of api.stream(command)) {
+      last = checked(body);
+      stopShowing?.();
+      timer.refresh();
+    }
   } catch (error) {
     if (last === undefined || (error as { code?: string }).code !== "DIKAST_API_CLOSED") throw error;
   } finally {
     clearTimeout(timer);
+    stopShowing?.();
   }
   if (last === undefined) throw new CommandError("DIKAST_FAILURE", "the node did not answer");
   if (options.json === true) printJson({ ...last, type: last.type });

@@ -100,7 +100,14 @@ export function noticeLine(notice: Notice | SageNotice | DiskNotice, names: Noti
       return `the verdict of ${notice.submission.slice(0, 8)} is disputed by ${notice.by === null ? list(notice.dissenters) || "a random audit" : name(notice.by)}; it will be reviewed in session ${notice.session}`;
     case "jury-drawn":
       return `${notice.members.length} judges run ${notice.submission.slice(0, 8)} again, and ${notice.quorum} must agree: ${list(notice.members)}`;
+    case "verdicts-confirmed":
+      return undefined;
     case "dispute-heard":
+      if (notice.confirmedBy !== undefined && notice.outcome === "overturned") {
+        const change = `${verdictText(notice.before)} → ${verdictText(notice.after)}`;
+        const signers = notice.liars.length === 0 ? "" : `; the false verdict was signed by ${list(notice.liars)}`;
+        return `an organizer's machine corrected the verdict of ${notice.submission.slice(0, 8)}: ${change}${signers}`;
+      }
       return styled(
         notice.outcome === "overturned" ? "red" : "cyan",
         `the dispute about ${notice.submission.slice(0, 8)} is ${notice.outcome}: ${notice.before === notice.after ? verdictText(notice.after) : `${verdictText(notice.before)} → ${verdictText(notice.after)}`}`,
@@ -111,6 +118,8 @@ export function noticeLine(notice: Notice | SageNotice | DiskNotice, names: Noti
         `${does(notice.node, "is", "are")} on probation after repeatedly disagreeing with verdicts`,
       );
     case "released":
+      if (notice.acquitted === true)
+        return `${does(notice.node, "is", "are")} no longer excluded: an organizer's machine found no lie`;
       return `${name(notice.node)} passed probation; the results count again`;
     case "recovery":
       return styled(

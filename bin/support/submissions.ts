@@ -92,6 +92,8 @@ export function verdictLines(view: SubmissionView, info: NodeInfo, status: Statu
       ? signed
       : `set by the jury instead of ${override.judged.verdict}: ${printable(override.reason)}`;
   const lines = [`${verdictText(view.verdict ?? "JE")}  ${source}`];
+  if (override === undefined && (view.confirmation === "confirmed" || view.confirmation === "corrected"))
+    lines.push(`an organizer's machine ran it again and ${view.confirmation} the verdict`);
   const isPretested = status.secrecy?.pretests.includes(view.problem) === true;
   const isSamplesOnly = isPretested && status.secrecy?.samplesOnly === true && override === undefined;
   if (isSamplesOnly) lines.push("only the samples were run; the hidden tests decide after the end");

@@ -208,6 +208,8 @@ export const MEANINGS: Readonly<Record<string, string>> = {
   TOO_MANY: "A limit on the number of submissions, questions or other items was reached.",
   TOO_MANY_WATCHES: "Too many submissions are being watched at once.",
   TOO_SHORT: "The contest cannot be shortened by that much.",
+  CONFIRMING: "The organizer's machines are still confirming verdicts. Commands and the page wait instead of failing.",
+  UNCONFIRMED: "Some verdicts could not be confirmed and may be false. Override them, or add --skip-confirmations.",
   UNANSWERED: "Clarification requests are still unanswered.",
   UNAUTHORIZED: "The API token is missing, unknown, revoked or expired.",
   CLOCK_DISPUTED: "The machines disagree about the time. `dikast contest clock` shows how, and settles it.",

@@ -26,6 +26,7 @@ import { blockersAt, isDelivering } from "./finishing.ts";
 import { freezeBeforeShortening } from "./older-freezes.ts";
 import { isGuarded } from "../../src/model/doubts.ts";
 import { holdForReports, releaseCommands } from "../guard/waiting.ts";
+import { objectionToFinalizing } from "../confirmation/progress.ts";
 
 type Reply = (body: AdministrationReply | Failed, final: boolean) => void;
 
@@ -131,10 +132,18 @@ function issue(m: Machine, live: Live, request: string, command: AdminCommand, r
   const action = actionOf(m, live, command);
   if (typeof action === "string") return reply(faulty(live.ledger, action, m.now), true);
   const fault = validateClock(m, live, action) ?? validateAdminCommand(live.ledger, action, m.now);
+  const awaitsConfirmations = command.type === "finalize" && command.skipConfirmations !== true;
+  // A confirmation also decides the verdict's dispute, so disputes alone are a reason to wait rather than to fail.
+  if (awaitsConfirmations && fault === "unjudged" && blockersAt(m, live).every(({ type }) => type === "disputes")) {
+    const objection = objectionToFinalizing(m, live);
+    if (objection !== undefined) return reply(objection, true);
+  }
   if (fault !== undefined) reply(faulty(live.ledger, fault, m.now, action.type), true);
   else if (isFull(m)) reply(faulty(live.ledger, "too-many", m.now), true);
   else {
     if (isGuarded(action.type) && !isCleared && holdForReports(m, live, request, action.type, command)) return;
+    const objection = awaitsConfirmations ? objectionToFinalizing(m, live) : undefined;
+    if (objection !== undefined) return reply(objection, true);
     freezeBeforeShortening(m, live, action);
     reply({ type: "sent", id: submitRequest(m, signAdminCommand(m, action), request) }, false);
   }

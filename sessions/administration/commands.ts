@@ -28,7 +28,7 @@ export type AdminCommand =
       readonly text: string;
     }
   /** `withholdKeys`: tests and sources stay secret until `publish-keys`. */
-  | { readonly type: "finalize"; readonly withholdKeys?: boolean }
+  | { readonly type: "finalize"; readonly withholdKeys?: boolean; readonly skipConfirmations?: boolean }
   | { readonly type: "publish-keys" }
   | OverrideCommand;
 
@@ -72,6 +72,8 @@ export type AdministrationFailure =
   | "not-joined"
   | "not-an-organizer"
   | "not-a-member"
+  | "confirming"
+  | "unconfirmed"
   | "empty"
   | "no-reason"
   | "clock-disputed"

@@ -21,6 +21,8 @@ export function failed(code: AdministrationFailure, reason: string): Failed {
 const SENTENCES: Readonly<Record<AdministrationFailure, string>> = {
   "not-joined": "the contest has not started, or this node has not heard that it has",
   "not-an-organizer": "only the organizer and the sages may do this",
+  confirming: "the organizer's machines are still confirming the verdicts",
+  unconfirmed: "some verdicts could not be confirmed",
   "not-a-member": "only members of the contest may do this",
   "not-in-roster": "only members of the contest may ask questions",
   disqualified: "the organizers have disqualified this participant",

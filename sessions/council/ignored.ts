@@ -14,6 +14,7 @@ import { decodeBody, requestIdOf, type Reveal, type SignedMessage, supports } fr
 import { forward, setTimer } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 import { giveUpLeader } from "./distrust.ts";
+import { effectiveParts } from "../../src/ledger/confirmation/fold.ts";
 
 export const IGNORED_TIMER = "ignored";
 
@@ -38,6 +39,7 @@ function isOpen(m: Machine, live: Live, message: SignedMessage): boolean {
   const { ledger } = live;
   if (message.kind === "reveal") return isRevealDue(m, live, decodeBody("reveal", message.body) as Reveal);
   if (message.kind === "presence") return endsAbsence(ledger, message);
+  if (message.kind === "confirmation") return effectiveParts(ledger, message, live.chain.committed.head).length > 0;
   const claim = openSeatClaim(message);
   if (claim !== undefined) return validateSeatClaim(ledger, message.signer, claim) === undefined;
   const admission = openAdmission(message);

@@ -63,10 +63,16 @@ export function disputesOf(
 ): { readonly disputes: readonly DisputeView[]; readonly left: number } {
   const { heard, open } = live.ledger.disputes;
   const disputes = [
-    ...heard.map((each) => viewOfHeard(m, live, each)),
+    ...heard.filter((each) => !isHiddenCorrection(m, live, each)).map((each) => viewOfHeard(m, live, each)),
     ...[...open.values()].map((each) => viewOf(m, live, each)),
   ];
   return { disputes, left: disputesLeft(live.ledger, m.self) };
+}
+
+/** That there was a correction says something about a frozen verdict. */
+function isHiddenCorrection(m: Machine, { ledger }: Live, { submission, confirmedBy, by }: Heard): boolean {
+  const logged = ledger.submissions.get(submission);
+  return confirmedBy !== undefined && by === null && logged !== undefined && isHidden(m, logged);
 }
 
 function viewOf(m: Machine, live: Live, hearing: Hearing): DisputeView {
@@ -87,7 +93,7 @@ function viewOf(m: Machine, live: Live, hearing: Hearing): DisputeView {
 }
 
 function viewOfHeard(m: Machine, live: Live, heard: Heard): DisputeView {
-  const { by, reason, dissenters, openedAt, at, outcome, before, after, liars } = heard;
+  const { by, reason, dissenters, openedAt, at, outcome, before, after, liars, confirmedBy } = heard;
   const submission = live.ledger.submissions.get(heard.submission);
   const hidden = submission !== undefined && isHidden(m, submission);
   const read = (verdict: Heard["before"]) =>
@@ -104,6 +110,7 @@ function viewOfHeard(m: Machine, live: Live, heard: Heard): DisputeView {
     before: hidden ? null : read(before),
     after: hidden ? null : read(after ?? before),
     liars,
+    ...(confirmedBy === undefined ? {} : { confirmedBy, liarNames: liars.map((node) => nameOf(live.ledger, node)) }),
   };
 }
 

@@ -35,6 +35,9 @@ export interface DisputeView {
   readonly after: Verdict | null;
   /** Proved to have signed a wrong result. */
   readonly liars: readonly NodeId[];
+  /** Present if an organizer's machine decided it instead of a panel: that machine, and the names of the liars. */
+  readonly confirmedBy?: NodeId;
+  readonly liarNames?: readonly string[];
 }
 
 export type DisputeReply =

@@ -44,7 +44,7 @@ export function onDisputePanelDrawn(
 }
 
 export function onDisputeResolved(m: Machine, live: Live, submission: LedgerSubmission, heard: Heard): void {
-  const { outcome, before, after, by, liars } = heard;
+  const { outcome, before, after, by, liars, confirmedBy } = heard;
   const isOverturned = outcome === "overturned";
   notify(m, {
     type: "dispute-heard",
@@ -54,6 +54,7 @@ export function onDisputeResolved(m: Machine, live: Live, submission: LedgerSubm
     before: readableVerdict(m, submission, before).statement.verdict,
     after: readableVerdict(m, submission, (isOverturned ? after : null) ?? before).statement.verdict,
     liars,
+    ...(confirmedBy === undefined ? {} : { confirmedBy }),
   });
   if (isOverturned) notify(m, { type: "board-changed", index: live.chain.committed.head.index });
   settleDetail(m, submission.id, submission.verdict);

@@ -54,6 +54,7 @@ import { statementOf } from "./statement.ts";
 import { addJob, fairest } from "./task-order.ts";
 import { changedLanguages, mustAbstain, OTHER_SANDBOX, profileField } from "../upgrades/own-sandbox.ts";
 import { PENDING_MAX } from "../submissions/admissible.ts";
+import { makeRoomForTask } from "./idle.ts";
 
 export const EVALUATION_TIMER_PREFIX = "evaluation/";
 /** The maximum queue length at one evaluator. Beyond it the evaluator abstains, and the leader asks others. */
@@ -176,6 +177,7 @@ function startNext(m: Machine, live: Live): void {
       finish(m, live, id, job, request);
       continue;
     }
+    makeRoomForTask(m, live);
     running.set(id, job);
     if (job.task.cluster === PANEL && !m.secrets.isTicking) emit(m, { type: "panel-work-started" });
     m.effects.push({ type: "evaluate", request });
@@ -426,17 +428,27 @@ export function onSettledAtEvaluator(
     done.delete(id);
     // This node was outvoted, so it asks for a panel to rerun the submission (§7).
     if (own !== undefined && own.statement.cluster !== DISPUTE_PANEL) challengeVerdict(m, live, logged, own);
-    if (own !== undefined && attempt === verdict?.statement.attempt && verdict.voters[0] === m.self) {
-      const detail = {
-        submission,
-        attempt,
-        tests: own.tests
-          .slice(0, TESTS_REPORTED_MAX)
-          .map(({ id: test, verdict, cost, memoryBytes }) => ({ id: test, verdict, cost, memoryBytes })),
-        compileLog: own.compileLog.toWellFormed().slice(0, 16_384),
-      };
-      send(m, own.submitter, "detail", protectDetail(m, live, logged, detail));
-    }
+    if (own !== undefined && attempt === verdict?.statement.attempt && verdict.voters[0] === m.self)
+      sendDetail(m, live, logged, attempt, own);
   }
   startNext(m, live);
+}
+
+/** Tells the submitter what the certificate only summarizes. */
+export function sendDetail(
+  m: Machine,
+  live: Live,
+  logged: LedgerSubmission,
+  attempt: number,
+  { tests, compileLog }: Pick<JudgeResult, "tests" | "compileLog">,
+): void {
+  const detail = {
+    submission: logged.id,
+    attempt,
+    tests: tests
+      .slice(0, TESTS_REPORTED_MAX)
+      .map(({ id, verdict, cost, memoryBytes }) => ({ id, verdict, cost, memoryBytes })),
+    compileLog: compileLog.toWellFormed().slice(0, 16_384),
+  };
+  send(m, logged.submitter, "detail", protectDetail(m, live, logged, detail));
 }

@@ -6,6 +6,7 @@ import type { Instant, Manifest, MemberList, MemberListCertificate } from "../..
 import { OWN_LEDGER } from "../log/folding.ts";
 import type { Live, Machine } from "../state.ts";
 import { Backlog } from "../submissions/backlog.ts";
+import { newConfirming } from "../confirmation/state.ts";
 
 /** The contest's state at one node before its first block. */
 export function newLive(
@@ -102,7 +103,10 @@ export function newLive(
       workedAt: new Map(),
       hung: new Set(),
       tookMs: new Map(),
+      idle: new Map(),
+      taskStartedAt: 0,
     },
+    confirming: newConfirming(),
     catchUp: {
       asked: null,
       askedAt: 0 as Instant,

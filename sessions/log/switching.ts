@@ -33,7 +33,8 @@ export function onSwitchRead(m: Machine, live: Live, read: string, records: read
 }
 
 function finishSwitch(m: Machine, old: Live, { fresh, rival, own, ownKeys, certificate }: Replay): void {
-  for (const task of old.evaluator.running.keys()) m.effects.push({ type: "cancel-evaluation", task });
+  for (const task of [...old.evaluator.running.keys(), ...old.evaluator.idle.keys()])
+    m.effects.push({ type: "cancel-evaluation", task });
   const { index } = rival;
   const blocks = own
     .flatMap((group) => parseBlocks(group.blocks) ?? [])

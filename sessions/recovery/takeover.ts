@@ -112,6 +112,8 @@ function isNeeded(m: Machine, live: Live): boolean {
   const waiting = pending + m.requests.size + m.guests.admissions.size + awaitingReceipt(m, live).length;
   // A machine that has taken the seat over can do nothing until the log names it.
   if (!live.ledger.administration.seats.isHolder(m.self) && m.config.authorities !== undefined) return true;
+  // The contestants have gone home, and the organizer cannot finalize until the confirmations are logged.
+  if (live.confirming.isAwaited && live.confirming.report !== null) return true;
   const isOfSages = silenceLimitMs(m, councilsInForce(live).flat()) < m.timing.recoveryMs;
   if (isOfSages && [...m.peers.values()].some(({ connected }) => connected)) return true;
   return waiting > 0 || m.now - live.recovery.greetedAt < m.timing.recoveryMs;

@@ -82,7 +82,7 @@ export function evaluationOf(
   m: Machine,
   { ledger, basis }: Live,
   task: string,
-  { submission, submitter, revision }: EvaluationJob,
+  { submission, submitter, revision }: Pick<EvaluationJob, "submission" | "submitter" | "revision">,
 ): EvaluationRequest | EvaluationOutcome {
   const { problem, language } = submission;
   const { secretTests } = testsAt(ledger, problem, revision);

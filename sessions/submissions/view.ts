@@ -18,6 +18,7 @@ import { currentTests } from "./details.ts";
 import { isClosed } from "../administration/windows.ts";
 import { withOverride } from "../../src/contest/index.ts";
 import { hasBecomePunctual } from "../../src/ledger/grading.ts";
+import { hasConfirmations, isConfirmed, wasRerun } from "../../src/ledger/confirmation/status.ts";
 
 export function submissionView(m: Machine, id: Hash): SubmissionView | undefined {
   const logged = m.live?.ledger.submissions.get(id);
@@ -42,9 +43,17 @@ export function submissionView(m: Machine, id: Hash): SubmissionView | undefined
       ...withOverride(view, problem, readable.override),
       ...sealedParts(m, logged, detail),
       ...placeOf(m, logged),
+      ...confirmationOf(m, logged),
     };
   }
   return item === undefined ? undefined : viewOfQueued(m, id, item);
+}
+
+function confirmationOf({ live }: Machine, logged: LedgerSubmission): Pick<SubmissionView, "confirmation"> {
+  if (live === null || logged.verdict === null || !hasConfirmations(live.ledger)) return {};
+  if (wasRerun(logged))
+    return { confirmation: logged.confirmation?.replaced === undefined ? "confirmed" : "corrected" };
+  return isConfirmed(logged) ? {} : { confirmation: "unconfirmed" };
 }
 
 /** Like a numbered ticket: its receipt's number, less the submissions that are done. That needs no scan. */

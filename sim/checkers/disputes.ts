@@ -66,6 +66,7 @@ export const disputes: CheckerMaker = ({ contest, isHonest, maps, model }) => {
         }
       }
       if (notice.type === "disputed") disputed.add(notice.submission);
+      if (notice.type === "verdicts-confirmed") for (const id of notice.submissions) disputed.add(id);
       if (notice.type === "excluded") excluded.add(notice.node);
       if (notice.type === "quarantined") quarantined.add(notice.node);
       if (notice.type === "released") quarantined.delete(notice.node);

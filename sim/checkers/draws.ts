@@ -85,6 +85,7 @@ export const draws: CheckerMaker = ({ contest, isHonest, maps, model }) => {
       if (maps.membersOf(lastSession).size < 3 * scenario.clusterSize) return;
       for (const { id, first } of model.submissions.values()) {
         const isWaiting = [...ledger.disputes.unchecked].some((each) => each.id === id);
+        if (ledger.submissions.get(id)?.confirmation !== undefined) continue;
         if (heldUp.has(`${id}/${first?.attempt}`) && !checked.has(id) && !isWaiting)
           throw new Violation(NAME, `the verdict of ${id.slice(0, 6)} was held up, and no panel checked it`);
       }

@@ -18,6 +18,7 @@ import {
   TRUSTED,
 } from "../../src/model/index.ts";
 import { commandsIn, mergedReceiptsIn } from "./logged-facts.ts";
+import { openConfirmation } from "../../src/model/messages/confirmation.ts";
 
 export interface ModelSubmission {
   readonly id: Hash;
@@ -39,7 +40,9 @@ export interface ModelSubmission {
   signers: readonly NodeId[];
   /** Evaluators whose logged results disagree. */
   readonly contradicting: NodeId[];
-  /** The signers of a verdict that a panel overturned. */
+  /** The signers of the current verdict. */
+  voters: readonly NodeId[];
+  /** The signers of a verdict that a panel or a confirmation overturned. */
   perjurers: readonly NodeId[];
 }
 
@@ -65,14 +68,18 @@ export class LogModel {
 
   /** Whether a leader's assignments may be void. */
   readonly #favours: (leader: NodeId) => boolean;
+  /** Whether the nodes took a further review of a verdict. That depends on draws, which are not modelled. */
+  readonly #isTaken: (statement: Statement, block: Block) => boolean;
   readonly #doubtful = new WeakSet<object>();
 
   constructor(
     proves: (entry: EntryOf<"verdict">, submission: ModelSubmission, wasRefilled: boolean) => boolean,
     favours: (leader: NodeId) => boolean = () => false,
+    isTaken: (statement: Statement, block: Block) => boolean = () => false,
   ) {
     this.#proves = proves;
     this.#favours = favours;
+    this.#isTaken = isTaken;
   }
 
   apply({ block, message }: CommittedBlock): readonly ModelChange[] {
@@ -83,7 +90,8 @@ export class LogModel {
         changes.push(this.#receive({ ...fact, at: Math.min(fact.at, block.at) }));
       if (entry.type === "receipt") changes.push(this.#receive(entry));
       else if (entry.type === "assignment") this.#assign(entry, message.signer);
-      else if (entry.type === "verdict") changes.push(this.#settle(entry));
+      else if (entry.type === "verdict") changes.push(this.#settle(entry, block));
+      else if (entry.type === "confirmation") changes.push(...this.#confirm(entry, block));
       else if (entry.type === "dispute") this.#contradict(entry);
       else if (entry.type === "map" && entry.session === sessionOfTerm(block.term)) this.#refilled.add(entry.session);
       else if (entry.type === "recovery") this.#refilled.add(sessionOfTerm(block.term));
@@ -105,6 +113,7 @@ export class LogModel {
       first: undefined,
       signers: [],
       contradicting: [],
+      voters: [],
       perjurers: [],
     };
     this.submissions.set(entry.submission, submission);
@@ -123,10 +132,10 @@ export class LogModel {
     if (this.#favours(leader)) this.#doubtful.add(entry);
   }
 
-  #settle(entry: EntryOf<"verdict">): ModelChange {
+  #settle(entry: EntryOf<"verdict">, block: Block): ModelChange {
     const { statement } = entry.certificate;
     const submission = this.submissions.get(statement.submission);
-    if (statement.cluster === DISPUTE_PANEL) return this.#recordPanelVerdict(entry, submission);
+    if (statement.cluster === DISPUTE_PANEL) return this.#recordPanelVerdict(entry, submission, block);
     const { session } = statement;
     // The fold passes some assignments for trusted judges on to panels.
     const cluster = statement.cluster === PANEL ? TRUSTED : statement.cluster;
@@ -141,29 +150,46 @@ export class LogModel {
     submission.verdict = statement;
     submission.first = statement;
     submission.signers = entry.certificate.votes.map((vote) => vote.evaluator);
+    submission.voters = submission.signers;
     return { type: "settled", submission, entry };
   }
 
-  /** A panel's first certificate decides. */
-  #recordPanelVerdict(entry: EntryOf<"verdict">, submission: ModelSubmission | undefined): ModelChange {
-    const { first } = submission ?? {};
+  /** A panel's first certificate decides, unless the verdict has been confirmed or is reopened later. */
+  #recordPanelVerdict(entry: EntryOf<"verdict">, submission: ModelSubmission | undefined, block: Block): ModelChange {
     if (
-      submission === undefined ||
-      first === undefined ||
-      this.#heard.has(submission) ||
+      submission?.verdict === undefined ||
+      (this.#heard.has(submission) && !this.#isTaken(entry.certificate.statement, block)) ||
       !this.#proves(entry, submission, true)
     ) {
       this.#void.add(entry);
       return { type: "void", entry: "verdict" };
     }
+    return this.#review(submission, entry.certificate);
+  }
+
+  #confirm({ message }: EntryOf<"confirmation">, block: Block): readonly ModelChange[] {
+    const changes: ModelChange[] = [];
+    for (const { submission: id, attempt, exact, correction } of openConfirmation(message)?.verdicts ?? []) {
+      const submission = this.submissions.get(id);
+      if (submission?.verdict?.attempt !== attempt) continue;
+      this.#heard.add(submission);
+      if (correction !== undefined && this.#isTaken(correction.statement, block))
+        changes.push(this.#review(submission, correction));
+      if (!exact) submission.perjurers = [];
+    }
+    return changes;
+  }
+
+  #review(submission: ModelSubmission, { statement, votes }: EntryOf<"verdict">["certificate"]): ModelChange {
+    const before = submission.verdict as Statement;
     this.#heard.add(submission);
-    const { statement } = entry.certificate;
     submission.heard = statement;
-    const overturned = statement.digest !== first.digest || statement.verdict !== first.verdict;
+    const overturned = statement.digest !== before.digest || statement.verdict !== before.verdict;
     if (overturned) {
-      submission.verdict = statement;
       // Trusted judges are never excluded, and their first verdict may have come from the pretests.
-      submission.perjurers = first.cluster === TRUSTED ? [] : submission.signers;
+      submission.perjurers = before.cluster === TRUSTED ? [] : submission.voters;
+      submission.verdict = statement;
+      submission.voters = votes.map(({ evaluator }) => evaluator);
     }
     return { type: "heard", submission, overturned };
   }

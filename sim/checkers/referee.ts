@@ -49,6 +49,7 @@ export class Referee {
   readonly #kinds: ReadonlySet<string> | undefined;
   /** Whether each certificate held when it was logged. A replay could not tell, because the nodes have moved on. */
   readonly #proofs = new WeakMap<object, boolean>();
+  readonly #takenReviews = new Set<string>();
 
   constructor(contest: ContestWorld, makers: readonly CheckerMaker[]) {
     const { scenario, keys } = contest;
@@ -192,6 +193,14 @@ export class Referee {
         return holds;
       },
       (leader) => contest.scenario.liars[contest.nodeOf.get(leader) ?? -1] === "favouring",
+      ({ submission, attempt }, { index, at }) => {
+        const name = `${submission}/${attempt}/${index}/${at}`;
+        const reviews = contest.world.hosts.flatMap((host) => contest.stateOf(host)?.live?.ledger.disputes.heard ?? []);
+        const results = reviews.flatMap((each) => (each.submission === submission ? (each.after ?? []) : []));
+        if (results.some((each) => each.statement.attempt === attempt && each.block === index && each.at === at))
+          this.#takenReviews.add(name);
+        return this.#takenReviews.has(name);
+      },
     );
   }
 }

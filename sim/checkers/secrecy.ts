@@ -23,6 +23,7 @@ import type { Host } from "../world/host.ts";
 import { type Checker, type CheckerMaker, Violation } from "./checker.ts";
 import { commandsIn, type LoggedCommand, mergedReceiptsIn } from "./logged-facts.ts";
 import { kindOf, objectiveOf } from "../contest/kinds.ts";
+import { certificatesIn } from "../../src/model/messages/confirmation.ts";
 
 const NAME = "11-secrecy";
 
@@ -85,10 +86,11 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
     if (!entitled.has(`${action.node}/*`)) entitled.set(`${action.node}/*`, index);
   };
 
-  const onVerdict = ({ certificate: { statement, votes } }: EntryOf<"verdict">, index: number): void => {
+  const onVerdict = ({ statement, votes }: EntryOf<"verdict">["certificate"], index: number): void => {
     const known = model.submissions.get(statement.submission);
     const signers = votes.map(({ evaluator }) => evaluator);
-    const isCounted = known?.first === statement || known?.heard === statement;
+    const isCorrection = statement.cluster === TRUSTED && known?.heard?.attempt === statement.attempt;
+    const isCounted = known?.first === statement || known?.heard === statement || isCorrection;
     if (known === undefined || !isCounted) return;
     if (frozen.has(known.id) && (statement.sealed === undefined || statement.verdict !== "JE" || statement.costMax > 0))
       fail(`block ${index} shows a frozen verdict`);
@@ -172,7 +174,7 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
         for (const command of commandsIn(entry, block.at)) onOrder(command, index);
         for (const { submission, sealed } of mergedReceiptsIn(entry)) if (sealed === true) frozen.add(submission);
         if (entry.type === "receipt" && freezeFrom !== null && entry.at >= freezeFrom) frozen.add(entry.submission);
-        if (entry.type === "verdict") onVerdict(entry, index);
+        for (const certificate of certificatesIn(entry)) onVerdict(certificate, index);
       }
       blocks = index + 1;
     },

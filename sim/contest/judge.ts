@@ -87,6 +87,9 @@ export function evaluatorOf(
     const { verdict, serial } = planOf(sourceIn(request));
     if (verdict === "JE") return { type: "abstained", reason: "modelled" };
     switch (role) {
+      // The careful coalition decides when to lie in sim/byzantine/coalition.ts.
+      case "conspiring":
+      case "sabotaging":
       case "honest":
       case "silent":
         return { type: "judged", result: claimOf(request, verdict, "") };

@@ -105,6 +105,7 @@ export function copyOfLedger(ledger: Ledger): LedgerCopy {
       decided: decisionsOf(ledger),
       unchecked: new Set([...disputes.unchecked].map(submissionOf)),
       lost: new Map(disputes.lost),
+      provisional: new Map(disputes.provisional),
     },
     secrecy: copyOfSecrecyBook(ledger.secrecy),
     quarantine: {

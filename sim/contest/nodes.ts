@@ -95,6 +95,7 @@ function configOf(parts: NodeParts, boot: Boot, role: NodeRole): ParticipantConf
     ...(parts.authorities === undefined ? {} : { authorities: parts.authorities }),
     // A liar alters single messages, so its machine sends no batches.
     timing: node in scenario.liars ? { ...scenario.timing, roundMaxMs: 0 } : scenario.timing,
+    skipsReruns: scenario.reruns === "none" || (scenario.reruns === "members" && isSage(scenario, node)),
     isUnattended: scenario.attended === "sages" && !isSage(scenario, node),
     ...(parts.ledgers === undefined ? {} : { folding: parts.ledgers.foldingOf(host) }),
     ...(scenario.placementRule && { placementRule: scenario.placementRule }),

@@ -22,6 +22,9 @@ export type EvaluatorRole =
   | "abstaining"
   /** Colludes on some submissions and judges the others honestly, to avoid suspicion. */
   | "plotting"
+  /** Members of the careful coalition (byzantine/coalition.ts), who lie for each other or against their rivals. */
+  | "conspiring"
+  | "sabotaging"
   /** Errs at first, and judges honestly later. */
   | "reforming";
 
@@ -138,6 +141,8 @@ export interface Scenario {
   readonly councilSize: number;
   readonly redundancy: number | null;
   readonly checksPercent: number;
+  /** Who runs verdicts again in idle time, if not both the clusters' members and the sages. */
+  readonly reruns?: "members" | "none" | undefined;
   /** The processor time of each received message; absent: none. */
   readonly messageMicros?: number;
   readonly attemptsMax: number;

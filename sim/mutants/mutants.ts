@@ -454,7 +454,7 @@ export const MUTANTS: readonly Mutant[] = [
   one(
     "liar-stays",
     "an evaluator that signed a wrong verdict keeps judging",
-    "src/ledger/disputes/fold.ts",
+    "src/ledger/disputes/convictions.ts",
     "ledger.excluded.add(node);",
     "",
   ),

@@ -18,6 +18,8 @@ export type WorldKind = "mixed" | "faults" | "organized" | "one-machine" | "over
 
 /** Few, because each has ten times the usual number of submissions. */
 const OVERLOAD_SHARE = 0.04;
+/** Sages that confirm decide nearly every dispute before its panel is drawn, so in some worlds they do not. */
+const UNCONFIRMED_SHARE = 0.3;
 const LOT_SHARE = 0.15;
 const ONE_MACHINE_SHARE = 0.25;
 /** The share of the other seeds. Most organized contests fork, so well over a fifth of a mixed campaign does. */
@@ -26,9 +28,14 @@ const ORGANIZED_SHARE = 0.5;
 const PROTOCOL_3_SHARE = 0.1;
 
 export function campaignScenario(seed: number, worlds: WorldKind): Scenario {
-  const scenario = withDrawnOfficialRules(withDrawnScoring(drawWorld(seed, worlds)));
+  const scenario = withDrawnOfficialRules(withDrawnScoring(withDrawnReruns(drawWorld(seed, worlds))));
   const isByLot = assignsByLoad(scenario) && new Randomness(seed).stream(-1, "draw/scheduling").chance(LOT_SHARE);
   return isByLot ? { ...scenario, manifest: { ...scenario.manifest, scheduling: "lot" } } : scenario;
+}
+
+function withDrawnReruns(scenario: Scenario): Scenario {
+  const isUnconfirmed = new Randomness(scenario.seed).stream(-1, "draw/reruns").chance(UNCONFIRMED_SHARE);
+  return isUnconfirmed ? { ...scenario, reruns: "members" } : scenario;
 }
 
 function drawWorld(seed: number, worlds: WorldKind): Scenario {

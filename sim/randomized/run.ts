@@ -12,6 +12,7 @@ import { withShortCuts } from "../crypto/short-cuts.ts";
 import { FaultInjector } from "../faults/injector.ts";
 import { castLyingLeader } from "./lying-leader.ts";
 import { type Narrator, SILENT } from "./transcript.ts";
+import { playCoalition } from "../byzantine/coalition.ts";
 
 export interface RunResult {
   readonly seed: number;
@@ -58,6 +59,7 @@ function run(drawn: Scenario, options: RunOptions): RunResult {
   const { sharesLedgers = options.isPlain !== true && nodeCount(scenario) > OWN_LEDGERS_NODES_MAX } = options;
   const contest = new ContestWorld(scenario, keys, !sharesLedgers);
   const { world } = contest;
+  playCoalition(contest);
   const referee = new Referee(contest, CHECKERS);
   const { context, sometimes } = referee;
   const leaders = new Leaders();

@@ -14,6 +14,7 @@ import { MEMBER_LIST_BYTES_MAX, memberListCertificate } from "../model/messages/
 import { nobleVerifier, type Verifier } from "../model/signing.ts";
 import { fromBase64 } from "../model/base64.ts";
 import { type Contest, seatsOf } from "./host.ts";
+import { certificatesIn } from "../model/messages/confirmation.ts";
 
 export interface Checked {
   /** The number of cluster members that signed the result. */
@@ -160,7 +161,7 @@ export class LogChecker {
       (entry) =>
         STRUCTURAL.has(entry.type) ||
         (entry.type === "receipt" && this.#own.has(entry.submission)) ||
-        (entry.type === "verdict" && this.#isOwn(entry.certificate.statement.submission)),
+        certificatesIn(entry).some(({ statement }) => this.#isOwn(statement.submission)),
     );
   }
 

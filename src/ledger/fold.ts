@@ -17,7 +17,7 @@ import {
   type Verifier,
   supports,
 } from "../model/index.ts";
-import { applyDispute, applyDisputeVerdict } from "./disputes/fold.ts";
+import { applyDispute, applyDisputeVerdict, reopenAfter } from "./disputes/fold.ts";
 import { applyTrial, suspendVotes, electorate } from "./disputes/quarantine.ts";
 import { evidenceHolds } from "./certificates/evidence.ts";
 import { validateVerdict } from "./certificates/verdict.ts";
@@ -53,6 +53,7 @@ import { problemOf } from "./secrecy/tests.ts";
 import { fitsProblem } from "./disputes/finding.ts";
 import { hasAllowedProfile } from "./profiles.ts";
 import { revisionFor } from "./secrecy/tests.ts";
+import { applyConfirmation } from "./confirmation/fold.ts";
 
 /**
  * Folds one committed block. `verifier` checks its signatures; blocks from this node's own store were checked before.
@@ -90,6 +91,7 @@ export function applyBlock(ledger: Ledger, block: Block, verifier: Verifier): re
   }
   changes.push(...runDeferred(ledger));
   if (favours.length > 0) changes.push(...excludeLeader(ledger, block));
+  changes.push(...reopenAfter(ledger, changes, block));
   if (changes.some(({ type }) => AFFECT_FITNESS.has(type))) refit(ledger);
   recordSolves(ledger, changes, block);
   recordElectors(ledger, block, changes);
@@ -118,6 +120,7 @@ const ENTRY_CAPABILITIES: Partial<Record<LogEntry["type"], Capability>> = {
   start: "overrides",
   "team-seat": "teamSeats",
   merge: "merge",
+  confirmation: "confirmations",
 };
 
 function applyEntry(
@@ -131,6 +134,7 @@ function applyEntry(
   if (entry.type === "recovery") return applyRecovery(ledger, entry, block);
   if (entry.type === "dispute") return applyDispute(ledger, entry, block, verifier);
   if (entry.type === "merge") return applyMerge(ledger, entry, block, verifier);
+  if (entry.type === "confirmation") return applyConfirmation(ledger, entry, block, verifier);
   if (entry.type === "trial") return applyTrial(ledger, entry, block, verifier);
   if (entry.type === "verdict" && entry.certificate.statement.cluster === DISPUTE_PANEL) {
     return applyDisputeVerdict(ledger, entry, block, verifier);
@@ -141,7 +145,10 @@ function applyEntry(
 
 function applyPlainEntry(
   ledger: Ledger,
-  entry: Exclude<LogEntry, { readonly type: "assignment" | "dispute" | "trial" | "recovery" | "merge" }>,
+  entry: Exclude<
+    LogEntry,
+    { readonly type: "assignment" | "dispute" | "trial" | "recovery" | "merge" | "confirmation" }
+  >,
   block: Block,
   verifier: Verifier,
 ): LedgerChange | undefined {

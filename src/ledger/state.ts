@@ -153,7 +153,10 @@ export type LedgerChange =
   | { readonly type: "excluded"; readonly node: NodeId; readonly offence: Offence }
   /** The node contradicted verdicts too often, and is on probation. */
   | { readonly type: "quarantined"; readonly node: NodeId; readonly index: number }
-  | { readonly type: "released"; readonly node: NodeId; readonly index: number }
+  /** Its results count again. `acquitted`: a panel had excluded it, and an organizer's machine found no lie. */
+  | { readonly type: "released"; readonly node: NodeId; readonly index: number; readonly acquitted?: true }
+  /** An organizer's machine ran these again. Each correction among them comes before this change, as `heard`. */
+  | { readonly type: "confirmed"; readonly request: Hash; readonly by: NodeId; readonly submissions: readonly Hash[] }
   /** A signed result that contradicts a verdict was logged. A separate change says whether a panel reviews it. */
   | {
       readonly type: "contradicted";

@@ -80,6 +80,12 @@ export interface LedgerSubmission {
   revision?: number;
   /** It counts although it came after the end, because the end was moved on the other side of a fork. */
   afterEnd?: boolean;
+  /** The last verdict that an organizer's machine confirmed, and the false one that it replaced, if any. */
+  confirmation?: { readonly attempt: number; readonly by: NodeId; readonly replaced: LedgerVerdict | undefined };
+  /** Who signed what in its disputes, until an organizer's machine has decided who was right. */
+  testimony?: readonly { readonly node: NodeId; readonly statement: Statement }[] | undefined;
+  /** The last attempt that was heard again because its signers were excluded. */
+  reopenedAttempt?: number;
   /** The jury's ruling, which counts instead of `verdict`. */
   override?: Override | undefined;
   /** The jury's last ruling, until the result key opens it. */

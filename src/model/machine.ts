@@ -99,6 +99,8 @@ export interface EvaluationRequest {
   /** The locked bundle that holds the tests of this revision, if they are secret. */
   readonly bundle?: Hash;
   readonly language: string;
+  /** The result may convict someone, so the sandbox must pass its self-test first. */
+  readonly selfTest?: true;
   /** The main one first; names are distinct. */
   readonly files: readonly { readonly filename: string; readonly source: Uint8Array }[];
 }

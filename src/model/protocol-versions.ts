@@ -99,6 +99,8 @@ export const CAPABILITIES = {
   droppedTerms: 5,
   /** Merged commands that need not wait any longer take effect before a new command in the same block. */
   mergedCommandsFirst: 5,
+  /** The organizer's machines confirm or correct the peers' verdicts, and a conviction reopens earlier ones. */
+  confirmations: 6,
   /** The manifest can declare an exam, and a team can get extra time after the final tests if those are secret. */
   exams: 6,
   /** Rejudgings and final tests include late submissions, because those can count in a grade. */

@@ -15,6 +15,7 @@ export async function order(
   command: AdminCommand,
   onSent?: (id: Hash) => void,
   force = false,
+  signal?: AbortSignal,
 ): Promise<"done" | "kept"> {
   return await new Promise((resolve, reject) => {
     let timer: ReturnType<typeof setTimeout> | undefined;
@@ -25,7 +26,7 @@ export async function order(
     const sent =
       isJuryLink.peek() && command.type === "answer"
         ? stream("jury-answer", { ...command, by: "" }, onProgress)
-        : stream("order", { wish: command, force }, onProgress);
+        : stream("order", { wish: command, force }, onProgress, signal);
     sent.then(() => resolve("done"), reject).finally(() => clearTimeout(timer));
   });
 }

@@ -15,6 +15,7 @@ import { delivered } from "./outbox.ts";
 import { describeResult } from "./results.ts";
 import { read, write } from "./settings.ts";
 import { afterEnd } from "./classroom.ts";
+import { disputeTexts } from "../texts/en/disputes.ts";
 
 export type Permission = NotificationPermission | "unsupported";
 
@@ -73,16 +74,18 @@ const judged = new Map<string, string | null>();
 function onSubmission(view: SubmissionView): void {
   const { submission, problem, verdict, attempt } = view;
   const before = judged.get(submission);
-  const outcome = `${verdict}${view.override?.at ?? ""}`;
+  const isCorrected = view.confirmation === "corrected";
+  const outcome = `${verdict}${view.override?.at ?? ""}${isCorrected ? "/corrected" : ""}`;
   judged.set(submission, outcome);
   if (verdict === null || before === undefined || before === outcome) return;
   // The submission's own page shows it.
   if (document.hasFocus() && route.peek()[1] === submission) return;
   const result = describeResult(view);
+  const remark = view.practice ? t().submissions[afterEnd.value] : "";
   notify({
     id: `${submission.slice(0, 16)}/${attempt}/${outcome}`,
     title: t().submissions.verdictOf(labelOf(problem), result.text),
-    text: view.override?.reason ?? (view.practice ? t().submissions[afterEnd.value] : ""),
+    text: view.override?.reason ?? (isCorrected ? disputeTexts().confirmation.corrected : remark),
     href: `/submissions/${submission}`,
     tone: result.tone,
   });

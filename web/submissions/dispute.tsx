@@ -24,6 +24,8 @@ export function Dispute({ submission }: { readonly submission: SubmissionView })
   }, [submission.submission, submission.verdict]);
   const known = disputes.value;
   const dispute = known?.disputes.findLast((each) => each.submission === submission.submission);
+  // No one disputed it, and the note about the confirmation says what happened.
+  if (dispute?.confirmedBy !== undefined && dispute.by === null) return null;
   if (dispute !== undefined) return <span class="verdict tone-pending">{words.states[dispute.state]}</span>;
   if (known === null || isPossible === null) return null;
   if (!isPossible) return submission.verdict === "AC" ? null : <small class="muted">{words.notAllowed}</small>;

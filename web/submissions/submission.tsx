@@ -27,6 +27,7 @@ import { OverrideNote } from "./override.tsx";
 import { Source } from "./source.tsx";
 import { TestDetail } from "./test-detail.tsx";
 import { TestValues } from "./test-values.tsx";
+import { ConfirmationNote } from "./confirmation.tsx";
 
 interface SubmissionProps {
   readonly submission: SubmissionView;
@@ -93,6 +94,7 @@ export function Submission({ submission, others }: SubmissionProps) {
         </p>
       )}
       <OverrideNote submission={submission} />
+      <ConfirmationNote submission={submission} />
       <Comments submission={submission.submission} />
       <Subtasks submission={submission} />
       <TestValues submission={submission} />

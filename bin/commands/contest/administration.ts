@@ -12,6 +12,7 @@ import { registerDisqualify } from "../team/disqualify.ts";
 import { registerClock } from "./clock.ts";
 import { mergeText } from "./merges.ts";
 import { blockerLines, registerSettle } from "./settle.ts";
+import { confirmationLines, registerFinalize } from "./finalize.ts";
 
 /** The end cannot be moved into the past, so the command needs some time to reach the log. */
 const END_DELAY_MS = 5_000;
@@ -26,6 +27,7 @@ export function registerAdministration(contest: Command): void {
         print(
           [
             stateText(life, await withApi(options, async (api) => await concealmentAt(api, life.frozenFrom !== null))),
+            ...(life.mayOrder ? await confirmationLines(options) : []),
             ...(life.mayOrder && life.over ? await caveatLines(options, life) : []),
           ].join("\n"),
         );
@@ -79,21 +81,7 @@ export function registerAdministration(contest: Command): void {
       const done = `submission ${submission.slice(0, 8)} now counts at ${new Date(claimedAt).toISOString()}`;
       await sendAdminCommand(options, { type: "accept-time", submission, at: claimedAt, reason: options.reason }, done);
     });
-  withSharedOptions(contest.command("finalize"))
-    .description("declare the results final and sign the scoreboard; everything must be judged and answered")
-    .option("--withhold-keys", "keep hidden tests and sources secret, for instance to reuse the problems")
-    .option("--force", FORCE_HELP)
-    .action(async (options: SharedOptions & { readonly withholdKeys?: true; readonly force?: true }) => {
-      await sendIrreversibleCommand(
-        options,
-        { type: "finalize", withholdKeys: options.withholdKeys === true },
-        "the results are final; save them with dikast export --archive FILE",
-      );
-      if (options.json === true) return;
-      const { life } = await ask(options, { type: "life" });
-      if (life.frozenFrom !== null)
-        print("participants cannot see the final scoreboard yet; reveal it with: dikast contest unfreeze");
-    });
+  registerFinalize(contest);
 }
 
 async function endNow(options: SharedOptions): Promise<void> {

@@ -44,6 +44,11 @@ const LINES: Lines = {
     submitter === node.id ? deadLetterLine(names, problem) : undefined,
   rejudged: async (node, names, notice) =>
     (await isOwn(node, notice.submission)) ? noticeLine(notice, names) : undefined,
+  "dispute-heard": async (node, names, notice) => {
+    if (notice.outcome !== "overturned") return undefined;
+    const isConcerned = node.status().role === "sage" || (await isOwn(node, notice.submission));
+    return isConcerned ? noticeLine(notice, names) : undefined;
+  },
   "notice-posted": (_node, names, { problem, text }) =>
     styled("bold", `announcement${problem === null ? "" : ` about ${names.problem(problem)}`}: ${printable(text)}`),
   "question-asked": questionLines,

@@ -16,6 +16,7 @@ import { ApiError } from "../client/errors.ts";
 import type { DownloadKind } from "../views/index.ts";
 import { askMachine } from "./machine.ts";
 import { namedAt, archivedBy, type ServiceNode, type ServiceOptions } from "./node-info.ts";
+import { confirmationCounts } from "../../ledger/confirmation/status.ts";
 
 const FOLDER = "downloads";
 const STANDINGS = { html: standingsHtml, csv: standingsCsv, json: standingsJson, tsv: standingsTsv } as const;
@@ -90,7 +91,9 @@ async function write(
   if (isStandings(what)) {
     const { board } = await askMachine<"board">({ node }, { type: "board", full });
     if (board === null) throw new ApiError("DIKAST_NO_BOARD", "the contest has no scoreboard yet");
-    const text = STANDINGS[what]({ contestName, board: namedAt(node, board) });
+    const { live } = node.state;
+    const confirmations = board.frozen || live === null ? undefined : confirmationCounts(live.ledger);
+    const text = STANDINGS[what]({ contestName, board: namedAt(node, board), confirmations });
     await writeAtomic(target, text, { mode: 0o600 });
     return { bytes: Buffer.byteLength(text), missing: [], isFrozen: board.frozen };
   }

@@ -18,6 +18,7 @@ import type { Store } from "../../node/store/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { ServiceNode } from "./node-info.ts";
 import type { Proof } from "../views/index.ts";
+import { certificatesIn } from "../../model/messages/confirmation.ts";
 
 type State = ServiceNode["state"];
 
@@ -47,12 +48,13 @@ async function certificateIn(
   index: number,
 ): Promise<Proof["certificate"]> {
   const found = await blocks.at(index);
-  const entry = found?.block.entries.find(
-    (each) => each.type === "verdict" && each.certificate.statement.submission === id,
-  );
-  if (entry?.type !== "verdict") return null;
-  const { statement, votes } = entry.certificate;
-  const { quorum, members, fault } = checkVerdict(state, entry.certificate, fastVerifier);
+  const attempt = state.live?.ledger.submissions.get(id)?.verdict?.statement.attempt;
+  const certificate = found?.block.entries
+    .flatMap(certificatesIn)
+    .find(({ statement }) => statement.submission === id && statement.attempt === attempt);
+  if (certificate === undefined) return null;
+  const { statement, votes } = certificate;
+  const { quorum, members, fault } = checkVerdict(state, certificate, fastVerifier);
   return {
     digest: statement.digest,
     signers: votes.map(({ evaluator }) => evaluator),

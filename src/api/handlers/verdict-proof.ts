@@ -8,6 +8,7 @@ import { toBase64 } from "./guests.ts";
 import { askMachine } from "./machine.ts";
 import type { ServiceNode } from "./node-info.ts";
 import { StoredBlocks } from "./proof.ts";
+import { certificatesIn } from "../../model/messages/confirmation.ts";
 
 /** A sage that is online answers the first request. */
 const REQUESTS_MAX = 4;
@@ -39,7 +40,7 @@ export async function verdictProofOf(node: ServiceNode, guest: NodeId, id: Hash)
   if (inclusion === undefined) return reply;
   const stored = await new StoredBlocks(node).at(verdict.block);
   const certificate = stored?.block.entries
-    .flatMap((entry) => (entry.type === "verdict" ? [entry.certificate] : []))
+    .flatMap(certificatesIn)
     .find(({ statement }) => statement.submission === id && statement.attempt === verdict.statement.attempt);
   if (certificate === undefined) return reply;
   return { ...reply, proof: toBase64(codec.encode(verdictProof, { certificate, ...inclusion })) };

@@ -1,5 +1,12 @@
 /** Handlers for a class: the teacher's choices, grades, individual windows and extra time. */
-import { blockersAt, blockerText, finalTestsOrder, logOf, settlingCommands } from "../../../sessions/index.ts";
+import {
+  blockersAt,
+  blockerText,
+  finalTestsOrder,
+  logOf,
+  settlingCommands,
+  confirmationProgress,
+} from "../../../sessions/index.ts";
 import { extraTimeFromNow, isOver } from "../../contest/index.ts";
 import { type Caveat, caveatsOf } from "../../ledger/administration/caveats.ts";
 import { hasFallback } from "../../ledger/clusters/attendance.ts";
@@ -12,7 +19,7 @@ import { classroomOf, failedTestOf, setFailedTests } from "../handlers/classroom
 import { boardWith, judgeWaiting, resultsAt } from "../handlers/grades.ts";
 import { timeOf } from "../handlers/jury-summaries.ts";
 import { nameOf } from "../handlers/jury.ts";
-import { askMachine, problemId, sendToLog } from "../handlers/machine.ts";
+import { askMachine, problemId, sendToLog, startedContest } from "../handlers/machine.ts";
 import { presenceAt } from "../handlers/presence.ts";
 import { rejudgeAndApply } from "../handlers/rejudging.ts";
 import type { CLASSROOM_OPERATIONS } from "../operations/classroom.ts";
@@ -42,6 +49,7 @@ export const CLASSROOM_HANDLERS: Handlers<typeof CLASSROOM_OPERATIONS, Context> 
     return { type: "caveats", caveats: log === null ? [] : caveatsOf(log.ledger, state.now) };
   },
   "kept-backup": ({ dataDirectory }) => ({ type: "kept-backup", kept: keptBackupIn(rootOf(dataDirectory)) }),
+  confirmations: ({ state }) => ({ type: "confirmations", ...confirmationProgress(state, startedContest(state)) }),
   blockers: ({ state }) => {
     const blockers = state.live === null ? [] : blockersAt(state, state.live);
     return { type: "blockers", blockers: blockers.map((each) => ({ ...each, text: blockerText(each) })) };

@@ -15,6 +15,7 @@ import type { Handlers } from "../operations/router.ts";
 import type { Context } from "./context.ts";
 import { auditLogOf } from "../handlers/authors.ts";
 import { namedDoubts, withMachineNames } from "../handlers/guarded.ts";
+import { afterConfirmations } from "../handlers/finalizing.ts";
 
 function withProblemIds(node: ServiceNode, command: AdminCommand): AdminCommand {
   if (command.type === "rejudge")
@@ -58,7 +59,8 @@ export const ORGANIZER_HANDLERS: Handlers<typeof ORGANIZER_OPERATIONS, Context> 
     }),
   order: async (context, { wish: command, force }) => {
     const order = { ...orderOf(withProblemIds(context.node, command)), force };
-    return await withMachineNames(context.node, askMachine<"ordered">(context, order));
+    const ordered = afterConfirmations(context, async () => await askMachine<"ordered">(context, order));
+    return await withMachineNames(context.node, ordered);
   },
   doubts: ({ node, state }) => {
     const isOpen = state.live?.ledger.administration.finalized === null && node.isReadOnly !== true;

@@ -11,6 +11,7 @@ import { FAILED_TESTS } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { integer, nodeId, ofSubmission, problem, text } from "./schemas.ts";
 import type { Blocker } from "../../ledger/administration/blockers.ts";
+import type { ConfirmationProgress } from "../../../sessions/index.ts";
 import { SETTLED_TYPES } from "../../model/blocker-types.ts";
 import type { KeptBackup } from "./home.ts";
 
@@ -52,6 +53,12 @@ export const CLASSROOM_OPERATIONS = {
   },
   /** The backup that this machine keeps current, if any. The home page chooses its folder. */
   "kept-backup": { reply: typed<{ type: "kept-backup"; kept: KeptBackup | null }>(), allow: ["owner"] },
+  /** How many verdicts the organizer's machines have confirmed. Only those machines know what is left to wait for. */
+  confirmations: {
+    reply: typed<{ type: "confirmations" } & ConfirmationProgress>(),
+    allow: ["organizer", "socket"],
+    invalidatedBy: ["verdicts-confirmed", "caught-up", "contest-changed", "phase-changed"],
+  },
   /** Everything that blocks finalizing. `text` describes it for a terminal. */
   blockers: {
     reply: typed<{ type: "blockers"; blockers: readonly (Blocker & { readonly text: string })[] }>(),

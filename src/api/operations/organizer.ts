@@ -23,7 +23,11 @@ function isAction(command: { readonly type: string; readonly key?: unknown }): b
 }
 
 const adminCommand = v.variant("type", [
-  v.object({ type: v.literal("finalize"), withholdKeys: v.optional(v.boolean(), false) }),
+  v.object({
+    type: v.literal("finalize"),
+    withholdKeys: v.optional(v.boolean(), false),
+    skipConfirmations: v.optional(v.boolean(), false),
+  }),
   v.object({ type: v.literal("publish-keys") }),
   v.object({ type: v.literal("answer"), question: hash, toAll: flag, quote: flag, text: anyText }),
   v.object({

@@ -16,6 +16,7 @@ const INTERNAL: ReadonlySet<string> = new Set<Trigger>([
   "evaluation-finished",
   "result-received",
   "rejudged",
+  "verdicts-confirmed",
   "progress",
   "block-committed",
   "board-changed",

@@ -113,6 +113,7 @@ export class EventHub {
       this.#emitSubmission(notice.submission);
       if (CHANGES_STANDINGS.has(notice.type)) this.#changed.add(notice.submission);
     }
+    if (notice.type === "verdicts-confirmed") for (const id of notice.submissions) this.#emitSubmission(id);
     const recipient = this.#audience.recipientOf(notice);
     const isAboutProblem =
       notice.type === "notice-posted" ? notice.problem !== null : notice.type === "question-answered";

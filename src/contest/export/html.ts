@@ -5,6 +5,7 @@ import type { BoardCell } from "../board.ts";
 import { type ExportedStandings, oneLine, triesOf } from "./model.ts";
 import { teamColumns } from "./team-columns.ts";
 import { rankText } from "../team-details.ts";
+import { confirmationsText } from "../../model/confirmation-counts.ts";
 
 const ESCAPES: Readonly<Record<string, string>> = {
   "&": "&amp;",
@@ -33,7 +34,7 @@ th[scope=row], .name { text-align: left; white-space: normal; overflow-wrap: any
 .pending { background: #9a670033; }
 @media print { body { margin: 0; max-width: none; } }`;
 
-export function standingsHtml({ contestName, board }: ExportedStandings): string {
+export function standingsHtml({ contestName, board, confirmations }: ExportedStandings): string {
   const icpc = board.rules === "icpc";
   const problems = board.problems.map(
     ({ label, name }) => `<th scope="col"><abbr title="${escapeHtml(name)}">${escapeHtml(label)}</abbr></th>`,
@@ -79,7 +80,7 @@ export function standingsHtml({ contestName, board }: ExportedStandings): string
 <tbody>
 ${rows.join("\n")}
 </tbody>
-</table>
+</table>${confirmations === undefined ? "" : `\n<p>${confirmationsText(confirmations)}.</p>`}
 </body>
 </html>
 `;

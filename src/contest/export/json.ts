@@ -2,7 +2,7 @@
 import { type ExportedStandings, measuredField, oneLine } from "./model.ts";
 import { teamDetailsOf } from "../team-details.ts";
 
-export function standingsJson({ contestName, board }: ExportedStandings): string {
+export function standingsJson({ contestName, board, confirmations }: ExportedStandings): string {
   const rows = board.rows.map((row) => ({
     rank: row.unofficial ? null : row.rank,
     team_id: row.team,
@@ -28,6 +28,7 @@ export function standingsJson({ contestName, board }: ExportedStandings): string
     contest: oneLine(contestName),
     scoreboard_type: board.rules === "icpc" ? "pass-fail" : "score",
     frozen: board.frozen,
+    confirmations,
     problems: board.problems.map(({ id, label, name }) => ({ id, label, name: oneLine(name) })),
     rows,
   };

@@ -1,10 +1,13 @@
 /** The input of the exports, and figures that several of them show. */
 import type { Board, BoardCell, BoardRow } from "../board.ts";
+import type { ConfirmationCounts } from "../../model/confirmation-counts.ts";
 import { EXACT_COST_PER_MS } from "../../model/format.ts";
 
 export interface ExportedStandings {
   readonly contestName: string;
   readonly board: Board;
+  /** Left out of a frozen scoreboard. */
+  readonly confirmations?: ConfirmationCounts | undefined;
 }
 
 /** The number of counted and pending submissions in a cell. */

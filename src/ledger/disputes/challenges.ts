@@ -16,7 +16,7 @@ import type { Ledger } from "../state.ts";
 import type { LedgerSubmission, LedgerVerdict } from "../submission.ts";
 import { sameFinding } from "./finding.ts";
 import { mayHaveDisputePanel } from "./panel.ts";
-import { DISPUTES_LOST_MAX, type Heard, HEARINGS_OPEN_MAX } from "./state.ts";
+import { DISPUTES_LOST_MAX, type Heard, HEARINGS_OPEN_MAX, reopenedCount } from "./state.ts";
 import { isSealedAsRequired } from "../secrecy/freeze.ts";
 import { isCurrentLogin } from "../administration/teams.ts";
 import { RESULT_BYTES_MAX } from "../../model/messages/evaluation.ts";
@@ -106,7 +106,7 @@ export function validateHearing(
 ): DisputeError | undefined {
   const { disputes } = ledger;
   if (disputes.open.has(challenge.submission) || decisionOn(ledger, submission) !== undefined) return "heard-already";
-  if (disputes.open.size >= HEARINGS_OPEN_MAX) return "too-many";
+  if (disputes.open.size - reopenedCount(disputes) >= HEARINGS_OPEN_MAX) return "too-many";
   const { signer, result } = challenge;
   const dissents = new Map(result === null ? [] : [[signer, result] as const]);
   const by = result === null ? signer : null;

@@ -17,23 +17,33 @@ import {
 import { closingLeadMs, sessionAt, sessionStart } from "../clusters/session-clock.ts";
 import { beaconOf, mapOf } from "../clusters/history.ts";
 import { validateVerdict } from "../certificates/verdict.ts";
-import { hasFallback } from "../clusters/attendance.ts";
 import { CLUSTER_SIZE_MIN } from "../clusters/cluster-map.ts";
 import { wasDiverted, wasHeldUp } from "../scheduling/placement.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
 import { type LedgerSubmission, type LedgerVerdict, rescore, verdictOf } from "../submission.ts";
 import { fitsProblem, sameFinding } from "./finding.ts";
-import { addFault, suspendVotes, clearFault } from "./quarantine.ts";
-import { drawDisputePanel } from "./panel.ts";
-import { CHECKS_MAX, type Heard, type Hearing, HEARINGS_MAX, HEARINGS_OPEN_MAX } from "./state.ts";
+import { addFault, clearFault } from "./quarantine.ts";
+import { drawDisputePanel, mayHaveDisputePanel } from "./panel.ts";
+import {
+  CHECKS_MAX,
+  type Heard,
+  type Hearing,
+  HEARINGS_MAX,
+  HEARINGS_OPEN_MAX,
+  REOPENED_MAX,
+  reopenedCount,
+} from "./state.ts";
 import { isSealedAsRequired } from "../secrecy/freeze.ts";
-import { isTrustedJudge, keepsSecrets, wasTrustedJudge } from "../secrecy/judges.ts";
+import { isTrustedJudge, keepsSecrets } from "../secrecy/judges.ts";
 import { isSignedByTrustedJudge, needsConfirmation } from "../secrecy/solvers.ts";
 import { isCountersigned } from "../administration/teams.ts";
 import { namesItsBlock } from "../forks.ts";
 import { decisionOn, openChallenge, type SignedChallenge, validateChallenge, validateHearing } from "./challenges.ts";
 import { problemOf } from "../secrecy/tests.ts";
 import { areComparable, hasAllowedProfile } from "../profiles.ts";
+import { isConfirmed, wasRerun } from "../confirmation/status.ts";
+import { convictByPanel, recordTestimony } from "./convictions.ts";
+import { taintedVerdicts } from "./reopening.ts";
 
 /** A verdict with a single signature deserves a closer look than one of a cluster. */
 const STAND_IN_CHECKS_PERCENT = 20;
@@ -85,10 +95,11 @@ export function applyDispute(
   if (challenge.result === null) return [openHearing(ledger, submission, challenge, block.at)];
   const { signer, result } = challenge;
   const contradicted = { type: "contradicted", submission, node: signer, challenge: challenge.id } as const;
+  recordTestimony(ledger, submission, [signer], result);
   const decision = decisionOn(ledger, submission);
   // A panel has already rerun it and reached a different result.
-  if (decision !== undefined && decision.outcome !== "undecided") {
-    return [contradicted, ...exclude(ledger, [signer], block.index)];
+  if (decision !== undefined && decision.outcome !== "undecided" && !disputes.open.has(submission.id)) {
+    return [contradicted, ...convictByPanel(ledger, [signer], submission.id, block.index)];
   }
   const changes = [contradicted, ...addFault(ledger, signer, submission.id, block.index)];
   disputes.open.get(challenge.submission)?.dissents.set(signer, result);
@@ -147,6 +158,7 @@ function drawChecks(ledger: Ledger, session: number, beacon: Hash, at: Instant):
       confirmations += 1;
       continue;
     }
+    if (wasRerun(submission)) continue;
     if (!isHeldUp && !isStandIn && wasDiverted(submission)) {
       diverted.push(submission);
       continue;
@@ -203,12 +215,38 @@ function newHearing(submission: LedgerSubmission, before: LedgerVerdict, at: Ins
   return { submission, before, by: null, reason: "", dissents: new Map(), at, from, heard: 0, jury: null };
 }
 
+/**
+ * Opens hearings for the verdicts that excluded nodes decided, as far as there is room.
+ * @param from the first session whose beacon may draw their panels
+ */
+function reopenTainted(ledger: Ledger, at: Instant, from: number): readonly LedgerChange[] {
+  const room = REOPENED_MAX - reopenedCount(ledger.disputes);
+  const changes: LedgerChange[] = [];
+  for (const { submission, attempt } of taintedVerdicts(ledger)) {
+    if (changes.length >= room) break;
+    const plain = newHearing(submission, submission.verdict as LedgerVerdict, at, from);
+    const hearing: Hearing = { ...plain, reason: "A machine that signed it was excluded.", isReopened: true };
+    if (!mayHaveDisputePanel(ledger, hearing)) continue;
+    submission.reopenedAttempt = attempt;
+    ledger.disputes.open.set(submission.id, hearing);
+    changes.push({ type: "disputed", hearing, challenge: null });
+  }
+  return changes;
+}
+
+/** Called after a block's entries. Whatever finds no room now is reopened at the start of a later session. */
+export function reopenAfter(ledger: Ledger, changes: readonly LedgerChange[], { at }: Block): readonly LedgerChange[] {
+  if (!changes.some(({ type }) => type === "excluded")) return [];
+  return reopenTainted(ledger, at as Instant, firstSession(ledger, at));
+}
+
 /** At the start of a session, each disputed verdict gets its own panel, unless it has used up its chances. */
 export function drawDisputePanels(ledger: Ledger, session: number, block: Block): readonly LedgerChange[] {
   const { index } = block;
   const at = block.at as Instant;
   const beacon = beaconOf(ledger.maps, session);
-  const changes: LedgerChange[] = beacon === undefined ? [] : [...drawChecks(ledger, session, beacon, at)];
+  const changes: LedgerChange[] =
+    beacon === undefined ? [] : [...drawChecks(ledger, session, beacon, at), ...reopenTainted(ledger, at, session)];
   for (const hearing of ledger.disputes.open.values()) {
     if (session < hearing.from || beacon === undefined) continue;
     hearing.jury = null;
@@ -252,6 +290,8 @@ export function applyDisputeVerdict(
 /** With another sandbox, only a trusted judge may replace a verdict, and only if more than the figures differ. */
 function isDecisive(ledger: Ledger, { submission, before }: Hearing, { statement }: LedgerVerdict): boolean {
   const old = before.statement;
+  // The organizer's machines outrank the peers. If one has confirmed the verdict, a panel can only agree.
+  if (wasRerun(submission) && !keepsSecrets(ledger) && !sameFinding(old, statement)) return false;
   if (areComparable(ledger, submission, old, statement)) return true;
   return keepsSecrets(ledger) && (old.verdict !== statement.verdict || old.scoreMicros !== statement.scoreMicros);
 }
@@ -304,6 +344,11 @@ function close(
     if (!isUpheld) for (const voter of before.voters) liars.add(voter);
     for (const [node, result] of dissents) if (!sameFinding(found, result)) liars.add(node);
   }
+  // A panel that agrees with an organizer's machine leaves nothing for such a machine to decide.
+  if (after !== null && !(isUpheld && isConfirmed(submission))) {
+    recordTestimony(ledger, submission, before.voters, before.statement);
+    recordTestimony(ledger, submission, after.voters, after.statement);
+  }
   if (isUpheld && by !== null) disputes.lost.set(by, (disputes.lost.get(by) ?? 0) + 1);
   if (outcome === "overturned" && after !== null) {
     submission.verdict = after;
@@ -326,22 +371,9 @@ function close(
   if (submission.verdict !== null) disputes.decided.set(submission.verdict, heard);
   const vindicated = found === undefined ? [] : [...dissents.keys()].filter((node) => !liars.has(node));
   const cleared = vindicated.flatMap((node) => clearFault(ledger, node, submission.id, index));
-  return [{ type: "heard", submission, heard }, ...exclude(ledger, heard.liars, index), ...cleared];
-}
-
-/** The proof is in the log, where anyone can check and rerun it: two certificates, or a result and a certificate. */
-function exclude(ledger: Ledger, nodes: readonly NodeId[], index: number): readonly LedgerChange[] {
-  return (
-    nodes
-      .filter((node) => !ledger.excluded.has(node))
-      // Two trusted judges that disagree are for the organizer to sort out.
-      .filter((node) => !(keepsSecrets(ledger) && wasTrustedJudge(ledger, node)))
-      // An excluded sage could no longer rescue the contest. Its verdict is replaced all the same.
-      .filter((node) => !(hasFallback(ledger.basis.manifest) && ledger.administration.seats.wasSage(node)))
-      .map((node) => {
-        ledger.excluded.add(node);
-        suspendVotes(ledger, node, index);
-        return { type: "excluded", node, offence: "wrong-result" } as const;
-      })
-  );
+  return [
+    { type: "heard", submission, heard },
+    ...convictByPanel(ledger, heard.liars, submission.id, index),
+    ...cleared,
+  ];
 }

@@ -49,6 +49,7 @@ function withoutInvolved(ledger: Ledger, evaluators: Iterable<NodeId>, challenge
   const judged = judgesOf(ledger.maps, submission.assignments[statement.attempt - 1]) ?? [];
   const sideOf = (node: NodeId): NodeId => teamOf(ledger.maps, node);
   const involved = new Set([submission.submitter, ...voters, ...judged, ...dissents.keys()].map(sideOf));
+  for (const { node } of submission.testimony ?? []) involved.add(sideOf(node));
   if (by !== null) involved.add(sideOf(by));
   return [...evaluators]
     .filter(

@@ -6,6 +6,8 @@ import type { LedgerSubmission, LedgerVerdict } from "../submission.ts";
 export const DISPUTES_LOST_MAX = 3;
 /** The maximum number of open disputes. Each takes about ten evaluations. */
 export const HEARINGS_OPEN_MAX = 64;
+/** The maximum number of reopened verdicts that wait for a panel. They take no room from disputes. */
+export const REOPENED_MAX = 128;
 /** The maximum number of random spot checks per session. */
 export const CHECKS_MAX = 16;
 /** The maximum number of panels per dispute, one per session. Members may be absent or lie, and so may the leader. */
@@ -22,6 +24,8 @@ export interface Hearing {
    */
   readonly by: NodeId | null;
   readonly reason: string;
+  /** Present if it is heard because its signers were excluded. */
+  readonly isReopened?: true;
   /** Signed results for the same task that disagree. */
   readonly dissents: Map<NodeId, Statement>;
   readonly at: Instant;
@@ -61,6 +65,8 @@ export interface Heard {
   readonly outcome: Outcome;
   /** Proved to have signed a wrong result. */
   readonly liars: readonly NodeId[];
+  /** The organizer's machine that decided it, if no panel did. */
+  readonly confirmedBy?: NodeId;
 }
 
 export interface DisputeBook {
@@ -74,10 +80,23 @@ export interface DisputeBook {
   readonly unchecked: Set<LedgerSubmission>;
   /** Disputes that members lost. */
   readonly lost: Map<NodeId, number>;
+  /** Nodes that are excluded on the word of panels alone, each with the submissions that it was convicted over. */
+  readonly provisional: Map<NodeId, readonly Hash[]>;
 }
 
 export function newDisputeBook(): DisputeBook {
-  return { open: new Map(), heard: [], decided: new WeakMap(), unchecked: new Set(), lost: new Map() };
+  return {
+    open: new Map(),
+    heard: [],
+    decided: new WeakMap(),
+    unchecked: new Set(),
+    lost: new Map(),
+    provisional: new Map(),
+  };
+}
+
+export function reopenedCount({ open }: DisputeBook): number {
+  return [...open.values()].filter(({ isReopened }) => isReopened === true).length;
 }
 
 export interface QuarantineBook {

@@ -131,6 +131,9 @@ const teamSeatEntry = struct({ type: literal("team-seat"), message: signedMessag
 /** Since protocol 4: facts from the losing branch of a fork (§5). */
 const mergeEntry = struct({ type: literal("merge"), message: signedMessage });
 
+/** Since protocol 6: an organizer's machine confirms or corrects verdicts (§7). */
+const confirmationEntry = struct({ type: literal("confirmation"), message: signedMessage });
+
 export const logEntry = union(
   receiptEntry,
   assignmentEntry,
@@ -154,6 +157,7 @@ export const logEntry = union(
   attestedEntry,
   startEntry,
   mergeEntry,
+  confirmationEntry,
 );
 export type LogEntry = ShapeOf<typeof logEntry>;
 export type EntryOf<T extends LogEntry["type"]> = Extract<LogEntry, { readonly type: T }>;

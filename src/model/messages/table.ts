@@ -6,6 +6,7 @@
 import { decode, encode, type Shape, type ShapeOf } from "../codec.ts";
 import { AUTHORITIES_BYTES_MAX, AUTHORITY_BYTES_MAX, authorities, authority } from "./authority.ts";
 import { batch, BATCH_BYTES_MAX } from "./batch.ts";
+import { confirmation, CONFIRMATION_BYTES_MAX } from "./confirmation.ts";
 import { DISPUTE_BYTES_MAX, TRIAL_BYTES_MAX, dispute, trial } from "./disputes.ts";
 import { ELECTION_BYTES_MAX, leaderCertificate, vote, voteRequest } from "./election.ts";
 import {
@@ -388,7 +389,7 @@ export const MESSAGES = {
     submissionRequest,
     32 * 1024,
     "normal",
-    "council member, sage",
+    "council member, sage, evaluator",
     "member",
     "asks for sources",
   ),
@@ -489,6 +490,14 @@ export const MESSAGES = {
   keys: row(keyDelivery, 17 * 1024, "normal", "holder of the keys", "trusted judge, solver", "the keys, encrypted"),
   evidence: row(evidence, EVIDENCE_BYTES_MAX, "normal", "any member", "any node", "two signatures that prove a lie"),
   dispute: row(dispute, DISPUTE_BYTES_MAX, "normal", "member", "central leader", "asks for a jury"),
+  confirmation: row(
+    confirmation,
+    CONFIRMATION_BYTES_MAX,
+    "normal",
+    "trusted judge",
+    "central leader",
+    "confirms or corrects verdicts",
+  ),
   trial: row(
     trial,
     TRIAL_BYTES_MAX,

@@ -6,12 +6,14 @@ import {
   isLanguage,
   type JudgeResult,
   type Language,
+  LANGUAGES,
 } from "../../model/index.ts";
 import type { Sandbox } from "../../../sandbox/index.ts";
 import { programLanguagesOf } from "../../../sandbox/packs/using/index.ts";
 import type { Judge } from "../driver/index.ts";
 import type { ProblemLibrary } from "./problem-library.ts";
 import { timeLimitMsFor } from "../../model/problem.ts";
+import { sandboxCheck } from "../readiness/index.ts";
 
 /** How long an evaluation waits for a problem's files before the task goes to other evaluators (protocol.md §6.8). */
 const PROBLEM_WAIT_MS = 30_000;
@@ -28,11 +30,27 @@ export function lockedName(bundle: Hash): string {
   return `#${bundle}`;
 }
 
+/** Lies come in series, and one passed self-test serves the corrections of this long. */
+const SELF_TEST_VALID_MS = 60_000;
+
+/** The returned function says what is wrong with the sandbox, or returns undefined. */
+function selfTestOf(sandbox: () => Promise<Sandbox>): () => Promise<string | undefined> {
+  let passedAt = Number.NEGATIVE_INFINITY;
+  return async () => {
+    if (performance.now() - passedAt < SELF_TEST_VALID_MS) return undefined;
+    const { state, text } = await sandboxCheck(sandbox, { profile: null, languages: LANGUAGES, slots: 1 });
+    if (state === "fail") return text;
+    passedAt = performance.now();
+    return undefined;
+  };
+}
+
 export function judgeWith(
   sandbox: () => Promise<Sandbox>,
   library: ProblemLibrary,
   canJudge: (language: Language) => boolean = () => true,
 ): Judge {
+  const testSandbox = selfTestOf(sandbox);
   const attempt = async (
     request: EvaluationRequest,
     { signal, onProgress }: Parameters<Judge>[1],
@@ -46,6 +64,10 @@ export function judgeWith(
       const foreign = [request.language, ...programLanguagesOf(problem)].find((language) => !canJudge(language));
       if (foreign !== undefined)
         return { type: "abstained", reason: `this version of dikast judges ${foreign} differently` };
+      if (request.selfTest === true) {
+        const fault = await testSandbox();
+        if (fault !== undefined) return { type: "abstained", reason: fault };
+      }
       result = await (await sandbox()).judge(
         {
           language: request.language,

@@ -3,7 +3,14 @@ import type { Logger } from "./logging.ts";
 import type { NodeNotice, NoticeListener } from "./options.ts";
 
 /** Too frequent for the log at its usual level. */
-const QUIET: ReadonlySet<string> = new Set(["progress", "block-committed", "board-changed", "refused", "suspected"]);
+const QUIET: ReadonlySet<string> = new Set([
+  "progress",
+  "block-committed",
+  "board-changed",
+  "refused",
+  "suspected",
+  "verdicts-confirmed",
+]);
 
 export class NoticeHub {
   readonly #listeners = new Set<NoticeListener>();

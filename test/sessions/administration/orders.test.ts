@@ -156,10 +156,12 @@ test("administration: the freeze: no notice and no answer tells others' verdicts
 });
 
 test("administration: a rejudging is judged beside the old verdicts, previewed, then applied or cancelled", () => {
-  const network = new AdministeredContest(5);
+  // In a deterministic contest, another result on the same tests would prove a lie and be corrected at once.
+  const network = new AdministeredContest(5, { deterministic: false });
   network.judge = (source) => (source === "wrong" ? "WA" : "AC");
   const ids = [network.submit(0, "right"), network.submit(1, "wrong")];
-  network.wait(3000);
+  // The sages have confirmed both by then.
+  network.wait(12_000);
   assert.deepEqual(
     ids.map((id) => network.submission(2, id).verdict),
     ["AC", "WA"],

@@ -130,7 +130,8 @@ const DESERTED = {
 
 test("the sage judges alone and signs for it; peers check a sample when they are back, and overturn its lies", () => {
   // Each verdict is checked with a chance of 20 %, so about one seed in ninety checks none.
-  play({ ...DESERTED, seed: 2, disputers: "none", evaluatorRoles: { 0: "wrong" } }, (run) => {
+  // A sage that confirms would insist on its lies, and only the audit could show them.
+  play({ ...DESERTED, seed: 2, disputers: "none", evaluatorRoles: { 0: "wrong" }, reruns: "members" }, (run) => {
     const { world, until, notices } = run;
     desert(run);
     assert.equal(notices("verdict-settled").length, 20);

@@ -52,7 +52,7 @@ test("scheduling: a cluster with four times the slots gets four times the work",
 });
 
 test("scheduling: verdicts that left the lot's choice are checked five times as often", () => {
-  const s = burst(12, { sessionMs: 60_000, checksPercent: 20 }, 1000);
+  const s = burst(12, { sessionMs: 60_000, checksPercent: 20, reruns: "none" }, 1000);
   s.until(70);
   const checked = new Set([
     ...s.ledger().disputes.open.keys(),

@@ -34,6 +34,8 @@ import { BackupState } from "../../parts/backup-state.tsx";
 import { usePolled } from "../../parts/polled.ts";
 import { resource } from "../../resource.ts";
 import { GuardWarning } from "./guard.tsx";
+import { confirmations } from "../end/confirmations.tsx";
+import { confirmationTexts } from "../../texts/en/organizer/confirmations.ts";
 
 const backupReply = resource("kept-backup", {});
 
@@ -102,11 +104,14 @@ function Waiting() {
   const isWrong = warnings.value.some((each) => toneOf(each) === "bad");
   const merges = status.value?.final === true ? [] : (life.value?.merges ?? []);
   const findings = merges.reduce((sum, { decisions }) => sum + decisions, 0);
+  // After the end, the page of the results lists them.
+  const corrected = status.value?.phase === "ended" ? 0 : (confirmations.value?.corrected ?? 0);
   const waiting = [
     { count: waitingBalloons.value.length, text: words.balloons, href: "/dashboard/balloons" },
     { count: waitingPrints.value.length, text: words.prints, href: "/dashboard/printing" },
     { count: deadLetters.value.length, text: words.deadLetters, href: "/dashboard/judging" },
     { count: findings, text: mergeTexts().count, href: "/dashboard/judging" },
+    { count: corrected, text: confirmationTexts().toReview, href: "/dashboard/judging" },
     { count: delayed.value.length, text: outageTexts().delayedCount, href: "/dashboard/judging" },
     { count: life.value?.unfinished.rejudgings ?? 0, text: words.rejudgings, href: "/rejudging" },
   ].filter(({ count }) => count > 0);

@@ -1,5 +1,5 @@
 /** `/results`: the steps after the contest, from finalizing to the closing page. */
-import { useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import type { ComponentChildren } from "preact";
 import { Icon } from "../../parts/icon.tsx";
 import { isClass } from "../../state/classroom.ts";
@@ -25,6 +25,8 @@ import { finalizingPublishes } from "./publishing.ts";
 import { Website } from "./website.tsx";
 import { websiteTexts } from "../../texts/en/organizer/website.ts";
 import { UnheardResume } from "../dashboard/unheard-resume.tsx";
+import { ConfirmationProgress, confirmations } from "./confirmations.tsx";
+import { confirmationTexts } from "../../texts/en/organizer/confirmations.ts";
 
 export function ResultsView() {
   return (
@@ -54,6 +56,7 @@ function Steps() {
   return (
     <ol class="end-steps">
       <Step title={words.steps.finalize} isDone={isFinal}>
+        <ConfirmationProgress />
         <Finalize />
       </Step>
       <Step title={words.steps.reveal} isDone={isShown}>
@@ -97,6 +100,8 @@ function Finalize() {
   const words = endTexts().finalize;
   if (status.value?.final === true) return <p>{words.done}</p>;
   const [withholdKeys, setWithholdKeys] = useState(false);
+  const [skipConfirmations, setSkipConfirmations] = useState(false);
+  const request = useRef<AbortController | null>(null);
   const level = status.value?.secrecy?.level;
   const left = blockers.value;
   if (left === null || life.value === null) return null;
@@ -106,8 +111,22 @@ function Finalize() {
       {doubtsText(doubts)} {mergeTexts().losses.finalize}
     </p>
   );
-  const finalize = async (force: boolean): Promise<unknown> =>
-    await order({ type: "finalize", withholdKeys }, undefined, force || doubts.length > 0);
+  const finalize = async (force: boolean): Promise<unknown> => {
+    request.current = new AbortController();
+    const { signal } = request.current;
+    try {
+      return await order(
+        { type: "finalize", withholdKeys, skipConfirmations },
+        undefined,
+        force || doubts.length > 0,
+        signal,
+      );
+    } catch (error) {
+      if (signal.aborted) return undefined;
+      throw error;
+    }
+  };
+  const { waiting = 0, stuck = [] } = confirmations.value ?? {};
   const staysOutdated = caveats.value?.some(({ type }) => type === "replaced-tests" || type === "delayed") === true;
   const consequences = [
     words.more,
@@ -136,6 +155,16 @@ function Finalize() {
           {secrecyTexts().withhold}
         </label>
       )}
+      {left.length === 0 && (waiting + stuck.length > 0 || skipConfirmations) && (
+        <label>
+          <input
+            type="checkbox"
+            checked={skipConfirmations}
+            onChange={(event) => setSkipConfirmations(event.currentTarget.checked)}
+          />{" "}
+          {confirmationTexts().skip}
+        </label>
+      )}
       <ActionButton
         class="primary"
         disabled={left.length > 0}
@@ -145,6 +174,7 @@ function Finalize() {
             <>
               {warning}
               {consequences.join(" ")}
+              {!skipConfirmations && <WaitForConfirmations onLeave={() => request.current?.abort()} />}
             </>
           ),
           yes: doubts.length === 0 ? words.button : mergeTexts().finalizeAnyway,
@@ -155,6 +185,12 @@ function Finalize() {
       </ActionButton>
     </>
   );
+}
+
+/** The node holds the command back meanwhile, so closing the dialog has to withdraw it. */
+function WaitForConfirmations({ onLeave }: { readonly onLeave: () => void }) {
+  useEffect(() => onLeave, []);
+  return (confirmations.value?.waiting ?? 0) > 0 ? <ConfirmationProgress /> : null;
 }
 
 function Reveal() {

@@ -5,11 +5,16 @@ export const disputes: Translation<typeof disputeTexts> = {
   notAllowed: "Este veredicto no se puede impugnar aquí. Si te parece incorrecto, pregunta a la organización.",
   open: "Impugnar",
   title: "Impugnar este veredicto",
-  more: "Un tribunal de otras máquinas, elegidas al azar, evaluará de nuevo tu envío. Su veredicto es definitivo.",
+  more: "Una máquina de la organización o un tribunal elegido al azar evaluará de nuevo tu envío.",
   left: (count) => (count === 1 ? "Te queda 1 impugnación." : `Te quedan ${count} impugnaciones.`),
   reason: "Motivo",
   send: "Enviar impugnación",
   sent: "Impugnación enviada. Tu envío se evaluará de nuevo.",
+  confirmation: {
+    unconfirmed: "Aún no lo ha confirmado ninguna máquina de la organización.",
+    confirmed: "Confirmado por una máquina de la organización.",
+    corrected: "Una máquina de la organización evaluó de nuevo este envío y corrigió el veredicto.",
+  },
   states: {
     waiting: "Impugnado: esperando un tribunal",
     hearing: "Impugnado: se está evaluando de nuevo",

@@ -5,11 +5,16 @@ export const disputes: Translation<typeof disputeTexts> = {
   notAllowed: "ここではこの結果に異議を申し立てられません。おかしいと思ったら運営に質問してください。",
   open: "異議申し立て",
   title: "この結果に異議を申し立てる",
-  more: "無作為に選ばれた他のマシンが提出をリジャッジします。その結果が最終結果になります。",
+  more: "主催者のマシン、または無作為に選ばれた他のマシンが提出をリジャッジします。",
   left: (count) => `異議申し立てはあと ${count} 回できます。`,
   reason: "理由",
   send: "異議を送信",
   sent: "異議を送信しました。提出はリジャッジされます。",
+  confirmation: {
+    unconfirmed: "主催者のマシンではまだ確認されていません。",
+    confirmed: "主催者のマシンで確認済みです。",
+    corrected: "主催者のマシンがこの提出をリジャッジし、結果を訂正しました。",
+  },
   states: {
     waiting: "異議：審査待ち",
     hearing: "異議：リジャッジ中",

@@ -8,11 +8,16 @@ export const disputes: Translation<typeof disputeTexts> = {
   notAllowed: "Este veredito não pode ser contestado aqui. Se parecer errado, pergunte à organização.",
   open: "Contestar",
   title: "Contestar este veredito",
-  more: "Outras máquinas, sorteadas, julgarão sua submissão de novo. O veredito delas é final.",
+  more: "Uma máquina da organização ou outras máquinas sorteadas julgarão sua submissão de novo.",
   left: (count) => `Você ainda tem ${plural(count, { one: "# contestação", other: "# contestações" })}.`,
   reason: "Motivo",
   send: "Enviar contestação",
   sent: "Contestação enviada. Sua submissão será rejulgada.",
+  confirmation: {
+    unconfirmed: "Ainda não confirmado por uma máquina da organização.",
+    confirmed: "Confirmado por uma máquina da organização.",
+    corrected: "Uma máquina da organização julgou esta submissão de novo e corrigiu o veredito.",
+  },
   states: {
     waiting: "Contestado: aguardando uma banca",
     hearing: "Contestado: rejulgando",

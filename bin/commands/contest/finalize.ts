@@ -1,0 +1,87 @@
+/** `dikast contest finalize`: waits for the confirmations, and declares the results final. */
+import process from "node:process";
+import type { Command } from "commander";
+import type { ConfirmationProgress } from "../../../sessions/index.ts";
+import { confirmationsText } from "../../../src/model/confirmation-counts.ts";
+import { formatDuration } from "../../../src/model/format.ts";
+import { FORCE_HELP, sendIrreversibleCommand } from "../../support/admin-commands.ts";
+import { ask, withApi } from "../../support/api.ts";
+import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
+import { print, printable } from "../../support/output.ts";
+
+interface FinalizeOptions extends SharedOptions {
+  readonly withholdKeys?: true;
+  readonly skipConfirmations?: true;
+  readonly force?: true;
+}
+
+/** A terminal's line is redrawn, whereas a log gets a new line each time. */
+const REDRAW_MS = 500;
+const LOG_LINE_MS = 10_000;
+const BAR_WIDTH = 20;
+const CLEAR_LINE = "\r\u001B[K";
+
+export function registerFinalize(contest: Command): void {
+  withSharedOptions(contest.command("finalize"))
+    .description("declare the results final and sign the scoreboard; everything must be judged and answered")
+    .option("--withhold-keys", "keep hidden tests and sources secret, for instance to reuse the problems")
+    .option("--skip-confirmations", "do not wait until your machines have confirmed the contestants' verdicts")
+    .option("--force", FORCE_HELP)
+    .action(finalize);
+}
+
+async function finalize(options: FinalizeOptions): Promise<void> {
+  const { withholdKeys = false, skipConfirmations = false } = options;
+  await sendIrreversibleCommand(
+    options,
+    { type: "finalize", withholdKeys, skipConfirmations },
+    "the results are final; save them with dikast export --archive FILE",
+    () => showProgress(options),
+  );
+  if (options.json === true) return;
+  const progress = await progressAt(options);
+  if (progress !== undefined && progress.verdicts > 0) print(confirmationsText(progress));
+  const { life } = await ask(options, { type: "life" });
+  if (life.frozenFrom !== null)
+    print("participants cannot see the final scoreboard yet; reveal it with: dikast contest unfreeze");
+}
+
+/** Undefined if the node does not answer, for instance because an earlier release is still running. */
+async function progressAt(options: SharedOptions): Promise<ConfirmationProgress | undefined> {
+  return await withApi(options, async (api) => await api.call("confirmations", {})).catch(() => undefined);
+}
+
+/** Returns the function that stops it. */
+function showProgress(options: SharedOptions): () => void {
+  const { isTTY } = process.stderr;
+  let state: "empty" | "drawn" | "stopped" = "empty";
+  const draw = async (): Promise<void> => {
+    const progress = await progressAt(options);
+    if (state === "stopped" || progress === undefined || progress.waiting === 0) return;
+    if (state === "empty")
+      process.stderr.write("confirming the verdicts; to finalize without that, add --skip-confirmations\n");
+    state = "drawn";
+    process.stderr.write(isTTY ? CLEAR_LINE + progressLine(progress) : `${progressLine(progress)}\n`);
+  };
+  const timer = setInterval(() => void draw(), isTTY ? REDRAW_MS : LOG_LINE_MS);
+  return () => {
+    clearInterval(timer);
+    if (state === "drawn" && isTTY) process.stderr.write(CLEAR_LINE);
+    state = "stopped";
+  };
+}
+
+export function progressLine({ confirmed, verdicts, remainingMs }: ConfirmationProgress): string {
+  const bar = "#".repeat(Math.floor((BAR_WIDTH * confirmed) / Math.max(1, verdicts))).padEnd(BAR_WIDTH, "-");
+  return `[${bar}] ${confirmed} of ${verdicts}, about ${formatDuration(Math.max(1000, remainingMs))} left`;
+}
+
+/** For `dikast contest state`. */
+export async function confirmationLines(options: SharedOptions): Promise<readonly string[]> {
+  const progress = await progressAt(options);
+  if (progress === undefined || progress.verdicts === 0) return [];
+  const stuck = progress.stuck.map(
+    ({ submission, reason }) => `  ${submission.slice(0, 8)} cannot be confirmed: ${printable(reason)}`,
+  );
+  return [confirmationsText(progress), ...stuck];
+}

@@ -1,0 +1,127 @@
+/** Which verdicts this node runs again, and in what order. */
+import { boardOf } from "../../src/contest/index.ts";
+import { teamOf } from "../../src/ledger/clusters/history.ts";
+import { awaitsConfirmation, mayScore } from "../../src/ledger/confirmation/status.ts";
+import { trustedJudges } from "../../src/ledger/secrecy/judges.ts";
+import type { LedgerSubmission } from "../../src/ledger/submission.ts";
+import type { Hash, NodeId } from "../../src/model/index.ts";
+import { canJudgeIn } from "../../src/model/language-table.ts";
+import type { Live, Machine } from "../state.ts";
+import { hasUsableSandbox } from "../upgrades/own-sandbox.ts";
+import { needsCrossCheck } from "./cross-check.ts";
+
+/** An idle machine of the organizer's confirms a verdict within this time, which saves everyone else the run. */
+const HEAD_START_MS = 6000;
+/** A machine that has confirmed nothing for this long loses its share to the others. */
+const ACTIVE_MS = 60_000;
+/** Planning sorts the whole backlog, so a plan is used for this long. */
+const PLAN_MS = 5000;
+/** After this many failures a member gives up, and finalizing no longer waits for this machine. */
+export const FAILURES_MAX = 3;
+const RETRY_MIN_MS = 1000;
+const RETRY_MAX_MS = 600_000;
+
+export function isDue(m: Machine, { ledger, confirming }: Live, submission: LedgerSubmission): boolean {
+  return confirming.isTrusted ? awaitsConfirmation(ledger, submission) : needsCrossCheck(ledger, submission, m.self);
+}
+
+export function canRerun(m: Machine, live: Live, { language, submitter }: LedgerSubmission): boolean {
+  const { slots, languages } = m.config.capabilities;
+  if (slots === 0 || !canJudgeIn(languages, language) || !hasUsableSandbox(m, live)) return false;
+  return teamOf(live.ledger.maps, m.self) !== submitter;
+}
+
+export function addToBacklog(m: Machine, live: Live, submission: LedgerSubmission): void {
+  const { confirming } = live;
+  if (!isDue(m, live, submission)) return;
+  // A sage that cannot run it still has to know that finalizing waits for it.
+  if (!confirming.isTrusted && !canRerun(m, live, submission)) return;
+  const retryAt = confirming.isTrusted ? 0 : m.now + HEAD_START_MS;
+  confirming.backlog.set(submission.id, { since: m.now, failures: 0, reason: "", retryAt });
+  confirming.changedAt = m.now;
+}
+
+export function recordFailure(m: Machine, { confirming }: Live, id: Hash, reason: string): void {
+  confirming.reruns.delete(id);
+  confirming.findings.delete(id);
+  const waiting = confirming.backlog.get(id);
+  if (waiting === undefined) return;
+  waiting.retryAt = m.now + Math.min(RETRY_MAX_MS, RETRY_MIN_MS * 4 ** waiting.failures);
+  waiting.failures += 1;
+  waiting.reason = reason;
+  if (!confirming.isTrusted && waiting.failures >= FAILURES_MAX) confirming.backlog.delete(id);
+}
+
+/** The submissions of the backlog that still need a run. It forgets the others. */
+export function dueSubmissions(m: Machine, live: Live): readonly LedgerSubmission[] {
+  const due: LedgerSubmission[] = [];
+  for (const id of live.confirming.backlog.keys()) {
+    const submission = live.ledger.submissions.get(id);
+    if (submission !== undefined && isDue(m, live, submission)) due.push(submission);
+    else live.confirming.backlog.delete(id);
+  }
+  return due;
+}
+
+export function renewPlan(m: Machine, live: Live): void {
+  const { confirming } = live;
+  if (confirming.plan.length > 0 && Math.abs(m.now - confirming.plannedAt) < PLAN_MS) return;
+  const available = dueSubmissions(m, live).filter((submission) => isAvailable(m, live, submission));
+  const ordered = confirming.isTrusted && available.length > 0 ? inOrderOfUrgency(m, live, available) : available;
+  confirming.plan = ordered.map(({ id }) => id).reverse();
+  confirming.plannedAt = m.now;
+}
+
+export function takeNext(m: Machine, live: Live): LedgerSubmission | undefined {
+  const { plan } = live.confirming;
+  for (let id = plan.pop(); id !== undefined; id = plan.pop()) {
+    const submission = live.ledger.submissions.get(id);
+    if (submission !== undefined && isDue(m, live, submission) && isAvailable(m, live, submission)) return submission;
+  }
+  return undefined;
+}
+
+function isAvailable(m: Machine, live: Live, submission: LedgerSubmission): boolean {
+  const { backlog, reruns, findings } = live.confirming;
+  const { id } = submission;
+  if (reruns.has(id) || findings.has(id) || (backlog.get(id)?.retryAt ?? 0) > m.now) return false;
+  // A sage is collecting that source already.
+  return !live.uncollected.has(id) && canRerun(m, live, submission);
+}
+
+/** This machine, and the organizer's other machines that have confirmed something lately. Sorted. */
+export function activeMachines(m: Machine, { ledger, confirming }: Live): readonly NodeId[] {
+  const isActive = (node: NodeId): boolean => m.now - (confirming.activeAt.get(node) ?? 0) < ACTIVE_MS;
+  return trustedJudges(ledger).filter((node) => node === m.self || isActive(node));
+}
+
+/**
+ * The machines split the work by the submissions' hashes, which needs no messages. Each takes its share of the verdicts
+ * that give points and then of the rejections, from the top of the scoreboard down. After that it helps the others,
+ * from the other end.
+ */
+function inOrderOfUrgency(m: Machine, live: Live, available: readonly LedgerSubmission[]): readonly LedgerSubmission[] {
+  const { ledger, confirming } = live;
+  // These standings are the ones in the log, so the order reveals nothing about encrypted verdicts.
+  const rows = available.length > 1 ? boardOf(ledger.standings, null).rows : [];
+  const places = new Map(rows.map(({ team }, place) => [team, place]));
+  const placeOf = ({ submitter }: LedgerSubmission): number => places.get(submitter) ?? places.size;
+  const sorted = available.toSorted(
+    (a, b) =>
+      Number(a.practice) - Number(b.practice) || Number(mayScore(b)) - Number(mayScore(a)) || placeOf(a) - placeOf(b),
+  );
+  const [all, active] = [trustedJudges(ledger), activeMachines(m, live)];
+  const own: LedgerSubmission[] = [];
+  const others: LedgerSubmission[] = [];
+  for (const submission of sorted) {
+    // A machine may be inactive only because there was nothing to do, so new verdicts are shared among all.
+    const isNew = m.now - (confirming.backlog.get(submission.id)?.since ?? 0) < HEAD_START_MS;
+    if (ownerAmong(isNew ? all : active, submission.id) === m.self) own.push(submission);
+    else if (!isNew) others.push(submission);
+  }
+  return [...own, ...others.reverse()];
+}
+
+function ownerAmong(machines: readonly NodeId[], id: Hash): NodeId | undefined {
+  return machines[Number.parseInt(id.slice(0, 8), 16) % machines.length];
+}

@@ -1,0 +1,185 @@
+/** Connects the reruns to the machine's events. Its timer runs only at nodes that have a verdict to check. */
+import { hasConfirmations } from "../../src/ledger/confirmation/status.ts";
+import { isTrustedJudge } from "../../src/ledger/secrecy/judges.ts";
+import type { Ledger, LedgerChange, LedgerSubmission } from "../../src/ledger/state.ts";
+import {
+  decodeMessage,
+  type EvaluationOutcome,
+  type Hash,
+  memo,
+  type NodeId,
+  type SignedMessage,
+  type StoredRecord,
+  SUBMISSION_BYTES_MAX,
+  type TaskId,
+} from "../../src/model/index.ts";
+import { notify, setTimer } from "../effects.ts";
+import { sendDetail } from "../evaluation/evaluator.ts";
+import { stopIdleRun } from "../evaluation/idle.ts";
+import { submissionIn } from "../evaluation/task.ts";
+import type { InternalEvent, Live, Machine } from "../state.ts";
+import { addToBacklog, renewPlan } from "./backlog.ts";
+import { crossCheckersOf } from "./cross-check.ts";
+import { reportFindings } from "./reporting.ts";
+import { advanceReruns, concludeRerun } from "./reruns.ts";
+import { acceptSource, requestSource, SOURCE_READ_PREFIX } from "./sources.ts";
+import { newConfirming } from "./state.ts";
+import { isHidden } from "../submissions/view.ts";
+
+export const CONFIRMATION_TIMER = "confirmation";
+const TICK_MS = 500;
+/** A backlog in which nothing has moved for this long is looked at only this often. */
+const SLOW_TICK_MS = 15_000;
+/** The weight of the latest run in the average that the estimate uses. */
+const RUN_WEIGHT = 0.05;
+
+export function onConfirmationTimer(m: Machine, live: Live): void {
+  live.confirming.wakesAt = null;
+  renewPlan(m, live);
+  advance(m, live);
+}
+
+function advance(m: Machine, live: Live): void {
+  advanceReruns(m, live);
+  reportFindings(m, live);
+  schedule(m, live);
+}
+
+function schedule(m: Machine, { confirming }: Live): void {
+  const { backlog, reruns, findings, changedAt, wakesAt } = confirming;
+  const isWorking = reruns.size + findings.size > 0;
+  if (backlog.size === 0 && !isWorking) return;
+  const inMs = isWorking || m.now - changedAt < SLOW_TICK_MS ? TICK_MS : SLOW_TICK_MS;
+  if (wakesAt !== null && wakesAt <= m.now + inMs) return;
+  confirming.wakesAt = m.now + inMs;
+  setTimer(m, CONFIRMATION_TIMER, inMs);
+}
+
+/** Called after the other submodules have handled the event. */
+export function onConfirmationEvent(m: Machine, event: InternalEvent): void {
+  const { live } = m;
+  if (live === null || m.config.skipsReruns === true) return;
+  if (event.type === "roster-known") startOver(m, live);
+  else if (event.type === "block-committed") onBlock(m, live, event.changes);
+  else if (event.type === "central-led" && live.confirming.report !== null) live.confirming.report.retryAt = 0;
+}
+
+function confirms(m: Machine, { ledger }: Live): boolean {
+  return hasConfirmations(ledger) && isTrustedJudge(ledger, m.self);
+}
+
+/** Reads the work from the log: after a restart or a fork, and when this node gains or loses the organizer's trust. */
+function startOver(m: Machine, live: Live): void {
+  for (const task of live.evaluator.idle.keys()) stopIdleRun(m, live, task);
+  const isTrusted = confirms(m, live);
+  live.confirming = { ...newConfirming(), isTrusted };
+  // The log does not say what a member has checked, so it repeats only the latest verdicts.
+  const since = isTrusted ? 0 : live.ledger.blockAt - live.basis.manifest.sessionMs;
+  for (const submission of live.ledger.submissions.values())
+    if (submission.verdict !== null && submission.verdict.at >= since) addToBacklog(m, live, submission);
+  schedule(m, live);
+}
+
+function onBlock(m: Machine, live: Live, changes: readonly LedgerChange[]): void {
+  const { ledger, confirming } = live;
+  if (confirming.isTrusted !== confirms(m, live)) return startOver(m, live);
+  if (confirming.isTrusted) {
+    for (const change of changes) {
+      for (const submission of affectedBy(ledger, change)) addToBacklog(m, live, submission);
+      if (change.type === "heard" && change.heard.confirmedBy === m.self) explainCorrection(m, live, change.submission);
+    }
+  } else {
+    for (const id of crossChecksIn(ledger, changes).get(m.self) ?? [])
+      addToBacklog(m, live, ledger.submissions.get(id) as LedgerSubmission);
+  }
+  schedule(m, live);
+}
+
+/** The submissions that may need a run after this change. */
+function affectedBy({ administration, submissions }: Ledger, change: LedgerChange): readonly LedgerSubmission[] {
+  switch (change.type) {
+    case "settled":
+    case "rejudged":
+    case "heard":
+    case "contradicted":
+      return [change.submission];
+    case "disputed":
+      return [change.hearing.submission];
+    case "ordered": {
+      const { action } = change.order;
+      return "rejudging" in action ? (administration.rejudgings.get(action.rejudging)?.submissions ?? []) : [];
+    }
+    case "merged":
+      return [...submissions.values()];
+    default:
+      return [];
+  }
+}
+
+/** In a large contest most verdicts concern other clusters, so nodes in one process share this table. */
+const crossChecks = memo<readonly LedgerChange[], ReadonlyMap<NodeId, ReadonlySet<Hash>>>();
+
+function crossChecksIn(ledger: Ledger, changes: readonly LedgerChange[]): ReadonlyMap<NodeId, ReadonlySet<Hash>> {
+  const known = crossChecks.get(changes);
+  if (known !== undefined) return known;
+  const byMember = new Map<NodeId, Set<Hash>>();
+  for (const change of changes.filter(bringsVerdicts)) {
+    for (const submission of affectedBy(ledger, change))
+      for (const member of crossCheckersOf(submission))
+        byMember.set(member, (byMember.get(member) ?? new Set<Hash>()).add(submission.id));
+  }
+  crossChecks.set(changes, byMember);
+  return byMember;
+}
+
+function bringsVerdicts(change: LedgerChange): boolean {
+  return change.type === "settled" || (change.type === "ordered" && change.order.action.type === "rejudge-apply");
+}
+
+/** The test results that the submitter has are those of the false verdict. */
+function explainCorrection(m: Machine, live: Live, submission: LedgerSubmission): void {
+  const finding = live.confirming.findings.get(submission.id);
+  if (finding === undefined || finding.agrees || submission.verdict === null) return;
+  sendDetail(m, live, submission, submission.verdict.statement.attempt, finding.details);
+}
+
+export function onConfirmed(m: Machine, live: Live, change: Extract<LedgerChange, { type: "confirmed" }>): void {
+  const { request, by, submissions } = change;
+  live.leading?.queued.delete(request);
+  live.confirming.activeAt.set(by, m.now);
+  if (submissions.length === 0) return;
+  live.confirming.changedAt = m.now;
+  if (m.config.isUnattended === true) return;
+  // Verdicts that give points are confirmed first, so the order would hint at frozen ones.
+  const shown = submissions.filter((id) => !isHidden(m, live.ledger.submissions.get(id) as LedgerSubmission));
+  if (shown.length > 0) notify(m, { type: "verdicts-confirmed", by, submissions: shown });
+}
+
+/** Returns whether the run was one of this module. */
+export function onRerunFinished(m: Machine, live: Live, task: TaskId, outcome: EvaluationOutcome): boolean {
+  const { evaluator, confirming } = live;
+  const startedAt = evaluator.idle.get(task);
+  if (startedAt === undefined) return false;
+  evaluator.idle.delete(task);
+  const tookMs = Math.max(0, m.now - startedAt);
+  if (outcome.type === "judged")
+    confirming.runMs = RUN_WEIGHT * tookMs + (1 - RUN_WEIGHT) * (confirming.runMs ?? tookMs);
+  concludeRerun(m, live, submissionIn(task), outcome);
+  advance(m, live);
+  return true;
+}
+
+/** Returns whether the read was one of this module. */
+export function onRerunSourceRead(m: Machine, live: Live, read: string, [record]: readonly StoredRecord[]): boolean {
+  if (!read.startsWith(SOURCE_READ_PREFIX)) return false;
+  const message = record && decodeMessage(record.value, SUBMISSION_BYTES_MAX + 1024);
+  if (message === undefined) requestSource(m, live, read.slice(SOURCE_READ_PREFIX.length) as Hash);
+  else onRerunSources(m, live, [message]);
+  return true;
+}
+
+export function onRerunSources(m: Machine, live: Live, messages: readonly SignedMessage[]): void {
+  if (live.confirming.reruns.size === 0) return;
+  for (const message of messages) acceptSource(live, message);
+  advanceReruns(m, live);
+}

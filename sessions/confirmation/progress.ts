@@ -1,0 +1,112 @@
+/** How far the confirmations are, and whether finalizing should wait for them. */
+import { confirmationCounts, isConfirmed } from "../../src/ledger/confirmation/status.ts";
+import { costOf } from "../../src/ledger/state.ts";
+import type { LedgerSubmission } from "../../src/ledger/submission.ts";
+import type { ConfirmationCounts } from "../../src/model/confirmation-counts.ts";
+import { counted, type Hash } from "../../src/model/index.ts";
+import { canJudge, onlineJudges } from "../secrecy/online-judges.ts";
+import type { Live, Machine } from "../state.ts";
+import { activeMachines, canRerun, dueSubmissions, FAILURES_MAX } from "./backlog.ts";
+import { NO_SOURCE } from "./sources.ts";
+import { isRuledOn } from "../../src/ledger/administration/settling.ts";
+import { type Failed, failed, faulty } from "../administration/faults.ts";
+
+/** Finalizing stops waiting for a source, or for other machines, if nothing was confirmed in this many `deadMs`. */
+const STALLED_AFTER = 24;
+/** The number of unconfirmable verdicts that are named. */
+const STUCK_LISTED_MAX = 20;
+
+export interface ConfirmationProgress extends ConfirmationCounts {
+  /** The verdicts that finalizing waits for. */
+  readonly waiting: number;
+  /** An estimate of how long those will take. */
+  readonly remainingMs: number;
+  /** The first verdicts that no machine of the organizer's can confirm now. Waiting would not help. */
+  readonly stuck: readonly { readonly submission: Hash; readonly reason: string }[];
+}
+
+export function confirmationProgress(m: Machine, live: Live): ConfirmationProgress {
+  const { ledger, confirming } = live;
+  const stuck: ConfirmationProgress["stuck"][number][] = [];
+  let waiting = 0;
+  let workMs = 0;
+  for (const submission of awaitedSubmissions(m, live)) {
+    const reason = obstacleTo(m, live, submission);
+    if (reason === undefined) {
+      waiting += 1;
+      workMs += confirming.runMs ?? costOf(ledger, submission);
+    } else if (stuck.length < STUCK_LISTED_MAX) stuck.push({ submission: submission.id, reason });
+  }
+  return { ...confirmationCounts(ledger), waiting, remainingMs: Math.round(workMs / activeSlots(m, live)), stuck };
+}
+
+/** Late submissions may never stop coming, so finalizing waits only for those that could clear an excluded node. */
+function awaitedSubmissions(m: Machine, live: Live): readonly LedgerSubmission[] {
+  if (!live.confirming.isTrusted) return [];
+  return dueSubmissions(m, live).filter(({ practice, testimony }) => !practice || testimony !== undefined);
+}
+
+export function isConfirming(m: Machine, live: Live): boolean {
+  return awaitedSubmissions(m, live).some((each) => obstacleTo(m, live, each) === undefined);
+}
+
+/** Why this organizer should not finalize now, unless it chooses to skip the confirmations. */
+export function objectionToFinalizing(m: Machine, live: Live): Failed | undefined {
+  if (isConfirming(m, live)) {
+    live.confirming.isAwaited = true;
+    return faulty(live.ledger, "confirming", m.now);
+  }
+  const suspicious = awaitedSubmissions(m, live).filter((submission) => isSuspicious(m, live, submission));
+  const [first] = suspicious;
+  if (first === undefined) return undefined;
+  const named = suspicious.slice(0, STUCK_LISTED_MAX).map(({ id }) => id.slice(0, 8));
+  return failed(
+    "unconfirmed",
+    `${counted(suspicious.length, "verdict")} could not be confirmed and may be false: ${named.join(", ")} ` +
+      `(${obstacleTo(m, live, first)}); override the result (dikast jury ID --override VERDICT), or finalize with --skip-confirmations`,
+  );
+}
+
+/**
+ * A contest whose organizer has no working judge, or was offline until the sources had gone home, is finalized with
+ * unconfirmed verdicts. But cheaters could also make one verdict unconfirmable, so a person decides about those.
+ */
+function isSuspicious(m: Machine, live: Live, submission: LedgerSubmission): boolean {
+  const { ledger, confirming } = live;
+  const waiting = confirming.backlog.get(submission.id);
+  if (waiting === undefined || submission.practice || isConfirmed(submission) || isRuledOn(ledger, submission))
+    return false;
+  // A program that no honest sandbox can judge, although this one judges others.
+  if (obstacleTo(m, live, submission) !== NO_SOURCE)
+    return waiting.failures >= FAILURES_MAX && confirming.runMs !== null;
+  // The submitter and the whole council have kept the source from a sage that could reach them.
+  const wasOnline = waiting.since - submission.loggedAt < STALLED_AFTER * m.timing.deadMs;
+  return wasOnline || submission.council.some((node) => m.peers.get(node)?.connected === true);
+}
+
+function activeSlots(m: Machine, live: Live): number {
+  let slots = m.config.capabilities.slots;
+  for (const node of activeMachines(m, live)) if (node !== m.self) slots += m.secrets.judges.get(node)?.slots ?? 1;
+  return Math.max(1, slots);
+}
+
+/** Why waiting would not get this verdict confirmed, or undefined if it would. */
+function obstacleTo(m: Machine, live: Live, submission: LedgerSubmission): string | undefined {
+  const { backlog, findings, changedAt } = live.confirming;
+  // A leader must not be able to outlast a correction by ignoring it.
+  if (findings.has(submission.id)) return undefined;
+  const isStalled = m.now - changedAt >= STALLED_AFTER * m.timing.deadMs;
+  if (hasHelpWith(m, live, submission)) {
+    if (!isStalled) return undefined;
+    if (live.uncollected.has(submission.id)) return NO_SOURCE;
+  }
+  if (!canRerun(m, live, submission)) return "no machine of the organizer's that can judge it is at work";
+  if (live.uncollected.has(submission.id)) return isStalled ? NO_SOURCE : undefined;
+  const waiting = backlog.get(submission.id);
+  return waiting !== undefined && waiting.failures >= FAILURES_MAX ? waiting.reason : undefined;
+}
+
+function hasHelpWith(m: Machine, live: Live, submission: LedgerSubmission): boolean {
+  if (activeMachines(m, live).length > 1) return true;
+  return onlineJudges(m, live).some((judge) => judge[0] !== m.self && canJudge(judge, submission));
+}

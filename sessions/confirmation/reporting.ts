@@ -1,0 +1,109 @@
+/** Gets the findings of an organizer's machine into the log. The leader's side is here too. */
+import { effectiveParts, isEffective } from "../../src/ledger/confirmation/fold.ts";
+import type { LedgerSubmission } from "../../src/ledger/submission.ts";
+import {
+  RESULT_KIND,
+  requestIdOf,
+  sessionOfTerm,
+  type SignedMessage,
+  TRUSTED,
+  type VerdictCertificate,
+} from "../../src/model/index.ts";
+import {
+  type CheckedVerdict,
+  CONFIRMATION_KIND,
+  CONFIRMED_AT_ONCE_MAX,
+} from "../../src/model/messages/confirmation.ts";
+import { watchRequest } from "../council/ignored.ts";
+import { enqueue } from "../council/leading.ts";
+import { backOff, forward, signed } from "../effects.ts";
+import { ACCEPT, ignore, type Validity } from "../routing.ts";
+import type { Live, Machine } from "../state.ts";
+import { profileField } from "../upgrades/own-sandbox.ts";
+import { recordFailure } from "./backlog.ts";
+import { stillDue } from "./reruns.ts";
+import type { Finding } from "./state.ts";
+
+/** Results that change nothing are gathered for this long, because every message may cost a block. */
+const GATHER_MS = 2000;
+/** After this many unanswered tries the council hears of it too, since the leader may be one of the liars. */
+const TRIES_ALONE = 3;
+
+export function reportFindings(m: Machine, live: Live): void {
+  const { confirming, ledger, chain, leader } = live;
+  for (const [id, { statement }] of confirming.findings)
+    if (stillDue(m, live, id, statement.attempt) === undefined) confirming.findings.delete(id);
+  if (
+    confirming.report !== null &&
+    effectiveParts(ledger, confirming.report.message, chain.committed.head).length === 0
+  )
+    confirming.report = null;
+  if (confirming.report === null && isTimeToReport(m, live)) signReport(m, live);
+  const { report } = confirming;
+  if (report === null || report.retryAt > m.now) return;
+  if (leader !== null) forward(m, leader.leader, report.message);
+  // Replacing a leader or a council is worth it only for a correction, or for the final results.
+  if (report.tries >= TRIES_ALONE && isUrgent(live)) {
+    watchRequest(m, live, report.message);
+    for (const node of new Set([...ledger.council, ...ledger.administration.seats.holders()]))
+      if (node !== m.self) forward(m, node, report.message);
+  }
+  report.tries += 1;
+  report.retryAt = m.now + backOff(m, report.tries);
+}
+
+function isUrgent({ confirming }: Live): boolean {
+  return confirming.isAwaited || [...confirming.findings.values()].some(({ agrees }) => !agrees);
+}
+
+function isTimeToReport(m: Machine, live: Live): boolean {
+  const { findings } = live.confirming;
+  const [oldest] = findings.values();
+  if (oldest === undefined) return false;
+  return findings.size >= CONFIRMED_AT_ONCE_MAX || Math.abs(m.now - oldest.at) >= GATHER_MS || isUrgent(live);
+}
+
+function signReport(m: Machine, live: Live): void {
+  const { confirming, ledger, chain } = live;
+  const verdicts: CheckedVerdict[] = [];
+  for (const [id, finding] of [...confirming.findings].slice(0, CONFIRMED_AT_ONCE_MAX)) {
+    const submission = ledger.submissions.get(id) as LedgerSubmission;
+    const correction = finding.agrees ? {} : { correction: signCorrection(m, live, submission, finding) };
+    const checked = { submission: id, attempt: finding.statement.attempt, exact: finding.isExact, ...correction };
+    if (isEffective(ledger, m.self, checked)) verdicts.push(checked);
+    else recordFailure(m, live, id, "this machine's result does not fit the problem");
+  }
+  if (verdicts.length === 0) return;
+  const message = signed(m, CONFIRMATION_KIND, { head: chain.committed.head, verdicts });
+  confirming.report = { message, tries: 0, retryAt: 0 };
+}
+
+function signCorrection(m: Machine, live: Live, submission: LedgerSubmission, finding: Finding): VerdictCertificate {
+  const { id, assignments, language } = submission;
+  const session = sessionOfTerm(live.ledger.term);
+  const task = { submission: id, attempt: assignments.length + 1, session, cluster: TRUSTED };
+  const statement = {
+    ...finding.statement,
+    ...task,
+    ...profileField(m, live, task, language, finding.languages),
+    witness: null,
+    // That block assigns no such attempt, so no one can present the correction as the result of another task.
+    block: live.chain.committed.head.hash,
+  };
+  return { statement, votes: [{ evaluator: m.self, signature: signed(m, RESULT_KIND, statement).signature }] };
+}
+
+/** The leader queues a confirmation, and the council and the sages see to it that it does. */
+export function onConfirmation(m: Machine, live: Live, message: SignedMessage): Validity {
+  const { ledger, chain, leading } = live;
+  if (effectiveParts(ledger, message, chain.committed.head).length === 0) return ignore("nothing-to-confirm");
+  if (leading === null) {
+    watchRequest(m, live, message);
+    return ACCEPT;
+  }
+  const id = requestIdOf(message);
+  if (leading.queued.has(id)) return ignore("known");
+  leading.queued.add(id);
+  enqueue(m, live, { type: "entry", entry: { type: "confirmation", message } });
+  return ACCEPT;
+}

@@ -1,0 +1,67 @@
+/** Gets the source of a verdict that is run again: from this node's store, or else from the nodes that keep it. */
+import { isTrustedJudge } from "../../src/ledger/secrecy/judges.ts";
+import type { LedgerSubmission } from "../../src/ledger/submission.ts";
+import {
+  decodeBody,
+  type Hash,
+  type NodeId,
+  type SignedMessage,
+  STORED,
+  SUBMISSION_BYTES_MAX,
+  SUBMISSION_KIND,
+  submissionIdOf,
+} from "../../src/model/index.ts";
+import { sourcesOf } from "../administration/sources.ts";
+import { sendAll } from "../effects.ts";
+import type { Live, Machine } from "../state.ts";
+import { recordFailure } from "./backlog.ts";
+import { crossCheckersOf } from "./cross-check.ts";
+
+export const SOURCE_READ_PREFIX = "rerun/";
+export const NO_SOURCE = "no machine that is online has the source";
+/** The first request goes to one node, and the others to all that should have the source. */
+const REQUESTS_MAX = 3;
+
+export function readOwnCopy(m: Machine, id: Hash): void {
+  const from = STORED.body + id;
+  const read = SOURCE_READ_PREFIX + id;
+  m.effects.push({ type: "read", read, from, to: `${from}~`, countMax: 1, bytesMax: SUBMISSION_BYTES_MAX });
+}
+
+export function requestSource(m: Machine, live: Live, id: Hash): void {
+  const rerun = live.confirming.reruns.get(id);
+  const submission = live.ledger.submissions.get(id);
+  if (rerun?.status !== "fetching" || submission === undefined) return;
+  if (rerun.requests >= REQUESTS_MAX) return recordFailure(m, live, id, NO_SOURCE);
+  const asked = rerun.requests === 0 ? firstToAsk(m, live, submission) : sourcesOf(m, live, submission);
+  rerun.requests += 1;
+  rerun.askedAt = m.now;
+  sendAll(m, asked, "submission-request", { submissions: [id] });
+}
+
+/** Members spread their requests over the council. Trusted judges ask a sage, which stays when the contestants leave. */
+function firstToAsk(m: Machine, { ledger, confirming }: Live, { council, index }: LedgerSubmission): readonly NodeId[] {
+  const keepers = (confirming.isTrusted ? ledger.administration.seats.holders() : council).filter(
+    (node) => node !== m.self,
+  );
+  const connected = keepers.filter((node) => m.peers.get(node)?.connected === true);
+  const candidates = connected.length > 0 ? connected : keepers;
+  return candidates.filter((_, place) => place === index % candidates.length);
+}
+
+/** The hash in the receipt authenticates a source. */
+export function acceptSource({ confirming }: Live, message: SignedMessage): void {
+  if (message.kind !== SUBMISSION_KIND) return;
+  const id = submissionIdOf(message);
+  const rerun = confirming.reruns.get(id);
+  if (rerun?.status !== "fetching") return;
+  const source = decodeBody(SUBMISSION_KIND, message.body);
+  if (source !== undefined) confirming.reruns.set(id, { status: "ready", attempt: rerun.attempt, source });
+}
+
+/** Whether the log gives this node a reason to run the submission again, and so to read its source. */
+export function mayRerun({ ledger }: Live, node: NodeId, id: Hash): boolean {
+  const submission = ledger.submissions.get(id);
+  if (submission === undefined) return false;
+  return isTrustedJudge(ledger, node) || (!ledger.excluded.has(node) && crossCheckersOf(submission).includes(node));
+}

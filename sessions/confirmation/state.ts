@@ -1,0 +1,80 @@
+/**
+ * The verdicts that this node runs again in idle time (protocol.md §7, "Confirmation"). None of it is stored, because
+ * the log says what is left to do.
+ */
+import type {
+  Hash,
+  Instant,
+  JudgeResult,
+  NodeId,
+  SignedMessage,
+  Statement,
+  Submission,
+} from "../../src/model/index.ts";
+
+export interface Confirming {
+  /** Whether this node confirms as one of the organizer's machines. Otherwise it checks its own cluster's verdicts. */
+  isTrusted: boolean;
+  /** The submissions whose verdicts may need a run. */
+  readonly backlog: Map<Hash, Waiting>;
+  /** The next ones of those, the most urgent last. */
+  plan: Hash[];
+  plannedAt: number;
+  readonly reruns: Map<Hash, Rerun>;
+  /** Results that the log does not have yet. */
+  readonly findings: Map<Hash, Finding>;
+  /** The confirmation that is on its way into the log. */
+  report: { readonly message: SignedMessage; tries: number; retryAt: number } | null;
+  /** When each of the organizer's machines last had a confirmation logged. */
+  readonly activeAt: Map<NodeId, Instant>;
+  /** When work last arrived or was confirmed. */
+  changedAt: number;
+  /** The moving average of this machine's runs, or null before the first. */
+  runMs: number | null;
+  /** True once the organizer has tried to finalize on this machine. */
+  isAwaited: boolean;
+  /** When the timer fires, or null if it is not set. */
+  wakesAt: number | null;
+}
+
+export interface Waiting {
+  readonly since: Instant;
+  /** How often this machine could not run it, and why not the last time. */
+  failures: number;
+  reason: string;
+  retryAt: number;
+}
+
+export type Rerun =
+  | { readonly status: "fetching"; readonly attempt: number; requests: number; askedAt: number }
+  /** It waits for a slot, or runs. `first` is a result that differed from the verdict, and is being repeated. */
+  | { readonly status: "ready"; readonly attempt: number; readonly source: Submission; first?: Statement };
+
+export interface Finding {
+  /** This node's result, as if it had been asked in the verdict's attempt. */
+  readonly statement: Statement;
+  readonly agrees: boolean;
+  /** Whether an honest evaluator of that attempt must have found exactly the same. */
+  readonly isExact: boolean;
+  /** The languages of the problem's own programs. */
+  readonly languages: readonly string[];
+  readonly details: Pick<JudgeResult, "tests" | "compileLog">;
+  readonly at: Instant;
+}
+
+export function newConfirming(): Confirming {
+  return {
+    isTrusted: false,
+    backlog: new Map(),
+    plan: [],
+    plannedAt: 0,
+    reruns: new Map(),
+    findings: new Map(),
+    report: null,
+    activeAt: new Map(),
+    changedAt: 0,
+    runMs: null,
+    isAwaited: false,
+    wakesAt: null,
+  };
+}

@@ -1,0 +1,65 @@
+/** Which verdicts an organizer's machine has vouched for, and which ones still wait for that. */
+import type { ConfirmationCounts } from "../../model/confirmation-counts.ts";
+import { DISPUTE_PANEL, supports, TRUSTED } from "../../model/index.ts";
+import { isErased } from "../administration/rejudging.ts";
+import { keepsSecrets } from "../secrecy/judges.ts";
+import type { Ledger } from "../state.ts";
+import { isSealed, type LedgerSubmission } from "../submission.ts";
+
+export function hasConfirmations({ basis }: Ledger): boolean {
+  return supports(basis.manifest, "confirmations");
+}
+
+/** Whether an organizer's machine has signed the verdict in force, or has run it again with the same result. */
+export function isConfirmed(submission: LedgerSubmission): boolean {
+  const { verdict } = submission;
+  if (verdict === null) return false;
+  const { cluster } = verdict.statement;
+  // Only a trusted judge decides a dispute alone. A panel of peers needs at least three signatures.
+  const isTrusted = cluster === TRUSTED || (cluster === DISPUTE_PANEL && verdict.voters.length === 1);
+  return isTrusted || wasRerun(submission);
+}
+
+/** Whether a confirmation has upheld or produced the verdict in force. Peers can no longer overturn it. */
+export function wasRerun({ verdict, confirmation }: LedgerSubmission): boolean {
+  return verdict !== null && confirmation?.attempt === verdict.statement.attempt;
+}
+
+/** Whether the verdict may have won points. An encrypted one counts as such, so that no order of work reveals it. */
+export function mayScore(submission: LedgerSubmission): boolean {
+  const statement = submission.verdict?.statement;
+  if (statement === undefined) return false;
+  if (isSealed(submission) || statement.verdict === "AC" || statement.scoreMicros > 0) return true;
+  // Nothing forces a liar's total to be the sum of its parts.
+  const { groupScoresMicros, testValues = [] } = statement;
+  return groupScoresMicros.some((score) => score > 0) || testValues.some((value) => value !== null);
+}
+
+/** Whether the submission can be run again, and its verdict can still change. */
+export function isReviewable(ledger: Ledger, submission: LedgerSubmission): boolean {
+  if (ledger.administration.finalized !== null || isErased(ledger, submission)) return false;
+  return submission.verdict !== null && submission.rejudging === null;
+}
+
+export function awaitsConfirmation(ledger: Ledger, submission: LedgerSubmission): boolean {
+  if (!hasConfirmations(ledger) || !isReviewable(ledger, submission)) return false;
+  // This includes late submissions, because they can count in a grade.
+  if (!isConfirmed(submission)) return true;
+  // At a secret level the trusted judges hear every dispute anyway.
+  if (keepsSecrets(ledger)) return false;
+  // Liars can get an honest node excluded over any verdict, so every disagreement is decided.
+  if (submission.testimony !== undefined) return true;
+  // No panel can overturn it, so a dispute asks the organizer's machines for another run.
+  return wasRerun(submission) && ledger.disputes.open.has(submission.id);
+}
+
+export function confirmationCounts({ submissions }: Ledger): ConfirmationCounts {
+  const counts = { verdicts: 0, confirmed: 0, corrected: 0 };
+  for (const submission of submissions.values()) {
+    if (submission.verdict === null || submission.practice) continue;
+    counts.verdicts += 1;
+    if (isConfirmed(submission)) counts.confirmed += 1;
+    if (wasRerun(submission) && submission.confirmation?.replaced !== undefined) counts.corrected += 1;
+  }
+  return counts;
+}

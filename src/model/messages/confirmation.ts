@@ -1,0 +1,41 @@
+/** An organizer's machine has run the peers' verdicts again (protocol.md §7, "Confirmation"). Since protocol 6. */
+import { boolean, decode, hash, integer, list, optional, type ShapeOf, struct } from "../codec.ts";
+import type { SignedMessage } from "../signing.ts";
+import { logHead } from "./election.ts";
+import { ATTEMPTS_MAX, RESULT_BYTES_MAX, type VerdictCertificate, verdictCertificate } from "./evaluation.ts";
+import type { LogEntry } from "./log.ts";
+
+export const CONFIRMATION_KIND = "confirmation";
+/** Even if all of them are corrections, the message takes only a third of a block. */
+export const CONFIRMED_AT_ONCE_MAX = 64;
+export const CONFIRMATION_BYTES_MAX = CONFIRMED_AT_ONCE_MAX * (RESULT_BYTES_MAX + 512);
+
+const checkedVerdict = struct({
+  submission: hash,
+  /** The attempt whose verdict was checked. */
+  attempt: integer(1, ATTEMPTS_MAX),
+  /** Whether the run had the verdict's judge profile and was deterministic. If not, it accuses no one. */
+  exact: boolean,
+  /** Present if the result differs. It is the verdict of a new attempt, signed by this machine alone. */
+  correction: optional(verdictCertificate),
+});
+export type CheckedVerdict = ShapeOf<typeof checkedVerdict>;
+
+export const confirmation = struct({
+  /** The end of the signer's log. On another branch, the same attempt may have another verdict. */
+  head: logHead,
+  verdicts: list(checkedVerdict, CONFIRMED_AT_ONCE_MAX, 1),
+});
+export type Confirmation = ShapeOf<typeof confirmation>;
+
+/** Neither the signature nor the signer's right is checked here. */
+export function openConfirmation({ kind, body }: SignedMessage): Confirmation | undefined {
+  return kind === CONFIRMATION_KIND ? decode(confirmation, body, CONFIRMATION_BYTES_MAX) : undefined;
+}
+
+/** The verdict certificates in an entry of the log, including corrections. */
+export function certificatesIn(entry: LogEntry): readonly VerdictCertificate[] {
+  if (entry.type === "verdict") return [entry.certificate];
+  if (entry.type !== "confirmation") return [];
+  return openConfirmation(entry.message)?.verdicts.flatMap(({ correction }) => correction ?? []) ?? [];
+}

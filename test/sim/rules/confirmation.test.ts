@@ -1,0 +1,200 @@
+/** The organizer's machines run the peers' verdicts again. Here the liars sign the opposite of every true verdict. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { disputesOf } from "../../../sessions/disputes/command.ts";
+import { checkVerdict, confirmationProgress, submissionOf } from "../../../sessions/index.ts";
+import { claimOf } from "../../../sim/index.ts";
+import { applyConfirmation } from "../../../src/ledger/confirmation/fold.ts";
+import { certificatesIn } from "../../../src/model/messages/confirmation.ts";
+import { begin } from "../forks/script.ts";
+import { finalize, lie, range, rerunsAt, verdictOf, wait } from "./liars.ts";
+
+/** One cluster, and so no dispute panel. */
+const SMALL = { participants: 4, clusterSize: 4, durationMs: 100_000 };
+const ALL = range(1, 4);
+const withoutSourceRequests = (event) => (event.message?.kind === "submission-request" ? undefined : event);
+const progress = (s) => confirmationProgress(s.state(), s.state().live);
+
+test("confirmation: a whole cluster lies: the sage corrects it, with a certificate, and the signers are excluded", () => {
+  const s = begin(SMALL);
+  const reports = [];
+  s.world.observers.push({ sent: (_, message) => message.kind === "confirmation" && reports.push(message) });
+  const runs = rerunsAt(s, 0);
+  lie(s, ALL);
+  const id = s.submit(1, "WA");
+  wait(s, 0.4);
+  assert.deepEqual([verdictOf(s, id), submissionOf(s.state(1), id).confirmation], ["AC", "unconfirmed"]);
+  wait(s, 5);
+  const { verdict, confirmation, tests } = submissionOf(s.state(1), id);
+  assert.deepEqual([verdict, confirmation, tests[0].verdict], ["WA", "corrected", "WA"]);
+  assert.deepEqual(
+    runs.map(({ selfTest }) => selfTest),
+    [undefined, true],
+  );
+  assert.deepEqual(s.ledger().excluded, new Set([2, 3, 4].map(s.id)));
+  const [shown] = disputesOf(s.state(), s.state().live).disputes;
+  assert.deepEqual(shown.liarNames.toSorted(), ["node 2", "node 3", "node 4"]);
+  const [certificate] = certificatesIn({ type: "confirmation", message: reports[0] });
+  assert.equal(checkVerdict(s.state(1), certificate, s.contest.keys.verifier).fault, undefined);
+});
+
+test("confirmation: after a restart: what is left is done, points first and from the top of the scoreboard", () => {
+  const s = begin(SMALL);
+  s.submit(4, "AC");
+  wait(s, 8);
+  s.world.crash(0);
+  const [rejected, second, first] = [s.submit(4, "WA"), s.submit(1, "AC"), s.submit(4, "AC")];
+  wait(s, 40);
+  const runs = rerunsAt(s, 0);
+  s.world.start(0);
+  wait(s, 20);
+  const order = runs.map(({ task }) => task.split("/")[0]);
+  assert.deepEqual([new Set(order.slice(0, 2)), order.slice(2)], [new Set([first, second]), [rejected]]);
+  assert.equal(progress(s).confirmed, 4);
+});
+
+test("confirmation: the leader of the scoreboard comes first", () => {
+  const s = begin({ ...SMALL, durationMs: 600_000 });
+  s.submit(3, "AC");
+  s.until(90);
+  const runs = rerunsAt(s, 0);
+  const [, leaders] = [s.submit(1, "AC"), s.submit(3, "AC"), s.submit(2, "AC")];
+  wait(s, 8);
+  assert.equal(runs[0].task, `${leaders}/rerun`);
+});
+
+test("confirmation: a sage and its standby: they share the work, and one finishes it alone", () => {
+  const s = begin({ ...SMALL, sages: 2, appointed: { 1: "standby" } });
+  const runs = [rerunsAt(s, 0), rerunsAt(s, 1)];
+  for (const count of range(1, 16)) s.submit(2 + (count % 4));
+  wait(s, 10);
+  assert.ok(runs.every(({ length }) => length > 0));
+  assert.deepEqual([runs.flat().length, progress(s).confirmed], [16, 16]);
+  s.world.crash(1);
+  for (const count of range(1, 8)) s.submit(2 + (count % 4));
+  wait(s, 15);
+  assert.equal(progress(s).confirmed, 24);
+});
+
+test("confirmation: a rejudging: its false verdict is corrected too", () => {
+  const s = begin(SMALL);
+  const id = s.submit(1, "AC");
+  wait(s, 8);
+  lie(s, ALL);
+  const selection = { submission: id, problem: null, language: null, verdict: null };
+  s.order({ type: "rejudge-apply", rejudging: s.order({ type: "rejudge", selection, reason: "" }) });
+  wait(s, 8);
+  assert.deepEqual([verdictOf(s, id), progress(s).corrected], ["AC", 1]);
+});
+
+test("confirmation: only the points are false: they are corrected", () => {
+  const s = begin(SMALL);
+  lie(s, ALL, (request) => ({ ...claimOf(request, "WA", ""), scoreMicros: 500_000 }));
+  const id = s.submit(1, "WA");
+  wait(s, 8);
+  assert.deepEqual([submissionOf(s.state(), id).scoreMicros, progress(s).corrected], [0, 1]);
+});
+
+test("confirmation: during the freeze: rivals see neither the correction nor that there was one", () => {
+  const s = begin(SMALL);
+  s.order({ type: "freeze" });
+  lie(s, ALL);
+  const id = s.submit(1, "WA");
+  wait(s, 8);
+  const seenBy = (node) => {
+    const { verdict, confirmation } = submissionOf(s.state(node), id);
+    return [verdict, confirmation, disputesOf(s.state(node), s.state(node).live).disputes.length];
+  };
+  assert.deepEqual(
+    [seenBy(1), seenBy(2)],
+    [
+      ["WA", "corrected", 1],
+      [null, undefined, 0],
+    ],
+  );
+});
+
+test("confirmation: measured results: another verdict is corrected, other figures are not, and no one is accused", () => {
+  const s = begin({ ...SMALL, manifest: { deterministic: false } });
+  lie(s, ALL, (request) => claimOf(request, "AC", "another machine"));
+  const ids = [s.submit(1, "WA"), s.submit(1, "AC")];
+  wait(s, 8);
+  assert.deepEqual(
+    ids.map((id) => submissionOf(s.state(), id).confirmation),
+    ["corrected", "confirmed"],
+  );
+  assert.equal(s.ledger().excluded.size, 0);
+});
+
+test("confirmation: the sage's own runs disagree: it corrects no one, and a person decides", () => {
+  const s = begin(SMALL);
+  lie(s, [0], (request) => claimOf(request, "RE", String(s.world.now)));
+  const id = s.submit(1, "AC");
+  s.until(110);
+  assert.deepEqual([verdictOf(s, id), s.ledger().excluded.size], ["AC", 0]);
+  assert.match(progress(s).stuck[0].reason, /different results/);
+  assert.equal(finalize(s), "unconfirmed");
+});
+
+test("confirmation: signed by a contestant, or on another branch: it has no effect", () => {
+  const s = begin({ ...SMALL, reruns: "none" });
+  const id = s.submit(1, "AC");
+  wait(s, 1);
+  const { head } = s.state().live.chain.committed;
+  s.order({ type: "freeze" });
+  const confirmedAfter = (node, named) => {
+    const message = s.sign(node, "confirmation", {
+      head: named,
+      verdicts: [{ submission: id, attempt: 1, exact: true }],
+    });
+    applyConfirmation(s.ledger(), { message }, { index: head.index + 2, at: s.state().now }, s.contest.keys.verifier);
+    return progress(s).confirmed;
+  };
+  assert.deepEqual(
+    [confirmedAfter(2, head), confirmedAfter(0, { ...head, hash: id }), confirmedAfter(0, head)],
+    [0, 0, 1],
+  );
+});
+
+for (const skipConfirmations of [false, true])
+  test(`finalizing: a verdict of the last seconds: ${skipConfirmations ? "it can be skipped" : "it is waited for"}`, () => {
+    const s = begin(SMALL);
+    s.until(95);
+    s.submit(1, "AC", 10_000);
+    s.world.runWhile(() => s.ledger().judged === 0, 200e6, 1e5);
+    assert.equal(progress(s).waiting, 1);
+    assert.equal(finalize(s), "confirming");
+    if (!skipConfirmations) wait(s, 30);
+    assert.equal(finalize(s, { skipConfirmations }), "ordered");
+    assert.equal(progress(s).confirmed, skipConfirmations ? 0 : 1);
+  });
+
+test("finalizing: the sage cannot judge: it does not wait", () => {
+  const s = begin({ ...SMALL, machines: { 0: { slots: 0, speed: 1 } } });
+  s.submit(1, "AC");
+  s.until(110);
+  assert.deepEqual([finalize(s), progress(s).confirmed], ["ordered", 0]);
+});
+
+test("finalizing: everyone keeps a source from the sage: it is refused until the jury rules", () => {
+  const s = begin(SMALL);
+  lie(s, ALL);
+  for (const node of ALL) s.world.hosts[node].interceptors = [{ name: "withholding", inbound: withoutSourceRequests }];
+  const id = s.submit(1, "WA");
+  s.until(220);
+  assert.equal(finalize(s), "unconfirmed");
+  s.order({ type: "override", submission: id, verdict: "WA", reason: "The source was withheld." });
+  assert.equal(finalize(s), "ordered");
+});
+
+test("finalizing: the contestants leave before the confirmations are logged: the sage logs them itself", () => {
+  const s = begin(SMALL);
+  s.until(95);
+  s.submit(1, "AC", 10_000);
+  s.world.runWhile(() => s.ledger().judged === 0, 200e6, 1e5);
+  for (const node of ALL) s.world.crash(node);
+  wait(s, 600);
+  finalize(s);
+  wait(s, 300);
+  assert.equal(progress(s).confirmed, 1);
+});

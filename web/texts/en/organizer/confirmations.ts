@@ -1,0 +1,18 @@
+/** The organizer's machines run the contestants' verdicts again. */
+import { counted } from "../../plural.ts";
+import { translated } from "../../translated.ts";
+
+export const confirmationTexts = translated("confirmations", {
+  progress: "Confirmed verdicts",
+  count: (confirmed: number, verdicts: number) =>
+    `Your machines have confirmed ${confirmed} of ${counted(verdicts, "verdict")}.`,
+  corrected: (count: number) => `${counted(count, "verdict was", "verdicts were")} corrected.`,
+  waiting: (time: string) => `Finalizing waits for the rest, which will take about ${time}.`,
+  stuck: "These cannot be confirmed at the moment:",
+  skip: "Finalize without the remaining confirmations. A false verdict could then become final.",
+  corrections: "Corrected verdicts",
+  correctionsMore: "One of your machines ran these submissions again and got a different result, which now counts.",
+  signedBy: (names: string) => `The false verdict was signed by ${names}.`,
+  noLiars: "The results came from different sandboxes or measured times, so no one is accused.",
+  toReview: (count: number) => (count === 1 ? "corrected verdict" : "corrected verdicts"),
+});
