@@ -22,8 +22,7 @@ import { greetNextCluster, DISCOVERY_TIMER, followWork, startBeating } from "./l
 import { onBackgroundBody, pumpBackground } from "./administration/background.ts";
 import { scheduleCollecting } from "./administration/collecting.ts";
 import { afterBlock } from "./administration/logged.ts";
-import { deliverRequests, deliverRequestsAtOnce } from "./administration/requests.ts";
-import { logTransfers, mayAdministerSoon, offerTransfers } from "./administration/transfers.ts";
+import { logTransfers, mayAdministerSoon, keepTransfers } from "./administration/transfers.ts";
 import type { InternalEvent, Live, Machine } from "./state.ts";
 import { resumeSigned, startWatching } from "./recovery/recovery.ts";
 import { followClock, onMapTimer } from "./session.ts";
@@ -35,11 +34,13 @@ import { deliver, deliverAtOnce } from "./submissions/outbox.ts";
 import { deliverAttested } from "./submissions/attesting.ts";
 import { announceRevisions } from "./joining/keys.ts";
 import { requestStatements } from "./administration/windows.ts";
-import { showDropped } from "./log/dropped.ts";
 import { onLedgerChange, logClusterLeader, logKnownLeaders } from "./ledger-changes.ts";
 import { noticeOwnVote } from "./repair/noticing.ts";
 import { onOwnSignatureFound } from "./repair/repair.ts";
 import { onUpgradeTimer } from "./upgrades/switching.ts";
+import { offerBranchesSoon } from "./unlogged/branches.ts";
+import { deliverFacts, deliverFactsAtOnce } from "./unlogged/delivery.ts";
+import { isHeardWithin } from "./liveness/dead-nodes.ts";
 
 export function onInternalEvent(m: Machine, event: InternalEvent): void {
   const { live } = m;
@@ -82,6 +83,7 @@ export function onInternalEvent(m: Machine, event: InternalEvent): void {
       return;
     case "term-opened":
       resumePending(m, live);
+      greetUnheardSages(m, live);
       logKnownLeaders(m, live);
       logHeldEvidence(m, live);
       logTransfers(m, live);
@@ -92,7 +94,9 @@ export function onInternalEvent(m: Machine, event: InternalEvent): void {
       onAccused(m, live, event.accused);
       return;
     case "seat-passed":
-      offerTransfers(m, live);
+      keepTransfers(m, live);
+      logTransfers(m, live);
+      offerBranchesSoon(m, live);
       // A new holder has more to do with a losing branch than a council member had.
       if (mayAdministerSoon(m, live, m.self)) live.forks.reviewed.clear();
       startWatching(m, live);
@@ -147,9 +151,9 @@ function onMemberListKnown(m: Machine, live: Live): void {
   if (supports(live.basis.manifest, "forkRepair") && live.ledger.term >= 0)
     greet(m, live, live.ledger.administration.seats.holders());
   deliver(m);
-  deliverRequests(m);
+  keepTransfers(m, live);
+  deliverFacts(m);
   deliverAttested(m, live, true);
-  showDropped(m, live);
   reportPresence(m, live);
   scheduleCollecting(m, live);
   announceRevisions(m, live);
@@ -167,9 +171,9 @@ function onNewCentralLeader(m: Machine, live: Live, certificate: LeaderCertifica
   reportLeadership(m, live, true);
   deliverAttested(m, live, true);
   reportPresence(m, live);
-  offerTransfers(m, live);
+  logTransfers(m, live);
   deliverAtOnce(m);
-  deliverRequestsAtOnce(m);
+  deliverFactsAtOnce(m);
 }
 
 /** The central leader logs the evidence. If it is the accused itself, it is replaced first. */
@@ -185,6 +189,14 @@ function logHeldEvidence(m: Machine, live: Live): void {
     live.leading?.evidenceQueued.add(found.accused);
     enqueue(m, live, { type: "entry", entry: { type: "evidence", ...found } });
   }
+}
+
+/** A sage that started the contest with another member list may not know a single node of this side. */
+function greetUnheardSages(m: Machine, live: Live): void {
+  const { recoveryMs } = m.timing;
+  if (!supports(live.basis.manifest, "standbys") || m.now < live.basis.startsAt + recoveryMs) return;
+  const unheard = live.ledger.administration.seats.holders().filter((sage) => !isHeardWithin(m, sage, recoveryMs));
+  greet(m, live, unheard);
 }
 
 function isMapDue(m: Machine, live: Live): boolean {

@@ -24,8 +24,6 @@ import { type ChangeOf, notifyOfChange } from "./log/notifications.ts";
 import { greetNextCluster } from "./liveness/heartbeats.ts";
 import { collects } from "./administration/collecting.ts";
 import { onOrdered, onQuestionLogged, onTransferLogged } from "./administration/logged.ts";
-import { deliverRequestsAtOnce, dropRequest } from "./administration/requests.ts";
-import { offerTransfers } from "./administration/transfers.ts";
 import type { LedgerChange, LedgerSubmission, LedgerVerdict } from "../src/ledger/state.ts";
 import type { Live, Machine } from "./state.ts";
 import { followEnd, onMapLogged } from "./session.ts";
@@ -39,6 +37,8 @@ import { readableVerdict } from "./secrecy/readable.ts";
 import { provenTime } from "./submissions/attesting.ts";
 import { onStartLogged, requestStatements } from "./administration/windows.ts";
 import { mergeSummary } from "./administration/merge-view.ts";
+import { deliverFactsAtOnce } from "./unlogged/delivery.ts";
+import { dropFact } from "./unlogged/set.ts";
 
 export function onLedgerChange(m: Machine, live: Live, change: LedgerChange, index: number): void {
   switch (change.type) {
@@ -108,7 +108,7 @@ export function onLedgerChange(m: Machine, live: Live, change: LedgerChange, ind
       if (change.team === m.self) followEnd(m, live);
       break;
     case "resealed":
-      dropRequest(m, change.request);
+      dropFact(m, change.request);
       break;
     case "authority":
       learnAuthorities(m, [change.message]);
@@ -127,7 +127,6 @@ export function onLedgerChange(m: Machine, live: Live, change: LedgerChange, ind
     case "present":
       // A node that takes its team's seat may read the statements if the team has started.
       if (change.node === m.self) requestStatements(m, live);
-      if (change.node === m.self) offerTransfers(m, live);
       break;
     case "retimed":
       notify(m, { type: "submission-retimed", submission: change.submission.id, at: change.at });
@@ -150,8 +149,8 @@ export function onLedgerChange(m: Machine, live: Live, change: LedgerChange, ind
 }
 
 function onMerged(m: Machine, live: Live, { request, merge }: ChangeOf<"merged">, index: number): void {
-  dropRequest(m, request);
-  deliverRequestsAtOnce(m);
+  dropFact(m, request);
+  deliverFactsAtOnce(m);
   const { expected } = live.forks;
   if (expected !== null && [...expected.submissions].every((id) => live.ledger.submissions.has(id)))
     live.forks.expected = null;

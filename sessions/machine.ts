@@ -47,6 +47,8 @@ import { newDetailUsage } from "./submissions/details.ts";
 import { noteAnswer, startRepair, SUSPENDED_KINDS } from "./repair/repair.ts";
 import { newUpgrades } from "./upgrades/state.ts";
 import { Outbox } from "./submissions/state.ts";
+import { offerBranchesSoon } from "./unlogged/branches.ts";
+import { UnloggedFacts } from "./unlogged/state.ts";
 
 export type { ParticipantEffect, ParticipantEvent } from "./state.ts";
 /** Opaque to drivers: read it through the views. */
@@ -85,7 +87,7 @@ export function* participantRestoring(config: ParticipantConfig): Restoring<Part
     problemKeys: null,
     peers: new Map(),
     outbox: new Outbox(),
-    requests: new Map(),
+    requests: new UnloggedFacts(),
     watches: new Map(),
     largeMessages: new Map(),
     details: new Map(),
@@ -149,6 +151,8 @@ function dispatch(m: Machine, event: OtherEvent): void {
     case "peer-disconnected":
       peerOf(m, event.peer).connected = event.type === "peer-connected";
       if (m.live !== null) onLeaderConnection(m, m.live, event.peer, event.type === "peer-connected");
+      if (event.type === "peer-connected" && m.live !== null && m.joining.seats?.isHolder(event.peer) === true)
+        offerBranchesSoon(m, m.live);
       if (event.type === "peer-connected") notifyFormerSage(m, event.peer);
       if (event.type === "peer-connected") askTimeOnConnection(m, event.peer);
       // A sage may come back with an older store, so it is shown this node's admission again.

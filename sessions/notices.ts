@@ -5,6 +5,7 @@ import type { MergeSummary } from "./administration/commands.ts";
 import type { ClockWarning } from "./clock/state.ts";
 import type { Choice } from "../src/ledger/submission.ts";
 import type { Doubt } from "../src/model/doubts.ts";
+import type { FailedCommand } from "./unlogged/state.ts";
 
 export type Notice =
   /** A participant joined the running contest. */
@@ -213,6 +214,7 @@ export type Notice =
       readonly action: Action["type"];
       readonly fault: string;
     }
+  | ({ readonly type: "queued-command-failed" } & FailedCommand)
   /** Judged again; the old verdict stays until the rejudging is applied. */
   | { readonly type: "rejudged"; readonly submission: Hash; readonly before: Verdict; readonly after: Verdict }
   /**

@@ -17,7 +17,6 @@ import { forgetRecent, LOG_KEY_PREFIX } from "./log/catch-up.ts";
 import { TAIL_KEY_PREFIX, VOID_KEY_PREFIX } from "./log/following.ts";
 import { restoreCommitted, restoreTail, resumeCommitted } from "./log/restoring.ts";
 import { collects } from "./administration/collecting.ts";
-import { REQUEST_KEY_PREFIX, restoreRequest } from "./administration/requests.ts";
 import { restoreAcknowledged } from "./council/validate-block.ts";
 import type { Live, Machine } from "./state.ts";
 import { restoreRecovery } from "./recovery/councils.ts";
@@ -25,9 +24,10 @@ import { OUTBOX_KEY_PREFIX, restoreOutboxItem } from "./submissions/outbox.ts";
 import { restoreKey } from "./secrecy/key-exchange.ts";
 import { restoreJustification } from "./evidence/justification.ts";
 import { restoreAttested } from "./submissions/attesting.ts";
-import { restoreDropped } from "./log/dropped.ts";
 import { restoreFence } from "./repair/fence.ts";
 import { restoreRepair } from "./repair/repair.ts";
+import { restoreFailures } from "./unlogged/outcomes.ts";
+import { restoreFacts } from "./unlogged/set.ts";
 
 const PREFIX = "session/";
 /** The records that grow with the contest, in key order. They are read in pieces. */
@@ -44,8 +44,9 @@ export function* restoring(m: Machine): Restoring<void> {
     restoreClusterVote(m, key, value);
     restoreKey(m, key, value);
     if (key.startsWith(OUTBOX_KEY_PREFIX)) restoreOutboxItem(m, value);
-    if (key.startsWith(REQUEST_KEY_PREFIX)) restoreRequest(m, value);
   }
+  restoreFacts(m, few);
+  restoreFailures(m, stored(STORED.failedCommands));
   const { live } = m;
   const strays: string[] = [];
   if (live === null) {
@@ -72,7 +73,6 @@ export function* restoring(m: Machine): Restoring<void> {
     restoreRecovery(live, key, value);
     restoreAttested(m, live, key, value);
     restoreJustification(live, key, value);
-    restoreDropped(live, key, value);
     if (key.startsWith(STORED.fork)) live.forks.seen.push(Number(key.slice(STORED.fork.length)));
   }
   restoreAcknowledged(live, stored(STORED.acknowledged));

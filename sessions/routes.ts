@@ -66,7 +66,7 @@ import { notifyWatchers } from "./submissions/watches.ts";
 import { isTrustedJudge } from "../src/ledger/secrecy/judges.ts";
 import { onAbsence, onPresence, onSuspects } from "./liveness/attendance.ts";
 import { mayExamine, onDroppedBlocks } from "./log/forks.ts";
-import { onRivalList } from "./joining/rival-list.ts";
+import { onDroppedLog, onRivalList } from "./joining/rival-list.ts";
 import { onJudgeRequest } from "./secrecy/approval.ts";
 import { reportStatus } from "./secrecy/duties.ts";
 import { onJudgeAbstained, onJudgeFinished, onJudgeStatus } from "./secrecy/judge-queue.ts";
@@ -247,6 +247,7 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
     handle: (m, live, body, signer) =>
       mayServe(m, live, signer) || mayExamine(m, live, signer) ? onDroppedBlocks(m, live, body) : ignore("too-soon"),
   }),
+  "dropped-log": during("dropped-log", { handle: onDroppedLog }),
   "rival-list": during("rival-list", { handle: onRivalList }),
   suspects: members("suspects", { handle: onSuspects }),
   absence: members("absence", {

@@ -57,10 +57,10 @@ export type {
   SignedStatement,
   StandbyTask,
 } from "./evaluation/state.ts";
-import type { Fact } from "../src/model/messages/merge.ts";
 import type { Outbox, SubmissionDetail, DetailUsage, Attested } from "./submissions/state.ts";
 import type { Backlog } from "./submissions/backlog.ts";
 import type { Upgrades } from "./upgrades/state.ts";
+import type { UnloggedFacts } from "./unlogged/state.ts";
 
 export type ParticipantEvent = Event<ParticipantCommand>;
 export type ParticipantEffect = Effect<Notice, ParticipantReply>;
@@ -93,8 +93,8 @@ export interface Machine {
   readonly peers: Map<NodeId, Peer>;
   /** submissions/outbox */
   readonly outbox: Outbox;
-  /** administration/requests: this node's admin commands and questions that are not logged yet. */
-  readonly requests: Map<Hash, WaitingRequest>;
+  /** unlogged/ */
+  readonly requests: UnloggedFacts;
   /** submissions/watches: requests by submission. */
   readonly watches: Map<Hash, Set<string>>;
   /** See `large-messages.ts`. */
@@ -148,17 +148,6 @@ export interface Peer {
   echoedAt: Instant;
   /** Smoothed round trip, in ms; null until measured. */
   rttMs: number | null;
-}
-
-/** A command, question or dispute of this node that is not logged yet. */
-export interface WaitingRequest {
-  readonly message: SignedMessage;
-  /** Commands that wait for it; none after a restart. */
-  readonly waitingCommands: string[];
-  /** Set if a fork dropped it: until then it waits for the submissions and verdicts that came before it. */
-  readonly heldUntil?: number;
-  retryAt: Instant;
-  attempts: number;
 }
 
 /** The state of a contest whose member list is known. */
@@ -318,7 +307,6 @@ export interface Forks {
   expected: { readonly until: number; readonly submissions: ReadonlySet<Hash> } | null;
   /** evaluation/dropped-results */
   readonly results: Map<string, Statement>;
-  dropped: { readonly message: SignedMessage; showings: number; readonly awaited: readonly Fact[] } | null;
   /** The first differing block of each fork that this node has verified. */
   readonly seen: number[];
 }

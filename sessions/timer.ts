@@ -25,13 +25,11 @@ import { HEARTBEAT_TIMER, onHeartbeatTimer, onDiscoveryTimer, DISCOVERY_TIMER } 
 import { CATCH_UP_TIMER, onCatchUpTimer } from "./log/catch-up.ts";
 import { BACKGROUND_TIMER, pumpBackground } from "./administration/background.ts";
 import { COLLECT_TIMER, onCollectTimer } from "./administration/collecting.ts";
-import { deliverRequests, REQUESTS_TIMER } from "./administration/requests.ts";
 import { IGNORED_TIMER, onIgnoredTimer } from "./council/ignored.ts";
 import { onShortageTimer, SHORTAGE_TIMER } from "./evaluation/shortage.ts";
 import { onStandbyTimer, STANDBY_TIMER_PREFIX } from "./evaluation/standby.ts";
 import { onRollTimer, PRESENCE_TIMER, reportPresence, ROLL_TIMER } from "./liveness/attendance.ts";
 import { endProbe, FORK_TIMER } from "./log/forks.ts";
-import { DROPPED_TIMER, showDropped } from "./log/dropped.ts";
 import type { Live, Machine } from "./state.ts";
 import { MEMBER_RECOVERY_TIMER, onMemberRound } from "./recovery/by-members.ts";
 import { onRecoveryTimer, RECOVERY_TIMER } from "./recovery/recovery.ts";
@@ -42,6 +40,8 @@ import { ATTESTED_TIMER, deliverAttested } from "./submissions/attesting.ts";
 import { requestStatements, STATEMENTS_TIMER } from "./administration/windows.ts";
 import { onRepairTimer, REPAIR_TIMER, SUSPENDED_TIMERS } from "./repair/repair.ts";
 import { onUpgradeTimer, UPGRADE_TIMER } from "./upgrades/switching.ts";
+import { deliverFacts } from "./unlogged/delivery.ts";
+import { UNLOGGED_TIMER } from "./unlogged/set.ts";
 
 type TimerHandler = (m: Machine, live: Live) => void;
 
@@ -66,7 +66,7 @@ const HANDLERS: Readonly<Record<string, TimerHandler>> = {
   },
   [MEMBER_RECOVERY_TIMER]: onMemberRound,
   [CENSORSHIP_TIMER]: onCensorshipTimer,
-  [REQUESTS_TIMER]: (m) => deliverRequests(m),
+  [UNLOGGED_TIMER]: deliverFacts,
   [BACKGROUND_TIMER]: pumpBackground,
   [COLLECT_TIMER]: onCollectTimer,
   [SHORTAGE_TIMER](m, live) {
@@ -82,7 +82,6 @@ const HANDLERS: Readonly<Record<string, TimerHandler>> = {
   [FORK_TIMER]: endProbe,
   [STATEMENTS_TIMER]: requestStatements,
   [RETURNED_TIMER]: mergeReturned,
-  [DROPPED_TIMER]: showDropped,
 };
 
 const PREFIXED: readonly (readonly [string, (m: Machine, live: Live, id: string) => void])[] = [

@@ -200,6 +200,11 @@ export function noticeLine(notice: Notice | SageNotice | DiskNotice, names: Noti
       return `${name(notice.team)} pressed Start`;
     case "verdict-overridden":
       return styled("bold", `the jury changed the result of submission ${notice.submission.slice(0, 8)}`);
+    case "queued-command-failed":
+      return styled(
+        "yellow",
+        `your queued command "${notice.command}" did not take effect: ${printable(notice.reason)}`,
+      );
     case "order-void":
       return styled("yellow", `a command from ${name(notice.by)} was rejected: ${notice.action} (${notice.fault})`);
     case "rejudged":

@@ -7,7 +7,7 @@ import { readersOf } from "../../src/ledger/administration/authority.ts";
 import { displayNameOf, takesPart } from "../../src/ledger/clusters/history.ts";
 import type { AdministrationCommand, AdministrationFailure, AdministrationReply, AdminCommand } from "./commands.ts";
 import { type Failed, failed, faulty } from "./faults.ts";
-import { letterFor, REQUESTS_WAITING_MAX, submitRequest, signAdminCommand, signQuestion, textOf } from "./requests.ts";
+import { letterFor, submitRequest, signAdminCommand, signQuestion, textOf } from "./requests.ts";
 import { boardHashOf, validateAdminCommand } from "../../src/ledger/administration/orders.ts";
 import { validateQuestion } from "../../src/ledger/administration/questions.ts";
 import { notStartedMessage } from "../submissions/outbox.ts";
@@ -27,6 +27,7 @@ import { freezeBeforeShortening } from "./older-freezes.ts";
 import { isGuarded } from "../../src/model/doubts.ts";
 import { holdForReports, releaseCommands } from "../guard/waiting.ts";
 import { objectionToFinalizing } from "../confirmation/progress.ts";
+import { QUOTAS, unloggedOf } from "../unlogged/set.ts";
 
 type Reply = (body: AdministrationReply | Failed, final: boolean) => void;
 
@@ -194,7 +195,7 @@ function actionOf(m: Machine, live: Live, command: AdminCommand): Action | Admin
 }
 
 function isFull(m: Machine): boolean {
-  return m.requests.size + m.guard.waiting.size >= REQUESTS_WAITING_MAX;
+  return unloggedOf(m, "request", m.self).length + m.guard.waiting.size >= QUOTAS.request;
 }
 
 function textFailure(text: string): Failed | undefined {

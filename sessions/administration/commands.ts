@@ -6,6 +6,7 @@ import type { AdminCommandError, Freeze, Rejudging } from "../../src/ledger/admi
 import type { QuestionError } from "../../src/ledger/administration/questions.ts";
 import type { StartError } from "../../src/ledger/administration/windows.ts";
 import type { Ruling } from "../../src/model/messages/jury.ts";
+import type { FailedCommand, QueuedCommand } from "../unlogged/state.ts";
 
 /** An admin command in plain text. The node encrypts answers and computes the scoreboard's hash. */
 export type AdminCommand =
@@ -76,6 +77,7 @@ export type AdministrationFailure =
   | "unconfirmed"
   | "empty"
   | "no-reason"
+  | "overtaken"
   | "clock-disputed"
   | "cut-off"
   | "too-long";
@@ -205,6 +207,9 @@ export interface AdministrationView {
   readonly cutOff?: { readonly reachable: number; readonly members: number };
   /** At an organizer: teams lost this time, and an extension gives it back. */
   readonly unheardResume?: UnheardResume;
+  /** At their author: commands that have been waiting for the log, and those that failed after such a wait. */
+  readonly queuedCommands?: readonly QueuedCommand[];
+  readonly failedCommands?: readonly FailedCommand[];
   /** The judging that this node has done for others, and that its submissions took. */
   readonly work?: { readonly givenMs: number; readonly usedMs: number };
   /** Whether this node may issue admin commands. */

@@ -39,6 +39,7 @@ const SENTENCES: Readonly<Record<AdministrationFailure, string>> = {
   "not-over": "the contest is still running",
   paused: "the contest is already paused",
   "not-paused": "the contest is not paused",
+  overtaken: "the contest changed while the command was queued",
   "too-short": "the new end would be in the past",
   frozen: "the scoreboard is already frozen",
   "not-frozen": "the scoreboard is not frozen",

@@ -12,7 +12,7 @@ import { awaitingReceipt, holdsEarlierTime } from "../submissions/attesting.ts";
 import type { AdminCommand } from "./commands.ts";
 
 /** An end cannot be moved into the past, so the command needs some time to reach the log. */
-const END_DELAY_MS = 5_000;
+export const END_DELAY_MS = 5_000;
 
 export function isDelivering(m: Machine, live: Live): boolean {
   if (awaitingReceipt(m, live).length > 0 || holdsEarlierTime(m, live)) return true;

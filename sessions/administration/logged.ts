@@ -1,5 +1,5 @@
 /** How a node reacts to committed administration entries. */
-import { AUTHORITY_BYTES_MAX, authority, codec, type Hash, type SignedMessage } from "../../src/model/index.ts";
+import { AUTHORITY_BYTES_MAX, authority, codec, type SignedMessage } from "../../src/model/index.ts";
 import { settleDetail } from "../submissions/details.ts";
 import { notify } from "../effects.ts";
 import { assignUnassigned } from "../evaluation/dispatch.ts";
@@ -10,9 +10,8 @@ import { notifyWatchers } from "../submissions/watches.ts";
 import { pumpBackground } from "./background.ts";
 import { collects, keepOwnCopy, scheduleCollecting, startCollecting } from "./collecting.ts";
 import { readersOf } from "../../src/ledger/administration/authority.ts";
-import type { AdministrationReply } from "./commands.ts";
-import { type Failed, faulty } from "./faults.ts";
-import { dropRequest, letterFor, submitRequest, signQuestion, textOf } from "./requests.ts";
+import { faulty } from "./faults.ts";
+import { letterFor, submitRequest, signQuestion, textOf } from "./requests.ts";
 import { announceRevisions } from "../joining/keys.ts";
 import { requestStatements } from "./windows.ts";
 import { giveTimeBack } from "./unheard-resume.ts";
@@ -20,12 +19,15 @@ import { onDisputeResolved } from "../disputes/logged.ts";
 import { onSettledAtEvaluator } from "../evaluation/evaluator.ts";
 import { forget } from "../forgetting.ts";
 import { onUpgradeTimer } from "../upgrades/switching.ts";
+import { concludeWith } from "../unlogged/outcomes.ts";
+import { renewLateEnd } from "./late-end.ts";
 
 export function onOrdered(m: Machine, live: Live, change: Extract<LedgerChange, { readonly type: "ordered" }>): void {
   const { order, fault } = change;
   const { id, by, at, action } = order;
-  if (fault === null) notifyRequester(m, { type: "ordered", id, at, action: action.type }, id);
-  else notifyRequester(m, faulty(live.ledger, fault, m.now, action.type), id);
+  if (fault === "too-short" && renewLateEnd(m, live, id)) return;
+  if (fault === null) concludeWith(m, id, { type: "ordered", id, at, action: action.type });
+  else concludeWith(m, id, faulty(live.ledger, fault, m.now, action.type));
   if (fault !== null) {
     notify(m, { type: "order-void", order: id, by, action: action.type, fault });
     return;
@@ -76,7 +78,7 @@ function onDisputesClosed(m: Machine, live: Live, at: number): void {
 
 export function onQuestionLogged(m: Machine, { question }: Extract<LedgerChange, { readonly type: "asked" }>): void {
   const { id, asker, at, problem } = question;
-  notifyRequester(m, { type: "asked", id, at }, id);
+  concludeWith(m, id, { type: "asked", id, at });
   notify(m, { type: "question-asked", question: id, asker, problem });
 }
 
@@ -92,10 +94,6 @@ export function onTransferLogged(m: Machine, live: Live, message: SignedMessage)
     const text = textOf(m, content);
     if (text !== null) submitRequest(m, signQuestion(m, problem, letterFor(m, readersOf(live.ledger), text), id));
   }
-}
-
-function notifyRequester(m: Machine, body: AdministrationReply | Failed, id: Hash): void {
-  for (const request of dropRequest(m, id)) m.effects.push({ type: "reply", request, body, final: true });
 }
 
 const REQUEUE: ReadonlySet<LedgerChange["type"]> = new Set(["ordered", "merged"]);

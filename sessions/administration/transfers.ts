@@ -3,7 +3,8 @@ import { requestIdOf, type NodeId } from "../../src/model/index.ts";
 import { enqueue } from "../council/leading.ts";
 import type { Live, Machine } from "../state.ts";
 import { keepsVouching, mayOrder, speaksFor } from "../../src/ledger/administration/authority.ts";
-import { sendTransfers } from "../log/catch-up.ts";
+import { signed } from "../effects.ts";
+import { keepFact } from "../unlogged/set.ts";
 
 /** Considers every transfer that this node knows of, logged or not. */
 export function mayAdministerSoon(m: Machine, live: Live, node: NodeId): boolean {
@@ -28,10 +29,10 @@ export function logTransfers(m: Machine, live: Live): void {
   }
 }
 
-/** The leader logs a transfer. Both the old and the new holder tell it, because either may have been cut off. */
-export function offerTransfers(m: Machine, live: Live): void {
-  const leader = live.leader?.leader;
-  if (leader === m.self) logTransfers(m, live);
-  else if (leader !== undefined && mayAdministerSoon(m, live, m.self) !== mayOrder(live.ledger, m.self))
-    sendTransfers(m, leader);
+/** Every present and former sage tells the leader of a transfer, because any of them may be cut off. */
+export function keepTransfers(m: Machine, { ledger }: Live): void {
+  const { seats } = m.joining;
+  if (seats?.wasSage(m.self) !== true) return;
+  if (seats.chain.some((message) => ledger.administration.seats.awaits(message)))
+    keepFact(m, signed(m, "authorities", { messages: [...seats.chain] }));
 }

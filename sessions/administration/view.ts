@@ -37,6 +37,7 @@ import { isScheduled } from "../../src/ledger/administration/hidden-from.ts";
 import { unheardResume } from "./unheard-resume.ts";
 import { allowsExtraTime } from "../../src/ledger/administration/windows.ts";
 import { supports } from "../../src/model/protocol-versions.ts";
+import { commandOutcomesOf } from "../unlogged/outcomes.ts";
 
 export function administrationView(m: Machine, live: Live): AdministrationView {
   const { ledger } = live;
@@ -77,6 +78,8 @@ export function administrationView(m: Machine, live: Live): AdministrationView {
     })),
     uncollected: live.uncollected.size,
     ...(readsAsOrganizer(m, ledger) ? organizerParts(m, live) : {}),
+    // A guest's view borrows the state of its host.
+    ...(m.self === m.config.signer.id ? commandOutcomesOf(m, live) : {}),
     ...(work === undefined ? {} : { work: { givenMs: work.givenMs, usedMs: work.usedMs } }),
     mayOrder: mayOrder(live.ledger, m.self),
   };

@@ -15,7 +15,7 @@ import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
 import type { WindowView } from "../views.ts";
 import { readsAsOrganizer } from "./reading.ts";
-import { dropRequest } from "./requests.ts";
+import { dropFact } from "../unlogged/set.ts";
 
 export const STATEMENTS_TIMER = "statements";
 /** A contestant's clock is running, so the first requests follow each other quickly. */
@@ -55,7 +55,7 @@ export function onStartLogged(m: Machine, live: Live, { team, at }: Extract<Ledg
   notify(m, { type: "window-opened", team, at });
   for (const [id, { message }] of m.requests) {
     if (message.kind !== START_KIND || message.signer !== team) continue;
-    for (const request of dropRequest(m, id))
+    for (const request of dropFact(m, id))
       m.effects.push({ type: "reply", request, body: { type: "started", id, at }, final: true });
   }
   if (nodeOf(live.ledger, team) === m.self) requestStatements(m, live);

@@ -85,6 +85,16 @@ export function isClockUnchecked({ clock, timing }: Machine): boolean {
   return !clock.isSage && check?.hasMemberList === true && clock.localMs - check.sinceMs < timing.suspectMs;
 }
 
+/** Whether a sage's blocks might be dated in the future, which would stop the contest once its clock is set right. */
+export function mayBeAhead({ clock, live }: Machine): boolean {
+  if (clock.check === null) return false;
+  if (clock.check.isWaiting) return true;
+  const otherMs = disputingMachinesMs(clock);
+  if (otherMs === undefined || otherMs > clock.targetMs) return false;
+  // A clock that is behind the log is the wrong one.
+  return clock.localMs + otherMs >= (live?.chain.committed.at ?? 0) - STEP_MS;
+}
+
 /** A sage overrules a working council only on a time that is its own, and that no one has put in doubt. */
 export function mayOverrule(m: Machine): boolean {
   const { check, targetMs } = m.clock;

@@ -6,13 +6,14 @@ import { DISPUTE_KIND, type Hash, requestIdOf, type SignedMessage, type Statemen
 import { signed } from "../effects.ts";
 import { isCountersigned } from "../../src/ledger/administration/teams.ts";
 import { enqueue } from "../council/leading.ts";
-import { REQUESTS_WAITING_MAX, submitRequest } from "../administration/requests.ts";
+import { submitRequest } from "../administration/requests.ts";
 import type { LedgerSubmission } from "../../src/ledger/submission.ts";
 import type { Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import { sameFinding } from "../../src/ledger/disputes/finding.ts";
 import { validateChallenge, openChallenge } from "../../src/ledger/disputes/challenges.ts";
 import { changedLanguages } from "../upgrades/own-sandbox.ts";
+import { hasRoomForRequest } from "../unlogged/set.ts";
 
 /** After a verdict is logged, a signed result that contradicts it is sent to the leader until it is logged too. */
 export function challengeVerdict(
@@ -26,7 +27,7 @@ export function challengeVerdict(
   // Before protocol 5 the verdict does not say which sandbox it came from.
   if (result.statement.profile === undefined && changedLanguages(m, live, [submission.language]).length > 0) return;
   // Automatic disputes leave half of the room for people's requests.
-  if (m.requests.size >= REQUESTS_WAITING_MAX / 2 || m.requests.has(requestIdOf(result.message))) return;
+  if (!hasRoomForRequest(m, "automatic") || m.requests.has(requestIdOf(result.message))) return;
   const challenge = openChallenge(result.message);
   if (challenge !== undefined && validateChallenge(live.ledger, challenge) === undefined)
     submitRequest(m, result.message);

@@ -6,7 +6,7 @@ import {
   requestIdOf,
   type NodeId,
 } from "../../src/model/index.ts";
-import { REQUESTS_WAITING_MAX, submitRequest } from "../administration/requests.ts";
+import { submitRequest } from "../administration/requests.ts";
 import type { AdministrationReply } from "../administration/commands.ts";
 import { displayNameOf } from "../../src/ledger/clusters/history.ts";
 import type { Ledger } from "../../src/ledger/state.ts";
@@ -18,6 +18,7 @@ import { type DisputeFailed, disputeFailed } from "./faults.ts";
 import { validateChallenge, openChallenge } from "../../src/ledger/disputes/challenges.ts";
 import { DISPUTES_LOST_MAX, type Heard, type Hearing } from "../../src/ledger/disputes/state.ts";
 import { readableVerdict } from "../secrecy/readable.ts";
+import { hasRoomForRequest } from "../unlogged/set.ts";
 
 type Reply = (body: DisputeReply | AdministrationReply | DisputeFailed, final: boolean) => void;
 
@@ -43,7 +44,7 @@ function dispute(
   const attempt = live.ledger.submissions.get(submission)?.verdict?.statement.attempt ?? 1;
   const message = signDispute(m, submission, attempt, reason.toWellFormed());
   const challenge = openChallenge(message);
-  const isFull = m.requests.size >= REQUESTS_WAITING_MAX && !m.requests.has(requestIdOf(message));
+  const isFull = !hasRoomForRequest(m, "person") && !m.requests.has(requestIdOf(message));
   const waiting = [...m.requests.values()].filter(({ message }) => message.kind === DISPUTE_KIND).length;
   const isSpent = waiting > 0 && waiting >= disputesLeft(live.ledger, m.self);
   const room = isFull ? "too-many" : isSpent ? "spent" : undefined;

@@ -3,18 +3,18 @@ import type { Hash } from "../../src/model/index.ts";
 import { notify } from "../effects.ts";
 import { onTaskLogged, onSettledAtEvaluator } from "../evaluation/evaluator.ts";
 import { forget } from "../forgetting.ts";
-import { dropRequest } from "../administration/requests.ts";
 import type { LedgerSubmission } from "../../src/ledger/submission.ts";
 import type { Live, Machine } from "../state.ts";
 import type { Heard, Hearing, DisputePanel } from "../../src/ledger/disputes/state.ts";
 import { settleDetail } from "../submissions/details.ts";
 import { readableVerdict } from "../secrecy/readable.ts";
+import { dropFact } from "../unlogged/set.ts";
 
 export function onDisputed(m: Machine, hearing: Hearing, challenge: Hash | null): void {
   const { submission, before, by, dissents, from, at } = hearing;
   if (challenge !== null) {
     const body = { type: "disputed", id: challenge, at, session: from } as const;
-    for (const request of dropRequest(m, challenge)) m.effects.push({ type: "reply", request, body, final: true });
+    for (const request of dropFact(m, challenge)) m.effects.push({ type: "reply", request, body, final: true });
   }
   notify(m, {
     type: "disputed",
@@ -28,7 +28,7 @@ export function onDisputed(m: Machine, hearing: Hearing, challenge: Hash | null)
 
 /** The request that reported it has reached the log. */
 export function onContradicted(m: Machine, challenge: Hash): void {
-  dropRequest(m, challenge);
+  dropFact(m, challenge);
 }
 
 export function onDisputePanelDrawn(

@@ -4,6 +4,7 @@ import {
   type Evidence,
   encodeMessage,
   EVIDENCE_BYTES_MAX,
+  later,
   type LeaderCertificate,
   type NodeId,
   type Offence,
@@ -17,6 +18,7 @@ import type { Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import { evidenceHolds } from "../../src/ledger/certificates/evidence.ts";
 import { keepJustification } from "./justification.ts";
+import { keepFact } from "../unlogged/set.ts";
 
 /** Accused nodes whose evidence waits for the log. */
 const ACCUSED_MAX = 64;
@@ -35,7 +37,10 @@ export function accuse(
   const found: Evidence = { offence, accused, messages };
   keepJustification(m, live, found);
   if (isDistrusted(live, accused) || !evidenceHolds(live.rules, live.basis.manifest.deterministic, found)) return;
-  publish(m, signed(m, "evidence", found));
+  const message = signed(m, "evidence", found);
+  publish(m, message);
+  // Gossip is sent once, and its receivers forget it when they restart.
+  keepFact(m, message, { retryAt: later(m.now, m.timing.deadMs) });
   hold(m, live, found);
 }
 

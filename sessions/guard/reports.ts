@@ -7,6 +7,7 @@ import { awaitsMerge } from "../log/merging.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
 import { awaitingReceipt, holdsEarlierTime } from "../submissions/attesting.ts";
+import { holdsDroppedFacts } from "../unlogged/branches.ts";
 
 type Report = BodyOf<"sync-report">;
 
@@ -32,6 +33,8 @@ export function onSyncRequest(m: Machine, live: Live, { at }: BodyOf<"sync-reque
 function unloggedAt(m: Machine, live: Live): Report["unlogged"] {
   const hasCommands = [...m.requests.values()].some(({ message }) => message.kind === ORDER_KIND);
   if (hasCommands || isMerging(m, live)) return "commands";
+  // A sage has merged its own branch. A member may be the only one left with what a lost laptop logged.
+  if (m.joining.seats?.isHolder(m.self) !== true && holdsDroppedFacts(m, live)) return "commands";
   const hasSubmissions = awaitingReceipt(m, live).length > 0 || holdsEarlierTime(m, live) || m.guests.returned.size > 0;
   return hasSubmissions ? "submissions" : "nothing";
 }

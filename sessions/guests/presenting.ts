@@ -27,6 +27,7 @@ import { reply } from "../submissions/watches.ts";
 import { isCountersigned, isCurrentLogin, LOGIN_RESET } from "../../src/ledger/administration/teams.ts";
 import { loggedStart, validateStartMessage } from "../../src/ledger/administration/windows.ts";
 import { START_KIND } from "../../src/model/messages/jury.ts";
+import { unloggedOf } from "../unlogged/set.ts";
 
 /** Limits on unsettled submissions: per guest, per host, and their memory. */
 const GUEST_SUBMISSIONS_MAX = 32;
@@ -128,8 +129,8 @@ function validateRequest(m: Machine, live: Live, message: SignedMessage): Partic
   return fault === undefined ? undefined : disputeFailed(fault);
 }
 
-function isFull({ requests, self }: Machine, guest: NodeId): boolean {
-  const others = [...requests.values()].filter(({ message }) => message.signer !== self);
-  const own = others.filter(({ message }) => message.signer === guest).length;
-  return own >= GUEST_REQUESTS_MAX || others.length >= REQUESTS_MAX;
+function isFull(m: Machine, guest: NodeId): boolean {
+  return (
+    unloggedOf(m, "request", guest).length >= GUEST_REQUESTS_MAX || unloggedOf(m, "request").length >= REQUESTS_MAX
+  );
 }

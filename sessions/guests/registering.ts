@@ -8,14 +8,16 @@ import {
   decodeBody,
   type NodeId,
   type Rejection,
+  requestIdOf,
   type SignedMessage,
   verifyMessage,
 } from "../../src/model/index.ts";
 import { displayNameOf } from "../../src/ledger/clusters/history.ts";
-import { forward, notify } from "../effects.ts";
+import { notify } from "../effects.ts";
 import { isSage, sagesOf } from "../joining/joining.ts";
 import type { Machine } from "../state.ts";
 import { reply } from "../submissions/watches.ts";
+import { dropFact, keepFact } from "../unlogged/set.ts";
 
 /** The maximum number of guest registrations in progress at a host. Other guests retry shortly. */
 const REGISTERING_MAX = 2_000;
@@ -42,8 +44,6 @@ export function registerGuest(m: Machine, request: string, message: SignedMessag
   }
   if (guests.registering.size >= REGISTERING_MAX) guests.registering.clear();
   guests.registering.set(guest, request);
-  const known = guests.admissions.get(guest);
-  if (known !== undefined && live?.leader != null) forward(m, live.leader.leader, known);
   const sages = sagesOf(m);
   const sage = sages[guests.attempt % Math.max(1, sages.length)];
   guests.attempt += 1;
@@ -60,7 +60,7 @@ export function onGuestAdmitted(m: Machine, message: SignedMessage): boolean {
   if (guests.admissions.size >= ADMISSIONS_MAX) guests.admissions.clear();
   guests.admissions.set(admitted.node, message);
   if (live === null) answer(m, admitted.node, admitted.displayName);
-  else if (live.leader !== null) forward(m, live.leader.leader, message);
+  else keepFact(m, message);
   return true;
 }
 
@@ -73,6 +73,8 @@ export function onGuestLogged(m: Machine, guest: NodeId, name: string): void {
 export function onGuestRejected(m: Machine, guest: NodeId, code: Rejection, reason: string): boolean {
   const { registering, admissions } = m.guests;
   const request = registering.get(guest);
+  const admission = admissions.get(guest);
+  if (code === "banned" && admission !== undefined) dropFact(m, requestIdOf(admission));
   // The guest's page is notified even though it has no pending request.
   const isRemoved = code === "banned" && admissions.delete(guest);
   if (isRemoved) notify(m, { type: "guest-removed", guest, reason });

@@ -4,11 +4,12 @@
  */
 import { isOver } from "../../src/contest/index.ts";
 import { type Admission, requestIdOf, type SignedMessage, type NodeId } from "../../src/model/index.ts";
-import { forward, send } from "../effects.ts";
+import { send } from "../effects.ts";
 import { enqueue } from "../council/leading.ts";
 import type { Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import { validateAdmission, openAdmission } from "../../src/ledger/administration/late-admission.ts";
+import { keepFact } from "../unlogged/set.ts";
 
 /** Whether this node can still join as a member. */
 export function mayComeLate({ ledger, basis }: Live, now: number): boolean {
@@ -25,7 +26,7 @@ export function showAdmission(m: Machine, live: Live): boolean {
   const own = message === null ? undefined : openAdmission(message);
   if (message === null || own === undefined) return false;
   if (validateAdmission(live.ledger, message.signer, own, m.now) !== undefined) return false;
-  if (live.leader !== null) forward(m, live.leader.leader, message);
+  keepFact(m, message);
   return true;
 }
 

@@ -58,7 +58,6 @@ export function newLive(
       reviewed: new Set(),
       expected: null,
       results: new Map(),
-      dropped: null,
       seen: [],
     },
     acknowledged: null,

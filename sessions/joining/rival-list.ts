@@ -4,7 +4,16 @@
  */
 import { memberListHashOf, openMemberList } from "../../src/ledger/certificates/member-list.ts";
 import { newLogHistory } from "../../src/ledger/forks.ts";
-import { type BodyOf, type Hash, type NodeId, roundOfTerm, supports } from "../../src/model/index.ts";
+import {
+  type BodyOf,
+  type Hash,
+  invariant,
+  type MemberList,
+  type MemberListCertificate,
+  type NodeId,
+  roundOfTerm,
+  supports,
+} from "../../src/model/index.ts";
 import { OPEN_ROUNDS_MAX, passTerm, standDown } from "../council/leading.ts";
 import { notify } from "../effects.ts";
 import { OWN_LEDGER } from "../log/folding.ts";
@@ -13,48 +22,117 @@ import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
 import { newLive } from "./new-contest.ts";
 import { FINAL_WEIGHT, showOwnList, weightOf } from "./own-list.ts";
+import { mayAdministerSoon } from "../administration/transfers.ts";
+import { mayExamine } from "../log/forks.ts";
+import { reviewOtherLog } from "../log/review.ts";
 
-/** The weight that a majority of the members has reported. Their side may have no sage left to speak for it. */
-function weightByMajority({ forks, basis }: Live, hash: Hash, members: number): number {
-  const reports = [...(forks.reportedWeights?.values() ?? [])].filter(({ list }) => list === hash);
-  const half = Math.floor(Math.max(members, basis.roster.members.length) / 2);
-  return reports.map(({ weight }) => weight).toSorted((a, b) => b - a)[half] ?? 0;
+/** A member list other than this node's, with a valid certificate. */
+interface RivalList {
+  readonly certificate: MemberListCertificate;
+  readonly list: MemberList;
+  readonly hash: Hash;
+}
+
+/** What a peer says about the weight of a rival list's log. */
+interface Report {
+  readonly claimed: number;
+  /** The weight that a sage or a majority of the members has reported, or 0. */
+  readonly confirmed: number;
+  readonly isFromCurrentSage: boolean;
 }
 
 export function onRivalList(m: Machine, live: Live, body: BodyOf<"rival-list">, signer: NodeId): Validity {
-  const { certificate, weight, head, isAnswer, hasLeft } = body;
+  const rival = openRivalList(m, live, body.certificate);
+  if (typeof rival === "string") return ignore(rival);
+  if (body.hasLeft) {
+    // The sender has joined this side, and cannot vote until the log passes the term that it acknowledged there.
+    live.forks.reportedWeights?.delete(signer);
+    if (isTrusted(m, signer) || roundOfTerm(body.head.term) <= OPEN_ROUNDS_MAX) passTerm(m, live, body.head.term);
+    return ACCEPT;
+  }
+  const report = recordReport(m, live, rival, signer, body.weight);
+  if (mustGiveWay(live, rival, report)) {
+    switchLists(m, live, rival, report);
+    return ACCEPT;
+  }
+  // This side stays, so the sender must get the chance to give way, and then to vote.
+  if (!body.isAnswer) showOwnList(m, live, signer, true);
+  if (isTrusted(m, signer)) passTerm(m, live, body.head.term);
+  return ACCEPT;
+}
+
+/** A node has given way, and has facts that no sage of its side has merged. */
+export function onDroppedLog(m: Machine, live: Live, body: BodyOf<"dropped-log">, signer: NodeId): Validity {
+  if (!mayAdministerSoon(m, live, m.self)) return ignore("not-a-sage");
+  if (!mayExamine(m, live, signer)) return ignore("too-soon");
+  const rival = openRivalList(m, live, body.certificate);
+  if (typeof rival === "string") return ignore(rival);
+  reviewOtherLog(m, live, newLive(m, live.basis.manifest, rival.certificate, rival.list, OWN_LEDGER), body.committed);
+  return ACCEPT;
+}
+
+function openRivalList(
+  m: Machine,
+  live: Live,
+  certificate: MemberListCertificate,
+): RivalList | "known" | "busy" | "bad-roster" {
   const { manifest, rosterHash } = live.basis;
   const { seats } = m.joining;
+  invariant(seats !== null, "a node with a log knows the seats");
   const hash = memberListHashOf(certificate);
-  if (seats === null || !supports(manifest, "standbys") || hash === rosterHash) return ignore("known");
-  if (live.forks.replay !== null) return ignore("busy");
-  // A contestant that once held a seat must not be able to start the contest afresh.
-  const isTrusted = (node: NodeId): boolean => seats.isHolder(node) || seats.seats.includes(node);
-  const memberList = openMemberList(m.config.verifier, m.contest, manifest, seats, certificate);
-  if (memberList?.epoch !== 0 || !certificate.votes.some(({ sage }) => isTrusted(sage))) return ignore("bad-roster");
-  if (hasLeft) {
-    live.forks.reportedWeights?.delete(signer);
-    if (isTrusted(signer) || roundOfTerm(head.term) <= OPEN_ROUNDS_MAX) passTerm(m, live, head.term);
-    return ACCEPT;
+  if (!supports(manifest, "standbys") || hash === rosterHash) return "known";
+  if (live.forks.replay !== null) return "busy";
+  const list = openMemberList(m.config.verifier, m.contest, manifest, seats, certificate);
+  if (list?.epoch !== 0 || !certificate.votes.some(({ sage }) => isTrusted(m, sage))) return "bad-roster";
+  return { certificate, list, hash };
+}
+
+/** A contestant that once held a seat must not be able to start the contest afresh. */
+function isTrusted({ joining: { seats } }: Machine, node: NodeId): boolean {
+  return seats !== null && (seats.isHolder(node) || seats.seats.includes(node));
+}
+
+function recordReport(m: Machine, live: Live, rival: RivalList, signer: NodeId, weight: number): Report {
+  if (rival.list.members.some(({ id }) => id === signer)) {
+    live.forks.reportedWeights ??= new Map();
+    live.forks.reportedWeights.set(signer, { list: rival.hash, weight });
   }
+  return {
+    claimed: weight,
+    confirmed: isTrusted(m, signer) ? weight : weightByMajority(live, rival),
+    isFromCurrentSage: m.joining.seats?.isHolder(signer) === true,
+  };
+}
+
+/** The weight that a majority of the members has reported. Their side may have no sage left to speak for it. */
+function weightByMajority({ forks, basis }: Live, rival: RivalList): number {
+  const reports = [...(forks.reportedWeights?.values() ?? [])].filter(({ list }) => list === rival.hash);
+  const half = Math.floor(Math.max(rival.list.members.length, basis.roster.members.length) / 2);
+  return reports.map(({ weight }) => weight).toSorted((a, b) => b - a)[half] ?? 0;
+}
+
+/** A weight cannot be verified, so the more this node would lose, the more proof it needs. */
+function mustGiveWay(live: Live, rival: RivalList, report: Report): boolean {
   const own = weightOf(live);
-  const prevails = (other: number): boolean => other > own || (other === own && hash < rosterHash);
-  if (memberList.members.some(({ id }) => id === signer))
-    (live.forks.reportedWeights ??= new Map()).set(signer, { list: hash, weight });
-  const confirmed = isTrusted(signer) ? weight : weightByMajority(live, hash, memberList.members.length);
-  // A weight cannot be verified, so only a node with nothing to lose takes one member's word for it.
-  const isBelieved = own === 0 || (own < FINAL_WEIGHT ? prevails(confirmed) : seats.isHolder(signer));
-  if (!prevails(weight) || !isBelieved) {
-    if (!isAnswer) showOwnList(m, live, signer, true);
-    if (isTrusted(signer)) passTerm(m, live, head.term);
-    return ACCEPT;
-  }
-  const fresh = newLive(m, manifest, certificate, memberList, OWN_LEDGER);
+  // The hash breaks a tie in the same way on both sides.
+  const prevails = (weight: number): boolean => (weight === own ? rival.hash < live.basis.rosterHash : weight > own);
+  if (!prevails(report.claimed)) return false;
+  // No one has submitted here, so a false report costs nothing.
+  if (own === 0) return true;
+  // Otherwise a majority of the contestants could undo the final results.
+  if (own >= FINAL_WEIGHT) return report.isFromCurrentSage;
+  // One member could invent a weight.
+  return prevails(report.confirmed);
+}
+
+function switchLists(m: Machine, live: Live, { certificate, list }: RivalList, { confirmed }: Report): void {
+  invariant(live.forks.replay === null, "a node makes one switch at a time");
+  const fresh = newLive(m, live.basis.manifest, certificate, list, OWN_LEDGER);
+  // The new log is empty until this node has caught up, and must not give way to the old one meanwhile.
   fresh.forks.listWeight = confirmed;
   const rival = { index: 0, chain: fresh.chain, history: newLogHistory(), groups: [], bytes: 0 };
   standDown(m, live);
   live.forks.review = null;
   live.forks.replay = { ...beginReplay(m, live, "switch", rival, 0), fresh, certificate };
   notify(m, { type: "fork", index: 0, switched: true, cause: "partition" });
-  return ACCEPT;
 }

@@ -1,103 +1,100 @@
-/**
- * A node that has left a branch shows the dropped blocks to the sages and the council, who may never have seen them and
- * alone can save what is in them (protocol.md §5, "Forks").
- */
+/** Adds the branch that a node leaves to its unlogged facts (protocol.md §5, "Unlogged facts"). */
 import { parseBlocks } from "../../src/ledger/linked-block.ts";
-import { missingFacts } from "../../src/ledger/merge/facts.ts";
 import {
-  codec,
   type Committed,
   encodeBody,
+  invariant,
   LOG_RANGE_BYTES_MAX,
   type LogEntry,
-  STORED,
+  type SignedMessage,
   supports,
 } from "../../src/model/index.ts";
-import { type Fact, fact } from "../../src/model/messages/merge.ts";
-import { type SignedMessage, signedMessage } from "../../src/model/signing.ts";
-import { isBehindAcknowledged } from "../council/validate-block.ts";
-import { forward, setTimer, signed, store } from "../effects.ts";
+import { type Fact, FACTS_MAX } from "../../src/model/messages/merge.ts";
+import { encodeCertificate } from "../../src/ledger/certificates/member-list.ts";
+import { signed } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
+import { turnAt } from "../unlogged/branches.ts";
+import { keepFact } from "../unlogged/set.ts";
+import type { DroppedBranch } from "../unlogged/state.ts";
 
-export const DROPPED_TIMER = "dropped";
-/** The blocks are shown this many times, at growing intervals, since the message may be lost. */
-const SHOWINGS_MAX = 4;
-/** A node whose own commands or questions are still missing keeps showing them, in case a sage comes back. */
-const OWN_SHOWINGS_MAX = 150;
-/** If the last ones of them arrive, so have the others. */
-const AWAITED_MAX = 16;
 const GROUPS_MAX = 4096;
+/** Room for the fields beside the blocks. */
+const FRAME_BYTES = 64;
 
-const storedDropped = codec.struct({ message: signedMessage, awaited: codec.list(fact, AWAITED_MAX) });
+export interface LeftBranch {
+  /** The node's state at the end of the branch. */
+  readonly old: Live;
+  /** The first block in which the branches differ. */
+  readonly fork: number;
+  readonly groups: readonly Committed[];
+  /** Its facts that the log lacks. */
+  readonly facts: readonly Fact[];
+}
 
-/** Call this before the blocks are deleted. `old` is the branch that this node leaves, and `facts` are its facts. */
-export function keepDropped(
-  m: Machine,
-  old: Live,
-  fresh: Live,
-  groups: readonly Committed[],
-  facts: readonly Fact[],
-): void {
-  const concerns = (entry: LogEntry): boolean => {
-    const author = entry.type === "receipt" ? entry.submitter : "message" in entry ? entry.message.signer : undefined;
-    return author === m.self || (author !== undefined && old.ledger.maps.guests.has(author));
+/** Call this before the blocks are deleted. */
+export function keepDropped(m: Machine, left: LeftBranch): void {
+  const { old, fork, groups } = left;
+  const committed = firstGroups(groups, LOG_RANGE_BYTES_MAX);
+  if (committed.length === 0) return;
+  const openTerm = old.acknowledged?.term ?? 0;
+  const hasOpenTerm = supports(old.basis.manifest, "droppedTerms") && openTerm > old.chain.committed.head.term;
+  const isBystander = !hasOpenTerm && !tookPart(m, left);
+  const message = signed(m, "dropped-blocks", { committed, ...(hasOpenTerm && { openTerm }) });
+  keep(m, old, message, { fork, awaited: awaitedOf(left, committed), isBystander });
+}
+
+/** The same for a log that began with another member list. Call this before replacing the list. */
+export function keepDroppedLog(m: Machine, left: LeftBranch): void {
+  const { rosterCertificate: certificate } = m;
+  invariant(certificate !== null, "a node with a log has a member list");
+  const { acknowledged: head } = left.old;
+  // The new leader must begin a higher term, or this node could not vote.
+  if (head !== null && head.index >= 0)
+    keepFact(m, signed(m, "rival-list", { certificate, weight: 0, head, isAnswer: true, hasLeft: true }));
+  const committed = firstGroups(left.groups, LOG_RANGE_BYTES_MAX - encodeCertificate(certificate).length);
+  if (committed.length === 0) return;
+  // The sage that signed the list merges its log, but it may be lost, or may have left before the last blocks.
+  const branch = { fork: 0, awaited: awaitedOf(left, committed), isBystander: true };
+  keep(m, left.old, signed(m, "dropped-log", { certificate, committed }), branch);
+}
+
+function keep(m: Machine, old: Live, message: SignedMessage, branch: DroppedBranch): void {
+  if (!branch.isBystander) keepFact(m, message, { branch });
+  else if (branch.awaited.length > 0) keepFact(m, message, { branch, retryAt: turnAt(m, old) });
+}
+
+function firstGroups(groups: readonly Committed[], bytesMax: number): readonly Committed[] {
+  const taken: Committed[] = [];
+  let bytes = FRAME_BYTES;
+  for (const group of groups.slice(0, GROUPS_MAX)) {
+    bytes += encodeBody("committed", group).length;
+    if (bytes >= bytesMax) break;
+    taken.push(group);
+  }
+  return taken;
+}
+
+/** A merge keeps the order of the facts, so once the last ones have arrived, so have the others. */
+function awaitedOf({ old, facts, groups }: LeftBranch, shown: readonly Committed[]): readonly Fact[] {
+  if (!supports(old.basis.manifest, "merge")) return [];
+  const cutAt = parseBlocks(groups[shown.length]?.blocks ?? [])?.[0]?.block.at ?? Number.POSITIVE_INFINITY;
+  // Submitters send their submissions again, so the arrival of those says nothing about the commands between them.
+  const lastOf = (type: Fact["type"]): readonly Fact[] =>
+    facts.filter((fact) => fact.type === type && fact.at < cutAt).slice(-FACTS_MAX / 2);
+  return [...lastOf("signed"), ...lastOf("receipt")];
+}
+
+function tookPart(m: Machine, { old, groups }: LeftBranch): boolean {
+  const isOwnOrGuests = (entry: LogEntry): boolean => {
+    if (entry.type !== "receipt" && !("message" in entry)) return false;
+    const author = entry.type === "receipt" ? entry.submitter : entry.message.signer;
+    return author === m.self || old.ledger.maps.guests.has(author);
   };
-  const isConcerned = groups.some(
+  return groups.some(
     ({ blocks, acks }) =>
       acks.some(({ member }) => member === m.self) ||
       // A leader need not be on the council, and may be the only node to know that its last block was committed.
       blocks.some(({ signer }) => signer === m.self) ||
-      parseBlocks(blocks)?.some(({ block }) => block.entries.some(concerns)),
+      parseBlocks(blocks)?.some(({ block }) => block.entries.some(isOwnOrGuests)),
   );
-  let bytes = 0;
-  const openTerm = old.acknowledged?.term ?? 0;
-  const hasOpenTerm = supports(old.basis.manifest, "droppedTerms") && openTerm > old.chain.committed.head.term;
-  const committed = (isConcerned || hasOpenTerm ? groups : [])
-    .slice(0, GROUPS_MAX)
-    .filter((group) => (bytes += encodeBody("committed", group).length) < LOG_RANGE_BYTES_MAX - 64);
-  if (committed.length === 0) return;
-  const message = signed(m, "dropped-blocks", { committed, ...(hasOpenTerm && { openTerm }) });
-  const own = facts.filter((each) => each.type === "signed" && each.message.signer === m.self);
-  const awaited = supports(old.basis.manifest, "merge") ? own.slice(-AWAITED_MAX) : [];
-  keep(m, fresh, message, awaited);
-}
-
-/** Blocks under another member list cannot be verified, so the list is shown. Call this before replacing it. */
-export function keepDroppedList(m: Machine, fresh: Live): void {
-  const { rosterCertificate: certificate } = m;
-  const { acknowledged: head } = fresh;
-  if (certificate === null || head === null || head.index < 0) return;
-  keep(m, fresh, signed(m, "rival-list", { certificate, weight: 0, head, isAnswer: true, hasLeft: true }), []);
-}
-
-function keep(m: Machine, fresh: Live, message: SignedMessage, awaited: Fact[]): void {
-  fresh.forks.dropped = { message, awaited, showings: 0 };
-  store(m, { key: STORED.dropped, value: codec.encode(storedDropped, { message, awaited }) });
-}
-
-export function restoreDropped({ forks }: Live, key: string, value: Uint8Array): void {
-  const stored = key === STORED.dropped ? codec.decode(storedDropped, value, 2 * LOG_RANGE_BYTES_MAX) : undefined;
-  if (stored !== undefined) forks.dropped = { ...stored, showings: 0 };
-}
-
-export function showDropped(m: Machine, live: Live): void {
-  const { forks, ledger, leader } = live;
-  const { dropped } = forks;
-  if (dropped === null) return;
-  // A seat may have been transferred on the dropped branch.
-  const sages = [...ledger.administration.seats.holders(), ...(m.joining.seats?.holders() ?? [])];
-  // Only the leader, which need not be on the council, can begin the higher term in which this node may vote again.
-  const isKeptOut = isBehindAcknowledged(live) && supports(live.basis.manifest, "merge");
-  const members = [...ledger.council, ...(isKeptOut && leader !== null ? [leader.leader] : [])];
-  // This node is among them if it was no sage when it left the branch, and has become one.
-  for (const node of new Set([...sages, ...members.filter((member) => member !== m.self)]))
-    forward(m, node, dropped.message);
-  dropped.showings += 1;
-  const isMissing = missingFacts(ledger, dropped.awaited).length > 0;
-  if (dropped.showings < (isMissing || isKeptOut ? OWN_SHOWINGS_MAX : SHOWINGS_MAX)) {
-    setTimer(m, DROPPED_TIMER, m.timing.deadMs * 4 ** Math.min(2, dropped.showings - 1));
-    return;
-  }
-  forks.dropped = null;
-  store(m, { key: STORED.dropped, value: undefined });
 }

@@ -4,11 +4,11 @@
  */
 import { commit, linkTail } from "../../src/ledger/chain.ts";
 import { applyBlock } from "../../src/ledger/fold.ts";
-import { isFresh, type LogHistory } from "../../src/ledger/forks.ts";
+import { forkWindowMs, isFresh, type LogHistory } from "../../src/ledger/forks.ts";
 import { genesisOf } from "../../src/ledger/genesis.ts";
 import { parseBlocks } from "../../src/ledger/linked-block.ts";
-import type { Block, Hash, StoredRecord } from "../../src/model/index.ts";
-import { mayAdministerSoon } from "../administration/transfers.ts";
+import type { Block, Committed, Hash, StoredRecord } from "../../src/model/index.ts";
+import { mayAdministerSoon, mayMerge } from "../administration/transfers.ts";
 import { accuseForkers } from "../evidence/forkers.ts";
 import type { Live, Machine, Replay, Rival } from "../state.ts";
 import { isAttestor } from "../submissions/attesting.ts";
@@ -54,43 +54,52 @@ export function onReviewRead(m: Machine, live: Live, read: string, records: read
   return true;
 }
 
-/**
- * Decides whether the times on the losing branch are believed. A former council or sage could otherwise invent a branch
- * that gives new submissions early times. The first row that applies decides.
- *
- * | the branch           | this node                              | believed | why                                    |
- * |----------------------|----------------------------------------|----------|----------------------------------------|
- * | is recent, `isFresh` | any                                    | yes      | A false time could gain only a little. |
- * | has no takeover      | any                                    | no       | Only a former council vouches for it.  |
- * | has a takeover       | a sage that voted for the takeover     | yes      | It saw the branch being written.       |
- * | has a takeover       | an organizer there, after a hand-over  | yes      | It continues that sage's work.         |
- * | has a takeover       | a council member that is no organizer  | yes      | See below.                             |
- * | has a takeover       | any other sage                         | no       | Its merge would make the times final.  |
- *
- * A council member can only attest a time. That counts only if most of a recent council attests it too.
- */
 function finishReview(m: Machine, live: Live, review: Replay): void {
   const { rival, own, fresh } = review;
   accuseForkers(m, live, [own, rival.groups], []);
-  const blocks = foldRival(m, review);
-  const isRecent = isFresh(forkAt(m, live, rival.index), live.ledger.history, live.chain.committed.head, m.now);
-  const isHeir =
-    mayOrder(fresh.ledger, m.self) && blocks.some(({ entries }) => entries.some(({ type }) => type === "authority"));
-  const tookOver = blocks.some(({ entries }) =>
-    entries.some((entry) => entry.type === "recovery" && entry.recovery.votes.some(({ sage }) => sage === m.self)),
-  );
-  const isVouched = rival.history.recoveries.length > 0 && (isHeir || tookOver || !mayAdministerSoon(m, live, m.self));
-  salvage(m, live, {
-    index: rival.index,
-    ledger: fresh.ledger,
-    blocks,
-    isBelieved: isRecent || isVouched,
-    isOwn: false,
-  });
+  const blocks = foldRival(m, fresh, rival);
+  const isBelieved = believesTimes(m, live, review, blocks);
+  salvage(m, live, { index: rival.index, ledger: fresh.ledger, blocks, isBelieved, isOwn: false });
+}
+
+/** A former council or sage could invent a branch that gives new submissions early times. */
+function believesTimes(m: Machine, live: Live, { rival, fresh }: Replay, blocks: readonly Block[]): boolean {
+  // The fork is so recent that a false time gains little.
+  if (isFresh(forkAt(m, live, rival.index), live.ledger.history, live.chain.committed.head, m.now)) return true;
+  const entries = blocks.flatMap((block) => block.entries);
+  const recoveries = entries.flatMap((entry) => (entry.type === "recovery" ? [entry.recovery] : []));
+  // Only a former council vouches for it.
+  if (recoveries.length === 0) return false;
+  // The hall lost its link to the organizer for an hour, and a majority of all members signed for a new council.
+  if (recoveries[0]?.statement.byMembers === true) return true;
+  // A council member can only attest a time, which counts only if most of a recent council attests it too.
+  if (!mayAdministerSoon(m, live, m.self)) return true;
+  // The sage that took over is this one, or one whose word on times still counts, such as a laptop that has died since.
+  const sages = recoveries.flatMap(({ votes }) => votes.map(({ sage }) => sage));
+  if (sages.some((sage) => mayMerge(m, live, sage))) return true;
+  // That sage handed its seat to this one on the branch, so this one continues its work.
+  return mayOrder(fresh.ledger, m.self) && entries.some(({ type }) => type === "authority");
+}
+
+/** Reviews a log that began with another member list. `other` is the state before its first block. */
+export function reviewOtherLog(m: Machine, live: Live, other: Live, groups: readonly Committed[]): void {
+  const last = parseBlocks(groups.at(-1)?.blocks ?? [])?.at(-1);
+  if (last === undefined || live.forks.reviewed.has(last.hash)) return;
+  const blocks = foldRival(m, other, { index: 0, groups });
+  const { hash } = other.chain.committed.head;
+  if (blocks.length === 0 || live.forks.reviewed.has(hash)) return;
+  markReviewed(live, other.ledger.history, hash);
+  // Only that list's council vouches for the times, and the fork is as old as the contest.
+  const isBelieved = m.now - live.basis.startsAt <= forkWindowMs(live.basis.manifest);
+  salvage(m, live, { index: 0, ledger: other.ledger, blocks, isBelieved, isOwn: false });
 }
 
 /** Applies every rule that a follower of the branch would. Returns its blocks, up to the first invalid one. */
-function foldRival(m: Machine, { rival, fresh }: Replay): readonly Block[] {
+function foldRival(
+  m: Machine,
+  fresh: Live,
+  rival: { readonly index: number; readonly groups: readonly Committed[] },
+): readonly Block[] {
   const { ledger, chain, basis } = fresh;
   const { rules } = genesisOf(basis, fresh.rules.verifier, () => m.joining.seats, ledger);
   const blocks: Block[] = [];

@@ -9,8 +9,11 @@ import {
   decodeBody,
   decodeMessage,
   type Hash,
+  type Instant,
+  invariant,
+  later,
+  unreachable,
   ORDER_KIND,
-  requestIdOf,
   type SignedMessage,
   STORED,
   type StoredRecord,
@@ -24,7 +27,6 @@ import type { Fact, ReceiptFact, SignedFact } from "../../src/model/messages/mer
 import { collect } from "../administration/collecting.ts";
 import { submitRequest } from "../administration/requests.ts";
 import { mayAdministerSoon, mayMerge } from "../administration/transfers.ts";
-import { watchRequest } from "../council/ignored.ts";
 import { signed } from "../effects.ts";
 import { accuse } from "../evidence/accusation.ts";
 import type { Live, Machine } from "../state.ts";
@@ -32,6 +34,7 @@ import { hold, isAttestor } from "../submissions/attesting.ts";
 import { keepSubmission } from "../submissions/outbox.ts";
 import { expectMerge, signMerge } from "./merging.ts";
 import { resendCommands } from "./resending.ts";
+import { keepFact } from "../unlogged/set.ts";
 
 const BODY_READ = "salvage/";
 
@@ -48,49 +51,107 @@ export interface LostBranch {
 }
 
 /**
- * A sage merges the branch's facts into the log. In case there is none, or the contest is too old for that, council
- * members attest the receipts' times, and everyone sends its own sources and requests again. Returns the
- * facts that the log lacks.
+ * - merging-sage: it signs a merge, which gives each fact its original time.
+ * - resending-sage: the contest is older than merges, so it sends everything again.
+ * - member: it saves its own facts, and on the council also the others' times, in case no sage is left.
  */
+type Role = "merging-sage" | "resending-sage" | "member";
+
+/** Returns the facts that the log lacks. */
 export function salvage(m: Machine, live: Live, branch: LostBranch): readonly Fact[] {
-  const { ledger, blocks, index, isBelieved, isOwn } = branch;
+  const { ledger, blocks } = branch;
+  invariant(
+    blocks.every(({ index }) => index >= branch.index),
+    "a lost branch has no common blocks",
+  );
   const valid = factsOf(ledger, blocks, live.rules.verifier).filter((fact) => !isAutomatic(ledger, fact));
   const facts = missingFacts(live.ledger, fromOtherList(m, live, ledger, valid));
-  const merges = supports(live.basis.manifest, "merge");
-  // The other sages cannot fold a branch that has another member list, so a former holder has to merge it itself.
-  const isSage = (ledger.basis.rosterHash === live.basis.rosterHash ? mayAdministerSoon : mayMerge)(m, live, m.self);
-  const frozenFrom = isBelieved ? hiddenFrom(ledger, blocks.at(-1)?.at ?? 0) : null;
-  const isMergeable = (fact: Fact): boolean =>
-    isBelieved || (fact.type === "signed" && fact.message.kind !== START_KIND);
-  const merged = merges && isSage ? facts.filter(isMergeable) : [];
-  const hasNews = facts.length > 0 || (frozenFrom !== null && frozenFrom !== hiddenFrom(live.ledger, m.now));
-  const hadSage = ledger.history.recoveries.some((recovery) => recovery.index >= index);
-  const isExpected = merges && hasNews && hadSage && !isSage;
-  if (isExpected)
-    expectMerge(
-      m,
-      live,
-      facts.flatMap((fact) => (fact.type === "receipt" ? [fact.submission] : [])),
-    );
-  if (merges && isSage && hasNews) for (const part of signMerge(m, index, merged, frozenFrom)) submitRequest(m, part);
-  const left = merges && isSage ? facts.filter((fact) => !isMergeable(fact)) : facts;
-  for (const fact of left) {
-    if (fact.type === "receipt") salvageReceipt(m, live, fact, isBelieved);
-    else if (fact.message.kind === ADMISSION_KIND) watchRequest(m, live, fact.message);
-    else if (fact.message.kind === QUESTION_KIND || (fact.message.kind === START_KIND && !isExpected))
-      resend(m, fact.message, isSage);
+  const role = roleOf(m, live, branch);
+  switch (role) {
+    case "merging-sage":
+      merge(m, live, branch, facts);
+      break;
+    case "resending-sage":
+      for (const fact of facts) resendFact(m, live, branch, fact, role);
+      resendCommands(m, live, facts.filter(isCommand), branch.isOwn);
+      break;
+    case "member":
+      salvageAsMember(m, live, branch, facts);
+      break;
+    default:
+      unreachable(role);
   }
-  const commands = left.filter(
-    (fact): fact is SignedFact => fact.type === "signed" && fact.message.kind === ORDER_KIND,
-  );
-  if (isSage) resendCommands(m, live, commands, isOwn);
   for (const entry of blocks.flatMap(({ entries }) => entries)) {
-    // Evidence stays valid on every branch. A dispute has to be heard again, because its panel was the branch's.
+    // Evidence stays valid on every branch.
     if (entry.type === "evidence") accuse(m, live, entry.offence, entry.accused, entry.messages);
-    else if (entry.type === "dispute" && verifyMessage(m.config.verifier, m.contest, entry.message))
-      resend(m, entry.message, isSage);
+    // A dispute has to be heard again, because its panel was the branch's.
+    if (entry.type === "dispute" && verifyMessage(m.config.verifier, m.contest, entry.message))
+      resendRequest(m, entry.message, role);
   }
   return facts;
+}
+
+function roleOf(m: Machine, live: Live, { ledger }: LostBranch): Role {
+  if (mayAdministerSoon(m, live, m.self))
+    return supports(live.basis.manifest, "merge") ? "merging-sage" : "resending-sage";
+  // A replaced laptop had started the contest on its own, and no other machine can vouch for the times in that log.
+  const hadOtherList = ledger.basis.rosterHash !== live.basis.rosterHash;
+  return hadOtherList && mayMerge(m, live, m.self) ? "merging-sage" : "member";
+}
+
+function merge(m: Machine, live: Live, branch: LostBranch, facts: readonly Fact[]): void {
+  if (!needsMerge(m, live, branch, facts)) return;
+  // Contestants could gain from a false time on a submission or a start. Everything else is merged in any case.
+  const isDoubtful = (fact: Fact): boolean => !branch.isBelieved && (fact.type === "receipt" || isStart(fact));
+  const certain = facts.filter((fact) => !isDoubtful(fact));
+  for (const part of signMerge(m, branch.index, certain, frozenFromOf(branch))) submitRequest(m, part);
+  for (const fact of facts.filter(isDoubtful)) resendFact(m, live, branch, fact, "merging-sage");
+}
+
+function salvageAsMember(m: Machine, live: Live, branch: LostBranch, facts: readonly Fact[]): void {
+  // The sage that took over on the branch is leaving it too.
+  const hadSage = branch.ledger.history.recoveries.some(({ index }) => index >= branch.index);
+  const isMergeComing = hadSage && supports(live.basis.manifest, "merge") && needsMerge(m, live, branch, facts);
+  const submissions = facts.flatMap((fact) => (fact.type === "receipt" ? [fact.submission] : []));
+  if (isMergeComing) expectMerge(m, live, submissions);
+  for (const fact of facts) {
+    // Sent now, a start would open the team's window a second time.
+    if (isMergeComing && isStart(fact)) continue;
+    resendFact(m, live, branch, fact, "member");
+  }
+}
+
+function needsMerge(m: Machine, live: Live, branch: LostBranch, facts: readonly Fact[]): boolean {
+  if (facts.length > 0) return true;
+  // A scheduled freeze can have begun there without any command, while this side extended the contest.
+  const frozenFrom = frozenFromOf(branch);
+  return frozenFrom !== null && frozenFrom !== hiddenFrom(live.ledger, m.now);
+}
+
+function frozenFromOf({ ledger, blocks, isBelieved }: LostBranch): Instant | null {
+  return isBelieved ? hiddenFrom(ledger, blocks.at(-1)?.at ?? 0) : null;
+}
+
+function isStart(fact: Fact): boolean {
+  return fact.type === "signed" && fact.message.kind === START_KIND;
+}
+
+function isCommand(fact: Fact): fact is SignedFact {
+  return fact.type === "signed" && fact.message.kind === ORDER_KIND;
+}
+
+/** Sends a fact like a new one. Commands need a sage, and the sages keep the transfers of their seats themselves. */
+function resendFact(m: Machine, live: Live, { isBelieved }: LostBranch, fact: Fact, role: Role): void {
+  if (fact.type === "receipt") return salvageReceipt(m, live, fact, isBelieved);
+  const { message } = fact;
+  if (message.kind === QUESTION_KIND || message.kind === START_KIND) resendRequest(m, message, role);
+  // A guest who has closed the page cannot show the admission again. The wait lets a merge go first.
+  if (message.kind === ADMISSION_KIND && isAttestor(live, m.self))
+    keepFact(m, message, { retryAt: later(m.now, m.timing.deadMs) });
+}
+
+function resendRequest(m: Machine, message: SignedMessage, role: Role): void {
+  if (role !== "member" || message.signer === m.self) submitRequest(m, message);
 }
 
 /**
@@ -111,10 +172,6 @@ function fromOtherList(m: Machine, live: Live, { basis }: Ledger, facts: readonl
     ({ id, ...rest }): Fact => ({ type: "signed", at, message: signed(m, ADMISSION_KIND, { ...rest, node: id, at }) }),
   );
   return [...admissions, ...facts.map((fact) => ({ ...fact, at: Math.max(fact.at, at) }))];
-}
-
-function resend(m: Machine, message: SignedMessage, isSage: boolean): void {
-  if ((isSage || message.signer === m.self) && !m.requests.has(requestIdOf(message))) submitRequest(m, message);
 }
 
 function salvageReceipt(m: Machine, live: Live, { submission, at }: ReceiptFact, isBelieved: boolean): void {

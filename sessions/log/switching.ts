@@ -1,6 +1,6 @@
 /** Switches to the other branch of a fork, and continues as after a restart (protocol.md §5, "Forks"). */
 import { encodeCertificate } from "../../src/ledger/certificates/member-list.ts";
-import { isFresh } from "../../src/ledger/forks.ts";
+import { hasRecovery, isFresh } from "../../src/ledger/forks.ts";
 import { parseBlocks } from "../../src/ledger/linked-block.ts";
 import { STORED, type StoredRecord } from "../../src/model/index.ts";
 import { dropFuturePromise } from "../clock/stepping.ts";
@@ -16,7 +16,7 @@ import { forkAt } from "./forks.ts";
 import { beginReplay, continueReplay } from "./replay.ts";
 import { salvage } from "./salvage.ts";
 import { markReviewed } from "./review.ts";
-import { keepDropped, keepDroppedList } from "./dropped.ts";
+import { keepDropped, keepDroppedLog } from "./dropped.ts";
 
 export function beginSwitch(m: Machine, live: Live, rival: Rival): void {
   standDown(m, live);
@@ -41,7 +41,8 @@ function finishSwitch(m: Machine, old: Live, { fresh, rival, own, ownKeys, certi
     .flatMap(({ block }) => (block.index >= index ? [block] : []));
   const isBelieved =
     certificate !== undefined ||
-    old.ledger.history.recoveries.some((recovery) => recovery.index >= index) ||
+    // The sages or a majority of the members stood behind the branch, so the length of the outage does not matter.
+    hasRecovery(old.ledger.history, index) ||
     isFresh(forkAt(m, old, index), rival.history, rival.chain.committed.head, m.now);
   carryOver(old, fresh);
   dropFuturePromise(m, fresh);
@@ -51,8 +52,9 @@ function finishSwitch(m: Machine, old: Live, { fresh, rival, own, ownKeys, certi
   storeAcknowledged(m, fresh);
   // What matters in the dropped blocks is stored before they are deleted.
   const facts = salvage(m, fresh, { index, ledger: old.ledger, blocks, isBelieved, isOwn: true });
-  if (certificate === undefined) keepDropped(m, old, fresh, own, facts);
-  else keepDroppedList(m, fresh);
+  const left = { old, fork: index, groups: own, facts };
+  if (certificate === undefined) keepDropped(m, left);
+  else keepDroppedLog(m, left);
   const keys = [...ownKeys, ...[...old.storedTail].map(tailKey)];
   const list = certificate === undefined ? [] : [{ key: STORED.roster, value: encodeCertificate(certificate) }];
   m.rosterCertificate = certificate ?? m.rosterCertificate;

@@ -4,13 +4,14 @@ import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
 import { COUNCIL_MIN, councilByLot, hasFallback } from "../../src/ledger/clusters/attendance.ts";
 import { sessionStart } from "../../src/ledger/clusters/session-clock.ts";
 import { LIVING_MAX, nextInteger, type NodeId, type RecoveryStatement, sessionOfTerm } from "../../src/model/index.ts";
-import { isLongBreakUnverified, mayOverrule } from "../clock/doubt.ts";
+import { isLongBreakUnverified, mayBeAhead, mayOverrule } from "../clock/doubt.ts";
 import { lastHeardAt } from "../effects.ts";
 import { isHeardWithin } from "../liveness/dead-nodes.ts";
 import { greet } from "../liveness/greeting.ts";
 import type { Live, Machine } from "../state.ts";
 import { awaitingReceipt } from "../submissions/attesting.ts";
 import { councilsInForce } from "./councils.ts";
+import { unloggedOf } from "../unlogged/set.ts";
 
 /** silent: no majority of the council answers. failing: it answers, but the contest does not move as it should. */
 export type TakeoverCause = "silent" | "failing";
@@ -92,6 +93,8 @@ export function councilHeardAt(m: Machine, live: Live): number {
 
 export function takeoverCauseOf(m: Machine, live: Live): TakeoverCause | undefined {
   const { recovery, ledger, chain, leader } = live;
+  // The organizer is warned, and corrects the clock or vouches for it.
+  if (mayBeAhead(m)) return undefined;
   const isOverdue = (since: number): boolean => m.now - Math.max(since, recovery.watchedSince) >= m.timing.recoveryMs;
   const silentMs = m.now - Math.max(councilHeardAt(m, live), chain.committed.at, recovery.watchedSince);
   if (silentMs >= silenceLimitMs(m, councilsInForce(live).flat())) return isNeeded(m, live) ? "silent" : undefined;
@@ -109,7 +112,8 @@ export function takeoverCauseOf(m: Machine, live: Live): TakeoverCause | undefin
 function isNeeded(m: Machine, live: Live): boolean {
   // Submissions from before a long break have most likely been judged without this machine.
   const pending = isLongBreakUnverified(m) ? 0 : live.ledger.pending.size;
-  const waiting = pending + m.requests.size + m.guests.admissions.size + awaitingReceipt(m, live).length;
+  const waiting =
+    pending + unloggedOf(m, "request").length + m.guests.admissions.size + awaitingReceipt(m, live).length;
   // A machine that has taken the seat over can do nothing until the log names it.
   if (!live.ledger.administration.seats.isHolder(m.self) && m.config.authorities !== undefined) return true;
   // The contestants have gone home, and the organizer cannot finalize until the confirmations are logged.

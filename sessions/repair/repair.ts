@@ -41,6 +41,7 @@ export const SUSPENDED_KINDS: ReadonlySet<string> = new Set([
   "suspects",
   "recovery-vote",
   "dropped-blocks",
+  "dropped-log",
   "key-request",
   "judge-request",
 ]);

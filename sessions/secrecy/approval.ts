@@ -2,11 +2,13 @@
 import type { Action, BodyOf, Hash, NodeId } from "../../src/model/index.ts";
 import { isJudgeToken, judgeProofOf, judgeTokenOf } from "../../src/model/secrecy.ts";
 import { openOrder } from "../../src/ledger/administration/orders.ts";
-import { dropRequest, REQUESTS_WAITING_MAX, signAdminCommand, submitRequest } from "../administration/requests.ts";
+import { signAdminCommand, submitRequest } from "../administration/requests.ts";
 import { notify, send } from "../effects.ts";
 import { sagesOf } from "../joining/joining.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import type { Machine } from "../state.ts";
+import { dropFact } from "../unlogged/set.ts";
+import { hasRoomForRequest } from "../unlogged/set.ts";
 
 export type JudgeAction = Extract<Action, { readonly type: "judge" }>;
 
@@ -35,7 +37,7 @@ export function onJudgeRequest(m: Machine, { name, proof }: BodyOf<"judge-reques
   if (ledger?.secrecy.judges.has(signer) === true || plannedJudges(m).has(signer)) return ignore("known");
   if (ledger?.maps.members.get(signer)?.role === "participant") return ignore("contestant");
   // Half of the room is left for the organizer's own orders.
-  if (m.requests.size >= REQUESTS_WAITING_MAX / 2) return ignore("too-many");
+  if (!hasRoomForRequest(m, "automatic")) return ignore("too-many");
   submitRequest(m, signAdminCommand(m, { type: "judge", node: signer, trusted: true, name }));
   notify(m, { type: "judges-changed" });
   return ACCEPT;
@@ -55,9 +57,9 @@ export function plannedJudges(m: Machine) {
 
 /** Before the start: stores the order until there is a log. Undefined if this node may not give it. */
 export function planJudge(m: Machine, action: JudgeAction): Hash | undefined {
-  if (m.joining.seats?.isHolder(m.self) !== true || m.requests.size >= REQUESTS_WAITING_MAX) return undefined;
+  if (m.joining.seats?.isHolder(m.self) !== true || !hasRoomForRequest(m, "person")) return undefined;
   const planned = plannedJudges(m).get(action.node);
-  if (planned !== undefined) dropRequest(m, planned.id);
+  if (planned !== undefined) dropFact(m, planned.id);
   notify(m, { type: "judges-changed" });
   return submitRequest(m, signAdminCommand(m, action));
 }

@@ -169,7 +169,7 @@ export function attestedEntry(live: Live, id: Hash, loggedAt: number, now: Insta
   const at = provenTime({ now }, live, id);
   if (at === undefined || at >= loggedAt) return undefined;
   const logged = live.ledger.submissions.get(id);
-  if (logged !== undefined && validateTime(live.ledger, logged, at) !== undefined) return undefined;
+  if (logged !== undefined && validateTime(live.ledger, logged, at, "attested") !== undefined) return undefined;
   return { type: "attested", messages: [...(live.attested.get(id)?.attestations.values() ?? [])] };
 }
 

@@ -67,6 +67,8 @@ export const anyOneMachine: CheckerMaker = ({ contest }) => {
     },
     checkpoint() {
       const nowMs = world.now / 1000;
+      // With a second mishap, the minute begins when that one is over.
+      if (scenario.faults.length > 0 && nowMs < scenario.safetyMs) return;
       const ids = survivors().flatMap((host) => unjudgedAt(contest.stateOf(host)));
       waiting = new Map(ids.map((id) => [id, waiting.get(id) ?? nowMs]));
       for (const [id, sinceMs] of waiting)

@@ -2,7 +2,13 @@
  * Invariant 7: with a majority of the council and of each cluster connected and no more faults, every election ends and
  * every task settles.
  */
-import { isBehindAcknowledged, type ParticipantState, statusOf, submissionOf } from "../../sessions/index.ts";
+import {
+  isBehindAcknowledged,
+  type ParticipantState,
+  statusOf,
+  submissionOf,
+  unloggedOf,
+} from "../../sessions/index.ts";
 import { mayHaveDisputePanel } from "../../src/ledger/disputes/panel.ts";
 import { HEARINGS_MAX } from "../../src/ledger/disputes/state.ts";
 import { supports } from "../../src/model/index.ts";
@@ -107,7 +113,11 @@ export const LASTING_REFUSALS: ReadonlySet<string | null> = new Set(["disqualifi
 function unfinishedAt(state: ParticipantState): string | undefined {
   if (state.live === null) return "has not joined";
   const { ledger } = state.live;
-  if (state.requests.size > 0) return `a request (${[...state.requests.values()][0]?.message.kind}) is not logged`;
+  // Dropped branches are shown for a while in any case. Invariant 15 checks that their facts arrive.
+  const [fact] = (["request", "admission", "transfers", "evidence"] as const).flatMap((type) =>
+    unloggedOf(state, type),
+  );
+  if (fact !== undefined) return `a fact (${fact.message.kind}) is not logged`;
   for (const [id, { refusal }] of state.outbox) {
     if (!ledger.submissions.has(id) && !LASTING_REFUSALS.has(refusal))
       return `submission ${id.slice(0, 6)} has no receipt${refusal === null ? "" : ` (${refusal})`}`;

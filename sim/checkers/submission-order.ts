@@ -2,7 +2,7 @@
 import { isPaused } from "../../src/contest/index.ts";
 import { isBeforeWindow } from "../../src/ledger/administration/windows.ts";
 import type { Ledger, LedgerSubmission } from "../../src/ledger/state.ts";
-import type { Hash } from "../../src/model/index.ts";
+import { type Hash, PROTOCOL, supports } from "../../src/model/index.ts";
 import { clockSpreadMs } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 import { LASTING_REFUSALS } from "./liveness.ts";
@@ -12,9 +12,14 @@ const NAME = "19-submission-order";
 /** See `sessions/submissions/ordering.ts`. */
 const CROWD_BURST = 1000;
 
-/** Signers that are cut off can attest a time at which the team's clock was not running (protocol.md §6.1). */
-function isVoid({ administration: { timeline } }: Ledger, { submitter }: LedgerSubmission, at?: number): boolean {
-  return at !== undefined && (isPaused(timeline, at) || isBeforeWindow(timeline, submitter, at));
+/** Before protocol 6, a time that was attested during an unheard pause did not count (protocol.md §6.1). */
+function isVoid(
+  { administration: { timeline }, basis }: Ledger,
+  { submitter }: LedgerSubmission,
+  at?: number,
+): boolean {
+  if (at === undefined || supports(basis.manifest, "attestedInPause")) return false;
+  return isPaused(timeline, at) || isBeforeWindow(timeline, submitter, at);
 }
 
 export const submissionOrder: CheckerMaker = ({ contest, isHonest }) => {
@@ -30,9 +35,9 @@ export const submissionOrder: CheckerMaker = ({ contest, isHonest }) => {
     noticed(_host, notice) {
       if (notice.type === "submission-attested") attested.set(notice.submission, notice.at);
       if (notice.type !== "submission-refused") return;
-      // An attestation is void if it falls into a pause that its signer had not heard of.
-      if (LASTING_REFUSALS.has(notice.code) || (notice.code === "paused" && attested.has(notice.submission)))
-        exempt.add(notice.submission);
+      const isVoidInPause = !supports({ protocol: scenario.protocol ?? PROTOCOL }, "attestedInPause");
+      const hasLostTime = isVoidInPause && notice.code === "paused" && attested.has(notice.submission);
+      if (LASTING_REFUSALS.has(notice.code) || hasLostTime) exempt.add(notice.submission);
     },
     settled() {
       const ledger = longest(

@@ -27,6 +27,7 @@ import { appointmentOf } from "./standbys.ts";
 import { signInTeamNodes } from "./team-nodes.ts";
 import { languageOf } from "./kinds.ts";
 import { readingBatches } from "./batches.ts";
+import { upgrade } from "../faults/upgrade.ts";
 
 /** A submission that its own node has accepted, and that must not be lost from now on. */
 export interface TakenSubmission {
@@ -189,6 +190,8 @@ export class ContestWorld {
     signInTeamNodes(this);
     const leader = (): Host | undefined => this.world.hosts.find((host) => this.stateOf(host)?.live?.leading != null);
     if (this.scenario.mishap !== undefined) this.mishap.schedule(this.scenario.mishap, leader);
+    for (const planned of this.scenario.upgrades ?? [])
+      this.world.at(planned.atMs * 1000, () => upgrade(this.world, planned, (host) => this.stateOf(host)));
     for (const planned of this.scenario.agenda?.requests ?? [])
       if (planned.contestant < GUEST_KEYS_FROM) this.world.at(planned.atMs * 1000, () => this.#request(planned));
     for (const planned of this.scenario.workload) {

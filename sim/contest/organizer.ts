@@ -5,6 +5,7 @@ import {
   finalTestsOrder,
   type ParticipantReply,
   type ParticipantState,
+  unloggedOf,
 } from "../../sessions/index.ts";
 import { isPaused } from "../../src/contest/index.ts";
 import { hiddenFrom, unfinished } from "../../src/ledger/administration/orders.ts";
@@ -163,7 +164,7 @@ export class Organizer {
     if (desk?.state.guard.withholdsFinalTests !== true || !this.#overrulesGuard()) return;
     const { state, ledger } = desk;
     const [problem] = problemsWithPretests(ledger);
-    if (problem !== undefined && state.live !== null && state.requests.size === 0)
+    if (problem !== undefined && state.live !== null && unloggedOf(state, "request").length === 0)
       this.#issue(desk, finalTestsOrder(state, state.live, problem), undefined, true);
   }
 
@@ -207,7 +208,7 @@ export class Organizer {
     const isOpenedByHand = scenario.teamNodes !== undefined || scenario.mishap !== undefined;
     if (desk === undefined && isOpenedByHand && world.now >= OPEN_MICROS && world.hosts[opener]?.status === "up")
       world.command(opener, { type: "open-contest", inMs: null } as SageCommand);
-    this.#isBusy = desk !== undefined && desk.state.requests.size + desk.state.guard.waiting.size > 0;
+    this.#isBusy = desk !== undefined && unloggedOf(desk.state, "request").length + desk.state.guard.waiting.size > 0;
     if (desk === undefined || this.#isBusy) return;
     const { teams: logged, finalized } = desk.ledger.administration;
     // A planned edit can come before the import, and then does not say that the team is on the roster.

@@ -6,6 +6,7 @@ import type { LiarRole } from "../byzantine/liar.ts";
 import type { Fault } from "../faults/fault.ts";
 import type { Mishap } from "../faults/mishap.ts";
 import type { LatencyModel } from "../world/latency.ts";
+import type { PlannedUpgrade } from "../faults/upgrade.ts";
 
 /** How an evaluator behaves. */
 export type EvaluatorRole =
@@ -134,6 +135,7 @@ export interface Scenario {
   readonly joining: "sages" | "given";
   /** The contest begins with the sandbox of a release, so that its nodes can be upgraded. */
   readonly judgeProfile?: string;
+  readonly upgrades?: readonly PlannedUpgrade[];
   readonly participants: number;
   readonly jurors: number;
   readonly problems: number;

@@ -1,5 +1,5 @@
 /** The secrets of a simulated contest: its keys, the organizer's orders about them, and contestants who pry. */
-import type { AdminCommand, ParticipantReply, ParticipantState } from "../../sessions/index.ts";
+import { type AdminCommand, type ParticipantReply, type ParticipantState, unloggedOf } from "../../sessions/index.ts";
 import {
   concat,
   type ContestId,
@@ -150,7 +150,8 @@ export class SecretsScript {
     const [sage] = world.hosts;
     if (world.now < planned.atMs * 1000 || sage?.status !== "up") return;
     // A second copy of an order that is still on its way could be logged after the next order, and undo it.
-    if ((this.#at.stateOf(sage)?.requests.size ?? 0) > 0) return;
+    const sageState = this.#at.stateOf(sage);
+    if (sageState !== undefined && unloggedOf(sageState, "request").length > 0) return;
     const { order } = planned;
     const command: AdminCommand =
       order.type === "judge"

@@ -1,20 +1,41 @@
 /** Which world a seed of `dikast sim test` stands for. */
 import { assignsByLoad, type Scenario } from "../contest/scenario.ts";
 import { Randomness } from "../engine/random.ts";
-import { drawMishapScenario } from "./generate-mishap.ts";
-import { drawOrganizedScenario } from "./generate-organized.ts";
+import { drawMishapScenario, drawTwoMishapsScenario } from "./generate-mishap.ts";
+import { drawContest, drawOrganizedScenario } from "./generate-organized.ts";
 import { drawScenario } from "./generate.ts";
 import { withDrawnOfficialRules, withDrawnScoring } from "./generate-scoring.ts";
 import { drawOverloadScenario } from "./generate-overload.ts";
+import { drawLongOutageScenario } from "./generate-long-outage.ts";
+import { drawUpgradeScenario } from "./generate-upgrade.ts";
 
 /**
  * - faults: short contests with many faults and liars.
  * - organized: contests with admin commands, logins, windows and outages that fork the log.
  * - one-machine: organized contests in which one machine fails, and which must be finalized all the same.
  * - overload: a rush of submissions on slow processors, with a stall or a lost leader.
- * - mixed: any of these, depending on the seed.
+ * - basic: any of these four, depending on the seed. Recorded seeds rely on this mix, so it does not change.
+ * - long-outage: organized contests with an outage of up to an hour.
+ * - two-mishaps: one machine fails while something else is wrong.
+ * - upgrade: the machines get a release with another sandbox.
+ * - mixed: any world, and sometimes an older protocol.
  */
-export type WorldKind = "mixed" | "faults" | "organized" | "one-machine" | "overload";
+export type WorldKind = "mixed" | "basic" | keyof typeof GENERATORS;
+
+const GENERATORS = {
+  faults: drawScenario,
+  organized: drawOrganizedScenario,
+  "one-machine": drawMishapScenario,
+  overload: drawOverloadScenario,
+  "long-outage": drawLongOutageScenario,
+  "two-mishaps": drawTwoMishapsScenario,
+  upgrade: drawUpgradeScenario,
+};
+
+/** The share of protocol 4 in a mixed campaign, and that of protocol 5. */
+const RELEASED_PROTOCOL_SHARE = 0.1;
+/** The share of each of the three worlds that are not basic. */
+const SPECIAL_SHARE = 0.05;
 
 /** Few, because each has ten times the usual number of submissions. */
 const OVERLOAD_SHARE = 0.04;
@@ -39,12 +60,25 @@ function withDrawnReruns(scenario: Scenario): Scenario {
 }
 
 function drawWorld(seed: number, worlds: WorldKind): Scenario {
-  if (worlds === "faults") return drawScenario(seed);
-  const isRush = worlds === "mixed" && new Randomness(seed).stream(-1, "draw/rush").chance(OVERLOAD_SHARE);
-  if (worlds === "overload" || isRush) return drawOverloadScenario(seed);
-  const isMishap = worlds === "mixed" && new Randomness(seed).stream(-1, "draw/mishap").chance(ONE_MACHINE_SHARE);
-  if (worlds === "one-machine" || isMishap) return drawMishapScenario(seed);
-  const random = new Randomness(seed).stream(-1, "draw/kind");
-  if (worlds === "organized" || random.chance(ORGANIZED_SHARE)) return drawOrganizedScenario(seed);
+  if (worlds === "mixed") return drawMixedWorld(seed);
+  return worlds === "basic" ? drawBasicWorld(seed) : GENERATORS[worlds](seed);
+}
+
+function drawMixedWorld(seed: number): Scenario {
+  const random = new Randomness(seed).stream(-1, "draw/mix");
+  const protocol = [4, 5][Math.floor(random.fraction() / RELEASED_PROTOCOL_SHARE)];
+  // Protocol 4 has no standbys, and its members cannot replace a council.
+  if (protocol === 4)
+    return { ...random.pick([drawScenario, drawScenario, drawContest, drawUpgradeScenario])(seed), protocol };
+  const special = (["long-outage", "two-mishaps", "upgrade"] as const)[Math.floor(random.fraction() / SPECIAL_SHARE)];
+  return { ...drawWorld(seed, special ?? "basic"), ...(protocol !== undefined && { protocol }) };
+}
+
+function drawBasicWorld(seed: number): Scenario {
+  const randomness = new Randomness(seed);
+  if (randomness.stream(-1, "draw/rush").chance(OVERLOAD_SHARE)) return drawOverloadScenario(seed);
+  if (randomness.stream(-1, "draw/mishap").chance(ONE_MACHINE_SHARE)) return drawMishapScenario(seed);
+  const random = randomness.stream(-1, "draw/kind");
+  if (random.chance(ORGANIZED_SHARE)) return drawOrganizedScenario(seed);
   return { ...(random.chance(PROTOCOL_3_SHARE) ? { protocol: 3 } : {}), ...drawScenario(seed) };
 }

@@ -1,12 +1,13 @@
 /**
- * Generates organized contests in which one machine fails, at any moment from registration to finalization. Nothing
- * else goes wrong, and the sages wait as long as real ones do before they take over.
+ * Generates organized contests in which one machine fails, at any moment from registration to finalization. If
+ * nothing else goes wrong, the sages wait as long as real ones do before they take over.
  */
 import { nodeCount, nodesFrom, type Scenario } from "../contest/scenario.ts";
 import { Randomness, type RandomStream } from "../engine/random.ts";
 import type { Mishap } from "../faults/mishap.ts";
 import { DEFAULT_TIMING } from "../../sessions/index.ts";
 import { drawContest, STARTED_MS } from "./generate-organized.ts";
+import type { Fault } from "../faults/fault.ts";
 
 const TYPES: readonly Mishap["type"][] = [
   "destroyed",
@@ -58,6 +59,32 @@ export function drawMishapScenario(seed: number): Scenario {
     agenda: { steps, requests, closesMs },
     mishap: drawMishap(type, { atMs, victim }, random),
     safetyMs: Math.max(closesMs, atMs, spareMs) + 1000,
+  };
+}
+
+/** One machine fails during a partition, a power cut or another machine's sleep. Takeovers are quick, to save time. */
+export function drawTwoMishapsScenario(seed: number): Scenario {
+  const scenario = drawMishapScenario(seed);
+  const random = new Randomness(seed).stream(-1, "second-mishap");
+  const mishap = scenario.mishap as Mishap;
+  const victim = mishap.victim === "leader" ? 0 : mishap.victim;
+  // The organizer's other machine is set up first, unless it is the one that replaces the victim.
+  const readyMs = mishap.type === "replaced" ? 0 : (scenario.lateJoiners?.[SPARE] ?? 0) + CATCH_UP_MS;
+  const atMs = Math.max(STARTED_MS + 2000, readyMs, mishap.atMs - random.integer(25_000));
+  const forMs = random.between(26_000, 45_000);
+  const others = nodesFrom(0, nodeCount(scenario)).filter((node) => node !== victim && (node !== SPARE || readyMs > 0));
+  const members = others.filter((node) => node > SPARE && random.chance(0.4));
+  const split: Fault = { type: "partition", atMs, side: [0, ...members], oneWay: false, forMs };
+  const other = random.pick(others);
+  const powerCut = [...new Set([other, ...members])].map(
+    (node): Fault => ({ type: "crash", atMs, node, downMs: forMs }),
+  );
+  return {
+    ...scenario,
+    timing: { ...scenario.timing, recoveryMs: 8000 },
+    mishap: { ...mishap, victim },
+    faults: random.pick([[split], [split], powerCut, [{ type: "pause", atMs, node: other, forMs }]]),
+    safetyMs: Math.max(scenario.safetyMs, atMs + forMs + 1000),
   };
 }
 

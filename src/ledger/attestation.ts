@@ -67,13 +67,20 @@ export function recentCouncils(ledger: Ledger, now: number): Ledger["history"]["
 
 export type RetimeError = "finalized" | "not-earlier" | "not-started" | "paused" | "too-many";
 
-/** Why a submission cannot count at this time. */
-export function validateTime(ledger: Ledger, submission: LedgerSubmission, at: number): RetimeError | undefined {
+/** Why a submission cannot count at this time, which its submitter claims or others have attested. */
+export function validateTime(
+  ledger: Ledger,
+  submission: LedgerSubmission,
+  at: number,
+  proof: "claimed" | "attested" = "claimed",
+): RetimeError | undefined {
   const { administration, basis, limits } = ledger;
   if (administration.finalized !== null) return "finalized";
   if (at >= submission.at) return "not-earlier";
   if (at < basis.startsAt || isBeforeWindow(administration.timeline, submission.submitter, at)) return "not-started";
-  if (isPaused(administration.timeline, at)) return "paused";
+  // A cut-off team sends a draft during a pause, and its solution afterwards. Without its time, the draft would be last.
+  const outlastsPause = proof === "attested" && supports(basis.manifest, "attestedInPause");
+  if (isPaused(administration.timeline, at) && !outlastsPause) return "paused";
   const becomesLive = submission.practice && !isOverFor(administration.timeline, submission.submitter, at);
   return becomesLive && limitFault(limits, basis.manifest, submission)?.code === "too-many" ? "too-many" : undefined;
 }
@@ -100,7 +107,7 @@ export function applyAttested(
   if (submission === undefined) return voided("attested", "unknown-submission");
   const at = attestedTime(ledger, submission.id, messages, block.at);
   if (at === undefined) return voided("attested", "not-attested");
-  const fault = validateTime(ledger, submission, at);
+  const fault = validateTime(ledger, submission, at, "attested");
   if (fault !== undefined) return voided("attested", fault);
   if (!messages.every((message) => verifyMessage(verifier, ledger.basis.contest, message)))
     return voided("attested", "forged");

@@ -334,15 +334,23 @@ function applyDeadLetter(ledger: Ledger, entry: EntryOf<"dead-letter">, verifier
   return { type: "dead-letter", submission };
 }
 
+/** Why the log would not take this evidence, however good its proof. */
+export function validateAccusation(
+  ledger: Ledger,
+  { offence, accused }: Omit<EntryOf<"evidence">, "type">,
+): string | undefined {
+  if (ledger.excluded.has(accused)) return "excluded-already";
+  if (!supports(ledger.basis.manifest, "forkRepair") && (offence === "hidden-block" || offence === "double-ack"))
+    return "old-protocol";
+  // A sage must be able to vote for a recovery whatever it acknowledged on a branch that it gave up.
+  if (offence === "hidden-block" && ledger.administration.seats.wasSage(accused)) return "a-sage";
+  return ledger.maps.members.has(accused) ? undefined : "not-in-roster";
+}
+
 function applyEvidence(ledger: Ledger, entry: EntryOf<"evidence">, block: Block, verifier: Verifier): LedgerChange {
   const { contest, manifest } = ledger.basis;
-  if (ledger.excluded.has(entry.accused)) return voided("evidence", "excluded-already");
-  if (!supports(manifest, "forkRepair") && (entry.offence === "hidden-block" || entry.offence === "double-ack"))
-    return voided("evidence", "old-protocol");
-  // A sage must be able to vote for a recovery whatever it acknowledged on a branch that it gave up.
-  if (entry.offence === "hidden-block" && ledger.administration.seats.wasSage(entry.accused))
-    return voided("evidence", "a-sage");
-  if (!ledger.maps.members.has(entry.accused)) return voided("evidence", "not-in-roster");
+  const fault = validateAccusation(ledger, entry);
+  if (fault !== undefined) return voided("evidence", fault);
   if (!evidenceHolds({ verifier, contest }, manifest.deterministic, entry)) return voided("evidence", "no-proof");
   ledger.excluded.add(entry.accused);
   suspendVotes(ledger, entry.accused, block.index);

@@ -101,6 +101,8 @@ export const CAPABILITIES = {
   mergedCommandsFirst: 5,
   /** The organizer's machines confirm or correct the peers' verdicts, and a conviction reopens earlier ones. */
   confirmations: 6,
+  /** An attested time counts even if it fell into a pause that its signers had not heard of. */
+  attestedInPause: 6,
   /** The manifest can declare an exam, and a team can get extra time after the final tests if those are secret. */
   exams: 6,
   /** Rejudgings and final tests include late submissions, because those can count in a grade. */

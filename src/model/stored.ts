@@ -26,9 +26,11 @@ export const STORED = {
   void: "session/void/",
   /** Submissions with their sources. */
   body: "session/body/",
-  /** This node's submissions, admin commands, questions and disputes, until they are in the log. */
+  /** This node's submissions, and the other signed facts that it holds, until they are in the log. */
   outbox: "session/outbox/",
   letter: "session/letter/",
+  /** Queued commands that failed, until their author has had time to see that. */
+  failedCommands: "session/failed-commands",
   /** This node's promise and vote, which stay binding after a restart. */
   promise: "session/promise",
   clusterVote: "session/vote/cluster",
@@ -42,7 +44,7 @@ export const STORED = {
   caughtUp: "session/caught-up/",
   /** Forks that this node has seen, by their first block. */
   fork: "session/fork/",
-  /** The blocks of a branch that this node has left, until it has shown them to the sages and the council. */
+  /** With `/` and an id: what the log lacks of a branch that this node has left. Alone: such a branch of 0.5. */
   dropped: "session/dropped",
   /** The highest block that this node acknowledged, if its log no longer reaches that far. */
   acknowledged: "session/acknowledged",

@@ -5,7 +5,7 @@ import { campaignScenario, runScenario } from "../../sim/index.ts";
 
 test("batching: random faults and liars while every node works in rounds: all invariants hold", () => {
   for (let seed = 1; seed <= 30; seed += 1) {
-    const scenario = campaignScenario(seed, "mixed");
+    const scenario = campaignScenario(seed, "basic");
     const { failure } = runScenario({ ...scenario, timing: { ...scenario.timing, busyLoad: 0 } });
     assert.equal(failure, undefined, `seed ${seed}: ${failure?.what}`);
   }

@@ -1,7 +1,7 @@
 /** Worlds that campaigns draw less than once in a thousand seeds. A change to the generator needs new seeds here. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { dikast } from "../support/in-process.ts";
+import { campaignScenario, runScenario } from "../../sim/index.ts";
 
 for (const [seed, what] of [
   [8210222, "in a rush, a quick verdict does not hold up the attested time"],
@@ -28,8 +28,10 @@ for (const [seed, what] of [
   [8490936, "a council member of the losing member list serves again"],
   [8501497, "a member list prevails although no sage is left on its side"],
   [8501758, "a leader that adopts a voter's blocks as a candidate gives up its own"],
+  [91337120, "a freeze in the last block under a losing member list is merged"],
 ] as const)
-  test(`rare worlds: ${what}`, async () => {
-    const { exitCode, stdout } = await dikast(["sim", "replay", String(seed)]);
-    assert.equal(exitCode, 0, stdout.slice(-300));
+  test(`rare worlds: ${what}`, () => {
+    // The lots depend on the manifest, and so on the protocol under which the seed was found.
+    const { failure } = runScenario({ protocol: 5, ...campaignScenario(seed, "basic") });
+    assert.equal(failure, undefined);
   });

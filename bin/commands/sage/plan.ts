@@ -294,4 +294,5 @@ const ORGANIZING: ReadonlySet<string> = new Set([
   "clock-changed",
   "contest-changed",
   "order-void",
+  "queued-command-failed",
 ]);

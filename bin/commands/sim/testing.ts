@@ -31,9 +31,19 @@ const DEFAULT_WORLDS: WorldKind = "mixed";
 function worldsOption(): Option {
   return new Option(
     "--worlds <kind>",
-    "faults: faults and liars; organized: admin commands and long outages; one-machine: any one machine fails; overload: a rush",
+    "faults: faults and liars; organized: admin commands and outages; one-machine: any one machine fails; overload: a rush; basic: these four; long-outage: up to an hour; two-mishaps; upgrade; mixed: all",
   )
-    .choices(["mixed", "faults", "organized", "one-machine", "overload"] satisfies WorldKind[])
+    .choices([
+      "mixed",
+      "faults",
+      "organized",
+      "one-machine",
+      "overload",
+      "basic",
+      "long-outage",
+      "two-mishaps",
+      "upgrade",
+    ] satisfies WorldKind[])
     .default(DEFAULT_WORLDS);
 }
 

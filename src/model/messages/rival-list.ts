@@ -1,7 +1,11 @@
 /** Two of the organizer's machines have each started the contest (protocol.md §2, "Two member lists"). */
-import { boolean, integer, struct } from "../codec.ts";
+import { boolean, integer, list, struct } from "../codec.ts";
 import { logHead } from "./election.ts";
 import { memberListCertificate } from "./member-list.ts";
+import { committed } from "./log.ts";
+
+/** The blocks that a node dropped with its member list. Only that list can verify them. */
+export const droppedLog = struct({ certificate: memberListCertificate, committed: list(committed, 4096, 1) });
 
 export const rivalList = struct({
   certificate: memberListCertificate,

@@ -47,7 +47,7 @@ import {
   timeAnswer,
   timeRequest,
 } from "./liveness.ts";
-import { rivalList } from "./rival-list.ts";
+import { droppedLog, rivalList } from "./rival-list.ts";
 import {
   ack,
   append,
@@ -315,6 +315,14 @@ export const MESSAGES = {
     "node that switched branches",
     "sage, council",
     "blocks whose receipts must keep their times",
+  ),
+  "dropped-log": row(
+    droppedLog,
+    LOG_RANGE_BYTES_MAX,
+    "bulk",
+    "node that switched member lists",
+    "sage",
+    "its former list, and the blocks that followed it",
   ),
   suspects: row(suspects, REPORT_BYTES_MAX, "normal", "central leader", "council", "members that do not answer"),
   absence: row(

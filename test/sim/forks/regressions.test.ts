@@ -6,6 +6,7 @@ import { keepDropped } from "../../../sessions/log/dropped.ts";
 import { GUEST_KEYS_FROM } from "../../../sim/contest/scenario.ts";
 import { submissionIdOf, TRUSTED } from "../../../src/model/index.ts";
 import { begin } from "./script.ts";
+import { unloggedOf } from "../../../sessions/index.ts";
 
 const TIMING = { heartbeatMs: 1000, suspectMs: 3000, deadMs: 7500, recoveryMs: 16_000 };
 const TEAMS = Array.from({ length: 9 }, (_, team) => team);
@@ -206,8 +207,9 @@ describe("simulator: faults that campaigns found", () => {
     const { head } = m.live.chain.committed;
     const block = { index: head.index + 1, term: head.term, previous: head.hash, at: m.now, entries: [] };
     const acks = [{ member: s.id(0), signature: new Uint8Array(64) }];
-    keepDropped(m, m.live, m.live, [{ blocks: [s.sign(s.leader(), "block", block)], acks }], []);
-    assert.notEqual(m.live.forks.dropped, null);
+    const groups = [{ blocks: [s.sign(s.leader(), "block", block)], acks }];
+    keepDropped(m, { old: m.live, fork: block.index, groups, facts: [] });
+    assert.equal(unloggedOf(m, "branch").length, 1);
   });
 
   it("a central leader is elected although every candidate sat on the council of a losing branch", () => {

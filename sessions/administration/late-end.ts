@@ -1,0 +1,29 @@
+/** Ends the contest although the command to do so was queued for longer than the time that it left. */
+import { elapsedMs } from "../../src/contest/index.ts";
+import { openOrder, validateAdminCommand } from "../../src/ledger/administration/orders.ts";
+import type { Hash } from "../../src/model/index.ts";
+import type { Live, Machine } from "../state.ts";
+import { dropFact, keepFact } from "../unlogged/set.ts";
+import { END_DELAY_MS } from "./finishing.ts";
+import { freezeBeforeShortening } from "./older-freezes.ts";
+import { signAdminCommand } from "./requests.ts";
+
+/**
+ * Call this when the log has refused a command because its end is in the past. If only the delay is to blame, the
+ * command is replaced by one for the earliest possible end, and the result is true.
+ */
+export function renewLateEnd(m: Machine, live: Live, id: Hash): boolean {
+  const message = m.requests.get(id)?.message;
+  const order = message?.signer === m.self ? openOrder(message) : undefined;
+  if (order?.action.type !== "extend") return false;
+  // Two organizers have each taken half an hour off. Neither of them asked to end the contest now.
+  if (validateAdminCommand(live.ledger, order.action, order.at) !== undefined) return false;
+  const { timeline } = live.ledger.administration;
+  const byMs = Math.ceil(elapsedMs(timeline, m.now) + END_DELAY_MS - timeline.durationMs);
+  // The planned end has come meanwhile.
+  if (byMs >= 0) return false;
+  const action = { type: "extend", byMs } as const;
+  freezeBeforeShortening(m, live, action);
+  keepFact(m, signAdminCommand(m, action), { waitingCommands: [...dropFact(m, id)] });
+  return true;
+}

@@ -1,0 +1,89 @@
+/**
+ * A node that has left a branch shows its blocks to the sages and the council, who may never have seen them, and who
+ * alone can save what is in them (protocol.md §5, "Unlogged facts").
+ */
+import { loggedStart } from "../../src/ledger/administration/windows.ts";
+import { missingFacts } from "../../src/ledger/merge/facts.ts";
+import type { Ledger } from "../../src/ledger/state.ts";
+import { type Instant, later, type NodeId, requestIdOf, supports } from "../../src/model/index.ts";
+import { START_KIND } from "../../src/model/messages/jury.ts";
+import type { Fact } from "../../src/model/messages/merge.ts";
+import { isBehindAcknowledged } from "../council/validate-block.ts";
+import { forward, randomWait } from "../effects.ts";
+import type { Live, Machine } from "../state.ts";
+import { sweepWithin } from "../submissions/rush.ts";
+import type { DeliveryRule, FactStatus } from "./rule.ts";
+import { UNLOGGED_TIMER, unloggedOf } from "./set.ts";
+import type { DroppedBranch, UnloggedFact } from "./state.ts";
+
+/** Blocks can also prove a lie or a freeze, so they are shown this many times even if no fact is missing. */
+const OFFERS_MIN = 4;
+/** After this many offers the sages are probably gone, and the interval grows once more. */
+const FREQUENT_OFFERS = 16;
+/** Thousands of members may hold one branch. They take turns, and the first merge relieves the others. */
+const TURN_MS = 200;
+
+export const BRANCH_RULE: DeliveryRule = { statusOf, offer, waitMs };
+
+function statusOf(_m: Machine, live: Live, { branch, attempts }: UnloggedFact): FactStatus {
+  if (branch !== undefined && lacksFacts(live.ledger, branch)) return "due";
+  if (branch?.isBystander === true) return "settled";
+  return attempts < OFFERS_MIN || isKeptOut(live) ? "due" : "settled";
+}
+
+export function holdsDroppedFacts(m: Machine, { ledger }: Live): boolean {
+  return unloggedOf(m, "branch").some(({ branch }) => branch !== undefined && lacksFacts(ledger, branch));
+}
+
+function lacksFacts(ledger: Ledger, { fork, awaited }: DroppedBranch): boolean {
+  const missing = missingFacts(ledger, awaited);
+  const isMerged = ledger.administration.merges.some((merge) => merge.fork === fork);
+  if (!isMerged) return missing.length > 0;
+  // A sage has ruled on this fork, so a command that failed stays failed, and a later time stays. But it may have seen
+  // only the beginning of the branch.
+  return missing.some((fact) => !hasDealtWith(ledger, fact));
+}
+
+function hasDealtWith({ submissions, administration }: Ledger, fact: Fact): boolean {
+  if (fact.type === "receipt") return submissions.has(fact.submission);
+  if (administration.finalized !== null) return true;
+  const { message, at } = fact;
+  if (message.kind === START_KIND) return loggedStart(administration.timeline, message, at) !== undefined;
+  if (message.kind === "authority") return !administration.seats.awaits(message);
+  return administration.requests.has(requestIdOf(message));
+}
+
+/** This node acknowledged a higher block on the dropped branch, and cannot vote until the log has passed it. */
+function isKeptOut(live: Live): boolean {
+  return isBehindAcknowledged(live) && supports(live.basis.manifest, "merge");
+}
+
+function offer(m: Machine, live: Live, { message, branch, attempts }: UnloggedFact): void {
+  const { ledger, leader } = live;
+  // A seat may have been transferred on the dropped branch, even to this node.
+  const sages = [...ledger.administration.seats.holders(), ...(m.joining.seats?.holders() ?? [])];
+  const members: NodeId[] = [];
+  // While no sage is online, the council attests the receipts' times.
+  if (branch?.isBystander !== true && attempts < FREQUENT_OFFERS) members.push(...ledger.council);
+  // Only the leader, which need not be on the council, can begin the higher term in which this node may vote again.
+  if (leader !== null && isKeptOut(live)) members.push(leader.leader);
+  for (const node of new Set([...sages, ...members.filter((member) => member !== m.self)])) forward(m, node, message);
+}
+
+function waitMs({ timing }: Machine, { attempts }: UnloggedFact): number {
+  return timing.deadMs * 4 ** (attempts < FREQUENT_OFFERS ? Math.min(2, attempts - 1) : 3);
+}
+
+/** When this node's turn comes among all who may hold the same branch. */
+export function turnAt(m: Machine, { ledger }: Live): Instant {
+  return later(m.now, m.timing.deadMs + randomWait(m, TURN_MS * ledger.maps.members.size));
+}
+
+/** A sage is new or has come back, and should hear of the dropped branches before anyone finalizes. */
+export function offerBranchesSoon(m: Machine, live: Live): void {
+  for (const fact of unloggedOf(m, "branch")) {
+    fact.attempts = Math.min(fact.attempts, 1);
+    fact.retryAt = Math.min(fact.retryAt, turnAt(m, live)) as Instant;
+    sweepWithin(m, m.requests, UNLOGGED_TIMER, Math.max(0, fact.retryAt - m.now));
+  }
+}

@@ -1,0 +1,84 @@
+/** Offers the unlogged facts until the log has settled them (protocol.md §5, "Unlogged facts"). */
+import { openAdmission, validateAdmission } from "../../src/ledger/administration/late-admission.ts";
+import { validateAccusation } from "../../src/ledger/fold.ts";
+import { decodeBody, type Hash, later } from "../../src/model/index.ts";
+import { mayAdministerSoon } from "../administration/transfers.ts";
+import { backOff, forward } from "../effects.ts";
+import type { Live, Machine } from "../state.ts";
+import { sweepWithin } from "../submissions/rush.ts";
+import { BRANCH_RULE } from "./branches.ts";
+import { concludeLogged, concludeWith } from "./outcomes.ts";
+import { REQUEST_RULE } from "./requests.ts";
+import type { DeliveryRule, FactStatus } from "./rule.ts";
+import { type FactType, typeOf, UNLOGGED_TIMER } from "./set.ts";
+import type { UnloggedFact } from "./state.ts";
+
+const RULES: Readonly<Record<FactType, DeliveryRule>> = {
+  request: REQUEST_RULE,
+  branch: BRANCH_RULE,
+  admission: { statusOf: admissionStatus },
+  transfers: { statusOf: transfersStatus },
+  evidence: { statusOf: evidenceStatus },
+};
+
+/** Handles the facts whose time has come. A timer repeats this. */
+export function deliverFacts(m: Machine): void {
+  const { live, requests } = m;
+  if (live === null) return;
+  let nextAt = Number.POSITIVE_INFINITY;
+  for (const [id, fact] of requests) {
+    if (fact.retryAt <= m.now) deliver(m, live, id, fact);
+    if (requests.has(id)) nextAt = Math.min(nextAt, fact.retryAt);
+  }
+  requests.timerAt = Number.POSITIVE_INFINITY;
+  sweepWithin(m, requests, UNLOGGED_TIMER, Math.max(1, nextAt - m.now));
+}
+
+/** There is a new leader, or a merge has made way. Branches go to the sages, so they keep their own schedule. */
+export function deliverFactsAtOnce(m: Machine): void {
+  for (const fact of m.requests.values()) if (typeOf(fact.message) !== "branch") fact.retryAt = m.now;
+  deliverFacts(m);
+}
+
+function deliver(m: Machine, live: Live, id: Hash, fact: UnloggedFact): void {
+  const { statusOf, offer = offerToLeader, waitMs } = RULES[typeOf(fact.message)];
+  const status = statusOf(m, live, fact);
+  switch (status) {
+    case "due":
+      offer(m, live, fact);
+      fact.attempts += 1;
+      fact.retryAt = later(m.now, waitMs?.(m, fact) ?? backOff(m, fact.attempts));
+      return;
+    case "held":
+      fact.retryAt = later(m.now, m.timing.retryMinMs);
+      return;
+    case "settled":
+      return concludeLogged(m, live, id);
+    default:
+      return concludeWith(m, id, status);
+  }
+}
+
+function offerToLeader(m: Machine, { leader }: Live, { message }: UnloggedFact): void {
+  if (leader !== null) forward(m, leader.leader, message);
+}
+
+function admissionStatus(m: Machine, live: Live, { message }: UnloggedFact): FactStatus {
+  const admission = openAdmission(message);
+  if (admission === undefined) return "settled";
+  if (admission.node === m.self && m.joining.withdrawal !== null) return "settled";
+  const fault = validateAdmission(live.ledger, message.signer, admission, m.now);
+  // A new standby can admit someone before this node's log names it.
+  if (fault === "not-a-sage" && mayAdministerSoon(m, live, message.signer)) return "due";
+  return fault === undefined ? "due" : "settled";
+}
+
+function transfersStatus(_m: Machine, { ledger }: Live, { message }: UnloggedFact): FactStatus {
+  const transfers = decodeBody("authorities", message.body)?.messages ?? [];
+  return transfers.some((each) => ledger.administration.seats.awaits(each)) ? "due" : "settled";
+}
+
+function evidenceStatus(_m: Machine, { ledger }: Live, { message }: UnloggedFact): FactStatus {
+  const evidence = decodeBody("evidence", message.body);
+  return evidence !== undefined && validateAccusation(ledger, evidence) === undefined ? "due" : "settled";
+}

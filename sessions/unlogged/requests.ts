@@ -1,0 +1,103 @@
+/** When a command, merge, question, start or dispute is sent, and to whom (protocol.md §5, "Unlogged facts"). */
+import { type Hash, ORDER_KIND, requestIdOf, type SignedMessage, supports } from "../../src/model/index.ts";
+import { forward } from "../effects.ts";
+import { type DisputeFailed, disputeFailed } from "../disputes/faults.ts";
+import { validateChallenge, openChallenge } from "../../src/ledger/disputes/challenges.ts";
+import type { Live, Machine } from "../state.ts";
+import { mayOrder } from "../../src/ledger/administration/authority.ts";
+import type { AdministrationFailure } from "../administration/commands.ts";
+import { type Failed, faulty } from "../administration/faults.ts";
+import { openOrder, validateAdminCommand } from "../../src/ledger/administration/orders.ts";
+import { openQuestion, validateQuestion } from "../../src/ledger/administration/questions.ts";
+import { watchRequest } from "../council/ignored.ts";
+import { mayAdministerSoon, mayMerge } from "../administration/transfers.ts";
+import { sendTransfers } from "../log/catch-up.ts";
+import { validateStartMessage } from "../../src/ledger/administration/windows.ts";
+import { START_KIND } from "../../src/model/messages/jury.ts";
+import { MERGE_KIND } from "../../src/model/messages/merge.ts";
+import { nextMergePart } from "../log/merging.ts";
+import type { DeliveryRule, FactStatus } from "./rule.ts";
+import type { UnloggedFact } from "./state.ts";
+
+/** After this many unanswered tries an order also goes to the council, since the leader may be ignoring it. */
+const TRIES_ALONE = 3;
+
+export const REQUEST_RULE: DeliveryRule = { statusOf, offer };
+
+function statusOf(m: Machine, live: Live, fact: UnloggedFact): FactStatus {
+  const { message } = fact;
+  const id = requestIdOf(message);
+  if (live.ledger.administration.requests.has(id)) {
+    // A node that catches up folds many blocks before it reacts to them, and the reaction has the exact outcome.
+    return m.pending.some(({ type }) => type === "block-committed") ? "held" : "settled";
+  }
+  const fault = faultOf(m, live, message);
+  if (fault !== undefined) return fault;
+  if (message.kind === MERGE_KIND) return id === nextMergePart(m) ? "due" : "held";
+  return isPremature(m, live, fact) ? "held" : "due";
+}
+
+function offer(m: Machine, live: Live, { message, attempts }: UnloggedFact): void {
+  const { leader, ledger, basis } = live;
+  if (leader !== null) {
+    // If the log does not name the signer's seat yet, the command is sent with proof of the transfer.
+    if (isAdministrative(message) && !mayOrder(ledger, m.self)) sendTransfers(m, leader.leader);
+    forward(m, leader.leader, message);
+  }
+  if (!isAdministrative(message) || attempts < TRIES_ALONE || !supports(basis.manifest, "leaderChecks")) return;
+  watchRequest(m, live, message);
+  for (const member of ledger.council) if (member !== m.self) forward(m, member, message);
+}
+
+export function isAdministrative({ kind }: SignedMessage): boolean {
+  return kind === ORDER_KIND || kind === MERGE_KIND;
+}
+
+/** Whether a command that a fork dropped would overtake something that came before it. */
+function isPremature(m: Machine, live: Live, { message, heldUntil = 0 }: UnloggedFact): boolean {
+  const action = m.now < heldUntil ? openOrder(message)?.action : undefined;
+  if (action === undefined) return false;
+  // These make the log refuse submissions, so the dropped ones go first.
+  const refuses =
+    action.type === "disqualify" ||
+    action.type === "pause" ||
+    (action.type === "teams" && action.teams.some(({ login }) => login !== undefined));
+  const isUnlogged = (id: Hash): boolean => !live.ledger.submissions.has(id);
+  if (refuses && [...live.attested.keys()].some(isUnlogged)) return true;
+  return AWAITED.has(validateAdminCommand(live.ledger, action, m.now));
+}
+
+const AWAITED: ReadonlySet<AdministrationFailure | undefined> = new Set([
+  "unknown-submission",
+  "not-judged",
+  "unknown-question",
+  "unknown-rejudging",
+  "still-judging",
+  "not-over",
+  "unjudged",
+  "not-final",
+]);
+
+/** Returns why the request has become void. */
+function faultOf(m: Machine, live: Live, message: SignedMessage): Failed | DisputeFailed | undefined {
+  const { ledger } = live;
+  const challenge = openChallenge(message);
+  if (challenge !== undefined) {
+    const fault = validateChallenge(ledger, challenge);
+    // A temporary error is no reason to give up.
+    return fault === undefined || fault === "too-many" ? undefined : disputeFailed(fault);
+  }
+  if (message.kind === START_KIND) {
+    const fault = validateStartMessage(ledger, message, m.now);
+    return fault === undefined ? undefined : faulty(ledger, fault, m.now);
+  }
+  const asked = openQuestion(message);
+  const fault =
+    asked === undefined ? validateAuthority(m, live, message) : validateQuestion(ledger, message.signer, asked);
+  return fault === undefined ? undefined : faulty(ledger, fault, m.now);
+}
+
+function validateAuthority(m: Machine, live: Live, message: SignedMessage): AdministrationFailure | undefined {
+  const isEntitled = message.kind === MERGE_KIND ? mayMerge : mayAdministerSoon;
+  return isEntitled(m, live, message.signer) ? undefined : "not-an-organizer";
+}

@@ -1,0 +1,48 @@
+/** The signed facts that this node has, and the log does not (protocol.md §5, "Unlogged facts"). */
+import type { Action, Hash, Instant, SignedMessage } from "../../src/model/index.ts";
+import type { Fact } from "../../src/model/messages/merge.ts";
+import { Backlog } from "../submissions/backlog.ts";
+
+export interface UnloggedFact {
+  readonly message: SignedMessage;
+  /** Local commands that wait for its outcome. There are none after a restart. */
+  readonly waitingCommands: string[];
+  /** No person asked for it, so no one needs to hear of its failure. */
+  readonly isAutomatic?: boolean;
+  /** For a command that a fork dropped before protocol 4: until then it waits for what came before it. */
+  readonly heldUntil?: number;
+  /** For a message that shows a dropped branch. */
+  readonly branch?: DroppedBranch;
+  retryAt: Instant;
+  attempts: number;
+}
+
+export interface DroppedBranch {
+  /** The first block in which the branches differ. */
+  readonly fork: number;
+  /** What the log must have before the branch can be forgotten. */
+  readonly awaited: readonly Fact[];
+  /** This node only followed the branch, so it steps in only if the nodes that wrote it do not. */
+  readonly isBystander: boolean;
+}
+
+export interface QueuedCommand {
+  readonly id: Hash;
+  readonly command: Action["type"];
+  /** When it was signed. */
+  readonly at: number;
+}
+
+export interface FailedCommand extends QueuedCommand {
+  readonly failedAt: number;
+  readonly reason: string;
+}
+
+export class UnloggedFacts extends Backlog<UnloggedFact> {
+  /** Commands that failed after their author may have stopped waiting, oldest first. */
+  failedCommands: readonly FailedCommand[] = [];
+
+  constructor() {
+    super(({ message }) => message);
+  }
+}
