@@ -2,6 +2,9 @@
 import { withBase } from "./base.ts";
 import { isStorageBlocked } from "./state/settings.ts";
 
+/** The database of half-written problems, which contain hidden tests. */
+export const UNSAVED_PROBLEMS = "dikast-unsaved-problems";
+
 const channel = new BroadcastChannel("dikast-sign-out");
 
 /** Call once at startup. */
@@ -23,5 +26,6 @@ function clearAndReload(): void {
 
 function clear(): void {
   if (isStorageBlocked()) return;
+  indexedDB.deleteDatabase(UNSAVED_PROBLEMS);
   for (const name of Object.keys(localStorage)) if (name.startsWith("dikast")) localStorage.removeItem(name);
 }

@@ -16,7 +16,7 @@ import { type FixInput, PACKAGE_FIXES } from "./fixes.ts";
 import { copiedFolder, draftsIn, existingFolder, newFolder } from "./folders.ts";
 import { adoptRoster, adoptSettings, findPackages, type Found, placePackages } from "./import-packages.ts";
 import { LanguageChoice } from "./languages.ts";
-import { libraryOf, type LibraryProblem } from "./library.ts";
+import { libraryOf, type LibraryProblem, shippedProblems } from "./library.ts";
 import { saveBasics } from "./problem-basics.ts";
 import { ProblemEditor, type SavedProblem } from "./problem-editor.ts";
 import { namedProblems, type ProblemList, withProblems } from "./problem-list.ts";
@@ -176,7 +176,9 @@ export class ContestSetup implements EditorTarget {
 
   /** Copies a package, so that later changes do not reach the earlier contest. */
   async takeFromLibrary(directory: string): Promise<void> {
-    const problem = (await this.library()).find((each) => each.directory === directory);
+    const problem = [...(await this.library()), ...(await shippedProblems())].find(
+      (each) => each.directory === directory,
+    );
     if (problem === undefined)
       throw new SetupError("DIKAST_MAKING_PROBLEM", "this problem is no longer in the library");
     await this.#change(async ({ folder, reading }) => {

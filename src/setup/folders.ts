@@ -11,7 +11,8 @@ import { SetupError } from "./errors.ts";
 import { withValue, writtenIn } from "./yaml-edit.ts";
 import { DRAFTS_FILE } from "./drafts/index.ts";
 import { classOfFolder } from "../api/classes/index.ts";
-import type { Preset } from "../contest/settings/index.ts";
+import { type Preset, presetOf } from "../contest/settings/index.ts";
+import { settingsIn } from "./settings.ts";
 
 const MADE_FOLDER = "made";
 const LISTED_MAX = 50;
@@ -21,6 +22,10 @@ export interface Draft {
   readonly folder: string;
   readonly name: string;
   readonly changedAt: number;
+  /** The id or the name of its class. */
+  readonly class?: string;
+  /** Set while a lesson, homework or exam has nothing but its settings. The page reuses such a draft. */
+  readonly emptyPreset?: Preset;
 }
 
 /** Newest first; deleted folders are omitted. */
@@ -34,7 +39,16 @@ async function draftOf(folder: string): Promise<Draft | undefined> {
     const settings = await readContestFile(folder, "contest", () => undefined);
     const { mtimeMs } = await stat(settings === undefined ? folder : path.join(folder, settings.file));
     const name = writtenIn(settings?.text ?? "", CONTEST_KEYS.name);
-    return { folder, name: typeof name === "string" ? name : path.basename(folder), changedAt: Math.round(mtimeMs) };
+    const ofClass = writtenIn(settings?.text ?? "", CONTEST_KEYS.class);
+    const stated = (await readdir(folder)).length === 1 ? settingsIn(settings?.text ?? "") : undefined;
+    const emptyPreset = stated && presetOf(stated.settings);
+    return {
+      folder,
+      name: typeof name === "string" ? name : path.basename(folder),
+      changedAt: Math.round(mtimeMs),
+      ...(typeof ofClass === "string" && { class: ofClass }),
+      ...(emptyPreset && { emptyPreset }),
+    };
   } catch {
     // tidy-allow: a draft that cannot be read stays in the list, and opening it gives the reason.
     return (await exists(folder).catch(() => true)) ? { folder, name: path.basename(folder), changedAt: 0 } : undefined;

@@ -1,6 +1,7 @@
-/** The problems of earlier contests and drafts, from which an organizer picks for the next one. */
+/** The shipped problems, and those of earlier contests and drafts, from which an organizer picks. */
 import { readdir, readFile, stat } from "node:fs/promises";
 import path from "node:path";
+import { fileURLToPath } from "node:url";
 import { ifUnreadable } from "../files/index.ts";
 import { parseYamlText } from "../yaml/index.ts";
 
@@ -10,6 +11,7 @@ export interface LibraryProblem {
   readonly name: string;
   /** The name of the contest or draft that has it. */
   readonly contest: string;
+  readonly keywords?: readonly string[];
   /** Writes the package. `to` does not exist yet, and its parent is a work folder. */
   readonly unpack?: (to: string) => Promise<void>;
 }
@@ -30,6 +32,17 @@ export interface ContestFolder {
 /** Many years of weekly contests. */
 const PROBLEMS_MAX = 2_000;
 const YAML_BYTES_MAX = 64 * 1024;
+
+/** They share one line in the picker. */
+const KEYWORDS_MAX = 5;
+
+const EXAMPLES = fileURLToPath(new URL("../../examples", import.meta.url));
+
+/** The problems that come with dikast. `contest` is their folder in `examples/`. */
+export async function shippedProblems(): Promise<readonly LibraryProblem[]> {
+  const folders = ["exercises", "demo", "kinds"].map((name) => ({ folder: path.join(EXAMPLES, name), name }));
+  return (await Promise.all(folders.map(problemsIn))).flat();
+}
 
 /** `except` is the folder of the draft that is open. */
 export async function libraryOf(
@@ -55,19 +68,24 @@ async function problemsIn({ folder, name: contest }: ContestFolder): Promise<rea
     const entries = (await readdir(parent).catch(ifUnreadable([]))).slice(0, PROBLEMS_MAX);
     for (const entry of entries.toSorted((a, b) => a.localeCompare(b))) {
       const directory = path.join(parent, entry);
-      const name = await problemNameIn(directory);
-      if (name !== undefined) found.push({ directory, name, contest });
+      const summary = await summaryIn(directory);
+      if (summary !== undefined) found.push({ directory, contest, ...summary });
     }
   }
   return found;
 }
 
 /** Reads only problem.yaml, because reading whole packages would take minutes. Undefined if there is none. */
-async function problemNameIn(directory: string): Promise<string | undefined> {
+async function summaryIn(directory: string): Promise<Pick<LibraryProblem, "name" | "keywords"> | undefined> {
   const file = path.join(directory, "problem.yaml");
   const size = (await stat(file).catch(ifUnreadable(undefined)))?.size;
   if (size === undefined) return undefined;
   const { document } = parseYamlText(size > YAML_BYTES_MAX ? "" : await readFile(file, "utf8").catch(ifUnreadable("")));
   const names = [document.get("name"), document.getIn(["name", "en"])];
-  return names.find((each): each is string => typeof each === "string") ?? path.basename(directory);
+  const keywords = Array.from({ length: KEYWORDS_MAX }, (_, index) => document.getIn(["keywords", index]));
+  return { name: names.find(isText) ?? path.basename(directory), keywords: keywords.filter(isText) };
+}
+
+function isText(value: unknown): value is string {
+  return typeof value === "string";
 }

@@ -5,6 +5,7 @@ import { implement, route, type Routes } from "../api/operations/router.ts";
 import type { ContestSetup } from "./contest-setup.ts";
 import { EDITOR_HANDLERS, type EditorTarget, UPLOAD_HANDLERS } from "./editor-operations.ts";
 import { draftRosterOf, folderOf, previewDraftRoster, removeDraftRoster, saveDraftRoster } from "./roster.ts";
+import { shippedProblems } from "./library.ts";
 
 const ROUTES: Routes<{ setup: ContestSetup; folder: EditorTarget }> = implement(DRAFT_OPERATIONS, {
   ...UPLOAD_HANDLERS,
@@ -13,6 +14,12 @@ const ROUTES: Routes<{ setup: ContestSetup; folder: EditorTarget }> = implement(
   library: async ({ setup }) => ({
     type: "library",
     problems: (await setup.library()).map(({ directory, name, contest }) => ({ directory, name, contest })),
+    shipped: (await shippedProblems()).map(({ directory, name, contest, keywords = [] }) => ({
+      directory,
+      name,
+      keywords,
+      isExercise: contest === "exercises",
+    })),
   }),
   "take-from-library": ({ setup }, { directory }) => setup.takeFromLibrary(directory),
   make: ({ setup }, request) => setup.make(request),

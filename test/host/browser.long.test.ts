@@ -53,7 +53,7 @@ test("homework and a lesson at one address", { skip: NO_BROWSER }, async (t) => 
     await teacher.getByRole("region", { name: "Drafts" }).getByText("Lesson").waitFor();
     await inspect(teacher, "home");
     await teacher.getByRole("button", { name: "Edit" }).click();
-    await teacher.getByRole("button", { name: "Add from earlier contests…" }).click();
+    await teacher.getByRole("button", { name: "Add from the library…" }).click();
     await teacher.getByRole("button", { name: "Add Sum" }).click();
     await until("it is added", async () => (await laptop.ask(null, "making")).making.problems.length === 2);
     await teacher.getByRole("dialog").getByRole("button", { name: "Close" }).click();
@@ -123,6 +123,7 @@ test("homework and a lesson at one address", { skip: NO_BROWSER }, async (t) => 
 
   await step("the teacher moves to a new laptop in the page, and the lesson continues there", async () => {
     await teacher.goto(laptop.pageOf(null));
+    await teacher.getByText("Backup and recovery").click();
     for (const label of ["Passphrase (optional)", "Passphrase again"]) await teacher.getByLabel(label).fill("sesame");
     await teacher.getByLabel("Move to another machine").check();
     teacher.once("dialog", (dialog) => void dialog.accept());
@@ -149,6 +150,7 @@ test("homework and a lesson at one address", { skip: NO_BROWSER }, async (t) => 
     for (const name of ["Homework", "Lesson"]) await rm(path.join(directory, name), { recursive: true });
     laptop = new Machine(path.join(directory, "new"));
     await teacher.goto((await laptop.start(["web"], "page")).address);
+    await teacher.getByText("Backup and recovery").click();
     await teacher.getByLabel("Backup file").setInputFiles(file);
     for (const passphrase of ["wrong", "sesame"]) {
       await teacher.getByLabel("Passphrase of the backup").fill(passphrase);

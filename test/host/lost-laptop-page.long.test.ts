@@ -47,6 +47,7 @@ test("page: a standby joins, the key recovers the contest, and a backup continue
   await other.getByRole("link", { name: "Network" }).click();
   const from = (await other.getByText("This machine's address").innerText()).split(": ")[1];
   await openHome(empty);
+  await other.getByText("Backup and recovery").click();
   await other.getByText("Recover a contest").click();
   await other.getByLabel("Recovery key").fill(key.toLowerCase());
   await other.getByLabel("Address of a machine").fill(from);
@@ -57,6 +58,7 @@ test("page: a standby joins, the key recovers the contest, and a backup continue
   await empty.kill();
 
   await openHome(restored);
+  await other.getByText("Backup and recovery").click();
   await other.locator(".backup [type=file]").setInputFiles(backup);
   other.once("dialog", (dialog) => void dialog.accept());
   await other.getByRole("button", { name: "Continue here" }).click();

@@ -2,49 +2,30 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { urlAt } from "../base.ts";
-import { call, type ReplyOf } from "../node.ts";
+import { call } from "../node.ts";
 import { Ago, wallTime } from "../parts/time.tsx";
 import { go } from "../router.ts";
 import { homeTexts } from "../texts/en/home.ts";
 import { messageOf } from "./join.tsx";
 import { type Removal, RemovalDialog } from "./removal.tsx";
-import { classesReply } from "../organizer/classes/state.ts";
-
-type Contest = ReplyOf<"contests">["earlier"][number];
-type Draft = ReplyOf<"drafts">["drafts"][number];
+import { type Contest, listing, listingOf, loadListing as load } from "./state.ts";
+import type { ClassView } from "../../src/api/operations/index.ts";
+import { ActionButton } from "../organizer/action-button.tsx";
 
 const STAGES = ["running", "upcoming", "draft", "finished"] as const;
-/** Contests start and end without an event on this page. */
-const POLL_INTERVAL_MS = 3_000;
 
-export function Contests() {
+/** Those of one class, or else those that belong to none. */
+export function Contests({ of }: { readonly of?: ClassView }) {
   const words = homeTexts();
-  const contests = useSignal<readonly Contest[]>([]);
-  const drafts = useSignal<readonly Draft[]>([]);
+  const { contests, drafts } = listingOf(of);
   const busy = useSignal<string | null>(null);
   const fault = useSignal("");
   const removal = useSignal<Removal | null>(null);
 
-  const load = async (): Promise<void> => {
-    const [{ earlier }, made] = await Promise.all([
-      call("contests", { look: false }),
-      call("drafts", {}).catch(() => ({ drafts: [] })),
-      classesReply.reload(),
-    ]);
-    contests.value = earlier;
-    drafts.value = made.drafts.filter(({ folder }) => !earlier.some(({ source }) => source === folder));
-  };
   useEffect(() => {
-    // The frame says when the node does not answer.
-    const reload = (): void => void load().catch(() => undefined);
-    const timer = setInterval(() => document.hidden || reload(), POLL_INTERVAL_MS);
     const onReturn = (): void => void (busy.value = null);
     addEventListener("pageshow", onReturn);
-    reload();
-    return () => {
-      clearInterval(timer);
-      removeEventListener("pageshow", onReturn);
-    };
+    return () => removeEventListener("pageshow", onReturn);
   }, []);
 
   const attempt = async (key: string, work: () => Promise<void>): Promise<void> => {
@@ -76,7 +57,7 @@ export function Contests() {
     });
   const onRemovalClosed = (): void => {
     removal.value = null;
-    void load().catch(() => undefined);
+    void load();
   };
   const actionsOf = (each: Contest) => {
     const { contest, stage, isOnline, isReadOnly, hasLeft } = each;
@@ -85,7 +66,7 @@ export function Contests() {
         {isOnline === true && stage !== "finished" && button("", words.stop, async () => await stop(each))}
         {hasLeft === true
           ? button("", words.rejoin, async () => await call("rejoin-contest", { contest }).then(load))
-          : stage !== "finished" && isReadOnly !== true && remove("leave", each)}
+          : stage !== "finished" && isReadOnly !== true && of === undefined && remove("leave", each)}
         {isReadOnly === true && button("", words.continueHere, async () => await continueHere(each))}
         {remove("delete", each)}
         {button(contest, words.continue, async () => await openContest(contest))}
@@ -93,10 +74,11 @@ export function Contests() {
     );
   };
 
-  if (contests.value.length + drafts.value.length === 0) return null;
+  if (contests.length + drafts.length === 0) return null;
+  const Heading = of === undefined ? "h3" : "h2";
   const rowsOf = (stage: (typeof STAGES)[number]) =>
     stage === "draft"
-      ? drafts.value.map(({ folder, name, changedAt }) => (
+      ? drafts.map(({ folder, name, changedAt }) => (
           <li key={folder}>
             <span>
               <strong>{name}</strong>
@@ -107,38 +89,59 @@ export function Contests() {
             {button(folder, words.edit, async () => await edit(folder))}
           </li>
         ))
-      : contests.value
+      : contests
           .filter((each) => (each.stage ?? "upcoming") === stage)
-          .toSorted((a, b) => classOf(a).localeCompare(classOf(b), undefined, { numeric: true }))
           .map((each) => (
             <li key={each.contest}>
               <span>
                 <strong>{nameOf(each)}</strong>
-                <small class="muted">{detailsOf(each).join(" · ")}</small>
+                <small class="muted">{detailsOf(each, of !== undefined).join(" · ")}</small>
               </span>
               {actionsOf(each)}
             </li>
           ));
   return (
     <section class="card padded your-contests">
-      <header>
-        <h2>{words.earlier}</h2>
-        {contests.value.some(({ organizes }) => !organizes) && <a href="/history">{words.history}</a>}
-      </header>
+      {of === undefined && (
+        <header>
+          <h2>{words.earlier}</h2>
+          {contests.some(({ organizes }) => !organizes) && <a href="/history">{words.history}</a>}
+        </header>
+      )}
       {fault.value !== "" && (
         <p class="message tone-bad" role="alert">
           {fault.value}
         </p>
       )}
-      {contests.value.some(({ isReadOnly }) => isReadOnly === true) && <p class="muted">{words.readOnlyMore}</p>}
       {STAGES.filter((stage) => rowsOf(stage).length > 0).map((stage) => (
         <section key={stage} aria-label={words.stages[stage]}>
-          <h3>{words.stages[stage]}</h3>
+          <Heading class="stage">{words.stages[stage]}</Heading>
           <ul class="contests">{rowsOf(stage)}</ul>
         </section>
       ))}
       {removal.value !== null && <RemovalDialog {...removal.value} onClose={onRemovalClosed} />}
     </section>
+  );
+}
+
+/** Pupils see their earlier lessons only if those are continued too, so one button continues everything. */
+export function ReadOnlyNotice() {
+  const words = homeTexts();
+  const readOnly = listing.value?.contests.filter(({ isReadOnly }) => isReadOnly === true) ?? [];
+  if (readOnly.length === 0) return null;
+  const question = words.continueHereQuestion(readOnly.map(nameOf).join(", "));
+  return (
+    <div class="message tone-slow">
+      <span>{words.readOnlyMore}</span>
+      {readOnly.length > 1 && (
+        <ActionButton
+          confirm={{ title: words.continueAll, text: question, yes: words.continueAll }}
+          onAction={async () => await call("continue-restored", { contest: null }).then(load)}
+        >
+          {words.continueAll}
+        </ActionButton>
+      )}
+    </div>
   );
 }
 
@@ -156,19 +159,15 @@ function nameOf({ name, contest }: Contest): string {
   return name ?? homeTexts().unnamed(contest.slice(0, 8));
 }
 
-function classOf({ contest }: Contest): string {
-  return classesReply.value?.classes.find(({ contests }) => contests.includes(contest))?.name ?? "";
-}
-
-function detailsOf(contest: Contest): string[] {
+function detailsOf(contest: Contest, isInClass: boolean): string[] {
   const { organizes, displayName, stage, startsAt, endsAt, isOnline, isReadOnly, hasLeft } = contest;
   const words = homeTexts();
   const at = stage === "upcoming" ? startsAt : endsAt;
   const time = { upcoming: words.starts, running: words.ends, finished: words.ended }[stage ?? "upcoming"];
   const offline = isOnline === false && stage !== "finished" ? words.offline : "";
+  const role = organizes ? words.organizes : displayName === null ? "" : words.as(displayName);
   return [
-    classOf(contest),
-    organizes ? words.organizes : displayName === null ? "" : words.as(displayName),
+    isInClass ? "" : role,
     at == null ? "" : time(wallTime(at)),
     isReadOnly === true ? words.readOnly : hasLeft === true ? words.left : offline,
   ].filter((part) => part !== "");

@@ -10,7 +10,8 @@ import { joinAndOpen, messageOf, name, text } from "./join.tsx";
 
 const url = stored("directory", "", (value) => typeof value === "string");
 
-export function Directory() {
+/** `onFound` is called when the directory lists contests. */
+export function Directory({ onFound }: { readonly onFound?: () => void }) {
   const words = homeTexts();
   const listing = useSignal<ReplyOf<"directory"> | null>(null);
   const fault = useSignal("");
@@ -24,6 +25,7 @@ export function Directory() {
   const load = async (): Promise<void> => {
     listing.value = null;
     listing.value = await call("directory", { url: url.peek().trim() });
+    if (listing.value.contests.length > 0) onFound?.();
   };
   useEffect(() => void attempt(load), []);
   const { contests = [], invalid = 0, url: shown = "" } = listing.value ?? {};

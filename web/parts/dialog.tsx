@@ -7,12 +7,14 @@ import { Icon } from "./icon.tsx";
 interface DialogProps {
   readonly title: string;
   readonly onClose: () => void;
+  /** Asked before the user closes it. */
+  readonly mayClose?: () => boolean;
   readonly isWide?: boolean;
   readonly children: ComponentChildren;
 }
 
 /** The dialog is open for as long as it is rendered. */
-export function Dialog({ title, onClose, isWide = false, children }: DialogProps) {
+export function Dialog({ title, onClose, mayClose = () => true, isWide = false, children }: DialogProps) {
   const element = useRef<HTMLDialogElement>(null);
   const id = useId();
   useEffect(() => {
@@ -28,13 +30,19 @@ export function Dialog({ title, onClose, isWide = false, children }: DialogProps
       class={isWide ? "dialog wide" : "dialog"}
       aria-labelledby={id}
       onClose={onClose}
+      onCancel={(event) => void (event.cancelable && !mayClose() && event.preventDefault())}
       onClick={(event) => {
-        if (event.target === element.current) onClose();
+        if (event.target === element.current && mayClose()) onClose();
       }}
     >
       <div class="dialog-head">
         <h2 id={id}>{title}</h2>
-        <button type="button" class="button plain icon" onClick={onClose} aria-label={t().common.close}>
+        <button
+          type="button"
+          class="button plain icon"
+          onClick={() => void (mayClose() && onClose())}
+          aria-label={t().common.close}
+        >
           <Icon name="close" />
         </button>
       </div>

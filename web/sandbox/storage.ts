@@ -1,10 +1,19 @@
-/** Keeps toolchains in IndexedDB, which plain HTTP has too. Where that fails, they last as long as the page. */
-const DATABASE = "dikast-toolchains";
+/** Keeps large values in IndexedDB, which plain HTTP has too. Where that fails, they last as long as the page. */
 const STORE = "entries";
 
-export class ToolchainStorage {
+export class LargeStorage {
+  readonly #name: string;
   readonly #unsaved = new Map<string, unknown>();
   #database: Promise<IDBDatabase> | undefined;
+
+  constructor(name: string) {
+    this.#name = name;
+  }
+
+  /** False while a value is only in memory. */
+  isSaved(key: string): boolean {
+    return !this.#unsaved.has(key);
+  }
 
   async get<T>(key: string): Promise<T | undefined> {
     const value: unknown =
@@ -18,7 +27,7 @@ export class ToolchainStorage {
     try {
       // WebKit's private windows store bytes, but no blobs.
       await save(value).catch(async () => await save(value instanceof Blob ? await value.arrayBuffer() : value));
-      this.#unsaved.delete(key);
+      if (this.#unsaved.get(key) === value) this.#unsaved.delete(key);
     } catch {
       // It stays in memory.
     }
@@ -38,7 +47,7 @@ export class ToolchainStorage {
 
   async #request<T>(make: (store: IDBObjectStore) => IDBRequest<T>, mode: IDBTransactionMode = "readonly"): Promise<T> {
     this.#database ??= new Promise((resolve, reject) => {
-      const opening = indexedDB.open(DATABASE);
+      const opening = indexedDB.open(this.#name);
       opening.onupgradeneeded = () => opening.result.createObjectStore(STORE);
       opening.onsuccess = () => resolve(opening.result);
       opening.addEventListener("error", () => reject(opening.error));

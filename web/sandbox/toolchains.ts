@@ -4,7 +4,7 @@ import { signal } from "@preact/signals";
 import { SandboxError, type ToolchainFile, type ToolchainManifest } from "../../sandbox/browser/index.ts";
 import { toHex } from "../../src/model/bytes.ts";
 import type { Language } from "../../src/model/language.ts";
-import { ToolchainStorage } from "./storage.ts";
+import { LargeStorage } from "./storage.ts";
 
 export interface Download {
   readonly language: Language;
@@ -30,7 +30,7 @@ const STALLED_MS = 60_000;
 export class Toolchains {
   readonly downloading = signal<Download | null>(null);
   readonly #url: string;
-  readonly #storage = new ToolchainStorage();
+  readonly #storage = new LargeStorage("dikast-toolchains");
   readonly #manifests = new Map<Language, Promise<ToolchainManifest>>();
   /** All their files were here when last checked. Asking the storage before each Run would take milliseconds. */
   readonly #complete = new Set<ToolchainManifest>();

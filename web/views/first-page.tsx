@@ -1,112 +1,82 @@
-/** The home page: this machine's contests, and the ways to join or create another. */
-import { useSignal } from "@preact/signals";
-import { useEffect } from "preact/hooks";
-import { Backup } from "../first-page/backup.tsx";
-import { Contests } from "../first-page/contests.tsx";
-import { OwnHistory } from "../first-page/history.tsx";
+/** The home page: a teacher's class, or else the ways to create and join a contest. */
+import { useEffect, useState } from "preact/hooks";
+import { Contests, ReadOnlyNotice } from "../first-page/contests.tsx";
+import { CreateButtons } from "../first-page/create.tsx";
 import { Directory } from "../first-page/directory.tsx";
-import { Join, messageOf, text } from "../first-page/join.tsx";
-import { Recover } from "../first-page/recover.tsx";
-import { Restore } from "../first-page/restore.tsx";
-import { call, type ReplyOf } from "../node.ts";
-import { Mark } from "../parts/icon.tsx";
-import { route } from "../router.ts";
-import { isChoosing } from "../state/setup.ts";
-import { homeTexts } from "../texts/en/home.ts";
-import { KeptBackup } from "../first-page/kept-backup.tsx";
+import { Fold } from "../first-page/fold.tsx";
+import { OwnHistory } from "../first-page/history.tsx";
+import { Join, text as invite } from "../first-page/join.tsx";
+import { Nearby } from "../first-page/nearby.tsx";
+import { Safety } from "../first-page/safety.tsx";
+import { listing, listingFault, useListing } from "../first-page/state.ts";
 import { classesReply } from "../organizer/classes/state.ts";
+import { Mark } from "../parts/icon.tsx";
 import { lazy } from "../parts/lazy.tsx";
+import { route } from "../router.ts";
+import { isChoosing, showsAllSettings } from "../state/setup.ts";
+import { homeTexts } from "../texts/en/home.ts";
 
-const ClassesCard = lazy(async () => (await import("../organizer/classes/card.tsx")).ClassesCard);
+const ClassButtons = lazy(async () => (await import("../organizer/classes/card.tsx")).ClassButtons);
 const ClassPage = lazy(async () => (await import("../organizer/classes/view.tsx")).ClassPage);
 
 export function FirstPageView() {
   const words = homeTexts();
-  const contests = useSignal<ReplyOf<"contests"> | null>(null);
-  const isLooking = useSignal(false);
-  const fault = useSignal("");
-  const hasLooked = useSignal(false);
-
-  const ask = async (look: boolean): Promise<void> => {
-    try {
-      contests.value = await call("contests", { look });
-    } catch (error) {
-      fault.value = messageOf(error);
-    }
-  };
-  useEffect(() => void ask(false), []);
-  // Opening a draft from this page must show that draft.
-  useEffect(() => void (isChoosing.value = false), []);
-  // A search is visible to others on the network, so it runs only on request.
-  const look = async (): Promise<void> => {
-    fault.value = "";
-    isLooking.value = true;
-    await ask(true);
-    isLooking.value = false;
-    hasLooked.value = fault.value === "";
-  };
-
-  const { earlier = [], nearby = [], looks = false } = contests.value ?? {};
+  const [hasFound, setFound] = useState(false);
+  useListing();
+  useEffect(() => {
+    // Opening a draft from this page must show that draft, in its short form.
+    isChoosing.value = false;
+    showsAllSettings.value = false;
+  }, []);
   if (route.value[0] === "history") return <OwnHistory />;
-  if (route.value[0] === "classes") return <ClassPage />;
-  const hasClasses = (classesReply.value?.classes.length ?? 0) > 0 || earlier.some(({ organizes }) => organizes);
+  if (listing.value === null && listingFault.value === "") return <div class="empty" aria-busy="true" />;
+  const { contests = [], canSearch = false } = listing.value ?? {};
+  const hasClass = (classesReply.value?.classes.length ?? 0) > 0;
+  const isFront = !hasClass || route.value[0] !== "classes" || route.value[2] === "assignments";
   return (
     <div class="sheet first-page">
+      {listingFault.value !== "" && (
+        <p class="message tone-bad" role="alert">
+          {listingFault.value}
+        </p>
+      )}
+      <ReadOnlyNotice />
+      {hasClass ? <ClassPage /> : <Welcome isOrganizer={contests.some(({ organizes }) => organizes)} />}
+      {isFront && (
+        <>
+          <Contests />
+          <div>
+            <Fold title={hasClass ? words.join : words.find} needsAttention={hasClass ? invite.value !== "" : hasFound}>
+              {hasClass && <Join />}
+              <Directory onFound={() => setFound(true)} />
+              {canSearch && <Nearby />}
+            </Fold>
+            <Safety hasContests={contests.length > 0} />
+          </div>
+        </>
+      )}
+    </div>
+  );
+}
+
+function Welcome({ isOrganizer }: { readonly isOrganizer: boolean }) {
+  const words = homeTexts();
+  return (
+    <>
       <header>
         <Mark />
         <h1>{words.title}</h1>
         <p>{words.lead}</p>
       </header>
-      {fault.value !== "" && (
-        <p class="message tone-bad" role="alert">
-          {fault.value}
-        </p>
-      )}
-      {hasClasses && <ClassesCard />}
-      <Contests />
       <div class="first-page-columns">
+        <section class="card padded home-create">
+          <h2>{words.create}</h2>
+          <p class="muted">{words.makeMore}</p>
+          <CreateButtons />
+          {isOrganizer && <ClassButtons />}
+        </section>
         <Join />
-        <div class="others">
-          <Directory />
-          {looks && (
-            <section class="card padded">
-              <h2>{words.nearby}</h2>
-              <ul class="contests">
-                {nearby.map(({ contest, name, invite }) => (
-                  <li key={contest}>
-                    <span>
-                      <strong>{name}</strong>
-                      {invite === null && <small class="muted">{words.askForInvite}</small>}
-                    </span>
-                    {invite !== null && (
-                      <button type="button" class="button" onClick={() => (text.value = invite)}>
-                        {words.joinNow}
-                      </button>
-                    )}
-                  </li>
-                ))}
-              </ul>
-              <p class="muted" role="status">
-                {isLooking.value && <span class="spinner" />}
-                {isLooking.value ? ` ${words.looking}` : hasLooked.value && nearby.length === 0 && words.noneNearby}
-              </p>
-              <button type="button" class="button" disabled={isLooking.value} onClick={() => void look()}>
-                {words.look}
-              </button>
-            </section>
-          )}
-          <section class="card padded">
-            <h2>{words.make}</h2>
-            <p class="muted">{words.makeMore}</p>
-            <a class="button" href="/make" onClick={() => (isChoosing.value = true)}>
-              {words.toMake}
-            </a>
-          </section>
-          {earlier.length > 0 && <KeptBackup />}
-          {contests.value !== null && (earlier.length > 0 ? <Backup /> : <Restore />)}
-          <Recover />
-        </div>
       </div>
-    </div>
+    </>
   );
 }

@@ -5,13 +5,15 @@ import { stateFile } from "../../files/index.ts";
 import { judgedRevision } from "../../ledger/secrecy/tests.ts";
 import { isHiddenFreeze } from "../../model/hidden-scoreboard.ts";
 import type { Hash, Language, NodeId } from "../../model/index.ts";
-import { membershipIn } from "../../node/config/index.ts";
+import { membershipIn, rootOf } from "../../node/config/index.ts";
 import type { TestDetail } from "../../node/practice/index.ts";
 import { ApiError } from "../client/errors.ts";
 import { logged, rerun, testOf } from "./jury.ts";
 import { FAILED_TESTS } from "../views/index.ts";
 import type { ServiceNode, ServiceOptions } from "./node-info.ts";
 import { testsHidden } from "./upsolving.ts";
+import { type Preset, presetOf } from "../../contest/settings/index.ts";
+import { readRegistry } from "../../node/classes/index.ts";
 
 export type FailedTests = (typeof FAILED_TESTS)[number];
 
@@ -22,6 +24,9 @@ const REMEMBERED_MAX = 200;
 export interface Classroom {
   /** Whether the page shows the simpler views for a class. */
   readonly isClass: boolean;
+  /** The id of the class whose list this contest follows. Only the organizers' machines know it. */
+  readonly class?: string | undefined;
+  readonly preset?: Preset | undefined;
   /** When contestants see the first hidden test that their program fails. */
   readonly failedTests: FailedTests;
   /** The language of the model solutions, if they all have the same. The editor opens in it. */
@@ -29,6 +34,7 @@ export interface Classroom {
 }
 
 interface FolderFacts {
+  readonly preset: Preset | undefined;
   readonly pointsPerTest: boolean;
   readonly language: Language | null;
 }
@@ -62,6 +68,8 @@ export async function classroomOf({ node, dataDirectory }: ServiceOptions): Prom
   const isClass = isHiddenFreeze(node.manifest()?.rules.freezeMs ?? null) || folder?.pointsPerTest === true;
   return {
     isClass,
+    class: isClass ? readRegistry(rootOf(dataDirectory)).contests.get(node.contest) : undefined,
+    preset: folder?.preset,
     failedTests: failedTestsIn(dataDirectory),
     language: isClass ? (folder?.language ?? null) : null,
   };
@@ -77,7 +85,11 @@ async function readFolder(dataDirectory: string): Promise<FolderFacts | undefine
     .flatMap((each) => each.package.submissions)
     .filter((each) => each.path.startsWith("accepted/"));
   const [language = null, other] = new Set(models.map((each) => each.language));
-  return { pointsPerTest: settings.pointsPerTest, language: other === undefined ? language : null };
+  return {
+    pointsPerTest: settings.pointsPerTest,
+    preset: presetOf(settings),
+    language: other === undefined ? language : null,
+  };
 }
 
 function failedTestsIn(dataDirectory: string): FailedTests {

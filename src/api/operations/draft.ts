@@ -8,7 +8,7 @@ import { type Contracts, typed } from "./operation.ts";
 import { rosterUpload } from "./roster.ts";
 import { base64, flag } from "./schemas.ts";
 import type { Setup, Taken } from "./setup.ts";
-import { PRESET_NAMES } from "../../contest/settings/index.ts";
+import { type Preset, PRESET_NAMES } from "../../contest/settings/index.ts";
 
 const ITEMS_MAX = 1_000;
 
@@ -39,12 +39,19 @@ export const DRAFT_OPERATIONS = {
   ...EDITOR_OPERATIONS,
   /** Lists the contests that were created in this data directory, newest first. */
   drafts: {
-    reply: typed<{ type: "drafts"; drafts: readonly { folder: string; name: string; changedAt: number }[] }>(),
+    reply: typed<{
+      type: "drafts";
+      drafts: readonly { folder: string; name: string; changedAt: number; class?: string; emptyPreset?: Preset }[];
+    }>(),
     allow: ["owner"],
   },
-  /** Lists the problems of all other contests and drafts. */
+  /** Lists the problems of all other contests and drafts, and those that come with dikast. */
   library: {
-    reply: typed<{ type: "library"; problems: readonly { directory: string; name: string; contest: string }[] }>(),
+    reply: typed<{
+      type: "library";
+      problems: readonly { directory: string; name: string; contest: string }[];
+      shipped: readonly { directory: string; name: string; keywords: readonly string[]; isExercise: boolean }[];
+    }>(),
     allow: ["owner"],
   },
   "take-from-library": { request: v.object({ directory: line }), allow: ["owner"] },

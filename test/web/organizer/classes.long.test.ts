@@ -41,6 +41,7 @@ test("classes in the page", { skip: NO_BROWSER }, async (t) => {
   const row = (text) => page.locator(".class-grid tbody tr").filter({ hasText: text });
   const pickList = async (name, rows) => {
     await visit(null, "make");
+    await teacher.press("More settings");
     await writeFile(at("list.csv"), HEADINGS + rows.join("\n"));
     await teacher.pick(page.getByRole("button", { name }), at("list.csv"));
   };
@@ -86,7 +87,7 @@ test("classes in the page", { skip: NO_BROWSER }, async (t) => {
     await solve(lesson, tom);
 
     await visit(null);
-    await page.getByText("4 people · 2 contests").waitFor();
+    await page.locator(".class-view .contests li").nth(1).waitFor();
     await inspect(page, "home");
     await follow("People");
     await teacher.press("Reset login: Thomas Birchmore");
@@ -199,7 +200,8 @@ test("classes in the page", { skip: NO_BROWSER }, async (t) => {
     await dialog.getByText("2 people · 1 contest: Earlier").waitFor();
     await inspect(page, "group");
     await confirm("Group them");
-    await page.getByRole("link", { name: "Grade book" }).nth(1).click();
+    await follow("9B");
+    await page.getByRole("navigation", { name: "9B" }).getByRole("link", { name: "Grade book" }).click();
     await teacher.press("Earlier");
     await page.getByRole("link", { name: "All results of 9B" }).waitFor();
   });

@@ -6,8 +6,6 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
-import { type AddressInfo, createServer } from "node:net";
-import { once } from "node:events";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
 import { run } from "../../support/command.ts";
@@ -33,14 +31,6 @@ const PROBLEM = {
 /** A pupil's device whose clock is five minutes ahead. */
 const WRONG_CLOCK = "{ const now = Date.now; Date.now = () => now() + 300_000; }";
 
-async function freePort(): Promise<string> {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), "close");
-  return String(port);
-}
-
 /** The steps of classroom.md, in one contest's tab. */
 async function lessonIn(page: Page) {
   const { next, names } = await readGuide("classroom");
@@ -51,13 +41,13 @@ async function lessonIn(page: Page) {
     await page.getByRole("dialog").waitFor({ state: "detached" });
   };
   const tab = (name = next()) => page.getByRole("navigation", { name: "Contest" }).getByRole("link", { name });
-  const create = async (name: string, problem: string, list: string) => {
-    await page.getByRole("link", { name: next(), exact: true }).click();
-    await page.getByLabel("Contest name").fill(name);
-    await page.getByRole("radio", { name: new RegExp(`^${next()}`) }).click();
-    await button().click();
+  const create = async (name: string, problem: string, preset = next()) => {
+    await button(preset).click();
+    await page.getByRole("textbox", { name: "Name" }).fill(name);
     await teacher.pick(button(), problem);
     await confirm();
+  };
+  const importList = async (list: string) => {
     await teacher.pick(button(), list);
     await confirm(next().replace("25", "3"));
   };
@@ -71,7 +61,7 @@ async function lessonIn(page: Page) {
   };
   /** Drops the steps that classroom.long.test.ts takes, up to the named one. */
   const skipTo = (name: string) => void names.splice(0, names.indexOf(name));
-  return { page, next, names, button, confirm, tab, create, printCards, skipTo };
+  return { page, next, names, button, confirm, tab, create, importList, printCards, skipTo };
 }
 
 async function signIn(page: Page, [, username, password]: readonly string[], labels: readonly string[]): Promise<Page> {
@@ -117,21 +107,22 @@ test("homework for one class runs during the lesson of another, and each gets it
   // The homework of 9b.
   const work = await lessonIn(await command("web"));
   const home = work.page.url();
-  await work.create("Homework 9b", at("doubling"), at("9b.csv"));
+  work.skipTo("Choose a folder");
+  await work.create("Homework 9b", at("doubling"), guide.next());
+  await work.importList(at("9b.csv"));
   const setDuration = async (label: string, parts: Record<string, string>) => {
     for (const [unit, value] of Object.entries(parts)) await work.page.getByLabel(`${label}: ${unit}`).fill(value);
     await Promise.all([work.page.waitForResponse(/\/node\//), work.page.keyboard.press("Enter")]);
   };
-  await setDuration(guide.next(), { days: "7", minutes: "0" });
-  await setDuration(guide.next(), { minutes: "90" });
-  await work.button().click();
-  await work.page.getByRole("radio", { name: guide.next() }).click();
-  await work.page.getByLabel(guide.next()).fill("localhost");
-  await work.page.getByLabel("Port", { exact: true }).fill(await freePort());
-  await inspect(work.page, "far-opening");
-  await work.confirm();
-  await work.page.locator(".guests-address", { hasText: "http://localhost:" }).waitFor();
+  const due = `${new Date(Date.now() + 5 * 86_400_000).toISOString().slice(0, 10)}T08:00`;
+  await work.page.getByRole("group", { name: guide.next() }).locator("input").fill(due);
   await work.button(guide.next()).click();
+  await setDuration(guide.next(), { minutes: "90" });
+  await work.button(guide.next()).click();
+  await work.button().click();
+  await work.page.getByText("and not from home").waitFor();
+  await work.button(guide.next()).click();
+  await work.page.getByLabel(guide.next()).fill("localhost");
   await work.page.getByLabel(guide.next()).setInputFiles(at("cert.pem"));
   const [key, save] = [work.page.getByLabel(guide.next()), guide.next()];
   await key.setInputFiles(at("9b.csv"));
@@ -152,9 +143,13 @@ test("homework for one class runs during the lesson of another, and each gets it
   // The lesson of 9c, in a second tab.
   const lesson = await lessonIn(await work.page.context().newPage());
   await lesson.page.goto(home);
-  await lesson.create("Lesson 9c", at("doubling"), at("9c.csv"));
+  await lesson.button("New class or club").click();
+  await lesson.page.getByRole("dialog").getByRole("textbox").fill("9c");
+  await lesson.confirm("Save");
+  await lesson.page.getByRole("navigation", { name: "9c" }).getByRole("link", { name: "Assignments" }).click();
+  await lesson.create("Lesson 9c", at("doubling"));
+  await lesson.importList(at("9c.csv"));
   await lesson.button().click();
-  await lesson.confirm();
   await lesson.page.locator(".guests-address", { hasText: "http://127.0.0.1:" }).waitFor();
   assert.equal(await lesson.page.getByText("The address has changed").count(), 0);
   const [card] = await lesson.printCards("Ida");
@@ -164,6 +159,7 @@ test("homework for one class runs during the lesson of another, and each gets it
     lesson.next(),
   ]);
 
+  await lesson.button("Network and other machines").click();
   await lesson.page.getByText("Judges' invite", { exact: true }).click();
   const invite = await lesson.page.getByRole("textbox", { name: "Judges' invite" }).inputValue();
   const spare = await commandOn("spare", "web");
@@ -271,6 +267,7 @@ test("homework for one class runs during the lesson of another, and each gets it
       await page.locator(".to-home").click();
       return rows.map((row) => row.slice(0, 3));
     };
+    await page.getByRole("link", { name: "9c", exact: true }).click();
     assert.deepEqual((await grades("Lesson 9c")).slice(1), [
       ["Tom", 0, 0],
       ["Ida", 100, 100],
@@ -282,6 +279,7 @@ test("homework for one class runs during the lesson of another, and each gets it
       ["Beta", "Mei", 0],
       ["Gamma", "Ada", 0],
     ];
+    await page.getByRole("link", { name: "9b", exact: true }).click();
     assert.deepEqual(await grades("Homework 9b"), expected);
   });
 

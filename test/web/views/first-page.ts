@@ -85,6 +85,7 @@ test("page: first page: recent contests can be continued, names are text", { ski
     await page.getByText(name).waitFor();
     // The local network is searched only on request.
     assert.ok(stage.asked.every(({ request }) => request.look !== true));
+    await page.getByText("Find a contest").click();
     await page.getByRole("button", { name: "Search for contests" }).click();
     await page.getByText("Near <b>", { exact: true }).waitFor();
     await page.getByRole("button", { name: "Open", exact: true }).click();

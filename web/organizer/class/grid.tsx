@@ -27,6 +27,7 @@ import { AddressWarning, presence, useGuests } from "../setup/guest-address.tsx"
 import { seemsStuck } from "./progress.ts";
 import type { ProblemGrade } from "../../../src/contest/grades/index.ts";
 import { remarkOn } from "./marks.tsx";
+import { PupilActions } from "./pupil-actions.tsx";
 
 const times = resource("team-times", {});
 const marks = resource("marks", {});
@@ -153,7 +154,13 @@ function Grid({ all }: { readonly all: readonly Pupil[] }) {
                 <small>{words.solvedBy(all.filter(({ cells }) => cells[index]?.solved).length)}</small>
               </th>
             ))}
-            {problems.length > 0 && <th scope="col">{words.total}</th>}
+            <th scope="col">
+              {problems.length > 0 ? (
+                words.total
+              ) : (
+                <span class="visually-hidden">{dashboardTexts().teams.actions}</span>
+              )}
+            </th>
             {hasWindows && <th scope="col">{words.time}</th>}
           </tr>
         </thead>
@@ -170,7 +177,13 @@ function Grid({ all }: { readonly all: readonly Pupil[] }) {
                   {cell.grade && <Remark grade={cell.grade} />}
                 </td>
               ))}
-              {problems.length > 0 && <td class="class-total">{total}</td>}
+              {problems.length > 0 ? (
+                <td class="class-total">{total}</td>
+              ) : (
+                <td>
+                  <PupilActions pupil={id} />
+                </td>
+              )}
               {hasWindows && <TimeLeft team={id} />}
             </tr>
           ))}

@@ -11,27 +11,26 @@ import {
 } from "../../../src/contest/grades/index.ts";
 import { namesakeLabeler } from "../../../src/contest/roster/index.ts";
 import { urlAt } from "../../base.ts";
-import { call, type ReplyOf, type RequestOf } from "../../node.ts";
+import { call, type ReplyOf } from "../../node.ts";
 import { points } from "../../parts/quantity.ts";
-import { wallTime } from "../../parts/time.tsx";
 import { peopleTexts } from "../../texts/en/organizer/people.ts";
 import { Pending } from "../classes/parts.tsx";
 import { classPath } from "../classes/state.ts";
 import { FormDialog } from "../jury/form-dialog.tsx";
-import { juryPath } from "../jury/paths.ts";
 import { useReply } from "../jury/reply.ts";
 import { teams as roster } from "../roster/state.ts";
 import { gradeTexts } from "../../texts/en/organizer/grades.ts";
 import { contestNow } from "../../state/contest.ts";
 import { WeightsButton } from "./weights.tsx";
+import { Deduction } from "./mark-fields.tsx";
+import { Marking } from "./marking.tsx";
 
 type Problem = ReplyOf<"marks">["grades"]["problems"][number];
 type Field = (name: string) => string;
 
 interface Chosen {
-  readonly grade: EntrantGrade;
-  readonly problem: Problem;
-  readonly cell: ProblemGrade;
+  readonly team: string;
+  readonly problem: string;
 }
 
 export function MarksTable() {
@@ -94,7 +93,17 @@ export function MarksTable() {
       {chosen === "late-work" ? (
         <LateWorkDialog deduction={marks.lateDeduction} onClose={close} />
       ) : (
-        chosen !== null && <MarkDialog {...chosen} onClose={close} />
+        chosen !== null && (
+          <Marking
+            first={chosen.team}
+            problem={chosen.problem}
+            problems={problems}
+            pupils={rows.filter(({ isDisqualified }) => !isDisqualified)}
+            teams={teams}
+            labels={labels}
+            onClose={close}
+          />
+        )
       )}
     </div>
   );
@@ -137,7 +146,7 @@ function Row({
               type="button"
               class="button compact"
               disabled={grade.isDisqualified}
-              onClick={() => onChoose({ grade, problem, cell })}
+              onClick={() => onChoose({ team: grade.team, problem: problem.id })}
             >
               {isGraded(grade, cell, contestNow()) ? points(cell.micros) : "–"}
             </button>
@@ -148,80 +157,6 @@ function Row({
       <td class="class-total">{total.isExcused || total.open !== undefined ? "–" : points(total.micros)}</td>
       <td>{percent === null ? "" : `${points(percent * MICROS)}%`}</td>
     </tr>
-  );
-}
-
-const CHOICES = ["none", "mark", "late", "excused"] as const;
-
-function MarkDialog({ grade, problem, cell, onClose }: Chosen & { readonly onClose: () => void }) {
-  const words = peopleTexts();
-  const { decision, late } = cell;
-  const present = decision?.type === "override" ? "mark" : decision?.type;
-  const [type, setType] = useState<(typeof CHOICES)[number]>(present ?? (late ? "late" : "mark"));
-  const save = async (field: Field): Promise<"done"> => {
-    const decisions: Record<typeof type, RequestOf<"mark">["decision"]> = {
-      none: null,
-      mark: { type: "mark", points: Number(field("points")) },
-      late: { type: "late", deduction: Number(field("deduction")) },
-      excused: { type: "excused" },
-    };
-    await call("mark", {
-      team: grade.team,
-      problem: field("all") === "" ? problem.id : null,
-      decision: decisions[type],
-    });
-    return "done";
-  };
-  return (
-    <FormDialog
-      title={`${grade.name}: ${problem.label}. ${problem.name}`}
-      submit={words.save}
-      onSubmit={save}
-      onClose={onClose}
-    >
-      {late && (
-        <p>
-          <a href={juryPath(late.submission)}>{words.lateFacts(wallTime(late.at), points(late.micros))}</a>
-        </p>
-      )}
-      {CHOICES.map((each) => (
-        <label key={each} class="classes-choice">
-          <input type="radio" name="type" checked={type === each} onChange={() => setType(each)} />
-          {words.decisions[each]}
-        </label>
-      ))}
-      {type === "mark" && (
-        <label class="field">
-          {words.points}
-          <input
-            class="input"
-            name="points"
-            type="number"
-            required
-            min={0}
-            max={problem.maxMicros === null ? undefined : problem.maxMicros / MICROS}
-            step="any"
-            defaultValue={String(cell.micros / MICROS)}
-          />
-        </label>
-      )}
-      {type === "late" && <Deduction percent={decision?.type === "late" ? decision.deduction : 0} />}
-      {type !== "mark" && grade.cells.length > 1 && (
-        <label class="classes-choice">
-          <input type="checkbox" name="all" />
-          {words.allProblems}
-        </label>
-      )}
-    </FormDialog>
-  );
-}
-
-function Deduction({ percent }: { readonly percent: number }) {
-  return (
-    <label class="field">
-      {peopleTexts().deduction}
-      <input class="input" name="deduction" type="number" required min={0} max={100} defaultValue={String(percent)} />
-    </label>
   );
 }
 

@@ -1,4 +1,4 @@
-/** The classes on the home page, and the ways to get one: by creating it, or by grouping earlier contests. */
+/** The ways to get a class: by creating it, or by grouping earlier contests. */
 import { useState } from "preact/hooks";
 import { call } from "../../node.ts";
 import { go } from "../../router.ts";
@@ -10,46 +10,20 @@ import { classesReply, classPath } from "./state.ts";
 
 type Kind = "class" | "club";
 
-export function ClassesCard() {
-  const words = peopleTexts();
+export function ClassButtons() {
   const [isGrouping, setGrouping] = useState(false);
-  const { classes = [], ungrouped = 0 } = classesReply.value ?? {};
+  const ungrouped = classesReply.value?.ungrouped ?? 0;
   return (
-    <section class="card padded classes-card" aria-label={words.title}>
-      <h2>{words.title}</h2>
+    <div class="setup-buttons">
       {classesReply.fault !== null && <Pending fault={classesReply.fault} />}
-      {classes.length === 0 ? (
-        <p class="muted">{words.lead}</p>
-      ) : (
-        <ul class="classes-people">
-          {classes.map(({ id, name, kind, members, contests }) => (
-            <li key={id}>
-              <span>
-                <strong>{name}</strong>
-                <small class="muted">{words.size(members, contests.length)}</small>
-              </span>
-              <div>
-                <a class="button plain" href={`${classPath(id)}/people`}>
-                  {words.people}
-                </a>
-                <a class="button" href={classPath(id)}>
-                  {words.book[kind]}
-                </a>
-              </div>
-            </li>
-          ))}
-        </ul>
+      <NewClassButton onCreated={async (id) => go(`${classPath(id)}/people`)} />
+      {ungrouped > 0 && (
+        <button type="button" class="button" onClick={() => setGrouping(true)}>
+          {peopleTexts().group(ungrouped)}
+        </button>
       )}
-      <div class="setup-buttons">
-        <NewClassButton onCreated={async (id) => go(`${classPath(id)}/people`)} />
-        {ungrouped > 0 && (
-          <button type="button" class="button" onClick={() => setGrouping(true)}>
-            {words.group(ungrouped)}
-          </button>
-        )}
-      </div>
       {isGrouping && <GroupDialog onClose={() => setGrouping(false)} />}
-    </section>
+    </div>
   );
 }
 

@@ -1,5 +1,5 @@
-/** `/classes/ID`: a class's grade book, and under `/people` its list. */
-import { useState } from "preact/hooks";
+/** A teacher's home: one class with its assignments, people and grade book. `/classes/ID` alone is the grade book. */
+import { useEffect, useState } from "preact/hooks";
 import type { ClassView } from "../../../src/api/operations/index.ts";
 import { call } from "../../node.ts";
 import { go, route } from "../../router.ts";
@@ -10,38 +10,82 @@ import { FormDialog } from "../jury/form-dialog.tsx";
 import { Book } from "./book.tsx";
 import { Pending } from "./parts.tsx";
 import { People } from "./people.tsx";
-import { classesReply, classPath } from "./state.ts";
+import { classesReply, classNamed, classPath } from "./state.ts";
+import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
+import { Contests } from "../../first-page/contests.tsx";
+import { CreateButtons } from "../../first-page/create.tsx";
+import { listingOf } from "../../first-page/state.ts";
+import { stored } from "../../state/settings.ts";
+import { ClassButtons } from "./card.tsx";
+
+const lastClass = stored("last-class", "", (value) => typeof value === "string");
 
 export function ClassPage() {
+  const classes = classesReply.value?.classes ?? [];
+  const [view, named = "", tab = "book"] = route.value;
+  const isNamed = view === "classes";
+  const shown = isNamed ? classNamed(named) : (classNamed(lastClass.peek()) ?? classes[0]);
+  useEffect(() => {
+    if (shown !== undefined) lastClass.value = shown.id;
+  }, [shown?.id]);
+  return <OneClass key={shown?.id} id={shown?.id ?? named} tab={isNamed ? tab : "assignments"} />;
+}
+
+function OneClass({ id, tab }: { readonly id: string; readonly tab: string }) {
   const words = peopleTexts();
-  const [, id = "", tab] = route.value;
   const reply = useResource("class-people", { class: id });
   const reload = async (): Promise<void> => void (await Promise.all([reply.reload(), classesReply.reload()]));
-  const { value } = reply;
-  const Tab = tab === "people" ? People : Book;
+  // The home page stays open for long, and a command or another tab may have changed the people.
+  useEffect(() => void (reply.isKnown && reply.reload()), [tab]);
+  if (reply.value === null) return <Pending fault={reply.fault} />;
+  const { people } = reply.value;
+  const of = classNamed(id) ?? reply.value.class;
+  const others = classesReply.value?.classes.filter((each) => each.id !== of.id) ?? [];
+  const tabs = { assignments: teachingTexts().assignments, people: words.people, book: words.book[of.kind] };
   return (
-    <div class="sheet class-view">
-      <a href="/">{words.back}</a>
-      {value === null ? (
-        <Pending fault={reply.fault} />
-      ) : (
-        <>
-          <header class="classes-bar">
-            <h1>{value.class.name}</h1>
-            <ClassActions of={value.class} reload={reload} />
-          </header>
-          <nav class="classes-tabs" aria-label={value.class.name}>
-            <a href={classPath(id)} aria-current={Tab === Book ? "page" : undefined}>
-              {words.book[value.class.kind]}
-            </a>
-            <a href={`${classPath(id)}/people`} aria-current={Tab === People ? "page" : undefined}>
-              {words.people}
-            </a>
+    <div class="class-view">
+      <header class="classes-bar">
+        <h1>{of.name}</h1>
+        {others.length > 0 && (
+          <nav class="setup-buttons" aria-label={words.title}>
+            {others.map((each) => (
+              <a key={each.id} class="button" href={`${classPath(each.id)}/${tab}`}>
+                {each.name}
+              </a>
+            ))}
           </nav>
-          <Tab of={value.class} people={value.people} reload={reload} />
+        )}
+        <ClassButtons />
+      </header>
+      <nav class="classes-tabs" aria-label={of.name}>
+        {Object.entries(tabs).map(([each, label]) => (
+          <a key={each} href={`${classPath(id)}/${each}`} aria-current={each === tab ? "page" : undefined}>
+            {label}
+          </a>
+        ))}
+      </nav>
+      {tab === "assignments" && <Assignments of={of} />}
+      {tab === "book" && <Book of={of} people={people} reload={reload} />}
+      {tab === "people" && (
+        <>
+          <People of={of} people={people} reload={reload} />
+          <div class="setup-buttons">
+            <ClassActions of={of} reload={reload} />
+          </div>
         </>
       )}
     </div>
+  );
+}
+
+function Assignments({ of }: { readonly of: ClassView }) {
+  const { contests, drafts } = listingOf(of);
+  return (
+    <>
+      <CreateButtons of={of} />
+      {contests.length + drafts.length === 0 && <p class="card empty">{teachingTexts().noAssignments}</p>}
+      <Contests of={of} />
+    </>
   );
 }
 
@@ -61,7 +105,11 @@ function ClassActions({ of, reload }: { readonly of: ClassView; readonly reload:
         <ActionButton
           class="plain"
           confirm={{ title: of.name, text: words.deleteMore, yes: words.delete }}
-          onAction={async () => await call("delete-class", { class: of.id }).then(() => go("/"))}
+          onAction={async () =>
+            await call("delete-class", { class: of.id })
+              .then(async () => await classesReply.reload())
+              .then(() => go("/"))
+          }
         >
           {words.delete}
         </ActionButton>

@@ -7,6 +7,7 @@ import { QrCode } from "../../parts/qr-code.tsx";
 import { resource } from "../../resource.ts";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { ActionButton } from "../action-button.tsx";
+import { isClass } from "../../state/classroom.ts";
 
 const helpersReply = resource("helpers", {});
 const SCOPES: readonly HelperScope[] = ["balloons", "printing", "jury"];
@@ -70,7 +71,7 @@ function Link({ link }: { readonly link: Reply["links"][number] }) {
 function Invitation({ place: before }: { readonly place: Reply["place"] }) {
   const words = dashboardTexts().helpers;
   const [name, setName] = useState("");
-  const [scopes, setScopes] = useState<readonly HelperScope[]>(["balloons"]);
+  const [scopes, setScopes] = useState<readonly HelperScope[]>(isClass.value ? [] : ["balloons"]);
   const [place, setPlace] = useState(before);
   const invite = async (): Promise<void> => {
     await call("invite-helper", { name: name.trim(), scopes, place, isEncrypted: scopes.includes("printing") });
@@ -88,7 +89,7 @@ function Invitation({ place: before }: { readonly place: Reply["place"] }) {
       </label>
       <fieldset class="dashboard-scopes">
         <legend>{words.may}</legend>
-        {SCOPES.map((scope) => (
+        {SCOPES.filter((scope) => scope !== "balloons" || !isClass.value).map((scope) => (
           <label key={scope} class="dashboard-check">
             <input
               type="checkbox"

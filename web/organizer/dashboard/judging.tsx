@@ -18,12 +18,14 @@ import { order } from "../commands.ts";
 import { DelayedSubmissions } from "./delayed.tsx";
 import { ordersReply, organizerName } from "./state.ts";
 import { Merges } from "./merges.tsx";
+import { useUnsavedProblem } from "../setup/editor/unsaved.ts";
 
 const ProblemEditor = lazy(async () => (await import("../setup/editor/view.tsx")).ProblemEditor);
 
 export function JudgingTab() {
   const words = dashboardTexts().judging;
   const letters = life.value?.deadLetters ?? [];
+  useUnsavedProblem(status.value?.contest);
   if (form.value !== null) return <ProblemEditor form={form.value} />;
   return (
     <div class="dashboard-columns">

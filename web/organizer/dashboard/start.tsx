@@ -7,6 +7,8 @@ import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { ActionButton } from "../action-button.tsx";
 import { startTexts } from "../../texts/en/organizer/start.ts";
 import { machines } from "./state.ts";
+import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
+import { isClass } from "../../state/classroom.ts";
 
 const MINUTE_MS = 60_000;
 const MINUTES = [1, 5, 10, 15, 30];
@@ -22,10 +24,16 @@ export function attendance() {
   const nodes = present.filter(({ role }) => role !== "guest");
   const isFew = nodes.filter(({ connected }) => connected).length < MACHINES_MIN;
   const hasFallback = conditions.value?.hasFallback !== false;
+  const pupils = present.filter(({ role }) => role !== "juror");
+  const nobody = isClass.value ? teachingTexts().nobody : text.nobody;
   return {
-    registered: text.registered(present.length - nodes.length, nodes.length),
+    pupils: pupils.length,
+    onOwnMachines: pupils.filter(({ role, connected }) => role !== "guest" && connected).length,
+    registered: isClass.value
+      ? teachingTexts().pupils(pupils.length)
+      : text.registered(present.length - nodes.length, nodes.length),
     judging: isFew ? (hasFallback ? text.alone : text.tooFew(MACHINES_MIN)) : null,
-    obstacle: !hasFallback && nodes.length === 0 ? text.needsMachine : present.length === 0 ? text.nobody : null,
+    obstacle: !hasFallback && nodes.length === 0 ? text.needsMachine : present.length === 0 ? nobody : null,
   };
 }
 
@@ -36,6 +44,7 @@ export function StartContest() {
   // The roster is signed, so the contest will start automatically.
   if (life.value !== null || status.value?.startsAt != null) return null;
   const { registered, judging, obstacle } = attendance();
+  const start = isClass.value ? teachingTexts().start : words.open;
   const form = (
     <div class="dashboard-form">
       <p>
@@ -67,10 +76,10 @@ export function StartContest() {
       <ActionButton
         class="primary"
         disabled={obstacle !== null}
-        confirm={{ title: words.open, text: form, yes: words.open }}
+        confirm={{ title: start, text: form, yes: start }}
         onAction={async () => await call("open-contest", { inMs: minutes === 0 ? null : minutes * MINUTE_MS })}
       >
-        {words.open}
+        {start}
       </ActionButton>
     </div>
   );

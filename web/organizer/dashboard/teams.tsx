@@ -17,6 +17,8 @@ import { teamPath } from "../jury/paths.ts";
 import { TrustedJudges } from "./judges.tsx";
 import { Organizers } from "./organizers.tsx";
 import { machines, machinesReply } from "./state.ts";
+import { isClass } from "../../state/classroom.ts";
+import { peopleTexts } from "../../texts/en/organizer/people.ts";
 
 /** The same threshold as in `dikast doctor`. */
 const CLOCK_OFF_MS = 1_000;
@@ -29,13 +31,15 @@ export function TeamsTab() {
   const [search, setSearch] = useState("");
   if (machines.value === null) return <div class="empty" aria-busy="true" />;
   const wanted = search.trim().toLowerCase();
-  const shown = machines.value
+  // Pupils in browsers are in the class's own list.
+  const listed = machines.value.filter(({ role }) => role !== "guest" || !isClass.value);
+  const shown = listed
     .filter(({ displayName }) => displayName.toLowerCase().includes(wanted))
     .toSorted((a, b) => rankOf(a) - rankOf(b) || a.displayName.localeCompare(b.displayName));
-  const present = machines.value.filter(({ removed }) => removed === null);
+  const present = listed.filter(({ removed }) => removed === null);
   return (
     <section class="dashboard-teams">
-      <div class="dashboard-bar">
+      <div class="dashboard-bar" hidden={isClass.value}>
         <h2>{dashboardTexts().opening.registered(present.length)}</h2>
         <input
           class="input dashboard-search"
@@ -46,11 +50,11 @@ export function TeamsTab() {
           onInput={(event) => setSearch(event.currentTarget.value)}
         />
       </div>
-      <div class="card">
+      <div class="card" hidden={isClass.value && listed.length === 0}>
         <Table
           caption={words.caption}
           columns={[
-            { label: words.team },
+            { label: isClass.value ? peopleTexts().name : words.team },
             { label: words.machine },
             { label: words.problems, isNumber: true },
             { label: words.clock },
@@ -172,7 +176,7 @@ function Seat({ machine: { node, displayName, place } }: { readonly machine: Mac
 }
 
 /** A ban before the start is permanent. A disqualification can be reverted. */
-function Removal({ machine }: { readonly machine: MachineView }) {
+export function Removal({ machine }: { readonly machine: MachineView }) {
   const words = dashboardTexts().teams;
   const [isOpen, setOpen] = useState(false);
   const [reason, setReason] = useState("");
@@ -184,7 +188,9 @@ function Removal({ machine }: { readonly machine: MachineView }) {
     return (
       <ActionButton
         class="compact"
-        onAction={async () => await order({ type: "disqualify", node, out: false, reason: "" })}
+        onAction={async () =>
+          await order({ type: "disqualify", node, out: false, reason: "" }).finally(() => void machinesReply.reload())
+        }
       >
         {words.back}
       </ActionButton>

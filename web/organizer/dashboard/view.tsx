@@ -20,6 +20,10 @@ import {
 } from "./state.ts";
 import { rosterTexts } from "../../texts/en/organizer/roster.ts";
 import { contestNow } from "../../state/contest.ts";
+import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
+import { peopleTexts } from "../../texts/en/organizer/people.ts";
+import { urlAt } from "../../base.ts";
+import { classPath } from "../classes/state.ts";
 
 const TABS = {
   class: lazy(async () => (await import("../class/grid.tsx")).ClassGrid),
@@ -41,12 +45,14 @@ type Tab = keyof typeof TABS;
 
 const CONTEST_TABS = (Object.keys(TABS) as Tab[]).filter((each) => !["class", "devices", "more"].includes(each));
 const CLASS_TABS: readonly Tab[] = ["class", "questions", "roster", "judging", "more"];
+const MORE_TABS: readonly Tab[] = ["now", "printing", "teams", "statistics", "orders", "helpers"];
 
 function nameOf(tab: Tab): string {
   const words = classTexts();
   if (tab === "class") return words.pupils;
   if (tab === "more") return words.more;
-  if (tab === "roster") return isClass.value ? words.list : rosterTexts().title;
+  if (tab === "roster") return isClass.value ? peopleTexts().people : rosterTexts().title;
+  if (tab === "teams" && isClass.value) return teachingTexts().machines;
   return tab === "judging" && isClass.value ? words.problems : dashboardTexts().tabs[tab];
 }
 
@@ -59,7 +65,7 @@ function MoreTab() {
           {t().frame[each]}
         </a>
       ))}
-      {CONTEST_TABS.filter((each) => !CLASS_TABS.includes(each)).map((each) => (
+      {MORE_TABS.map((each) => (
         <a key={each} class="button" href={`/dashboard/${each}`}>
           {nameOf(each)}
         </a>
@@ -82,6 +88,14 @@ function countOf(tab: Tab): number {
   if (tab === "balloons") return waitingBalloons.value.length;
   if (tab === "printing" || tab === "more") return waitingPrints.value.length;
   return tab === "judging" ? deadLetters.value.length + delayed.value.length : 0;
+}
+
+/** A class has one list of people, which is on the home page. */
+function linkTo(tab: Tab, first: Tab) {
+  const ofClass = classroom.value?.class;
+  if (tab === "roster" && ofClass !== undefined)
+    return { href: urlAt(undefined, `${classPath(ofClass)}/people`), "data-leaves": true };
+  return { href: tab === first ? "/dashboard" : `/dashboard/${tab}` };
 }
 
 export function DashboardView() {
@@ -118,12 +132,7 @@ export function DashboardView() {
         ref={tabs}
       >
         {shown.map((each) => (
-          <a
-            key={each}
-            class="tab"
-            href={each === first ? "/dashboard" : `/dashboard/${each}`}
-            aria-current={each === current ? "page" : undefined}
-          >
+          <a key={each} class="tab" {...linkTo(each, first)} aria-current={each === current ? "page" : undefined}>
             {nameOf(each)}
             {countOf(each) > 0 && <span class="count">{countOf(each)}</span>}
           </a>

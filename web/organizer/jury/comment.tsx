@@ -6,7 +6,11 @@ import { classTexts } from "../../texts/en/organizer/classroom.ts";
 import { order } from "../commands.ts";
 import { FormDialog } from "./form-dialog.tsx";
 
-const COMMENT_CHARACTERS_MAX = 2_000;
+export const COMMENT_CHARACTERS_MAX = 2_000;
+
+export async function sendComment(submission: Hash, text: string): Promise<"done" | "kept"> {
+  return await order({ type: "answer", question: submission, toAll: false, quote: false, text });
+}
 
 export function CommentButton({ submission, name }: { readonly submission: Hash; readonly name: string }) {
   const words = classTexts();
@@ -21,9 +25,7 @@ export function CommentButton({ submission, name }: { readonly submission: Hash;
         <FormDialog
           title={words.commentTitle(name)}
           submit={words.commentSend}
-          onSubmit={async (field) =>
-            await order({ type: "answer", question: submission, toAll: false, quote: false, text: field("text") })
-          }
+          onSubmit={async (field) => await sendComment(submission, field("text"))}
           onClose={() => setOpen(false)}
         >
           <label class="field">

@@ -16,6 +16,8 @@ import { type Filter, juryPath, mainFilter, problemPath, teamPath } from "./path
 import { useReply } from "./reply.ts";
 import { juryTexts } from "../../texts/en/organizer/jury.ts";
 import { rejudgingTexts } from "../../texts/en/organizer/rejudging.ts";
+import { isClass } from "../../state/classroom.ts";
+import { classTexts } from "../../texts/en/organizer/classroom.ts";
 
 type Listed = ReplyOf<"jury-submissions">["submissions"][number];
 
@@ -34,7 +36,7 @@ export function SubmissionList({ only }: { readonly only?: Pick<Filter, "team" |
       <div class="jury-filters">
         {only?.team === undefined && (
           <label class="field">
-            {t().board.team}
+            {submitterLabel()}
             <input
               class="input"
               type="search"
@@ -104,7 +106,7 @@ function Rows({ filter }: { readonly filter: RequestOf<"jury-submissions"> }) {
           <caption class="visually-hidden">{all}</caption>
           <thead>
             <tr aria-rowindex={1}>
-              {[columns.time, t().board.team, columns.problem, columns.verdict, columns.language].map((label) => (
+              {[columns.time, submitterLabel(), columns.problem, columns.verdict, columns.language].map((label) => (
                 <th key={label} scope="col">
                   {label}
                 </th>
@@ -182,4 +184,8 @@ function Choice({ name, filter, options }: ChoiceProps) {
       </select>
     </label>
   );
+}
+
+function submitterLabel(): string {
+  return isClass.value ? classTexts().pupil : t().board.team;
 }

@@ -13,6 +13,8 @@ import { Facts, JuryPage } from "./parts.tsx";
 import { problemPath } from "./paths.ts";
 import { useReply } from "./reply.ts";
 import { juryTexts } from "../../texts/en/organizer/jury.ts";
+import { isClass } from "../../state/classroom.ts";
+import { PupilActions } from "../class/pupil-actions.tsx";
 
 type Team = ReplyOf<"jury-team">;
 
@@ -24,6 +26,7 @@ export function TeamPage({ team }: { readonly team: string }) {
         <>
           <div class="sheet-head">
             <h1>{value.displayName}</h1>
+            {isClass.value && !isJuryLink.value && <PupilActions pupil={value.team} />}
             {!isJuryLink.value && <ExtraTimeButton of={value} />}
           </div>
           {value.disqualified !== null && (

@@ -11,7 +11,8 @@ import { peopleTexts } from "../../texts/en/organizer/people.ts";
 import type { ClassView, Setup } from "../../../src/api/operations/index.ts";
 import { toast } from "../../parts/announce.tsx";
 import { NewClassButton } from "../classes/card.tsx";
-import { classesReply } from "../classes/state.ts";
+import { classesReply, classNamed } from "../classes/state.ts";
+import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
 
 const saved = resource("draft-roster", {});
 const files = signal<readonly File[]>([]);
@@ -41,13 +42,24 @@ function classRequest(upload: Upload, chosen: ClassView | undefined): RequestOf<
   return newName === undefined ? upload : { ...upload, newName };
 }
 
-export function RosterCard({ making: { folder, problems, settings } }: { readonly making: Setup }) {
+function peopleIn({ settings }: Setup): number {
+  const written = String(settings["class"] ?? "");
+  return (written === "" ? saved.value?.count : classNamed(written)?.members) ?? 0;
+}
+
+export function hasLogins(making: Setup): boolean {
+  return peopleIn(making) > 0;
+}
+
+/** With `isShort` it is one line, which offers the import only while there is no list. */
+export function RosterCard({ making, isShort = false }: { readonly making: Setup; readonly isShort?: boolean }) {
+  const { folder, problems, settings } = making;
   const [text, words] = [rosterTexts(), peopleTexts()];
   // An upload that changes the number of problems may have brought a list.
   useEffect(() => void Promise.all([saved.reload(), classesReply.reload()]), [folder, problems.length]);
   const classes = classesReply.value?.classes;
   const written = String(settings["class"] ?? "");
-  const chosen = classes?.find(({ id, name }) => id === written || name.toLowerCase() === written.toLowerCase());
+  const chosen = classNamed(written);
   const hasFile = written === "" && ((saved.value?.count ?? 0) > 0 || saved.fault !== null);
   const isClass = written !== "" || (settings["points_per_test"] === "true" && !hasFile);
   const preview = async (upload: Upload) =>
@@ -59,6 +71,19 @@ export function RosterCard({ making: { folder, problems, settings } }: { readonl
     await call("save-draft-roster", upload);
     await saved.reload();
   };
+  if (isShort) {
+    const { pupils, needsList, noList } = teachingTexts();
+    const list = [chosen?.name, pupils(peopleIn(making))].filter(Boolean).join(" · ");
+    const withoutList = settings["preset"] === "exam" ? needsList : noList;
+    return (
+      <div class="setup-buttons">
+        {(!hasLogins(making) || files.value.length > 0) && (
+          <ImportButton files={files} label={text.importList} preview={preview} onImport={save} />
+        )}
+        <span class="muted">{saved.fault ?? (hasLogins(making) ? list : withoutList)}</span>
+      </div>
+    );
+  }
   return (
     <section class="card padded setup-section">
       <h2>{text.setupTitle}</h2>

@@ -7,10 +7,13 @@ import { Problems } from "./problems.tsx";
 import { Rehearsal } from "./rehearsal.tsx";
 import { SecrecyChoice } from "./secrecy.tsx";
 import { Settings } from "./settings.tsx";
-import { countFixable, isChoosing, applyFix, reloadFromDisk } from "./state.ts";
+import { countFixable, isChoosing, applyFix, preset, reloadFromDisk } from "./state.ts";
 import { editorTexts } from "../../texts/en/organizer/editor.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
 import { RosterCard } from "../roster/setup-card.tsx";
+import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
+import { showsAllSettings } from "../../state/setup.ts";
+import { PresetForm } from "./preset-form.tsx";
 
 export function Draft({ making }: { readonly making: Setup }) {
   const text = setupTexts();
@@ -19,16 +22,25 @@ export function Draft({ making }: { readonly making: Setup }) {
     addEventListener("focus", update);
     return () => removeEventListener("focus", update);
   }, []);
+  // A change in the full form must not replace it with the short one.
+  useEffect(() => void (showsAllSettings.value ||= preset.peek() === undefined), []);
+  if (preset.value !== undefined && !showsAllSettings.value && making.served === null)
+    return <PresetForm making={making} preset={preset.value} />;
   const fixable = countFixable(making);
   return (
     <div class="sheet setup">
       <div class="sheet-head">
         <h1>{making.name}</h1>
+        {preset.value !== undefined && making.served === null && (
+          <button type="button" class="button plain" onClick={() => (showsAllSettings.value = false)}>
+            {teachingTexts().fewer}
+          </button>
+        )}
         <button type="button" class="button plain" onClick={() => (isChoosing.value = true)}>
           {text.other}
         </button>
       </div>
-      <p class="muted small">{text.saved(making.folder)}</p>
+      {preset.value === undefined && <p class="muted small">{text.saved(making.folder)}</p>}
       {making.served !== null && (
         <p class="message tone-slow">
           {text.opening.again(making.served)} {editorTexts().notApplied}

@@ -1,10 +1,11 @@
 /** The findings of the package check, each with its fix. */
 import { useState } from "preact/hooks";
 import type { SetupFinding } from "../../../src/api/operations/index.ts";
-import { applyFix, fixOf } from "./state.ts";
+import { applyFix, fixOf, preset } from "./state.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
 import { withoutCommands } from "../../without-commands.ts";
 import { base64Of } from "./upload.ts";
+import { showsAllSettings } from "../../state/setup.ts";
 
 interface Group {
   readonly first: SetupFinding;
@@ -53,7 +54,9 @@ function wholeSentence({ message: said, file, line }: SetupFinding, problem: str
   const message = withoutCommands(said);
   const place = problem !== null && file.startsWith(`${problem}/`) ? file.slice(problem.length + 1) : file;
   const where = line === null ? place : `${place}:${line}`;
-  return PREDICATE.test(message) ? `${where} ${message}.` : `${sentence(message)} (${where}).`;
+  if (PREDICATE.test(message)) return `${where} ${message}.`;
+  const isShortForm = preset.value !== undefined && !showsAllSettings.value;
+  return isShortForm ? `${sentence(message)}.` : `${sentence(message)} (${where}).`;
 }
 
 function sentence(text: string): string {

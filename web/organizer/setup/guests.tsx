@@ -17,6 +17,8 @@ import { handOut } from "./handed-out.ts";
 import { WANTS_GUESTS } from "./state.ts";
 import { classTexts } from "../../texts/en/organizer/classroom.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
+import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
+import { classroom } from "../../state/classroom.ts";
 
 const LOOPBACK = /^https?:\/\/(?:127\.[\d.]+|\[::1\]|localhost)(?:[:/]|$)/;
 
@@ -30,18 +32,62 @@ export function hasGuestAccess(): boolean {
   return guests.value?.isOn === true;
 }
 
-export function GuestsInvitation({ onPrint }: { readonly onPrint: (address: string) => void }) {
-  const text = setupTexts().guests;
-  const reply = guests.value;
-  const isOn = reply?.isOn === true;
+/** Follows the guests' address, and turns their access on if the page's own address asks for that. */
+export function useGuestAccess(): void {
   useGuests();
   useEffect(() => {
     const [wanted, given] = location.hash.split("=");
     if (wanted !== WANTS_GUESTS) return;
     history.replaceState(null, "", location.pathname);
-    // If this fails, the button below is still there.
+    // If this fails, the button is still there.
     turn(true, given && decodeURIComponent(given)).catch(() => undefined);
   }, []);
+}
+
+/** All that a class needs to get in: the address and the cards. */
+export function ClassAddress() {
+  const [text, words] = [setupTexts().guests, teachingTexts()];
+  const reply = guests.value;
+  if (reply === null) return null;
+  const [address] = reply.addresses;
+  const isHomework = classroom.value?.preset === "homework";
+  return (
+    <section class="card padded setup-invite" aria-label={words.address}>
+      <div class="setup-section">
+        <h2>{words.address}</h2>
+        {reply.fault !== null && <p class="message tone-bad">{text.failed(withoutCommands(reply.fault))}</p>}
+        {address === undefined ? (
+          <ActionButton class="primary" onAction={async () => await turn(true)}>
+            {words.open}
+          </ActionButton>
+        ) : (
+          <>
+            <AddressWarning />
+            <WayIn address={address} />
+            {LOOPBACK.test(address) && <p class="message tone-slow">{classTexts().onlyHere}</p>}
+            {isHomework && reply.publicAddress === null && <p class="message tone-slow">{words.onlyAtSchool}</p>}
+            {reply.warning !== null && <p class="message tone-slow">{text.certificate}</p>}
+            <div class="setup-buttons">
+              <PrintCards />
+              <button type="button" class="button" onClick={() => (isLarge.value = true)}>
+                {text.large}
+              </button>
+              <CopyButton text={address} label={words.address} />
+              {isHomework && <GuestAccess />}
+            </div>
+          </>
+        )}
+      </div>
+      {address !== undefined && <QrCode text={address} label={words.addressCode} />}
+      {isLarge.value && address !== undefined && <Wall address={address} />}
+    </section>
+  );
+}
+
+export function GuestsInvitation({ onPrint }: { readonly onPrint: (address: string) => void }) {
+  const text = setupTexts().guests;
+  const reply = guests.value;
+  const isOn = reply?.isOn === true;
   if (reply === null) return null;
   const [address, ...others] = reply.addresses;
   return (

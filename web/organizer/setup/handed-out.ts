@@ -19,3 +19,6 @@ export function handedOut(): string | undefined {
 export function handOut(address: string): void {
   for (const origin of origins()) origin.value = new URL(address).origin;
 }
+
+/** The public address that was last given to guests. The next homework starts with it. */
+export const homeworkAddress = stored("homework-address", "", (value) => typeof value === "string");

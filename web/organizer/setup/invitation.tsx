@@ -5,7 +5,7 @@ import { Icon } from "../../parts/icon.tsx";
 import { QrCode } from "../../parts/qr-code.tsx";
 import { connectionTexts } from "../../texts/en/connections.ts";
 import { resource } from "../../resource.ts";
-import { isClass } from "../../state/classroom.ts";
+import { classroom, classroomReply, isClass } from "../../state/classroom.ts";
 import { status } from "../../state/contest.ts";
 import { stored } from "../../state/settings.ts";
 import { locale } from "../../texts/index.ts";
@@ -15,8 +15,12 @@ import { TrustedJudges } from "../dashboard/judges.tsx";
 import { attendance } from "../dashboard/start.tsx";
 import { useMachines } from "../dashboard/state.ts";
 import { Grades } from "./grades.tsx";
-import { GuestsInvitation, GuestsPoster, hasGuestAccess } from "./guests.tsx";
+import { ClassAddress, GuestsInvitation, GuestsPoster, hasGuestAccess, useGuestAccess } from "./guests.tsx";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
+import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
+import { useState } from "preact/hooks";
+import { classTexts } from "../../texts/en/organizer/classroom.ts";
+import { presence } from "./guest-address.tsx";
 
 const HOUR_MS = 3_600_000;
 const HOURS = [2, 24, 72];
@@ -32,6 +36,34 @@ const invitation = resource("invitation", () => ({ validMs: validMs.peek() }));
 
 export function Invitation() {
   useMachines();
+  useGuestAccess();
+  const [showsAll, setShowsAll] = useState(false);
+  if (classroom.value === null && classroomReply.fault === null) return <div class="empty" aria-busy="true" />;
+  return isClass.value && !showsAll ? <ClassInvitation onMore={() => setShowsAll(true)} /> : <FullInvitation />;
+}
+
+function ClassInvitation({ onMore }: { readonly onMore: () => void }) {
+  const words = teachingTexts();
+  const { pupils, onOwnMachines } = attendance();
+  const online = (presence.value?.online.length ?? 0) + onOwnMachines;
+  return (
+    <div class="sheet setup">
+      <div class="sheet-head">
+        <h1>{words.invite}</h1>
+        <ClockControls />
+      </div>
+      <ClassAddress />
+      <div class="classes-bar">
+        <strong role="status">{pupils === 0 ? classTexts().nobody : classTexts().signedIn(online, pupils)}</strong>
+        <button type="button" class="button plain" onClick={onMore}>
+          {words.otherWays}
+        </button>
+      </div>
+    </div>
+  );
+}
+
+function FullInvitation() {
   const text = setupTexts().invite;
   const reply = invitation.value;
   const { fault } = invitation;

@@ -1,81 +1,94 @@
-/** Adds problems of earlier contests and drafts to the draft. */
-import { useEffect, useState } from "preact/hooks";
+/** Adds shipped problems, and those of earlier contests and drafts, to the draft. */
+import { useState } from "preact/hooks";
+import type { Setup } from "../../../src/api/operations/index.ts";
 import { call, type ReplyOf } from "../../node.ts";
 import { Dialog } from "../../parts/dialog.tsx";
 import { libraryTexts } from "../../texts/en/organizer/library.ts";
-import { attempt } from "./state.ts";
+import { useResource } from "../../use-resource.ts";
+import { ActionButton } from "../action-button.tsx";
+import { Pending } from "../classes/parts.tsx";
+import { withToast } from "./state.ts";
 
-type Problems = ReplyOf<"library">["problems"];
+const GROUPS = ["exercises", "earlier", "examples"] as const;
 
-export function Library() {
-  const [problems, setProblems] = useState<Problems>([]);
+interface Entry {
+  readonly group: (typeof GROUPS)[number];
+  readonly directory: string;
+  readonly name: string;
+  readonly note: string;
+}
+
+function entriesOf({ problems, shipped }: ReplyOf<"library">): readonly Entry[] {
+  return [
+    ...problems.map((each): Entry => ({ ...each, group: "earlier", note: each.contest })),
+    ...shipped.map(
+      (each): Entry => ({ ...each, group: each.isExercise ? "exercises" : "examples", note: each.keywords.join(", ") }),
+    ),
+  ];
+}
+
+export function Library({ making }: { readonly making: Setup }) {
   const [isOpen, setOpen] = useState(false);
-  // Without the list there is only no button.
-  useEffect(
-    () =>
-      void call("library", {}).then(
-        (reply) => setProblems(reply.problems),
-        () => {},
-      ),
-    [],
-  );
-  if (problems.length === 0) return null;
   return (
     <div class="setup-buttons">
       <button type="button" class="button" onClick={() => setOpen(true)}>
         {libraryTexts().open}
       </button>
-      {isOpen && <LibraryDialog problems={problems} onClose={() => setOpen(false)} />}
+      {isOpen && (
+        <Dialog title={libraryTexts().title} onClose={() => setOpen(false)}>
+          <Picker making={making} />
+        </Dialog>
+      )}
     </div>
   );
 }
 
-function LibraryDialog({ problems, onClose }: { readonly problems: Problems; readonly onClose: () => void }) {
+export function Picker({ making }: { readonly making: Setup }) {
   const text = libraryTexts();
+  const { value, fault } = useResource("library", {});
   const [search, setSearch] = useState("");
-  const [added, setAdded] = useState<readonly string[]>([]);
-  const [fault, setFault] = useState<string | null>(null);
-  const add = async (directory: string): Promise<void> => {
-    setAdded((before) => [...before, directory]);
-    const refused = await attempt(async () => await call("take-from-library", { directory }));
-    if (refused !== null) setAdded((before) => before.filter((each) => each !== directory));
-    setFault(refused);
+  const [taken, setTaken] = useState<readonly string[]>([]);
+  if (value === null) return <Pending fault={fault} />;
+  const found = entriesOf(value).filter(({ name, note }) => `${name} ${note}`.toLowerCase().includes(search));
+  const add = async ({ directory }: Entry): Promise<void> => {
+    if (await withToast(async () => await call("take-from-library", { directory })))
+      setTaken((before) => [...before, directory]);
   };
-  const found = problems.filter(({ name, contest }) =>
-    `${name} ${contest}`.toLowerCase().includes(search.toLowerCase()),
-  );
+  // Earlier problems can differ and still have the same name.
+  const isAdded = ({ group, directory, name }: Entry): boolean =>
+    making.problems.some((each) => each.name === name) && (group !== "earlier" || taken.includes(directory));
   return (
-    <Dialog title={text.title} onClose={onClose}>
-      <div class="setup-form">
-        <input
-          class="input"
-          type="search"
-          aria-label={text.search}
-          placeholder={text.search}
-          onInput={(event) => setSearch(event.currentTarget.value.trim())}
-        />
-        {fault !== null && <p class="message tone-bad">{fault}</p>}
+    <>
+      <input
+        class="input"
+        type="search"
+        aria-label={text.search}
+        placeholder={text.search}
+        onInput={(event) => setSearch(event.currentTarget.value.trim().toLowerCase())}
+      />
+      <div class="picker preset-scroll">
         {found.length === 0 && <p class="muted">{text.nothingFound}</p>}
-        <ul class="contests">
-          {found.map(({ directory, name, contest }) => (
-            <li key={directory}>
-              <span>
-                <strong>{name}</strong>
-                <small class="muted">{contest}</small>
-              </span>
-              <button
-                type="button"
-                class="button"
-                aria-label={added.includes(directory) ? undefined : text.addProblem(name)}
-                disabled={added.includes(directory)}
-                onClick={() => void add(directory)}
-              >
-                {added.includes(directory) ? text.added : text.add}
-              </button>
-            </li>
-          ))}
-        </ul>
+        {GROUPS.filter((group) => found.some((each) => each.group === group)).map((group) => (
+          <section key={group} aria-label={text.groups[group]}>
+            <h3>{text.groups[group]}</h3>
+            <ul class="contests">
+              {found
+                .filter((each) => each.group === group)
+                .map((each) => (
+                  <li key={each.directory}>
+                    <span>
+                      <strong>{each.name}</strong> <small class="muted">{each.note}</small>
+                    </span>
+                    <ActionButton class="compact" disabled={isAdded(each)} onAction={async () => await add(each)}>
+                      {isAdded(each) ? text.added : text.add}
+                      <span class="visually-hidden"> {each.name}</span>
+                    </ActionButton>
+                  </li>
+                ))}
+            </ul>
+          </section>
+        ))}
       </div>
-    </Dialog>
+    </>
   );
 }

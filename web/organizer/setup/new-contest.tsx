@@ -4,7 +4,6 @@ import { useEffect, useRef } from "preact/hooks";
 import { openContest } from "../../first-page/contests.tsx";
 import { call, type ReplyOf, type RequestOf } from "../../node.ts";
 import { Ago } from "../../parts/time.tsx";
-import { Choice } from "./choice.tsx";
 import { CombineStandings } from "./combine.tsx";
 import { CopyDialog } from "./copy.tsx";
 import { attempt, messageOf, isChoosing } from "./state.ts";
@@ -17,7 +16,6 @@ const NAME_CHARACTERS_MAX = 200;
 export function NewContest() {
   const text = setupTexts();
   const name = useSignal("");
-  const isClass = useSignal(false);
   const copied = useSignal<ReplyOf<"drafts">["drafts"][number] | null>(null);
   const path = useSignal("");
   const fault = useSignal("");
@@ -60,7 +58,7 @@ export function NewContest() {
         class="card padded setup-form"
         onSubmit={(event) => {
           event.preventDefault();
-          void make({ name: name.value, isClass: isClass.value });
+          void make({ name: name.value });
         }}
       >
         <label class="field">
@@ -75,21 +73,6 @@ export function NewContest() {
             onInput={(event) => (name.value = event.currentTarget.value)}
           />
         </label>
-        <fieldset>
-          <legend>{text.kind.title}</legend>
-          <Choice
-            group="kind"
-            isChosen={!isClass.value}
-            text={text.kind.contest}
-            onChoose={() => (isClass.value = false)}
-          />
-          <Choice
-            group="kind"
-            isChosen={isClass.value}
-            text={text.kind.lesson}
-            onChoose={() => (isClass.value = true)}
-          />
-        </fieldset>
         <div class="setup-buttons">
           <button type="submit" class="button primary" disabled={isBusy.value}>
             {text.begin}
@@ -105,7 +88,8 @@ export function NewContest() {
                 <span>
                   <strong>{draft.name}</strong>
                   <small class="muted">
-                    <Ago at={draft.changedAt} /> · {draft.folder}
+                    <Ago at={draft.changedAt} />
+                    {draft.class === undefined && ` · ${draft.folder}`}
                   </small>
                 </span>
                 <div class="setup-buttons">

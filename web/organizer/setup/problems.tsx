@@ -10,7 +10,7 @@ import { Findings } from "./findings.tsx";
 import { ChangeProblem, Preview } from "./problem-dialogs.tsx";
 import { openSaved } from "./editor/form.ts";
 import { ReplaceTests } from "./replace-tests.tsx";
-import { applyFix, change, shownFindings, showsStyle, withToast } from "./state.ts";
+import { applyFix, change, preset, shownFindings, showsStyle, withToast } from "./state.ts";
 import { editorTexts } from "../../texts/en/organizer/editor.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
 
@@ -18,7 +18,8 @@ const MIB = 1024 * 1024;
 const OPEN_HINTS_MAX = 2;
 const NO_COLOR = "#b0b7bf";
 
-export function Problems({ making: { problems, beside } }: { readonly making: Setup }) {
+export function Problems({ making }: { readonly making: Setup }) {
+  const { problems, beside } = making;
   const text = setupTexts().problems;
   return (
     <section class="card padded setup-problems">
@@ -43,7 +44,7 @@ export function Problems({ making: { problems, beside } }: { readonly making: Se
         </p>
       )}
       <Drop />
-      <Library />
+      <Library making={making} />
       {problems.some(({ findings }) => findings.some(({ isStyle }) => isStyle)) && (
         <label class="setup-inline muted small">
           <input
@@ -82,14 +83,16 @@ function Problem({
   return (
     <li class="setup-problem">
       <div class="setup-problem-head">
-        <input
-          type="color"
-          class="setup-color"
-          aria-label={text.color(title)}
-          title={text.color(title)}
-          value={rgb ?? NO_COLOR}
-          onChange={(event) => void change(id, { type: "color", rgb: event.currentTarget.value })}
-        />
+        {preset.value === undefined && (
+          <input
+            type="color"
+            class="setup-color"
+            aria-label={text.color(title)}
+            title={text.color(title)}
+            value={rgb ?? NO_COLOR}
+            onChange={(event) => void change(id, { type: "color", rgb: event.currentTarget.value })}
+          />
+        )}
         <h3>{title}</h3>
         <span class="setup-buttons">
           <button

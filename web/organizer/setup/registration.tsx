@@ -9,18 +9,51 @@ import { editorTexts } from "../../texts/en/organizer/editor.ts";
 import { Choice } from "./choice.tsx";
 import { attempt, WANTS_GUESTS } from "./state.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
+import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
+import type { Preset } from "../../../src/contest/settings/index.ts";
+import { ActionButton } from "../action-button.tsx";
+import { hasLogins } from "../roster/setup-card.tsx";
+import { homeworkAddress } from "./handed-out.ts";
+import { untilSaved } from "./settings.tsx";
 
 const PORT = 9000;
 
-/** Homework is set week after week, at the same address. */
+/** Contests are held again and again at the same address. */
 const publicHost = stored("public-host", "", (value) => typeof value === "string");
+
+function errorsIn(making: Setup): number {
+  return [making, ...making.problems].flatMap(({ findings }) => findings).filter(({ severity }) => severity === "error")
+    .length;
+}
+
+/** Opens registration without questions: pupils use browsers, and homework keeps last week's public address. */
+export function InviteClass({ making, preset }: { readonly making: Setup; readonly preset: Preset }) {
+  const { invite } = teachingTexts();
+  const errors = errorsIn(making);
+  const open = async (): Promise<void> => {
+    await untilSaved();
+    const { path } = (await call("open-registration", { port: 0, announce: "", isNew: false })) as {
+      readonly path?: string;
+    };
+    const address = preset === "homework" ? homeworkAddress.peek() : "";
+    location.assign(urlAt(path, `/make${WANTS_GUESTS}=${encodeURIComponent(address)}`));
+  };
+  return (
+    <ActionButton
+      class="primary"
+      disabled={making.problems.length === 0 || (preset === "exam" && !hasLogins(making))}
+      {...(errors > 0 && { confirm: { title: invite, text: setupTexts().opening.errors(errors), yes: invite } })}
+      onAction={open}
+    >
+      {invite}
+    </ActionButton>
+  );
+}
 
 export function Registration({ making }: { readonly making: Setup }) {
   const text = setupTexts().opening;
   const [isOpen, setOpen] = useState(false);
-  const errors = [making, ...making.problems]
-    .flatMap(({ findings }) => findings)
-    .filter(({ severity }) => severity === "error").length;
+  const errors = errorsIn(making);
   return (
     <section class="card padded setup-section">
       <h2>{text.title}</h2>
@@ -73,6 +106,7 @@ function Where({ served, errors, isClass, onClose }: WhereProps) {
       if (isFar) publicHost.value = host;
       // A port in this field is the one for machines. A contest that continues keeps the address that it had.
       const address = isFar ? host.trim().replace(/:\d+$/, "") : "";
+      if (isFar) homeworkAddress.value = address;
       const guests =
         served !== null && !isNew && !isFar ? WANTS_GUESTS : `${WANTS_GUESTS}=${encodeURIComponent(address)}`;
       location.assign(urlAt(path, `/make${hasGuests ? guests : ""}`));

@@ -39,7 +39,9 @@ export function Control({ label, row, making, onChange }: ControlProps) {
           aria-label={label}
           inputMode={control === "number" ? "numeric" : undefined}
           placeholder={defaultText(row)}
-          value={plain}
+          // With `value`, progress in judging the solutions would overwrite what is being typed.
+          key={plain}
+          defaultValue={plain}
           onChange={(event) => save(event.currentTarget.value.trim() || null)}
         />
       );
@@ -189,7 +191,7 @@ function digits(value: number): string {
 }
 
 /** Adds the local time zone's offset on that day. */
-function instantOf(local: string): string | null {
+export function instantOf(local: string): string | null {
   if (local === "") return null;
   const east = -new Date(local).getTimezoneOffset();
   const zone = `${east < 0 ? "-" : "+"}${digits(Math.floor(Math.abs(east) / 60))}:${digits(Math.abs(east) % 60)}`;

@@ -1,7 +1,7 @@
 /** The form for contest.yaml, made from the table of settings. Every change is saved immediately. */
 import { signal } from "@preact/signals";
 import { Fragment } from "preact";
-import { useId, useState } from "preact/hooks";
+import { useEffect, useId, useState } from "preact/hooks";
 import type { Setup } from "../../../src/api/operations/index.ts";
 import { controlOf, type Section, SECTIONS, type Setting, settingsIn } from "../../../src/contest/settings/index.ts";
 import { call } from "../../node.ts";
@@ -17,6 +17,15 @@ const MORE_SECTIONS = (Object.keys(SECTIONS) as Section[]).filter(
 
 /** "allow-list" was chosen but cannot be saved yet, because the file is invalid without a list. */
 const wantsList = signal(false);
+
+/** Each field's latest change, which resolves to its error message or to null. */
+const saves = new Map<string, Promise<string | null>>();
+
+/** A field is saved when it loses the focus, which may be by the very click that uses it. @throws if one was refused */
+export async function untilSaved(): Promise<void> {
+  const refused = (await Promise.all(saves.values())).find((each) => each !== null);
+  if (refused !== undefined) throw new Error(refused);
+}
 
 export function Settings({ making }: { readonly making: Setup }) {
   const text = setupTexts().settings;
@@ -55,25 +64,40 @@ function Table({ section, making }: { readonly section: Section; readonly making
   );
 }
 
-function Field({ row, making }: { readonly row: Setting; readonly making: Setup }) {
+/** One setting without its explanation. */
+export function ShortField({ name, making }: { readonly name: string; readonly making: Setup }) {
+  const row = (Object.keys(SECTIONS) as Section[]).flatMap(settingsIn).find(({ keys }) => keys[0] === name);
+  return row === undefined ? null : <Field key={name} row={row} making={making} isShort />;
+}
+
+interface FieldProps {
+  readonly row: Setting;
+  readonly making: Setup;
+  readonly isShort?: boolean;
+}
+
+function Field({ row, making, isShort = false }: FieldProps) {
   const [name] = row.keys;
   const help =
     row.ifOmitted === undefined || row.control === "languages" ? row.help : `${row.help} Default: ${row.ifOmitted}.`;
   const text = setupTexts().settings.keys[name] ?? { name: row.label, more: withoutCommands(help) };
   const id = useId();
   const [error, setError] = useState("");
+  useEffect(() => () => void saves.delete(id), []);
   const save = async (value: Value): Promise<void> => {
     if (name === "registration") {
       wantsList.value = value === "allow-list" && making.settings["allow_list"] === undefined;
       if (wantsList.value) return;
     }
-    const refused = await attempt(async () => await call("set-setting", { key: name, value }));
+    const saving = attempt(async () => await call("set-setting", { key: name, value }));
+    saves.set(id, saving);
+    const refused = await saving;
     if (name === "allow_list" && refused === null) wantsList.value = false;
     setError(refused ?? "");
   };
   const settings = wantsList.value ? { ...making.settings, registration: "allow-list" } : making.settings;
   return (
-    <div class="setup-setting" role="group" aria-labelledby={id} aria-describedby={`${id}-more`}>
+    <div class={isShort ? "field" : "setup-setting"} role="group" aria-labelledby={id} aria-describedby={`${id}-more`}>
       <strong id={id}>{text.name}</strong>
       <div>
         <Control label={text.name} row={row} making={{ ...making, settings }} onChange={save} />
@@ -83,7 +107,7 @@ function Field({ row, making }: { readonly row: Setting; readonly making: Setup 
           </small>
         )}
       </div>
-      <small id={`${id}-more`} class="muted">
+      <small id={`${id}-more`} class="muted" hidden={isShort}>
         {text.more}
       </small>
     </div>

@@ -5,6 +5,7 @@ import { call, type RequestOf } from "../../node.ts";
 import { toast } from "../../parts/announce.tsx";
 import { resource } from "../../resource.ts";
 import { hello } from "../../state/contest.ts";
+import type { Preset } from "../../../src/contest/settings/index.ts";
 
 const reply = resource("making", {});
 
@@ -22,6 +23,12 @@ export function shownFindings(findings: Setup["findings"]): Setup["findings"] {
 
 /** Undefined while loading, and null if no draft is open. */
 export const making = computed<Setup | null | undefined>(() => reply.value?.making);
+
+/** A contest that only hides its scoreboard keeps the full form. */
+export const preset = computed<Preset | undefined>(() => {
+  const settings = making.value?.settings;
+  return settings?.["points_per_test"] === "true" ? (settings["preset"] as Preset | undefined) : undefined;
+});
 
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);

@@ -82,7 +82,6 @@ export const home: Translation<typeof homeTexts> = {
   opening: "Wird geöffnet…",
   unnamed: (contest) => `Wettbewerb ${contest}`,
   as: (name) => `als ${name}`,
-  make: "Wettbewerb erstellen",
   makeMore: "Für eine Klasse, eine AG oder eine Meisterschaft. Dieser Rechner genügt.",
   toMake: "Wettbewerb erstellen…",
   organizes: "Veranstalter",
@@ -98,4 +97,10 @@ export const home: Translation<typeof homeTexts> = {
   directoryInvalid: (count) => `Wegen fehlgeschlagener Prüfung ausgeblendet: ${count}.`,
   noStart: "Startzeit offen",
   joinAs: (name) => `Als ${name} beitreten`,
+  presets: { exam: "Neue Prüfung", homework: "Neue Hausaufgabe", lesson: "Neue Stunde" },
+  create: "Erstellen",
+  find: "Wettbewerb finden",
+  safety: "Sicherung und Wiederherstellung",
+  notBackedUp: "Wird nicht automatisch gesichert.",
+  continueAll: "Alle hier fortsetzen",
 };

@@ -75,7 +75,6 @@ export const homeTexts = translated("home", {
   opening: "Opening…",
   unnamed: (contest: string) => `Contest ${contest}`,
   as: (name: string) => `as ${name}`,
-  make: "Create a contest",
   makeMore: "For a class, a club or a championship. This machine is all you need to start.",
   toMake: "Create a contest…",
   organizes: "organizer",
@@ -91,4 +90,10 @@ export const homeTexts = translated("home", {
   directoryInvalid: (count: number) => `Entries hidden because they failed verification: ${count}.`,
   noStart: "Start time not set",
   joinAs: (name: string) => `Join as ${name}`,
+  presets: { exam: "New exam", homework: "New homework", lesson: "New lesson" },
+  create: "Create",
+  find: "Find a contest",
+  safety: "Backup and recovery",
+  notBackedUp: "Not saved automatically.",
+  continueAll: "Continue all here",
 });

@@ -75,7 +75,6 @@ export const home: Translation<typeof homeTexts> = {
   opening: "Abriendo…",
   unnamed: (contest) => `Concurso ${contest}`,
   as: (name) => `como ${name}`,
-  make: "Crear un concurso",
   makeMore: "Para una clase, un club o un campeonato. Basta con esta máquina para empezar.",
   toMake: "Crear un concurso…",
   organizes: "organizador",
@@ -91,4 +90,10 @@ export const home: Translation<typeof homeTexts> = {
   directoryInvalid: (count: number) => `Entradas ocultas por no superar la verificación: ${count}.`,
   noStart: "Sin hora de inicio",
   joinAs: (name: string) => `Unirse como ${name}`,
+  presets: { exam: "Nuevo examen", homework: "Nueva tarea", lesson: "Nueva lección" },
+  create: "Crear",
+  find: "Buscar un concurso",
+  safety: "Copia de seguridad y recuperación",
+  notBackedUp: "No se guarda automáticamente.",
+  continueAll: "Continuar todos aquí",
 };

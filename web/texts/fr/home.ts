@@ -82,7 +82,6 @@ export const home: Translation<typeof homeTexts> = {
   opening: "Ouverture…",
   unnamed: (contest) => `Concours ${contest}`,
   as: (name) => `en tant que ${name}`,
-  make: "Créer un concours",
   makeMore: "Pour une classe, un club ou un championnat. Cette machine suffit.",
   toMake: "Créer un concours…",
   organizes: "organisateur",
@@ -98,4 +97,10 @@ export const home: Translation<typeof homeTexts> = {
   directoryInvalid: (count) => `Entrées masquées car non vérifiées : ${count}.`,
   noStart: "Début non fixé",
   joinAs: (name) => `Rejoindre en tant que ${name}`,
+  presets: { exam: "Nouvel examen", homework: "Nouveau devoir", lesson: "Nouvelle séance" },
+  create: "Créer",
+  find: "Trouver un concours",
+  safety: "Sauvegarde et récupération",
+  notBackedUp: "Pas de sauvegarde automatique.",
+  continueAll: "Tout reprendre ici",
 };

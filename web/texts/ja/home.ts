@@ -79,7 +79,6 @@ export const home: Translation<typeof homeTexts> = {
   opening: "開いています…",
   unnamed: (contest) => `コンテスト ${contest}`,
   as: (name) => `${name} として`,
-  make: "コンテストを作成",
   makeMore: "授業、部活、大会に。このマシンだけで始められます。",
   toMake: "コンテストを作成…",
   organizes: "主催者",
@@ -95,4 +94,10 @@ export const home: Translation<typeof homeTexts> = {
   directoryInvalid: (count) => `検証に失敗したため非表示: ${count}`,
   noStart: "開始時刻は未定",
   joinAs: (name) => `${name} として参加`,
+  presets: { exam: "新しい試験", homework: "新しい宿題", lesson: "新しい授業" },
+  create: "作成",
+  find: "コンテストを探す",
+  safety: "バックアップと復旧",
+  notBackedUp: "自動保存はオフです。",
+  continueAll: "すべてここで再開",
 };

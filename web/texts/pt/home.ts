@@ -81,7 +81,6 @@ export const home: Translation<typeof homeTexts> = {
   opening: "Abrindo…",
   unnamed: (contest) => `Competição ${contest}`,
   as: (name) => `como ${name}`,
-  make: "Criar uma competição",
   makeMore: "Para uma turma, um clube ou um campeonato. Basta esta máquina.",
   toMake: "Criar uma competição…",
   organizes: "organizador",
@@ -97,4 +96,10 @@ export const home: Translation<typeof homeTexts> = {
   directoryInvalid: (count) => `Itens ocultos por falha na verificação: ${count}.`,
   noStart: "Início não definido",
   joinAs: (name) => `Entrar como ${name}`,
+  presets: { exam: "Nova prova", homework: "Nova tarefa", lesson: "Nova aula" },
+  create: "Criar",
+  find: "Encontrar uma competição",
+  safety: "Backup e recuperação",
+  notBackedUp: "Sem cópia automática.",
+  continueAll: "Continuar todas aqui",
 };

@@ -81,7 +81,6 @@ export const home: Translation<typeof homeTexts> = {
   opening: "Открытие…",
   unnamed: (contest) => `Соревнование ${contest}`,
   as: (name) => `как ${name}`,
-  make: "Создать соревнование",
   makeMore: "Для класса, кружка или чемпионата. Достаточно этого компьютера.",
   toMake: "Создать соревнование…",
   organizes: "организатор",
@@ -97,4 +96,10 @@ export const home: Translation<typeof homeTexts> = {
   directoryInvalid: (count) => `Скрыто записей, не прошедших проверку: ${count}.`,
   noStart: "Время начала не задано",
   joinAs: (name) => `Присоединиться как ${name}`,
+  presets: { exam: "Новый экзамен", homework: "Новое домашнее задание", lesson: "Новый урок" },
+  create: "Создать",
+  find: "Найти соревнование",
+  safety: "Резервные копии и восстановление",
+  notBackedUp: "Копия не сохраняется автоматически.",
+  continueAll: "Продолжить все здесь",
 };

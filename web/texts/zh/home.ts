@@ -75,7 +75,6 @@ export const home: Translation<typeof homeTexts> = {
   opening: "正在打开…",
   unnamed: (contest) => `比赛 ${contest}`,
   as: (name) => `身份：${name}`,
-  make: "创建比赛",
   makeMore: "适用于班级、社团或竞赛。只需这台电脑即可开始。",
   toMake: "创建比赛…",
   organizes: "主办方",
@@ -91,4 +90,10 @@ export const home: Translation<typeof homeTexts> = {
   directoryInvalid: (count) => `因验证失败而隐藏的条目：${count}。`,
   noStart: "开始时间未定",
   joinAs: (name) => `以 ${name} 的身份加入`,
+  presets: { exam: "新建考试", homework: "新建作业", lesson: "新建课堂练习" },
+  create: "创建",
+  find: "查找比赛",
+  safety: "备份与恢复",
+  notBackedUp: "未开启自动保存。",
+  continueAll: "全部在此继续",
 };

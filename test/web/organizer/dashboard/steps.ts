@@ -27,7 +27,7 @@ function entry(page: Page, text: string): Locator {
 }
 
 export async function openContest(user: User): Promise<void> {
-  await confirmed(user, "Start the contest");
+  await confirmed(user, /^Start(?: the contest)?$/);
   await user.page.getByRole("button", { name: "Pause" }).waitFor();
 }
 

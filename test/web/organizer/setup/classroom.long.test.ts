@@ -50,21 +50,17 @@ test("the classroom guide leads from a class list and a folder of tests to grade
     await page.getByRole("dialog").waitFor({ state: "detached" });
   };
 
-  await teacher.click(page.getByRole("link", { name: next(), exact: true }));
-  await page.locator("input:focus").fill("Class 9b");
-  await teacher.click(page.getByRole("radio", { name: new RegExp(`^${next()}`) }));
-  await inspect(page, "create");
   await teacher.click(button());
   await teacher.pick(button(), at("aplusb"));
   await confirm();
   await teacher.pick(button(), at("9b.csv"));
   await confirm();
-  await page.getByText("All solutions get the expected verdict").waitFor();
+  await page.getByText("9b · 25 pupils").waitFor();
+  await page.locator(".setup-problem .spinner").waitFor({ state: "detached" });
   assert.equal(await page.locator(".setup-findings").count(), 0, "nothing is in the teacher's way");
   await inspect(page, "draft");
   await teacher.click(button());
-  await inspect(page, "opening");
-  await confirm();
+  await page.locator(".guests-address").waitFor();
 
   // Printing would close the cards at once in a browser without a window.
   await page.evaluate(() => void (window.print = () => {}));
@@ -78,8 +74,7 @@ test("the classroom guide leads from a class list and a folder of tests to grade
   await zoe.getByRole("button", { name: next(), exact: true }).click();
   const ada = await newPage(codeIn(await card("Ada").locator("path").last().getAttribute("d")));
   for (const pupil of [zoe, ada]) await pupil.getByText("The problems will appear here").waitFor();
-  await page.getByText("25 guests registered").waitFor();
-  await page.getByText("2 guests connected").waitFor();
+  await page.getByText("2 of 25 online").waitFor();
   await inspect(page, "invite");
 
   await teacher.click(button());

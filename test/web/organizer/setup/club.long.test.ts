@@ -36,10 +36,9 @@ test("a club writes a problem, fixes a test, and adds up two contests", { skip: 
     await download.saveAs(at(archive));
   };
 
-  await page.getByRole("link", { name: "Create a contest" }).click();
-  await page.getByLabel("Contest name").fill("Неделя 1");
-  await page.getByRole("radio", { name: /^A class/ }).click();
-  await user.press("Create");
+  await user.press("New lesson");
+  await page.getByRole("textbox", { name: "Name" }).fill("Неделя 1");
+  await user.press("More settings");
   await user.write(page.getByLabel("Duration: hours"), "1");
   await user.write(page.getByLabel("Duration: minutes"), "0");
   await user.press("Write a problem");
@@ -77,7 +76,8 @@ test("a club writes a problem, fixes a test, and adds up two contests", { skip: 
   assert.match(await readFile(at("data", "made", "1", "contest.yaml"), "utf8"), /^duration: 1:00:00$/m);
   await writeFile(at("data", "made", "1", "roster.csv"), "Name\nBob\n");
 
-  await openRegistration(user);
+  await user.press("Fewer settings");
+  await user.press("Invite the class");
   const address = await page.locator(".guests-address").innerText();
   const ada = await newPage(address);
   await ada.getByText("Join without a login").click();
@@ -90,7 +90,7 @@ test("a club writes a problem, fixes a test, and adds up two contests", { skip: 
   await ada.getByLabel("Entry code").fill((await dialog().locator(".guests-code").innerText()).toLowerCase());
   await user.press("Close", dialog());
   await ada.getByRole("button", { name: "Join", exact: true }).click();
-  await page.getByText("2 guests registered").waitFor();
+  await page.getByText("1 of 2 online").waitFor();
   await openContest(user);
   await submit(ada, ROUNDED);
   await ada.locator(".mine").getByText("50/100").waitFor();
@@ -124,8 +124,8 @@ test("a club writes a problem, fixes a test, and adds up two contests", { skip: 
   await dialog().getByLabel("Keep the problems").check();
   await inspect(page, "copy");
   await user.press("Copy", dialog());
-  await page.getByRole("heading", { name: "Неделя 2", level: 1 }).waitFor();
-  await openRegistration(user);
+  await page.getByRole("heading", { name: "New lesson" }).waitFor();
+  await user.press("Invite the class");
   const [, username, password] = /^Bob,([^,]+),([^,\r]+)/m.exec(roster);
   const bob = await newPage(`${await page.locator(".guests-address").innerText()}/#login=${username}:${password}`);
   await bob.getByText("The problems will appear here").waitFor();

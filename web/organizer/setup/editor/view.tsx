@@ -1,6 +1,6 @@
 /** Writes a problem in the page and saves it as an ordinary package. */
 import { USUAL_TOLERANCE } from "../../../../src/model/tolerance.ts";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { t } from "../../../texts/index.ts";
 import { ActionButton } from "../../action-button.tsx";
 import { ErrorMessage } from "../drop-zone.tsx";
@@ -15,12 +15,14 @@ import { StatementEditor } from "./statement.tsx";
 import { TestsEditor } from "./tests.tsx";
 import { ComparisonWarnings } from "./comparison.tsx";
 import { FunctionJudging, KindChoice } from "./function.tsx";
+import { forgetUnsaved, isKept, keepSoon } from "./unsaved.ts";
 
 /** An answer with several decimals, or a whole number as Python prints it. */
 const DECIMAL = /(?:^|\s)-?\d+\.(?:\d{4,}|0)(?:\s|$)/;
 
 function close(): void {
   openForm.value = null;
+  forgetUnsaved();
   scrollTo(0, 0);
 }
 
@@ -31,10 +33,11 @@ export function ProblemEditor({ form }: { readonly form: Form }) {
   const [hasStarter, setHasStarter] = useState(form.starter.source !== "");
   useEffect(() => scrollTo(0, 0), []);
   useEffect(() => {
-    const warn = (event: Event): void => event.preventDefault();
+    const warn = (event: Event): void => void (isKept() || event.preventDefault());
     if (form.isChanged) addEventListener("beforeunload", warn);
     return () => removeEventListener("beforeunload", warn);
   }, [form.isChanged]);
+  useLayoutEffect(keepSoon, [form]);
   const submit = async (): Promise<void> => {
     if (isBusy) return;
     setBusy(true);

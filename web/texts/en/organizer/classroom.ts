@@ -4,7 +4,6 @@ import { translated } from "../../translated.ts";
 
 export const classTexts = translated("organizer/classroom", {
   pupils: "Pupils",
-  list: "Class list",
   problems: "Edit problems",
   more: "More",
   grid: "Points and attempts of each pupil",

@@ -1,12 +1,12 @@
-/** Picking problems from earlier contests. */
+/** Picking shipped problems, and those of earlier contests. */
 import { translated } from "../../translated.ts";
 
 export const libraryTexts = translated("organizer/library", {
-  open: "Add from earlier contests…",
   title: "Problem library",
-  search: "Search by problem or contest",
   add: "Add",
-  addProblem: (name: string) => `Add ${name}`,
   added: "Added",
   nothingFound: "No problem matches the search.",
+  open: "Add from the library…",
+  search: "Search by name or topic",
+  groups: { earlier: "Your earlier problems", exercises: "Exercises for beginners", examples: "Contest problems" },
 });

@@ -6,11 +6,9 @@ const people = (count: number): string => counted(count, "person", "people");
 
 export const peopleTexts = translated("organizer/people", {
   title: "Classes and clubs",
-  lead: "A class keeps one list, one login for each person, and one grade book for all of its contests.",
   size: (members: number, contests: number) => `${people(members)} · ${counted(contests, "contest")}`,
   book: { class: "Grade book", club: "Standings" },
   people: "People",
-  back: "All classes and contests",
   create: "New class or club",
   kinds: {
     class: "A class has grades, and only your machines know the names.",
@@ -18,8 +16,8 @@ export const peopleTexts = translated("organizer/people", {
   },
   name: "Name",
   save: "Save",
-  rename: "Rename",
-  delete: "Delete",
+  rename: "Rename the class",
+  delete: "Delete the class",
   deleteMore: "The list is deleted, with the logins of everyone who is in no other class.",
   group: (count: number) => `Group ${counted(count, "earlier contest")}…`,
   groupTitle: "Group contests into classes",
@@ -71,7 +69,7 @@ export const peopleTexts = translated("organizer/people", {
   listedIn: (file: string) => `${file} keeps what it has about this person.`,
   eraseSure: "I understand that this cannot be undone",
   counted: "Contests that count",
-  noContests: "No contest has started yet. When you create one, choose this class under Class list.",
+  noContests: "No assignment has started yet.",
   bookMore: "Press a contest's name to give marks, count late work or excuse someone.",
   total: "Total",
   percent: "Percent",

@@ -13,7 +13,6 @@ export interface SetupTexts {
   readonly lead: Text;
   readonly name: Text;
   readonly nameExample: Text;
-  readonly kind: { readonly title: Text; readonly contest: Explained; readonly lesson: Explained };
   readonly begin: Text;
   readonly drafts: Text;
   readonly resume: Text;

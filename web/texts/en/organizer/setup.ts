@@ -8,14 +8,6 @@ export const setupTexts = translated<SetupTexts>("organizer/setup", {
   lead: "Start with a name. All other settings have defaults, and you can change them until registration opens.",
   name: "Contest name",
   nameExample: "Spring Contest 2027",
-  kind: {
-    title: "What is it for?",
-    contest: { name: "A contest", more: "ICPC rules: five hours, a live scoreboard and penalty time." },
-    lesson: {
-      name: "A class",
-      more: "45 minutes, points for each test, a hidden scoreboard, and only this machine judges.",
-    },
-  },
   begin: "Create",
   drafts: "Your contests",
   resume: "Continue",

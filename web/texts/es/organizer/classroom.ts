@@ -6,7 +6,6 @@ const plural = pluralOf("es");
 
 export const classroom: Translation<typeof classTexts> = {
   pupils: "Alumnos",
-  list: "Lista de clase",
   problems: "Editar problemas",
   more: "Más",
   grid: "Puntos e intentos de cada alumno",

@@ -16,3 +16,4 @@ export { website } from "./website.ts";
 export { standbys } from "./standbys.ts";
 export { devices } from "./devices.ts";
 export { people } from "./people.ts";
+export { teaching } from "./teaching.ts";

@@ -6,11 +6,9 @@ const persons = (count: number): string => counted(count, "persona");
 
 export const people: Translation<typeof peopleTexts> = {
   title: "Clases y clubes",
-  lead: "Una clase tiene una sola lista, un acceso por persona y un libro de calificaciones para todos sus concursos.",
   size: (members, contests) => `${persons(members)} · ${counted(contests, "concurso")}`,
   book: { class: "Libro de calificaciones", club: "Clasificación" },
   people: "Personas",
-  back: "Todas las clases y los concursos",
   create: "Nueva clase o club",
   kinds: {
     class: "Una clase tiene calificaciones, y solo tus ordenadores conocen los nombres.",

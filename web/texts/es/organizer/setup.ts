@@ -7,14 +7,6 @@ export const setup: Translation<typeof setupTexts> = {
   lead: "Empieza por el nombre. Los demás ajustes tienen valores predeterminados y puedes cambiarlos hasta que se abra la inscripción.",
   name: "Nombre del concurso",
   nameExample: "Concurso de primavera 2027",
-  kind: {
-    title: "¿Para qué es?",
-    contest: { name: "Un concurso", more: "Reglas del ICPC: cinco horas, clasificación en directo y penalización." },
-    lesson: {
-      name: "Una clase",
-      more: "45 minutos, puntos por prueba, clasificación oculta y solo evalúa esta máquina.",
-    },
-  },
   begin: "Crear",
   drafts: "Tus concursos",
   resume: "Continuar",

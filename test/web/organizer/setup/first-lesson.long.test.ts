@@ -1,0 +1,158 @@
+/** A first lesson with shipped exercises: few clicks, small screens, the pupil's reminders, and marking. */
+import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
+import { test } from "node:test";
+import { NO_BROWSER } from "../../browser.ts";
+import { codeIn, write } from "../../guests/actions.ts";
+import { User } from "../user.ts";
+import { inspect, openLaptop } from "./laptop.ts";
+
+const CLICKS_MAX = 10;
+const PASTED = "name\u00a0= input()\nprint(“Hello, ” + name + “!”)\n";
+
+async function fitsLaptop(page, name) {
+  await inspect(page, name);
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const height = await page.evaluate(() => document.documentElement.scrollHeight);
+  assert.ok(height <= 768, `${name} is ${height} px high`);
+}
+
+test("a first lesson with shipped exercises", { skip: NO_BROWSER }, async (t) => {
+  const { at, command, newPage } = await openLaptop(t);
+  const page = await command("web");
+  const teacher = new User(page);
+  const dialog = page.getByRole("dialog");
+  const follow = async (name) => await page.getByRole("link", { name, exact: true }).click();
+
+  t.diagnostic("from an empty data directory to the first verdict, in which the teacher types nothing");
+  await page.getByRole("button", { name: "New lesson" }).waitFor();
+  await fitsLaptop(page, "empty-home");
+  await teacher.press("New lesson");
+  await teacher.press("Add Greeting");
+  await page.getByRole("heading", { name: "A. Greeting" }).waitFor();
+  await fitsLaptop(page, "new-lesson");
+  await teacher.press("Invite the class");
+  await page.locator(".guests-address").waitFor();
+  const visitor = new User(
+    await newPage(codeIn(await page.locator(".setup-invite > svg path").last().getAttribute("d"))),
+  );
+  await visitor.write(visitor.page.getByLabel("Your name on the scoreboard"), "Mei");
+  await visitor.press("Join");
+  await teacher.press("Start");
+  await teacher.press("Start", dialog);
+  await visitor.click(visitor.page.getByRole("link", { name: "Greeting" }));
+  await visitor.click(visitor.page.locator(".cm-content"));
+  await visitor.page.keyboard.insertText('print(f"Hello, {input()}!")');
+  await visitor.press("Submit");
+  await visitor.page.locator(".mine").getByText("100/100").waitFor();
+  assert.ok(teacher.clicks + visitor.clicks <= CLICKS_MAX, `${teacher.clicks} and ${visitor.clicks} clicks`);
+  await visitor.page.close();
+
+  t.diagnostic("an exam asks for a list, which makes the class the home page");
+  await follow("All contests");
+  await page.getByText("Lesson 1").waitFor();
+  await fitsLaptop(page, "home-without-class");
+  await teacher.press("New exam");
+  await page.getByText("An exam needs a class list").waitFor();
+  await fitsLaptop(page, "new-exam");
+  await writeFile(at("9b.csv"), "Name\nAda\nBen\n");
+  await teacher.pick(page.getByRole("button", { name: "Import a list" }), at("9b.csv"));
+  await teacher.press("Add 2 people", dialog);
+  await page.getByText("9b · 2 pupils").waitFor();
+  for (const _ of ["creates a draft", "reuses it"]) {
+    await follow("dikast");
+    await teacher.press("New homework");
+    assert.equal(await page.getByRole("textbox", { name: "Name" }).inputValue(), "9b Homework 1");
+  }
+  await fitsLaptop(page, "new-homework");
+
+  t.diagnostic("a half-written problem survives a reload, and stays with its own draft");
+  await teacher.press("Write a problem");
+  await page.getByLabel("Problem name").fill("Half done");
+  await page.getByLabel("Test 1: Input").fill("17");
+  await page.waitForFunction(() => dispatchEvent(new Event("beforeunload", { cancelable: true })));
+  await page.reload();
+  assert.equal(await page.getByLabel("Problem name").inputValue(), "Half done");
+  assert.equal(await page.getByLabel("Test 1: Input").inputValue(), "17");
+  await follow("dikast");
+  await teacher.press("New lesson");
+  await teacher.press("Add Greeting", page.getByRole("region", { name: "Your earlier problems" }));
+  await page.getByRole("heading", { name: "A. Greeting" }).waitFor();
+  await teacher.press("Add Countdown");
+  await page.getByRole("heading", { name: "B. Countdown" }).waitFor();
+  await page.getByRole("textbox", { name: "Name" }).fill("First steps");
+  await page.getByLabel("Duration: minutes").fill("5");
+  await teacher.press("Invite the class");
+  await page.getByText("0 of 2 online").waitFor();
+  assert.doesNotMatch(await page.locator("main").innerText(), /guest|team|dikast:/i);
+  await fitsLaptop(page, "class-invitation");
+  await page.evaluate(() => void (window.print = () => {}));
+  await teacher.press("Print login cards");
+  const card = codeIn(await page.locator(".login-cards article").first().locator("path").last().getAttribute("d"));
+  await follow("Class");
+  await page.getByRole("button", { name: "Print card" }).first().waitFor();
+  await inspect(page, "before-start");
+  const ada = await newPage(card);
+  const pupil = new User(ada);
+  await teacher.press("Start");
+  await teacher.press("Start", dialog);
+
+  t.diagnostic("pasted code is repaired, and running it is not mistaken for submitting it");
+  await ada.getByRole("link", { name: "Greeting" }).click();
+  await write(ada, PASTED);
+  await ada.getByText("Line 1 has an invisible character").waitFor();
+  await ada.getByText("Time is almost up.").waitFor();
+  await inspect(ada, "pasted");
+  await pupil.press("Fix all (5)");
+  await pupil.press("Run");
+  await ada.getByText("This program is not submitted yet.").waitFor();
+  assert.doesNotMatch(await ada.locator("body").innerText(), /Accepted/);
+  await inspect(ada, "not-submitted");
+  await pupil.press("Signed in as Ada");
+  await ada.getByRole("dialog").getByRole("link", { name: "A. Greeting" }).click();
+  await pupil.press("Submit it now");
+  await ada.locator(".mine").getByText("100/100").waitFor();
+  await ada.getByText("Time is almost up.").waitFor({ state: "detached" });
+  await write(ada, "# one more idea");
+  await ada.getByText("Time is almost up.").waitFor();
+  await ada.getByRole("link", { name: "All contests" }).click();
+  const [question] = await Promise.all([
+    ada.waitForEvent("dialog").then(async (asked) => await asked.dismiss().then(() => asked.message())),
+    pupil.press("Sign out"),
+  ]);
+  assert.match(question, /not submitted:\nFirst steps/);
+
+  t.diagnostic("marking saves on the way to the next pupil, and only what was changed");
+  await follow("Grades");
+  await teacher.press("End now");
+  await teacher.press("End now", dialog);
+  await teacher.press("100");
+  await dialog.getByText("name = input()").waitFor();
+  await dialog.getByLabel("Points").fill("90");
+  await dialog.getByLabel("Comment").fill("Try an f-string next time.");
+  await teacher.press("Next pupil");
+  await dialog.getByText("Nothing was submitted").waitFor();
+  await teacher.press("Previous pupil");
+  await dialog.getByText("Try an f-string").waitFor();
+  await inspect(page, "marking");
+  await teacher.press("Save");
+  await page.getByRole("button", { name: "90", exact: true }).waitFor();
+  assert.equal(await page.getByText("your mark").count(), 1);
+  await follow("Class");
+  await follow("People");
+  await page.getByText("Show the passwords").waitFor();
+  await inspect(page, "class-people");
+  await follow("Assignments");
+  await fitsLaptop(page, "class-home");
+
+  t.diagnostic("the pupil's home page has the total, and the comment until it is read");
+  await ada.reload();
+  await ada.getByText("Total: 90/200 points").waitFor();
+  await inspect(ada, "pupil-total");
+  await ada.getByRole("link", { name: "Unread comments: 1" }).click();
+  await ada.getByText("Try an f-string").waitFor();
+  await ada.waitForFunction(() => Object.keys(localStorage).some((key) => key.includes("questions-seen")));
+  await ada.getByRole("link", { name: "All contests" }).click();
+  await ada.getByText("Total: 90/200 points").waitFor();
+  assert.equal(await ada.getByText("Unread comments").count(), 0);
+});

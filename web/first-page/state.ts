@@ -1,0 +1,54 @@
+/** This machine's contests and drafts, which several parts of the home page show. */
+import { signal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
+import type { ClassView } from "../../src/api/operations/index.ts";
+import { call, isUnreachable, type ReplyOf } from "../node.ts";
+import { classesReply, classNamed } from "../organizer/classes/state.ts";
+import { messageOf } from "./join.tsx";
+
+export type Contest = ReplyOf<"contests">["earlier"][number];
+
+interface Listing {
+  readonly contests: readonly Contest[];
+  readonly drafts: ReplyOf<"drafts">["drafts"];
+}
+
+/** Contests start and end without an event on this page. */
+const POLL_INTERVAL_MS = 3_000;
+
+export const listing = signal<(Listing & { readonly canSearch: boolean }) | null>(null);
+export const listingFault = signal("");
+
+export async function loadListing(): Promise<void> {
+  try {
+    const [{ earlier, looks }, made] = await Promise.all([
+      call("contests", { look: false }),
+      call("drafts", {}).catch(() => ({ drafts: [] })),
+      classesReply.reload(),
+    ]);
+    const drafts = made.drafts.filter(({ folder }) => !earlier.some(({ source }) => source === folder));
+    listing.value = { contests: earlier, drafts, canSearch: looks };
+    listingFault.value = "";
+  } catch (error) {
+    // The frame says when the node does not answer.
+    if (!isUnreachable(error)) listingFault.value = messageOf(error);
+  }
+}
+
+export function useListing(): void {
+  useEffect(() => {
+    const timer = setInterval(() => void (document.hidden || loadListing()), POLL_INTERVAL_MS);
+    void loadListing();
+    return () => clearInterval(timer);
+  }, []);
+}
+
+/** Without a class, those that belong to none. */
+export function listingOf(of?: ClassView): Listing {
+  const { contests = [], drafts = [] } = listing.value ?? {};
+  const classes = classesReply.value?.classes ?? [];
+  return {
+    contests: contests.filter(({ contest }) => classes.find((each) => each.contests.includes(contest))?.id === of?.id),
+    drafts: drafts.filter((draft) => classNamed(draft.class ?? "")?.id === of?.id),
+  };
+}

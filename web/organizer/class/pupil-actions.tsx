@@ -1,0 +1,15 @@
+/** What other contests have in their lists of teams: one pupil's card, and removing them. */
+import { machines } from "../dashboard/state.ts";
+import { Removal } from "../dashboard/teams.tsx";
+import { PrintCards } from "../roster/cards.tsx";
+import { teams } from "../roster/state.ts";
+
+export function PupilActions({ pupil }: { readonly pupil: string }) {
+  const machine = machines.value?.find(({ node }) => node === pupil);
+  return (
+    <span class="setup-buttons">
+      <PrintCards class="compact" only={teams.value?.filter(({ id }) => id === pupil) ?? []} />
+      {machine !== undefined && <Removal machine={machine} />}
+    </span>
+  );
+}

@@ -1,0 +1,51 @@
+/** Opens the draft of a new lesson, homework or exam, with a name and a time that need no typing. */
+import type { ClassView } from "../../../src/api/operations/index.ts";
+import type { Preset } from "../../../src/contest/settings/index.ts";
+import { listing, listingOf, loadListing } from "../../first-page/state.ts";
+import { call } from "../../node.ts";
+import { go } from "../../router.ts";
+import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
+import { loadTexts } from "../../texts/index.ts";
+import { localOf } from "../local-time.ts";
+import { instantOf } from "./setting-controls.tsx";
+import { withToast } from "./state.ts";
+
+const DUE_IN_DAYS = 7;
+const DUE_HOUR = 18;
+
+export async function beginPreset(preset: Preset, of: ClassView | undefined): Promise<void> {
+  await Promise.all([loadListing(), loadTexts()]);
+  // Someone who only looks at the form must not leave another draft behind each time.
+  const unused = listingOf(of).drafts.find(
+    ({ emptyPreset, name }) => emptyPreset === preset && isDefaultName(name, preset, of),
+  );
+  const isOpen = await withToast(async () => {
+    await call("make", unused === undefined ? { name: freeName(preset, of), preset } : { folder: unused.folder });
+    if (of !== undefined) await call("set-setting", { key: "class", value: of.id });
+    if (preset === "homework") await call("set-setting", { key: "due_date", value: usualDueDate() });
+  });
+  if (isOpen) go("/make");
+}
+
+/** Commands find a contest by its name, so two classes must not both have a "Lesson 1". */
+function defaultName(preset: Preset, number: number, of: ClassView | undefined): string {
+  return `${of?.name ?? ""} ${teachingTexts()[preset](number)}`.trim();
+}
+
+function isDefaultName(name: string, preset: Preset, of: ClassView | undefined): boolean {
+  return name === defaultName(preset, Number(/\d+$/.exec(name)?.[0]), of);
+}
+
+function freeName(preset: Preset, of: ClassView | undefined): string {
+  const { contests = [], drafts = [] } = listing.peek() ?? {};
+  const taken = new Set([...contests, ...drafts].map(({ name }) => name));
+  let number = 1;
+  while (taken.has(defaultName(preset, number, of))) number += 1;
+  return defaultName(preset, number, of);
+}
+
+function usualDueDate(): string | null {
+  const due = new Date();
+  due.setDate(due.getDate() + DUE_IN_DAYS);
+  return instantOf(localOf(due.setHours(DUE_HOUR, 0, 0, 0)));
+}

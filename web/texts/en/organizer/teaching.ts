@@ -1,0 +1,38 @@
+/** Setting, starting and marking a lesson, homework or an exam. */
+import { counted } from "../../plural.ts";
+import { translated } from "../../translated.ts";
+
+export const teachingTexts = translated("organizer/teaching", {
+  pupils: (count: number) => counted(count, "pupil"),
+  assignments: "Assignments",
+  noAssignments: "This class has no lessons, homework or exams yet.",
+  lesson: (number: number) => `Lesson ${number}`,
+  homework: (number: number) => `Homework ${number}`,
+  exam: (number: number) => `Exam ${number}`,
+  lessonMore: "Pupils get points for each test, and see only their own results.",
+  homeworkMore: "Pupils can work until the due date. This machine has to stay on.",
+  examMore: "Each pupil has one device, their other work is closed, and the points come after the end.",
+  noProblems: "Add an exercise from the library, or one of your own.",
+  remove: (name: string) => `Remove ${name}`,
+  noList: "Without a class list, pupils join with their name.",
+  needsList: "An exam needs a class list, so that each pupil has a login.",
+  fewer: "Fewer settings",
+  invite: "Invite the class",
+  address: "Address for pupils",
+  addressCode: "QR code of the address for pupils",
+  open: "Let pupils connect",
+  onlyAtSchool: "This address works only on this network, and not from home.",
+  otherWays: "Network and other machines",
+  start: "Start",
+  nobody: "You can start as soon as one pupil has joined.",
+  machines: "Machines",
+  previous: "Previous pupil",
+  next: "Next pupil",
+  position: (number: number, count: number) => `${number} of ${count}`,
+  attempt: "Attempt",
+  tests: "Show the tests",
+  nothingSubmitted: "Nothing was submitted for this problem.",
+  savesOnMove: "Going to another pupil saves the mark and sends the comment.",
+  discard: "Discard the mark and the comment that you have not saved?",
+  noComments: "The results are final, so comments can no longer be sent.",
+});
