@@ -4,6 +4,7 @@
  * data. `--docs` also updates the pictures of the README and the docs. `--page` uses a contest that is already running.
  */
 import { type ChildProcess, spawn } from "node:child_process";
+import { once } from "node:events";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -15,6 +16,7 @@ import { openEnded } from "../test/web/organizer/end/ended-contest.ts";
 import type { Stage } from "../test/web/stage.ts";
 import { type Demo, fillContest, ROOT, solutionOf, startDemo } from "./screenshots/contest.ts";
 import { openDashboard } from "./screenshots/dashboard.ts";
+import { CLASS_VIEWS, holdLesson } from "./screenshots/class.ts";
 
 const OUTPUT = path.join(ROOT, "results", "screenshots");
 const DOCS = path.join(ROOT, "docs", "images");
@@ -69,6 +71,9 @@ const IN_DOCS: Readonly<Record<string, string>> = {
   "network-1280-light": "network",
   "board-390-dark": "board-phone",
   "setup-1280-light": "setup",
+  "lesson-1280-light": "lesson",
+  "marking-1280-light": "marking",
+  "class-1280-light": "class",
   "dashboard-1280-light": "dashboard",
 };
 
@@ -147,7 +152,8 @@ async function shoot(browser: Browser, address: string, shots: readonly Shot[]):
 /** Starts the page of a machine that has not joined a contest. */
 async function startFirstPage(directory: string): Promise<{ readonly process: ChildProcess; readonly page: string }> {
   const args = ["bin/main.ts", "web", "--json", "--no-open", "--data-dir", directory];
-  const child = spawn(process.execPath, args, { cwd: ROOT, stdio: ["ignore", "pipe", "inherit"] });
+  const env = { ...process.env, DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0", DIKAST_GUESTS: "127.0.0.1:0" };
+  const child = spawn(process.execPath, args, { cwd: ROOT, env, stdio: ["ignore", "pipe", "inherit"] });
   for await (const line of createInterface({ input: child.stdout })) {
     const { type, address = "" } = JSON.parse(line) as { readonly type: string; readonly address?: string };
     if (type === "page") return { process: child, page: address };
@@ -187,15 +193,26 @@ const FIRST_SHOTS: readonly Shot[] = [
   ["setup", "/make", makeContest],
 ];
 
-async function shootFirstPage(browser: Browser, shots: readonly Shot[]): Promise<void> {
+async function withFirstPage(work: (address: string) => Promise<void>): Promise<void> {
   const directory = mkdtempSync(path.join(tmpdir(), "dikast-first-page-"));
   const first = await startFirstPage(directory);
   try {
-    await shoot(browser, first.page, shots);
+    await work(first.page);
   } finally {
-    first.process.kill("SIGINT");
+    if (first.process.kill("SIGINT")) await once(first.process, "exit");
     rmSync(directory, { recursive: true, force: true });
   }
+}
+
+/** Each view is a moment of one lesson, so it is taken in one size only. */
+async function shootClass(browser: Browser, address: string): Promise<void> {
+  const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, reducedMotion: "reduce", locale: "en-GB" });
+  page.setDefaultTimeout(SLOW_MS);
+  await page.goto(address);
+  await holdLesson(browser, page, async (view) => {
+    await page.screenshot({ path: path.join(OUTPUT, `${view}-1280-light.png`), caret: "initial" });
+  });
+  await page.close();
 }
 
 async function shootStage(browser: Browser, open: () => Promise<Stage>, shots: readonly Shot[]): Promise<void> {
@@ -219,7 +236,8 @@ mkdirSync(OUTPUT, { recursive: true });
 const browser = await startBrowser();
 try {
   const first = FIRST_SHOTS.filter(([name]) => isWanted(name));
-  if (first.length > 0 && running === undefined) await shootFirstPage(browser, first);
+  if (first.length > 0 && running === undefined) await withFirstPage(async (address) => await shoot(browser, address, first));
+  if (CLASS_VIEWS.some(isWanted) && running === undefined) await withFirstPage(async (address) => await shootClass(browser, address));
   const shots = SHOTS.filter(([name]) => isWanted(name));
   if (running !== undefined) await shoot(browser, running, shots);
   else {

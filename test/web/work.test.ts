@@ -1,8 +1,9 @@
-/** What the page notices in a contestant's drafts. */
+/** What the page notices in a contestant's drafts, and how it adds up their grades. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { strayCharacters } from "../../web/editor/stray-characters.ts";
 import { isUnsubmitted } from "../../web/editor/unsubmitted.ts";
+import { termTotals } from "../../web/guest-views/term-total.ts";
 
 const PASTED = {
   "curly quotes": ["python3", "print(“it’s”, ‘a’, „b“)", `print("it's", 'a', "b")`],
@@ -43,4 +44,57 @@ for (const [name, [drafts, expected]] of Object.entries(DRAFTS))
       isUnsubmitted((key) => storage.get(key) ?? null, "lesson", "sum"),
       expected,
     );
+  });
+
+const THREE = [
+  [9, 10],
+  [30, 50],
+  [16, 20],
+];
+const TERMS = {
+  weights: [
+    {},
+    [
+      [9, 10, { weight: 2 }],
+      [5, 10, { weight: 0 }],
+      [1, 10],
+    ],
+    "19/30",
+  ],
+  "open and excused work": [
+    {},
+    [
+      [9, 10],
+      [0, 10, { isPending: true }],
+      [2, 10, { isNotDue: true }],
+      [0, 10, { isExcused: true }],
+    ],
+    "9/10",
+  ],
+  "a class's best two": [{ best: 2 }, THREE, "25/30"],
+  "a club's best two": [{ best: 2, kind: "club" }, THREE, "46/70"],
+  "solved problems among points": [
+    {},
+    [
+      [9, 10],
+      [1, 2, { term: { name: "9A", hasPoints: false } }],
+    ],
+    "109/210",
+  ],
+  "two classes": [
+    {},
+    [
+      [9, 10],
+      [1, 2, { term: { name: "Club" } }],
+      [3, 4, { term: undefined }],
+    ],
+    "9/10,1/2",
+  ],
+};
+
+for (const [name, [choices, results, expected]] of Object.entries(TERMS))
+  test(`a pupil's total: ${name}`, () => {
+    const term = { name: "9A", kind: "class", best: null, hasPoints: true, ...choices };
+    const totals = termTotals(results.map(([points, possible, more]) => ({ points, possible, term, ...more })));
+    assert.equal(totals.map(({ points, possible }) => `${points}/${possible}`).join(), expected);
   });

@@ -13,6 +13,7 @@ export interface Overview {
   /** Null if there is nothing to count yet. `of` is null if there is no maximum. */
   readonly result: { readonly unit: "micros" | "solved"; readonly got: number; readonly of: number | null } | null;
   readonly remark?: "late" | "excused" | undefined;
+  readonly grade?: OwnGrade | undefined;
   /** The times of the teacher's comments that were unread when the host was last asked. */
   readonly comments?: readonly number[];
   /** The same person's closed contests, for which this browser needs no key. */
@@ -36,7 +37,7 @@ export async function updateOverview(guest: Guest, contest: string): Promise<voi
   const result = hasBegun && window?.isClosed !== true ? await resultOf(guest) : null;
   const { [contest]: marked, ...others } = await guest.grades();
   const closed = Object.entries(others).map(
-    ([id, grade]) => [id, { name, startsAt: null, dueAt: grade.dueAt, ...shown(grade) }] as const,
+    ([id, grade]) => [id, { name, startsAt: null, dueAt: grade.dueAt, grade, ...shown(grade) }] as const,
   );
   const overview: Overview = {
     name,
@@ -44,6 +45,7 @@ export async function updateOverview(guest: Guest, contest: string): Promise<voi
     dueAt,
     result,
     ...(marked && shown(marked, result?.unit)),
+    grade: marked,
     comments: hasBegun ? await unreadComments(guest, contest).catch(() => overviewIn(contest)?.comments ?? []) : [],
     closed: Object.fromEntries(closed),
   };

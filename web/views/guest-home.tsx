@@ -21,6 +21,7 @@ import { loginTexts } from "../texts/en/login.ts";
 import { t } from "../texts/index.ts";
 import { hasUnsubmittedWork, stillUnread } from "../guest-views/reminders.ts";
 import { workTexts } from "../texts/en/work.ts";
+import { termTotals } from "../guest-views/term-total.ts";
 
 export { loadGuestHome } from "../guest-views/home.ts";
 
@@ -67,6 +68,7 @@ function Contests() {
         </div>
       )}
       <h1>{words.earlier}</h1>
+      <Totals />
       {!isOnline.value && (
         <p class="message tone-slow" role="status">
           {t().guest.noHost} {loginTexts().host.noHostMore}
@@ -95,6 +97,22 @@ function Contests() {
         </details>
       )}
     </div>
+  );
+}
+
+function Totals() {
+  const grades = contests.value.flatMap(({ contest }) => own.value.get(contest)?.grade ?? []);
+  return (
+    <>
+      {termTotals(grades).map(({ name, points: got, possible }) => (
+        <p key={name}>
+          {name} ·{" "}
+          <strong>
+            {t().problems.total(resultText({ unit: "micros", got: got * 1e6, of: possible && possible * 1e6 }))}
+          </strong>
+        </p>
+      ))}
+    </>
   );
 }
 

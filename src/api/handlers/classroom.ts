@@ -5,7 +5,7 @@ import { stateFile } from "../../files/index.ts";
 import { judgedRevision } from "../../ledger/secrecy/tests.ts";
 import { isHiddenFreeze } from "../../model/hidden-scoreboard.ts";
 import type { Hash, Language, NodeId } from "../../model/index.ts";
-import { membershipIn, rootOf } from "../../node/config/index.ts";
+import { membershipIn } from "../../node/config/index.ts";
 import type { TestDetail } from "../../node/practice/index.ts";
 import { ApiError } from "../client/errors.ts";
 import { logged, rerun, testOf } from "./jury.ts";
@@ -13,7 +13,6 @@ import { FAILED_TESTS } from "../views/index.ts";
 import type { ServiceNode, ServiceOptions } from "./node-info.ts";
 import { testsHidden } from "./upsolving.ts";
 import { type Preset, presetOf } from "../../contest/settings/index.ts";
-import { readRegistry } from "../../node/classes/index.ts";
 
 export type FailedTests = (typeof FAILED_TESTS)[number];
 
@@ -68,7 +67,7 @@ export async function classroomOf({ node, dataDirectory }: ServiceOptions): Prom
   const isClass = isHiddenFreeze(node.manifest()?.rules.freezeMs ?? null) || folder?.pointsPerTest === true;
   return {
     isClass,
-    class: isClass ? readRegistry(rootOf(dataDirectory)).contests.get(node.contest) : undefined,
+    class: isClass && node.organizing.isOrganizer ? node.organizing.classLink.record?.id : undefined,
     preset: folder?.preset,
     failedTests: failedTestsIn(dataDirectory),
     language: isClass ? (folder?.language ?? null) : null,

@@ -1,6 +1,13 @@
 /** A guest's points for the home page: in this contest, and in the closed contests of their classes. */
 import type { NodeId } from "../../model/index.ts";
-import { GRADES_FILE, personBehind, readRegistry, type Registry, type SavedGrades } from "../../node/classes/index.ts";
+import {
+  type ClassRecord,
+  GRADES_FILE,
+  personBehind,
+  readRegistry,
+  type Registry,
+  type SavedGrades,
+} from "../../node/classes/index.ts";
 import { contestsIn, rootOf } from "../../node/config/index.ts";
 import type { OwnGrade } from "../views/index.ts";
 import { ownGrade, pointsIn } from "./grades.ts";
@@ -37,10 +44,18 @@ export async function ownGrades(
     for (const saved of contests) {
       const own = saved.teams.find((each) => personBehind(registry, each.team, each.person)?.id === record.person);
       const points = own && pointsIn(saved, own.team);
-      if (points != null) grades[saved.contest] = { ...points, dueAt: saved.endsAt };
+      const ofClass = registry.classes.get(registry.contests.get(saved.contest) ?? "");
+      if (points != null)
+        grades[saved.contest] = { ...points, ...termOf(ofClass, saved.hasPoints), dueAt: saved.endsAt };
     }
   }
-  return here === null ? grades : { ...grades, [node.contest]: here };
+  if (here === null) return grades;
+  const term = termOf(node.organizing.classLink.record, node.state.live?.ledger.standings.rules.type === "ioi");
+  return { ...grades, [node.contest]: { ...here, ...term } };
+}
+
+function termOf(record: ClassRecord | undefined, hasPoints: boolean): Pick<OwnGrade, "term"> {
+  return record === undefined ? {} : { term: { name: record.name, kind: record.kind, best: record.best, hasPoints } };
 }
 
 function closedIn(root: string): Closed {

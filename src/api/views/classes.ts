@@ -65,5 +65,7 @@ export interface OwnGrade {
   /** Work is submitted, but the hidden tests have not run, so `points` means nothing yet. */
   readonly isPending?: boolean;
   readonly isNotDue?: boolean;
+  /** The class in whose total it counts. Without `hasPoints`, `points` is the number of solved problems. */
+  readonly term?: (Pick<ClassView, "name" | "kind" | "best"> & { readonly hasPoints: boolean }) | undefined;
   readonly dueAt: number | null;
 }

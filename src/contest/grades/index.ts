@@ -8,7 +8,7 @@ export {
   gradeBookOf,
   hasResult,
 } from "./book.ts";
-export { type CombinedContest, combinedSheet, contestantsIn } from "./combined.ts";
+export { type CombinedContest, combinedSheet, contestantsIn, SOLVED_POINTS } from "./combined.ts";
 export { gradeSheet } from "./grades.ts";
 export { decisionKey, mergedBy, percentOf, type ProblemGrade, totalOf } from "./marks.ts";
 export {

@@ -6,7 +6,7 @@ import { toast } from "../../parts/announce.tsx";
 import { lazy } from "../../parts/lazy.tsx";
 import { ContestTime } from "../../parts/time.tsx";
 import { isClass } from "../../state/classroom.ts";
-import { labelOf, life, problems } from "../../state/contest.ts";
+import { labelOf, life, problems, status } from "../../state/contest.ts";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { t } from "../../texts/index.ts";
 import { CaveatList, decisions } from "../end/caveats.tsx";

@@ -10,7 +10,7 @@ import { t } from "../../texts/index.ts";
 import { ActionButton } from "../action-button.tsx";
 import { PrintCards } from "./cards.tsx";
 import { labelsOf, messageOf, rosterReply } from "./state.ts";
-import { rosterTexts } from "../../texts/en/organizer/roster.ts";
+import { listTexts } from "./texts.ts";
 
 const LENGTHS_MAX = { name: 60, username: 100, password: 100, category: 120, organization: 120, country: 3 };
 
@@ -26,7 +26,7 @@ function Field({ name, value, hint }: FieldProps) {
   const known = name === "category" || name === "organization" ? labelsOf(name) : [];
   return (
     <div class="field">
-      <label for={id}>{rosterTexts()[name]}</label>
+      <label for={id}>{listTexts()[name]}</label>
       <input
         id={id}
         class="input"
@@ -36,7 +36,7 @@ function Field({ name, value, hint }: FieldProps) {
         maxLength={LENGTHS_MAX[name]}
         list={`${id}-known`}
         defaultValue={value ?? ""}
-        placeholder={value === undefined ? rosterTexts().keep : ""}
+        placeholder={value === undefined ? listTexts().keep : ""}
       />
       <datalist id={`${id}-known`}>
         {known.map(([label]) => (
@@ -50,7 +50,7 @@ function Field({ name, value, hint }: FieldProps) {
 
 /** The fields that several teams can share. */
 function SharedFields({ of }: { readonly of: readonly RosterTeam[] }) {
-  const text = rosterTexts();
+  const text = listTexts();
   const unofficial = commonOf(of, "unofficial");
   return (
     <>
@@ -119,7 +119,7 @@ function Form({ onSave, onClose, children }: FormProps) {
           {t().common.cancel}
         </button>
         <button type="submit" class="button primary" aria-busy={isBusy.value}>
-          {rosterTexts().save}
+          {listTexts().save}
         </button>
       </div>
     </form>
@@ -133,7 +133,7 @@ interface TeamDialogProps {
 }
 
 export function TeamDialog({ team: opened, onClose }: TeamDialogProps) {
-  const text = rosterTexts();
+  const text = listTexts();
   // A reset changes the password, and before the start also the id.
   const current = useSignal(opened);
   const team = current.value;
@@ -173,7 +173,7 @@ interface LoginProps {
 }
 
 function Login({ team, onReset, onClose }: LoginProps) {
-  const text = rosterTexts();
+  const text = listTexts();
   const confirm = (title: string, more: string) => ({ title: `${title}: ${team.name}`, text: more, yes: title });
   const reset = async (): Promise<void> => onReset((await call("roster-reset", { team: team.id })).team);
   const remove = async (): Promise<void> => await call("roster-remove", { team: team.id }).then(onClose);
@@ -213,7 +213,7 @@ export function TeamsDialog({ title, teams, onClose }: TeamsDialogProps) {
   return (
     <Dialog title={title} onClose={onClose}>
       <p class="muted">
-        {rosterTexts().teams(teams.length)}. {rosterTexts().labelMore}
+        {listTexts().teams(teams.length)}. {listTexts().labelMore}
       </p>
       <Form onSave={async (changes) => await call("roster-edit", { teams: ids, ...changes })} onClose={onClose}>
         <SharedFields of={teams} />

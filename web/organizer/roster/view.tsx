@@ -11,7 +11,7 @@ import { PrintCards } from "./cards.tsx";
 import { ImportButton } from "./import.tsx";
 import { type Label, labelsOf, rosterReply, teams } from "./state.ts";
 import { TeamDialog, TeamsDialog } from "./team-dialog.tsx";
-import { rosterTexts } from "../../texts/en/organizer/roster.ts";
+import { listTexts } from "./texts.ts";
 
 const SHOWN_MAX = 200;
 
@@ -21,7 +21,7 @@ type Editing =
   | null;
 
 export function RosterTab() {
-  const text = rosterTexts();
+  const text = listTexts();
   const files = useSignal<readonly File[]>([]);
   const editing = useSignal<Editing>(null);
   const all = teams.value;
@@ -103,7 +103,7 @@ async function download(): Promise<void> {
 }
 
 function Teams({ all, editing }: { readonly all: readonly RosterTeam[]; readonly editing: Signal<Editing> }) {
-  const text = rosterTexts();
+  const text = listTexts();
   const search = useSignal("");
   const selected = useSignal<ReadonlySet<string>>(new Set());
   const wanted = search.value.trim().toLocaleLowerCase();
@@ -199,7 +199,7 @@ interface LabelsProps {
 }
 
 function Labels({ label, title, editing }: LabelsProps) {
-  const text = rosterTexts();
+  const text = listTexts();
   const labels = labelsOf(label);
   return (
     <section class="card padded">

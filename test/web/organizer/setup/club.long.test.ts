@@ -10,7 +10,6 @@ import { NO_BROWSER } from "../../browser.ts";
 import { openContest } from "../dashboard/steps.ts";
 import { User } from "../user.ts";
 import { downloadedRows, inspect, openLaptop, submit } from "./laptop.ts";
-import { openRegistration } from "./steps.ts";
 
 const MODEL = "print(int(input()) / 3)\n";
 /** It is accepted only with a tolerance. */
@@ -73,8 +72,8 @@ test("a club writes a problem, fixes a test, and adds up two contests", { skip: 
   await user.press("Edit: A. A third");
   assert.equal(await page.getByLabel("Test 3: Answer").inputValue(), "7\n");
   await user.press("Cancel");
-  assert.match(await readFile(at("data", "made", "1", "contest.yaml"), "utf8"), /^duration: 1:00:00$/m);
-  await writeFile(at("data", "made", "1", "roster.csv"), "Name\nBob\n");
+  assert.match(await readFile(at("data", "made", "lesson-1", "contest.yaml"), "utf8"), /^duration: 1:00:00$/m);
+  await writeFile(at("data", "made", "lesson-1", "roster.csv"), "Name\nBob\n");
 
   await user.press("Fewer settings");
   await user.press("Invite the class");

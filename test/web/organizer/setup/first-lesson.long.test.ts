@@ -13,8 +13,9 @@ const PASTED = "name\u00a0= input()\nprint(“Hello, ” + name + “!”)\n";
 async function fitsLaptop(page, name) {
   await inspect(page, name);
   await page.setViewportSize({ width: 1366, height: 768 });
-  const height = await page.evaluate(() => document.documentElement.scrollHeight);
-  assert.ok(height <= 768, `${name} is ${height} px high`);
+  await page
+    .waitForFunction(() => document.documentElement.scrollHeight <= 768)
+    .catch(() => assert.fail(`${name} does not fit on the screen`));
 }
 
 test("a first lesson with shipped exercises", { skip: NO_BROWSER }, async (t) => {

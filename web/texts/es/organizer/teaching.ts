@@ -34,4 +34,6 @@ export const teaching: Translation<typeof teachingTexts> = {
   savesOnMove: "Al pasar a otra persona se guarda la nota y se envía el comentario.",
   discard: "¿Descartar la nota y el comentario sin guardar?",
   noComments: "Los resultados son definitivos, así que ya no se pueden enviar comentarios.",
+  list: {
+empty: "Aún no hay estudiantes", lead: "Importa una lista de clase (CSV, Excel o LibreOffice) y cada estudiante recibirá su acceso.", add: "Añadir estudiante", search: "Buscar estudiante", selfRegisteredMore: "Entró con su nombre y no tiene usuario.", resetMore: "Recibe una contraseña nueva y se cierran sus sesiones. Su trabajo se conserva.", removeMore: "Se quita de la lista y su acceso deja de funcionar.", labelsMore: "Para añadir una, edita a alguien de la lista." },
 };
