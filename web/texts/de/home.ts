@@ -101,6 +101,6 @@ export const home: Translation<typeof homeTexts> = {
   create: "Erstellen",
   find: "Wettbewerb finden",
   safety: "Sicherung und Wiederherstellung",
-  notBackedUp: "Wird nicht automatisch gesichert.",
+  notBackedUp: "Die automatische Sicherung ist aus.",
   continueAll: "Alle hier fortsetzen",
 };

@@ -94,6 +94,6 @@ export const homeTexts = translated("home", {
   create: "Create",
   find: "Find a contest",
   safety: "Backup and recovery",
-  notBackedUp: "Not saved automatically.",
+  notBackedUp: "The automatic backup is off.",
   continueAll: "Continue all here",
 });

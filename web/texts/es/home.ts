@@ -94,6 +94,6 @@ export const home: Translation<typeof homeTexts> = {
   create: "Crear",
   find: "Buscar un concurso",
   safety: "Copia de seguridad y recuperación",
-  notBackedUp: "No se guarda automáticamente.",
+  notBackedUp: "La copia automática está desactivada.",
   continueAll: "Continuar todos aquí",
 };

@@ -98,6 +98,6 @@ export const home: Translation<typeof homeTexts> = {
   create: "作成",
   find: "コンテストを探す",
   safety: "バックアップと復旧",
-  notBackedUp: "自動保存はオフです。",
+  notBackedUp: "自動バックアップはオフです。",
   continueAll: "すべてここで再開",
 };

@@ -94,6 +94,6 @@ export const home: Translation<typeof homeTexts> = {
   create: "创建",
   find: "查找比赛",
   safety: "备份与恢复",
-  notBackedUp: "未开启自动保存。",
+  notBackedUp: "未开启自动备份。",
   continueAll: "全部在此继续",
 };
