@@ -206,7 +206,11 @@ async function withFirstPage(work: (address: string) => Promise<void>): Promise<
 
 /** Each view is a moment of one lesson, so it is taken in one size only. */
 async function shootClass(browser: Browser, address: string): Promise<void> {
-  const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, reducedMotion: "reduce", locale: "en-GB" });
+  const page = await browser.newPage({
+    viewport: { width: 1280, height: 720 },
+    reducedMotion: "reduce",
+    locale: "en-GB",
+  });
   page.setDefaultTimeout(SLOW_MS);
   await page.goto(address);
   await holdLesson(browser, page, async (view) => {
@@ -236,8 +240,10 @@ mkdirSync(OUTPUT, { recursive: true });
 const browser = await startBrowser();
 try {
   const first = FIRST_SHOTS.filter(([name]) => isWanted(name));
-  if (first.length > 0 && running === undefined) await withFirstPage(async (address) => await shoot(browser, address, first));
-  if (CLASS_VIEWS.some(isWanted) && running === undefined) await withFirstPage(async (address) => await shootClass(browser, address));
+  if (first.length > 0 && running === undefined)
+    await withFirstPage(async (address) => await shoot(browser, address, first));
+  if (CLASS_VIEWS.some(isWanted) && running === undefined)
+    await withFirstPage(async (address) => await shootClass(browser, address));
   const shots = SHOTS.filter(([name]) => isWanted(name));
   if (running !== undefined) await shoot(browser, running, shots);
   else {

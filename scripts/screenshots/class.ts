@@ -7,9 +7,15 @@ const LIST = { name: "9B.csv", mimeType: "text/csv", buffer: Buffer.from("Name\n
 /** It forgets the centuries. */
 const PROGRAM = 'year = int(input())\nif year % 4 == 0:\n    print("yes")\nelse:\n    print("no")\n';
 
-export async function holdLesson(browser: Browser, page: Page, save: (view: (typeof CLASS_VIEWS)[number]) => Promise<void>): Promise<void> {
-  const press = async (name: string): Promise<void> => await page.getByRole("button", { name, exact: true }).last().click();
-  const confirm = async (name: string): Promise<void> => await page.getByRole("dialog").getByRole("button", { name, exact: true }).click();
+export async function holdLesson(
+  browser: Browser,
+  page: Page,
+  save: (view: (typeof CLASS_VIEWS)[number]) => Promise<void>,
+): Promise<void> {
+  const press = async (name: string): Promise<void> =>
+    await page.getByRole("button", { name, exact: true }).last().click();
+  const confirm = async (name: string): Promise<void> =>
+    await page.getByRole("dialog").getByRole("button", { name, exact: true }).click();
   const follow = async (name: string): Promise<void> => await page.getByRole("link", { name, exact: true }).click();
   const begin = async (preset: string, name: string, problems: readonly string[]): Promise<void> => {
     await press(preset);

@@ -19,6 +19,7 @@ import { DelayedSubmissions } from "./delayed.tsx";
 import { ordersReply, organizerName } from "./state.ts";
 import { Merges } from "./merges.tsx";
 import { useUnsavedProblem } from "../setup/editor/unsaved.ts";
+import { Corrections } from "../end/confirmations.tsx";
 
 const ProblemEditor = lazy(async () => (await import("../setup/editor/view.tsx")).ProblemEditor);
 
@@ -34,6 +35,7 @@ export function JudgingTab() {
         <CaveatList shown={decisions.value} />
         <RunningTests />
         <DelayedSubmissions />
+        <Corrections />
         <div class="dashboard-bar">
           <h2>{words.deadLetters}</h2>
           {letters.length > 1 && (

@@ -178,7 +178,7 @@ function WayIn({ address }: { readonly address: string }) {
   return (
     <>
       <p class="guests-address">{typed}</p>
-      {code !== null && (
+      {code !== null && classroom.value?.preset !== "exam" && (
         <p>
           {setupTexts().guests.token} <strong class="guests-code">{code}</strong>
         </p>

@@ -30,6 +30,9 @@ function important(findings: Setup["findings"]): Setup["findings"] {
 export function PresetForm({ making, preset }: { readonly making: Setup; readonly preset: Preset }) {
   const words = teachingTexts();
   const { problems, settings } = making;
+  const hasDate = settings["due_date"] !== undefined;
+  // A date is empty for a moment while it is retyped, and its field must stay.
+  const [asksForDate] = useState(hasDate);
   const findings = important(making.findings);
   return (
     <div class="sheet setup preset">
@@ -39,7 +42,7 @@ export function PresetForm({ making, preset }: { readonly making: Setup; readonl
       </div>
       <div class="preset-columns">
         <ShortField name="name" making={making} />
-        <ShortField name={settings["due_date"] === undefined ? "duration" : "due_date"} making={making} />
+        <ShortField name={asksForDate ? "due_date" : "duration"} making={making} />
         <section class="card padded preset-pane">
           <h2>{libraryTexts().title}</h2>
           <Picker making={making} />
@@ -63,7 +66,7 @@ export function PresetForm({ making, preset }: { readonly making: Setup; readonl
         <button type="button" class="button plain" onClick={() => (showsAllSettings.value = true)}>
           {setupTexts().settings.more}
         </button>
-        <InviteClass making={making} preset={preset} />
+        <InviteClass making={making} preset={preset} lacksTime={asksForDate && !hasDate} />
       </div>
     </div>
   );

@@ -27,7 +27,15 @@ function errorsIn(making: Setup): number {
 }
 
 /** Opens registration without questions: pupils use browsers, and homework keeps last week's public address. */
-export function InviteClass({ making, preset }: { readonly making: Setup; readonly preset: Preset }) {
+export function InviteClass({
+  making,
+  preset,
+  lacksTime,
+}: {
+  readonly making: Setup;
+  readonly preset: Preset;
+  readonly lacksTime: boolean;
+}) {
   const { invite } = teachingTexts();
   const errors = errorsIn(making);
   const open = async (): Promise<void> => {
@@ -41,7 +49,7 @@ export function InviteClass({ making, preset }: { readonly making: Setup; readon
   return (
     <ActionButton
       class="primary"
-      disabled={making.problems.length === 0 || (preset === "exam" && !hasLogins(making))}
+      disabled={making.problems.length === 0 || lacksTime || (preset === "exam" && !hasLogins(making))}
       {...(errors > 0 && { confirm: { title: invite, text: setupTexts().opening.errors(errors), yes: invite } })}
       onAction={open}
     >

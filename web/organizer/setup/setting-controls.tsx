@@ -146,12 +146,16 @@ function Duration({ label, ms, onChange }: Changed & { readonly ms: number }) {
 }
 
 function Moment({ label, at, onChange }: Changed & { readonly at: number | undefined }) {
+  // Each keystroke is saved, and a late reply must not undo the next one.
+  const [typed, setTyped] = useState<string | null>(null);
   return (
     <input
       class="input"
       type="datetime-local"
       aria-label={label}
-      value={at === undefined ? "" : localOf(at)}
+      value={typed ?? (at === undefined ? "" : localOf(at))}
+      onInput={(event) => setTyped(event.currentTarget.value)}
+      onBlur={() => setTyped(null)}
       onChange={(event) => onChange(instantOf(event.currentTarget.value))}
     />
   );

@@ -3,7 +3,7 @@ import { counted } from "../../plural.ts";
 import { translated } from "../../translated.ts";
 
 export const classTexts = translated("organizer/classroom", {
-  pupils: "Pupils",
+  pupils: "Progress",
   problems: "Edit problems",
   more: "More",
   grid: "Points and attempts of each pupil",

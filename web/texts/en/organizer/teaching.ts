@@ -36,5 +36,13 @@ export const teachingTexts = translated("organizer/teaching", {
   discard: "Discard the mark and the comment that you have not saved?",
   noComments: "The results are final, so comments can no longer be sent.",
   list: {
-empty: "No pupils yet", lead: "Import a class list (CSV, Excel or LibreOffice), and each pupil gets a login.", add: "Add a pupil", search: "Find a pupil", selfRegisteredMore: "This pupil joined by name, and has no login.", resetMore: "The pupil gets a new password, and their devices are signed out. Their work stays.", removeMore: "The pupil is removed, and their login stops working.", labelsMore: "To add one, edit a pupil." },
+    empty: "No pupils yet",
+    lead: "Import a class list (CSV, Excel or LibreOffice), and each pupil gets a login.",
+    add: "Add a pupil",
+    search: "Find a pupil",
+    selfRegisteredMore: "This pupil joined by name, and has no login.",
+    resetMore: "The pupil gets a new password, and their devices are signed out. Their work stays.",
+    removeMore: "The pupil is removed, and their login stops working.",
+    labelsMore: "To add one, edit a pupil.",
+  },
 });

@@ -5,7 +5,7 @@ import type { Translation } from "../../translated.ts";
 const plural = pluralOf("es");
 
 export const classroom: Translation<typeof classTexts> = {
-  pupils: "Alumnos",
+  pupils: "Progreso",
   problems: "Editar problemas",
   more: "Más",
   grid: "Puntos e intentos de cada alumno",
