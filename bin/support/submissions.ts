@@ -80,12 +80,16 @@ function partialNote({ problem }: SubmissionView, { points }: NodeInfo, earned: 
   return earned === full || earned === "0" ? "" : ` of ${full} (partially correct)`;
 }
 
+function judgesText({ verdict, voters }: SubmissionView): string {
+  if (voters.length > 0) return `signed by ${counted(voters.length, "judge")}`;
+  // Offline practice has a verdict that no one has signed.
+  if (verdict !== null && verdict !== "JE") return "judged on this machine";
+  return "it could not be judged, and does not count unless the organizers rejudge it";
+}
+
 /** The verdict and its signers, the first failed test, points, time, memory and compiler output. */
 export function verdictLines(view: SubmissionView, info: NodeInfo, status: Status): readonly string[] {
-  const signed =
-    view.voters.length === 0
-      ? "it could not be judged, and does not count unless the organizers rejudge it"
-      : `signed by ${counted(view.voters.length, "judge")}`;
+  const signed = judgesText(view);
   const { override } = view;
   const source =
     override === undefined
