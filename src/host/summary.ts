@@ -1,7 +1,7 @@
 /** Keeps a contest's schedule, grades and own submissions in small files, for the home page and the grade book. */
 import { setTimeout as delay } from "node:timers/promises";
 import * as v from "valibot";
-import { gradesAt, lastEditOfGrades } from "../api/classes/index.ts";
+import { gradesAt, gradesRevision } from "../api/classes/index.ts";
 import type { NodeService } from "../api/service/index.ts";
 import { endOf, type PastSubmission, pastSubmissionOf, withOvertime } from "../contest/index.ts";
 import { stateFile, type StateFile } from "../files/index.ts";
@@ -36,7 +36,7 @@ export class SummaryKeeper {
   readonly #written = new Map<string, string>();
   readonly #stops: readonly (() => void)[];
   /** While the contest is open, the saved grades serve only to give its archives their names and marks. */
-  #gradedAt: number | undefined;
+  #savedRevision: bigint | undefined;
   #timer: NodeJS.Timeout | undefined;
   #last: Promise<void> = Promise.resolve();
 
@@ -73,9 +73,9 @@ export class SummaryKeeper {
     const endsAt = timeline === undefined ? ownEnd : endOf(withOvertime(timeline));
     const schedule: Schedule = { startsAt, endsAt: node.state.live === null ? null : endsAt, isFinal: final };
     await this.#write(SCHEDULE_FILE, schedule);
-    const editedAt = lastEditOfGrades(node);
-    if (editedAt !== this.#gradedAt) await saveGrades(node, false);
-    this.#gradedAt = editedAt;
+    const revision = gradesRevision(node);
+    if (revision !== this.#savedRevision) await saveGrades(node, false);
+    this.#savedRevision = revision;
     if (node.state.config.role === "sage") return;
     // After a login, the submissions are the team's.
     const { node: of, points } = await this.#service.ask("node", {});

@@ -23,7 +23,7 @@ import type { SavedGrades } from "../../node/classes/index.ts";
 import { RETIRED, type TeamRecord } from "../../node/roster/index.ts";
 import type { OwnGrade } from "../views/index.ts";
 import { assertComplete } from "./machine.ts";
-import { marksAt } from "./marks.ts";
+import { conflictWarnings, marksAt } from "./marks.ts";
 
 /** In the order of the class list. */
 function entrantsOf(teams: readonly TeamRecord[]): ReadonlyMap<NodeId, Entrant> {
@@ -69,10 +69,11 @@ export async function gradesAt(node: ServiceNode): Promise<SavedGrades> {
     };
     return { ...unstarted, contest: node.contest, name: node.manifest()?.name ?? "", teams, marks };
   }
-  const warnings: string[] = [];
+  const grades = contestGradesOf(node.contest, results);
+  const warnings = [...conflictWarnings(grades, marks)];
   for (const each of caveatsOf(ledger, node.state.now).filter(({ type }) => type !== "running"))
     warnings.push((await import("../../archive/index.ts")).caveatText(each, results.board.problems));
-  return { ...contestGradesOf(node.contest, results), endsAt: endOf(results.rules), marks, warnings };
+  return { ...grades, endsAt: endOf(results.rules), marks, warnings };
 }
 
 /** A whole class asks for its points again and again, so they are computed once for each change. */

@@ -2,6 +2,7 @@
 import { type Decision, decisionKey, type Marks, MICROS } from "../../contest/grades/index.ts";
 import type { Hash, NodeId } from "../../model/index.ts";
 import type { SavedGrades } from "../../node/classes/index.ts";
+import { conflictsIn, EDIT_PREFIX, writeTracked } from "../../node/desk/index.ts";
 import { ApiError, malformed } from "../client/errors.ts";
 import type { ServiceNode } from "./node-info.ts";
 
@@ -21,11 +22,48 @@ export function marksAt({ organizing: { desk } }: ServiceNode): Marks {
     .filter(({ key }) => key.startsWith(WEIGHT_PREFIX))
     .map(({ key, value }) => [key.slice(WEIGHT_PREFIX.length), Number(value)] as const);
   const { "": weight = 1, ...problemWeights } = Object.fromEntries(weights);
+  const conflicts = [...conflictsIn(desk)]
+    .filter(([key]) => key.startsWith(PREFIX))
+    .map(([key, values]) => [key.slice(PREFIX.length), values.map(decisionIn)] as const);
   return {
+    ...(conflicts.length > 0 && { conflicts: Object.fromEntries(conflicts) }),
     lateDeduction,
     decisions: Object.fromEntries(decisions),
     ...(weights.length > 0 && { weight, problemWeights }),
   };
+}
+
+function decisionIn(value: string): Decision | null {
+  return value === "" ? null : (JSON.parse(value) as Decision);
+}
+
+/** One sentence for each problem of each person that was marked differently on two machines. */
+export function conflictWarnings(
+  { teams, problems }: Pick<SavedGrades, "teams" | "problems">,
+  { decisions, conflicts = {} }: Marks,
+): readonly string[] {
+  return teams.flatMap(({ team, name }) =>
+    problems.flatMap(({ id, label }) => {
+      const key = decisionKey(team, id);
+      const lost = conflicts[key]?.map(decisionText).join(" or ");
+      if (lost === undefined) return [];
+      return `${name} was marked on two machines for problem ${label}: the grade uses ${decisionText(decisions[key] ?? null)} instead of ${lost}. Save the right mark again.`;
+    }),
+  );
+}
+
+function decisionText(decision: Decision | null): string {
+  if (decision === null) return "no mark";
+  switch (decision.type) {
+    case "mark":
+      return `a mark of ${decision.points}`;
+    case "excused":
+      return "an excuse";
+    case "late":
+      return decision.deduction === null ? "no late work" : `late work minus ${decision.deduction} %`;
+    case "override":
+      return `submission ${decision.submission.slice(0, 8)}`;
+  }
 }
 
 /** A null `problem` means the whole contest. @throws ApiError */
@@ -71,9 +109,9 @@ export async function setMark(
   // Someone who took part twice has one mark.
   const teams = grades.teams.filter((each) => each === own || (own.person !== undefined && each.person === own.person));
   const keys = teams.flatMap((each) => problems.map(({ id }) => PREFIX + decisionKey(each.team, id)));
-  await node.organizing.desk.writeAll(
+  await writeTracked(
+    node.organizing.desk,
     new Map(keys.map((key) => [key, decision === null ? "" : JSON.stringify(decision)])),
-    "",
   );
 }
 
@@ -84,14 +122,17 @@ export async function eraseNotes({ organizing: { desk } }: ServiceNode, teams: r
     .filter(({ key }) =>
       teams.some((team) => [PREFIX, "device/", "refused/"].some((prefix) => key.startsWith(prefix + team))),
     );
-  await desk.writeAll(new Map(own.map(({ key }) => [key, ""])), "");
+  await writeTracked(desk, new Map(own.map(({ key }) => [key, ""])));
 }
 
-/** When a mark or a team was last edited. The shared map also holds balloons, which change all the time. */
-export function lastEditOfGrades({ organizing: { desk } }: ServiceNode): number {
-  return desk.entries().reduce((latest, { key, at }) => (at > latest && affectsGrades(key) ? at : latest), 0);
+/**
+ * Grows with every edit of a mark or a team, but not with balloons, which change all the time. The latest time would
+ * not do, because one edit with a clock that is ahead would hide all others.
+ */
+export function gradesRevision({ organizing: { desk } }: ServiceNode): bigint {
+  return desk.entries().reduce((sum, { key, at }) => (affectsGrades(key) ? sum + BigInt(at) + 1n : sum), 0n);
 }
 
 function affectsGrades(key: string): boolean {
-  return key === LATE_KEY || [PREFIX, WEIGHT_PREFIX, "team/"].some((prefix) => key.startsWith(prefix));
+  return key === LATE_KEY || [PREFIX, WEIGHT_PREFIX, EDIT_PREFIX, "team/"].some((prefix) => key.startsWith(prefix));
 }

@@ -14,6 +14,8 @@ import { rankedOf } from "../../ledger/clusters/history.ts";
 import { DURATION_MS_MAX } from "../../model/messages/manifest.ts";
 import { orderOf } from "../../model/order-request.ts";
 import { keptBackupIn, rootOf } from "../../node/config/index.ts";
+import { contestGradesOf } from "../../contest/grades/index.ts";
+import { conflictWarnings } from "../handlers/marks.ts";
 import { ApiError } from "../client/errors.ts";
 import { classroomOf, failedTestOf, setFailedTests } from "../handlers/classroom.ts";
 import { boardWith, judgeWaiting, resultsAt } from "../handlers/grades.ts";
@@ -94,7 +96,10 @@ export const CLASSROOM_HANDLERS: Handlers<typeof CLASSROOM_OPERATIONS, Context> 
       return here.left === 0 ? [] : [{ type: "unjudged", count: here.left }];
     });
     const { gradesOf } = await import("../../archive/index.ts");
-    return await gradesOf({ ...results, gradedBoard }, !isOver(results.rules, state.now), caveats);
+    const sheet = await gradesOf({ ...results, gradedBoard }, !isOver(results.rules, state.now), caveats);
+    if (results.marks?.conflicts === undefined) return sheet;
+    const conflicts = conflictWarnings(contestGradesOf(node.contest, results), results.marks);
+    return { ...sheet, warnings: [...conflicts, ...sheet.warnings] };
   },
   "start-window": async (context) => await askMachine<"started">(context, { type: "start" }),
   "reopen-time": async ({ node, state: { live, now } }, { team, fromNowMs, reason }) => {

@@ -27,6 +27,8 @@ export interface Marks {
   readonly lateDeduction: number | null;
   /** By `decisionKey`. */
   readonly decisions: Readonly<Record<string, Decision>>;
+  /** Decisions that were made on another machine at the same time, and do not count. Null removed the mark. */
+  readonly conflicts?: Readonly<Record<string, readonly (Decision | null)[]>>;
   /** What the contest's points and maximum are multiplied by in the grade book. The default is 1. */
   readonly weight?: number;
   /** The same for each problem within the contest, by its id. */
