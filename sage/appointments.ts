@@ -10,6 +10,7 @@ import {
   encodeBody,
   EPOCH_SERIALS,
   type Hash,
+  type LogHead,
   type NodeId,
   RECLAIMS_MAX,
   type Seats,
@@ -27,6 +28,8 @@ export interface Appointment {
   readonly to: NodeId;
   readonly addresses: readonly string[];
   readonly now: number;
+  /** Since protocol 6, when a person removes a machine: the end of this machine's log. */
+  readonly head?: LogHead | undefined;
 }
 
 /** Adds a standby, or removes one. */
@@ -40,7 +43,7 @@ export function signStandby(appointment: Appointment, standby: boolean): SignedM
  */
 export function signTakeover(appointment: Appointment, memberList: Hash | null): readonly SignedMessage[] {
   const { key, seats, seat, now } = appointment;
-  const serial = Math.min(seats.nextReclaim(seat), RECLAIMS_MAX * EPOCH_SERIALS);
+  const serial = claimSerial(appointment);
   const claim = { serial, at: seats.nextClaimAt(now) };
   if (key.id !== seat) return [sign(appointment, claim)];
   return [
@@ -49,10 +52,27 @@ export function signTakeover(appointment: Appointment, memberList: Hash | null):
   ];
 }
 
+/** Replaces the recovery key, and leaves `to` as the only machine of the organizer's seat. */
+export function signKeyReplacement(appointment: Appointment, recoveryKey: NodeId): SignedMessage {
+  return sign(appointment, { serial: claimSerial(appointment), recoveryKey });
+}
+
+function claimSerial({ seats, seat }: Appointment): number {
+  return Math.min(seats.nextReclaim(seat), RECLAIMS_MAX * EPOCH_SERIALS);
+}
+
 function sign(
-  { key, contest, seat, to, addresses, now }: Appointment,
+  { key, contest, seat, to, addresses, now, head }: Appointment,
   fields: Partial<Authority> & Pick<Authority, "serial">,
 ): SignedMessage {
-  const value: Authority = { seat, to, addresses: addresses.slice(0, ADDRESSES_MAX), at: now, roster: null, ...fields };
+  const value: Authority = {
+    seat,
+    to,
+    addresses: addresses.slice(0, ADDRESSES_MAX),
+    at: now,
+    roster: null,
+    ...(head && { head }),
+    ...fields,
+  };
   return signMessage(key, contest, AUTHORITY_KIND, encodeBody(AUTHORITY_KIND, value));
 }

@@ -12,6 +12,7 @@ import {
   codec,
   hashOf,
   later,
+  type LogHead,
   type NodeId,
   RECLAIMS_MAX,
   EPOCH_SERIALS,
@@ -78,12 +79,14 @@ function sign(s: Sage, seats: readonly NodeId[], to: NodeId, addresses: readonly
  * Reclaims this sage's own seat without its holder. In a running contest, the log fixes the entry from which that
  * counts. Before the member list is known, this sage first listens for an existing one.
  */
-export function reclaim(s: Sage, addresses: readonly string[]): SageReply {
+export function reclaim(s: Sage, addresses: readonly string[], head?: LogHead): SageReply {
   const seat = s.self;
   if (!s.seats.seats.includes(seat))
     return { type: "failed", code: "no-authority", reason: "this node is not one of the contest's sages" };
   if (s.seats.holderOf(seat) === seat)
     return { type: "failed", code: "no-authority", reason: "this node already has its authority" };
+  if (!s.seats.mayReclaim(seat))
+    return { type: "failed", code: "no-authority", reason: "the organizer has locked this machine out" };
   const value = {
     seat,
     serial: s.seats.nextReclaim(seat),
@@ -91,6 +94,7 @@ export function reclaim(s: Sage, addresses: readonly string[]): SageReply {
     addresses: addresses.slice(0, ADDRESSES_MAX),
     at: s.seats.nextClaimAt(s.now),
     roster: s.certificate === null ? null : hashOf(s.certificate.roster),
+    ...(head && { head }),
   };
   if (value.serial > EPOCH_SERIALS * RECLAIMS_MAX || !take(s, signed(s, AUTHORITY_KIND, value)))
     return { type: "failed", code: "no-authority", reason: "this seat has been taken back too often" };

@@ -30,4 +30,4 @@ export {
 } from "./machine.ts";
 export { RESCHEDULE_TIMER, setSageClock } from "./schedule.ts";
 export { SAGE_KINDS } from "./routes.ts";
-export { type Appointment, signStandby, signTakeover } from "./appointments.ts";
+export { type Appointment, signKeyReplacement, signStandby, signTakeover } from "./appointments.ts";

@@ -322,7 +322,7 @@ function onCommand(s: Sage, command: SageCommand): SageReply {
     case "give-back":
       return giveBack(s, command.seat, command.addresses);
     case "reclaim":
-      return takeOwnSeatBack(s, command.addresses);
+      return takeOwnSeatBack(s, command);
     case "enroll":
       if (!isSage(s)) return NO_AUTHORITY;
       enroll(s, command.teams);
@@ -336,8 +336,8 @@ function onCommand(s: Sage, command: SageCommand): SageReply {
   }
 }
 
-function takeOwnSeatBack(s: Sage, addresses: readonly string[]): SageReply {
-  const reply = reclaim(s, addresses);
+function takeOwnSeatBack(s: Sage, { addresses, head }: Extract<SageCommand, { readonly type: "reclaim" }>): SageReply {
+  const reply = reclaim(s, addresses, head);
   if (reply.type !== "transferred") return reply;
   askForAdmissions(s);
   scheduleOpening(s);

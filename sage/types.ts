@@ -11,6 +11,7 @@ import type {
   Signer,
   Verifier,
 } from "../src/model/index.ts";
+import type { LogHead } from "../src/model/messages/election.ts";
 
 export interface SageConfig {
   readonly signer: Signer;
@@ -73,7 +74,7 @@ export type SageCommand =
   /** Signs one seat back to the sage that the manifest names. Answer: `transferred` or `failed`. */
   | { readonly type: "give-back"; readonly seat: NodeId; readonly addresses: readonly string[] }
   /** Takes this sage's own seat back without its holder. Answer: `transferred` or `failed`. */
-  | { readonly type: "reclaim"; readonly addresses: readonly string[] }
+  | { readonly type: "reclaim"; readonly addresses: readonly string[]; readonly head?: LogHead | undefined }
   /** Admits teams of the organizer's roster as guests, whatever the registration policy, or renames known teams. */
   | { readonly type: "enroll"; readonly teams: readonly { readonly id: NodeId; readonly displayName: string }[] }
   | { readonly type: "ban"; readonly node: NodeId; readonly reason: string };

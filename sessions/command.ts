@@ -25,7 +25,8 @@ const LOG_IS_LATER = {
 } as const;
 
 export function onCommand(m: Machine, request: string, command: ParticipantCommand): void {
-  if (m.repair !== null && command.type === "order") return reply(m, request, REPAIRING, true);
+  if (m.repair !== null && (command.type === "order" || command.type === "decide-held"))
+    return reply(m, request, REPAIRING, true);
   switch (command.type) {
     case "submit": {
       const done = submit(m, command);
@@ -118,6 +119,7 @@ export function onCommand(m: Machine, request: string, command: ParticipantComma
     case "ask":
     case "start":
     case "order":
+    case "decide-held":
     case "clarifications":
     case "rejudgings":
     case "rejudging":

@@ -54,6 +54,7 @@ export { blockerText } from "./administration/blocker-text.ts";
 export { type ConfirmationProgress, confirmationProgress, isConfirming } from "./confirmation/progress.ts";
 export { askingOrder } from "./evaluation/task.ts";
 export { blockersAt, settlingCommands } from "./administration/finishing.ts";
+export { failureOf } from "./administration/held.ts";
 export { cutOffOf, standingDoubts } from "./guard/doubts.ts";
 export { isClosed } from "./administration/windows.ts";
 export { checkInvariants } from "./invariants.ts";
@@ -81,7 +82,14 @@ export {
   restoreParticipant,
   step,
 } from "./machine.ts";
-export { readableQuestionsOf, ordersOf, type AdminCommandView, type MemberView, membersOf } from "./organizing-view.ts";
+export {
+  readableQuestionsOf,
+  heldCommandsOf,
+  ordersOf,
+  type AdminCommandView,
+  type MemberView,
+  membersOf,
+} from "./organizing-view.ts";
 export { mayRead } from "./submissions/freeze.ts";
 export { type AttemptView, type CertificateFinding, checkVerdict, type ProofView, proofView } from "./proof-view.ts";
 export { standingsChange, standingsView, type StandingsView } from "./standings-view.ts";

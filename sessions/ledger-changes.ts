@@ -149,7 +149,9 @@ export function onLedgerChange(m: Machine, live: Live, change: LedgerChange, ind
 }
 
 function onMerged(m: Machine, live: Live, { request, merge }: ChangeOf<"merged">, index: number): void {
-  dropFact(m, request);
+  // Only a decision about a held command has someone waiting for it.
+  const body = { type: "ordered", id: request, at: m.now, action: "decide-held" } as const;
+  for (const waiting of dropFact(m, request)) m.effects.push({ type: "reply", request: waiting, body, final: true });
   deliverFactsAtOnce(m);
   const { expected } = live.forks;
   if (expected !== null && [...expected.submissions].every((id) => live.ledger.submissions.has(id)))

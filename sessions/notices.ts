@@ -143,6 +143,8 @@ export type Notice =
    * logged.
    */
   | { readonly type: "recovery"; readonly attempt: number; readonly council: readonly NodeId[] }
+  /** At a sage: these members have replaced a council that was working. The sage overrules them. */
+  | { readonly type: "false-recovery"; readonly voters: readonly NodeId[] }
   | { readonly type: "council-recovered"; readonly council: readonly NodeId[] }
   /**
    * Two different blocks were committed at this index. `partition`: the sages took over while the peers were still at

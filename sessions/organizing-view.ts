@@ -12,6 +12,7 @@ import type { Ruling } from "../src/model/messages/jury.ts";
 import { openRuling } from "../src/model/sealed-ruling.ts";
 import { resultKeyFor } from "./secrecy/readable.ts";
 import { textOf } from "./administration/requests.ts";
+import { undecidedIn } from "../src/ledger/merge/state.ts";
 
 export interface AdminCommandView {
   readonly id: Hash;
@@ -59,11 +60,23 @@ export function ordersOf(m: Machine): readonly AdminCommandView[] {
     .filter(({ action }) => action.type !== "open-verdicts")
     .slice(-COMMANDS_SHOWN_MAX)
     .toReversed()
-    .map((order) => ({
-      ...adminCommandView(live.ledger, order),
-      ...overrideIn(m, live.ledger, order.action),
-      ...answerIn(m, live.ledger, order.action),
-    }));
+    .map((order) => readableView(m, live.ledger, order));
+}
+
+/** The commands of removed machines that wait for a decision, oldest first. */
+export function heldCommandsOf(m: Machine): readonly AdminCommandView[] {
+  const ledger = m.live?.ledger;
+  if (ledger === undefined) return [];
+  const held = ledger.administration.merges.flatMap(undecidedIn).sort((a, b) => a.order.at - b.order.at);
+  return held.slice(0, COMMANDS_SHOWN_MAX).map(({ order }) => readableView(m, ledger, order));
+}
+
+function readableView(m: Machine, ledger: Ledger, order: LoggedAdminCommand): AdminCommandView {
+  return {
+    ...adminCommandView(ledger, order),
+    ...overrideIn(m, ledger, order.action),
+    ...answerIn(m, ledger, order.action),
+  };
 }
 
 function answerIn(m: Machine, ledger: Ledger, action: Action): Partial<AdminCommandView> {

@@ -277,6 +277,9 @@ export interface RecoveryState {
   /** recovery/by-members: each elector's last vote, and for how many rounds the council has not answered. */
   readonly memberVotes: Map<NodeId, { readonly statement: RecoveryStatement; readonly signature: Uint8Array }>;
   silentRounds: number;
+  /** At a sage: the blocks of the last members' recovery that it has checked, and of the last one without cause. */
+  checkedReplacement?: number;
+  falseReplacement?: number;
   watchedSince: Instant;
   /** When a majority of each council last answered. */
   councilHeardAt: Instant;

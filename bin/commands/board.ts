@@ -8,6 +8,7 @@ import { concealmentAt } from "../support/hidden-board.ts";
 import { boardText } from "../support/board.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { CommandError, jsonText, print } from "../support/output.ts";
+import { IF_ORGANIZER_IS_LOST } from "../support/survival.ts";
 
 interface BoardOptions extends SharedOptions {
   readonly watch?: true;
@@ -82,7 +83,7 @@ async function render(api: ApiClient, { json, full }: BoardOptions): Promise<str
   if (full === true && board?.frozen === true)
     throw new CommandError(
       "DIKAST_NOT_AN_ORGANIZER",
-      "only organizers can see results hidden by the freeze; run `dikast board` without --full",
+      `only organizers can see results hidden by the freeze; run \`dikast board\` without --full, or ${IF_ORGANIZER_IS_LOST}`,
     );
   if (json === true) return jsonText({ type: "board", board });
   if (board === null) return "the scoreboard is not available yet";

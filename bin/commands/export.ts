@@ -20,6 +20,7 @@ import { concealmentAt } from "../support/hidden-board.ts";
 import { dataDirectory, type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { version } from "../../src/host/version.ts";
 import { CommandError, counted, print, printJson, styled } from "../support/output.ts";
+import { IF_ORGANIZER_IS_LOST } from "../support/survival.ts";
 
 const FORMATS = { tsv: standingsTsv, csv: standingsCsv, json: standingsJson, html: standingsHtml } as const;
 type Format = keyof typeof FORMATS;
@@ -29,6 +30,7 @@ interface ExportOptions extends SharedOptions {
   readonly format?: Format;
   readonly out?: string;
   readonly full?: true;
+  readonly unofficial?: true;
   readonly archive?: string;
   readonly submissions?: string;
   readonly feed?: string;
@@ -50,6 +52,15 @@ export function registerExport(program: Command): void {
     )
     .option("-o, --out <file>", "the file, which is replaced (default: standard output)")
     .option("--full", "the standings with the results that the freeze hides (organizers)")
+    .addOption(
+      new Option("--unofficial", "the unfrozen standings after the end, if the organizer's machine is lost").conflicts([
+        "full",
+        "archive",
+        "submissions",
+        "feed",
+        "contestPackage",
+      ]),
+    )
     .option("--submissions <file>", "all submissions as a zip, with submissions.csv")
     .option("--archive <file>", "the whole contest as one file: `dikast audit` verifies it offline")
     .option("--no-sources", "with --archive: without the submissions' sources")
@@ -96,7 +107,7 @@ Examples:
         if (options.out === undefined && options.format === undefined) return;
       }
       const format = formatOf(options);
-      const text = FORMATS[format](await standings(options));
+      const text = FORMATS[format](await (options.unofficial === true ? unofficialStandings : standings)(options));
       if (options.out === undefined) process.stdout.write(text);
       else {
         await writeFile(options.out, text);
@@ -267,12 +278,28 @@ function formatOf({ format, out }: ExportOptions): Format {
   );
 }
 
+/** The node must be running, because only then can it tell that no organizer's machine answers. */
+async function unofficialStandings(options: ExportOptions): Promise<ExportedStandings> {
+  return await withApi(options, async (api) => {
+    const { board } = await api.call("unofficial-board", {});
+    const { status } = await api.call("status", {});
+    const caveats = ["these standings are unofficial, and show only what this node has heard"];
+    if (status.pending > 0) caveats.push(`${counted(status.pending, "submission is", "submissions are")} not judged`);
+    if ((status.secrecy?.pretests.length ?? 0) > 0) caveats.push("the final tests have not run");
+    process.stderr.write(`${caveats.join("; ")}\n`);
+    return { contestName: `${status.name ?? "Contest"} (unofficial)`, board };
+  });
+}
+
 async function standings(options: ExportOptions): Promise<ExportedStandings> {
   return await withReading(options, async (api) => {
     const { board } = checked(await api.request({ type: "board", full: options.full === true }));
     if (board === null) throw new CommandError("DIKAST_NO_BOARD", "the contest has no scoreboard yet");
     if (board.frozen && options.full === true)
-      throw new CommandError("DIKAST_NOT_AN_ORGANIZER", "only organizers can export results hidden by the freeze");
+      throw new CommandError(
+        "DIKAST_NOT_AN_ORGANIZER",
+        `only organizers can export results hidden by the freeze; ${IF_ORGANIZER_IS_LOST}`,
+      );
     if (board.frozen)
       process.stderr.write(
         `these standings are ${await concealmentAt(api, true)}; organizers get all results with --full\n`,

@@ -6,7 +6,7 @@ import type { Command } from "commander";
 import { isFile } from "../../src/files/index.ts";
 import { RECOVERY_TEXT_MAX } from "../../src/model/recovery-key.ts";
 import { decodeText } from "../../src/model/text.ts";
-import { withReading } from "../support/api.ts";
+import { withApi, withReading } from "../support/api.ts";
 import { shortAddress } from "../../src/model/short-address.ts";
 import {
   type DaemonOptions,
@@ -17,17 +17,34 @@ import {
 } from "../support/options.ts";
 import { CommandError, EXIT_USAGE, print, printable, printJson, printNote, styled } from "../support/output.ts";
 import { readSecret } from "../support/secret.ts";
+import { confirm } from "../support/confirm.ts";
 
 /** Long enough to reach a contestant by phone. */
 const WAIT_MS = 15 * 60_000;
 const ADVICE_AFTER_MS = 5_000;
 
+interface KeyOptions extends SharedOptions {
+  readonly replace?: true;
+  readonly yes?: true;
+}
+
+interface RecoverOptions extends DaemonOptions {
+  readonly from?: string;
+  readonly dryRun?: true;
+  readonly force?: true;
+}
+
 export function registerRecoveryKey(program: Command): void {
   withSharedOptions(program.command("recovery-key"))
     .description("print the key with which an empty machine can take the contest over (organizers)")
+    .option("--replace", "make a new key, which locks out the old one and all of your other machines")
+    .option("-y, --yes", "replace it without asking")
     .addHelpText("after", "\nExample:\n  dikast recovery-key | lpr\n")
-    .action(async (options: SharedOptions) => {
-      const reply = await withReading(options, async (api) => await api.call("recovery-key", {}));
+    .action(async (options: KeyOptions) => {
+      const reply =
+        options.replace === true
+          ? await replaceKey(options)
+          : await withReading(options, async (api) => await api.call("recovery-key", {}));
       if (options.json === true) return printJson(reply);
       print(`Recovery key for ${printable(reply.name)}
 
@@ -43,11 +60,27 @@ Browsers are not nodes, so a class with one laptop needs a backup instead.`);
     });
 }
 
+async function replaceKey(options: KeyOptions): Promise<{ type: string; key: string; name: string }> {
+  const question =
+    "The old key, your standbys and your earlier backups will stop working for this contest. Replace the key?";
+  if (options.yes !== true && options.json !== true && (await confirm(question)) === false)
+    throw new CommandError("DIKAST_RECOVERY_KEY", "nothing was changed");
+  const reply = await withApi(options, async (api) => await api.call("replace-recovery-key", {}));
+  printNote("the old key and earlier backups can no longer take this contest over; make a new backup\n");
+  if (reply.removed.length > 0)
+    printNote(
+      `removed: ${printable(reply.removed.join(", "))}; add those that you still have with: dikast standby invite\n`,
+    );
+  return reply;
+}
+
 export function registerRecover(program: Command): void {
   withDaemonOptions(program.command("recover"))
     .description("take a contest over with its recovery key, and run it until stopped")
     .argument("[key]", "the recovery key, or a file that contains it (default: ask for it)")
     .option("--from <address>", "a node of the contest, such as 192.0.2.7:9000; separate several with commas")
+    .option("--dry-run", "only check that the key works; nothing changes")
+    .option("--force", "take over even if the organizer's machine is still running")
     .addHelpText(
       "after",
       `
@@ -65,12 +98,12 @@ Examples:
     .action(recover);
 }
 
-async function recover(given: string | undefined, options: DaemonOptions & { readonly from?: string }): Promise<void> {
+async function recover(given: string | undefined, options: RecoverOptions): Promise<void> {
   const settings = await settingsOf(options);
   const { nodeAddresses } = await import("../../src/api/service/index.ts");
   const from = options.from === undefined ? [] : nodeAddresses(options.from);
   const key = await keyText(given);
-  const { recoverContest } = await import("../../src/host/takeover/from-escrow.ts");
+  const { findRecoverable, SAGE_ALIVE } = await import("../../src/host/takeover/from-escrow.ts");
   const { isPublic } = await import("../../src/node/network/index.ts");
   let advice: NodeJS.Timeout | undefined;
   const onListening = ([address = ""]: readonly string[]): void => {
@@ -81,8 +114,23 @@ async function recover(given: string | undefined, options: DaemonOptions & { rea
       : `That address works only on this network. For contestants elsewhere, ${router}\nforward port 9000 to this machine and use --port 9000 --announce PUBLIC_IP:9000.\n`;
     advice = setTimeout(() => printNote(text + hint), from.length === 0 ? 0 : ADVICE_AFTER_MS);
   };
-  const request = { key, from, onListening, signal: AbortSignal.timeout(WAIT_MS) };
-  const contest = await recoverContest(request, settings).finally(() => clearTimeout(advice));
+  const request = { key, from, onListening, isDryRun: options.dryRun === true, signal: AbortSignal.timeout(WAIT_MS) };
+  const found = await findRecoverable(request, settings).finally(() => clearTimeout(advice));
+  const { contest, name, isSageAlive } = found;
+  if (options.dryRun === true) {
+    if (options.json === true) return printJson({ type: "recoverable", contest, name, isSageAlive });
+    const sage = isSageAlive ? "is running" : "does not answer";
+    return print(`this key can recover ${printable(name)}; the organizer's machine ${sage}, and nothing was changed`);
+  }
+  if (isSageAlive && options.force !== true) {
+    const isConfirmed = options.json !== true && (await confirm(`${SAGE_ALIVE}.\nTake over anyway?`)) === true;
+    if (!isConfirmed)
+      throw new CommandError(
+        "DIKAST_SAGE_ALIVE",
+        `${SAGE_ALIVE}; nothing was changed. Use --dry-run to try the key, or --force to take over`,
+      );
+  }
+  await found.takeOver();
   printNote("this machine has taken the contest over, and is catching up\n");
   const { hostContest } = await import("./hosting/index.ts");
   await hostContest({ name: "sage", options: { ...options, contest }, settings });

@@ -38,7 +38,7 @@ async function list(options: SharedOptions): Promise<void> {
     shortId(node),
   ]);
   print(table([header, ...rows]));
-  print(survivalText(reply.risk));
+  print(survivalText(reply));
 }
 
 async function invite(options: SharedOptions): Promise<void> {
@@ -55,6 +55,9 @@ async function remove(named: string, options: SharedOptions): Promise<void> {
     const { id: node, name } = oneNamed(machines, named, "machine");
     await api.call("remove-standby", { node });
     if (options.json === true) printJson({ type: "standby-removed", node });
-    else print(`${printable(name)} is no longer one of the organizer's machines`);
+    else
+      print(
+        `${printable(name)} is no longer one of the organizer's machines\nit knows the recovery key; if it may be in the wrong hands, run: dikast recovery-key --replace`,
+      );
   });
 }

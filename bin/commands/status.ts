@@ -13,9 +13,11 @@ import { dependentsWarning } from "../support/network.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { counted, print, printable, printJson, shortId, styled, table, widthOf } from "../support/output.ts";
 import { shortAddress } from "../../src/model/short-address.ts";
-import { survivalText } from "../support/survival.ts";
+import { inChargeText, survivalText } from "../support/survival.ts";
 import { TEAM_SEAT_TEXTS } from "../support/team-seat.ts";
 import { keptBackupIn, keptBackupText, rootOf } from "../../src/node/config/index.ts";
+import type { InChargeReply } from "../../src/api/operations/standbys.ts";
+import { doubtLines, NO_DOUBTS } from "../support/doubts.ts";
 
 export function registerStatus(program: Command): void {
   withSharedOptions(program.command("status"))
@@ -28,13 +30,26 @@ export function registerStatus(program: Command): void {
         const { network } = await api.request({ type: "connections" });
         // Only an organizer's machine of this release answers.
         const standbys = status.final ? undefined : await api.call("standbys", {}).catch(() => undefined);
+        const guard = await api.call("doubts", {}).catch(() => NO_DOUBTS);
+        const inCharge = await api.call("in-charge", {}).catch(() => undefined);
         if (options.json === true)
-          return printJson({ type: "status", status, node: info, network, risk: standbys?.risk });
+          return printJson({
+            type: "status",
+            status,
+            node: info,
+            network,
+            risk: standbys?.risk,
+            precautions: standbys?.precautions,
+            inCharge: inCharge?.machines,
+            doubts: guard.doubts,
+          });
         const reply = status.paused ? await api.request({ type: "life" }) : undefined;
         const pausedFor = reply?.type === "life" ? reply.life.pausedFor : "";
         const concealment = await concealmentAt(api, status.frozen);
-        print(statusText(info, status, await peopleOf(api, status, pausedFor), network, concealment));
-        if (standbys !== undefined) print(`\n${survivalText(standbys.risk)}`);
+        print(statusText(info, status, await peopleOf(api, status, pausedFor), network, concealment, inCharge));
+        if (standbys !== undefined) print(`\n${survivalText(standbys)}`);
+        for (const line of doubtLines({ ...guard, doubts: guard.doubts.filter(({ type }) => type !== "members") }))
+          print(line);
       });
     });
 }
@@ -117,6 +132,7 @@ function statusText(
   people: People,
   network: Connectivity | null,
   concealment: Concealment,
+  inCharge: InChargeReply | undefined,
 ): string {
   const { cluster, central } = status;
   const rows: string[][] = [
@@ -143,6 +159,7 @@ function statusText(
       `${counted(status.evaluating, "evaluation")} running, ${status.queued} waiting; ${counted(info.problemsOpen, "problem")} open`,
     ],
   ];
+  if (inCharge !== undefined) rows.push(["in charge", inChargeText(inCharge)]);
   rows.push(["judge profile", profileText(info, status)], ["clock", clockText(status)]);
   if (info.teamSeat !== undefined) rows.push(["team", TEAM_SEAT_TEXTS[info.teamSeat]]);
   if (status.secrecy !== undefined) rows.push(["secrecy", secrecyText(status.secrecy)]);

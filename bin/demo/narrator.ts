@@ -174,6 +174,7 @@ function keyOf(node: NodeProcess, notice: AnyNotice): string | undefined {
     case "name-refused":
     case "roster-superseded":
     case "final-tests-withheld":
+    case "false-recovery":
       return `${notice.type} ${node.name}`;
     case "roster":
       return `roster ${notice.epoch}`;

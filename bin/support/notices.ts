@@ -121,6 +121,8 @@ export function noticeLine(notice: Notice | SageNotice | DiskNotice, names: Noti
       if (notice.acquitted === true)
         return `${does(notice.node, "is", "are")} no longer excluded: an organizer's machine found no lie`;
       return `${name(notice.node)} passed probation; the results count again`;
+    case "false-recovery":
+      return styled("red", `${list(notice.voters)} replaced a council that was working; this machine overrules them`);
     case "recovery":
       return styled(
         "red",

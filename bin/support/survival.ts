@@ -1,6 +1,7 @@
 /** Says which machine a contest could not survive losing, and what to do about it. */
-import type { Risk } from "../../src/model/survival.ts";
+import type { Precaution, Risk } from "../../src/model/survival.ts";
 import { printable, styled } from "./output.ts";
+import type { InChargeReply, StandbysReply } from "../../src/api/operations/standbys.ts";
 
 const REMEDIES: Readonly<Record<Risk["cause"], (other: string) => string>> = {
   alone: () => "add a second one with `dikast standby invite`, or print `dikast recovery-key` and keep a backup",
@@ -15,11 +16,50 @@ const REMEDIES: Readonly<Record<Risk["cause"], (other: string) => string>> = {
     `guests on other networks can reach no other host, so restart ${other} with --guests-url`,
 };
 
-export function survivalText(risk: Risk | null): string {
+const PRECAUTIONS: Readonly<Record<Precaution, string>> = {
+  "recovery-key": "your recovery key (dikast recover)",
+  backup: "your backup (dikast restore --continue)",
+};
+
+const WAYS_BACK = {
+  "may-reclaim": "to take the contest back, run: dikast sage transfer --reclaim",
+  removed: "a new standby invite adds it again",
+};
+
+export function inChargeText({ machines, former }: InChargeReply): string {
+  const names = machines.map(({ name, isSelf, connected }) =>
+    isSelf ? "this machine" : `${printable(name)}${connected ? "" : " (not connected)"}`,
+  );
+  const text = names.join(", ") || "not known yet";
+  return former === null ? text : styled("yellow", `${text}, and no longer this machine; ${WAYS_BACK[former]}`);
+}
+
+export function survivalText({ risk, copies, precautions = [] }: StandbysReply): string {
   if (risk === null) return "the contest survives the loss of any one machine";
   const { machine, cause, other } = risk;
+  if (cause === "alone" || cause === "older-protocol") {
+    // The recovery key opens only what another node holds.
+    const usable = precautions.filter((each) => each !== "recovery-key" || copies > 0);
+    if (usable.length > 0)
+      return `if this machine is lost, continue on another with ${usable.map((each) => PRECAUTIONS[each]).join(" or ")}`;
+    if (precautions.length > 0)
+      return styled(
+        "yellow",
+        "you have the recovery key, but it needs another node, and none is connected; keep a backup with `dikast backup --keep FOLDER`",
+      );
+  }
   return styled(
     "yellow",
     printable(`the contest cannot do without ${machine ?? "this machine"}; ${REMEDIES[cause](other)}`),
   );
 }
+
+export const IF_ORGANIZER_IS_LOST =
+  "if the organizer's machine is lost, see `dikast recover` or `dikast export --unofficial`";
+
+export const PRECAUTION_ADVICE = `If this machine is lost, the contest cannot be finished. Take one precaution:
+
+  dikast recovery-key          if contestants run dikast
+  dikast backup --keep FOLDER  if they only use browsers
+  dikast standby invite        if the contest must not pause
+`;

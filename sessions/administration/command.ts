@@ -28,6 +28,7 @@ import { isGuarded } from "../../src/model/doubts.ts";
 import { holdForReports, releaseCommands } from "../guard/waiting.ts";
 import { objectionToFinalizing } from "../confirmation/progress.ts";
 import { QUOTAS, unloggedOf } from "../unlogged/set.ts";
+import { signDecision } from "./held.ts";
 
 type Reply = (body: AdministrationReply | Failed, final: boolean) => void;
 
@@ -55,6 +56,13 @@ export function onAdministrationCommand(
     case "order":
       issue(m, live, request, command.wish, reply, command.force === true);
       return;
+    case "decide-held": {
+      if (!mayAdministerSoon(m, live, m.self)) return reply(notOrganizer(m), true);
+      if (isFull(m)) return reply(faulty(live.ledger, "too-many", m.now), true);
+      const decision = signDecision(m, live, command.command, command.decision);
+      if (decision === undefined) return reply(failed("nothing-selected", "no such command is held"), true);
+      return reply({ type: "sent", id: submitRequest(m, decision, request) }, false);
+    }
     case "clarifications":
       reply({ type: "clarifications", notices: noticesOf(live), questions: questionsOf(m, live) }, true);
       return;

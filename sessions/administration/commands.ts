@@ -7,6 +7,7 @@ import type { QuestionError } from "../../src/ledger/administration/questions.ts
 import type { StartError } from "../../src/ledger/administration/windows.ts";
 import type { Ruling } from "../../src/model/messages/jury.ts";
 import type { FailedCommand, QueuedCommand } from "../unlogged/state.ts";
+import type { Decision } from "../../src/model/messages/merge.ts";
 
 /** An admin command in plain text. The node encrypts answers and computes the scoreboard's hash. */
 export type AdminCommand =
@@ -55,6 +56,8 @@ export type AdministrationCommand =
       /** A person has decided to take an irreversible step, whatever this machine has not heard. */
       readonly force?: boolean;
     }
+  /** Confirms or discards a removed machine's command. Replies like `order`. */
+  | { readonly type: "decide-held"; readonly command: Hash; readonly decision: Decision }
   /** Opens the individual window. Replies `sent` at once and `started` when it is logged, or `failed`. */
   | { readonly type: "start" }
   /** Answer: `clarifications`. */
@@ -240,6 +243,7 @@ export interface MergeSummary {
  * - after-finalization: it counted on the other side, but the results were final. It is kept as practice.
  * - started-twice: the team opened its window on both sides, and the first start counts.
  * - command-failed: the command contradicts what happened on the other side.
+ * - command-held: a removed machine gave the command, so it has no effect unless the organizer confirms it.
  * - both-moved-end: both sides changed the end, and both changes apply.
  */
 export interface MergeFinding {
@@ -253,6 +257,7 @@ export interface MergeFinding {
     | "after-finalization"
     | "started-twice"
     | "command-failed"
+    | "command-held"
     | "both-moved-end";
   readonly at: Instant;
   readonly displayName?: string;

@@ -3,7 +3,7 @@ import { isPaused } from "../../src/contest/index.ts";
 import { mayOrder } from "../../src/ledger/administration/authority.ts";
 import { hiddenFrom } from "../../src/ledger/administration/orders.ts";
 import { displayNameOf } from "../../src/ledger/clusters/history.ts";
-import type { Merge } from "../../src/ledger/merge/state.ts";
+import { type Merge, undecidedIn } from "../../src/ledger/merge/state.ts";
 import { countOf } from "../../src/ledger/scheduling/limits.ts";
 import { keepsSecrets } from "../../src/ledger/secrecy/judges.ts";
 import { judgedRevision, problemOf } from "../../src/ledger/secrecy/tests.ts";
@@ -63,6 +63,8 @@ function findingsOf(ledger: Ledger, merge: Merge): readonly MergeFinding[] {
     command: action.type,
     reason: faulty(ledger, fault, at).reason,
   }));
+  for (const { order } of undecidedIn(merge))
+    findings.push({ type: "command-held", at: order.at, command: order.action.type });
   const moves = orders.filter(({ action, at }) => action.type === "extend" && at > merge.forkedAt && at < merge.at);
   const merged = moves.filter(({ id }) => merge.commands.some((order) => order.id === id));
   if (merged.length > 0 && merged.length < moves.length) findings.push({ type: "both-moved-end", at: merge.at });

@@ -2,6 +2,7 @@
 import { mayOrder } from "../../src/ledger/administration/authority.ts";
 import { majorityOfEach } from "../../src/ledger/certificates/quorum.ts";
 import { displayNameOf } from "../../src/ledger/clusters/history.ts";
+import { undecidedIn } from "../../src/ledger/merge/state.ts";
 import type { Doubt, GuardedStep } from "../../src/model/doubts.ts";
 import { type NodeId, supports } from "../../src/model/index.ts";
 import type { AdministrationView } from "../administration/commands.ts";
@@ -54,9 +55,11 @@ function machineDoubt({ ledger }: Live, type: "silent" | "ahead", node: NodeId):
 
 function ownDoubts({ guard }: Machine, { ledger }: Live, cutOff: AdministrationView["cutOff"]): readonly Doubt[] {
   const doubts: Doubt[] = [];
-  // Whatever a restored machine lacks can no longer change final results.
+  // Neither of these two can change final results.
   if (ledger.administration.finalized === null) {
     if (guard.mayBeBehind) doubts.push({ type: "restored", at: guard.appointedAt ?? 0 });
+    const count = ledger.administration.merges.flatMap(undecidedIn).length;
+    if (count > 0) doubts.push({ type: "held", count });
   }
   if (cutOff !== undefined) doubts.push({ type: "members", ...cutOff });
   return doubts;

@@ -12,7 +12,7 @@ import { isInOwnLog, isMerging, otherOrganizers, requestReports } from "./report
 export function restoreGuard(m: Machine, stored: (key: string) => Uint8Array | undefined): void {
   const appointment = m.config.authorities
     ?.map(({ body }) => decodeBody(AUTHORITY_KIND, body))
-    .find((each) => each?.to === m.self && each.seat !== m.self);
+    .find((each) => each?.to === m.self && each.seat !== m.self && each.recoveryKey === undefined);
   if (appointment === undefined) return;
   m.guard.appointedAt = appointment.at;
   m.guard.mayBeBehind = stored(STORED.caughtUp + m.self) === undefined;

@@ -14,6 +14,7 @@ import {
   nextInteger,
   type NodeId,
   signMessage,
+  supports,
   type StoredRecord,
 } from "../../src/model/index.ts";
 import { forward, notify, send, setTimer } from "../effects.ts";
@@ -212,7 +213,10 @@ function answer(m: Machine, live: Live, to: NodeId, from: number, bodies: readon
   // A candidate may continue from these blocks only if it has the sources that their receipts name.
   if (tail && live.castVote?.candidate === to) sendBodies(m, live, to, receiptsIn(live, live.chain.tail));
   // A recovery may be signed by a seat's new holder, whose transfer the log has only after it.
-  if (live.ledger.history.recoveries.some(({ index }) => index >= from)) sendTransfers(m, to);
+  const hasRecovery = live.ledger.history.recoveries.some(({ index }) => index >= from);
+  // Both sides of a fork must know who was removed, or they would choose different branches.
+  const hasRemoval = supports(live.basis.manifest, "removals") && (m.joining.seats?.formerHolders().length ?? 0) > 0;
+  if (hasRecovery || hasRemoval) sendTransfers(m, to);
   const range = { from, committed: groups, tail: blocks, head };
   forward(m, to, signMessage(m.config.signer, m.contest, "log-range", encodedRange(range)));
 }

@@ -3,12 +3,14 @@
  * proves nothing: the peer must show committed blocks, starting from the last block that both logs share.
  */
 import { type Chain, commit, linkTail, newChain } from "../../src/ledger/chain.ts";
+import { chooseBranch } from "../../src/ledger/fork-choice.ts";
 import {
+  type Branch,
   branchOf,
   type Fork,
   hashIn,
   hasRecovery,
-  mustSwitch,
+  type LogHistory,
   newLogHistory,
   recordBlock,
 } from "../../src/ledger/forks.ts";
@@ -197,13 +199,12 @@ function chainBefore(live: Live, { block, message }: ParsedBlock, group: readonl
 
 function decide(m: Machine, live: Live, rival: Rival, peer: NodeId): void {
   const fork = forkAt(m, live, rival.index);
-  const ours = branchOf(fork, live.ledger.history, live.chain.committed.head);
-  const theirs = branchOf(fork, rival.history, rival.chain.committed.head);
-  // No council would add a block to a branch that a wrong clock has dated in the future.
-  const isOursMisdated = isInFuture(m, live.chain.committed.at);
-  const isDecidedByDate =
-    ours.finality === theirs.finality && isOursMisdated !== isInFuture(m, rival.chain.committed.at);
-  const switches = isDecidedByDate ? isOursMisdated : mustSwitch(fork.manifest, ours, theirs);
+  const describe = (history: LogHistory, { committed }: Chain): Branch => ({
+    ...branchOf(fork, history, committed.head),
+    isMisdated: isInFuture(m, committed.at),
+  });
+  const ours = describe(live.ledger.history, live.chain);
+  const switches = chooseBranch(fork.manifest, ours, describe(rival.history, rival.chain)) === "theirs";
   report(m, live, rival, switches);
   if (switches) emit(m, { type: "branch-lost", rival });
   else {

@@ -4,6 +4,7 @@
  * it.
  */
 import { isElectorMajority } from "../../src/ledger/certificates/recovery.ts";
+import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
 import { COUNCIL_MIN } from "../../src/ledger/clusters/attendance.ts";
 import { electorsAfter } from "../../src/ledger/clusters/electors.ts";
 import {
@@ -15,7 +16,7 @@ import {
   supports,
 } from "../../src/model/index.ts";
 import { MEMBER_ATTEMPTS_MAX } from "../../src/model/messages/recovery.ts";
-import { sendAll, setTimerAt } from "../effects.ts";
+import { notify, sendAll, setTimerAt } from "../effects.ts";
 import { isHeardWithin } from "../liveness/dead-nodes.ts";
 import { greet } from "../liveness/greeting.ts";
 import type { Live, Machine } from "../state.ts";
@@ -26,6 +27,8 @@ export const MEMBER_RECOVERY_TIMER = "recovery/members";
 const ROUNDS_PER_TIMEOUT = 4;
 /** One round more than a sage waits, so that a sage that is online acts first. */
 const SILENT_ROUNDS = ROUNDS_PER_TIMEOUT + 1;
+/** A node that was greeted in the last round has answered within this many rounds. */
+const ANSWER_ROUNDS = 1.5;
 /** Each round greets this many more candidates, for as long as too few of them answer. */
 const CANDIDATES_PER_ROUND = 16;
 
@@ -49,7 +52,7 @@ export function onMemberRound(m: Machine, live: Live): void {
   const base = chain.committed.head;
   const order = electorsAfter(ledger, base.index)?.order ?? [];
   if (m.repair !== null || !order.includes(m.self)) return;
-  const answerMs = 1.5 * roundMs(m);
+  const answerMs = ANSWER_ROUNDS * roundMs(m);
   const quietMs = m.now - Math.max(councilHeardAt(m, live), chain.committed.at, recovery.watchedSince);
   recovery.silentRounds = quietMs < answerMs ? 0 : recovery.silentRounds + 1;
   if (quietMs < roundMs(m) / 2) return;
@@ -84,4 +87,31 @@ export function countMemberVote(
   if (!isElectorMajority(electors, new Set(matching.map(([node]) => node)))) return undefined;
   memberVotes.clear();
   return { statement, votes: matching.map(([sage, vote]) => ({ sage, signature: vote.signature })) };
+}
+
+/** Whether a majority of the logged council has answered this node since the last round. */
+export function hearsCouncil(m: Machine, { chain }: Live): boolean {
+  return chain.committed.councils.every((council) => isMajorityHeard(m, council, ANSWER_ROUNDS * roundMs(m)));
+}
+
+function isMajorityHeard(m: Machine, council: readonly NodeId[], withinMs: number): boolean {
+  return council.filter((node) => isHeardWithin(m, node, withinMs)).length >= majorityOf(council.length);
+}
+
+/**
+ * Called at a sage before each look at the council. Members that lie can log a replacement among themselves although
+ * the council works. If this sage heard that council all along, it reports them and overrules the new one.
+ */
+export function checkReplacement(m: Machine, live: Live): void {
+  const { recovery, ledger } = live;
+  const last = ledger.history.replacements.at(-1);
+  if (last === undefined || last.index <= (recovery.checkedReplacement ?? -1)) return;
+  recovery.checkedReplacement = last.index;
+  const hasWatched = m.now - Math.max(recovery.watchedSince, recovery.unreachableAt) >= m.timing.recoveryMs;
+  const replaced = ledger.history.councils.findLast(({ index }) => index < last.index)?.council ?? [];
+  // An older replacement is that of a room which was cut off from both this sage and the council.
+  const isRecent = m.now - last.at < roundMs(m);
+  if (!hasWatched || !isRecent || !isMajorityHeard(m, replaced, roundMs(m))) return;
+  recovery.falseReplacement = last.index;
+  notify(m, { type: "false-recovery", voters: last.voters });
 }

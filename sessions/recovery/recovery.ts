@@ -30,8 +30,9 @@ import { sayHello } from "../liveness/heartbeats.ts";
 import { noteHead } from "../log/catch-up.ts";
 import type { Live, Machine } from "../state.ts";
 import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
+import { isByFormerSages } from "../../src/ledger/certificates/recovery.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
-import { countMemberVote, scheduleMemberRound } from "./by-members.ts";
+import { checkReplacement, countMemberVote, hearsCouncil, scheduleMemberRound } from "./by-members.ts";
 import { councilsInForce, isInForce, isNewRecovery, RECOVERY_KEY, sameStatement, SIGNED_KEY } from "./councils.ts";
 import { checkForTakeover, checkIntervalMs, takeoverCauseOf } from "./takeover.ts";
 
@@ -68,6 +69,7 @@ export function onRecoveryTimer(m: Machine, live: Live): void {
     sendAll(m, known.statement.council, "recovery", known);
   }
   if (supports(live.basis.manifest, "fallback")) {
+    checkReplacement(m, live);
     const proposal = checkForTakeover(m, live, m.joining.seats?.holders() ?? []);
     if (proposal !== undefined) propose(m, live, proposal);
     return;
@@ -212,8 +214,13 @@ export function onRecovery(m: Machine, live: Live, body: Recovery, from: NodeId)
   if (!isNewRecovery(live, body)) return ignore("known");
   // Only the log up to its base says which members may vote.
   if (body.statement.byMembers === true && !isInForce(live, body)) return ignore("other-head");
+  // No certificate can prove that a council was silent, so each node checks that for itself.
+  if (body.statement.byMembers === true && hearsCouncil(m, live)) return ignore("council-alive");
   const { seats } = m.joining;
   if (seats === null || !live.rules.isCouncil(body.statement.council)) return ignore("unknown-seats");
+  // That machine may simply not have heard of its removal.
+  if (supports(live.basis.manifest, "removals") && isByFormerSages(body, live.ledger.administration.seats, seats))
+    return ignore("former-sage");
   if (!live.rules.isRecovery(body)) return reject("forged");
   const { head } = live.chain.committed;
   // A node that knows a later committed block tells the sages, and needs no recovery.

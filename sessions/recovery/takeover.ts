@@ -98,6 +98,7 @@ export function takeoverCauseOf(m: Machine, live: Live): TakeoverCause | undefin
   const isOverdue = (since: number): boolean => m.now - Math.max(since, recovery.watchedSince) >= m.timing.recoveryMs;
   const silentMs = m.now - Math.max(councilHeardAt(m, live), chain.committed.at, recovery.watchedSince);
   if (silentMs >= silenceLimitMs(m, councilsInForce(live).flat())) return isNeeded(m, live) ? "silent" : undefined;
+  if ((recovery.falseReplacement ?? -1) > (ledger.history.recoveries.at(-1)?.index ?? -1)) return "failing";
   if (!isOverdue(recovery.unreachableAt) || !mayOverrule(m)) return undefined;
   const isLeaderless = leader === null || !isHeardWithin(m, leader.leader, m.timing.recoveryMs);
   const isFailing =
@@ -118,6 +119,9 @@ function isNeeded(m: Machine, live: Live): boolean {
   if (!live.ledger.administration.seats.isHolder(m.self) && m.config.authorities !== undefined) return true;
   // The contestants have gone home, and the organizer cannot finalize until the confirmations are logged.
   if (live.confirming.isAwaited && live.confirming.report !== null) return true;
+  // Until a removal is logged, that machine could extend this log, and there would be no fork for it to lose.
+  if (live.ledger.administration.seats.holders().some((node) => m.joining.seats?.departureOf(node)?.head !== undefined))
+    return true;
   const isOfSages = silenceLimitMs(m, councilsInForce(live).flat()) < m.timing.recoveryMs;
   if (isOfSages && [...m.peers.values()].some(({ connected }) => connected)) return true;
   return waiting > 0 || m.now - live.recovery.greetedAt < m.timing.recoveryMs;

@@ -12,6 +12,7 @@ import { kindOf, objectiveOf } from "../contest/kinds.ts";
 import { contestTime } from "../world/clock.ts";
 import { commandsOf } from "./scoreboard/attempts.ts";
 import { ContestClock } from "./scoreboard/clock.ts";
+import type { Ledger } from "../../src/ledger/state.ts";
 
 const NAME = "11-final-tests";
 /** The end is logged by the leader's clock, and the node's own may be behind. */
@@ -25,10 +26,25 @@ export const finalTests: CheckerMaker = ({ contest, isHonest }) => {
   const bundles = new Set<Hash | undefined>(locked.map(({ bundle }) => bundle));
   /** The key cannot be taken back, even if the organizer reopens the contest. */
   let hasEnded = false;
+  /** Includes the time that any organizer's machine has added before the end, unless a person overruled the guard. */
+  const trueClock = (ledger: Ledger): ContestClock => {
+    const { manifest, startsAt } = ledger.basis;
+    const own = new ContestClock(manifest, startsAt, commandsOf(ledger));
+    if (contest.organizer.overruledAt.size > 0) return own;
+    const unheard = contest.world.hosts
+      .filter(({ id, status }) => status === "up" && ledger.administration.seats.isHolder(id))
+      .flatMap((host) => contest.stateOf(host)?.live?.ledger.administration.orders ?? [])
+      .filter(({ id, at }) => !ledger.administration.requests.has(id) && own.leftMs(at) > 0);
+    return new ContestClock(
+      manifest,
+      startsAt,
+      [...commandsOf(ledger), ...unheard].sort((a, b) => a.at - b.at),
+    );
+  };
   /** Goes by the true time, because the node's own clock may be the fault. */
   const assertOver = (host: Host, what: string): void => {
     const ledger = contest.stateOf(host)?.live?.ledger;
-    const clock = ledger && new ContestClock(ledger.basis.manifest, ledger.basis.startsAt, commandsOf(ledger));
+    const clock = hasEnded || ledger === undefined ? undefined : trueClock(ledger);
     hasEnded ||=
       clock !== undefined && clock.leftMs(contestTime(contest.world.now)) <= CLOCK_ERROR_MS + clockSpreadMs(scenario);
     if (!hasEnded) throw new Violation(NAME, `node ${host.index} ${what} before the end`);

@@ -13,6 +13,7 @@ import { electionsEnd } from "./elections-end.ts";
 import { equalBoards } from "./equal-boards.ts";
 import { feedback } from "./feedback.ts";
 import { finalTests } from "./final-tests.ts";
+import { guardedSteps } from "./guarded-steps.ts";
 import { guestsApart } from "./guests-apart.ts";
 import { keptPromises } from "./kept-promises.ts";
 import { leastLoaded } from "./least-loaded.ts";
@@ -67,6 +68,7 @@ export const CHECKERS: readonly CheckerMaker[] = [
   quorums,
   oneSeat,
   staysCommitted,
+  guardedSteps,
   oneLog,
   scores,
   submissionOrder,

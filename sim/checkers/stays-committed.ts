@@ -3,8 +3,9 @@
  * (submissions, the clock, rulings, logins, encryption, the final results), never over positions in the log.
  *
  * Four exceptions follow from the rules. Of two commands that set the same thing, the later one counts. A team that
- * started on both sides gets its first window. No one gets more time once the final tests are out. And a finalization
- * prevails over whatever the other side did without knowing of it: those submissions are kept, but as practice.
+ * started on both sides gets its first window. Once the final tests are out, an ended contest cannot be reopened, and
+ * an earlier extension is lost only if a person overruled the guard. And a finalization prevails over whatever the
+ * other side did without knowing of it: those submissions are kept, but as practice.
  */
 import { isOverFor, isOverForAll, isPaused } from "../../src/contest/index.ts";
 import { hiddenFrom } from "../../src/ledger/administration/orders.ts";
@@ -12,7 +13,7 @@ import type { LoggedAdminCommand } from "../../src/ledger/administration/state.t
 import { takesPart } from "../../src/ledger/clusters/history.ts";
 import type { Ledger } from "../../src/ledger/state.ts";
 import { isSealed } from "../../src/ledger/submission.ts";
-import { type Action, unreachable } from "../../src/model/index.ts";
+import { type Action, decodeBody, unreachable } from "../../src/model/index.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 import type { CommittedBlock } from "./log-model.ts";
 import { commandsIn } from "./logged-facts.ts";
@@ -35,7 +36,12 @@ export const staysCommitted: CheckerMaker = ({ contest, isHonest, log, fork }) =
     const live = longest(contest, watched);
     if (live === undefined) return undefined;
     const promised = fork.index === 0 ? seen.notBefore(live.basis.startsAt) : seen;
-    return brokenPromises(promised, live.ledger, log.upTo(live.chain.committed.head.hash)).next().value;
+    return brokenPromises(
+      promised,
+      live.ledger,
+      log.upTo(live.chain.committed.head.hash),
+      contest.organizer.overruledAt.size > 0,
+    ).next().value;
   };
   return {
     name: NAME,
@@ -85,7 +91,11 @@ function leakedVerdict(seen: Sightings, { submissions, administration }: Ledger)
  * Whether each merged command came in time to take effect. Only the order of the log decides that, and never the
  * reason that the merge gives for refusing it.
  */
-function timelinessOf(blocks: readonly CommittedBlock[], { administration }: Ledger): ReadonlyMap<string, boolean> {
+function timelinessOf(
+  blocks: readonly CommittedBlock[],
+  { administration }: Ledger,
+  wasOverruled: boolean,
+): ReadonlyMap<string, boolean> {
   const effective = new Set(administration.orders.map(({ id }) => id));
   const passed = new Set<Action["type"]>();
   const inTime = new Map<string, boolean>();
@@ -93,12 +103,16 @@ function timelinessOf(blocks: readonly CommittedBlock[], { administration }: Led
     for (const entry of block.entries) {
       for (const {
         id,
+        at,
         action: { type },
       } of commandsIn(entry, block.at)) {
+        const mayBeRefused = wasOverruled || isOverForAll(administration.timeline, at);
         const isTooLate =
           (passed.has("finalize") && type !== "notice") ||
-          (passed.has("final-tests") && (type === "extend" || type === "extra-time"));
-        if (entry.type === "merge" && !inTime.has(id)) inTime.set(id, effective.has(id) || !isTooLate);
+          (passed.has("final-tests") && mayBeRefused && (type === "extend" || type === "extra-time"));
+        // A removed machine's command arrives only when the organizer confirms it.
+        const isDecision = entry.type === "merge" && decodeBody("merge", entry.message.body)?.decision !== undefined;
+        if (entry.type === "merge" && (isDecision || !inTime.has(id))) inTime.set(id, effective.has(id) || !isTooLate);
         if (effective.has(id)) passed.add(type);
       }
     }
@@ -110,13 +124,14 @@ function* brokenPromises(
   seen: Sightings,
   ledger: Ledger,
   blocks: readonly CommittedBlock[],
+  wasOverruled: boolean,
 ): Generator<string, undefined> {
   const { finalized, questions, seats } = ledger.administration;
   const final = finalized === null ? undefined : seen.finalizations.get(finalized.board);
   if (seen.finalizations.size > 0 && final === undefined) yield "the contest was finalized, and no longer is";
   if (final?.rows !== undefined && final.rows !== rowsOf(ledger)) yield "the final scoreboard has changed";
   if (seen.hasPublishedKeys && ledger.secrecy.rootKeys.size === 0) yield "the keys were published, and no longer are";
-  const inTime = timelinessOf(blocks, ledger);
+  const inTime = timelinessOf(blocks, ledger, wasOverruled);
   const isBinding: IsBinding = (id) => inTime.get(id) ?? final?.includes.has(id) ?? true;
   for (const id of seen.contestants)
     if (isBinding(id) && !takesPart(ledger.maps, id)) yield "a contestant was admitted, and no longer takes part";

@@ -3,6 +3,8 @@ import type { SageCommand } from "../../sage/index.ts";
 import {
   type AdminCommand,
   finalTestsOrder,
+  heldCommandsOf,
+  type ParticipantCommand,
   type ParticipantReply,
   type ParticipantState,
   unloggedOf,
@@ -210,6 +212,15 @@ export class Organizer {
       world.command(opener, { type: "open-contest", inMs: null } as SageCommand);
     this.#isBusy = desk !== undefined && unloggedOf(desk.state, "request").length + desk.state.guard.waiting.size > 0;
     if (desk === undefined || this.#isBusy) return;
+    const [held] = heldCommandsOf(desk.state);
+    this.#isBusy = held !== undefined;
+    // The same people gave the command, at a machine that had not heard of its removal.
+    if (held !== undefined)
+      return world.command(desk.node, {
+        type: "decide-held",
+        command: held.id,
+        decision: "confirm",
+      } as ParticipantCommand);
     const { teams: logged, finalized } = desk.ledger.administration;
     // A planned edit can come before the import, and then does not say that the team is on the roster.
     const teams = this.#dueTeams()

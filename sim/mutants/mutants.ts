@@ -10,6 +10,7 @@ import { PROOF_MUTANTS } from "./proofs.ts";
 import { SCORE_MUTANTS } from "./scores.ts";
 import { SECRECY_MUTANTS } from "./secrecy.ts";
 import { FEEDBACK_MUTANTS } from "./feedback.ts";
+import { GUARD_MUTANTS } from "./guard.ts";
 
 export interface Edit {
   /** Relative to the repository. */
@@ -36,6 +37,7 @@ const CENTRAL_SCOPE = "sessions/election/central-scope.ts";
 
 export const MUTANTS: readonly Mutant[] = [
   ...ONE_MACHINE_MUTANTS.map((mutant) => one(...mutant)),
+  ...GUARD_MUTANTS.map((mutant) => one(...mutant)),
   one(
     "outbox-unordered",
     "a submission can overtake an older one",

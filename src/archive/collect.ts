@@ -120,7 +120,9 @@ function assertMayExport(audit: LogAudit, { reader, at = Date.now() }: ArchiveSo
   const fault = reader === undefined ? undefined : validateReadAccess(audit, reader, at);
   const where = "export from the organizer's node or a sage's (--data-dir)";
   if (fault === "frozen")
-    throw refused(`the scoreboard is frozen, and this export would reveal hidden verdicts; ${where}`);
+    throw refused(
+      `the scoreboard is frozen, and this export would reveal hidden verdicts; ${where}, or see \`dikast recover\` if it is lost`,
+    );
   if (fault === "running" && sources)
     throw refused(
       `the contest runs, and a participant's node exports other people's submissions only after it; ${where}, or leave them out (--no-sources)`,

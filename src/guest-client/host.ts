@@ -31,7 +31,8 @@ export interface Contest {
 export class HostConnection {
   readonly address: string;
   readonly invitation: Invitation;
-  readonly contest: Contest;
+  /** `Hosts` adds the transfers that this browser knows from elsewhere. */
+  contest: Contest;
   /** The contest clock minus the local clock. */
   offsetMs: number;
   readonly name: string | null;

@@ -5,6 +5,7 @@ import { UNREACHABLE, isUnreachable, NodeError } from "./transport.ts";
 import { ENTER_MS_MAX, HostConnection } from "./host.ts";
 import type { GuestKey } from "./key.ts";
 import type { GuestStore } from "./store.ts";
+import { withKnownTransfers } from "./transfers.ts";
 
 /** The current host and the alternatives. */
 export interface HostStatus {
@@ -93,13 +94,18 @@ export class Hosts {
   watch(connection: HostConnection, onClosed: (closed: string | null) => void): () => void {
     let timer: ReturnType<typeof setTimeout> | undefined;
     let isLeft = false;
+    let knownTransfers = connection.invitation.authorities.length;
     const poll = async (): Promise<void> => {
       const askedAt = Date.now();
-      const { host, others, closed, at } = await connection.ask("hosts", { clock: askedAt });
+      const { host, others, closed, at, transfers = 0 } = await connection.ask("hosts", { clock: askedAt });
       connection.measureClock(askedAt, at);
       this.#store.saveHosts([host, ...others]);
       this.status.value = { ...this.status.peek(), host: this.#reached(host), others };
       onClosed(closed);
+      if (transfers <= knownTransfers) return;
+      const { authorities } = await connection.ask("invitation", {});
+      connection.contest = withKnownTransfers(this.#store.memory, connection.contest, authorities);
+      knownTransfers = transfers;
     };
     const again = (inMs: number): void => {
       if (isLeft) return;
@@ -133,7 +139,10 @@ export class Hosts {
   }
 
   async #enter(address: string): Promise<HostConnection> {
-    return await HostConnection.enter(address, this.#keyFor, this.#store.contest, this.#store.memory.device());
+    const { contest, memory } = this.#store;
+    const connection = await HostConnection.enter(address, this.#keyFor, contest, memory.device());
+    connection.contest = withKnownTransfers(memory, connection.contest, connection.invitation.authorities);
+    return connection;
   }
 
   #otherAddress(): string | undefined {

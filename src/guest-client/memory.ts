@@ -44,7 +44,16 @@ const LOGIN = "dikast/guest-login";
 const DEVICE = "dikast/guest-device";
 const CONTESTS = "dikast/guest-contests";
 
-export type Field = "key" | "user" | "tried" | "hosts" | "history" | "overview" | "unlogged" | `unlogged/${string}`;
+export type Field =
+  | "key"
+  | "user"
+  | "tried"
+  | "hosts"
+  | "transfers"
+  | "history"
+  | "overview"
+  | "unlogged"
+  | `unlogged/${string}`;
 
 export function nameIn(contest: string, field: Field): string {
   return `dikast/guest-in/${contest}/${field}`;

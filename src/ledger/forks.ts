@@ -1,12 +1,10 @@
-/**
- * Which branch counts when the log has forked (protocol.md §5, "Forks"). Every node applies the same rule to the same
- * two branches, so both sides reach the same answer.
- */
+/** What a node knows about the two branches of a fork (protocol.md §5, "Forks"). `fork-choice.ts` picks one. */
 import {
   type Block,
   type ContestId,
   decodeBody,
   type Hash,
+  type LogEntry,
   type LogHead,
   type Manifest,
   type NodeId,
@@ -21,22 +19,24 @@ import {
 } from "../model/index.ts";
 import { majorityOf } from "./certificates/quorum.ts";
 import type { Electors } from "./certificates/recovery.ts";
-import { compareHeads } from "./linked-block.ts";
+import { MERGE_KIND } from "../model/messages/merge.ts";
 
 /** What the fold remembers about every block, in order to find where two logs part. Empty before protocol 3. */
 export interface LogHistory {
   /** `previous[i]` is the hash of the block before block `i`. */
   readonly previous: Block["previous"][];
   readonly times: number[];
+  /** The number of submissions that each block has received or merged. */
+  readonly receipts: number[];
   /** Every council, with the block that named it. The first one has index −1. */
   readonly councils: { readonly index: number; readonly at: number; readonly council: readonly NodeId[] }[];
   /** The sages' recoveries. Those of the members carry no authority of the organizer, and are kept apart. */
   readonly recoveries: LoggedRecovery[];
   readonly replacements: LoggedReplacement[];
   readonly electors: Electors[];
-  /** Members' reports that they are back, and the commands that name a head. They are verified when they are used. */
+  /** Members' reports that they are back, and the admin commands. They are verified when they are used. */
   readonly returns: LoggedMessage[];
-  readonly finals: LoggedMessage[];
+  readonly commands: LoggedMessage[];
 }
 
 interface LoggedMessage {
@@ -51,6 +51,7 @@ export interface LoggedRecovery {
   readonly attempt: number;
   readonly overrules: boolean;
   readonly living?: readonly NodeId[];
+  readonly voters: readonly NodeId[];
 }
 
 interface LoggedReplacement extends LoggedRecovery {
@@ -62,34 +63,41 @@ export function newLogHistory(): LogHistory {
   return {
     previous: [],
     times: [],
+    receipts: [],
     councils: [],
     recoveries: [],
     replacements: [],
     electors: [],
     returns: [],
-    finals: [],
+    commands: [],
   };
 }
 
 export function recordBlock(history: LogHistory, { index, previous, at, entries }: Block): void {
   history.previous.push(previous);
   history.times.push(at);
+  history.receipts.push(entries.reduce((sum, entry) => sum + receiptsIn(entry), 0));
   for (const entry of entries) {
     if (entry.type === "recovery") {
       const { attempt, overrules = false, living = [], base, byMembers } = entry.recovery.statement;
-      const voters = byMembers === true ? entry.recovery.votes.map(({ sage }) => sage) : [];
+      const voters = entry.recovery.votes.map(({ sage }) => sage);
       if (byMembers === true)
-        history.replacements.push({ index, at, attempt, overrules, living: voters, base: base.hash });
-      else history.recoveries.push({ index, at, attempt, overrules, living });
+        history.replacements.push({ index, at, attempt, overrules, living: voters, voters, base: base.hash });
+      else history.recoveries.push({ index, at, attempt, overrules, living, voters });
     } else if (entry.type === "presence") {
       if (hasRecovery(history)) history.returns.push({ index, at, message: entry.message });
     } else if (entry.type === "order") {
-      if (headIn(entry.message) !== undefined) history.finals.push({ index, at, message: entry.message });
+      history.commands.push({ index, at, message: entry.message });
     } else if (entry.type === "term" || entry.type === "council") {
       if (entry.council.join() !== history.councils.at(-1)?.council.join())
         history.councils.push({ index, at, council: entry.council });
     }
   }
+}
+
+function receiptsIn(entry: LogEntry): number {
+  if (entry.type !== "merge") return entry.type === "receipt" ? 1 : 0;
+  return decodeBody(MERGE_KIND, entry.message.body)?.facts.filter(({ type }) => type === "receipt").length ?? 0;
 }
 
 /** Whether the sages or the members have replaced a council in this block or a later one. */
@@ -127,6 +135,12 @@ export interface Branch {
    * before the fork. 0: it has none.
    */
   readonly finality?: number;
+  /** Since protocol 6: the submissions after the fork that the signer of that command had seen. */
+  readonly finalizedReceipts?: number;
+  /** Since protocol 6: a machine that had lost its authority runs this branch, or has given a command on it. */
+  readonly isUnauthorized?: boolean;
+  /** Its last block is in the future by this node's clock. */
+  readonly isMisdated?: boolean;
   /** Since protocol 4: see {@link councilBackAt}. */
   readonly councilBackAt?: number | undefined;
   /** Since protocol 5: the members' recovery with which this branch begins. */
@@ -146,7 +160,7 @@ export interface Fork {
   readonly manifest: Manifest;
   readonly contest: ContestId;
   readonly verifier: Verifier;
-  readonly seats: Pick<Seats, "wasSage">;
+  readonly seats: Pick<Seats, "wasSage" | "departureOf">;
 }
 
 /** `history` is the side's whole history, or the part from the fork on. */
@@ -155,10 +169,15 @@ export function branchOf(fork: Fork, history: LogHistory, head: LogHead): Branch
   const times = history.times.slice(-length);
   const branch = { head, times, recoveries: history.recoveries.filter(({ index }) => index >= fork.index) };
   if (!supports(fork.manifest, "merge")) return branch;
-  const hashes = [...fork.common.previous.slice(0, fork.index), ...history.previous.slice(-length)];
+  const hashes = [...fork.common.previous.slice(0, fork.index), ...history.previous.slice(-length), head.hash];
+  const lacksAuthority = authorityCheck(fork, hashes);
+  const named = headsOfFinalCommands(fork, history, hashes, lacksAuthority);
+  const seen = history.receipts.slice(-length).filter((_, offset) => fork.index + offset <= (named[0]?.index ?? -1));
   return {
     ...branch,
-    finality: finalityOf(fork, history, hashes),
+    finality: Math.max(0, ...named.map(({ index }) => (index >= fork.index ? 2 : 1))),
+    finalizedReceipts: supports(fork.manifest, "fullerFinal") ? seen.reduce((sum, count) => sum + count, 0) : 0,
+    isUnauthorized: isUnauthorized(fork, history, lacksAuthority),
     councilBackAt: councilBackAt(fork, history),
     replacement: replacementAt(fork, history),
   };
@@ -170,20 +189,68 @@ function replacementAt(fork: Fork, history: LogHistory): Replacement | undefined
   return { ...first, councilBackAt: councilBackAt(fork, { ...history, recoveries: [first] }) };
 }
 
-/** A command counts only on the branch that it names, or a liar could copy it into any other. */
-function finalityOf(fork: Fork, { finals }: LogHistory, previous: readonly Hash[]): number {
-  const { common, manifest, seats, verifier, contest } = fork;
-  const earlier = new Set(
-    common.finals.flatMap(({ index, message }) => (index < fork.index ? requestIdOf(message) : [])),
+type AuthorityCheck = (node: NodeId, at: number) => boolean;
+
+/** A sage that hands over may still be the council, which needs a moment to log that and to replace itself. */
+const HAND_OVER_MS = 30_000;
+
+/** Tells whether a node had lost its authority when it acted on the branch. `hashes[i + 1]` is that of block `i`. */
+function authorityCheck({ manifest, seats, index }: Fork, hashes: readonly Hash[]): AuthorityCheck {
+  return (node, at) => {
+    const departure = supports(manifest, "removals") ? seats.departureOf(node) : undefined;
+    if (departure === undefined) return false;
+    if (departure.head === undefined) return at > departure.at;
+    // The organizer removed it while following this very branch, and so had accepted what it did there.
+    const isOrganizersBranch =
+      departure.head.index >= index && hashes[departure.head.index + 1] === departure.head.hash;
+    return !isOrganizersBranch;
+  };
+}
+
+function isUnauthorized(fork: Fork, history: LogHistory, lacksAuthority: AuthorityCheck): boolean {
+  const takeover = history.recoveries.findLast(({ index }) => index >= fork.index);
+  if (takeover?.voters.every((node) => lacksAuthority(node, takeover.at - HAND_OVER_MS)) === true) return true;
+  // In a class, the laptop is the whole council, and continues without any takeover.
+  const last = history.councils.at(-1) ?? fork.common.councils.findLast(({ index }) => index < fork.index);
+  const lastAt = history.times.at(-1) ?? 0;
+  if (last?.council.every((node) => lacksAuthority(node, lastAt - HAND_OVER_MS)) === true) return true;
+  // Contestants' nodes that have not heard of the removal still log that machine's commands.
+  return commandsOnBranch(fork, history).some(
+    (message) =>
+      lacksAuthority(message.signer, signedAt(message)) && verifyMessage(fork.verifier, fork.contest, message),
   );
-  const ranks = finals.map(({ index, message }) => {
-    const head = headIn(message) as LogHead;
-    if (index < fork.index || earlier.has(requestIdOf(message)) || previous[head.index + 1] !== head.hash) return 0;
+}
+
+/** Leaves out those that only repeat a command from before the fork. */
+function commandsOnBranch(fork: Fork, { commands }: LogHistory): readonly SignedMessage[] {
+  const earlier = new Set(
+    fork.common.commands.flatMap(({ index, message }) => (index < fork.index ? requestIdOf(message) : [])),
+  );
+  return commands.flatMap(({ index, message }) =>
+    index < fork.index || earlier.has(requestIdOf(message)) ? [] : message,
+  );
+}
+
+function signedAt({ kind, body }: SignedMessage): number {
+  return (kind === ORDER_KIND ? decodeBody(ORDER_KIND, body)?.at : undefined) ?? 0;
+}
+
+/** The blocks that the branch's valid `finalize` and `publish-keys` commands name. */
+function headsOfFinalCommands(
+  fork: Fork,
+  history: LogHistory,
+  hashes: readonly Hash[],
+  lacksAuthority: AuthorityCheck,
+): readonly LogHead[] {
+  const { manifest, seats, verifier, contest } = fork;
+  return commandsOnBranch(fork, history).flatMap((message) => {
+    const head = headIn(message);
+    // A command counts only on the branch that it names, or a liar could copy it into any other.
+    if (head === undefined || hashes[head.index + 1] !== head.hash) return [];
     const isOrganizer = seats.wasSage(message.signer) || message.signer === manifest.organizer;
-    if (!isOrganizer || !verifyMessage(verifier, contest, message)) return 0;
-    return head.index >= fork.index ? 2 : 1;
+    if (!isOrganizer || lacksAuthority(message.signer, signedAt(message))) return [];
+    return verifyMessage(verifier, contest, message) ? [head] : [];
   });
-  return Math.max(0, ...ranks);
 }
 
 /**
@@ -227,47 +294,4 @@ export function isFresh(fork: Fork, winner: LogHistory, head: LogHead, now: numb
 /** A working contest commits a block in every session, so it shows within this time that it is alive. */
 export function forkWindowMs({ sessionMs }: Manifest): number {
   return 2 * sessionMs + 60_000;
-}
-
-/** Whether a node on `ours` must switch to `theirs`. */
-export function mustSwitch(manifest: Manifest, ours: Branch, theirs: Branch): boolean {
-  if (ours.finality !== theirs.finality) return (theirs.finality ?? 0) > (ours.finality ?? 0);
-  const windowMs = forkWindowMs(manifest);
-  const [ourLast, theirLast] = [ours.recoveries.at(-1), theirs.recoveries.at(-1)];
-  if (ourLast !== undefined && theirLast !== undefined && ourLast.attempt !== theirLast.attempt) {
-    return theirLast.attempt > ourLast.attempt;
-  }
-  // Two of the organizer's machines that lost sight of each other count their attempts separately.
-  if (ourLast !== undefined && theirLast !== undefined && supports(manifest, "standbys")) {
-    const [ourSide, theirSide] = [String(ourLast.living), String(theirLast.living)];
-    if (ourLast.at !== theirLast.at) return theirLast.at > ourLast.at;
-    if (ourSide !== theirSide) return theirSide > ourSide;
-  }
-  if (ourLast !== undefined && theirLast === undefined) return outlives(theirs, ours, windowMs);
-  if (ourLast === undefined && theirLast !== undefined) return !outlives(ours, theirs, windowMs);
-  const lead = (theirs.replacement?.attempt ?? 0) - (ours.replacement?.attempt ?? 0);
-  if (lead > 0) return !keptWorking(ours, theirs, windowMs);
-  if (lead < 0) {
-    const isSettled =
-      (ours.times.at(-1) as number) - (ours.replacement?.councilBackAt ?? Number.POSITIVE_INFINITY) > windowMs;
-    return !isSettled && keptWorking(theirs, ours, windowMs);
-  }
-  // Someone lied. A branch that has grown for a while is never given up, or an old council could rewrite history.
-  if ((ours.times.at(-1) as number) - (ours.times[0] as number) > windowMs) return false;
-  if ((theirs.times.at(-1) as number) - (theirs.times[0] as number) > windowMs) return true;
-  const order = compareHeads(theirs.head, ours.head);
-  return order > 0 || (order === 0 && theirs.head.hash < ours.head.hash);
-}
-
-/** Members can replace only a council that has stopped. They cannot undo a long branch, whatever time they claim. */
-function keptWorking({ times }: Branch, { replacement }: Branch, windowMs: number): boolean {
-  const lastAt = times.at(-1) as number;
-  return lastAt > (replacement?.at ?? 0) || lastAt - (times[0] as number) > windowMs;
-}
-
-/** The peers kept committing after the sages had given up on them: it was the sages who were cut off. */
-function outlives(peers: Branch, { recoveries, times, councilBackAt: backAt }: Branch, windowMs: number): boolean {
-  if (backAt !== undefined && (times.at(-1) as number) - backAt > windowMs) return false;
-  const { at, overrules } = recoveries[0] as LoggedRecovery;
-  return !overrules && peers.times.some((time) => time > at && time <= at + windowMs);
 }

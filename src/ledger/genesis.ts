@@ -1,7 +1,7 @@
 /** The state before the first block, from which every node and every auditor starts. */
 import { type Instant, type NodeId, type Recovery, type Verifier, supports } from "../model/index.ts";
 import { genesisCouncil } from "./clusters/history.ts";
-import { recoveryHolds, type SageSeats } from "./certificates/recovery.ts";
+import { isByFormerSages, recoveryHolds, type SageSeats } from "./certificates/recovery.ts";
 import { type Chain, newChain } from "./chain.ts";
 import { councilByLot } from "./clusters/attendance.ts";
 import { electorsAfter } from "./clusters/electors.ts";
@@ -36,6 +36,9 @@ export function genesisOf(
   };
   const isRecovery = (found: Recovery, commonIndex = Number.POSITIVE_INFINITY): boolean => {
     const known = seats();
+    // Another branch must stay readable whoever runs it, so that its submissions can be kept.
+    const isChecked = commonIndex === Number.POSITIVE_INFINITY && supports(basis.manifest, "removals");
+    if (isChecked && known !== null && isByFormerSages(found, current().administration.seats, known)) return false;
     const { base } = found.statement;
     const { previous } = current().history;
     // The statement's own index is not believed, or the electors of any earlier block could vote.

@@ -1,4 +1,5 @@
 /** The steps that no merge can undo, and the reasons not to take one yet (protocol.md §10, "The guard"). */
+import { counted } from "./words.ts";
 import { utcText } from "./time.ts";
 import type { NodeId } from "./ids.ts";
 
@@ -22,6 +23,8 @@ export type Doubt =
   /** This machine took the contest over at that time, and no earlier machine has confirmed its log. */
   | { readonly type: "restored"; readonly at: number }
   | { readonly type: "members"; readonly reachable: number; readonly members: number }
+  /** Commands of a removed machine wait for a decision. One of them may be an extension. */
+  | { readonly type: "held"; readonly count: number }
   /** This machine is repairing a fork. */
   | { readonly type: "merging" };
 
@@ -35,6 +38,8 @@ export function doubtText(doubt: Doubt): string {
       return `this machine took the contest over at ${utcText(doubt.at)}, and may lack what other nodes or browsers have from before`;
     case "members":
       return `this machine can reach only ${doubt.reachable} of the contest's ${doubt.members} machines`;
+    case "held":
+      return `${counted(doubt.count, "command")} of a removed machine must be confirmed or discarded (dikast contest held)`;
     case "merging":
       return "this machine is still merging the two parts of the contest after an outage";
   }

@@ -25,6 +25,9 @@ export interface Risk {
   readonly other: string;
 }
 
+/** What lets another machine continue the contest after an interruption. */
+export type Precaution = "recovery-key" | "backup";
+
 export interface SurvivalFacts<Machine> {
   /** This machine comes first. */
   readonly sages: readonly Machine[];

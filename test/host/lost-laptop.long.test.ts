@@ -94,7 +94,7 @@ describe("a lost laptop", { concurrency: true }, () => {
     await w.verdictsAt(laptop, 1);
     await node.ok("clarify", "ask", "Is a positive?");
     await until("the node has the escrow", async () => (await laptop.call(contest, "standbys")).copies === 1);
-    assert.match((await laptop.ok("status")).stdout, /cannot do without this machine; .*standby invite/);
+    assert.match((await laptop.ok("status")).stdout, /if this machine is lost, .* your recovery key/);
     const { problemKeys, recoverySecret } = await loadOrganized(laptop.root);
     await laptop.kill();
     await rm(laptop.root, { recursive: true });

@@ -1,7 +1,8 @@
 /** The rules of protocol 4 for choosing a branch, and for believing the one that lost. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { branchOf, forkWindowMs, isFresh, mustSwitch, newLogHistory, recordBlock } from "../../src/ledger/forks.ts";
+import { chooseBranch } from "../../src/ledger/fork-choice.ts";
+import { branchOf, forkWindowMs, isFresh, newLogHistory, recordBlock } from "../../src/ledger/forks.ts";
 import { encodeBody, hashOfText, nobleSigner, nobleVerifier, signMessage } from "../../src/model/index.ts";
 
 const [sage, stranger, ...council] = [1, 2, 3, 4, 5].map((byte) => nobleSigner(new Uint8Array(32).fill(byte)));
@@ -30,12 +31,15 @@ function side(name: string, blocks, common = []) {
 }
 
 function winner(one, two): string {
-  const switches = [mustSwitch(manifest, one.branch, two.branch), mustSwitch(manifest, two.branch, one.branch)];
+  const switches = [chooseBranch(manifest, one.branch, two.branch), chooseBranch(manifest, two.branch, one.branch)];
   assert.notEqual(switches[0], switches[1], "exactly one side gives way");
-  return switches[0] ? "second" : "first";
+  return switches[0] === "theirs" ? "second" : "first";
 }
 
-const RECOVERY = { type: "recovery", recovery: { statement: { attempt: 1, living: [sage.id] } } };
+const RECOVERY = {
+  type: "recovery",
+  recovery: { statement: { attempt: 1, living: [sage.id] }, votes: [{ sage: sage.id }] },
+};
 const back = (member) => ({ type: "presence", message: sign(member, "presence", { since: FORK }) });
 const finalize = (head, signer = sage) => ({
   type: "order",

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as fc from "fast-check";
-import { signStandby, signTakeover } from "../../sage/index.ts";
+import { signKeyReplacement, signStandby, signTakeover } from "../../sage/index.ts";
 import { idealKeys } from "../../sim/crypto/ideal.ts";
 import { Seats } from "../../src/model/index.ts";
 import { formatRecoveryKey, parseRecoveryKey } from "../../src/model/recovery-key.ts";
@@ -96,3 +96,25 @@ for (const [facts, expected] of [
     assert.deepEqual(risk && [risk.machine, risk.cause, risk.other], expected);
   });
 }
+
+test("seats: a standby replaces the recovery key: the old key, the laptop's key and other standbys are out", () => {
+  const newKey = signer(6);
+  const added = [a, b].map((to) => signStandby(appointing(to), true));
+  const replacement = signKeyReplacement(appointing(a), newKey.id);
+  const byThief = [
+    signStandby(appointing(c), true),
+    ...signTakeover(appointing(c, { now: 9 }), null),
+    ...signTakeover(appointing(c, { now: 9, key: laptop }), null),
+    signKeyReplacement(appointing(c, { now: 0 }), c.id),
+  ];
+  const seats = seatsAfter([...added, replacement, ...byThief], { protocol: 6 });
+  assert.deepEqual(new Set(seats.holders()), new Set([a.id, partner.id]));
+  assert.deepEqual([seats.recoveryKey, seats.mayReclaim(laptop.id), seats.wasSage(c.id)], [newKey.id, false, false]);
+  assert.ok(seats.apply(signStandby(appointing(b, { key: newKey, seats }), true), verifier, contest));
+  assert.deepEqual(seats.standbys(), [b.id]);
+
+  const holderAfter = (messages) => seatsAfter([...messages, replacement], { protocol: 6 }).holderOf(laptop.id);
+  assert.equal(holderAfter(byThief.slice(0, -1)), a.id, "a thief who has only taken over is locked out");
+  assert.equal(holderAfter(byThief), c.id, "a thief who replaces the key first prevails");
+  assert.equal(seatsAfter([replacement]).recoveryKey, key.id, "protocol 5 has no replacement");
+});

@@ -1,6 +1,6 @@
 /** Takes a contest over with its recovery key. */
 import { useSignal } from "@preact/signals";
-import { call } from "../node.ts";
+import { call, NodeError } from "../node.ts";
 import { standbyTexts } from "../texts/en/organizer/standbys.ts";
 import { openContest } from "./contests.tsx";
 import { messageOf } from "./join.tsx";
@@ -9,13 +9,19 @@ export function Recover() {
   const words = standbyTexts();
   const isBusy = useSignal(false);
   const fault = useSignal("");
+  const isSageAlive = useSignal(false);
   const recover = async (form: FormData): Promise<void> => {
     [isBusy.value, fault.value] = [true, ""];
     try {
-      const { contest } = await call("recover", { key: form.get("key") as string, from: form.get("from") as string });
+      const { contest } = await call("recover", {
+        key: form.get("key") as string,
+        from: form.get("from") as string,
+        force: isSageAlive.value,
+      });
       await openContest(contest);
     } catch (error) {
-      [isBusy.value, fault.value] = [false, messageOf(error)];
+      isSageAlive.value = error instanceof NodeError && error.code === "DIKAST_SAGE_ALIVE";
+      [isBusy.value, fault.value] = [false, isSageAlive.value ? words.sageAlive : messageOf(error)];
     }
   };
   return (
@@ -23,6 +29,7 @@ export function Recover() {
       <summary>{words.recover}</summary>
       <form
         class="recover"
+        onInput={() => (isSageAlive.value = false)}
         onSubmit={(event) => {
           event.preventDefault();
           void recover(new FormData(event.currentTarget));
@@ -43,7 +50,7 @@ export function Recover() {
           </p>
         )}
         <button type="submit" class="button" disabled={isBusy.value}>
-          {isBusy.value ? words.takingOver : words.takeOver}
+          {isBusy.value ? words.takingOver : words[isSageAlive.value ? "takeOverAnyway" : "takeOver"]}
         </button>
       </form>
     </details>

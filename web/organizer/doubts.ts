@@ -15,6 +15,8 @@ function sentenceOf(doubt: Doubt): string {
     case "restored":
     case "merging":
       return words.doubts[doubt.type];
+    case "held":
+      return words.doubts.held(doubt.count);
     case "members":
       return words.cutOff(doubt.reachable, doubt.members);
   }

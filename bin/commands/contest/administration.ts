@@ -10,6 +10,7 @@ import { CommandError, counted, print, printable, printJson, shortId, styled, ta
 import { registerExtraTime, registerRestartWindow } from "../homework.ts";
 import { registerDisqualify } from "../team/disqualify.ts";
 import { registerClock } from "./clock.ts";
+import { registerHeld } from "./held.ts";
 import { mergeText } from "./merges.ts";
 import { blockerLines, registerSettle } from "./settle.ts";
 import { confirmationLines, registerFinalize } from "./finalize.ts";
@@ -51,6 +52,7 @@ export function registerAdministration(contest: Command): void {
   registerExtraTime(contest);
   registerRestartWindow(contest);
   registerSettle(contest);
+  registerHeld(contest);
   withSharedOptions(contest.command("pause"))
     .description("stop the contest's clock: no submissions until you resume; the end moves by the length of the pause")
     .option("--reason <text>", "shown to all participants", "")

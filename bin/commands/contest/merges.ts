@@ -15,6 +15,7 @@ const FINDINGS: Readonly<Record<MergeFinding["type"], string>> = {
   "after-finalization": "arrived after the finalization; kept as practice",
   "started-twice": "pressed Start on both sides; the first one counts",
   "command-failed": "could not be applied",
+  "command-held": "comes from a removed machine; see dikast contest held",
   "both-moved-end": "both sides moved the end, and both changes apply",
 };
 

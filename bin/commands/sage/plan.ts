@@ -37,6 +37,8 @@ import { withRequestedAddresses, reportChanges } from "./restart.ts";
 import { describeLevel } from "../../../src/contest/index.ts";
 import { keepInitialRoster } from "../../../src/node/roster/index.ts";
 import { keepInitialClass } from "../../../src/node/classes/index.ts";
+import { precautionsOf } from "../../../src/api/service/index.ts";
+import { PRECAUTION_ADVICE } from "../../support/survival.ts";
 
 const WARNINGS_SHOWN_MAX = 12;
 export const LEAD_MS = 5_000;
@@ -259,6 +261,9 @@ function onReady(node: RunningNode, json: boolean, verbose: boolean, served: Ser
   if (page !== null) print(`Open the contest in your browser: ${styled("bold", page)}\n`);
   if (api !== null) print(`HTTP API: ${api}\n`);
   printGuests(guests, node.addresses());
+  const isAlone = node.organizing.organizers().length === 1 && node.organized?.recoverySecret !== undefined;
+  if (isAlone && node.state.live === null && precautionsOf(node, node.settings.dataDirectory).length === 0)
+    print(PRECAUTION_ADVICE);
   const warning = node.diskWarning();
   if (warning !== null) print(styled("red", printable(warning)));
   const names = new NodeNames(node);

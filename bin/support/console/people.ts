@@ -17,6 +17,7 @@ const PLAIN: ReadonlySet<string> = new Set([
   "name-refused",
   "roster-superseded",
   "final-tests-withheld",
+  "false-recovery",
   "disk-changed",
   "clock-changed",
   "problem-replaced",

@@ -45,6 +45,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
       node.command({ type: "guest-clock", guest: caller, at: clock } as ParticipantCommand, () => {});
     return {
       type: "hosts",
+      transfers: state.joining.seats?.chain.length ?? 0,
       at: state.now,
       host: hostOf(node, node.id, addresses),
       others: otherHosts(node),

@@ -1,6 +1,13 @@
 /** Handlers for running the contest: registration, admin commands, rejudging, authority and trusted judges. */
 import path from "node:path";
-import { type AdminCommand, judgesView, logOf, standingDoubts } from "../../../sessions/index.ts";
+import {
+  type AdminCommand,
+  failureOf,
+  heldCommandsOf,
+  judgesView,
+  logOf,
+  standingDoubts,
+} from "../../../sessions/index.ts";
 import { rejudgeable } from "../../ledger/administration/rejudging.ts";
 import { type NodeId, protocolOf, toHex } from "../../model/index.ts";
 import { orderOf } from "../../model/order-request.ts";
@@ -66,6 +73,12 @@ export const ORGANIZER_HANDLERS: Handlers<typeof ORGANIZER_OPERATIONS, Context> 
     const isOpen = state.live?.ledger.administration.finalized === null && node.isReadOnly !== true;
     const doubts = state.live !== null && isOpen ? namedDoubts(node, standingDoubts(state, state.live)) : [];
     return { type: "doubts", doubts, withholdsFinalTests: state.guard.withholdsFinalTests };
+  },
+  "held-commands": ({ state }) => ({ type: "held-commands", commands: heldCommandsOf(state) }),
+  "decide-held": async ({ node, signal }, request) => {
+    await askMachine({ node, signal }, { type: "decide-held", ...request });
+    const failure = failureOf(node.state, request.command);
+    if (failure !== undefined) throw refused(failure);
   },
   orders: ({ node }) => ({ type: "orders", orders: auditLogOf(node) }),
   rejudgings: async (context) => await askMachine<"rejudgings">(context, { type: "rejudgings" }),

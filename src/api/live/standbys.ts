@@ -1,10 +1,12 @@
 /** Handlers for standbys and the recovery key. */
+import { statSync } from "node:fs";
+import path from "node:path";
 import { COUNCIL_MIN, presentCount } from "../../ledger/clusters/attendance.ts";
 import { isTrustedJudge, keepsSecrets } from "../../ledger/secrecy/judges.ts";
 import { type NodeId, protocolOf, supports } from "../../model/index.ts";
 import { formatRecoveryKey } from "../../model/recovery-key.ts";
-import { riskOf } from "../../model/survival.ts";
-import { formatInvite } from "../../node/config/index.ts";
+import { type Precaution, riskOf } from "../../model/survival.ts";
+import { formatInvite, lastBackupAt, rootOf } from "../../node/config/index.ts";
 import { ApiError, malformed } from "../client/errors.ts";
 import { nodeAddresses } from "../handlers/addresses.ts";
 import { organizersOf } from "../handlers/machines.ts";
@@ -12,12 +14,16 @@ import type { ServiceNode } from "../handlers/node-info.ts";
 import type { Handlers } from "../operations/router.ts";
 import type { STANDBY_OPERATIONS, StandbyView } from "../operations/standbys.ts";
 import type { Context } from "./context.ts";
+import type { OrganizerView } from "../views/index.ts";
+import { unofficialBoard } from "../handlers/unofficial.ts";
 
 /** The invite gives away the whole contest, so a copy in a chat or a shell's history must soon be useless. */
 const INVITE_VALID_MS = 3_600_000;
+/** The organizers' note that names the recovery key which a person has last looked at. */
+const KEY_SHOWN = "recovery-key-shown";
 
 export const STANDBY_HANDLERS: Handlers<typeof STANDBY_OPERATIONS, Context> = {
-  standbys: async ({ node, state }) => {
+  standbys: async ({ node, state, dataDirectory }) => {
     const machines = await sagesAt(node);
     const { pages, hosts } = state.guests;
     // Commands that import the service must not load libp2p.
@@ -36,7 +42,9 @@ export const STANDBY_HANDLERS: Handlers<typeof STANDBY_OPERATIONS, Context> = {
       onlyPublicHost: onlySage(publicHosts.map(([id]) => id)),
     });
     const hasKey = node.organized?.recoverySecret !== undefined;
-    return { type: "standbys", machines, risk, hasKey, copies: (await node.escrow?.copies()) ?? 0 };
+    const copies = (await node.escrow?.copies()) ?? 0;
+    const precautions = precautionsOf(node, dataDirectory);
+    return { type: "standbys", machines, risk, hasKey, copies, precautions };
   },
   "standby-invite": ({ node, state }) => {
     const { contest, organized } = node;
@@ -53,10 +61,34 @@ export const STANDBY_HANDLERS: Handlers<typeof STANDBY_OPERATIONS, Context> = {
     if (other === node.id) throw malformed("a machine cannot remove itself; remove it on one of the others");
     if ((await node.sageSource?.remove(other)) !== true) throw malformed("that machine is not one that you can remove");
   },
-  "recovery-key": ({ node }) => {
-    const secret = node.organized?.recoverySecret;
-    if (secret === undefined) throw noKey(node);
-    return { type: "recovery-key", key: formatRecoveryKey(secret), name: node.manifest()?.name ?? "" };
+  "recovery-key": async ({ node }) => await showKey(node),
+  "replace-recovery-key": async ({ node, state }) => {
+    const { recoverySecret, seat } = node.organized ?? {};
+    if (recoverySecret === undefined || seat === undefined) throw noKey(node);
+    if (!supports(node.manifest() ?? {}, "removals"))
+      throw new ApiError(
+        "DIKAST_RECOVERY_KEY",
+        "dikast 0.5.0 created this contest, so its recovery key cannot be replaced",
+      );
+    const others = namedOrganizers(node).filter(
+      (each) => !each.isSelf && state.joining.seats?.heldBy(each.node).includes(seat),
+    );
+    if ((await node.sageSource?.replaceRecoveryKey()) !== true)
+      throw new ApiError(
+        "DIKAST_RECOVERY_KEY",
+        "the key was not replaced, because another replacement came first or the contest has changed machines too often",
+      );
+    return { ...(await showKey(node)), removed: others.map(({ name }) => name) };
+  },
+  "unofficial-board": ({ node, state }) => ({
+    type: "board",
+    board: unofficialBoard(node, node.stateNow?.() ?? state),
+  }),
+  "in-charge": ({ node, state }) => {
+    const { seats } = state.joining;
+    const reply = { type: "in-charge", machines: namedOrganizers(node) } as const;
+    if (seats?.departureOf(node.id) === undefined) return { ...reply, former: null };
+    return { ...reply, former: seats.mayReclaim(node.id) ? "may-reclaim" : "removed" };
   },
   "is-last-judge": ({ node, state }) => {
     const ledger = node.isReadOnly === true ? undefined : state.live?.ledger;
@@ -73,17 +105,46 @@ export const STANDBY_HANDLERS: Handlers<typeof STANDBY_OPERATIONS, Context> = {
   },
 };
 
+export function precautionsOf({ organizing, state }: ServiceNode, dataDirectory: string): readonly Precaution[] {
+  const precautions: Precaution[] = [];
+  const shown = organizing.desk.get(KEY_SHOWN)?.value;
+  if (shown !== undefined && shown === state.joining.seats?.recoveryKey) precautions.push("recovery-key");
+  const backupAt = lastBackupAt(rootOf(dataDirectory));
+  if (backupAt !== null && backupAt >= keysChangedAt(dataDirectory)) precautions.push("backup");
+  return precautions;
+}
+
+/** An older backup lacks the contest, or has a recovery key that no longer works. */
+function keysChangedAt(dataDirectory: string): number {
+  return statSync(path.join(dataDirectory, "contest.json"), { throwIfNoEntry: false })?.mtimeMs ?? 0;
+}
+
+async function showKey(node: ServiceNode): Promise<{ type: "recovery-key"; key: string; name: string }> {
+  const secret = node.organized?.recoverySecret;
+  if (secret === undefined) throw noKey(node);
+  // A full disk, or a contest that is open only for reading, must not keep the organizer from the key.
+  await node.organizing.desk.write(KEY_SHOWN, node.state.joining.seats?.recoveryKey ?? "", "").catch(() => undefined);
+  return { type: "recovery-key", key: formatRecoveryKey(secret), name: node.manifest()?.name ?? "" };
+}
+
+/** This machine comes first. */
+function namedOrganizers(node: ServiceNode): readonly OrganizerView[] {
+  return organizersOf(node)
+    .map((each) => ({ ...each, name: each.name || `node ${each.node.slice(-6)}` }))
+    .sort((a, b) => Number(b.isSelf) - Number(a.isSelf));
+}
+
 async function sagesAt(node: ServiceNode): Promise<readonly StandbyView[]> {
   const { joining, guests, manifest } = node.state;
   const main = manifest && joining.seats?.holderOf(manifest.organizer);
   const standbys = joining.seats?.standbys() ?? [];
-  const all = organizersOf(node).toSorted((a, b) => Number(b.isSelf) - Number(a.isSelf));
+  const all = namedOrganizers(node);
   return await Promise.all(
     all.map(async ({ node: id, name, isSelf }): Promise<StandbyView> => {
       const status = await node.sageSource?.statusOf(id);
       return {
         node: id,
-        name: name === "" ? `node ${id.slice(-6)}` : name,
+        name,
         isSelf,
         role: id === main ? "main" : standbys.includes(id) ? "standby" : "partner",
         state: status === undefined ? "offline" : status.serves ? "ready" : "syncing",

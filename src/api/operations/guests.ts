@@ -54,7 +54,8 @@ export const GUEST_OPERATIONS = {
   /** Lists the hosts that a guest can fail over to. `clock` is the time on the browser's own clock. */
   hosts: {
     request: v.object({ clock: v.optional(integer(0)) }),
-    reply: typed<{ type: "hosts" } & Hosts>(),
+    /** `transfers` is the length of the invitation's `authorities` now. */
+    reply: typed<{ type: "hosts"; transfers?: number } & Hosts>(),
     allow: ["guest"],
     when: "online",
   },

@@ -160,7 +160,7 @@ export const HOME_OPERATIONS = {
   "continue-restored": { request: v.object({ contest: v.nullable(hash) }), allow: ["owner"] },
   /** Takes a contest over with its recovery key. `from` is the address of one of its nodes. */
   recover: {
-    request: v.object({ key: text(1_000), from: text(1_000) }),
+    request: v.object({ key: text(1_000), from: text(1_000), force: v.optional(v.boolean(), false) }),
     reply: typed<{ type: "recovered"; contest: string }>(),
     allow: ["owner"],
   },

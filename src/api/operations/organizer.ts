@@ -1,6 +1,6 @@
 /** Operations for running the contest: registration, admin commands, rejudging, authority and trusted judges. */
 import * as v from "valibot";
-import type { AdminCommand, JudgesView } from "../../../sessions/index.ts";
+import type { AdminCommand, AdminCommandView, JudgesView } from "../../../sessions/index.ts";
 import type { rejudgeable } from "../../ledger/administration/rejudging.ts";
 import { action, fromHex } from "../../model/index.ts";
 import { OVERRIDE_VERDICTS, REASON_CHARACTERS_MAX } from "../../model/messages/jury.ts";
@@ -12,6 +12,7 @@ import { type Contracts, typed } from "./operation.ts";
 import { absolutePath, anyText, flag, hash, integer, nodeId, problem, text } from "./schemas.ts";
 import type { AuditEntry } from "../handlers/authors.ts";
 import type { Doubt } from "../../model/doubts.ts";
+import { DECISIONS } from "../../model/messages/merge.ts";
 
 export const REASON_LENGTH_MAX = 200;
 
@@ -122,7 +123,19 @@ export const ORGANIZER_OPERATIONS = {
   doubts: {
     reply: typed<{ type: "doubts"; doubts: readonly Doubt[]; withholdsFinalTests: boolean }>(),
     allow: ["organizer"],
-    invalidatedBy: ["contest-changed", "authority-passed"],
+    invalidatedBy: ["contest-changed", "authority-passed", "fork-merged"],
+  },
+  /** The commands of removed machines that wait for a decision. */
+  "held-commands": {
+    reply: typed<{ type: "held-commands"; commands: readonly AdminCommandView[] }>(),
+    allow: ["organizer"],
+    invalidatedBy: ["fork-merged"],
+  },
+  /** Fails if a confirmed command can no longer be applied. */
+  "decide-held": {
+    request: v.object({ command: hash, decision: v.picklist(DECISIONS) }),
+    allow: ["organizer"],
+    when: "online",
   },
   /** The audit log of admin commands, newest first. */
   orders: {

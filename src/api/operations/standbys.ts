@@ -1,9 +1,11 @@
 /** Operations that let a contest outlive the organizer's machine. */
 import * as v from "valibot";
 import type { NodeId } from "../../model/index.ts";
-import type { Risk, SageMachine } from "../../model/survival.ts";
+import type { Precaution, Risk, SageMachine } from "../../model/survival.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { nodeId, text } from "./schemas.ts";
+import type { OrganizerView } from "../views/index.ts";
+import type { Board } from "../../contest/index.ts";
 
 export interface StandbyView extends SageMachine {
   readonly node: NodeId;
@@ -19,6 +21,15 @@ export interface StandbysReply {
   readonly hasKey: boolean;
   /** How many connected machines hold the current data that the recovery key opens. */
   readonly copies: number;
+  readonly precautions: readonly Precaution[];
+}
+
+export interface InChargeReply {
+  readonly type: "in-charge";
+  /** The machines that can give admin commands. */
+  readonly machines: readonly OrganizerView[];
+  /** Set if this machine was one of them: whether it can take its seat back, or needs a new invite. */
+  readonly former: "may-reclaim" | "removed" | null;
 }
 
 export const STANDBY_OPERATIONS = {
@@ -36,6 +47,15 @@ export const STANDBY_OPERATIONS = {
   },
   "remove-standby": { request: v.object({ node: nodeId }), allow: ["organizer"], when: "online" },
   "recovery-key": { reply: typed<{ type: "recovery-key"; key: string; name: string }>(), allow: ["organizer"] },
+  /** Makes the old key useless, and removes the organizer's other machines, which `removed` names. */
+  "replace-recovery-key": {
+    reply: typed<{ type: "recovery-key"; key: string; name: string; removed: readonly string[] }>(),
+    allow: ["organizer"],
+    when: "online",
+  },
+  /** The unfrozen scoreboard of a contest without secrets that has ended and has lost its organizer. */
+  "unofficial-board": { reply: typed<{ type: "board"; board: Board }>(), allow: ["socket"] },
+  "in-charge": { reply: typed<InChargeReply>(), allow: ["socket", "owner"] },
   /** Whether submissions would have to wait if this node stopped. */
   "is-last-judge": { reply: typed<{ type: "is-last-judge"; isLast: boolean }>(), allow: ["socket", "owner"] },
   /** Connects this node to the machine that has replaced a lost sage. */

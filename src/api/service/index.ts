@@ -12,3 +12,4 @@ export { readFolderRoster } from "../../node/roster/index.ts";
 export { previewOf, readUpload, type RosterUpload, rowsToImport } from "../handlers/roster.ts";
 export { askMachine } from "../handlers/machine.ts";
 export { nodeAddresses } from "../handlers/addresses.ts";
+export { precautionsOf } from "../live/standbys.ts";

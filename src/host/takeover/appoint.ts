@@ -48,6 +48,15 @@ export function seatsIn(manifest: SignedMessage, chain: readonly SignedMessage[]
   return seats;
 }
 
+/** @throws ApiError */
+export function assertCurrentKey(seats: Seats, secret: Uint8Array): void {
+  if (seats.recoveryKey !== fastSigner(recoveryKeyFor(secret, "sign")).id)
+    throw new ApiError(
+      "DIKAST_RECOVERY_KEY",
+      "the contest's recovery key has been replaced; use the new key, or a backup that was made since",
+    );
+}
+
 /** @throws ApiError if the contest has no room for another machine */
 export async function appoint(directory: string, machine: NewMachine, succession: Succession): Promise<void> {
   const { role, organized, seats, seatKey, memberList = null, replaces } = succession;
@@ -55,6 +64,7 @@ export async function appoint(directory: string, machine: NewMachine, succession
   const { secretKey, listen, addresses } = machine;
   const contest = contestIdOf(organized.manifest);
   const key = fastSigner(recoverySecret === undefined ? seatKey : recoveryKeyFor(recoverySecret, "sign"));
+  if (recoverySecret !== undefined) assertCurrentKey(seats, recoverySecret);
   const own: Appointment = { key, contest, seats, seat, to: fastSigner(secretKey).id, addresses, now: Date.now() };
   const former = replaces ?? (role === "holder" ? seats.holderOf(seat) : undefined);
   const wasStandby = former !== undefined && seats.nextStandbySerial(former) > 1;

@@ -4,7 +4,7 @@ import path from "node:path";
 import type { Connection } from "@libp2p/interface";
 import { ApiError } from "../../api/client/index.ts";
 import type { Appearance, Medals } from "../../contest/index.ts";
-import { type ContestId, equalBytes, type NodeId, openManifest } from "../../model/index.ts";
+import { type ContestId, equalBytes, type NodeId, openManifest, type Seats } from "../../model/index.ts";
 import { parseRecoveryKey } from "../../model/recovery-key.ts";
 import { publicIdOf } from "../../model/secrecy.ts";
 import {
@@ -34,7 +34,15 @@ import { section } from "../../node/store/index.ts";
 import { loadGuests, saveGuests } from "../../servers/guests/index.ts";
 import { keyOf } from "../key.ts";
 import { isRestored, READ_ONLY_FILE } from "../restored.ts";
-import { appoint, type NewMachine, newMachine, seatsIn, type Succession, withStore } from "./appoint.ts";
+import {
+  appoint,
+  assertCurrentKey,
+  type NewMachine,
+  newMachine,
+  seatsIn,
+  type Succession,
+  withStore,
+} from "./appoint.ts";
 
 export interface Recovering {
   /** As it was typed. */
@@ -42,6 +50,8 @@ export interface Recovering {
   /** Multiaddrs of nodes that may have survived. */
   readonly from: readonly string[];
   readonly signal: AbortSignal;
+  /** The key is only tried, which the organizer's own machine may do too. */
+  readonly isDryRun?: boolean;
   /** Nodes that cannot be dialled can connect to these addresses. */
   readonly onListening?: (addresses: readonly string[]) => void;
 }
@@ -54,6 +64,8 @@ interface Found extends EscrowCopy {
   readonly address: string | undefined;
 }
 
+/** Every real recovery waits this long for the machine that is lost. */
+const HOLDER_WAIT_MS = 4_000;
 const INVITE_WAIT_MS = 30_000;
 /** A standby that is started with its old command line must not wait long for a machine that has failed. */
 const RESTART_WAIT_MS = 3_000;
@@ -81,14 +93,25 @@ export async function becomeStandby(invite: Invite, proof: string, settings: Set
     : new ApiError("DIKAST_REJECTED_EXPIRED", "this standby invite has expired or is not valid; create a new one");
 }
 
-/** @throws ApiError */
-export async function recoverContest(
-  { key, from, signal, onListening }: Recovering,
+export interface Recoverable {
+  readonly contest: ContestId;
+  readonly name: string;
+  /** Whether the machine that a takeover would depose answers at its known addresses. */
+  readonly isSageAlive: boolean;
+  /** @throws ApiError */
+  readonly takeOver: () => Promise<void>;
+}
+
+export const SAGE_ALIVE = "the organizer's machine is still running, and would lose the contest to this one";
+
+/** Tries the key on a node of the contest. Nothing is signed or stored before `takeOver`. @throws ApiError */
+export async function findRecoverable(
+  { key, from, signal, onListening, isDryRun = false }: Recovering,
   settings: Settings,
-): Promise<ContestId> {
+): Promise<Recoverable> {
   const secret = parseRecoveryKey(key);
   if (typeof secret === "string") throw new ApiError("DIKAST_RECOVERY_KEY", secret);
-  await refuseIfHere(rootOf(settings.dataDirectory), secret);
+  if (!isDryRun) await refuseIfHere(rootOf(settings.dataDirectory), secret);
   const machine = await newMachine(settings);
   const port = endpointOf(machine.listen[0] ?? "")?.port;
   const mapper = settings.internet === "on" && port !== undefined ? new PortMapper(port) : undefined;
@@ -113,10 +136,27 @@ export async function recoverContest(
       ? new ApiError("DIKAST_UNREACHABLE", "no node of the contest answered; check its address, and that it is running")
       : new ApiError(
           "DIKAST_RECOVERY_KEY",
-          "that node holds nothing that this key opens; check that both belong to the same contest, or try another node",
+          "that node holds nothing that this key opens; check that both belong to the same contest and that the key has not been replaced, or try another node",
         );
-  await setUp("holder", found, machine, settings);
-  return found.contents.contest as ContestId;
+  const seats = seatsIn(found.manifest, found.chain);
+  assertCurrentKey(seats, secret);
+  return {
+    contest: found.contents.contest as ContestId,
+    name: found.name,
+    isSageAlive: await holderAnswers(found, seats, machine),
+    takeOver: async () => await setUp("holder", found, machine, settings),
+  };
+}
+
+async function holderAnswers({ manifest, peer }: Found, seats: Seats, { secretKey }: NewMachine): Promise<boolean> {
+  const id = seats.holderOf(manifest.signer) ?? manifest.signer;
+  if (id === peer) return true;
+  const search = {
+    secretKey,
+    peers: [{ id, addresses: seats.addressesOf(id) }],
+    signal: AbortSignal.timeout(HOLDER_WAIT_MS),
+  };
+  return (await askAround(search, async (_connection, other) => other === id || undefined)) === true;
 }
 
 async function refuseIfHere(root: string, secret: Uint8Array): Promise<void> {
@@ -166,6 +206,7 @@ async function setUp(role: Succession["role"], found: Found, machine: NewMachine
     problemKeys,
     secret,
     token,
+    ...(contents.formerRecoveryKeys && { formerRecoveryKeys: contents.formerRecoveryKeys }),
     recoverySecret,
     seat: manifest.signer,
     listen: [],

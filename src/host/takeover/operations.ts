@@ -1,4 +1,5 @@
 /** The home page's handlers that take a contest over from a lost machine. */
+import { ApiError } from "../../api/client/index.ts";
 import type { HOME_OPERATIONS } from "../../api/operations/home.ts";
 import type { Handlers } from "../../api/operations/router.ts";
 import { nodeAddresses } from "../../api/service/index.ts";
@@ -22,9 +23,12 @@ export const TAKEOVER_HANDLERS: Handlers<Contracts, { readonly host: PageHost }>
     }
     await host.opener.resumeAll();
   },
-  recover: async ({ host }, { key, from }) => {
-    const { recoverContest } = await import("./from-escrow.ts");
+  recover: async ({ host }, { key, from, force }) => {
+    const { findRecoverable, SAGE_ALIVE } = await import("./from-escrow.ts");
     const request = { key, from: nodeAddresses(from), signal: AbortSignal.timeout(RECOVERY_WAIT_MS) };
-    return { type: "recovered", contest: await recoverContest(request, host.opener.settings()) };
+    const { contest, isSageAlive, takeOver } = await findRecoverable(request, host.opener.settings());
+    if (isSageAlive && !force) throw new ApiError("DIKAST_SAGE_ALIVE", SAGE_ALIVE);
+    await takeOver();
+    return { type: "recovered", contest };
   },
 };

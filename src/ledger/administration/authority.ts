@@ -31,12 +31,25 @@ export function mayOrder(ledger: Ledger, node: NodeId): boolean {
  * contribute what only it knows. That gives it no new power, because it could reclaim the seat.
  */
 export function keepsVouching({ basis, administration }: Ledger, node: NodeId): boolean {
-  return supports(basis.manifest, "standbys") && administration.seats.seats.includes(node);
+  return supports(basis.manifest, "standbys") && administration.seats.mayReclaim(node);
+}
+
+/** Whether a command from a losing branch, signed at that time, takes effect without the organizer's confirmation. */
+export function wasAuthorized(ledger: Ledger, signer: NodeId, signedAt: number): boolean {
+  if (!supports(ledger.basis.manifest, "removals") || mayOrder(ledger, signer)) return true;
+  const departure = ledger.administration.seats.departureOf(signer);
+  // It was appointed with a recovery key that has been replaced, or not at all.
+  if (departure === undefined) return false;
+  // A thief can set a machine's clock back.
+  if (departure.head !== undefined) return false;
+  // A lost laptop's last extension must survive when its backup is continued.
+  return signedAt <= departure.at;
 }
 
 /** The nodes that can read questions and private answers, sorted. */
 export function readersOf({ administration, basis }: Ledger): readonly NodeId[] {
-  const { organizer, recoveryKey } = basis.manifest;
+  const { organizer } = basis.manifest;
+  const { recoveryKey } = administration.seats;
   return [
     ...new Set([
       ...administration.seats.holders(),

@@ -1,11 +1,15 @@
 /** Validates that the sages or the members appointed a new council (protocol.md §5). */
 import {
+  AUTHORITY_KIND,
   codec,
+  decodeBody,
   type ContestId,
   type NodeId,
   RECOVERY_VOTE_KIND,
   type Recovery,
   recoveryStatement,
+  type Seats,
+  type SignedMessage,
   signingDigest,
   type Verifier,
 } from "../../model/index.ts";
@@ -14,6 +18,7 @@ import { majorityOf } from "./quorum.ts";
 
 /** The holders of the sages' seats, as in the contest's `Seats`. */
 export interface SageSeats {
+  readonly chain?: readonly SignedMessage[];
   wasSage(node: NodeId): boolean;
   areMajority(nodes: Iterable<NodeId>): boolean;
 }
@@ -63,4 +68,18 @@ export function recoveryHolds(
   if (voters.size !== votes.length || !isEntitled) return false;
   const digest = signingDigest(RECOVERY_VOTE_KIND, contest, codec.encode(recoveryStatement, statement));
   return votes.every((vote) => verifier.verify(digest, vote.signature, vote.sage));
+}
+
+/**
+ * Whether the log up to a takeover's base has ended the authority of all its voters. A machine that has been appointed
+ * again may need a takeover to get that logged, so `known` has the transfers beside the log too.
+ */
+export function isByFormerSages({ statement, votes }: Recovery, logged: Seats, known: SageSeats): boolean {
+  if (statement.byMembers === true) return false;
+  const unlogged = (known.chain ?? []).flatMap((each) =>
+    logged.has(each) ? [] : (decodeBody(AUTHORITY_KIND, each.body) ?? []),
+  );
+  const isAppointedAgain = (node: NodeId): boolean =>
+    unlogged.some(({ to, standby }) => to === node && standby !== false);
+  return votes.every(({ sage }) => logged.departureOf(sage) !== undefined && !isAppointedAgain(sage));
 }

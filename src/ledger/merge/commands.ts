@@ -1,6 +1,7 @@
 /** Admin commands from the losing branch of a fork. Each takes effect as of its original time. */
 import { type Action, type Instant, requestIdOf } from "../../model/index.ts";
-import type { SignedFact } from "../../model/messages/merge.ts";
+import type { Decision, SignedFact } from "../../model/messages/merge.ts";
+import { wasAuthorized } from "../administration/authority.ts";
 import { carryOut, openOrder, validateAdminCommand } from "../administration/orders.ts";
 import type { AdminCommandError, LoggedAdminCommand } from "../administration/state.ts";
 import { enrollForPractice } from "../administration/teams.ts";
@@ -8,7 +9,13 @@ import { applyRestart } from "../administration/windows.ts";
 import { type Ledger, type LedgerChange, voided } from "../state.ts";
 import type { DeferredCommand, MergeDraft } from "./state.ts";
 
-export function mergeCommand(ledger: Ledger, draft: MergeDraft, { message, at }: SignedFact): readonly LedgerChange[] {
+export function mergeCommand(
+  ledger: Ledger,
+  draft: MergeDraft,
+  fact: SignedFact,
+  isConfirmed = false,
+): readonly LedgerChange[] {
+  const { message, at } = fact;
   const { administration } = ledger;
   const by = message.signer;
   const body = openOrder(message);
@@ -23,7 +30,14 @@ export function mergeCommand(ledger: Ledger, draft: MergeDraft, { message, at }:
   }
   if (draft.commands.some(({ id }) => id === order.id) || deferred.some((each) => each.order.id === order.id))
     return [];
+  if (isHeld(ledger, draft, order)) return [];
   administration.requests.add(order.id);
+  if (!isConfirmed && !wasAuthorized(ledger, by, body.at)) {
+    draft.held.push({ order, fact, isDiscarded: false });
+    // The submissions of a team that it has added are kept, so the team must exist.
+    if (order.action.type === "teams") enrollForPractice(ledger, order.action.teams);
+    return [];
+  }
   draft.commands.push(order);
   if (CONCERN_VERDICTS.has(order.action.type)) {
     administration.deferred = [...deferred, { fork: draft.fork, order }];
@@ -32,6 +46,30 @@ export function mergeCommand(ledger: Ledger, draft: MergeDraft, { message, at }:
   const change = execute(ledger, order);
   if (change.fault !== null) draft.failed.push({ order, fault: change.fault });
   return [change];
+}
+
+function isHeld({ administration }: Ledger, draft: MergeDraft, { id }: LoggedAdminCommand): boolean {
+  const merges = [draft, ...administration.merges.filter(({ fork }) => fork !== draft.fork)];
+  return merges.some(({ held }) => held.some(({ order }) => order.id === id));
+}
+
+/** A confirmed command takes effect as of its original time, like any other merged one. The first decision counts. */
+export function decideCommand(
+  ledger: Ledger,
+  draft: MergeDraft,
+  { message }: SignedFact,
+  decision: Decision,
+): readonly LedgerChange[] {
+  const id = requestIdOf(message);
+  const place = draft.held.findIndex(({ order, isDiscarded }) => order.id === id && !isDiscarded);
+  const held = draft.held[place];
+  if (held === undefined) return [];
+  if (decision === "discard") {
+    draft.held[place] = { ...held, isDiscarded: true };
+    return [];
+  }
+  draft.held.splice(place, 1);
+  return mergeCommand(ledger, draft, held.fact, true);
 }
 
 /** The merged submissions are judged again, and these commands wait for that. */

@@ -89,9 +89,10 @@ export function receiptOf(submission: LedgerSubmission, revision: number | undef
 
 type Commands = ReadonlyMap<Hash, LoggedAdminCommand>;
 
-/** The commands that are in effect, or will be once the verdicts that they concern are there. */
-function commandsOf({ administration: { orders, deferred } }: Ledger): Commands {
-  return new Map([...orders, ...deferred.map(({ order }) => order)].map((order) => [order.id, order]));
+/** The commands that are in effect, or wait for verdicts or for the organizer's decision. */
+function commandsOf({ administration: { orders, deferred, merges } }: Ledger): Commands {
+  const waiting = [...deferred, ...merges.flatMap(({ held }) => held)];
+  return new Map([...orders, ...waiting.map(({ order }) => order)].map((order) => [order.id, order]));
 }
 
 /** The time at which the message took effect in this ledger, or undefined if it did not. */
@@ -111,8 +112,10 @@ function timeOf(ledger: Ledger, commands: Commands, { message, at }: SignedFact)
 /** The facts that `ledger` does not reflect yet. */
 export function missingFacts(ledger: Ledger, facts: readonly Fact[]): readonly Fact[] {
   const commands = commandsOf(ledger);
+  const held = new Set(ledger.administration.merges.flatMap((merge) => merge.held.map(({ order }) => order.id)));
   return facts.filter((fact) => {
     if (fact.type === "receipt") return isReceiptMissing(ledger, fact);
+    if (held.size > 0 && held.has(requestIdOf(fact.message))) return false;
     const at = timeOf(ledger, commands, fact);
     // A start on each branch is worth a fact even if this one is later, because the team knew of the first.
     return at === undefined || (fact.message.kind === START_KIND ? at !== fact.at : at > fact.at);

@@ -11,6 +11,7 @@ import {
   ORDER_KIND,
   QUESTION_KIND,
   requestIdOf,
+  supports,
   type Verifier,
   verifyMessage,
   AUTHORITY_KIND,
@@ -28,7 +29,7 @@ import { sealLater } from "../secrecy/freeze.ts";
 import { problemOf } from "../secrecy/tests.ts";
 import { type Ledger, type LedgerChange, voided } from "../state.ts";
 import { type LedgerSubmission, rescore } from "../submission.ts";
-import { mergeCommand } from "./commands.ts";
+import { decideCommand, mergeCommand } from "./commands.ts";
 import { mergeFreeze, mergeTimeline, reclassify, setPractice } from "./consequences.ts";
 import type { MergeDraft } from "./state.ts";
 
@@ -43,17 +44,21 @@ export function applyMerge(
     message.kind === MERGE_KIND && (mayOrder(ledger, message.signer) || keepsVouching(ledger, message.signer));
   const body = isEntitled ? decodeBody(MERGE_KIND, message.body) : undefined;
   if (body === undefined) return [voided("merge", "not-entitled")];
+  const { decision } = body;
+  const mayDecide = supports(basis.manifest, "removals") && mayOrder(ledger, message.signer);
+  if (decision !== undefined && !mayDecide) return [voided("merge", "not-entitled")];
   const id = requestIdOf(message);
   if (administration.requests.has(id)) return [voided("merge", "duplicate")];
   if (!verifyMessage(verifier, basis.contest, message)) return [voided("merge", "forged")];
   administration.requests.add(id);
-  const draft = draftOf(ledger, body.fork, block);
+  const draft = draftOf(ledger, body.fork, block, decision !== undefined);
   const frozenBefore = hiddenFrom(ledger, block.at);
   const changes = body.facts.flatMap((fact): readonly LedgerChange[] => {
     // The sage's clock may be a little ahead of the leader's.
     const at = Math.min(fact.at, block.at);
     if (fact.type === "receipt") return mergeReceipt(ledger, draft, { ...fact, at }, block);
     if (!verifyMessage(verifier, basis.contest, fact.message)) return [voided("merge", "forged")];
+    if (decision !== undefined) return decideCommand(ledger, draft, fact, decision);
     return mergeSigned(ledger, draft, { ...fact, at }, verifier);
   });
   const isFinal = administration.finalized !== null;
@@ -66,16 +71,22 @@ export function applyMerge(
   return [...changes, { type: "merged", request: id, merge: draft }];
 }
 
-function draftOf({ administration, history, basis }: Ledger, fork: number, block: Block): MergeDraft {
+function draftOf(
+  { administration, history, basis }: Ledger,
+  fork: number,
+  block: Block,
+  isDecision: boolean,
+): MergeDraft {
   const known = administration.merges.find((each) => each.fork === fork);
   return {
     fork,
     forkedAt: (history.times[fork - 1] ?? basis.startsAt) as Instant,
-    at: block.at as Instant,
+    at: isDecision && known !== undefined ? known.at : (block.at as Instant),
     submissions: [...(known?.submissions ?? [])],
     tooLate: [...(known?.tooLate ?? [])],
     commands: [...(known?.commands ?? [])],
     failed: [...(known?.failed ?? [])],
+    held: [...(known?.held ?? [])],
     starts: known?.starts ?? 0,
     startedTwice: [...(known?.startedTwice ?? [])],
     questions: known?.questions ?? 0,

@@ -1,6 +1,7 @@
 /** What the log remembers of the forks that were merged into it. */
 import type { Hash, Instant, NodeId } from "../../model/index.ts";
 import type { AdminCommandError, LoggedAdminCommand } from "../administration/commands.ts";
+import type { SignedFact } from "../../model/messages/merge.ts";
 
 /** The facts from one fork. The record is replaced when another part arrives. */
 export interface Merge {
@@ -16,11 +17,24 @@ export interface Merge {
   readonly commands: readonly LoggedAdminCommand[];
   /** Commands that contradict what happened on this branch. */
   readonly failed: readonly { readonly order: LoggedAdminCommand; readonly fault: AdminCommandError }[];
+  readonly held: readonly HeldCommand[];
   readonly starts: number;
   /** Teams that opened their window on both branches. */
   readonly startedTwice: readonly NodeId[];
   readonly questions: number;
   readonly admissions: number;
+}
+
+/** A command of a machine that had lost its authority. It has no effect unless the organizer confirms it. */
+export interface HeldCommand {
+  readonly order: LoggedAdminCommand;
+  readonly fact: SignedFact;
+  /** A discarded one is remembered, because other nodes may show the same branch again. */
+  readonly isDiscarded: boolean;
+}
+
+export function undecidedIn({ held }: Merge): readonly HeldCommand[] {
+  return held.filter(({ isDiscarded }) => !isDiscarded);
 }
 
 /** A merged command that waits for the verdicts that it concerns. */

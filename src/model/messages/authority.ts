@@ -22,6 +22,7 @@ import type { ContestId, Hash, NodeId } from "../ids.ts";
 import { supports } from "../protocol-versions.ts";
 import { signedMessage, type SignedMessage, type Verifier, verifyMessage } from "../signing.ts";
 import { INSTANT_MAX, MULTIADDR_CHARACTERS_MAX, type Manifest } from "./manifest.ts";
+import { type LogHead, logHead } from "./election.ts";
 
 export const AUTHORITY_KIND = "authority";
 export const AUTHORITIES_KIND = "authorities";
@@ -63,11 +64,25 @@ export const authority = struct({
   roster: nullable(hash),
   /** Signed by the recovery key: `to` becomes a standby, or stops being one. `serial` then counts for `to` alone. */
   standby: optional(boolean),
+  /** Since protocol 6, when a person removes machines: the end of the log as that person's machine had it. */
+  head: optional(logHead),
+  /** Since protocol 6, signed by the recovery key: this key replaces it, and `to` is the seat's only machine. */
+  recoveryKey: optional(nodeId),
 });
 export type Authority = ShapeOf<typeof authority>;
 
 /** Anyone → anyone: all transfers so far. The signatures authenticate it, whatever the sender. */
 export const authorities = struct({ messages: list(signedMessage, AUTHORITIES_MAX) });
+
+/** How a machine lost its authority. */
+export interface Departure {
+  readonly at: number;
+  /**
+   * Present if a person removed it. It may be in the wrong hands then, so the dates that it signs prove nothing. A
+   * machine that handed over or was replaced is believed about what it did before `at`.
+   */
+  readonly head?: LogHead | undefined;
+}
 
 /** The seats of a contest and who holds them. */
 export class Seats {
@@ -81,7 +96,12 @@ export class Seats {
   readonly #reigns = new Map<NodeId, { readonly holders: Set<NodeId>; readonly roster: Hash | null }>();
   /** The latest message about each machine that is or was a standby. */
   readonly #standbys = new Map<NodeId, Authority>();
-  readonly #recovery: { readonly key: NodeId; readonly seat: NodeId } | undefined;
+  readonly #departures = new Map<NodeId, Departure>();
+  #recovery: { readonly key: NodeId; readonly seat: NodeId } | undefined;
+  /** The organizer's original key, once another machine has replaced the recovery key. */
+  #lockedOut: NodeId | undefined;
+  readonly #formerKeys = new Set<NodeId>();
+  readonly #hasRemovals: boolean;
   readonly #quorum: number;
   /** The latest claim to the organizer's seat, by the recovery key or the seat's own key. */
   #claim: Authority | undefined;
@@ -90,6 +110,7 @@ export class Seats {
   constructor(manifest: Pick<Manifest, "sages"> & Partial<Manifest>) {
     const { organizer, recoveryKey, sageMajority, sages } = manifest;
     this.#recovery = recoveryKey && organizer && { key: recoveryKey, seat: organizer };
+    this.#hasRemovals = supports(manifest, "removals");
     this.#quorum = supports(manifest, "standbys") && sageMajority !== true ? 1 : Math.floor(sages.length / 2) + 1;
     this.#seats = sages.map(({ id }) => id).sort();
     for (const { id, addresses } of manifest.sages) {
@@ -151,6 +172,21 @@ export class Seats {
     return [...this.#ever.keys()].filter((node) => !this.isHolder(node));
   }
 
+  /** Undefined for a current holder, and for a node that never was one. */
+  departureOf(node: NodeId): Departure | undefined {
+    return this.isHolder(node) ? undefined : this.#departures.get(node);
+  }
+
+  /** The public part of the current recovery key. */
+  get recoveryKey(): NodeId | undefined {
+    return this.#recovery?.key;
+  }
+
+  /** Whether the node is a seat's original key, and could still take that seat back. */
+  mayReclaim(node: NodeId): boolean {
+    return this.#seats.includes(node) && node !== this.#lockedOut;
+  }
+
   addressesOf(node: NodeId): readonly string[] {
     return this.#addresses.get(node) ?? [];
   }
@@ -210,12 +246,40 @@ export class Seats {
     if (value === undefined || this.has(message) || !this.#isNext(value, message.signer)) return false;
     if (!verifyMessage(verifier, contest, message)) return false;
     const { seat, to, addresses } = value;
-    if (value.standby === undefined) this.#pass(value, message.signer);
+    const before = this.holders();
+    if (value.recoveryKey !== undefined) this.#replaceKey(value, value.recoveryKey);
+    else if (value.standby === undefined) this.#pass(value, message.signer);
     else if (outranksStandby(value, this.#standbys.get(to))) this.#standbys.set(to, value);
     this.#ever.set(to, new Set([...(this.#ever.get(to) ?? []), seat]));
     if (addresses.length > 0) this.#addresses.set(to, addresses);
+    this.#noteDepartures(value, before);
     this.#chain.push(message);
     return true;
+  }
+
+  #noteDepartures({ seat, to, at, head, standby, recoveryKey }: Authority, before: readonly NodeId[]): void {
+    for (const node of this.formerHolders()) {
+      const isNamed = standby === false && node === to;
+      // A stolen laptop is usually replaced first, and locked out afterwards.
+      const isLockedOut = recoveryKey !== undefined && this.#ever.get(node)?.has(seat) === true;
+      if (before.includes(node) || isNamed || isLockedOut) this.#departures.set(node, { at, head });
+      // Its claim has arrived after the one that outranks it.
+      else if (!this.#departures.has(node)) this.#departures.set(node, { at: this.#claim?.at ?? at });
+    }
+  }
+
+  /** Every other machine of the seat knows the old key, or may have been added with it, so none of them stays. */
+  #replaceKey(value: Authority, key: NodeId): void {
+    const { seat, to, serial } = value;
+    if (this.#recovery !== undefined) this.#formerKeys.add(this.#recovery.key);
+    this.#recovery = { key, seat };
+    if (to !== seat) this.#lockedOut = seat;
+    for (const [node, latest] of this.#standbys) this.#standbys.set(node, { ...latest, standby: false });
+    this.#claim = value;
+    this.#lastReclaimed = seat;
+    this.#holders.set(seat, to);
+    this.#serials.set(seat, serial);
+    this.#reigns.get(seat)?.holders.add(to);
   }
 
   has({ signer, body }: SignedMessage): boolean {
@@ -227,9 +291,15 @@ export class Seats {
     const value = decode(authority, message.body, AUTHORITY_BYTES_MAX);
     if (value === undefined || this.has(message)) return false;
     const { signer } = message;
-    return this.#isAppointment(value, signer)
-      ? this.#isNext(value, signer)
-      : value.serial >= this.nextSerial(value.seat);
+    if (this.#isAppointment(value, signer)) return this.#isNext(value, signer);
+    // A replacement of the recovery key comes before whatever the new key signs, and after all that the old one did.
+    if (
+      this.#hasRemovals &&
+      (value.standby !== undefined || value.serial % EPOCH_SERIALS === 0) &&
+      signer !== value.seat
+    )
+      return !this.#formerKeys.has(signer);
+    return value.serial >= this.nextSerial(value.seat);
   }
 
   #pass(value: Authority, signer: NodeId): void {
@@ -256,11 +326,15 @@ export class Seats {
   }
 
   #isNext(value: Authority, signer: NodeId): boolean {
-    const { seat, serial, to, standby } = value;
+    const { seat, serial, to, standby, head, recoveryKey } = value;
+    if ((head ?? recoveryKey) !== undefined && !this.#hasRemovals) return false;
+    if (isReclaim(value, signer) && !this.mayReclaim(signer)) return false;
+    // Only the current key can replace itself, so the first replacement is the one that counts.
+    const isByRecoveryKey = signer === this.#recovery?.key && seat === this.#recovery.seat;
+    if (recoveryKey !== undefined && (!isByRecoveryKey || standby !== undefined)) return false;
     if (standby !== undefined)
       return (
-        signer === this.#recovery?.key &&
-        seat === this.#recovery.seat &&
+        isByRecoveryKey &&
         (!standby || this.#isStandby(to) || this.standbys().length < STANDBYS_MAX) &&
         this.#chain.length < ALL_TRANSFERS_MAX
       );

@@ -25,6 +25,9 @@ export const MERGE_KIND = "merge";
 export const MERGE_BYTES_MAX = 128 * 1024;
 export const FACTS_MAX = 1024;
 
+export const DECISIONS = ["confirm", "discard"] as const;
+export type Decision = (typeof DECISIONS)[number];
+
 const instant = integer(0, INSTANT_MAX);
 
 /** A submission as the losing branch had it. */
@@ -65,4 +68,6 @@ export const merge = struct({
   frozenFrom: nullable(instant),
   /** In their original order. */
   facts: list(fact, FACTS_MAX),
+  /** Since protocol 6: the facts are held commands of a removed machine, and this is what a person has decided. */
+  decision: optional(oneOf(DECISIONS)),
 });

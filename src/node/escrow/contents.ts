@@ -1,5 +1,5 @@
 /** What the escrow holds, and its encryption. */
-import { codec, PROBLEMS_MAX, SHORT_NAME } from "../../model/index.ts";
+import { AUTHORITIES_MAX, codec, PROBLEMS_MAX, SHORT_NAME } from "../../model/index.ts";
 import { recoveryKeyFor } from "../../model/recovery-key.ts";
 import { decryptDeterministic, encryptDeterministic } from "../../model/secrecy.ts";
 import { LWW_BYTES_MAX, lwwEntriesShape } from "../desk/lww-map.ts";
@@ -21,6 +21,7 @@ const contents = codec.struct({
   looks: codec.text(LOOKS_CHARACTERS_MAX),
   /** The roster with its logins, and the organizers' other shared notes. */
   notes: lwwEntriesShape,
+  formerRecoveryKeys: codec.optional(codec.list(codec.bytes(32, 32), AUTHORITIES_MAX)),
 });
 export type EscrowContents = codec.ShapeOf<typeof contents>;
 

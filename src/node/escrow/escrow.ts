@@ -19,7 +19,8 @@ export interface EscrowOptions {
   readonly store: Store;
   readonly desk: LwwMap;
   readonly dataDirectory: string;
-  readonly organized: OrganizedContest | undefined;
+  /** The recovery key can be replaced while the node runs. */
+  readonly organized: () => OrganizedContest | undefined;
   readonly onStored: () => void;
   readonly onError: (error: unknown) => void;
 }
@@ -44,7 +45,6 @@ interface Delivery {
 
 export class Escrow implements EscrowSource {
   readonly #options: EscrowOptions;
-  readonly #secret: Uint8Array | undefined;
   readonly #deliveries = new Map<NodeId, Delivery>();
   /** The copies whose notes this machine already has. */
   readonly #merged = new Set<Hash>();
@@ -56,7 +56,10 @@ export class Escrow implements EscrowSource {
 
   constructor(options: EscrowOptions) {
     this.#options = options;
-    this.#secret = options.organized?.recoverySecret;
+  }
+
+  get #secret(): Uint8Array | undefined {
+    return this.#options.organized()?.recoverySecret;
   }
 
   /** Call this after the shared notes are loaded. */
@@ -125,15 +128,34 @@ export class Escrow implements EscrowSource {
   }
 
   async #seal(): Promise<void> {
-    const { organized, desk, dataDirectory, machine } = this.#options;
+    const { desk, dataDirectory, machine } = this.#options;
+    const organized = this.#options.organized();
     const hasGuests = machine.participant.guests.pages.length > 0;
-    if (organized?.recoverySecret === undefined || `${desk.digest()} ${hasGuests}` === this.#sealedFrom) return;
-    const { contest, problemKeys: keys, secret: beaconSecret, token, medals, recoverySecret } = organized;
+    const source = (): string => `${desk.digest()} ${hasGuests} ${organized?.formerRecoveryKeys?.length}`;
+    if (organized?.recoverySecret === undefined || source() === this.#sealedFrom) return;
+    const {
+      contest,
+      problemKeys: keys,
+      secret: beaconSecret,
+      token,
+      medals,
+      recoverySecret,
+      formerRecoveryKeys,
+    } = organized;
     const looks = JSON.stringify({ medals, appearance: await appearanceIn(dataDirectory) });
     const notes = desk.entries().filter(({ key }) => !LEFT_OUT.test(key));
     notes.sort((a, b) => (a.key < b.key ? -1 : 1));
-    const box = sealEscrow(recoverySecret, { contest, keys, beaconSecret, token, hasGuests, looks, notes });
-    this.#sealedFrom = `${desk.digest()} ${hasGuests}`;
+    const box = sealEscrow(recoverySecret, {
+      contest,
+      keys,
+      beaconSecret,
+      token,
+      hasGuests,
+      looks,
+      notes,
+      ...(formerRecoveryKeys && { formerRecoveryKeys }),
+    });
+    this.#sealedFrom = source();
     this.#held = { box, digest: hashOf(box) };
     this.#remember(this.#held.digest);
   }

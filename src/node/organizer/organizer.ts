@@ -66,6 +66,7 @@ const savedContest = v.object({
   medals: v.exactOptional(v.object({ gold: v.number(), silver: v.number(), bronze: v.number() })),
   token: v.nullable(v.string()),
   recoverySecret: v.exactOptional(v.pipe(v.string(), v.regex(/^[\da-f]{32}$/), v.transform(fromHex))),
+  formerRecoveryKeys: v.exactOptional(v.array(savedSecret)),
   nodeKeys: v.exactOptional(v.array(savedSecret)),
   authorities: v.exactOptional(v.array(savedMessage)),
 });
@@ -100,12 +101,14 @@ export interface OrganizedContest {
   readonly token: string | null;
   /** The recovery key. Only the organizer's own machines have it, and only since protocol 5. */
   readonly recoverySecret?: Uint8Array;
+  /** The signing keys of the recovery keys that it has replaced. They open earlier clarifications. */
+  readonly formerRecoveryKeys?: readonly Uint8Array[];
   /**
    * A standby or a successor has a key of its own for this contest, so that it never signs as a machine that may still
    * be running. The keys of the machines whose backups it continues follow.
    */
   readonly nodeKeys?: readonly Uint8Array[];
-  /** The messages that appointed it, after those that it knew then. */
+  /** The messages that appointed it or replaced the recovery key, after those that it knew then. */
   readonly authorities?: readonly SignedMessage[];
 }
 
@@ -295,6 +298,7 @@ async function save(directory: string, organized: Organized & Partial<OrganizedC
     problemKeys,
     secret,
     recoverySecret,
+    formerRecoveryKeys,
     nodeKeys,
     authorities,
     contest: _contest,
@@ -305,6 +309,7 @@ async function save(directory: string, organized: Organized & Partial<OrganizedC
     ...rest,
     manifest: messageText(manifest),
     ...(recoverySecret && { recoverySecret: toHex(recoverySecret) }),
+    ...(formerRecoveryKeys && { formerRecoveryKeys: formerRecoveryKeys.map(toHex) }),
     ...(nodeKeys && { nodeKeys: nodeKeys.map(toHex) }),
     ...(authorities && { authorities: authorities.map(messageText) }),
     problemKeys: problemKeys.map(({ problem, key }) => ({ problem, key: toHex(key) })),

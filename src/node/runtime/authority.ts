@@ -2,17 +2,20 @@
  * Transfers, accepts and reclaims a sage's authority at a running node (protocol.md §2). The machine does the signing,
  * and secrets are sent through `src/node/sages`.
  */
+import { randomBytes } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
-import { type SageConfig, type SageReply, signStandby, signTakeover } from "../../../sage/index.ts";
+import { type SageConfig, type SageReply, signKeyReplacement, signStandby, signTakeover } from "../../../sage/index.ts";
 import {
   AUTHORITIES_KIND,
   authorities,
   codec,
   type ContestId,
   type Hash,
+  type LogHead,
   type NodeId,
   signMessage,
   type Signer,
+  supports,
 } from "../../model/index.ts";
 import type { LwwMap } from "../desk/index.ts";
 import type { OrganizedContest } from "../organizer/index.ts";
@@ -29,9 +32,9 @@ import {
 import type { Logger } from "./logging.ts";
 import { type NodeMachine, SAGE_STARTED } from "../../core/index.ts";
 import { speaksFor } from "../../ledger/administration/authority.ts";
-import { recoveryKeyFor } from "../../model/recovery-key.ts";
+import { RECOVERY_SECRET_BYTES, recoveryKeyFor } from "../../model/recovery-key.ts";
 import { fastSigner } from "../identity/index.ts";
-import { isSecretLevel } from "../../model/secrecy.ts";
+import { isSecretLevel, publicIdOf } from "../../model/secrecy.ts";
 
 export interface AuthorityOptions {
   readonly contest: ContestId;
@@ -81,6 +84,7 @@ export class Authority implements SageSource {
   readonly #options: AuthorityOptions;
   #organized: OrganizedContest | undefined;
   #takingOver = false;
+  #isReplacingKey = false;
   readonly #startedMs = performance.now();
   #stopped = false;
 
@@ -163,7 +167,7 @@ export class Authority implements SageSource {
 
   async #reclaim(from: NodeId): Promise<AuthorityReply> {
     const { command, ownAddresses } = this.#options;
-    const body = { type: "reclaim", addresses: ownAddresses() } as { readonly type: string };
+    const body = { type: "reclaim", addresses: ownAddresses(), head: this.#head() } as { readonly type: string };
     const reply = (await command(body)) as AuthorityReply;
     return reply.type === "transferred" ? { type: "taken-back", from, forced: true } : reply;
   }
@@ -175,12 +179,49 @@ export class Authority implements SageSource {
     const seats = machine.seats();
     if (recoverySecret === undefined || seat === undefined || seats?.heldBy(node).includes(seat) !== true) return false;
     const key = fastSigner(recoveryKeyFor(recoverySecret, "sign"));
-    const appointment = { key, contest, seats, seat, addresses: [], now: Date.now() };
+    const appointment = { key, contest, seats, seat, addresses: [], now: Date.now(), head: this.#head() };
     const takeover = seats.holderOf(seat) === node ? signTakeover({ ...appointment, to: signer.id }, null) : [];
     // A holder that began as a standby would otherwise become one again.
     this.#deliver([...takeover, signStandby({ ...appointment, to: node }, false)]);
     for (const endMs = Date.now() + ASKED_FIRST_MS; Date.now() < endMs && seats.isHolder(node); ) await delay(PAUSE_MS);
     return !seats.heldBy(node).includes(seat);
+  }
+
+  /** A removal names the branch of the log on which the organizer decided it. */
+  #head(): LogHead | undefined {
+    const { live } = this.#options.machine.participant;
+    return live !== null && supports(live.basis.manifest, "removals") ? live.chain.committed.head : undefined;
+  }
+
+  /** Removes the seat's other machines too. Returns false if this machine cannot replace the key now. */
+  async replaceRecoveryKey(): Promise<boolean> {
+    const { machine, contest, signer, dataDirectory, ownAddresses } = this.#options;
+    const [organized, seats] = [this.#organized, machine.seats()];
+    if (organized?.recoverySecret === undefined || seats === null || this.#isReplacingKey) return false;
+    const { seat, formerRecoveryKeys = [] } = organized;
+    const former = recoveryKeyFor(organized.recoverySecret, "sign");
+    const recoverySecret = new Uint8Array(randomBytes(RECOVERY_SECRET_BYTES));
+    const next = publicIdOf(recoveryKeyFor(recoverySecret, "sign"));
+    const appointment = { key: fastSigner(former), contest, seats, seat, to: signer.id, addresses: ownAddresses() };
+    const message = signKeyReplacement({ ...appointment, now: Date.now(), head: this.#head() }, next);
+    if (!seats.awaits(message)) return false;
+    this.#isReplacingKey = true;
+    try {
+      const { keepOrganized } = await import("../organizer/index.ts");
+      // One write stores the key with its announcement, so that a crash cannot leave a key that no machine has.
+      this.#organized = await keepOrganized(dataDirectory, {
+        ...organized,
+        recoverySecret,
+        formerRecoveryKeys: [...formerRecoveryKeys, former],
+        authorities: [...seats.chain, message],
+      });
+      this.#deliver([message]);
+      for (const endMs = Date.now() + HAND_OVER_MS_MAX; Date.now() < endMs && seats.awaits(message); )
+        await delay(PAUSE_MS);
+      return seats.recoveryKey === next;
+    } finally {
+      this.#isReplacingKey = false;
+    }
   }
 
   /** Undefined if that sage does not answer. */

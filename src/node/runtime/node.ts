@@ -43,6 +43,7 @@ import type { Escrow } from "../escrow/index.ts";
 import type { Tracing } from "../tracing/index.ts";
 import { DamageReport } from "./damage.ts";
 import { storedProfile } from "./judge-record.ts";
+import { CopyWatch } from "./copy-watch.ts";
 
 export type { NodeCounters, NodeNotice, NodeOptions, NoticeListener };
 
@@ -61,6 +62,7 @@ export class RunningNode {
   readonly tracing: Tracing;
   readonly escrow: Escrow;
   readonly successors: SuccessorSearch;
+  readonly #copies: CopyWatch;
   readonly practice: Practice;
   readonly damage: DamageReport;
   readonly #authority: Authority;
@@ -161,6 +163,7 @@ export class RunningNode {
     this.organizing = services.organizing;
     this.tracing = services.tracing;
     this.escrow = services.escrow;
+    this.#copies = new CopyWatch(network.host);
     this.successors = new SuccessorSearch(machine, network);
     this.#authority = services.authority;
     this.subscribe((notice) => this.organizing.onNotice(notice));
@@ -177,6 +180,7 @@ export class RunningNode {
     if (this.isReadOnly) return await this.#startReading();
     await this.organizing.start();
     await this.escrow.start();
+    await this.#copies.start();
     this.#driver.start();
     this.#disk.start();
     this.#networkWatch.start((notice) => this.emit(notice));
@@ -374,6 +378,8 @@ export class RunningNode {
 
   connectivity(): Connectivity {
     const network = this.#network.connectivity();
+    const copy = this.#copies.warning();
+    if (copy !== undefined) return { ...network, trouble: copy };
     if (this.state.live === null) return network;
     return { ...network, trouble: troubleInContest(network.trouble, this.organized !== undefined) };
   }
@@ -416,6 +422,7 @@ export class RunningNode {
     this.organizing.stop();
     this.escrow.stop();
     this.successors.stop();
+    this.#copies.stop();
     this.damage.stop();
     this.#disk.stop();
     this.#networkWatch.stop();

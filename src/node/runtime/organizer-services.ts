@@ -86,7 +86,7 @@ export function organizerServices(
   const escrow = new Escrow({
     ...shared,
     network,
-    organized,
+    organized: () => authority.organized,
     store: section(store, "escrow/"),
     desk: organizing.desk,
     // An archive needs these bundles too, and otherwise only the sages have them before the start.

@@ -137,9 +137,13 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
 
 /** A standby or a successor also reads what was encrypted for the machines before it. */
 function letterBoxOf({ secretKey, organized }: NodeOptions): SealingBox {
-  const { nodeKeys = [], recoverySecret } = organized ?? {};
+  const { nodeKeys = [], formerRecoveryKeys = [], recoverySecret } = organized ?? {};
   const own = sealedBox(secretKey);
-  const others = [...nodeKeys, ...(recoverySecret ? [recoveryKeyFor(recoverySecret, "sign")] : [])].map(sealedBox);
+  const others = [
+    ...nodeKeys,
+    ...formerRecoveryKeys,
+    ...(recoverySecret ? [recoveryKeyFor(recoverySecret, "sign")] : []),
+  ].map(sealedBox);
   return { ...own, open: (box) => others.reduce((plain, other) => plain ?? other.open(box), own.open(box)) };
 }
 

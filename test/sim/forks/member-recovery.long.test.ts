@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { electorsAfter } from "../../../src/ledger/clusters/electors.ts";
-import { mustSwitch } from "../../../src/ledger/forks.ts";
+import { chooseBranch } from "../../../src/ledger/fork-choice.ts";
 import { begin } from "./script.ts";
 
 const timing = { heartbeatMs: 1000, suspectMs: 3000, deadMs: 7500, recoveryMs: 40_000 };
@@ -109,6 +109,6 @@ test("members' recovery: signed long after its base: it cannot undo the blocks s
   const manifest = { protocol: 5, sessionMs: 600_000 };
   const head = { index: 9, term: 1, hash: "a" };
   const late = { head, times: [9e6], recoveries: [], replacement: { attempt: 300, at: 9e6 } };
-  assert.equal(mustSwitch(manifest, { head, times: [0, 8e6], recoveries: [] }, late), false);
-  assert.equal(mustSwitch(manifest, { head, times: [0, 1000], recoveries: [] }, late), true);
+  assert.equal(chooseBranch(manifest, { head, times: [0, 8e6], recoveries: [] }, late), "ours");
+  assert.equal(chooseBranch(manifest, { head, times: [0, 1000], recoveries: [] }, late), "theirs");
 });

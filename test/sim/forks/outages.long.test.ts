@@ -105,7 +105,7 @@ for (const [type, isFrozen] of [
     s.order({ type: "extend", byMs: -3_390_000 });
     s.until(230);
     s.order({ type: "finalize", force: true });
-    s.order({ type }, 2);
+    s.order({ type, force: true }, 2);
     s.until(320);
     s.assertRepaired();
     assert.notEqual(s.ledger(3).administration.finalized, null);

@@ -251,6 +251,11 @@ const ORGANIZED = {
   "merge-drops-freeze": inOutage("freeze"),
   "merge-drops-overrides": inOutage("override"),
   "merge-drops-starts": (scenario) => forks(scenario) && scenario.manifest.windowMs !== undefined,
+  "commands-unguarded": ({ sages, faults, agenda }) =>
+    sages > 1 &&
+    faults.some(
+      ({ type, atMs, forMs }) => type === "isolate-sages" && agenda.closesMs > atMs && agenda.closesMs < atMs + forMs,
+    ),
   "merge-wipes-scoreboard": forks,
   "late-joiner-unlisted": forks,
   "merge-invents-reason": inOutage("extend"),

@@ -11,13 +11,15 @@ import { MUTANTS } from "../../../sim/mutants/mutants.ts";
 import { worldFor } from "./hunting-grounds.ts";
 
 const HUNT = path.join(import.meta.dirname, "hunt.ts");
-/** That test has scenarios of its own for some mutants. */
-const SECRECY_TEST = readFileSync(path.join(import.meta.dirname, "secrecy.long.test.ts"), "utf8");
+/** These tests have scenarios of their own for some mutants. */
+const OTHER_TESTS = ["secrecy", "guard"]
+  .map((name) => readFileSync(path.join(import.meta.dirname, `${name}.long.test.ts`), "utf8"))
+  .join();
 const WORLDS_MAX = 100;
 
 describe("simulator: mutants", { concurrency: Math.min(4, availableParallelism()) }, () => {
   for (const { name, what } of MUTANTS) {
-    if (SECRECY_TEST.includes(`"${name}"`)) continue;
+    if (OTHER_TESTS.includes(`"${name}"`)) continue;
     it(`${name} (${what}) is caught`, async (t) => {
       const { stdout } = await promisify(execFile)(process.execPath, [HUNT, name, `${WORLDS_MAX}`]);
       assert.notEqual(stdout, "", `none of ${WORLDS_MAX} worlds catches it`);

@@ -8,10 +8,20 @@ import { ContestWorld, plainScenario, realKeys } from "../../../sim/index.ts";
 import { checkProof } from "../../../src/guest-client/proof-checker.ts";
 import { CheckedVerdicts } from "../../../src/guest-client/verdicts.ts";
 import { parseBlocks } from "../../../src/ledger/linked-block.ts";
-import { codec, committed, signMessage, statement, STORED } from "../../../src/model/index.ts";
+import {
+  codec,
+  committed,
+  encodeBody,
+  encodeMessage,
+  signMessage,
+  statement,
+  STORED,
+} from "../../../src/model/index.ts";
 import { verdictProof } from "../../../src/model/messages/checkpoint.ts";
 import { fastSigner, fastVerifier } from "../../../src/node/identity/index.ts";
 import { eventually } from "../../support/eventually.ts";
+import { GuestMemory } from "../../../src/guest-client/memory.ts";
+import { withKnownTransfers } from "../../../src/guest-client/transfers.ts";
 
 const workload = [8_000, 8_500, 9_000, 14_000].map((atMs, index) => ({
   atMs,
@@ -105,4 +115,21 @@ test("proofs: a host shows another verdict than it proves: the browser says so, 
     await eventually("it is checked", () => browser.checked.value.has(id));
     assert.equal(browser.checked.value.get(id).fault, fault);
   }
+});
+
+test("proof: a former holder leaves out its last transfer: a browser that has seen it refuses the checkpoint", () => {
+  const [sage, holder] = [0, 3].map((node) => simulated.keys.signer(node));
+  const transfer = (serial, from, to) => {
+    const body = encodeBody("authority", { seat: sage.id, serial, to: to.id, addresses: [], at: 0, roster: null });
+    return Buffer.from(encodeMessage(signMessage(from, contest.id, "authority", body))).toString("base64");
+  };
+  const chain = [transfer(1, sage, holder), transfer(2, holder, sage)];
+  const [{ message, path }] = proof.checkpoints;
+  const checkpoints = [{ message: signMessage(holder, contest.id, "checkpoint", message.body), path }];
+  const encoded = Buffer.from(codec.encode(verdictProof, { ...proof, checkpoints })).toString("base64");
+  const items = new Map();
+  const storage = { getItem: (name) => items.get(name) ?? null, setItem: (name, text) => items.set(name, text) };
+  const isAccepted = (offered) =>
+    checkProof(withKnownTransfers(new GuestMemory(storage), contest, offered), submitter, id, encoded) !== undefined;
+  assert.deepEqual([chain.slice(0, 1), chain, chain.slice(0, 1)].map(isAccepted), [true, false, false]);
 });

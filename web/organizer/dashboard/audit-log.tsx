@@ -44,7 +44,7 @@ export function AuditLogTab() {
   );
 }
 
-function wordsOf({ order, flag, byMs, override, commentOn }: AdminCommandView): string {
+export function wordsOf({ order, flag, byMs, override, commentOn }: AdminCommandView): string {
   const words = dashboardTexts().auditLog;
   if (commentOn !== undefined) return classTexts().comment;
   if (order === "withdraw" && !flag) return words.withdrawBack;
@@ -58,7 +58,7 @@ function wordsOf({ order, flag, byMs, override, commentOn }: AdminCommandView): 
   return `${words.orders[order]}: ${t().verdicts[override.verdict]}${awarded}`;
 }
 
-function aboutOf({ team, problem, text }: AdminCommandView): string {
+export function aboutOf({ team, problem, text }: AdminCommandView): string {
   return [team, problem === null ? null : t().questions.problem(labelOf(problem)), text]
     .filter((part) => part !== null && part !== "")
     .join(" · ");

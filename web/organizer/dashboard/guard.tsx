@@ -5,6 +5,7 @@ import { resource } from "../../resource.ts";
 import { mergeTexts } from "../../texts/en/organizer/merges.ts";
 import { ActionButton } from "../action-button.tsx";
 import { doubtsText } from "../doubts.ts";
+import { HeldCommands } from "./held.tsx";
 
 export const doubtsReply = resource("doubts", {});
 
@@ -29,6 +30,7 @@ export function GuardWarning() {
           </ActionButton>
         )}
       </li>
+      {doubts.some(({ type }) => type === "held") && <HeldCommands />}
     </ul>
   );
 }

@@ -20,16 +20,15 @@ export function Standbys() {
   }, []);
   const words = standbyTexts();
   if (standbys.value === null || status.value?.final === true) return null;
-  const { risk, machines, hasKey, copies } = standbys.value;
+  const { risk, machines, hasKey, copies, precautions } = standbys.value;
+  // The recovery key opens only what another node holds.
+  const usable = risk?.cause === "alone" ? precautions.filter((each) => each !== "recovery-key" || copies > 0) : [];
+  const warning = risk && words.risk(risk.machine ?? words.thisMachine, words.remedies[risk.cause](risk.other));
   const others = machines.filter(({ isSelf }) => !isSelf);
   return (
     <section class="card padded dashboard-form standbys" aria-label={words.title}>
       <h2>{words.title}</h2>
-      <p>
-        {risk === null
-          ? words.safe
-          : words.risk(risk.machine ?? words.thisMachine, words.remedies[risk.cause](risk.other))}
-      </p>
+      <p>{usable.length > 0 ? usable.map((each) => words.precautions[each]).join(" ") : (warning ?? words.safe)}</p>
       {others.length > 0 && (
         <ul class="dashboard-people">
           {others.map(({ node, name, state, role }) => (
@@ -87,6 +86,12 @@ function RecoveryKey({ copies }: { readonly copies: number }) {
   return (
     <>
       <ActionButton onAction={async () => (shown.value = await call("recovery-key", {}))}>{words.key}</ActionButton>
+      <ActionButton
+        confirm={{ title: words.replace, text: words.replaceMore, yes: words.replace }}
+        onAction={async () => (shown.value = await call("replace-recovery-key", {}))}
+      >
+        {words.replace}
+      </ActionButton>
       {shown.value !== null && (
         <Dialog title={words.keyOf(shown.value.name)} onClose={() => (shown.value = null)}>
           <code class="recovery-key">{shown.value.key}</code>

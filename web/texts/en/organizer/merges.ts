@@ -13,6 +13,7 @@ const findings: Readonly<Record<MergeFinding["type"], string>> = {
   "after-finalization": "This arrived after the results were final. It is kept as practice.",
   "started-twice": "The team pressed Start on both sides. The first start counts.",
   "command-failed": "This command could not be applied.",
+  "command-held": "A removed machine gave this command. Confirm or discard it on the overview.",
   "both-moved-end": "Both sides moved the end of the contest, and both changes apply. Check the end time.",
 };
 
@@ -37,6 +38,7 @@ export const mergeTexts = translated("organizer/merges", {
     ahead: (name: string) => `“${name}” has submissions or commands that have not arrived here yet.`,
     restored:
       "This machine took the contest over from a lost one, and may lack its latest work. Reconnect the other machines, and open the contest once in every browser that was used.",
+    held: (count: number) => `${counted(count, "command")} of a removed machine must be confirmed or discarded.`,
     merging: "This machine is still merging the two parts of the contest after an outage.",
   },
   losses: {
@@ -45,6 +47,7 @@ export const mergeTexts = translated("organizer/merges", {
     finalize: "Submissions and commands that were accepted elsewhere will not count.",
     "publish-keys": "Teams that still compete elsewhere will get the tests and everyone's programs.",
   },
+  decisions: { confirm: "Confirm", discard: "Discard" },
   finalTestsWait: "The final tests are waiting, because the contest may have been extended elsewhere.",
   startFinalTests: "Start the final tests",
   cannotBeUndone: "This cannot be undone",

@@ -25,7 +25,8 @@ export const standbyTexts = translated("organizer/standbys", {
     "Open dikast on a second machine, and paste this invite into its home page within an hour. Keep it secret: that machine gets all of your rights.",
   invite: "Standby invite",
   remove: "Remove",
-  removeQuestion: (name: string) => `${name} will no longer run this contest. It keeps the tests and keys that it has.`,
+  removeQuestion: (name: string) =>
+    `${name} will no longer run this contest. It keeps the tests and the recovery key, so replace the key if it may be in the wrong hands.`,
   key: "Recovery key",
   keyOf: (name: string) => `Recovery key for ${name}`,
   keyMore: "Keep it away from this machine, and keep it secret: it opens every test, login and hidden result.",
@@ -35,10 +36,19 @@ export const standbyTexts = translated("organizer/standbys", {
     count === 0
       ? "No other machine holds this contest yet. Browsers do not count, so a class with one laptop needs a backup."
       : `The contest can be recovered from ${counted(count, "other machine")}.`,
+  replace: "Replace the key",
+  replaceMore:
+    "Do this if the recovery key or one of your machines may be in the wrong hands. The old key, your standbys and your earlier backups will stop working for this contest.",
+  precautions: {
+    "recovery-key": "If this machine is lost, your recovery key lets another one take over.",
+    backup: "Your backup can continue the contest on another machine.",
+  },
   print: "Print",
   recover: "Recover a contest",
   recoverMore: "If the organizer's machine is lost, its recovery key lets this one take over.",
   from: "Address of a machine in the contest",
   takeOver: "Take over",
+  takeOverAnyway: "Take over anyway",
+  sageAlive: "The key works, but the organizer's machine is still running. It would lose the contest to this one.",
   takingOver: "Taking over…",
 });

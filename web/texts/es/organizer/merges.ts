@@ -23,6 +23,7 @@ export const merges: Translation<typeof mergeTexts> = {
     "after-finalization": "Llegó cuando los resultados ya eran definitivos. Se conserva como práctica.",
     "started-twice": "El equipo pulsó Empezar en ambas partes. Cuenta el primer inicio.",
     "command-failed": "Esta orden no se pudo aplicar.",
+    "command-held": "Esta orden viene de una máquina retirada. Confírmala o descártala en el resumen.",
     "both-moved-end":
       "Ambas partes movieron el final del concurso, y se aplican los dos cambios. Revisa la hora de finalización.",
   },
@@ -37,6 +38,7 @@ export const merges: Translation<typeof mergeTexts> = {
     ahead: (name) => `«${name}» tiene envíos u órdenes que aún no han llegado aquí.`,
     restored:
       "Esta máquina sustituyó a otra que se perdió, y puede faltarle lo más reciente. Vuelve a conectar las demás máquinas y abre el concurso una vez en cada navegador que se usó.",
+    held: (count) => `Órdenes de una máquina retirada por confirmar o descartar: ${count}.`,
     merging: "Esta máquina aún está uniendo las dos partes del concurso tras un corte.",
   },
   losses: {
@@ -46,6 +48,7 @@ export const merges: Translation<typeof mergeTexts> = {
     finalize: "No contarán los envíos ni las órdenes que se aceptaron en otras máquinas.",
     "publish-keys": "Los equipos que aún compiten en otra parte recibirán las pruebas y todos los programas.",
   },
+  decisions: { confirm: "Confirmar", discard: "Descartar" },
   finalTestsWait: "Las pruebas finales esperan, porque el concurso pudo prolongarse en otra máquina.",
   startFinalTests: "Iniciar las pruebas finales",
   cannotBeUndone: "Esto no se puede deshacer",

@@ -41,5 +41,14 @@ export const standbys: Translation<typeof standbyTexts> = {
   recoverMore: "Si se pierde la máquina del organizador, su clave de recuperación permite que esta tome el relevo.",
   from: "Dirección de una máquina del concurso",
   takeOver: "Tomar el relevo",
+  takeOverAnyway: "Tomar el control de todos modos",
+  sageAlive: "La clave funciona, pero la máquina de la organización sigue en marcha. Perdería el control del concurso.",
+  replace: "Sustituir la clave",
+  replaceMore:
+    "Hazlo si la clave de recuperación o una de tus máquinas puede estar en malas manos. La clave anterior, tus máquinas de reserva y tus copias anteriores dejarán de servir para este concurso.",
+  precautions: {
+    "recovery-key": "Si se pierde esta máquina, tu clave de recuperación permite que otra tome el control.",
+    backup: "Tu copia de seguridad puede continuar el concurso en otra máquina.",
+  },
   takingOver: "Tomando el relevo…",
 };

@@ -1,0 +1,26 @@
+/** The organizer confirms or discards the commands that a removed machine gave on a losing branch. */
+import { undecidedIn } from "../../src/ledger/merge/state.ts";
+import type { Hash, SignedMessage } from "../../src/model/index.ts";
+import { type Decision, MERGE_KIND } from "../../src/model/messages/merge.ts";
+import { signed } from "../effects.ts";
+import type { Live, Machine } from "../state.ts";
+import { type Failed, faulty } from "./faults.ts";
+
+/** A decision merges the command once more, on this machine's authority. Undefined if no such command is held. */
+export function signDecision(m: Machine, live: Live, command: Hash, decision: Decision): SignedMessage | undefined {
+  for (const merge of live.ledger.administration.merges) {
+    const fact = undecidedIn(merge).find(({ order }) => order.id === command)?.fact;
+    if (fact !== undefined)
+      return signed(m, MERGE_KIND, { fork: merge.fork, at: m.now, part: 0, frozenFrom: null, facts: [fact], decision });
+  }
+  return undefined;
+}
+
+/** Why a merged command could not be applied, if so. */
+export function failureOf({ live, now }: Machine, command: Hash): Failed | undefined {
+  if (live === null) return undefined;
+  const found = live.ledger.administration.merges
+    .flatMap(({ failed }) => failed)
+    .find(({ order }) => order.id === command);
+  return found && faulty(live.ledger, found.fault, now, found.order.action.type);
+}

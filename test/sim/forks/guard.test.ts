@@ -1,0 +1,91 @@
+/** Nothing irreversible happens on partial knowledge. Node 0 is the laptop, and node 1 the other machine. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { begin } from "./script.ts";
+
+const ROOMS = { sages: 2, appointed: { 1: "standby" }, participants: 2, evaluators: "organizers", durationMs: 105_000 };
+
+/** The kinds of doubt with which the command is refused, or else the type of the reply. */
+function attempt(s, type, node = 0) {
+  const replies = s.command(node, { type: "order", wish: { type } });
+  s.until(s.world.now / 1e6 + 16);
+  return (
+    replies
+      .at(-1)
+      .details?.doubts.map((doubt) => doubt.type)
+      .join() ?? replies.at(-1).type
+  );
+}
+
+for (const protocol of [5, 6]) {
+  test(`guard: the standby's room is cut off in protocol ${protocol}: finalizing waits for its submissions`, () => {
+    const s = begin({ ...ROOMS, protocol });
+    s.cutUntil(160, [1, 3]);
+    s.until(80);
+    const id = s.submit(3);
+    s.until(130);
+    assert.equal(attempt(s, "finalize"), "silent");
+    s.until(200);
+    assert.equal(attempt(s, "finalize"), "ordered");
+    assert.equal(s.describe(id), "AC at 80 s");
+  });
+}
+
+test("guard: the standby was heard a moment ago: unfreezing asks it again", () => {
+  const s = begin(ROOMS);
+  s.order({ type: "freeze" });
+  s.world.crash(1);
+  assert.equal(attempt(s, "unfreeze"), "silent");
+});
+
+test("guard: an unattended standby misses an extension: it starts no final tests", () => {
+  const s = begin({ ...ROOMS, finalTests: true });
+  s.cutUntil(240, [1, 3]);
+  s.until(80);
+  s.order({ type: "extend", byMs: 200_000 });
+  const end = s.end();
+  s.until(239);
+  assert.equal(s.ledger(1).secrecy.finalRuns.size, 0);
+  assert.equal(s.notices.filter(({ type }) => type === "final-tests-withheld").length, 1);
+  s.until(300);
+  assert.deepEqual([s.end(1), s.state(1).guard.withholdsFinalTests], [end, false]);
+  s.until(end + 90);
+  assert.ok(s.ledger(1).secrecy.finalRuns.size > 0, "they start automatically after the new end");
+});
+
+for (const fuller of [0, 1]) {
+  test(`guard: both rooms are finalized by force: room ${fuller}, which has the submissions, counts`, () => {
+    const s = begin(ROOMS);
+    s.cutUntil(160, [1, 3]);
+    s.until(80);
+    const id = s.submit(2 + fuller);
+    s.until(130);
+    for (const sage of [0, 1]) s.order({ type: "finalize", force: true }, sage);
+    s.until(220);
+    s.assertRepaired();
+    assert.equal(s.describe(id), "AC at 80 s");
+  });
+}
+
+test("guard: a successor has met no earlier node: it asks even after a restart, until they confirm its log", () => {
+  const s = begin({ ...ROOMS, appointed: { 1: "successor" }, lateJoiners: { 1: 130_000 } });
+  const backup = s.world.hosts[0].disk.read().map(([key, value]) => ({ key, value }));
+  const id = s.submit(2);
+  s.until(40);
+  s.world.crash(0);
+  s.world.hosts[1].disk.write(backup);
+  s.world.hosts[1].disk.sync(1);
+  s.cutUntil(220, [1]);
+  const restart = (second) => {
+    s.until(second);
+    s.world.crash(1);
+    s.world.start(1);
+    s.until(second + 1);
+  };
+  restart(180);
+  assert.equal(attempt(s, "finalize", 1), "restored,members");
+  restart(300);
+  assert.equal(s.state(1).guard.mayBeBehind, false);
+  assert.equal(attempt(s, "finalize", 1), "ordered");
+  assert.equal(s.describe(id, 1), "AC at 20 s");
+});

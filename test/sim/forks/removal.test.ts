@@ -1,0 +1,117 @@
+/** No one acts without authority: neither a removed machine, nor members whose council works. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { signStandby } from "../../../sage/index.ts";
+import { heldCommandsOf } from "../../../sessions/index.ts";
+import { recoveryKeyOf } from "../../../sim/contest/standbys.ts";
+import { begin } from "./script.ts";
+
+/** The standby, node 1, runs a room with node 3 until second 200. */
+function cutOffStandby() {
+  const s = begin({ sages: 2, appointed: { 1: "standby" }, participants: 2, evaluators: "organizers" });
+  s.cutUntil(200, [1, 3]);
+  s.until(80);
+  return s;
+}
+
+function removeStandby(s) {
+  const { contest, keys, scenario } = s.contest;
+  const { now, live, joining } = s.state();
+  const key = recoveryKeyOf(scenario, keys.signer);
+  const { head } = live.chain.committed;
+  const removal = signStandby(
+    { key, contest, seats: joining.seats, seat: s.id(0), to: s.id(1), addresses: [], now, head },
+    false,
+  );
+  s.world.hosts[0].receive(s.id(0), "direct", s.sign(0, "authorities", { messages: [removal] }));
+}
+
+for (const when of ["before", "after"]) {
+  test(`removal: a standby finalizes its room ${when} it is removed: the contest runs on, with that room's work`, () => {
+    const s = cutOffStandby();
+    const [end, id] = [s.end(), s.submit(3)];
+    if (when === "after") removeStandby(s);
+    s.until(90);
+    s.order({ type: "extend", byMs: (100 - end) * 1000 }, 1);
+    s.until(110);
+    s.order({ type: "finalize", force: true }, 1);
+    if (when === "before") removeStandby(s);
+    s.until(280);
+    s.assertRepaired();
+    assert.deepEqual([s.ledger(3).administration.finalized, s.end(3), s.describe(id)], [null, end, "AC at 80 s"]);
+  });
+}
+
+test("removal: the organizer confirms one held command and discards the other, also after a restart", () => {
+  const s = cutOffStandby();
+  const end = s.end();
+  removeStandby(s);
+  const extension = s.order({ type: "extend", byMs: 60_000 }, 1);
+  const ban = s.order({ type: "disqualify", node: s.id(2), out: true, reason: "a rival" }, 1);
+  s.until(260);
+  s.world.crash(0);
+  s.world.start(0);
+  s.until(280);
+  assert.deepEqual([s.end(), ...heldCommandsOf(s.state()).map(({ id }) => id)], [end, extension, ban]);
+  const replies = [
+    s.command(1, { type: "decide-held", command: ban, decision: "confirm" }),
+    s.command(0, { type: "decide-held", command: ban, decision: "discard" }),
+    s.command(0, { type: "decide-held", command: extension, decision: "confirm" }),
+  ];
+  s.until(340);
+  assert.deepEqual(
+    replies.map((each) => each.at(-1).type),
+    ["failed", "ordered", "ordered"],
+  );
+  assert.deepEqual(
+    [s.end(3), s.ledger(3).administration.disqualified.size, heldCommandsOf(s.state())],
+    [end + 60, 0, []],
+  );
+});
+
+function recoveryBy(s, voters, more = {}) {
+  const council = voters
+    .slice(0, 3)
+    .map(s.id)
+    .toSorted((a, b) => (a < b ? -1 : 1));
+  const statement = { attempt: 50, base: s.state().live.chain.committed.head, council, ...more };
+  const votes = voters.map((node) => ({
+    sage: s.id(node),
+    signature: s.sign(node, "recovery-vote", statement).signature,
+  }));
+  return { statement, votes };
+}
+
+test("removal: once it is logged, that machine can sign no takeover", () => {
+  const s = begin({ sages: 2, appointed: { 1: "standby" }, participants: 3 });
+  const isValid = () => s.state(2).live.rules.isRecovery(recoveryBy(s, [1]));
+  assert.equal(isValid(), true);
+  removeStandby(s);
+  s.until(25);
+  assert.equal(isValid(), false);
+});
+
+function falseRecovery(isAcceptedByLiars) {
+  const s = begin({ participants: 7, councilSize: 3 });
+  s.until(140);
+  const recovery = recoveryBy(s, s.near, { byMembers: true });
+  for (const [node, host] of s.world.hosts.entries()) {
+    if (isAcceptedByLiars && s.near.includes(node)) s.state(node).peers.clear();
+    host.receive(s.id(s.near[0]), "direct", s.sign(s.near[0], "recovery", recovery));
+  }
+  s.until(190);
+  return s;
+}
+
+test("members' recovery: the council works: the certificate is ignored", () => {
+  assert.deepEqual(falseRecovery(false).ledger().history.replacements, []);
+});
+
+test("members' recovery: liars log it all the same: the sage names and overrules them", () => {
+  const s = falseRecovery(true);
+  assert.deepEqual(s.notices.find(({ type }) => type === "false-recovery")?.voters, s.near.map(s.id));
+  assert.deepEqual(
+    s.ledger().history.recoveries.map(({ overrules }) => overrules),
+    [true],
+  );
+});

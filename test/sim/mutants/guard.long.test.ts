@@ -1,0 +1,23 @@
+/** These mutants need a person at a particular machine, which random worlds lack. Scripted ones catch them. */
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { test } from "node:test";
+
+const urlOf = (file) => JSON.stringify(new URL(file, import.meta.url).href);
+
+for (const [mutant, file, pattern] of [
+  ["final-tests-unguarded", "guard", "unattended"],
+  ["restore-forgotten", "guard", "successor"],
+  ["emptier-final-wins", "guard", "both rooms"],
+  ["removed-branch-wins", "removal", "finalizes"],
+  ["removed-commands-merged", "removal", "confirms"],
+  ["live-council-replaced", "removal", "ignored"],
+]) {
+  test(`simulator: the mutant ${mutant} is caught`, () => {
+    const script = `await (await import(${urlOf("../../../bin/commands/sim/worker.ts")})).applyMutant("${mutant}");
+      await import(${urlOf(`../forks/${file}.test.ts`)});`;
+    const env = { ...process.env, NODE_TEST_CONTEXT: undefined };
+    const args = [`--test-name-pattern=${pattern}`, "--input-type=module", "--eval", script];
+    assert.match(spawnSync(process.execPath, args, { env, encoding: "utf8" }).stdout, /ERR_ASSERTION/);
+  });
+}
