@@ -25,7 +25,10 @@ export function doubtsAbout(m: Machine, live: Live, step: GuardedStep, since: nu
 export function standingDoubts(m: Machine, live: Live): readonly Doubt[] {
   const isGreeting = supports(live.basis.manifest, "fallback") && m.now > live.basis.startsAt + HEARD_WITHIN_MS;
   const silent = isGreeting ? otherOrganizers(m).filter((node) => !isHeardWithin(m, node, latelyMs(m))) : [];
-  return [...silent.map((node) => machineDoubt(live, "silent", node)), ...ownDoubts(m, live, cutOffOf(m))];
+  // A new standby gets its confirmation from the main machine within seconds, which is no reason for a warning.
+  const isJoining = silent.length === 0 && m.joining.seats?.standbys().includes(m.self) === true;
+  const own = ownDoubts(m, live, cutOffOf(m)).filter(({ type }) => !(isJoining && type === "restored"));
+  return [...silent.map((node) => machineDoubt(live, "silent", node)), ...own];
 }
 
 /**

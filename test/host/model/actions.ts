@@ -349,7 +349,12 @@ const OF_CONTEST = {
     weight: 10,
     when: ({ stage }) => stage === "ended",
     run: async (contest, world) => {
-      const finalize = async () => await world.run(contest, "contest", "finalize", "--force");
+      const finalize = async () => {
+        // After a takeover without any earlier node, the final tests wait for the teacher.
+        if ((await world.teacher.call(contest.id, "doubts").catch(() => undefined))?.withholdsFinalTests)
+          await world.run(contest, "contest", "settle", "final-tests-due", "--force");
+        return await world.run(contest, "contest", "finalize", "--force");
+      };
       // The final run of an optimization problem starts only a minute after the end.
       await until("it is finalized", finalize, 120_000);
       contest.stage = "final";

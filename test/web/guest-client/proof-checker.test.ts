@@ -31,7 +31,7 @@ const workload = [8_000, 8_500, 9_000, 14_000].map((atMs, index) => ({
   costMs: 20,
 }));
 const simulated = new ContestWorld(
-  plainScenario({ participants: 5, clusterSize: 5, workload }),
+  plainScenario({ participants: 5, clusterSize: 5, workload, reruns: "none" }),
   realKeys(1, { signerOf: fastSigner, verifier: fastVerifier }),
 );
 const { world } = simulated;
