@@ -46,6 +46,7 @@ import {
   store,
 } from "./state.ts";
 import { statementKeyOf } from "../src/model/secrecy.ts";
+import { withholdsStatements } from "../src/model/messages/manifest.ts";
 
 export const ADMISSION_KEY_PREFIX = STORED.sageAdmission;
 export const REMOVAL_KEY_PREFIX = STORED.sageRemoval;
@@ -276,7 +277,7 @@ export function answerContest(s: Sage, node: NodeId): void {
   forward(s, node, s.config.manifest);
   sendAuthorities(s, node);
   if (s.certificate !== null) send(s, node, "roster", s.certificate);
-  if (s.keysReleased && s.manifest.windowMs === undefined) forward(s, node, keysMessage(s));
+  if (s.keysReleased && !withholdsStatements(s.manifest)) forward(s, node, keysMessage(s));
 }
 
 export function sendAuthorities(s: Sage, node: NodeId): void {

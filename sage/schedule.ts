@@ -6,6 +6,7 @@ import { revealLeadMs } from "../src/ledger/clusters/session-clock.ts";
 import { type Instant, later, supports } from "../src/model/index.ts";
 import { keysMessage } from "./registration.ts";
 import { isSage, type Sage, setTimer, signed } from "./state.ts";
+import { withholdsStatements } from "../src/model/messages/manifest.ts";
 
 export const OPEN_TIMER = "sage/open";
 export const REVEAL_TIMER = "sage/reveal";
@@ -60,7 +61,7 @@ export function releaseKeys(s: Sage): void {
   }
   s.keysReleased = true;
   // With individual windows only the own node gets them. It passes them on to those who have started.
-  if (s.manifest.windowMs === undefined) s.effects.push({ type: "publish", message: keysMessage(s) });
+  if (!withholdsStatements(s.manifest)) s.effects.push({ type: "publish", message: keysMessage(s) });
   else s.effects.push({ type: "send", to: s.self, message: keysMessage(s) });
   // Repeated a few times, because gossip may lose its first messages. Nodes that join later ask.
   if (s.now - s.roster.startsAt < KEYS_REPEATED_MS) setTimer(s, KEYS_TIMER, KEYS_REPEATED_MS / 4);

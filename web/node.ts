@@ -4,7 +4,7 @@
 import type { PageEvent } from "../src/api/operations/index.ts";
 import { answerIn, NodeError, reading } from "../src/guest-client/transport.ts";
 import { errorText } from "./error-text.ts";
-import { withBase } from "./base.ts";
+import { urlAt, withBase } from "./base.ts";
 import { pageKey } from "./key.ts";
 import type { Name, ProgressOf, ReplyOf, RequestOf, Transport } from "./transport.ts";
 
@@ -42,6 +42,11 @@ export async function stream<N extends Name>(
   }
 }
 
+/** Calls an operation of the home page from a contest's page. @throws NodeError */
+export async function callHome<N extends Name>(name: N, request: RequestOf<N>): Promise<ReplyOf<N>> {
+  return await answerIn(await post(urlAt(undefined, `/node/${name}`), request, pageKey(), undefined), () => {});
+}
+
 async function askNode<N extends Name>(
   name: N,
   request: RequestOf<N>,
@@ -51,7 +56,7 @@ async function askNode<N extends Name>(
   const [key = "", secret] = pageKey().split(".");
   const send = async <Reply>(operation: Name, body: object): Promise<Reply> =>
     await answerIn(
-      await post(operation, body, key, signal),
+      await post(withBase(`/node/${operation}`), body, key, signal),
       (progress) => onProgress(progress as ProgressOf<N>),
       signal,
     );
@@ -64,14 +69,14 @@ async function askNode<N extends Name>(
   )) as ReplyOf<N>;
 }
 
-async function post(name: Name, request: object, key: string, signal: AbortSignal | undefined): Promise<Response> {
+async function post(url: string, request: object, key: string, signal: AbortSignal | undefined): Promise<Response> {
   const options: RequestInit = {
     method: "POST",
     headers: { "content-type": "application/json", "x-dikast": key },
     body: JSON.stringify(request),
   };
   if (signal !== undefined) options.signal = signal;
-  return await reading(fetch(withBase(`/node/${name}`), options), signal);
+  return await reading(fetch(url, options), signal);
 }
 
 function listenToNode(onEvent: (event: PageEvent) => void, onLost: () => void): () => void {

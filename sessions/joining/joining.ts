@@ -48,6 +48,7 @@ import { announceRevisions, notifyKeys } from "./keys.ts";
 import { onNameRejected, onOldAdmission, wantsOtherName } from "./renaming.ts";
 import { encodeCertificate, openMemberList, parseMemberList } from "../../src/ledger/certificates/member-list.ts";
 import { isClosed } from "../administration/windows.ts";
+import { withholdsStatements } from "../../src/model/messages/manifest.ts";
 
 export const JOIN_TIMER = "join";
 const MANIFEST_KEY = STORED.manifest;
@@ -212,7 +213,8 @@ function answerContestRequest(m: Machine, peer: NodeId): void {
   const chain = m.joining.seats?.chain ?? [];
   if (chain.length > 0) send(m, peer, AUTHORITIES_KIND, { messages: chain });
   if (m.rosterCertificate !== null) send(m, peer, "roster", m.rosterCertificate);
-  if (m.problemKeys !== null && m.manifest?.windowMs === undefined) forward(m, peer, m.problemKeys);
+  if (m.problemKeys !== null && m.manifest !== null && !withholdsStatements(m.manifest))
+    forward(m, peer, m.problemKeys);
 }
 
 export function learnManifest(m: Machine, message: SignedMessage): boolean {
@@ -405,7 +407,7 @@ export const JOINING_ROUTES = {
       m.problemKeys = message;
       store(m, { key: PROBLEM_KEYS_KEY, value: codec.encode(signedKeys, message) });
       notifyKeys(m, body);
-      if (m.live !== null && m.manifest.windowMs !== undefined) announceRevisions(m, m.live);
+      if (m.live !== null && withholdsStatements(m.manifest)) announceRevisions(m, m.live);
       return ACCEPT;
     },
   }),

@@ -14,6 +14,7 @@ import { historyIn } from "./summary.ts";
 import { TAKEOVER_HANDLERS } from "./takeover/operations.ts";
 import { version } from "./version.ts";
 import { CLASS_ROUTES } from "./classes/operations.ts";
+import { backToDraft } from "./back-to-draft.ts";
 
 const OWN_ROUTES: Routes<{ readonly host: PageHost }> = implement(HOME_OPERATIONS, {
   ...BACKUP_HANDLERS,
@@ -49,6 +50,10 @@ const OWN_ROUTES: Routes<{ readonly host: PageHost }> = implement(HOME_OPERATION
     const known = knownAt(host, contest);
     await host.runIn(known.directory)?.saveSummary();
     return { type: "contest-losses", ...(await lossesOf(known)) };
+  },
+  "back-to-draft": async ({ host }, { contest }) => {
+    host.keep();
+    return { type: "draft", folder: await backToDraft(host, knownAt(host, contest)) };
   },
   "delete-contest": async ({ host }, { contest }) => {
     const known = knownAt(host, contest);

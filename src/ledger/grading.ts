@@ -26,7 +26,7 @@ export function resultsIn(ledger: Ledger, entrants?: ReadonlyMap<NodeId, Entrant
   );
   const { onTime = [], late = [] } = Object.groupBy(all, (each) => (isOnTime(ledger, each) ? "onTime" : "late"));
   const untested = basis.manifest.rules.feedback === "samples" ? problemsWithPretests(ledger) : [];
-  const awaiting = onTime.filter((each) => untested.includes(each.problem) && mayPassHiddenTests(ledger, each));
+  const awaiting = all.filter((each) => untested.includes(each.problem) && mayPassHiddenTests(ledger, each));
   return {
     name: basis.manifest.name,
     rules: standings.rules,

@@ -25,6 +25,7 @@ import {
 import { type Manifest, type ProblemEntry, type SourceKey, SPARE_SOURCE_KEYS } from "./messages/manifest.ts";
 import type { SharedPoint } from "./sealed-box.ts";
 import { invariant } from "./errors.ts";
+import { withholdsStatements } from "./messages/manifest.ts";
 
 const encoder = new TextEncoder();
 
@@ -57,11 +58,11 @@ export function statementKeyOf(root: Uint8Array, problem: { readonly rootKeyHash
  * only half of the key, and the problem's first statement key is the other half.
  */
 export function revisedKeyOf(
-  { windowMs }: Pick<Manifest, "windowMs">,
+  manifest: Partial<Manifest>,
   logged: Uint8Array,
   statementKey: Uint8Array | undefined,
 ): Uint8Array | undefined {
-  return windowMs === undefined ? logged : statementKey && deriveKey(statementKey, "revision", toHex(logged));
+  return withholdsStatements(manifest) ? statementKey && deriveKey(statementKey, "revision", toHex(logged)) : logged;
 }
 
 /** Opens a locked bundle. Each content has its own key, so replaced tests get a new one. */

@@ -82,6 +82,11 @@ export async function editSettings(folder: string, edit: (text: string) => strin
   await writeAtomic(path.join(folder, file), after);
 }
 
+/** @throws SetupError */
+export async function saveSetting(folder: string, key: string, value: Value): Promise<void> {
+  await editSettings(folder, (text) => withSetting(text, key, value));
+}
+
 /** Fixes for findings about the contest itself. */
 export const CONTEST_FIXES: Readonly<Record<string, (text: string, findings: readonly Finding[]) => string>> = {
   "cluster-even": (text) => withValue(text, CONTEST_KEYS.clusterSize, null),

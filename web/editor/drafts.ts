@@ -6,6 +6,7 @@ import { read, requestPersistence, stored, write } from "../state/settings.ts";
 import { isSame, type SourceFile } from "./files.ts";
 import { TEMPLATES } from "./templates.ts";
 import type { Progress } from "./unsubmitted.ts";
+import { status } from "../state/contest.ts";
 
 const PREFIX = "dikast/draft/";
 
@@ -28,7 +29,9 @@ function keyOf({ contest, problem, language }: DraftId): string {
 /** A pupil's first Python program needs no function around it. */
 export function templateOf(language: Language, isClass = false): readonly SourceFile[] {
   const { name, text } = TEMPLATES[language];
-  return [{ name, text: personalTemplates.peek()[language] ?? (isClass && language === "python3" ? "" : text) }];
+  // A personal template follows its owner from one contest to the next, and could carry answers into an exam.
+  const personal = status.peek()?.isExam === true ? undefined : personalTemplates.peek()[language];
+  return [{ name, text: personal ?? (isClass && language === "python3" ? "" : text) }];
 }
 
 export const LAST_LANGUAGE = "dikast/last-language";

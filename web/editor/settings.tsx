@@ -6,6 +6,7 @@ import { FONT_SIZES, fontSize, keyBindings, personalTemplates } from "../state/e
 import { t } from "../texts/index.ts";
 import { lastLanguage } from "./drafts.ts";
 import { TEMPLATES } from "./templates.ts";
+import { status } from "../state/contest.ts";
 
 const TEMPLATE_CHARACTERS_MAX = 64 * 1024;
 
@@ -25,7 +26,7 @@ export function EditorSettings() {
         current={keyBindings.value}
         onChoose={(value) => (keyBindings.value = value)}
       />
-      <Template />
+      {status.value?.isExam !== true && <Template />}
     </>
   );
 }

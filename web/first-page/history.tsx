@@ -35,7 +35,9 @@ export function History({ all, fault }: { readonly all: readonly Past[] | null; 
   const search = useSignal("");
   const isSolvedOnly = useSignal(false);
   // Newest first, so each problem ends up with its first accepted submission.
-  const accepted = (all ?? []).filter(({ verdict, partial }) => verdict === "AC" && partial === undefined);
+  const accepted = (all ?? []).filter(
+    ({ verdict, partial, awaitsTests }) => verdict === "AC" && partial === undefined && !awaitsTests,
+  );
   const solved = [...new Map(accepted.map((each) => [`${each.contest}/${each.problem}`, each])).values()];
   const terms = search.value.toLowerCase().split(/\s+/);
   const found = (isSolvedOnly.value ? solved : (all ?? [])).filter((each) => {

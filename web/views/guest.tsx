@@ -14,6 +14,7 @@ import { keepDrafts } from "../guest-views/drafts.ts";
 import { followKey, prepareBrowser } from "../guest-views/leaving.tsx";
 import { isSigningIn, signInByLink } from "../guest-views/login.tsx";
 import { prefetch } from "../guest-views/prefetch.ts";
+import { followReplacement } from "../guest-views/replaced-contest.ts";
 
 export { HostBanner } from "../guest-views/banner.tsx";
 export { SignIn } from "../guest-views/sign-in.tsx";
@@ -31,6 +32,7 @@ export async function becomeGuest(): Promise<void> {
   followHost();
   signInByLink(self);
   void keepDelivering();
+  void followReplacement(self);
   prefetch();
   if (GUEST_CONTEST !== undefined) sessionStorage.setItem("dikast/guest-tab", GUEST_CONTEST);
   // A host sends events only to registered guests. While a card's link signs in, the name is the previous person's.

@@ -1,5 +1,5 @@
 /** `/questions`: clarifications, announcements and the form for asking. */
-import { computed, useSignal } from "@preact/signals";
+import { computed, signal, useSignal } from "@preact/signals";
 import type { NoticeView, QuestionView } from "../../sessions/index.ts";
 import { useMemo } from "preact/hooks";
 import { decodePrintRequest } from "../../src/contest/index.ts";
@@ -8,7 +8,7 @@ import { announce } from "../parts/announce.tsx";
 import { Icon } from "../parts/icon.tsx";
 import { MessageText } from "../parts/message-text.tsx";
 import { ContestTime } from "../parts/time.tsx";
-import { clarifications, isArchived, hello, labelOf, problems } from "../state/contest.ts";
+import { clarifications, isArchived, hello, labelOf, problems, status } from "../state/contest.ts";
 import { stored } from "../state/settings.ts";
 import { clock } from "../state/time.ts";
 import { t } from "../texts/index.ts";
@@ -18,7 +18,9 @@ import { questionTexts } from "../texts/en/questions.ts";
 /** The node's limit for a question. */
 const CHARACTERS_MAX = 4_000;
 
-const draft = stored("question", "", (value) => typeof value === "string");
+const storedDraft = stored("question", "", (value) => typeof value === "string");
+/** The stored draft is shared with other contests, so an exam has its own. */
+const examDraft = signal("");
 
 type Entry =
   | { readonly type: "notice"; readonly at: number; readonly notice: NoticeView }
@@ -125,6 +127,7 @@ function Question({ question }: { readonly question: QuestionView }) {
 
 function Ask() {
   const words = t().questions;
+  const draft = status.value?.isExam === true ? examDraft : storedDraft;
   const problem = useSignal("");
   const state = useSignal<"ready" | "sending" | "sent">("ready");
   const fault = useSignal("");

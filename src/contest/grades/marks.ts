@@ -69,8 +69,9 @@ export function teamGradesOf(results: ContestResults): readonly TeamGrade[] {
       if (chosen !== undefined && isOverridden(chosen)) return { ...facts, micros: awardOf(chosen), source: "mark" };
       const tried = own.filter(({ problem }) => problem === cell.problem);
       if (tried.length === 0) return { ...facts, micros: onTime, awaits: "work" };
-      if (tried.some(({ id }) => awaitingTests?.has(id))) return { ...facts, micros: onTime, awaits: "tests" };
       const deduction = decision?.type === "late" ? decision.deduction : (marks?.lateDeduction ?? null);
+      const mayCount = deduction === null ? tried.filter((each) => !made.includes(each)) : tried;
+      if (mayCount.some(({ id }) => awaitingTests?.has(id))) return { ...facts, micros: onTime, awaits: "tests" };
       // Points that the teacher gave to a late submission count in full, unless this work has its own deduction.
       const counted = decision?.type === "late" ? [] : made.filter(isOverridden).map(awardOf);
       if (deduction !== null) counted.push(Math.round((withLate * (100 - deduction)) / 100));

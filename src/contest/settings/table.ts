@@ -157,7 +157,6 @@ export const CONTEST_SETTINGS = {
     section: "people",
     storedIn: { manifest: "registration.exam", optional: true },
     kind: { type: "boolean" },
-    control: "none",
     label: "Exam",
     help:
       "While a pupil takes the exam, their login's other contests are closed. Only the class list can take part, " +

@@ -331,8 +331,15 @@ export function hasTestValues(problem: Pick<ProblemEntry, "outputOnly" | "optimi
   return (problem?.outputOnly ?? problem?.optimization) !== undefined;
 }
 
+/** Whether a node gets the statements' keys only on request, and only if the log entitles it to them. */
+export function withholdsStatements({ windowMs, registration }: Partial<Manifest>): boolean {
+  return windowMs !== undefined || registration?.exam === true;
+}
+
 function validateSecrets(value: Manifest): string | undefined {
   const isSecret = value.evaluators === "organizers" || value.evaluators === "solvers";
+  if (value.registration.exam === true && value.evaluators !== "organizers")
+    return 'an exam needs "evaluators: organizers"';
   // At the other levels one key opens a problem's statement and its tests, and every machine that judges needs it.
   if (value.windowMs !== undefined && !isSecret)
     return 'individual windows need "evaluators: organizers" or "evaluators: solvers"';

@@ -52,7 +52,7 @@ export function readContestYaml(text: string, file: string, fail: Fail, warn: Wa
     ...written,
     duration: written.duration ?? readEnd(get("end"), start, warn),
     window,
-    evaluators: written.evaluators ?? (window === undefined ? undefined : "organizers"),
+    evaluators: written.evaluators ?? (window === undefined && written.exam !== true ? undefined : "organizers"),
   };
   const settings = withDefaults(stated);
   const inProblems = Object.values<Setting>(CONTEST_SETTINGS).filter(({ storedIn }) => storedIn === "problems");

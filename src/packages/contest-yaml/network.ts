@@ -21,6 +21,10 @@ export function readNetwork(map: YamlMap, stated: StatedSettings): ContestNetwor
     map.get(...CONTEST_KEYS.registration)?.fail('registration is "allow-list", but "allow_list" is missing');
   if (stated.window !== undefined && !isSecretLevel(stated))
     map.get(...CONTEST_KEYS.evaluators)?.fail(WINDOW_NEEDS_SECRECY);
+  if (stated.exam === true && stated.evaluators !== "organizers")
+    map
+      .get(...CONTEST_KEYS.evaluators)
+      ?.fail('an exam needs "evaluators: organizers", so that no other machine has its problems');
   return {
     allowed: readAllowed(allowed),
     sages: readSages(map.get(...CONTEST_KEYS.sages)),

@@ -11,6 +11,7 @@ import { withToast } from "./state.ts";
 import { gradeTexts } from "../../texts/en/organizer/grades.ts";
 import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
+import { BackToDraft } from "./back-to-draft.tsx";
 
 interface Chosen {
   readonly dialog: "tests" | "basics";
@@ -56,6 +57,7 @@ export function RunningTests() {
           </div>
         );
       })}
+      <BackToDraft />
       {chosen?.dialog === "tests" && <ReplaceTests {...chosen} isRunning onClose={close} />}
       {chosen?.dialog === "basics" && <BasicsDialog {...chosen} onClose={close} />}
     </section>

@@ -30,6 +30,9 @@ export const gradeTexts = translated("organizer/grades", {
   weightsMore: "Points and their maximum are multiplied by the weight. With 0, the work is shown but does not count.",
   wholeWeight: "The whole assignment, in the grade book",
   weight: (weight: number) => `weight ${weight}`,
+  changeProblems: "Change the problems",
+  changeProblemsMore:
+    "This returns to the draft. Logins and their cards keep working. Invites, the entry code, standbys, assistants' links and the public address have to be set up again.",
   withdraw: "Withdraw",
   withdrawMore: "The problem will no longer count on the scoreboard or in the grades. You can restore it.",
   restore: "Restore",

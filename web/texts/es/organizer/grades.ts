@@ -37,6 +37,9 @@ export const grades: Translation<typeof gradeTexts> = {
   weightsMore: "Los puntos y su máximo se multiplican por el peso. Con 0, el trabajo se muestra, pero no cuenta.",
   wholeWeight: "Toda la tarea, en el libro de notas",
   weight: (weight: number) => `peso ${weight}`,
+  changeProblems: "Cambiar los problemas",
+  changeProblemsMore:
+    "Se vuelve al borrador. Los accesos y sus tarjetas siguen valiendo. Las invitaciones, el código de entrada, los equipos de reserva, los enlaces de ayudantes y la dirección pública se deben configurar de nuevo.",
   withdraw: "Retirar",
   withdrawMore: "El problema dejará de contar en la clasificación y en las notas. Puedes restablecerlo.",
   restore: "Restablecer",

@@ -135,6 +135,10 @@ export const setup: Translation<typeof setupTexts> = {
         name: "Identificadores permitidos",
         more: "Uno por línea. Cada participante obtiene el suyo con `dikast init`.",
       },
+      exam: {
+        name: "Examen",
+        more: "Durante el examen se cierran los demás concursos del acceso. Solo participa la lista de clase, y los problemas siguen cerrados para quienes faltaron.",
+      },
       one_device: {
         name: "Un dispositivo por acceso",
         more: "El acceso queda vinculado al primer navegador que lo usa tras el inicio, hasta que lo traslades.",
