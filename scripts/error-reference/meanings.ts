@@ -192,7 +192,7 @@ export const MEANINGS: Readonly<Record<string, string>> = {
   SITE_RUNNING: "The contest has not ended. `dikast site --unfinished` publishes it anyway.",
   SOURCE_TOO_LARGE: "The source exceeds the size limit.",
   SPENT: "The team has used up its disputes.",
-  STARTED_ALREADY: "Your individual window has already opened.",
+  STARTED_ALREADY: "The contest, or your individual window, has already started.",
   START_PAUSED: "An individual window cannot open while the contest is paused.",
   WRONGLY_SEALED: "The freeze changed while the override was on its way. Try again.",
   STARTING: "The node is still starting.",

@@ -5,7 +5,7 @@
 import { currentStart, endOf, ownTimeline, type Timeline, withOvertime } from "../../src/contest/index.ts";
 import { isClosedTo, isContestant, validateStart } from "../../src/ledger/administration/windows.ts";
 import { nodeOf } from "../../src/ledger/clusters/team-seats.ts";
-import { trustedJudges } from "../../src/ledger/secrecy/judges.ts";
+import { isTrustedJudge, trustedJudges } from "../../src/ledger/secrecy/judges.ts";
 import type { LedgerChange } from "../../src/ledger/state.ts";
 import type { Instant, NodeId } from "../../src/model/index.ts";
 import { START_KIND } from "../../src/model/messages/jury.ts";
@@ -16,6 +16,7 @@ import type { Live, Machine } from "../state.ts";
 import type { WindowView } from "../views.ts";
 import { readsAsOrganizer } from "./reading.ts";
 import { dropFact } from "../unlogged/set.ts";
+import { withholdsStatements } from "../../src/model/messages/manifest.ts";
 
 export const STATEMENTS_TIMER = "statements";
 /** A contestant's clock is running, so the first requests follow each other quickly. */
@@ -65,7 +66,7 @@ export function onStartLogged(m: Machine, live: Live, { team, at }: Extract<Ledg
 export function requestStatements(m: Machine, live: Live): void {
   const { ledger } = live;
   const { timeline } = ledger.administration;
-  if (timeline.windowMs === undefined || m.problemKeys !== null) return;
+  if (!withholdsStatements(live.basis.manifest) || m.problemKeys !== null) return;
   if (m.now < timeline.startsAt || isClosed(m)) {
     const next = m.now < timeline.startsAt ? timeline.startsAt : endOf(withOvertime(timeline));
     if (next !== null) setTimerAt(m, STATEMENTS_TIMER, Math.max(next, m.now + RETRY_FIRST_MS) as Instant);
@@ -85,6 +86,9 @@ export function requestStatements(m: Machine, live: Live): void {
 export function onStatementRequest(m: Machine, { ledger }: Live, signer: NodeId): Validity {
   // A message for a guest goes to every host, and a host may be a contestant who has not started.
   if (isClosedTo(ledger, signer, certainNow(m)) || ledger.maps.guests.has(signer)) return ignore("not-entitled");
+  // A node would be a way around an exam's limits on logins, which only the organizers' hosts can apply.
+  const isOpenExam = ledger.basis.manifest.registration.exam === true && ledger.administration.finalized === null;
+  if (isOpenExam && !isTrustedJudge(ledger, signer)) return ignore("not-entitled");
   if (m.problemKeys === null) return ignore("no-keys");
   forward(m, signer, m.problemKeys);
   return ACCEPT;

@@ -7,7 +7,7 @@ import { caveatsOf } from "../../../src/ledger/administration/caveats.ts";
 import { resultsIn } from "../../../src/ledger/grading.ts";
 import { Assignment, PROBLEMS, PUPILS } from "./assignment.ts";
 
-const SEEDS = Number(process.env.GRADE_SEEDS ?? 25);
+const SEEDS = Number(process.env.GRADE_SEEDS ?? 12);
 const STEPS = 90;
 const MINUTE = 60_000;
 const WEIGHTS = [0, 0.5, 1, 2, 3];

@@ -79,7 +79,8 @@ export async function checkCommands(contest, machine) {
   for (const user of new Set([...contest.signedIn, ...(contest.hasRoster ? Object.keys(PASSWORDS) : [])])) {
     const grades = rows.filter((row) => row.includes(user)).map((row) => row[total]);
     const { solved, points = Number(solved) } = cellOf(contest, user);
-    assert.deepEqual(grades, [`${points}`], `the grade of ${user}`);
+    const isNotDue = contest.stage === "running" && !contest.submissions.some((each) => each.user === user);
+    assert.deepEqual(grades, [isNotDue ? "" : `${points}`], `the grade of ${user}`);
   }
 }
 

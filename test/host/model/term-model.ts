@@ -24,11 +24,12 @@ export function enrol({ people, contests }) {
         contest.work.set(person, { submissions: [], decision: null, drafts: [] });
 }
 
-/** Points out of 100, or "excused". */
+/** Points out of 100, "excused" or "not-due". */
 export function gradeOf(contest, person) {
   const { submissions, decision } = contest.work.get(person);
   if (decision?.type === "excused") return "excused";
   if (decision?.type === "mark") return decision.points;
+  if (!contest.isOver && submissions.length === 0) return "not-due";
   const deduction = decision?.deduction ?? contest.deduction ?? 100;
   return Math.max(
     0,

@@ -163,7 +163,7 @@ test("classes in the page", { skip: NO_BROWSER }, async (t) => {
       [
         "Last name,First name,Class,Student ID,Homework,Lesson,Total,Possible,Percent,Note",
         "Birchmore,Thomas,9A,S1002,100,100,200,200,100",
-        "Elmsworth,Sam,9A,S1007,0,0,0,200,0",
+        "Elmsworth,Sam,9A,S1007,0,0,100,0,Not due yet: Lesson",
         "Elmsworth,Sam,9A,S1005,80,100,180,200,90,Late: Homework",
         "Hazelcroft,Nadia,9A,S1006,Excused,100,100,100,100",
       ],

@@ -25,7 +25,7 @@ import { juryPath, problemPath, teamPath } from "../jury/paths.ts";
 import { teams } from "../roster/state.ts";
 import { AddressWarning, presence, useGuests } from "../setup/guest-address.tsx";
 import { seemsStuck } from "./progress.ts";
-import type { ProblemGrade } from "../../../src/contest/grades/index.ts";
+import { type ProblemGrade, weightedTotal } from "../../../src/contest/grades/index.ts";
 import { remarkOn } from "./marks.tsx";
 import { PupilActions } from "./pupil-actions.tsx";
 
@@ -74,7 +74,8 @@ const pupils = computed((): readonly Pupil[] => {
     const cells = row.cells.map((cell, index) => {
       const made = own.filter(({ problem }) => problem === cell.problem);
       const problem = rules?.problems[index];
-      const mayBeStuck = isWorking && !cell.solved && problem !== undefined && status.value?.phase === "running";
+      // Samples give no points, so everyone would seem stuck.
+ const mayBeStuck = isWorking && status.value?.secrecy?.samplesOnly !== true && !cell.solved && problem !== undefined && status.value?.phase === "running";
       return {
         ...cell,
         made,
@@ -82,9 +83,9 @@ const pupils = computed((): readonly Pupil[] => {
         isStuck: mayBeStuck && seemsStuck(problem, made, own.at(-1)?.at ?? 0, minute.value),
       };
     });
-    const microsOf = ({ grade, pointsMicros, solved }: Cell): number =>
-      grade?.source === undefined ? (rules?.type === "ioi" ? pointsMicros : Number(solved) * 1e6) : grade.micros;
-    const total = points(cells.reduce((sum, cell) => sum + microsOf(cell), 0));
+    const graded = grades.get(row.team);
+    const sum = graded && weightedTotal(graded, marks.value?.grades.problems ?? []);
+    const total = sum === undefined || sum.open === "pending" ? "" : points(sum.micros);
     return { id: row.team, name: row.displayName, isOnline: online.has(row.team), total, cells };
   });
   return inListOrder(rows);
@@ -200,10 +201,18 @@ function absence(pupil: NodeId, cells: readonly Cell[]): string {
   return wasHere ? classTexts().offline : classTexts().neverSeen;
 }
 
-function Result({ cell: { made, solved, pending, pointsMicros, isStuck } }: { readonly cell: Cell }) {
+function Result({ cell: { made, solved, pending, pointsMicros: onBoard, isStuck, grade } }: { readonly cell: Cell }) {
   const words = classTexts();
   const latest = made.at(-1);
-  if (latest === undefined) return null;
+  // Work that an extension has made punctual is in the grade, but not on the scoreboard.
+  const pointsMicros = Math.max(onBoard, grade?.source === undefined ? (grade?.micros ?? 0) : 0);
+  if (latest === undefined) return pointsMicros > 0 ? <strong>{points(pointsMicros)}</strong> : null;
+  if (grade?.awaits === "tests")
+    return (
+      <a class="class-cell tone-pending" href={juryPath(latest.id)}>
+        <strong>{t().problems.results.submitted}</strong> <small>{words.attempts(made.length)}</small>
+      </a>
+    );
   const tone = solved ? "good" : pending > 0 ? "pending" : pointsMicros > 0 ? "slow" : "bad";
   const plain = solved ? words.solved : pending > 0 ? t().verdicts.pending : words.unsolved;
   return (
