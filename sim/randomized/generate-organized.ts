@@ -180,7 +180,6 @@ export function drawContest(seed: number, { isCalm = false, ...sizes }: Outline 
           ({ type }) => !isCalm || !SEAT_STEPS.has(type),
         ),
         ...(hasWindows ? drawRestarts(stream("restarts"), sages, moment) : []),
-        ...drawWithdrawals(stream("withdrawals"), sages, moment),
       ],
       requests: drawRequests(stream("requests"), contestants, moment, hasWindows),
       closesMs,
@@ -269,14 +268,6 @@ function drawRestarts(random: RandomStream, sages: number, moment: Moment): Plan
     atMs: moment(random),
     seat: random.integer(sages),
     type: "restart-window" as const,
-  }));
-}
-
-function drawWithdrawals(random: RandomStream, sages: number, moment: Moment): PlannedStep[] {
-  return Array.from({ length: random.chance(0.2) ? random.between(1, 3) : 0 }, () => ({
-    atMs: moment(random),
-    seat: random.integer(sages),
-    type: "withdraw" as const,
   }));
 }
 

@@ -51,7 +51,13 @@ const assertOpen = async (host) => await assertRefused(host, [], /refused/);
 async function serve(t, node, dataDirectory) {
   const desk = new GuestService({ node, dataDirectory, version: "1" });
   const client = { files: async () => ({ files: [] }) };
-  const server = await serveGuests({ address: "127.0.0.1", port: 0, client, desk, limits: { ofGuest: FAST, messagesOfGuest: FAST } });
+  const server = await serveGuests({
+    address: "127.0.0.1",
+    port: 0,
+    client,
+    desk,
+    limits: { ofGuest: FAST, messagesOfGuest: FAST },
+  });
   t.after(async () => await server.close());
   desk.open([`http://127.0.0.1:${server.port}`]);
   return desk.addresses[0];

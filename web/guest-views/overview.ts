@@ -12,7 +12,7 @@ export interface Overview {
   readonly dueAt: number | null;
   /** Null if there is nothing to count yet. `of` is null if there is no maximum. */
   readonly result: { readonly unit: "micros" | "solved"; readonly got: number; readonly of: number | null } | null;
-  readonly remark?: "late" | "excused" | undefined;
+  readonly remark?: "late" | "excused" | "submitted" | undefined;
   readonly grade?: OwnGrade | undefined;
   /** The times of the teacher's comments that were unread when the host was last asked. */
   readonly comments?: readonly number[];
@@ -30,7 +30,7 @@ export function overviewIn(contest: string): Overview | null {
 /** @throws NodeError */
 export async function updateOverview(guest: Guest, contest: string): Promise<void> {
   const key = memory.keyIn(contest);
-  const { phase, startsAt, window } = (await guest.ask("status", {}, ignore)).status;
+  const { phase, startsAt, window, secrecy } = (await guest.ask("status", {}, ignore)).status;
   const hasBegun = phase === "running" || phase === "ended";
   const name = guest.name.peek() ?? "";
   const dueAt = hasBegun ? ((await guest.ask("life", {}, ignore)).life?.endsAt ?? null) : null;
@@ -45,6 +45,8 @@ export async function updateOverview(guest: Guest, contest: string): Promise<voi
     dueAt,
     result,
     ...(marked && shown(marked, result?.unit)),
+    // The samples give no points.
+    ...(secrecy?.samplesOnly === true && phase === "running" && { result: null }),
     grade: marked,
     comments: hasBegun ? await unreadComments(guest, contest).catch(() => overviewIn(contest)?.comments ?? []) : [],
     closed: Object.fromEntries(closed),
@@ -55,10 +57,11 @@ export async function updateOverview(guest: Guest, contest: string): Promise<voi
 }
 
 function shown(
-  { points, possible, isLate, isExcused }: OwnGrade,
+  { points, possible, isLate, isExcused, isPending }: OwnGrade,
   unit: "micros" | "solved" = "micros",
 ): Pick<Overview, "result" | "remark"> {
   if (isExcused) return { result: null, remark: "excused" };
+  if (isPending === true) return { result: null, remark: "submitted" };
   const scale = unit === "micros" ? 1e6 : 1;
   return {
     result: { unit, got: points * scale, of: possible && possible * scale },

@@ -26,7 +26,9 @@ async function check(term, { teacher }) {
   for (const best of [null, 1]) {
     const { book } = await teacher.ask(null, "grade-book", { classes: [], best });
     const shown = book.rows.map(({ id, name, cells, total, possible }) => {
-      const grades = cells.map((cell) => cell && (cell.flags.find((flag) => flag === "excused" || flag === "not-due") ?? cell.points));
+      const grades = cells.map(
+        (cell) => cell && (cell.flags.find((flag) => flag === "excused" || flag === "not-due") ?? cell.points),
+      );
       return { id, name, cells: grades, total, possible };
     });
     assert.deepEqual(byId(shown), byId(term.people.map((person) => rowOf(term, person, best))));

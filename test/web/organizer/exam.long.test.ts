@@ -30,7 +30,8 @@ test("an exam: a forgotten problem, closed homework, a later sitting and weights
   await teacher.start(["web", "--guests", guests], "page");
   const home = async (name, request) => await teacher.ask(null, name, request);
   await home("create-class", { name: "9A", kind: "class" });
-  for (const name of ["ada", "ben"]) await home("add-person", { class: "9A", name, username: name, password: "pear-lamp-7" });
+  for (const name of ["ada", "ben"])
+    await home("add-person", { class: "9A", name, username: name, password: "pear-lamp-7" });
   const problem = path.join(await contestFolder(path.join(directory, "source"), "Source"), "sum");
   const inviteWith = async (id) => {
     const { folder, name } = (await home("making", {})).making;
@@ -56,7 +57,8 @@ test("an exam: a forgotten problem, closed homework, a later sitting and weights
     await opened.goto(address);
     return opened;
   };
-  const pupilAt = async (contest, name) => await open(`http://${guests}${contestPath(contest)}/#login=${name}:pear-lamp-7`);
+  const pupilAt = async (contest, name) =>
+    await open(`http://${guests}${contestPath(contest)}/#login=${name}:pear-lamp-7`);
   let exam = await create("exam");
   const [page, ada] = [await open(teacher.pageOf(exam)), await pupilAt(exam, "ada")];
   const visit = async (view) => await page.goto(new URL(contestPath(exam) + view, teacher.page).href);
@@ -111,7 +113,15 @@ test("an exam: a forgotten problem, closed homework, a later sitting and weights
   await command(teacher, "contest", "withdraw", "B", "--undo", "--contest", exam);
   await command(teacher, "contest", "weight", "0.5", "--problem", "B", "--contest", exam);
   const { rows } = (await home("grade-book", { classes: [] })).book;
-  const shown = rows.map(({ name, total, possible, cells }) => [name, total, possible, ...cells.flatMap(({ flags }) => flags).sort()]);
-  assert.deepEqual(shown, [["ada", 300, 450, "not-due"], ["ben", 0, 0, "not-due", "pending"]]);
+  const shown = rows.map(({ name, total, possible, cells }) => [
+    name,
+    total,
+    possible,
+    ...cells.flatMap(({ flags }) => flags).sort(),
+  ]);
+  assert.deepEqual(shown, [
+    ["ada", 300, 450, "not-due"],
+    ["ben", 0, 0, "not-due", "pending"],
+  ]);
   assert.deepEqual(faults, []);
 });

@@ -75,7 +75,12 @@ const pupils = computed((): readonly Pupil[] => {
       const made = own.filter(({ problem }) => problem === cell.problem);
       const problem = rules?.problems[index];
       // Samples give no points, so everyone would seem stuck.
- const mayBeStuck = isWorking && status.value?.secrecy?.samplesOnly !== true && !cell.solved && problem !== undefined && status.value?.phase === "running";
+      const mayBeStuck =
+        isWorking &&
+        status.value?.secrecy?.samplesOnly !== true &&
+        !cell.solved &&
+        problem !== undefined &&
+        status.value?.phase === "running";
       return {
         ...cell,
         made,

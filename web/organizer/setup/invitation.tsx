@@ -21,6 +21,7 @@ import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
 import { useState } from "preact/hooks";
 import { classTexts } from "../../texts/en/organizer/classroom.ts";
 import { presence } from "./guest-address.tsx";
+import { BackToDraft } from "./back-to-draft.tsx";
 
 const HOUR_MS = 3_600_000;
 const HOURS = [2, 24, 72];
@@ -55,6 +56,7 @@ function ClassInvitation({ onMore }: { readonly onMore: () => void }) {
       <ClassAddress />
       <div class="classes-bar">
         <strong role="status">{pupils === 0 ? classTexts().nobody : classTexts().signedIn(online, pupils)}</strong>
+        <BackToDraft class="plain" />
         <button type="button" class="button plain" onClick={onMore}>
           {words.otherWays}
         </button>
