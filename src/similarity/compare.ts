@@ -39,7 +39,7 @@ export interface Comparison {
   readonly count?: number;
 }
 
-/** All comparable pairs, the most similar first. Their details would take gigabytes, so they are computed on request. */
+/** All comparable pairs, the most similar first. Details would take gigabytes, so they come on request. */
 export interface Ranking {
   readonly count: number;
   readonly leftOut: readonly Solution[];

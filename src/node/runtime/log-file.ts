@@ -3,6 +3,7 @@
  * uncaught error, and its flush would block the process forever.
  */
 import { closeSync, existsSync, fstatSync, openSync, renameSync, write, writeSync } from "node:fs";
+import { attempt, ifUnreadable } from "../../files/index.ts";
 
 /** The limit on lines that are waiting to be written. Older ones are dropped. */
 const WAITING_CHARACTERS_MAX = 1024 * 1024;
@@ -44,16 +45,16 @@ export class LogFile {
   }
 
   #rotateIfFull(): void {
-    try {
+    const rotate = (): void => {
       const full = this.#fd;
       if (fstatSync(full).size <= this.#bytesMax) return;
       // It is gone if the last attempt failed halfway, or if someone has deleted it.
       if (existsSync(this.#file)) renameSync(this.#file, `${this.#file}.1`);
       this.#fd = openSync(this.#file, "a", 0o600);
       closeSync(full);
-    } catch {
-      // On Windows, a viewer may hold the file. The next write tries again.
-    }
+    };
+    // On Windows, a viewer may hold the file. The next write tries again.
+    attempt(rotate, ifUnreadable(undefined));
   }
 
   #writeNext(): void {

@@ -14,7 +14,7 @@ import { urlAt } from "../../base.ts";
 import { call, type ReplyOf } from "../../node.ts";
 import { points } from "../../parts/quantity.ts";
 import { peopleTexts } from "../../texts/en/organizer/people.ts";
-import { Pending } from "../classes/parts.tsx";
+import { Notes, Pending } from "../classes/parts.tsx";
 import { classPath } from "../classes/state.ts";
 import { FormDialog } from "../jury/form-dialog.tsx";
 import { useReply } from "../jury/reply.ts";
@@ -48,6 +48,7 @@ export function MarksTable() {
   const close = (): void => setChosen(null);
   return (
     <div class="class-view classes-marks">
+      {marks.conflicts !== undefined && <Notes notes={value.grades.warnings} />}
       <div class="classes-bar">
         <span>{words.lateRule(marks.lateDeduction)}</span>
         <button type="button" class="button" onClick={() => setChosen("late-work")}>
