@@ -33,6 +33,7 @@ export const MOVED_MODULES: Readonly<Record<string, readonly string[]>> = {
     "sage/member-list-agreement: MEMBER_LIST_KEY as ROSTER_KEY",
     "sage/member-list-agreement: learnMemberList as learnRoster, adoptMemberList as adoptRoster",
   ],
+  "sandbox/judging/functions/outline": ["sandbox/judging/functions/version-1/outline"],
   "sandbox/wasm/clang/filesystem": ["sandbox/wasm/clang/trees"],
   "sandbox/wasm/clang/head-start": ["sandbox/wasm/clang/snapshot"],
   "sandbox/wasm/clang/head-start-source": ["sandbox/wasm/clang/snapshot-source"],

@@ -6,7 +6,7 @@ import { explainMissingLibrary, missedFileHint } from "./hints.ts";
 import { withLibrary } from "./libraries.ts";
 import { FREE_RUN_COMPILE_LIMITS, freeLimits } from "./limits.ts";
 import { statusVerdict, WORKING_DIRECTORIES } from "./validation.ts";
-import { withQuietInput } from "./quiet-input.ts";
+import { endingOf, withQuietInput } from "./quiet-input.ts";
 
 /** CE and JE carry their reason in the log. @throws when the compiler itself fails. */
 export async function runFreely(
@@ -30,10 +30,11 @@ export async function runFreely(
     files,
     ...(task.writesFiles && { writableDirectory: directory }),
   };
-  const outcome = await engine.runner.run(compiled.program, input, freeLimits(task, engine));
+  const ran = await engine.runner.run(compiled.program, input, freeLimits(task, engine));
+  const outcome = sources === given ? ran : endingOf(ran).outcome;
   const { status, cost, memoryBytes, stdout, stderr } = outcome;
   if (status.type === "abstained") return { ...empty, verdict: "JE", compileLog: status.reason };
-  const written = Object.entries(outcome.writtenFiles).map(
+  const written = Object.entries(ran.writtenFiles).map(
     ([path, bytes]) => [path.slice(directory.length), bytes] as const,
   );
   const explanation = explainOutcome(outcome, { ...task, lineMaps: compiled.lineMaps }, costPerVirtualMs);

@@ -106,6 +106,7 @@ async function judgeOrThrow(task: JudgeTask, engine: JudgeEngine, options: Judge
         fileWriting: problem.fileWriting === true,
         fileIo: problem.fileIo,
         callee: calleeOf(problem.function, task.language),
+        endsWithInput: problem.endsWithInput,
         recorder,
         ownInput: task.ownInput,
         makesAnswer: task.makesAnswer === true,
@@ -215,7 +216,7 @@ export async function compileSubmission(
   const compile = (sources: JudgeTask["sources"]): Promise<CompileOutcome> =>
     engine.compile(language, sources, { ...limits, ...(task.build && { build: task.build }) }, signal);
   if (problem.function !== undefined) return await compileFunction(problem.function, language, files, compile);
-  return await compile(isQuiet ? withQuietInput(language, files) : files);
+  return await compile(isQuiet ? withQuietInput(language, files, problem.endsWithInput === true) : files);
 }
 
 /** Whether this is a contest submission, of which only the result leaves the judge. */

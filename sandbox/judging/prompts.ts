@@ -1,8 +1,10 @@
 /**
  * Finds the prompts in a program's output, such as "Enter a number: ". A prompt is a text in the source that stands in
- * or just before a statement that reads. This is a guess, so it only ever explains a verdict.
+ * or just before a statement that reads, also through a function or a variable of the program's own.
+ * This is a guess, so it only ever explains a verdict.
  */
 import type { SourceFile } from "../sandbox.ts";
+import { type OwnFunction, ownFunctionsIn } from "./own-functions.ts";
 import type { TestOutcome } from "./report.ts";
 import { describeCheckerMessage } from "../../src/model/checker-messages.ts";
 
@@ -23,26 +25,64 @@ const READS =
   /\b(?:cin|stdin)\b|\b(?:input|prompt|question|f?gets|getchar|getline|f?scan(?:f|ln|f_s)?|next\w{0,10}|read\w{0,10}) ?\(/i;
 const VALUE = /\$?\{[^{}]*\}|\$\w+|%[-\d.]*l{0,2}[dfisuv]|\\[nrt]/;
 
+/** A function that reads may be called through this many others. */
+const CALLS_BETWEEN_MAX = 3;
+
 interface Statement {
   texts: string[];
+  names: string[];
   reads: boolean;
+  owner: OwnFunction | undefined;
+  /** The variable that it assigns, or the macro that it defines. */
+  readonly defines: string | undefined;
 }
 
-function statementsOf(source: string): readonly Statement[] {
+/** `readers` are the names of the program's functions that read. */
+function statementsOf(
+  source: string,
+  functions: readonly OwnFunction[],
+  readers: ReadonlySet<string>,
+): readonly Statement[] {
   const statements: Statement[] = [];
   let current: Statement | undefined;
-  let isLoopHead = false;
-  for (const [token, , text] of source.matchAll(TOKEN)) {
-    if (token === "\n" || (token === ";" && !isLoopHead)) [current, isLoopHead] = [undefined, false];
+  let [isLoopHead, continues] = [false, false];
+  for (const { 0: token, 2: text, index } of source.matchAll(TOKEN)) {
+    if ((token === "\n" && !continues) || (token === ";" && !isLoopHead)) [current, isLoopHead] = [undefined, false];
     else if (token.trim() !== "") {
-      if (current === undefined) statements.push((current = { texts: [], reads: false }));
+      const owner = functions.findLast(({ start, end }) => start < index + token.length && index < end);
+      const defines = /(?<=#define )\w+|\b\w+(?=(?:\[\d*\]|: ?&?\w+)? ?:?=(?!=))/.exec(token)?.[0];
+      if (current === undefined) statements.push((current = { texts: [], names: [], reads: false, owner, defines }));
+      const names = text === undefined ? (token.match(/\w+/g) ?? []).filter((name) => name !== owner?.name) : [];
+      current.names.push(...names);
       if (text !== undefined) current.texts.push(text);
       // In `print("Result:", input())`, the text is printed after the read.
-      else if (!current.reads && READS.test(token)) Object.assign(current, { texts: [], reads: true });
+      else if (!current.reads && (READS.test(token) || names.some((name) => readers.has(name))))
+        Object.assign(current, { texts: [], reads: true });
       isLoopHead = /\bfor\b/.test(token) || (isLoopHead && !token.includes(")"));
+      continues = /[(,]$/.test(token.trimEnd());
     }
   }
   return statements;
+}
+
+function promptingStatements(source: string): readonly Statement[] {
+  const functions = ownFunctionsIn(source);
+  const readers = new Set<string>();
+  let statements: readonly Statement[] = [];
+  for (let round = 0; round <= CALLS_BETWEEN_MAX; round += 1) {
+    statements = statementsOf(source, functions, readers);
+    for (const { reads, owner } of statements) if (reads && owner !== undefined) readers.add(owner.name);
+  }
+  const near = statements.filter(({ owner }, at) =>
+    statements.slice(at, at + STATEMENTS_BETWEEN_MAX + 2).some((later) => later.reads && later.owner === owner),
+  );
+  const used = new Set(near.flatMap(({ names }) => names).filter((name) => !readers.has(name)));
+  return [
+    ...new Set([
+      ...near,
+      ...statements.filter(({ defines = "", owner }) => used.has(defines) || used.has(owner?.name ?? "")),
+    ]),
+  ];
 }
 
 function promptOf(texts: readonly string[]): Prompt {
@@ -52,9 +92,7 @@ function promptOf(texts: readonly string[]): Prompt {
 
 /** The longest come first, because one prompt may be part of another. */
 function promptsIn(source: string): readonly Prompt[] {
-  const statements = statementsOf(source);
-  return statements
-    .filter((_, at) => statements.slice(at, at + STATEMENTS_BETWEEN_MAX + 2).some(({ reads }) => reads))
+  return promptingStatements(source)
     .flatMap(({ texts }) => (texts.length > 1 ? [texts, ...texts.map((text) => [text])] : [texts]))
     .map(promptOf)
     .filter((prompt) => /[\p{L}>?]/u.test(prompt.join("")))

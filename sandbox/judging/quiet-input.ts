@@ -3,10 +3,11 @@
  * program unchanged, so line numbers stay the same, and it works in every sandbox. Running the launcher is part of a
  * result's cost: any change to its text changes the results of stored contests.
  *
- * Beginners end with `input("Press Enter")` to keep a window open. If that raises an EOFError which nothing catches,
- * the program ends normally. A call whose result may be needed, or that comes before a `print`, keeps its error.
+ * Beginners end with `input("Press Enter")` to keep a window open, or with "Again?". If that raises an EOFError which
+ * nothing catches, the launcher says so in its exit code, and the judge looks at the output.
  */
 import type { Language } from "../../src/model/language.ts";
+import type { RunOutcome } from "../engine.ts";
 import type { SourceFile } from "../sandbox.ts";
 import { LIBRARY_FOLDER } from "./libraries.ts";
 
@@ -14,7 +15,7 @@ export const LAUNCHER_FILE = "_dikast_start.py";
 const MODULE = "_dikast_input";
 
 /** It is a library module, because the Python compiler is slower for a program whose own files use `exec`. */
-const MODULE_SOURCE = `import builtins, os, sys
+const MODULE_START = `import builtins, os, sys
 def run(launcher, name):
     read, show = builtins.input, sys.excepthook
     def input(prompt="", /):
@@ -41,7 +42,23 @@ def run(launcher, name):
         while trace.tb_next and trace.tb_next.tb_frame.f_code is not input.__code__:
             trace = trace.tb_next
         is_own_call = trace.tb_next and trace.tb_frame.f_code.co_filename == main.__file__
-        if not (is_own_call and is_closing(*source.splitlines()[trace.tb_lineno - 1:])):
+`;
+
+/** The exit codes for an `input` whose result was to be used, and for one that only waits. */
+const ASKED = 86;
+const WAITED = 87;
+
+const ENDING = `        if not is_own_call:
+            raise
+        import dis
+        later = [each.opname for each in dis.get_instructions(trace.tb_frame.f_code) if each.offset > trace.tb_lasti]
+        is_unused = later[0] == "POP_TOP" or later[0].startswith("STORE_") and later[1:3] in (["LOAD_CONST", "RETURN_VALUE"], ["RETURN_CONST"])
+        report(EOFError, error, error.__traceback__)
+        sys.exit(${WAITED} if is_unused else ${ASKED})
+`;
+
+/** For problems that 0.5.0 packed. */
+const FIRST_ENDING = `        if not (is_own_call and is_closing(*source.splitlines()[trace.tb_lineno - 1:])):
             raise
 def is_closing(line, *later):
     rest = b"".join(each.partition(b"#")[0].strip() for each in later)
@@ -50,7 +67,11 @@ def is_closing(line, *later):
 `;
 
 /** The first source is the one that runs. */
-export function withQuietInput(language: Language, sources: readonly SourceFile[]): readonly SourceFile[] {
+export function withQuietInput(
+  language: Language,
+  sources: readonly SourceFile[],
+  endsWithInput = true,
+): readonly SourceFile[] {
   const [main] = sources;
   if (language !== "python3" || main === undefined || sources.some(({ name }) => name === LAUNCHER_FILE))
     return sources;
@@ -59,6 +80,26 @@ export function withQuietInput(language: Language, sources: readonly SourceFile[
   return [
     { name: LAUNCHER_FILE, bytes: encoder.encode(launcher) },
     ...sources,
-    { name: `${LIBRARY_FOLDER}/${MODULE}.py`, bytes: encoder.encode(MODULE_SOURCE) },
+    {
+      name: `${LIBRARY_FOLDER}/${MODULE}.py`,
+      bytes: encoder.encode(MODULE_START + (endsWithInput ? ENDING : FIRST_ENDING)),
+    },
   ];
+}
+
+export interface Ending {
+  readonly outcome: RunOutcome;
+  /** Replaces `outcome` if the output turns out to be right. */
+  readonly ifRight?: RunOutcome;
+}
+
+/** Translates the launcher's exit codes. A program that has printed something and then only waits has ended normally. */
+export function endingOf(outcome: RunOutcome): Ending {
+  const { status, stdout, stderr } = outcome;
+  if (status.type !== "exited" || (status.code !== ASKED && status.code !== WAITED)) return { outcome };
+  const traceback = Buffer.from(stderr).toString("latin1").lastIndexOf("Traceback (most recent call last)");
+  if (traceback < 0) return { outcome };
+  const ended = { ...outcome, status: { ...status, code: 0 }, stderr: stderr.slice(0, traceback) };
+  if (status.code === WAITED && stdout.length > 0) return { outcome: ended };
+  return { outcome: { ...outcome, status: { ...status, code: 1 } }, ifRight: ended };
 }

@@ -18,6 +18,7 @@ import { SHOWN_BYTES_MAX, TestRecorder } from "./report.ts";
 import { type PreparedValidator, prepareValidator, runTest, statusVerdict } from "./validation.ts";
 import { describeCall } from "../../src/model/functions/call-report.ts";
 import { mistakeInArguments } from "../../src/model/functions/test-mistakes.ts";
+import { endingOf } from "./quiet-input.ts";
 import { calleeOf, callFunction } from "./functions/call.ts";
 
 /** In real time. The first failure is followed by a search of the same length for a smaller one. */
@@ -116,7 +117,7 @@ async function prepareCases(task: RunTask, stress: StressTask, engine: JudgeEngi
   const runHelper = async (role: Role, helper: Compiled, seed: number, input?: Uint8Array): Promise<RunOutcome> => {
     const given =
       input === undefined ? { args: [String(seed)], stdin: new Uint8Array(0) } : { args, stdin: input, ...fileIo };
-    const outcome = await engine.runner.run(helper.program, given, helperLimits(helper, engine));
+    const { outcome } = endingOf(await engine.runner.run(helper.program, given, helperLimits(helper, engine)));
     if (statusVerdict(outcome.status) === undefined) return outcome;
     const stderr = outcome.stderr.slice(0, SHOWN_BYTES_MAX);
     throw new Fault({ type: "run", role, seed, input, stderr, explanation: explain(helper)(outcome) });
@@ -155,6 +156,7 @@ async function prepareCases(task: RunTask, stress: StressTask, engine: JudgeEngi
         packageDirectory,
         passesMax: 1,
         callee: calleeOf(problem?.function, solution.language),
+        endsWithInput: problem?.endsWithInput,
         fileWriting: problem?.fileWriting === true,
       };
       const outcome = await runTest(

@@ -27,6 +27,7 @@ import { readPackageFile } from "./files.ts";
 import type { TestScore } from "./grading.ts";
 import type { TestOutcome, TestRecorder } from "./report.ts";
 import { compilePackageProgram, validatorLimits } from "./package-program.ts";
+import { type Ending, endingOf } from "./quiet-input.ts";
 import { blamePrompt } from "./prompts.ts";
 import type { SourceFile } from "../sandbox.ts";
 import { type CallReport, describeCall } from "../../src/model/functions/call-report.ts";
@@ -120,6 +121,7 @@ export interface TestRun {
   readonly fileIo?: FileIo | undefined;
   /** Present in a function problem. */
   readonly callee?: Callee | undefined;
+  readonly endsWithInput?: boolean | undefined;
   readonly recorder?: TestRecorder | undefined;
   /** A custom input that replaces the test's files. Without `ownAnswer`, any output is accepted. */
   readonly ownInput?: Uint8Array | undefined;
@@ -198,8 +200,29 @@ async function runPass(
     return { ...judgeInteraction(outcome, validator.scoreMax), ...made, feedback: writtenFiles };
   }
   const files = run.fileIo === undefined ? {} : { fileIo: run.fileIo };
-  const outcome = await engine.runner.run(run.submission, { ...submissionInput, ...files }, run.limits);
+  const ran = await engine.runner.run(run.submission, { ...submissionInput, ...files }, run.limits);
+  const { outcome, ifRight }: Ending = run.endsWithInput === true ? endingOf(ran) : { outcome: ran };
+  const hasAnswer = run.ownInput === undefined || run.ownAnswer !== undefined;
+  if (ifRight !== undefined && hasAnswer) {
+    const judged = await judgeOutput(run, ifRight, input, feedbackBefore, validator, engine);
+    if (judged.verdict === "AC") {
+      run.recorder?.ran(ifRight);
+      return judged;
+    }
+  }
   run.recorder?.ran(outcome);
+  return await judgeOutput(run, outcome, input, feedbackBefore, validator, engine);
+}
+
+async function judgeOutput(
+  run: TestRun,
+  outcome: RunOutcome,
+  input: Uint8Array,
+  feedbackBefore: PassOutcome["feedback"],
+  validator: PreparedValidator,
+  engine: JudgeEngine,
+): Promise<PassOutcome> {
+  const { test, packageDirectory } = run;
   const failed = statusVerdict(outcome.status);
   if (failed !== undefined) return { ...stopped(outcome, failed), feedback: {} };
   const made = run.makesAnswer === true ? { answer: outcome.stdout } : {};
@@ -230,7 +253,13 @@ async function runCall(
   validator: PreparedValidator,
   engine: JudgeEngine,
 ): Promise<TestOutcome> {
-  const call = await callFunction(callee, { program: run.submission, input, limits: run.limits }, engine.runner);
+  const comparison = validator.type === "default" && run.makesAnswer !== true ? run.test.validatorArgs : undefined;
+  const call = await callFunction(
+    callee,
+    { program: run.submission, input, limits: run.limits },
+    engine.runner,
+    comparison,
+  );
   const { outcome, report } = call;
   run.recorder?.ran(outcome);
   const failed = statusVerdict(outcome.status);

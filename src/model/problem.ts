@@ -208,6 +208,8 @@ export interface Problem {
   readonly libraries?: readonly LibraryFile[];
   /** Python's `input` does not print its prompt. */
   readonly ignoresPrompts?: true;
+  /** With `ignoresPrompts`, since 0.6.0: an `input` after the end of the input is no error if the output is right. */
+  readonly endsWithInput?: true;
   /** Multiplies `limits.timeMs` for submissions in a language; 1 if absent. */
   readonly timeFactors?: Readonly<Partial<Record<Language, number>>>;
   /** Submissions may write files in their working directory; not if absent. */

@@ -87,6 +87,8 @@ export const CAPABILITIES = {
   profiles: 5,
   /** Every judge can call a submitted function. */
   functions: 5,
+  /** Every judge has the second version of function graders, and judges the output before a closing `input()`. */
+  declaredFunctions: 6,
   /** A feedback level, `score_mode: last`, and limits on where a login works. */
   officialRules: 5,
   /** Invites begin with `dikast://join/`, which earlier releases cannot read. */

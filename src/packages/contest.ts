@@ -96,7 +96,7 @@ export async function readContest(directory: string, { defaultFactors = true } =
           ...problem.package.problem,
           ...mergeJudgingSettings(defaults, { timeFactors: yaml.timeFactors ?? {} }, problem.package.problem),
           ...libraries,
-          ...(yaml.settings.ignorePrompts && { ignoresPrompts: true as const }),
+          ...(yaml.settings.ignorePrompts && { ignoresPrompts: true as const, endsWithInput: true as const }),
         },
       },
     })),

@@ -31,5 +31,5 @@ export async function packageIgnoresPrompts(directory: string): Promise<boolean>
 
 export async function withContestPrompts(read: ProblemPackage): Promise<ProblemPackage> {
   const ignoresPrompts = await packageIgnoresPrompts(read.directory);
-  return ignoresPrompts ? { ...read, problem: { ...read.problem, ignoresPrompts } } : read;
+  return ignoresPrompts ? { ...read, problem: { ...read.problem, ignoresPrompts, endsWithInput: true } } : read;
 }

@@ -98,7 +98,8 @@ export async function readPackage(directory: string, { withoutTests = false } = 
   });
   const root = yaml.scoring && yaml.format === "legacy" ? rootWithPoints(data.root, submissions, warn) : data.root;
   const grader = hasCustomGrading(data.root) ? await findGrader(tree, warn) : undefined;
-  const languages = yaml.outputOnly ? undefined : allowedLanguages(yaml, yaml.function && FUNCTION_LANGUAGES);
+  const possible = yaml.function && FUNCTION_LANGUAGES.filter((language) => yaml.function?.code[language]);
+  const languages = yaml.outputOnly ? undefined : allowedLanguages(yaml, possible);
   const problem: Problem = {
     id,
     name: yaml.legacyName ?? mainName(statements, yaml.names) ?? ini.get("name") ?? id,

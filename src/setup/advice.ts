@@ -83,6 +83,7 @@ const ADVICE: Readonly<Record<string, string>> = {
   "docker-unsupported": "remove it from the contest, or start dikast without --sandbox docker and do not offer Rust",
   "validator-missing": "put the validator's source into output_validators/, or use the default one",
   "submission-language": "no action needed; this solution is skipped",
+  "function-language": "no action needed, unless contestants must use that language",
   "language-unsolved": "allow another language, or add a solution in one of these",
   "unknown-entry": "no action needed; it is not distributed",
   "stray-file": "delete the file if contestants' machines do not need it",

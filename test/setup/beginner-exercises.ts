@@ -16,6 +16,8 @@ export const EXERCISES = [
       [100, 'print(2 * int(input()))\ninput("Press Enter")'],
       [100, 'print(2 * int(input()))\r\nend = input ("Enter = quit")\r\n\r\n# print it\r\n'],
       [100, "def main():\n  print(2 * int(input()))\n  input()\nmain()\nexit()"],
+      [100, "def main():\n  show(2 * int(input())); input()\ndef show(x):\n  print(x)\nmain()"],
+      [100, 'while True:\n  print(2 * int(input()))\n  if input("Again? ") != "y": break'],
       [50, 'print(int(input()) ** 2)\ninput("Press Enter")'],
       [50, 'print(int(input("n: ")) ** 2)'],
       [0, 'print(2 * input("n: "))'],

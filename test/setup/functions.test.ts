@@ -1,5 +1,6 @@
 /** Function problems as packages and in the editor. Nothing is run. */
 import assert from "node:assert/strict";
+import { appendFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
 import { startersIn } from "../../src/model/starter-code.ts";
@@ -12,6 +13,8 @@ import { setupRig } from "./rig.ts";
 import { testsOf } from "../../src/model/problem.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { replacementOf } from "../../src/node/organizer/replacement.ts";
+import { BundleFiles } from "../../src/node/bundles/index.ts";
+import { readSealedProblem } from "../../src/node/organizer/sealed-problem.ts";
 import { releasedSample } from "../support/released.ts";
 
 async function saved(t, first = {}) {
@@ -99,4 +102,28 @@ test("function problem: a contest of 0.4.0, whose judges may not know them, cann
   const [contest, sage] = ["contest", "sage"].map((name) => path.join(sample.directory, name));
   await writeTree(contest, { "sum/problem.yaml": 'function: "add(a: int, b: int): int"\n' });
   await assert.rejects(replacementOf(contest, "A", "", undefined, sage), /cannot become a function problem/);
+});
+
+test("function problem: a replacement in a contest of 0.5.0 keeps that release's graders and launcher", async () => {
+  using sample = releasedSample("780ddfc");
+  const [contest, sage] = ["week1", "sage"].map((name) => path.join(sample.directory, "class", name));
+  await appendFile(path.join(contest, "contest.yaml"), "\nignore_prompts: true\n");
+  const { label, package: read } = (await readContest(contest)).problems.find((each) => each.package.problem.function);
+  const files = new BundleFiles(path.join(sage, "bundles"));
+  const { wish } = await replacementOf(contest, label, "", files, sage);
+  const replaced = await readSealedProblem(files.chunks(wish.sealedBundle), Buffer.from(wish.key, "hex"), sage);
+  assert.deepEqual([read.problem.function.version, read.problem.endsWithInput], [2, true]);
+  assert.deepEqual([replaced.function.version, replaced.endsWithInput], [undefined, undefined]);
+  assert.match(replaced.function.code.python3.grader, /is_test_code/);
+  await writeTree(read.directory, {
+    "problem.yaml": 'problem_format_version: 2025-09\nfunction: "other(a: int[], b: int): int[]"\n',
+  });
+  await assert.rejects(replacementOf(contest, label, "", files, sage), /cannot get another signature/);
+});
+
+test("function problem: the check names a language that cannot express the signature", async (t) => {
+  const { directory } = await saved(t, { signature: "halves(xs: tuple[int, int]): float[]" });
+  const { findings } = await checkPackage(directory, {});
+  assert.match(findings.find(({ rule }) => rule === "function-language").message, /^C has no type for tuple/);
+  assert.equal((await readPackage(directory)).problem.languages.includes("c"), false);
 });

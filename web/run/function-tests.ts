@@ -1,7 +1,8 @@
 /** Compares a custom test of a function problem with its expected result, by the problem's own rules. */
 import { isSameResult, parseResultRules } from "../../src/model/functions/comparison.ts";
 import { NotationError, orMistake, parseSignature } from "../../src/model/functions/signature.ts";
-import { formatBriefly, parseArguments, parseValue } from "../../src/model/functions/values.ts";
+import { formatBriefly } from "../../src/model/functions/formatting.ts";
+import { parseArguments, parseValue } from "../../src/model/functions/values.ts";
 import type { FunctionView, TestRun } from "../../src/api/views/index.ts";
 import { t } from "../texts/index.ts";
 
@@ -25,7 +26,7 @@ export function checkerOf(
     const got = orMistake(() => parseValue(run.output, type));
     if (run.verdict !== "AC" || run.call === undefined || got instanceof NotationError) return run;
     const compared = { ...run, expected: test.expected };
-    if (isSameResult(got, expected, parseResultRules(comparison), type.scalar === "float")) return compared;
-    return { ...compared, verdict: "WA", call: { ...run.call, expected: formatBriefly(expected, type) } };
+    if (isSameResult(got, expected, parseResultRules(comparison))) return compared;
+    return { ...compared, verdict: "WA", call: { ...run.call, expected: formatBriefly(expected) } };
   };
 }

@@ -169,8 +169,10 @@ function description(contest: Contest, problems: readonly ProblemEntry[]): objec
   const colors = new Map(
     contest.problems.map(({ id, color, rgb }) => [id, { color: color ?? null, rgb: rgb ?? null }]),
   );
+  // 0.5.0 would misjudge these problems, so it must refuse the contest.
+  const needsNewJudges = contest.problems.some(({ package: { problem } }) => problem.function ?? problem.endsWithInput);
   return {
-    version: 1,
+    version: needsNewJudges ? 2 : 1,
     id: contest.id,
     ...packSettings(contest),
     problems: problems.map((problem) => ({ ...problem, ...colors.get(problem.id) })),

@@ -1,4 +1,5 @@
 /** What `dikast contest check --verify` runs: example submissions and input validators. */
+import { REPLY, REPLY_MARK } from "../../../src/model/functions/grader-contract.ts";
 import {
   type Finding,
   type InputValidator,
@@ -200,9 +201,7 @@ async function verifyOutput(
   const printed = asSource ? { ...plain, args: [asSource.name] } : { ...plain, args: [name], extraFiles: [outputFile] };
   const limits = asSource ? { ...problem.limits, codeKiB: Number.MAX_SAFE_INTEGER } : problem.limits;
   const root = { id: "", scoring: PASS_FAIL_SCORING, children: [{ type: "test", test: printed }] } as const;
-  const returner =
-    problem.function &&
-    `import json, sys\ndef ${problem.function.signature.name}(*_):\n    return json.load(open(sys.argv[1], "rb"))\n`;
+  const returner = problem.function && returnerOf(problem.function.signature.name);
   const source = { name: returner ? "return.py" : "print.js", bytes: new TextEncoder().encode(returner ?? PRINTER) };
   const result = await sandbox.judge(
     {
@@ -232,4 +231,14 @@ function lastLine(text: string): string {
     .map((line) => line.trim())
     .filter((line) => line !== "");
   return (lines.at(-1) ?? "").slice(0, MESSAGE_CHARACTERS_MAX);
+}
+
+/** A Python function that replies in its grader's place, so that the judge reads the file as it would an answer. */
+function returnerOf(name: string): string {
+  return `import sys
+def ${name}(*_):
+    text = open(sys.argv[1], "rb").read()
+    sys.stdout.buffer.write(bytes([${[...REPLY_MARK, REPLY.json].join(", ")}]) + len(text).to_bytes(4, "little") + text)
+    sys.exit()
+`;
 }

@@ -1,162 +1,104 @@
-/**
- * Joins a submission and its language's grader: tells the grader where the function is, and moves the contestant's own
- * `main` out of the way. No edit adds or removes a line, so errors keep their line numbers.
- */
-import { CALLEE, GRADER_NAME, OFFER, SUBMITTED_FILE } from "../../../src/model/functions/grader-contract.ts";
-import type { Language } from "../../../src/model/language.ts";
-import { toUtf8 } from "../../../src/model/text.ts";
+/** What the languages share when they join a submission and its grader. */
+import { BINDING, CALLEE, type FunctionCode, GRADER_NAME } from "../../../src/model/functions/grader-contract.ts";
+import { NODE_TYPES, nodesOf, type NodeType, type Signature } from "../../../src/model/functions/signature.ts";
+import type { CompileOutcome } from "../../engine.ts";
 import type { SourceFile } from "../../sandbox.ts";
-import { type Definition, Outline } from "./outline.ts";
+import { isLibraryFile } from "../libraries.ts";
+import { classNamed, declarationsOf, type Definition } from "./declarations.ts";
+import { type Edit, has, Source } from "./source.ts";
 
-/** As long as `main`, so that columns stay right. */
-export const RENAMED_MAIN = "m4iN";
-
-/** `text` has one character for each byte, so a comment in an old code page survives. */
-export interface OutlinedFile {
-  readonly name: string;
-  readonly text: string;
-  readonly outline: Outline;
+export interface Submission {
+  readonly signature: Signature;
+  readonly code: FunctionCode;
+  /** The file with the function. */
+  readonly source: Source;
+  readonly others: readonly SourceFile[];
+  /** Compiles these files, with the entry point first, in place of `source`. */
+  readonly compile: (files: readonly SourceFile[]) => Promise<CompileOutcome>;
 }
 
-const asBytesText = (bytes: Uint8Array): string => Buffer.from(bytes).toString("latin1");
-const fileOf = (name: string, text: string): SourceFile => ({ name, bytes: Buffer.from(text, "latin1") });
+export type Bound =
+  | CompileOutcome
+  /** `names` are those of the functions that it does define. */
+  | { readonly type: "missing"; readonly names: readonly string[] }
+  | { readonly type: "unfit" }
+  | { readonly type: "only-prints" };
 
-export function outlined({ name, bytes }: SourceFile, language: Language): OutlinedFile {
-  const text = asBytesText(toUtf8(bytes));
-  return { name, text, outline: new Outline(text, language) };
-}
+export type Binder = (submission: Submission) => Promise<Bound>;
 
-/** Returns the files that replace `file`, with the entry point first. `name` is the function's. */
-type Binder = (file: OutlinedFile, name: string, grader: string) => readonly SourceFile[];
+/** Each one takes a compilation. */
+const CANDIDATES_MAX = 4;
 
-export function bind(language: Language, file: OutlinedFile, name: string, grader: string): readonly SourceFile[] {
-  const named = grader.replace(SUBMITTED_FILE, () => JSON.stringify(file.name));
-  return BINDERS[language]?.(file, name, asBytesText(new TextEncoder().encode(named))) ?? [];
-}
-
-interface Edit {
-  readonly at: number;
-  readonly removes: number;
-  readonly inserts: string;
-}
-
-function edited({ text }: OutlinedFile, edits: readonly Edit[]): string {
-  let [result, done] = ["", 0];
-  for (const { at, removes, inserts } of edits.toSorted((a, b) => a.at - b.at)) {
-    result += text.slice(done, at) + inserts;
-    done = at + removes;
+/** Lets the compiler decide which definition fits. The likeliest must come first. */
+export async function firstThatFits<T>(
+  candidates: readonly T[],
+  compile: (candidate: T) => Promise<Bound>,
+): Promise<Bound> {
+  for (const candidate of candidates.slice(0, CANDIDATES_MAX)) {
+    const bound = await compile(candidate);
+    if (bound.type !== "rejected" || !blamesGrader(bound.log)) return bound;
   }
-  return result + text.slice(done);
+  return { type: "unfit" };
 }
 
-function renamingMain({ outline }: OutlinedFile): Edit[] {
-  const found = outline.code.matchAll(/\bmain(?=[ \t]{0,99}\()/g);
-  return Array.from(found, ({ index }) => ({ at: index, removes: RENAMED_MAIN.length, inserts: RENAMED_MAIN }));
+/** Go does not write "error". */
+const ERROR_LINE = /^.{0,300}?(?::\d+: (?:fatal )?error|\.go:\d+:\d+: )/gm;
+
+export const errorsIn = (log: string): readonly string[] => log.match(ERROR_LINE) ?? [];
+
+/** Whether every error is in the grader, or in a library's header that the grader led to. */
+export function blamesGrader(log: string): boolean {
+  const instantiations = log.split("\n").filter((line) => /(?:requested|required from) here$/.test(line));
+  const places = [...errorsIn(log), ...instantiations].filter((line) => !/^(?:<|\/usr\/)/.test(line));
+  return places.length > 0 && places.every((line) => line.includes(GRADER_NAME));
 }
 
-function removingPrivate(definitions: readonly Definition[]): Edit[] {
-  return definitions.flatMap(({ at, head }) => {
-    const index = head.search(/\bprivate\b(?![^]*\bprivate\b)/);
-    const { length } = "private";
-    return index < 0 ? [] : [{ at: at - head.length + index, removes: length, inserts: " ".repeat(length) }];
-  });
+export function graderWith({ grader }: FunctionCode, callee: string, binding = ""): string {
+  return grader.replaceAll(CALLEE, () => callee).replaceAll(BINDING, () => binding);
 }
 
-const calling = (grader: string, callee: string): string => grader.replace(CALLEE, () => callee);
-const scopeNames = (found: Definition | undefined): string[] =>
-  found?.scopes.map(({ name }) => name).filter(Boolean) ?? [];
-
-/** A helper class may have a method of the same name. */
-function chosen(definitions: readonly Definition[]): Definition | undefined {
-  return definitions.find(({ scopes }) => /^(?:Solution|Main|)$/.test(scopes[0]?.name ?? "")) ?? definitions[0];
+export function declaresClass({ source, others }: Submission, name: string): boolean {
+  const more = others.filter((file) => !isLibraryFile(file)).map((file) => new Source(file, source.language));
+  return [source, ...more].some((each) => classNamed(declarationsOf(each), name) !== undefined);
 }
 
-function appended(file: OutlinedFile, name: string, grader: string): readonly SourceFile[] {
-  // Only the real `main` may end without a `return`.
-  const returns = file.outline
-    .definitions("main")
-    .flatMap(({ head, body }) =>
-      body === undefined || /\bvoid\s+$/.test(head) ? [] : [{ at: body.end, removes: 0, inserts: "return 0;" }],
-    );
-  const macros = Array.from(file.outline.code.matchAll(/#[ \t]{0,99}define[ \t]{1,99}(\w+)/g), ([, macro]) => macro);
-  const undefs = macros.filter((macro) => macro !== name).map((macro) => `#undef ${macro}\n`);
-  const own = edited(file, [...renamingMain(file), ...returns]);
-  return [fileOf(file.name, `${own}\n\n#line 1 "${GRADER_NAME}"\n${undefs.join("")}${grader}`)];
+/** The nodes that a submission needs and does not declare. */
+export function lackingNodes(submission: Submission): readonly NodeType[] {
+  const { source, signature } = submission;
+  const isAlias = (node: string): boolean =>
+    source.mentions(node, "=") && (source.mentions("using", node) || source.mentions("typealias", node));
+  const isTypedef = (node: string): boolean => source.mentions("}", node, ";");
+  return NODE_TYPES.filter((node) => nodesOf(signature).includes(node) || source.mentions(node)).filter(
+    (node) => !declaresClass(submission, node) && !isAlias(node) && !isTypedef(node),
+  );
 }
 
-const cpp: Binder = (file, name, grader) => {
-  const found = chosen(file.outline.definitions(name));
-  const owner = /(\w+)::$/.exec(found?.head ?? "")?.[1];
-  const isMember = owner !== undefined || /class|struct/.test(found?.scopes.at(-1)?.keyword ?? "");
-  const path = [...scopeNames(found), ...(owner === undefined ? [] : [owner])].map((each) => `::${each}`).join("");
-  return appended(file, name, calling(grader, isMember ? `(new ${path}())->${name}` : `${path}::${name}`));
-};
+const PRINTERS = ["print", "printf", "println", "Print", "Printf", "Println", "puts", "putchar", "cout"];
 
-function jvm(extension: string, needsInstance: (found: Definition) => boolean, creates: string): Binder {
-  return (file, name, grader) => {
-    const definitions = file.outline.definitions(name);
-    const found = chosen(definitions);
-    const path = scopeNames(found).join(".");
-    const owner = found !== undefined && needsInstance(found) ? `${creates}${path}()` : path;
-    const [packageLine] = /\bpackage[ \t]{1,99}[\w.\x80-\xff]+/.exec(file.outline.code) ?? [];
-    const called = calling(grader, owner === "" ? name : `${owner}.${name}`);
-    // Docker runs Kotlin from a jar, which can have only one `main`.
-    const edits = [...removingPrivate(definitions), ...(extension === "kt" ? renamingMain(file) : [])];
-    return [
-      fileOf(`${GRADER_NAME}.${extension}`, packageLine === undefined ? called : `${packageLine};\n${called}`),
-      fileOf(withExtension(file.name, extension), edited(file, edits)),
-    ];
-  };
+/** C and C++ would compile such a function, and then crash or return anything. */
+export function onlyPrints(
+  { source, signature }: Submission,
+  definitions: readonly Pick<Definition, "body">[],
+): boolean {
+  if (signature.inPlace || source.directives.some((directive) => /\breturn\b/.test(directive))) return false;
+  const bodies = definitions.map(({ body }) => source.flatten(body?.inside ?? []));
+  return bodies.every((tokens) => has(tokens, ...PRINTERS) && !has(tokens, "return"));
 }
 
-/** Compilers take the first file whatever its name, but that is now the grader. */
-function withExtension(name: string, extension: string): string {
-  return name.endsWith(`.${extension}`) ? name : `${name}.${extension}`;
+/** Takes what the judge inserted out of the compiler's excerpts. */
+export function withoutInsertions(outcome: CompileOutcome, edits: readonly Edit[]): CompileOutcome {
+  const lines = outcome.log.split("\n");
+  const insertions = new Set(
+    edits.filter(({ at, end, text }) => at === end && text.length > 1).map(({ text }) => text),
+  );
+  for (const text of insertions)
+    for (const [index, line] of lines.entries()) {
+      const column = line.indexOf(text);
+      if (column < 0) continue;
+      const cut = (each: string): string => each.slice(0, column) + each.slice(column + text.length);
+      const next = lines[index + 1] ?? "";
+      lines[index] = cut(line);
+      if (/^[\s|~]*\^[\s~^]*$/.test(next)) lines[index + 1] = cut(next);
+    }
+  return { ...outcome, log: lines.join("\n") };
 }
-
-const go: Binder = (file, name, grader) => {
-  const clause = /\bpackage[ \t]{1,99}\w+/.exec(file.outline.code);
-  const inMain =
-    clause === null
-      ? { at: 0, removes: 0, inserts: "package main; " }
-      : { at: clause.index, removes: clause[0].length, inserts: "package main" };
-  const own = fileOf(file.name, edited(file, [inMain, ...renamingMain(file)]));
-  return [own, fileOf(`${GRADER_NAME}.go`, calling(grader, name))];
-};
-
-/** Code that is inserted before these would disable them. */
-const PROLOGUE = /^(?:#![^\n]*\n)?(?:\s*(["'])use strict\1)?/;
-
-const javascript: Binder = (file, name, grader) => {
-  const { outline, text } = file;
-  const method = outline.definitions(name).find(({ scopes }) => scopes[0]?.name === "Solution");
-  const owner = /\bstatic\b/.test(method?.head ?? "") ? "Solution" : "new Solution()";
-  const callee = method === undefined ? name : `((owner) => owner.${name}.bind(owner))(${owner})`;
-  const offer = { at: PROLOGUE.exec(text)?.[0].length ?? 0, removes: 0, inserts: `;${OFFER}(() => ${callee});` };
-  // Statements that try the function out or ask for input are skipped.
-  const start = String.raw`^(?:(?:const|let|var) \w{1,99} ?= ?)?`;
-  const call = String.raw`(?:console\.\w{1,99}|assert[.\w]{0,99}|main|(?:\w{1,99}\()?prompt|${name}) ?\(`;
-  const skips = [...outline.code.matchAll(new RegExp(`${start}(?=${call})`, "gm"))]
-    .filter(
-      ({ index }) =>
-        outline.isTopLevel(index) &&
-        !/(?:[=>?:,.+*&|-]|function)\s*$/.test(outline.code.slice(Math.max(0, index - 99), index)),
-    )
-    .map((found) => ({ at: found.index + found[0].length, removes: 0, inserts: "0&&" }));
-  const printsCalls = (body: string): boolean => body.includes("console.") && new RegExp(`\\b${name}\\(`).test(body);
-  const loops = [...outline.code.matchAll(/^for ?(?=\()/gm)]
-    .filter((found) => outline.isTopLevel(found.index) && printsCalls(outline.bodyAfter(found.index + found[0].length)))
-    .map(({ index }) => ({ at: index, removes: 0, inserts: "if(0)" }));
-  return [fileOf(`${GRADER_NAME}.cjs`, grader), fileOf(file.name, edited(file, [offer, ...skips, ...loops]))];
-};
-
-const BINDERS: Readonly<Partial<Record<Language, Binder>>> = {
-  c: (file, name, grader) => appended(file, name, calling(grader, name)),
-  cpp,
-  python3: (file, _name, grader) => [fileOf(`${GRADER_NAME}.py`, grader), fileOf(file.name, file.text)],
-  javascript,
-  typescript: javascript,
-  java: jvm("java", ({ head }) => !/\bstatic\b/.test(head), "new "),
-  kotlin: jvm("kt", ({ scopes }) => scopes.at(-1)?.keyword === "class", ""),
-  go,
-};

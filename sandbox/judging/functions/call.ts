@@ -1,6 +1,11 @@
 /** Calls a contestant's function on one test, and judges the result. The expected result stays in the judge. */
 import type { CallAdvice, CallReport } from "../../../src/model/functions/call-report.ts";
-import { firstDifference, isSameResult, parseResultRules } from "../../../src/model/functions/comparison.ts";
+import {
+  firstDifference,
+  freeLevelsOf,
+  isSameResult,
+  parseResultRules,
+} from "../../../src/model/functions/comparison.ts";
 import { type FunctionTask, GRADER_NAME } from "../../../src/model/functions/grader-contract.ts";
 import { formatType, NotationError, orMistake, type Signature } from "../../../src/model/functions/signature.ts";
 import {
@@ -8,11 +13,10 @@ import {
   formatBriefly,
   formatCall,
   formatValue,
-  parseArguments,
-  parseValue,
   shortened,
-  type Value,
-} from "../../../src/model/functions/values.ts";
+} from "../../../src/model/functions/formatting.ts";
+import type { Value } from "../../../src/model/functions/encoding.ts";
+import { parseArguments, parseValue } from "../../../src/model/functions/values.ts";
 import type { Language } from "../../../src/model/language.ts";
 import type { ProgramRun, Runner, RunOutcome } from "../../engine.ts";
 import { JudgeError } from "../engine.ts";
@@ -39,7 +43,7 @@ export function calleeOf(task: FunctionTask | undefined, language: Language): Ca
 
 export interface Call {
   readonly signature: Signature;
-  readonly values: readonly Value[];
+  readonly values: Value;
   /** Undefined unless the function returned a value of the right type. */
   readonly result: Value | undefined;
   /** As if the program had printed the result and nothing else. */
@@ -47,23 +51,27 @@ export interface Call {
   readonly report: CallReport;
 }
 
-/** `input.stdin` has the arguments as text. @throws JudgeError if they do not fit the signature. */
+/**
+ * `input.stdin` has the arguments as text. `comparison` says where a set may stand for a list; without it, anywhere.
+ * @throws JudgeError if the arguments do not fit the signature.
+ */
 export async function callFunction(
   callee: Callee,
   { program, input, limits }: ProgramRun,
   runner: Runner,
+  comparison?: readonly string[],
 ): Promise<Call> {
   const { signature } = callee;
   const values = readTest(() => parseArguments(decode(input.stdin), signature));
   const stdoutBytesMax = REPLY_BYTES_PER_CHARACTER * limits.stdoutBytesMax + PRINTED_BYTES_MAX;
   const { missedFile: _missedFile, ...ran } = await runner.run(
     program,
-    { ...input, stdin: encodeArguments(signature, values) },
+    { ...input, stdin: encodeArguments(values) },
     { ...limits, stdoutBytesMax },
   );
-  const { reply, printed } = splitOutput(ran.stdout, signature.result, limits.stdoutBytesMax);
-  const text =
-    reply.type === "value" ? formatValue(reply.value, signature.result) : reply.type === "other-type" ? reply.text : "";
+  const freeLevels = comparison === undefined ? Infinity : freeLevelsOf(readTest(() => parseResultRules(comparison)));
+  const { reply, printed } = splitOutput(ran.stdout, signature.result, limits.stdoutBytesMax, freeLevels);
+  const text = reply.type === "value" ? formatValue(reply.value) : reply.type === "other-type" ? reply.text : "";
   const stdout = encode(text === "" ? "" : `${text}\n`);
   const endedWell = ran.status.type === "exited" && ran.status.code === 0;
   const isTooLarge = endedWell && (reply.type === "too-large" || stdout.length > limits.stdoutBytesMax);
@@ -96,7 +104,7 @@ function endingOf(
     case "value":
       return {
         ending: "returned",
-        returned: formatBriefly(reply.value, signature.result),
+        returned: formatBriefly(reply.value),
         ...(reply.hasNull && { advice }),
       };
     case "other-type":
@@ -107,6 +115,10 @@ function endingOf(
       return { ending: "nothing", returned: "", ...(hasPrinted && { advice: { code: "return-it" } }) };
     case "uncallable":
       return { ending: "uncallable", returned: "", advice: { code: "declare", declaration } };
+    case "missing":
+      return { ending: "uncallable", returned: "", advice: { code: "missing", declaration } };
+    case "cycle":
+      return { ending: "returned", returned: "[…]", advice: { code: "cycle" } };
     case "absent":
       return { ending: "stopped", returned: "", advice: { code: "exited" } };
   }
@@ -121,12 +133,16 @@ export function compareResult(
   const type = signature.result;
   const expected = readTest(() => parseValue(decode(answer), type));
   const rules = readTest(() => parseResultRules(args));
-  const isSame = (a: Value, b: Value): boolean => isSameResult(a, b, rules, type.scalar === "float");
+  const isSame = (a: Value, b: Value): boolean => isSameResult(a, b, rules);
   if (result !== undefined && isSame(result, expected)) return undefined;
-  const brief = (value: Value): string => formatBriefly(value, type);
-  const wrong = report.ending === "uncallable" ? report : { ...report, expected: brief(expected) };
+  const wrong = report.ending === "uncallable" ? report : { ...report, expected: formatBriefly(expected) };
   const printedWords = wordsOf(report.printed);
-  if (report.ending === "returned" && printedWords !== "" && printedWords === wordsOf(brief(expected)))
+  if (
+    report.ending === "returned" &&
+    !signature.inPlace &&
+    printedWords !== "" &&
+    printedWords === wordsOf(formatBriefly(expected))
+  )
     return { ...wrong, advice: { code: "return-it" } };
   if (result === undefined) return wrong;
   if (rules.order !== "exact" && type.depth > 0) return { ...wrong, advice: { code: "any-order" } };
@@ -134,7 +150,12 @@ export function compareResult(
   if (hidden === undefined) return wrong;
   return {
     ...wrong,
-    advice: { code: "element", index: hidden.index, got: brief(hidden.got), expected: brief(hidden.expected) },
+    advice: {
+      code: "element",
+      index: hidden.index,
+      got: formatBriefly(hidden.got),
+      expected: formatBriefly(hidden.expected),
+    },
   };
 }
 
@@ -150,7 +171,7 @@ function wordsOf(text: string): string {
 /** A checker reads JSON, however the test was written. @throws JudgeError */
 export function checkerFiles({ signature, values }: Call, answer: Uint8Array): [input: Uint8Array, answer: Uint8Array] {
   const expected = readTest(() => parseValue(decode(answer), signature.result));
-  return [encode(formatArguments(signature, values)), encode(`${formatValue(expected, signature.result)}\n`)];
+  return [encode(formatArguments(values)), encode(`${formatValue(expected)}\n`)];
 }
 
 /** The message quotes nothing, because contestants read it and the test may be secret. */

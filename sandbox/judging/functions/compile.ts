@@ -5,13 +5,25 @@ import { type Language, LANGUAGE_NAMES } from "../../../src/model/language-table
 import { nearestOf } from "../../../src/model/nearest.ts";
 import type { CompileOutcome } from "../../engine.ts";
 import type { SourceFile } from "../../sandbox.ts";
-import { bind, outlined, RENAMED_MAIN } from "./binding.ts";
-import type { Outline } from "./outline.ts";
+import type { Binder } from "./binding.ts";
+import { bindC, bindCpp } from "./languages/c.ts";
+import { bindGo } from "./languages/go.ts";
+import { bindJavaScript } from "./languages/javascript.ts";
+import { bindJava, bindKotlin } from "./languages/jvm.ts";
+import { bindPython } from "./languages/python.ts";
+import { Source } from "./source.ts";
+import { compileVersion1 } from "./version-1/compile.ts";
 
-const UNTYPED: readonly Language[] = ["python3", "javascript", "typescript"];
-const PRINTS = /\b(?:[pP]rint(?:f|ln)?|puts|putchar|cout)\b/;
-/** An error with a line, unlike the one about a missing `main`. Go does not write "error". */
-const LOCATED_ERROR = /:\d+: (?:fatal )?error|\.go:\d+:\d+: (?!.*(?:function main|package))/;
+const BINDERS: Readonly<Partial<Record<Language, Binder>>> = {
+  c: bindC,
+  cpp: bindCpp,
+  python3: bindPython,
+  javascript: bindJavaScript,
+  typescript: bindJavaScript,
+  java: bindJava,
+  kotlin: bindKotlin,
+  go: bindGo,
+};
 
 const rejected = (...sentences: readonly string[]): CompileOutcome => ({
   type: "rejected",
@@ -20,44 +32,52 @@ const rejected = (...sentences: readonly string[]): CompileOutcome => ({
 
 /** The first of `sources` has the function. */
 export async function compileFunction(
-  { signature: { name }, code }: FunctionTask,
+  task: FunctionTask,
   language: Language,
   sources: readonly SourceFile[],
   compile: (sources: readonly SourceFile[]) => Promise<CompileOutcome>,
 ): Promise<CompileOutcome> {
+  if (task.version === undefined) return await compileVersion1(task, language, sources, compile);
   const [first, ...others] = sources;
-  const generated = code[language];
-  if (generated === undefined || first === undefined)
+  const [code, bind] = [task.code[language], BINDERS[language]];
+  if (code === undefined || bind === undefined || first === undefined)
     return rejected(`This function cannot be written in ${LANGUAGE_NAMES[language]}.`);
   if (sources.some((source) => source.name.startsWith(GRADER_NAME)))
     return rejected(`The name ${GRADER_NAME} is reserved. Rename your file.`);
-  const file = outlined(first, language);
-  const declareIt = CALL_SENTENCES.declare(generated.declaration);
-  if (!file.outline.mentions(name)) return rejected(missingFunction(file.outline, name), declareIt);
-  if (!UNTYPED.includes(language) && onlyPrints(file.outline, name))
-    return rejected(CALL_SENTENCES["return-it"], declareIt);
-  const outcome = await compile([...bind(language, file, name, generated.grader), ...others]);
-  const log = outcome.log.replaceAll(RENAMED_MAIN, "main");
-  if (outcome.type === "compiled") return { ...outcome, log: log.includes(GRADER_NAME) ? "" : log };
-  if (!log.includes(GRADER_NAME) && !log.includes("return 0;}") && !UNTYPED.includes(language))
-    return { ...outcome, log };
-  // A missing brace shows up as errors in the grader, and excerpts would show the judge's edits.
-  const alone = await compile(sources);
-  if (alone.type === "rejected" && (UNTYPED.includes(language) || LOCATED_ERROR.test(alone.log))) return alone;
-  if (!log.includes(GRADER_NAME)) return { ...outcome, log };
-  return rejected(`The judge cannot call ${name}. Check its parameters and the type of its result.`, declareIt);
+  const { signature } = task;
+  const source = new Source(first, language);
+  const bound = await bind({ signature, code, source, others, compile: (files) => compile([...files, ...others]) });
+  const declareIt = CALL_SENTENCES.declare(code.declaration);
+  switch (bound.type) {
+    case "compiled":
+    case "rejected":
+      return { ...bound, log: withoutGraderMessages(bound.log) };
+    case "missing":
+      return rejected(missingFunction(signature.name, bound.names), declareIt);
+    case "only-prints":
+      return rejected(CALL_SENTENCES["return-it"], declareIt);
+    case "unfit":
+      return rejected(
+        `The judge cannot call ${signature.name}. Check its parameters and the type of its result.`,
+        declareIt,
+      );
+  }
 }
 
-function missingFunction(outline: Outline, name: string): string {
-  const similar = nearestOf(name, outline.functionNames());
+function missingFunction(name: string, names: readonly string[]): string {
+  const similar = nearestOf(
+    name,
+    names.filter((each) => each !== name),
+  );
   return `Your code has no function named ${name}.${similar === undefined ? "" : ` Rename ${similar} to ${name}.`}`;
 }
 
-/** C and C++ would compile such a function, and then crash or return anything. */
-function onlyPrints(outline: Outline, name: string): boolean {
-  const bodies = outline.definitions(name).map(({ body }) => (body ? outline.code.slice(body.start, body.end) : ""));
-  const mayReturnInMacro = /#[ \t]{0,9}define(?:\\\r?\n|.){0,300}\breturn\b/.test(outline.code);
-  return (
-    bodies.length > 0 && !mayReturnInMacro && bodies.every((body) => PRINTS.test(body) && !/\breturn\b/.test(body))
-  );
+/** A message begins with its file's name, and its excerpt follows on indented lines. */
+function withoutGraderMessages(log: string): string {
+  const messages = log.split(/^(?=\S)/m);
+  if (!log.includes(GRADER_NAME)) return log;
+  // The count of errors and warnings would include the grader's.
+  return messages
+    .filter((message) => !message.includes(GRADER_NAME) && !/^\d+ (?:error|warning)/.test(message))
+    .join("");
 }

@@ -15,11 +15,11 @@ export interface CallReport {
 }
 
 export type CallAdvice =
-  | { readonly code: "return-it" | "any-order" | "exited" }
+  | { readonly code: "return-it" | "any-order" | "exited" | "cycle" }
   /** `remark` is the checker's message to the team. */
   | { readonly code: "rejected"; readonly remark: string }
   | { readonly code: "type"; readonly type: string }
-  | { readonly code: "declare"; readonly declaration: string }
+  | { readonly code: "declare" | "missing"; readonly declaration: string }
   | { readonly code: "element"; readonly index: string; readonly got: string; readonly expected: string };
 
 export const CALL_SENTENCES = {
@@ -32,6 +32,8 @@ export const CALL_SENTENCES = {
   "any-order": "The order does not matter.",
   rejected: "The checker rejected this result.",
   exited: "Your function ended the program. Return the result instead.",
+  cycle: "The result has a cycle: a node links to itself or to an earlier node.",
+  missing: "Your code does not define this function.",
   type: (type: string) => `The result must have the type ${type}.`,
   declare: (declaration: string) => `Declare the function as in the starter code: ${declaration}`,
   element: (index: string, got: string, expected: string) => `Element ${index} is ${got} instead of ${expected}.`,
@@ -50,6 +52,7 @@ export function describeCall(report: CallReport, words: CallSentences = CALL_SEN
 function describeAdvice(advice: CallAdvice, words: CallSentences): string {
   if (advice.code === "type") return words.type(advice.type);
   if (advice.code === "declare") return words.declare(advice.declaration);
+  if (advice.code === "missing") return `${words.missing} ${words.declare(advice.declaration)}`;
   if (advice.code === "element") return words.element(advice.index, advice.got, advice.expected);
   if (advice.code === "rejected") return `${words.rejected} ${advice.remark}`.trim();
   return words[advice.code];

@@ -1,6 +1,6 @@
 /** Compares what a function returned with the expected result. */
-import { NotationError } from "./signature.ts";
-import { isList, type Value } from "./values.ts";
+import { isText, LENGTH_BYTES, Value } from "./encoding.ts";
+import { childOf, contains, NotationError } from "./signature.ts";
 
 /** `any_order` frees the order of the outermost list, and `any_order_nested` that of the lists inside it too. */
 export const RESULT_ORDERS = ["exact", "any_order", "any_order_nested"] as const;
@@ -30,37 +30,96 @@ export function parseResultRules(args: readonly string[]): ResultRules {
   return { order, absoluteTolerance, relativeTolerance };
 }
 
-/** @param areFloats only floats have a tolerance. */
-export function isSameResult(got: Value, expected: Value, rules: ResultRules, areFloats: boolean): boolean {
-  const { order, absoluteTolerance, relativeTolerance } = rules;
-  const isTolerant = areFloats && absoluteTolerance + relativeTolerance > 0;
-  const isSame = (a: Value, b: Value, freeLevels: number): boolean => {
-    if (isList(a) && isList(b)) {
-      const fits = (x: Value, y: Value): boolean => isSame(x, y, freeLevels - 1);
-      if (a.length !== b.length) return false;
-      if (a.every((each, index) => fits(each, b[index] ?? null))) return true;
-      return isTolerant && freeLevels > 0 && a.some(isList) && canPair(a, b, fits);
-    }
-    if (a === b || Object.is(a, b)) return true;
-    if (!isTolerant || typeof a !== "number" || typeof b !== "number" || !Number.isFinite(b)) return false;
-    return Math.abs(a - b) <= Math.max(absoluteTolerance, relativeTolerance * Math.abs(b));
+/** On how many levels, from the outside, the order of lists is free. */
+export function freeLevelsOf({ order }: ResultRules): number {
+  return { exact: 0, any_order: 1, any_order_nested: Infinity }[order];
+}
+
+const levelsInside = ({ kind }: Value, levels: number): number => (kind === "optional" ? levels : levels - 1);
+const hasFreeOrder = ({ kind }: Value, levels: number): boolean =>
+  levels > 0 && (kind === "list" || kind === "ListNode");
+
+/** Whether this is a list whose elements have floats inside them. */
+export function hasRowsOfFloats({ kind, type }: Value): boolean {
+  return kind === "list" && (type.depth > 1 || type.parts !== undefined) && contains(type, "float");
+}
+
+export function isSameResult(got: Value, expected: Value, rules: ResultRules): boolean {
+  const { absoluteTolerance, relativeTolerance } = rules;
+  const isTolerant = absoluteTolerance + relativeTolerance > 0;
+  const isClose = (a: number, b: number): boolean =>
+    Number.isFinite(b) && Math.abs(a - b) <= Math.max(absoluteTolerance, relativeTolerance * Math.abs(b));
+  const isSame = (a: Value, b: Value, levels: number): boolean => {
+    if (a.isScalar)
+      return compare(a, b) === 0 || (a.kind === "float" && isClose(Number(a.scalar()), Number(b.scalar())));
+    if (a.length !== b.length) return false;
+    const fits = (x: Value, y: Value): boolean => isSame(x, y, levelsInside(a, levels));
+    if (firstMismatch(a, b, fits) === undefined) return true;
+    const mayPair = isTolerant && levels > 0 && hasRowsOfFloats(a) && a.length <= PAIRED_ROWS_MAX;
+    return mayPair && canPair([...a.children()], [...b.children()], fits);
   };
-  const levels = { exact: 0, any_order: 1, any_order_nested: Infinity }[order];
+  const [gotBytes, expectedBytes] = [got.bytes(), expected.bytes()];
+  if (gotBytes.length !== expectedBytes.length) return false;
+  if (gotBytes.every((byte, at) => byte === expectedBytes[at])) return true;
+  const levels = freeLevelsOf(rules);
   return isSame(sorted(got, levels), sorted(expected, levels), levels);
 }
 
-function sorted(value: Value, levels: number): Value {
-  return levels > 0 && isList(value) ? value.map((each) => sorted(each, levels - 1)).sort(compare) : value;
+/** A copy in which the maps and the lists with a free order are sorted. */
+function sorted(original: Value, freeLevels: number): Value {
+  if (freeLevels === 0 && !contains(original.type, "map")) return original;
+  const bytes = original.bytes().slice();
+  const spare = new Uint8Array(bytes.length);
+  const sort = (value: Value, levels: number): void => {
+    if (value.isScalar) return;
+    const isMap = value.kind === "map";
+    const starts: number[] = [];
+    let index = 0;
+    for (const child of value.children()) {
+      sort(child, levelsInside(value, levels));
+      if (isMap ? index % 2 === 0 : hasFreeOrder(value, levels)) starts.push(child.start);
+      index += 1;
+    }
+    if (starts.length < 2) return;
+    const type = childOf(value.type);
+    const childAt = (start: number): Value => new Value(type, value.view, start);
+    let size = 0;
+    for (const start of starts.sort((a, b) => compare(childAt(a), childAt(b)))) {
+      const { end } = isMap ? new Value(childOf(value.type, 1), value.view, childAt(start).end) : childAt(start);
+      for (let at = start; at < end; at += 1) spare[size++] = bytes[at]!;
+    }
+    bytes.set(spare.subarray(0, size), value.start + LENGTH_BYTES);
+  };
+  const copy = Value.of(original.type, bytes);
+  sort(copy, freeLevels);
+  return copy;
 }
 
-const isUnordered = (value: Value): boolean => value === null || Number.isNaN(value);
-
 function compare(a: Value, b: Value): number {
-  if (isUnordered(a) || isUnordered(b)) return Number(isUnordered(a)) - Number(isUnordered(b));
-  if (!isList(a) || !isList(b)) return a! < b! ? -1 : Number(a! > b!);
+  if (a.isScalar && !isText(a.kind)) {
+    const [x, y] = [a.scalar()!, b.scalar()!];
+    if (Number.isNaN(x) || Number.isNaN(y)) return Number(Number.isNaN(x)) - Number(Number.isNaN(y));
+    return x < y ? -1 : Number(x > y);
+  }
   let order = a.length - b.length;
-  for (let index = 0; order === 0 && index < a.length; index += 1) order = compare(a[index] ?? null, b[index] ?? null);
+  if (isText(a.kind)) {
+    for (let at = LENGTH_BYTES; order === 0 && at < LENGTH_BYTES + a.length; at += 1)
+      order = a.view.getUint8(a.start + at) - b.view.getUint8(b.start + at);
+  } else if (order === 0) firstMismatch(a, b, (x, y) => (order = compare(x, y)) === 0);
   return order;
+}
+
+/** Children that only one of the values has are ignored. */
+function firstMismatch(a: Value, b: Value, fits: (a: Value, b: Value) => boolean): Difference | undefined {
+  const others = b.children();
+  let index = 0;
+  for (const got of a.children()) {
+    const expected = others.next().value;
+    if (expected === undefined) break;
+    if (!fits(got, expected)) return { index: a.kind === "optional" ? "" : `[${index}]`, got, expected };
+    index += 1;
+  }
+  return undefined;
 }
 
 /** Pairing takes quadratic time and memory. */
@@ -71,7 +130,6 @@ export const PAIRED_ROWS_MAX = 1_000;
  * So this looks for a perfect matching, with augmenting paths.
  */
 function canPair(got: readonly Value[], expected: readonly Value[], fits: (a: Value, b: Value) => boolean): boolean {
-  if (got.length > PAIRED_ROWS_MAX) return false;
   const candidates: number[][] = [];
   const partners = new Map<number, number>();
   const place = (row: number, seen: Set<number>): boolean => {
@@ -83,7 +141,7 @@ function canPair(got: readonly Value[], expected: readonly Value[], fits: (a: Va
     return found !== undefined;
   };
   return got.every((value, row) => {
-    candidates.push([...expected.keys()].filter((index) => fits(value, expected[index] ?? null)));
+    candidates.push([...expected.keys()].filter((index) => fits(value, expected[index]!)));
     return place(row, new Set());
   });
 }
@@ -101,10 +159,9 @@ export function firstDifference(
   expected: Value,
   isSame: (a: Value, b: Value) => boolean,
 ): Difference | undefined {
-  if (!isList(got) || !isList(expected)) return undefined;
-  const at = got.findIndex((each, index) => index < expected.length && !isSame(each, expected[index] ?? null));
-  if (at < 0) return undefined;
-  const pair = { got: got[at] ?? null, expected: expected[at] ?? null };
-  const inner = firstDifference(pair.got, pair.expected, isSame);
-  return { ...(inner ?? pair), index: `[${at}]${inner?.index ?? ""}` };
+  const outer = got.isScalar || got.kind === "map" ? undefined : firstMismatch(got, expected, isSame);
+  if (outer === undefined) return undefined;
+  const inner = firstDifference(outer.got, outer.expected, isSame);
+  const index = outer.index + (inner?.index ?? "");
+  return index === "" ? undefined : { ...(inner ?? outer), index };
 }

@@ -4,24 +4,42 @@
  *
  * A grader reads the number of bytes that follow, and then the arguments. Numbers are little-endian: an int has 4
  * bytes, a long and a float 8, and a bool 1. A string is the length of its UTF-8 and those bytes, and a list is its
- * length and its elements. The length -1 stands for null.
+ * length and its elements. A char is a string. A tuple and a linked list are lists, an optional value is a list of at
+ * most one, and a tree is a list of optional ints, level by level. A map is its size, and each key with its value.
  *
  * It writes `REPLY_MARK`, one of `REPLY`, and a value to standard output. Everything around that is the contestant's.
  */
 import type { Language } from "../language.ts";
-import type { Signature } from "./signature.ts";
+import type { NodeType, Signature } from "./signature.ts";
 
 /** It is not valid UTF-8, so printing an argument never produces it. */
 export const REPLY_MARK: readonly number[] = [255, 0, 254, 100, 107, 253, 1];
 
-/** `value` is followed by the result. Languages without static types use the others, each followed by a string. */
-export const REPLY = { value: 1, json: 2, otherType: 3, nothing: 4, uncallable: 5 } as const;
+/** Each but `value` is followed by a string. */
+export const REPLY = {
+  /** From the graders of 0.5.0: the result, encoded like an argument. The length -1 stands for null. */
+  value: 1,
+  /** The result as a test would write it. */
+  json: 2,
+  otherType: 3,
+  nothing: 4,
+  uncallable: 5,
+  /**
+   * Whatever the function returned, without any conversion, so that the judge alone decides whether it fits. It is JSON
+   * with keys of any type, and with `ListNode[…]`, `TreeNode[…]`, `Set[…]` and JavaScript's `Object{…}`.
+   */
+  described: 6,
+  cycle: 7,
+  missing: 8,
+} as const;
 
 /** The grader's file name without its extension. Messages that mention it are not shown to contestants. */
 export const GRADER_NAME = "DikastGrader";
 /** The judge replaces these with the expression that names the function, and with the quoted name of its file. */
 export const CALLEE = "@CALLEE@";
 export const SUBMITTED_FILE = "@FILE@";
+/** The judge replaces this with the code that depends on how the function is declared. */
+export const BINDING = "@BINDING@";
 /** A JavaScript submission passes its function to this global, so that it need not export it. */
 export const OFFER = "dikastOffer";
 
@@ -30,10 +48,18 @@ export interface FunctionCode {
   readonly declaration: string;
   readonly starter: string;
   readonly grader: string;
+  /** Further files of the grader, by name. */
+  readonly modules?: Readonly<Record<string, string>>;
+  /** Definitions for a submission that lacks them. */
+  readonly nodes?: Readonly<Record<NodeType, string>>;
 }
 
 export interface FunctionTask {
+  /** Absent in problems that 0.5.0 packed. It decides how a submission is joined to its grader. */
+  readonly version?: 2;
   readonly signature: Signature;
+  /** Why some of the languages that the package allows have no code. */
+  readonly obstacles?: readonly string[];
   /** Generated when the package is read, so every judge and every later audit compiles the same graders. */
   readonly code: Readonly<Partial<Record<Language, FunctionCode>>>;
 }

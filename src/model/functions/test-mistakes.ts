@@ -1,9 +1,10 @@
 /** Checks that tests fit their function's signature, so that a typo is found before anything is judged. */
 import type { Problem, TestCase } from "../problem.ts";
 import { markedToUtf8 } from "../text.ts";
-import { PAIRED_ROWS_MAX, parseResultRules } from "./comparison.ts";
-import { NotationError, orMistake, type Signature } from "./signature.ts";
-import { isList, parseArguments, parseValue, type Value } from "./values.ts";
+import { hasRowsOfFloats, PAIRED_ROWS_MAX, parseResultRules } from "./comparison.ts";
+import type { Value } from "./encoding.ts";
+import { contains, NotationError, orMistake, type Signature } from "./signature.ts";
+import { parseArguments, parseValue } from "./values.ts";
 
 /** A judge holds a test's values in memory, outside the sandbox. */
 const TEST_MIB_MAX = 32;
@@ -28,8 +29,12 @@ export function mistakeInArguments(data: Data, signature: Signature): string | u
   return mistakeOf(() => parseArguments(textOf(data), signature));
 }
 
-const hasManyRows = (value: Value): boolean =>
-  isList(value) && value.some(isList) && (value.length > PAIRED_ROWS_MAX || value.some(hasManyRows));
+function hasManyRows(value: Value): boolean {
+  if (value.isScalar) return false;
+  if (hasRowsOfFloats(value) && value.length > PAIRED_ROWS_MAX) return true;
+  for (const child of value.children()) if (hasManyRows(child)) return true;
+  return false;
+}
 
 /** `args` say how the result is compared. */
 export function mistakeInResult(data: Data, { result }: Signature, args: readonly string[] = []): string | undefined {
@@ -38,7 +43,7 @@ export function mistakeInResult(data: Data, { result }: Signature, args: readonl
     const { order, absoluteTolerance, relativeTolerance } = parseResultRules(args);
     if (
       order !== "exact" &&
-      result.scalar === "float" &&
+      contains(result, "float") &&
       absoluteTolerance + relativeTolerance > 0 &&
       hasManyRows(value)
     )

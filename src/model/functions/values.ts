@@ -1,41 +1,51 @@
-/** Arguments and results as text. They are written as JSON, and Python's spellings are read too. */
+/** Reads arguments and results. They are written as JSON, and Python's spellings are read too. */
 import { counted } from "../words.ts";
-import { elementOf, formatParameters, formatType, NotationError, type Signature, type ValueType } from "./signature.ts";
-
-/** A `long` is a bigint. Only a wrong result contains null. */
-export type Value = number | bigint | boolean | string | null | readonly Value[];
-
-export function isList(value: Value): value is readonly Value[] {
-  return Array.isArray(value);
-}
+import { isText, type Scalar, Value, ValueWriter } from "./encoding.ts";
+import { QUOTED_CHARACTERS_MAX, shortened } from "./formatting.ts";
+import {
+  childOf,
+  formatParameters,
+  formatType,
+  isNode,
+  type Kind,
+  kindOf,
+  NotationError,
+  type Signature,
+  type ValueType,
+} from "./signature.ts";
 
 /** @throws NotationError */
 export function parseValue(text: string, type: ValueType): Value {
-  const reader = new Reader(text);
-  const value = reader.value(type);
-  if (!reader.isAtEnd()) reader.expected("nothing more");
-  return value;
+  return new Reader(text, "test").whole(type, 0);
+}
+
+/**
+ * Reads a grader's `REPLY.described`. A set can stand for a list on the outermost `freeLevels` levels.
+ * @throws NotationError
+ */
+export function parseReturned(text: string, type: ValueType, freeLevels: number): Value {
+  return new Reader(text, "grader").whole(type, freeLevels);
 }
 
 /**
  * Reads `[3, 2, 4], 6`, the same with one argument on each line, `nums = [3, 2, 4], target = 6`, or the whole call.
- * @throws NotationError
+ * Returns them as a tuple. @throws NotationError
  */
-export function parseArguments(text: string, signature: Signature): readonly Value[] {
+export function parseArguments(text: string, signature: Signature): Value {
   const { name, parameters } = signature;
   const trimmed = text.trim();
   const isCall = trimmed.startsWith(`${name}(`) && trimmed.endsWith(")");
-  const reader = new Reader(isCall ? trimmed.slice(name.length + 1, -1) : trimmed);
+  const reader = new Reader(isCall ? trimmed.slice(name.length + 1, -1) : trimmed, "test");
+  reader.output.scalar("int", parameters.length);
   const takes = `${name}(${formatParameters(signature)}) takes ${counted(parameters.length, "argument")}`;
-  const values = parameters.map((parameter) => {
+  for (const parameter of parameters) {
     if (reader.isAtEnd()) throw new NotationError(`${takes}, but ${parameter.name} is missing`);
     reader.beginArgument(parameter.name);
-    const value = reader.value(parameter.type);
+    reader.value(parameter.type, 0);
     reader.take(",");
-    return value;
-  });
+  }
   if (!reader.isAtEnd()) throw new NotationError(`${takes}, but there are more`);
-  return values;
+  return Value.of({ scalar: "tuple", depth: 0, parts: parameters.map(({ type }) => type) }, reader.output.bytes());
 }
 
 const SPACE = /\s*/y;
@@ -46,24 +56,34 @@ const INTEGER = /^[+-]?\d+(?:\.0+)?$/;
 const FLOAT = /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i;
 const ESCAPE = /\\(?:u[\da-fA-F]{4}|.)/gs;
 const ESCAPED: Readonly<Record<string, string>> = { n: "\n", t: "\t", r: "\r", b: "\b", f: "\f" };
-const QUOTED_CHARACTERS_MAX = 20;
+
+type Author = "test" | "grader";
 
 class Reader {
+  readonly output = new ValueWriter();
   readonly #text: string;
+  readonly #isFromGrader: boolean;
   #at = 0;
   #subject = "";
 
-  constructor(text: string) {
+  constructor(text: string, author: Author) {
     this.#text = text;
+    this.#isFromGrader = author === "grader";
+  }
+
+  whole(type: ValueType, freeLevels: number): Value {
+    this.value(type, freeLevels);
+    if (!this.isAtEnd()) this.expected("nothing more");
+    return Value.of(type, this.output.bytes());
   }
 
   isAtEnd(): boolean {
     return this.#next() === undefined;
   }
 
-  take(character: string): boolean {
-    if (this.#next() !== character) return false;
-    this.#at += 1;
+  take(word: string): boolean {
+    if (this.#next() !== word[0] || !this.#text.startsWith(word, this.#at)) return false;
+    this.#at += word.length;
     return true;
   }
 
@@ -76,19 +96,12 @@ class Reader {
     this.take("=");
   }
 
-  value(type: ValueType): Value {
-    if (type.depth > 0) return this.#list(type);
-    if (type.scalar === "string") return this.#string();
-    this.#next();
-    const word = this.#peek(WORD);
-    const value =
-      type.scalar === "bool"
-        ? this.#bool(word)
-        : type.scalar === "float"
-          ? this.#float(word)
-          : this.#integer(word, type);
-    this.#at += word.length;
-    return value;
+  value(type: ValueType, freeLevels: number): void {
+    const kind = kindOf(type);
+    if (kind === "list" || type.parts !== undefined || isNode(kind)) {
+      const place = this.output.reserveLength();
+      this.output.setLength(place, this.#children(type, freeLevels));
+    } else this.output.scalar(kind, this.#scalar(kind));
   }
 
   expected(what: string): never {
@@ -98,15 +111,95 @@ class Reader {
     );
   }
 
-  #list(type: ValueType): Value {
-    if (!this.take("[")) this.expected(`a list in brackets (${formatType(type)})`);
-    const element = elementOf(type);
-    const values: Value[] = [];
-    while (!this.take("]")) {
-      values.push(this.value(element));
-      if (!this.take(",") && this.#next() !== "]") this.expected("a comma or ]");
+  /** Returns their number, as do the methods that it calls. */
+  #children(type: ValueType, freeLevels: number): number {
+    const kind = kindOf(type);
+    if (kind === "map") return this.#map(type, freeLevels);
+    if (kind === "tuple") return this.#tuple(type, freeLevels);
+    if (kind !== "list" && this.#takeNull()) return 0;
+    const child = childOf(type);
+    if (kind === "optional") {
+      this.value(child, freeLevels);
+      return 1;
     }
-    return values;
+    if (this.#isFromGrader && isNode(kind) && !this.take(kind)) this.expected(`a ${kind}`);
+    if (this.#isFromGrader && freeLevels > 0) this.take("Set");
+    if (kind === "TreeNode") return this.#tree(type);
+    return this.#items(this.#open(type), () => this.value(child, freeLevels - 1));
+  }
+
+  /** Returns the bracket that will close the list. */
+  #open(type: ValueType): string {
+    if (this.take("[")) return "]";
+    return this.take("(") ? ")" : this.expected(`a list in brackets (${formatType(type)})`);
+  }
+
+  #items(closer: string, read: (index: number) => void): number {
+    let count = 0;
+    for (; !this.take(closer); count += 1) {
+      read(count);
+      if (!this.take(",") && this.#next() !== closer) this.expected(`a comma or ${closer}`);
+    }
+    return count;
+  }
+
+  #tuple(type: ValueType, freeLevels: number): number {
+    const { parts = [] } = type;
+    const wrongSize = (): never => this.#fail(`${formatType(type)} has ${counted(parts.length, "member")}`);
+    const count = this.#items(this.#open(type), (index) => this.value(parts[index] ?? wrongSize(), freeLevels - 1));
+    return count === parts.length ? count : wrongSize();
+  }
+
+  #map(type: ValueType, freeLevels: number): number {
+    // JSON and JavaScript's objects have only strings as keys.
+    const mayQuoteKeys = !this.#isFromGrader || this.take("Object");
+    if (!this.take("{")) this.expected(`a map in braces (${formatType(type)})`);
+    const kind = kindOf(childOf(type));
+    const keys = new Set<Scalar>();
+    return this.#items("}", () => {
+      const isQuoted = mayQuoteKeys && !isText(kind) && this.take('"');
+      const key = this.#scalar(kind);
+      if (isQuoted && !this.take('"')) this.expected("a closing quote");
+      if (keys.has(key)) this.#fail(`the key ${shortened(String(key), QUOTED_CHARACTERS_MAX)} occurs twice`);
+      keys.add(key);
+      this.output.scalar(kind, key);
+      if (!this.take(":")) this.expected("a colon");
+      this.value(childOf(type, 1), freeLevels - 1);
+    });
+  }
+
+  /** A tree is written level by level. Nulls at the end are dropped, so that equal trees have equal encodings. */
+  #tree(type: ValueType): number {
+    let [places, count, size] = [1, 0, this.output.size];
+    this.#items(this.#open(type), (index) => {
+      if (this.#takeNull()) return this.output.scalar("int", 0);
+      if (index >= places) this.#fail(`element ${index} of the tree has no parent`);
+      this.value(childOf(type), 0);
+      [places, count, size] = [places + 2, index + 1, this.output.size];
+    });
+    this.output.size = size;
+    return count;
+  }
+
+  #takeNull(): boolean {
+    return this.take("null") || this.take("None");
+  }
+
+  #scalar(kind: Kind): Scalar {
+    if (kind === "string") return this.#string();
+    if (kind === "char") return this.#character();
+    this.#next();
+    const word = this.#peek(WORD);
+    const value = kind === "bool" ? this.#bool(word) : kind === "float" ? this.#float(word) : this.#integer(word, kind);
+    this.#at += word.length;
+    return value;
+  }
+
+  #character(): string {
+    const text = this.#string();
+    return text.length === 1 && text < "\x80"
+      ? text
+      : this.#fail("a char is one ASCII character; use string for others");
   }
 
   #bool(word: string): boolean {
@@ -120,9 +213,13 @@ class Reader {
   }
 
   /** `6.0` counts as 6, as it does in Python and JavaScript. */
-  #integer(word: string, { scalar }: ValueType): number | bigint {
-    if (!INTEGER.test(word)) this.expected("an integer");
-    if (scalar === "int") {
+  #integer(word: string, kind: Kind): number | bigint {
+    if (!INTEGER.test(word)) {
+      // A grader writes a large float with an exponent, and with just enough digits to identify it.
+      const isWholeFloat = this.#isFromGrader && /e/i.test(word) && FLOAT.test(word) && Number.isInteger(Number(word));
+      return isWholeFloat ? this.#integer(String(BigInt(Number(word))), kind) : this.expected("an integer");
+    }
+    if (kind === "int") {
       const value = Number(word);
       return (value | 0) === value ? value | 0 : this.expected("an int, which has 32 bits (a long has 64)");
     }
@@ -166,40 +263,4 @@ class Reader {
   #fail(reason: string): never {
     throw new NotationError(this.#subject + reason);
   }
-}
-
-export function formatValue(value: Value, type: ValueType): string {
-  if (isList(value)) return `[${value.map((each) => formatValue(each, type)).join(", ")}]`;
-  if (typeof value === "string") return JSON.stringify(value);
-  const text = Object.is(value, -0) ? "-0" : String(value);
-  return type.scalar === "float" && INTEGER.test(text) ? `${text}.0` : text;
-}
-
-/** About one line. */
-const BRIEF_CHARACTERS_MAX = 100;
-
-/** For a message. The end of a long list or string is left out. */
-export function formatBriefly(value: Value, type: ValueType, room = BRIEF_CHARACTERS_MAX): string {
-  if (typeof value === "string") return JSON.stringify(shortened(value, Math.max(room, QUOTED_CHARACTERS_MAX)));
-  if (!isList(value)) return formatValue(value, type);
-  let text = "";
-  for (const each of value) {
-    if (text !== "" && text.length >= room) return `[${text}, …]`;
-    text += (text === "" ? "" : ", ") + formatBriefly(each, type, room - text.length);
-  }
-  return `[${text}]`;
-}
-
-export function shortened(text: string, length = BRIEF_CHARACTERS_MAX): string {
-  return text.length <= length ? text : `${text.slice(0, length).replace(/[\uD800-\uDBFF]$/, "")}…`;
-}
-
-/** As in `twoSum([3, 2, 4], 6)`. */
-export function formatCall({ name, parameters }: Signature, values: readonly Value[]): string {
-  return `${name}(${parameters.map(({ type }, index) => formatBriefly(values[index] ?? null, type)).join(", ")})`;
-}
-
-/** What a checker reads: one argument on each line. */
-export function formatArguments({ parameters }: Signature, values: readonly Value[]): string {
-  return parameters.map(({ type }, index) => `${formatValue(values[index] ?? null, type)}\n`).join("");
 }

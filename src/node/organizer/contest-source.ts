@@ -106,7 +106,8 @@ function parseDescription(text: string, file: string): Omit<PackedContest, "type
     throw damaged(file, "it is not valid JSON");
   }
   const { version, name, network, problems } = value;
-  if (version !== 1) throw damaged(file, `its version is ${JSON.stringify(version)}, this dikast reads 1`);
+  if (version !== 1 && version !== 2)
+    throw damaged(file, `its version is ${JSON.stringify(version)}, this dikast reads 1 and 2`);
   if (!Array.isArray(problems) || typeof name !== "string" || typeof network !== "object" || network === null)
     throw damaged(file, "something is missing");
   if (["durationMs", "penaltyMs", "rules"].some((field) => value[field] === undefined))

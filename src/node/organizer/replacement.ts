@@ -4,12 +4,15 @@ import path from "node:path";
 import { isFolder } from "../../files/index.ts";
 import { codec, fromHex, type Hash, manifest, MANIFEST_BYTES_MAX, toHex } from "../../model/index.ts";
 import { type ContestProblem, readContest, withFeedback } from "../../packages/index.ts";
-import type { BundleFiles } from "../bundles/index.ts";
+import { BundleFiles } from "../bundles/index.ts";
 import { packContestProblem } from "../packing/index.ts";
 import { requireDockerProblem } from "./docker-problems.ts";
 import { OrganizerError } from "./errors.ts";
 import type { LockedBundle } from "../../model/messages/manifest.ts";
-import { loadOrganized } from "./organizer.ts";
+import { withKeptGraders } from "./kept-graders.ts";
+import { readSealedProblem } from "./sealed-problem.ts";
+import type { Problem } from "../../model/problem.ts";
+import { loadOrganized, type OrganizedContest } from "./organizer.ts";
 import { revisedKeyOf, statementKeyOf } from "../../model/secrecy.ts";
 import type { ProblemEntry } from "../../model/messages/manifest.ts";
 import { supports } from "../../model/protocol-versions.ts";
@@ -56,18 +59,19 @@ export async function replacementOf(
       "DIKAST_CONTEST_INVALID",
       `${problem.label} started without final tests, so it cannot get any now`,
     );
-  if (problem.package.problem.function !== undefined && running && !supports(running, "functions"))
-    throw new OrganizerError(
-      "DIKAST_CONTEST_INVALID",
-      `${problem.label} cannot become a function problem, because an earlier version of dikast created this contest`,
-    );
+  const before = running?.problems.find(({ id }) => id === problem.id);
+  const { function: task, ignoresPrompts } = problem.package.problem;
+  const original =
+    (task ?? ignoresPrompts) && dataDirectory !== undefined
+      ? await originalOf(before, organized, dataDirectory)
+      : undefined;
+  const kept = withKeptGraders(problem, original, running === undefined || supports(running, "declaredFunctions"));
   // The running contest's level applies, even if the folder now has another.
   const statementKey = revisedKeyOf(running ?? {}, fromHex(key), root && statementKeyOf(root, entry));
   if (statementKey === undefined) throw new OrganizerError("DIKAST_FAILURE", "this machine lacks the problem's key");
   const options = { evaluators: running?.evaluators, statementKey };
-  const packed = await packContestProblem(problem, root ?? fromHex(key), files, options);
+  const packed = await packContestProblem(kept, root ?? fromHex(key), files, options);
   const { id, sealedBundle, package: content, secretTests, finalTests } = packed;
-  const before = running?.problems.find((each) => each.id === id);
   if (before !== undefined && kindOf(before) !== kindOf(packed))
     throw new OrganizerError(
       "DIKAST_CONTEST_INVALID",
@@ -85,6 +89,18 @@ export async function replacementOf(
     ...(finalTests && { finalTests }),
   } as const;
   return { label: problem.label, wish };
+}
+
+/** Undefined if it cannot be read: replacing a problem is also the way to repair its bundle. */
+async function originalOf(
+  entry: ProblemEntry | undefined,
+  organized: OrganizedContest | undefined,
+  dataDirectory: string,
+): Promise<Problem | undefined> {
+  const root = organized?.problemKeys.find(({ problem }) => problem === entry?.id)?.key;
+  if (entry?.sealedBundle == null || root === undefined) return undefined;
+  const chunks = new BundleFiles(path.join(dataDirectory, "bundles")).chunks(entry.sealedBundle);
+  return await readSealedProblem(chunks, statementKeyOf(root, entry), dataDirectory).catch(() => undefined);
 }
 
 /** The manifest says how the scoreboard reads a problem's verdicts, and it cannot change. */

@@ -1,14 +1,48 @@
-/** C: a list is a pointer and its size, as on LeetCode. The grader is appended to the submission. */
-import { CALLEE, type FunctionCode } from "../../model/functions/grader-contract.ts";
-import { elementOf, type Signature, type ValueType } from "../../model/functions/signature.ts";
-import { listsIn, listsRead, PLACEHOLDER, readerOf, VALUE_HEADER, writerOf, ZEROS } from "./types.ts";
+/**
+ * C: a list is a pointer and its size, as on LeetCode. The grader is appended to the submission. The judge declares
+ * `dikast_type_0` and so on as the types of the function's parameters, without their stars.
+ */
+import { CALLEE, type FunctionCode, REPLY } from "../../model/functions/grader-contract.ts";
+import {
+  childOf,
+  elementOf,
+  isNode,
+  type Kind,
+  kindOf,
+  nodesOf,
+  type Signature,
+  type ValueType,
+} from "../../model/functions/signature.ts";
+import { C_RUNTIME, nodeFunctions } from "./c-runtime.ts";
+import { forNodes, PLACEHOLDER, ZEROS } from "./types.ts";
 
-const SCALARS = { int: "int", long: "long long", float: "double", bool: "bool", string: "char*" };
+const NUMBERS: Readonly<Partial<Record<Kind, string>>> = {
+  int: "int",
+  long: "long long",
+  float: "double",
+  bool: "bool",
+};
+const SCALARS: Readonly<Partial<Record<Kind, string>>> = {
+  ...NUMBERS,
+  string: "char*",
+  optional: "char*",
+  char: "char",
+  ListNode: "struct ListNode*",
+  TreeNode: "struct TreeNode*",
+};
 const SIZES = ["Size", "ColSizes", "Level3Sizes", "Level4Sizes"];
+const NODES = {
+  ListNode: "struct ListNode {\n    int val;\n    struct ListNode* next;\n};\n",
+  TreeNode: "struct TreeNode {\n    int val;\n    struct TreeNode* left;\n    struct TreeNode* right;\n};\n",
+};
 
-const typeOf = ({ scalar, depth }: ValueType): string => SCALARS[scalar] + "*".repeat(depth);
-/** The submission may not have included stdbool.h. */
-const builtInTypeOf = (type: ValueType): string => typeOf(type).replace("bool", "_Bool");
+/** C has no maps or tuples, and of its other types only a string can be null. */
+export function existsInC(type: ValueType): boolean {
+  if (type.depth > 0) return existsInC(elementOf(type));
+  return type.scalar === "optional" ? kindOf(childOf(type)) === "string" : type.scalar in SCALARS;
+}
+
+const typeOf = ({ scalar, depth }: ValueType): string => `${SCALARS[scalar]}${"*".repeat(depth)}`;
 const sizeNames = (name: string, { depth }: ValueType): string[] => SIZES.slice(0, depth).map((size) => name + size);
 
 /** `int nameSize`, `int* nameColSizes` and so on. Those that a function fills in have one more star. */
@@ -17,137 +51,114 @@ function sizesOf(name: string, type: ValueType, stars = 0): string[] {
 }
 
 export function cCode(signature: Signature): FunctionCode {
-  const { name, parameters, result } = signature;
+  const { name, parameters, result, inPlace } = signature;
   const isTaken = (size: string): boolean => parameters.some((each) => each.name === size);
   const sizes = (stem: string, type: ValueType, stars: number): string[] =>
     sizesOf(sizeNames(stem, type).some(isTaken) ? `${stem}_` : stem, type, stars);
   const list = [
     ...parameters.flatMap((each) => [`${typeOf(each.type)} ${each.name}`, ...sizes(each.name, each.type, 0)]),
-    ...sizesOf("return", result, 1),
+    ...(inPlace ? [] : sizesOf("return", result, 1)),
   ];
-  const declaration = `${typeOf(result)} ${name}(${list.join(", ") || "void"})`;
+  const declaration = `${inPlace ? "void" : typeOf(result)} ${name}(${list.join(", ") || "void"})`;
   const notes = [
     result.depth > 0 && "// Return an array from malloc, and store its length in *returnSize.\n",
     result.depth > 1 && "// Store an array from malloc with the length of each row in *returnColSizes.\n",
-    result.depth === 0 && result.scalar === "string" && "// Return a literal or a string from malloc.\n",
+    kindOf(result) === "string" && "// Return a literal or a string from malloc.\n",
   ];
+  const ending = `${result.depth > 0 ? "\n    *returnSize = 0;" : ""}\n    return ${ZEROS[kindOf(result)] ?? "NULL"};`;
   const starter = `#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-${notes.filter(Boolean).join("")}${declaration} {
-    // ${PLACEHOLDER}
-    ${result.depth > 0 ? "*returnSize = 0;\n    return NULL" : `return ${ZEROS[result.scalar]}`};
+${forNodes(signature, NODES)}${inPlace ? "" : notes.filter(Boolean).join("")}${declaration} {
+    // ${PLACEHOLDER}${inPlace ? "" : ending}
 }
 `;
-  return { declaration, starter, grader: graderOf(signature) };
+  return { declaration, starter, grader: graderOf(signature), nodes: NODES };
 }
 
-const isFlat = ({ scalar, depth }: ValueType): boolean => depth === 1 && scalar !== "string";
-
-function read(type: ValueType, target: string, sizes: readonly string[]): string {
-  if (type.depth === 0 && type.scalar !== "string") return `dikast_read(&${target}, sizeof ${target});`;
-  return `${target} = ${readerOf(type)}(${sizes.map((size) => `&${size}`).join(", ")});`;
-}
-
-function write(type: ValueType, value: string, sizes: readonly string[]): string {
-  if (type.depth === 0 && type.scalar !== "string") return `fwrite(&${value}, sizeof ${value}, 1, stdout);`;
-  return `${writerOf(type)}(${[value, ...sizes].join(", ")});`;
-}
-
-function listReader(type: ValueType): string {
-  const inner = sizeNames("a", type).slice(1);
+function read(type: ValueType, target: string, [size, ...inner]: readonly string[]): string {
+  const kind = kindOf(type);
+  if (isNode(kind)) return `dikast_get_${kind}(&${target});`;
+  if (kind === "string") return `${target} = dikast_string();`;
+  if (kind === "optional") return `${target} = dikast_int() ? dikast_string() : 0;`;
+  if (kind === "char") return `{ dikast_int(); dikast_read(&${target}, 1); }`;
+  // The submission may not have included stdbool.h.
+  if (kind !== "list") return `dikast_get_number(${kind === "bool" ? "_Bool" : NUMBERS[kind]}, ${target})`;
+  const i = `dikast_i${type.depth}`;
+  // The spare element ends an array of chars like a string.
+  const allocations = [target, ...inner].map((array) => `${array} = __builtin_calloc(${size} + 1, sizeof *${array});`);
   const each = read(
     elementOf(type),
-    "a[i]",
-    inner.map((size) => `(*${size})[i]`),
+    `${target}[${i}]`,
+    inner.map((sizes) => `${sizes}[${i}]`),
   );
-  return `${builtInTypeOf(type)} ${readerOf(type)}(${sizesOf("a", type, 1).join(", ")}) {
-  int n = *aSize = dikast_length();
-  ${builtInTypeOf(type)} a = __builtin_malloc(n * sizeof *a);
-  ${inner.map((size) => `*${size} = __builtin_malloc(n * sizeof **${size});`).join(" ")}
-  ${isFlat(type) ? "dikast_read(a, n * sizeof *a);" : `for (int i = 0; i < n; i++) ${each}`}
-  return a;
-}`;
+  return `{ ${size} = dikast_int(); ${allocations.join(" ")} for (int ${i} = 0; ${i} < ${size}; ${i}++) ${each} }`;
 }
 
-function listWriter(type: ValueType): string {
-  const inner = sizeNames("a", type).slice(1);
+function write(type: ValueType, value: string, [size, ...inner]: readonly string[]): string {
+  const kind = kindOf(type);
+  if (isNode(kind)) return `dikast_put_${kind}(${value});`;
+  // Comparisons and characters are ints in C.
+  if (kind === "bool") return `dikast_put_as(dikast_put_truth, ${value});`;
+  if (kind === "char") return `dikast_put_as(dikast_put_code, ${value});`;
+  if (kind !== "list") return `dikast_put_number(${value});`;
+  const i = `dikast_i${type.depth}`;
   const each = write(
     elementOf(type),
-    "a[i]",
-    inner.map((size) => `${size} ? ${size}[i] : 0`),
+    `${value}[${i}]`,
+    inner.map((sizes) => `(${sizes} ? ${sizes}[${i}] : 0)`),
   );
-  return `void ${writerOf(type)}(${[`${builtInTypeOf(type)} a`, ...sizesOf("a", type)].join(", ")}) {
-  int n = a || aSize == 0 ? aSize : -1;
-  fwrite(&n, 4, 1, stdout);
-  ${isFlat(type) ? "if (n > 0) fwrite(a, sizeof *a, n, stdout);" : `for (int i = 0; i < n; i++) ${each}`}
-}`;
+  return `if (${size} < 0 || (!${value} && ${size} > 0)) dikast_put("null"); else {
+    dikast_put("[");
+    for (int ${i} = 0; ${i} < ${size}; ${i}++) { if (${i} > 0) dikast_put(", "); ${each} }
+    dikast_put("]");
+  }`;
 }
 
-/** Reads in large blocks, because a call of `fread` costs more than a short row. C++ uses this too. */
-export const BLOCK_READER = `static char dikast_block[1 << 16];
-static unsigned dikast_at, dikast_end;
-static inline void dikast_read(void* target, unsigned n) {
-  char* to = (char*)target;
-  while (n > dikast_end - dikast_at) {
-    unsigned rest = dikast_end - dikast_at;
-    __builtin_memcpy(to, dikast_block + dikast_at, rest);
-    to += rest, n -= rest, dikast_at = 0;
-    dikast_end = fread(dikast_block, 1, sizeof dikast_block, stdin);
-    if (dikast_end == 0) __builtin_trap();
-  }
-  __builtin_memcpy(to, dikast_block + dikast_at, n);
-  dikast_at += n;
-}
-static int dikast_length(void) { int n; dikast_read(&n, 4); return n; }
-static const unsigned char dikast_header[] = {${VALUE_HEADER}};`;
-
-const declare = (name: string, type: ValueType): string =>
-  [`${builtInTypeOf(type)} ${name}`, ...sizesOf(name, type)].map((each) => `${each} = 0;`).join(" ");
+const declareSizes = (name: string, type: ValueType): string =>
+  sizesOf(name, type)
+    .map((each) => `${each} = 0;`)
+    .join(" ");
 
 function graderOf(signature: Signature): string {
-  const { result } = signature;
-  const locals = signature.parameters.map(({ type }, index) => ({ name: `dikast_${index}`, type }));
-  const resultSizes = sizeNames("dikast_result", result);
-  const passed = [
-    ...locals.flatMap(({ name, type }) => [name, ...sizeNames(name, type)]),
-    ...resultSizes.map((size) => `&${size}`),
-  ];
-  // Other headers could clash with the submission's own `abs` or `strlen`.
-  return `#include <stdio.h>
-#pragma GCC diagnostic error "-Wimplicit-function-declaration"
+  const { result, inPlace } = signature;
+  const passed: string[] = [];
+  const reads = signature.parameters.map(({ type }, index) => {
+    const name = `dikast_${index}`;
+    const isDeclared = type.scalar in NUMBERS || type.scalar === "char";
+    const own = isDeclared ? `dikast_type_${passed.length}${"*".repeat(type.depth)}` : typeOf(type);
+    passed.push(name, ...sizeNames(name, type));
+    return `${own} ${name} = 0; ${declareSizes(name, type)} ${read(type, name, sizeNames(name, type))}`;
+  });
+  const judged = inPlace ? "dikast_0" : "dikast_result";
+  if (!inPlace) passed.push(...sizeNames(judged, result).map((size) => `&${size}`));
+  return `${C_RUNTIME}
 #pragma GCC diagnostic error "-Wint-conversion"
 #pragma GCC diagnostic error "-Wincompatible-pointer-types"
 #pragma clang diagnostic ignored "-Wincompatible-pointer-types-discards-qualifiers"
-${BLOCK_READER}
-char* dikast_read_string0(void) {
-  int n = dikast_length();
-  char* s = __builtin_malloc(n + 1);
-  dikast_read(s, n);
-  s[n] = 0;
-  return s;
-}
-void dikast_write_string0(const char* s) {
-  int n = s ? (int)__builtin_strlen(s) : -1;
-  fwrite(&n, 4, 1, stdout);
-  if (s) fwrite(s, 1, n, stdout);
-}
-${listsRead(signature).map(listReader).join("\n")}
-${listsIn([result]).map(listWriter).join("\n")}
+static void dikast_put_code(long long v) { if (v == (char)v) dikast_put_char(v); else dikast_put_signed(v); }
+#define dikast_put_as(integer, v) _Generic(v, _Bool: dikast_put_truth, float: dikast_put_double, double: dikast_put_double, \\
+  long double: dikast_put_extended, __int128: dikast_put_wide, __uint128_t: dikast_put_extended, char*: dikast_put_string, \\
+  const char*: dikast_put_string, default: __builtin_choose_expr(sizeof(v) == 8 && \\
+  _Generic(v, unsigned long long: 1, default: __builtin_types_compatible_p(__typeof__(v), __SIZE_TYPE__)), dikast_put_unsigned, integer))(v)
+#define dikast_put_number(v) dikast_put_as(dikast_put_signed, v)
+#define dikast_get_number(T, to) { T v; dikast_read(&v, sizeof v); to = v; \\
+  if (!((T)0.5 == 0.5 && (__typeof__(to))0.5 == 0.5) && ((T)to != v || (to < 0) != (v < 0))) dikast_refuse(); }
+#define dikast_create(link) (*(link) = __builtin_calloc(1, sizeof **(link)), (*(link))->val = dikast_int())
+${nodesOf(signature)
+  .map((node) => nodeFunctions("static", `struct ${node}`)[node])
+  .join("\n")}
 int main(void) {
-  dikast_length();
-  ${locals.map(({ name, type }) => `${declare(name, type)} ${read(type, name, sizeNames(name, type))}`).join("\n  ")}
-  ${declare("dikast_result", result)}
+  (void)dikast_defined;
+  dikast_int();
+  ${reads.join("\n  ")}
+  if (dikast_kind == ${REPLY.uncallable}) return dikast_reply();
   setvbuf(stdout, 0, _IOLBF, 0);
-  dikast_result = ${CALLEE}(${passed.join(", ")});
-  fflush(stdout);
-  setvbuf(stdout, 0, _IOFBF, 0);
-  fwrite(dikast_header, 1, sizeof dikast_header, stdout);
-  ${write(result, "dikast_result", resultSizes)}
-  fflush(stdout);
-  return 0;
+  ${inPlace ? "" : `${declareSizes(judged, result)} __auto_type ${judged} = `}${CALLEE}(${passed.join(", ")});
+  ${write(result, judged, sizeNames(judged, result))}
+  return dikast_reply();
 }
 `;
 }

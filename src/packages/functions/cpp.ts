@@ -1,65 +1,211 @@
-/** C++: lists are vectors. The grader is appended to the submission, because a single file compiles fastest. */
-import { CALLEE, type FunctionCode } from "../../model/functions/grader-contract.ts";
-import type { Signature, ValueType } from "../../model/functions/signature.ts";
-import { BLOCK_READER } from "./c.ts";
-import { PLACEHOLDER, ZEROS } from "./types.ts";
+/**
+ * C++: lists are vectors. The grader is appended to the submission. The judge declares `dikast_parameters` with the
+ * function's parameters, and `BINDING` is its scope. There are no partial specializations, which compile slowly, and no
+ * concepts, because some submissions need C++17.
+ */
+import { BINDING, CALLEE, type FunctionCode, REPLY } from "../../model/functions/grader-contract.ts";
+import { contains, isNode, kindOf, type Signature, type ValueType } from "../../model/functions/signature.ts";
+import { C_RUNTIME, nodeFunctions } from "./c-runtime.ts";
+import { forNodes, PLACEHOLDER, spell, type Spelling, ZEROS } from "./types.ts";
 
-const SCALARS = { int: "int", long: "long long", float: "double", bool: "bool", string: "std::string" };
+const template =
+  (name: string) =>
+  (...parts: string[]): string =>
+    `${name}<${parts.join(", ")}>`;
 
-const fullTypeOf = ({ scalar, depth }: ValueType): string =>
-  "std::vector<".repeat(depth) + SCALARS[scalar] + ">".repeat(depth);
-const typeOf = (type: ValueType): string => fullTypeOf(type).replaceAll("std::", "");
+const TYPES: Spelling = {
+  int: "int",
+  long: "long long",
+  float: "double",
+  bool: "bool",
+  string: "std::string",
+  char: "char",
+  ListNode: "ListNode*",
+  TreeNode: "TreeNode*",
+  list: template("std::vector"),
+  map: template("std::map"),
+  optional: template("std::optional"),
+  tuple: (...parts) => template(parts.length === 2 ? "std::pair" : "std::tuple")(...parts),
+};
 
-export function cppCode({ name, parameters, result }: Signature): FunctionCode {
-  const list = parameters.map((each) => `${typeOf(each.type)}${each.type.depth > 0 ? "&" : ""} ${each.name}`);
-  const declaration = `${typeOf(result)} ${name}(${list.join(", ")})`;
+/** Each has a `get`, which compiles for the types that can hold its values. */
+const READERS: Spelling = {
+  int: "dikast_number<int>",
+  long: "dikast_number<long long>",
+  float: "dikast_number<double>",
+  bool: "dikast_number<bool>",
+  string: "dikast_chars",
+  char: "dikast_chars",
+  ListNode: "dikast_linked",
+  TreeNode: "dikast_tree",
+  list: template("dikast_list"),
+  map: template("dikast_map"),
+  optional: template("dikast_optional"),
+  tuple: template("dikast_tuple"),
+};
+
+const NODES = {
+  ListNode: `struct ListNode {
+    int val;
+    ListNode* next;
+    ListNode(int val = 0, ListNode* next = nullptr) : val(val), next(next) {}
+};
+`,
+  TreeNode: `struct TreeNode {
+    int val;
+    TreeNode* left;
+    TreeNode* right;
+    TreeNode(int val = 0, TreeNode* left = nullptr, TreeNode* right = nullptr) : val(val), left(left), right(right) {}
+};
+`,
+};
+
+const typeOf = (type: ValueType): string => spell(type, TYPES).replaceAll("std::", "");
+
+export function cppCode(signature: Signature): FunctionCode {
+  const { name, parameters, result, inPlace } = signature;
+  const list = parameters.map(
+    (each) => `${typeOf(each.type)}${["list", "map"].includes(kindOf(each.type)) ? "&" : ""} ${each.name}`,
+  );
+  const declaration = `${inPlace ? "void" : typeOf(result)} ${name}(${list.join(", ")})`;
+  const zero = ZEROS[kindOf(result)] ?? (isNode(kindOf(result)) ? "nullptr" : "{}");
   const starter = `#include <bits/stdc++.h>
 using namespace std;
 
-${declaration} {
-    // ${PLACEHOLDER}
-    return ${result.depth > 0 ? "{}" : ZEROS[result.scalar]};
+${forNodes(signature, NODES)}${declaration} {
+    // ${PLACEHOLDER}${inPlace ? "" : `\n    return ${zero};`}
 }
 `;
-  const grader = `#include <stdio.h>
-#include <stdlib.h>
+  return { declaration, starter, grader: graderOf(signature), nodes: NODES };
+}
+
+function graderOf({ parameters, result, inPlace }: Signature): string {
+  const reads = parameters.map(({ type }, index) => {
+    // A node may be declared inside the class, where the grader could not name it.
+    const usual = contains(type, "ListNode") || contains(type, "TreeNode") ? "int" : spell(type, TYPES);
+    return `using dikast_type_${index} = decltype(dikast_parameter<${index}, ${usual}&>(${BINDING}::dikast_parameters));
+    auto& dikast_${index} = *new std::decay_t<dikast_type_${index}>();
+    ${spell(type, READERS)}::get(dikast_${index});`;
+  });
+  const call = `${CALLEE}(${parameters.map((_, index) => `static_cast<dikast_type_${index}>(dikast_${index})`).join(", ")})`;
+  return `#include <map>
+#include <optional>
 #include <string>
+#include <tuple>
 #include <type_traits>
 #include <vector>
-${BLOCK_READER}
-template <class T> void dikast_get(T& a) {
-  if constexpr (std::is_arithmetic_v<T>) dikast_read(&a, sizeof a);
-  else {
-    using E = typename T::value_type;
-    int n = dikast_length();
-    a.resize(n);
-    if constexpr (std::is_same_v<E, bool>) for (int i = 0; i < n; i++) { bool b; dikast_get(b); a[i] = b; }
-    else if constexpr (std::is_arithmetic_v<E>) { if (n > 0) dikast_read(a.data(), n * sizeof(E)); }
-    else for (E& each : a) dikast_get(each);
+${C_RUNTIME}
+constexpr bool dikast_wants_truth = ${result.scalar === "bool"};
+${RUNTIME}
+struct dikast_grader {
+  static void dikast_run() {
+    (void)sizeof &${BINDING}::dikast_parameters;
+    dikast_int();
+    ${reads.join("\n    ")}
+    if (dikast_kind == ${REPLY.uncallable}) return;
+    setvbuf(stdout, 0, _IOLBF, 0);
+    ${inPlace ? `${call}; dikast_writer::put(dikast_0)` : `dikast_writer::put(${call})`};
   }
-}
-template <class T> void dikast_put(const T& a) {
-  if constexpr (std::is_arithmetic_v<T>) fwrite(&a, sizeof a, 1, stdout);
-  else {
-    using E = typename T::value_type;
-    int n = a.size();
-    dikast_put(n);
-    if constexpr (std::is_arithmetic_v<E> && !std::is_same_v<E, bool>) { if (n > 0) fwrite(a.data(), sizeof(E), n, stdout); }
-    else for (int i = 0; i < n; i++) dikast_put<E>(a[i]);
-  }
-}
-int main() {
-  dikast_length();
-  ${parameters.map(({ type }, index) => `${fullTypeOf(type)} dikast_${index}; dikast_get(dikast_${index});`).join("\n  ")}
-  setvbuf(stdout, 0, _IOLBF, 0);
-  ${fullTypeOf(result)} dikast_result = ${CALLEE}(${parameters.map((_, index) => `dikast_${index}`).join(", ")});
-  fflush(stdout);
-  setvbuf(stdout, 0, _IOFBF, 0);
-  fwrite(dikast_header, 1, sizeof dikast_header, stdout);
-  dikast_put(dikast_result);
-  fflush(stdout);
-  exit(0);
-}
+};
+int main() { dikast_grader::dikast_run(); return dikast_reply(); }
 `;
-  return { declaration, starter, grader };
 }
+
+const RUNTIME = `template <int I, class Usual> Usual dikast_parameter(void (*)());
+template <int I, class Usual, class First, class... Rest, class P = std::tuple_element_t<I, std::tuple<First, Rest...>>>
+std::conditional_t<std::is_reference_v<P>, P, P&> dikast_parameter(void (*)(First, Rest...));
+template <class T> void dikast_put_number(T v) {
+  if constexpr (std::is_same_v<T, bool>) dikast_put_truth(v);
+  else if constexpr (std::is_same_v<T, char>) dikast_put_char(v);
+  else if constexpr (std::is_same_v<T, __int128>) dikast_put_wide(v);
+  else if constexpr (sizeof(T) > 8) dikast_put_extended(v);
+  else if constexpr (std::is_floating_point_v<T>) dikast_put_double(v);
+  else if constexpr (dikast_wants_truth) dikast_put_truth(v);
+  else if constexpr (std::is_unsigned_v<T>) dikast_put_unsigned(v);
+  else dikast_put_signed(v);
+}
+template <class N> void dikast_create(N** link) {
+  int v = dikast_int();
+  if constexpr (std::is_default_constructible_v<N>) *link = new N();
+  else *link = new N(v);
+  (*link)->val = v;
+}
+${Object.values(nodeFunctions("template <class N>", "N")).join("\n")}
+template <class W> struct dikast_number {
+  template <class T> static void get(T& a) {
+    static_assert(std::is_arithmetic_v<T>);
+    W v;
+    dikast_read(&v, sizeof v);
+    a = v;
+    if constexpr (!std::is_same_v<T, W> && !(std::is_floating_point_v<T> && std::is_floating_point_v<W>))
+      if (W(a) != v || (a < T()) != (v < W())) dikast_refuse();
+  }
+};
+struct dikast_chars {
+  static void get(std::string& a) { int n = dikast_int(); a.resize(n); dikast_read(&a[0], n); }
+  static void get(char& a) { std::string s; get(s); a = s[0]; if (s.size() != 1) dikast_refuse(); }
+  template <class T> static void get(T& a) { static_assert(!std::is_arithmetic_v<T>); a = dikast_string(); }
+};
+struct dikast_linked { template <class N> static void get(N*& a) { dikast_get_ListNode(&a); } };
+struct dikast_tree { template <class N> static void get(N*& a) { dikast_get_TreeNode(&a); } };
+template <class E> struct dikast_list {
+  template <class T> static void get(T& a) {
+    using V = typename T::value_type;
+    int n = dikast_int();
+    a.resize(n);
+    if constexpr (std::is_same_v<V, bool>) for (auto&& each : a) { bool b; E::get(b); each = b; }
+    else if constexpr (std::is_same_v<E, dikast_number<V>> && std::is_same_v<T, std::vector<V>>) { if (n > 0) dikast_read(a.data(), n * sizeof(V)); }
+    else for (V& each : a) E::get(each);
+  }
+  template <class A, class B> static void get(std::pair<A, B>& a) {
+    int n = dikast_int();
+    if (n != 2) dikast_refuse();
+    for (int i = 0; i < n; i++) i == 0 ? E::get(a.first) : E::get(a.second);
+  }
+};
+template <class K, class V> struct dikast_map {
+  template <class T> static void get(T& a) {
+    for (int n = dikast_int(); n > 0; n--) { typename T::key_type key; K::get(key); V::get(a[key]); }
+  }
+};
+template <class E> struct dikast_optional {
+  template <class T> static void get(std::optional<T>& a) { if (dikast_int()) E::get(a.emplace()); }
+};
+template <class... E> struct dikast_tuple {
+  template <class T> static void get(T& a) { dikast_int(); std::apply([](auto&... each) { (E::get(each), ...); }, a); }
+  template <class T> static void get(std::vector<T>& a) { dikast_int(); (E::get(a.emplace_back()), ...); }
+};
+struct dikast_writer {
+  struct Third {};
+  struct Second : Third {};
+  struct First : Second {};
+  template <class T> static void put(const T& a) {
+    if constexpr (std::is_arithmetic_v<T>) dikast_put_number(a);
+    else if constexpr (std::is_convertible_v<T, const char*>) dikast_put_string(a);
+    else if constexpr (std::is_convertible_v<T, std::string_view>) { std::string_view s = a; dikast_put_quoted(s.data(), s.size()); }
+    else other(a, First());
+  }
+  template <class T> static void all(const char* opening, const T& a) {
+    dikast_put(opening);
+    int i = 0;
+    for (const auto& each : a) { if (i++) dikast_put(", "); put<typename T::value_type>(each); }
+    dikast_put("]");
+  }
+  template <class N> static auto other(N* a, Second) -> decltype(void(a->next)) { dikast_put_ListNode(a); }
+  template <class N> static auto other(N* a, First) -> decltype(void(a->left)) { dikast_put_TreeNode(a); }
+  template <class T> static void other(const std::optional<T>& a, First) { if (a) put(*a); else dikast_put("null"); }
+  template <class T> static auto other(const T& a, First) -> decltype(void(sizeof(typename T::mapped_type))) {
+    dikast_put("{");
+    int i = 0;
+    for (const auto& each : a) { if (i++) dikast_put(", "); put(each.first); dikast_put(": "); put(each.second); }
+    dikast_put("}");
+  }
+  template <class T> static auto other(const T& a, First) -> decltype(void(std::tuple_size<T>::value)) {
+    dikast_put("[");
+    int i = 0;
+    std::apply([&](const auto&... each) { ((dikast_put(i++ ? ", " : ""), put(each)), ...); }, a);
+    dikast_put("]");
+  }
+  template <class T> static auto other(const T& a, Second) -> decltype(void(sizeof(typename T::key_type))) { all("Set[", a); }
+  template <class T> static auto other(const T& a, Third) -> decltype(void(a.begin())) { all("[", a); }
+};`;

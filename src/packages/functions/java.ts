@@ -1,85 +1,218 @@
-/** Java: a method of any class, with arrays for lists. */
-import { CALLEE, type FunctionCode, GRADER_NAME } from "../../model/functions/grader-contract.ts";
-import { elementOf, type Signature, type ValueType } from "../../model/functions/signature.ts";
-import { listsIn, listsRead, PLACEHOLDER, readArguments, readerOf, VALUE_HEADER, writerOf, ZEROS } from "./types.ts";
+/**
+ * Java: a method of any class. The judge replaces `CALLEE` with the whole call, `BINDING` with the methods that read its
+ * arguments, and `@ListNode@` and `@new ListNode@` with the submission's class and its constructor.
+ */
+import { BINDING, CALLEE, type FunctionCode, GRADER_NAME, REPLY } from "../../model/functions/grader-contract.ts";
+import { kindOf, nodesOf, type Signature, type ValueType } from "../../model/functions/signature.ts";
+import { DESCRIBED_DEPTH_MAX, forNodes, MARK, PLACEHOLDER, spell, type Spelling, ZEROS } from "./types.ts";
 
-const SCALARS = { int: "int", long: "long", float: "double", bool: "boolean", string: "String" };
+const BOXES: Readonly<Record<string, string>> = {
+  int: "Integer",
+  long: "Long",
+  double: "Double",
+  boolean: "Boolean",
+  char: "Character",
+};
+const boxed = (type: string): string => BOXES[type] ?? type;
 
-const typeOf = ({ scalar, depth }: ValueType): string => SCALARS[scalar] + "[]".repeat(depth);
-const newArray = (type: ValueType, length: string): string => `new ${typeOf(type).replace("[]", `[${length}]`)}`;
+const TYPES: Spelling = {
+  int: "int",
+  long: "long",
+  float: "double",
+  bool: "boolean",
+  string: "String",
+  char: "char",
+  ListNode: "ListNode",
+  TreeNode: "TreeNode",
+  // Java has no arrays of generic types.
+  list: (element) => (element.includes("<") ? `List<${element}>` : `${element}[]`),
+  map: (key, value) => `Map<${boxed(key)}, ${boxed(value)}>`,
+  optional: boxed,
+  tuple: (first, ...others) => `List<${others.every((each) => each === first) ? boxed(first) : "Object"}>`,
+};
 
-const listReader = (type: ValueType): string => `  static ${typeOf(type)} ${readerOf(type)}() {
-    ${typeOf(type)} a = ${newArray(type, "dikast_read_int0()")};
-    for (int i = 0; i < a.length; i++) a[i] = ${readerOf(elementOf(type))}();
-    return a;
-  }`;
+const NODES = {
+  ListNode: `class ListNode {
+    int val;
+    ListNode next;
+    ListNode() {}
+    ListNode(int val) { this.val = val; }
+    ListNode(int val, ListNode next) { this.val = val; this.next = next; }
+}
+`,
+  TreeNode: `class TreeNode {
+    int val;
+    TreeNode left, right;
+    TreeNode() {}
+    TreeNode(int val) { this.val = val; }
+    TreeNode(int val, TreeNode left, TreeNode right) { this.val = val; this.left = left; this.right = right; }
+}
+`,
+};
 
-const listWriter = (type: ValueType): string => `  static void ${writerOf(type)}(${typeOf(type)} a) {
-    dikast_write_int0(a == null ? -1 : a.length);
-    if (a != null) for (${typeOf(elementOf(type))} each : a) ${writerOf(elementOf(type))}(each);
-  }`;
+/** LeetCode has JavaFX's class of this name. */
+const PAIR = `class Pair<K, V> extends java.util.AbstractMap.SimpleImmutableEntry<K, V> {
+  Pair(K key, V value) { super(key, value); }
+  public int hashCode() { return 1000003 * java.util.Objects.hashCode(getKey()) + java.util.Objects.hashCode(getValue()); }
+}
+`;
+
+const typeOf = (type: ValueType): string => spell(type, TYPES);
 
 export function javaCode(signature: Signature): FunctionCode {
-  const { name, parameters, result } = signature;
+  const { name, parameters, result, inPlace } = signature;
   const list = parameters.map((each) => `${typeOf(each.type)} ${each.name}`);
-  const declaration = `public static ${typeOf(result)} ${name}(${list.join(", ")})`;
+  const declaration = `public static ${inPlace ? "void" : typeOf(result)} ${name}(${list.join(", ")})`;
+  const zero = typeOf(result).endsWith("[]")
+    ? `new ${typeOf(result).replace("[]", "[0]")}`
+    : (ZEROS[kindOf(result)] ?? "null");
   const starter = `import java.util.*;
 
-class Solution {
+${forNodes(signature, NODES)}class Solution {
     ${declaration} {
-        // ${PLACEHOLDER}
-        return ${result.depth > 0 ? newArray(result, "0") : ZEROS[result.scalar]};
+        // ${PLACEHOLDER}${inPlace ? "" : `\n        return ${zero};`}
     }
 }
 `;
-  const grader = `public class ${GRADER_NAME} {
+  return { declaration, starter, grader: graderOf(signature), nodes: NODES, modules: { "Pair.java": PAIR } };
+}
+
+const NODE_METHODS = {
+  ListNode: `  static @ListNode@ dikast_ListNode() {
+    @ListNode@ head = null, last = null;
+    for (int n = dikast_int(); n > 0; n--) {
+      @ListNode@ node = @new ListNode@(dikast_int());
+      if (last == null) head = node; else last.next = node;
+      last = node;
+    }
+    return head;
+  }
+  static void putListNode(@ListNode@ node) {
+    @ListNode@ mark = null;
+    text.append("ListNode[");
+    for (int i = 0; node != null; node = node.next, i++) {
+      if (node == mark) reply(${REPLY.cycle}, "");
+      if ((i & i - 1) == 0) mark = node;
+      if (i > 0) text.append(", ");
+      put(node.val, ${DESCRIBED_DEPTH_MAX});
+    }
+    text.append(']');
+  }`,
+  TreeNode: `  static @TreeNode@ dikast_TreeNode() {
+    @TreeNode@[] nodes = new @TreeNode@[dikast_int() + 1];
+    for (int i = 0, count = 0; i < nodes.length - 1; i++) {
+      if (dikast_int() == 0) continue;
+      @TreeNode@ node = nodes[count++] = @new TreeNode@(dikast_int());
+      if (i % 2 == 1) nodes[i / 2].left = node; else if (i > 0) nodes[i / 2 - 1].right = node;
+    }
+    return nodes[0];
+  }
+  static int count(@TreeNode@ node, Object mark, int depth) {
+    if (node == null) return 0;
+    if (node == mark) reply(${REPLY.cycle}, "");
+    if ((depth & depth - 1) == 0) mark = node;
+    return 1 + count(node.left, mark, depth + 1) + count(node.right, mark, depth + 1);
+  }
+  static void putTreeNode(@TreeNode@ root) {
+    int left = count(root, null, 0), size = 1;
+    @TreeNode@[] nodes = new @TreeNode@[2 * left + 1];
+    nodes[0] = root;
+    text.append("TreeNode[");
+    for (int i = 0; left > 0; i++) {
+      if (i > 0) text.append(", ");
+      if (nodes[i] == null) { text.append("null"); continue; }
+      put(nodes[i].val, ${DESCRIBED_DEPTH_MAX});
+      nodes[size++] = nodes[i].left;
+      nodes[size++] = nodes[i].right;
+      left--;
+    }
+    text.append(']');
+  }`,
+};
+
+const putArray = (element: string, each: string): string =>
+  `else if (v instanceof ${element}[] a) { text.append('['); for (int i = 0; i < a.length; i++) { if (i > 0) text.append(", "); ${each}; } text.append(']'); }`;
+
+function graderOf(signature: Signature): string {
+  return String.raw`@SuppressWarnings("unchecked") public class ${GRADER_NAME} {
+  static final java.io.PrintStream out = System.out;
+  static final java.lang.StringBuilder text = new java.lang.StringBuilder();
   static byte[] data;
   static int at;
+  static Object kept;
   static void load(int n) throws java.io.IOException { data = new byte[n]; at = 0; System.in.readNBytes(data, 0, n); }
-  static int dikast_read_int0() {
+  static void reply(int kind, String body) {
+    byte[] bytes = body.getBytes(java.nio.charset.StandardCharsets.UTF_8);
+    int n = bytes.length;
+    for (int b : new int[] {${MARK}, kind, n, n >> 8, n >> 16, n >> 24}) out.write(b);
+    out.write(bytes, 0, n);
+    out.flush();
+    System.exit(0);
+  }
+  static void require(boolean fits) { if (!fits) reply(${REPLY.uncallable}, ""); }
+  static int dikast_int() {
     byte[] b = data;
     int i = at;
     at = i + 4;
     return b[i] & 255 | (b[i + 1] & 255) << 8 | (b[i + 2] & 255) << 16 | b[i + 3] << 24;
   }
-  static long dikast_read_long0() { return dikast_read_int0() & 0xffffffffL | (long) dikast_read_int0() << 32; }
-  static double dikast_read_float0() { return java.lang.Double.longBitsToDouble(dikast_read_long0()); }
-  static boolean dikast_read_bool0() { return data[at++] != 0; }
-  static String dikast_read_string0() {
-    int n = dikast_read_int0();
+  static long dikast_long() { return dikast_int() & 0xffffffffL | (long) dikast_int() << 32; }
+  static double dikast_double() { return java.lang.Double.longBitsToDouble(dikast_long()); }
+  static float dikast_float() { return (float) dikast_double(); }
+  static boolean dikast_boolean() { return data[at++] != 0; }
+  static String dikast_string() {
+    int n = dikast_int();
     at += n;
     return new String(data, at - n, n, java.nio.charset.StandardCharsets.UTF_8);
   }
-  static void put(int b) {
-    if (at == data.length) data = java.util.Arrays.copyOf(data, 2 * at);
-    data[at++] = (byte) b;
+  static char dikast_char() { String s = dikast_string(); require(s.length() == 1); return s.charAt(0); }
+  ${["short", "int", "long", "float", "double"].map((type) => `static ${type} dikast_as_${type}(long v) { require((long) (${type}) v == v); return (${type}) v; }`).join("\n  ")}
+  static <T> T dikast_second(int first, T second) { return second; }
+  static <T> T dikast_keep(T v) { kept = v; return v; }
+${forNodes(signature, NODE_METHODS)}${BINDING}
+  static void putString(String s) {
+    text.append('"');
+    for (int i = 0; i < s.length(); i++) {
+      char c = s.charAt(i);
+      if (c == '"' || c == '\\') text.append('\\').append(c);
+      else if (c == '\n') text.append("\\n");
+      else if (c >= 0xd800 && c < 0xe000) text.append('\\').append('u').append(java.lang.Integer.toHexString(c));
+      else text.append(c);
+    }
+    text.append('"');
   }
-  static void dikast_write_int0(int v) { put(v); put(v >> 8); put(v >> 16); put(v >> 24); }
-  static void dikast_write_long0(long v) { dikast_write_int0((int) v); dikast_write_int0((int) (v >> 32)); }
-  static void dikast_write_float0(double v) { dikast_write_long0(java.lang.Double.doubleToLongBits(v)); }
-  static void dikast_write_bool0(boolean v) { put(v ? 1 : 0); }
-  static void dikast_write_string0(String v) {
-    if (v == null) { dikast_write_int0(-1); return; }
-    byte[] bytes = v.getBytes(java.nio.charset.StandardCharsets.UTF_8);
-    dikast_write_int0(bytes.length);
-    for (byte b : bytes) put(b);
+  static void put(Object v, int depth) {
+    if (depth > ${DESCRIBED_DEPTH_MAX}) text.append("...");
+    else if (v instanceof java.lang.Integer n) text.append(n.intValue());
+    else if (v instanceof java.lang.Float n) text.append(n.doubleValue());
+    else if (v instanceof java.math.BigDecimal n) text.append(n.toPlainString());
+    else if (v == null || v instanceof java.lang.Number || v instanceof java.lang.Boolean) text.append(v);
+    else if (v instanceof java.lang.CharSequence || v instanceof java.lang.Character) putString(v.toString());
+    ${nodesOf(signature)
+      .map((node) => `else if (v instanceof @${node}@ node) put${node}(node);`)
+      .join("\n    ")}
+    ${["int", "long", "double", "boolean"].map((type) => putArray(type, "text.append(a[i])")).join("\n    ")}
+    ${["Object", "char", "float", "short", "byte"].map((type) => putArray(type, "put(a[i], depth + 1)")).join("\n    ")}
+    else if (v instanceof java.util.Collection<?> all) {
+      if (v instanceof java.util.Set) text.append("Set");
+      put(all.toArray(), depth);
+    } else if (v instanceof java.util.Map<?, ?> map) {
+      text.append('{');
+      int i = 0;
+      for (var each : map.entrySet()) { if (i++ > 0) text.append(", "); put(each.getKey(), depth + 1); text.append(": "); put(each.getValue(), depth + 1); }
+      text.append('}');
+    } else if (v instanceof java.util.Map.Entry<?, ?> pair) put(new Object[] {pair.getKey(), pair.getValue()}, depth);
+    else if (v instanceof java.util.Optional<?> optional) put(optional.orElse(null), depth + 1);
+    else text.append('<').append(v.getClass().getName()).append('>');
   }
-${listsRead(signature).map(listReader).join("\n")}
-${listsIn([result]).map(listWriter).join("\n")}
-  public static void main(String[] args) throws Throwable {
-    java.io.PrintStream out = System.out;
+  public static void main(String[] dikast_args) throws Throwable {
     System.setOut(new java.io.PrintStream(out, true, "UTF-8") { public void close() { flush(); } });
     load(4);
-    load(dikast_read_int0());
-    ${typeOf(result)} result = ${CALLEE}(${readArguments(signature)});
-    data = new byte[64];
-    at = 0;
-    for (int b : new int[] {${VALUE_HEADER}}) put(b);
-    ${writerOf(result)}(result);
-    out.write(data, 0, at);
-    out.flush();
+    load(dikast_int());
+    ${signature.inPlace ? "" : "kept = "}${CALLEE};
+    put(kept, 0);
+    reply(${REPLY.described}, text.toString());
   }
 }
 `;
-  return { declaration, starter, grader };
 }

@@ -1,135 +1,393 @@
-/** Python: the grader runs the submission one top-level statement at a time, so that its own test code does no harm. */
-import { type FunctionCode, REPLY, REPLY_MARK, SUBMITTED_FILE } from "../../model/functions/grader-contract.ts";
-import type { Signature, ValueType } from "../../model/functions/signature.ts";
-import { PLACEHOLDER } from "./types.ts";
+/** Python: the grader runs the submission one top-level statement at a time, so that its trial code does no harm. */
+import { type FunctionCode, GRADER_NAME, REPLY, SUBMITTED_FILE } from "../../model/functions/grader-contract.ts";
+import { isNode, mayBeNull, type Signature } from "../../model/functions/signature.ts";
+import { PYTHON_TRIAL } from "./python-trial.ts";
+import { DESCRIBED_DEPTH_MAX, forNodes, MARK, PLACEHOLDER, shapeOf, spell, type Spelling } from "./types.ts";
 
-const SCALARS = { int: "int", long: "int", float: "float", bool: "bool", string: "str" };
-/** As in the module `struct`. */
-const CODES = { int: "i", long: "q", float: "d", bool: "?", string: "s" };
+const TYPES: Spelling = {
+  int: "int",
+  long: "int",
+  float: "float",
+  bool: "bool",
+  string: "str",
+  char: "str",
+  ListNode: "ListNode | None",
+  TreeNode: "TreeNode | None",
+  list: (element) => `list[${element}]`,
+  map: (key, value) => `dict[${key}, ${value}]`,
+  optional: (type) => `${type} | None`,
+  tuple: (...parts) => `tuple[${parts.join(", ")}]`,
+};
 
-const typeOf = ({ scalar, depth }: ValueType): string => "list[".repeat(depth) + SCALARS[scalar] + "]".repeat(depth);
+const NODES = {
+  ListNode: `class ListNode:
+    def __init__(self, val=0, next=None):
+        self.val = val
+        self.next = next
 
-export function pythonCode({ name, parameters, result }: Signature): FunctionCode {
-  const list = parameters.map((each) => `${each.name}: ${typeOf(each.type)}`);
-  const declaration = `def ${name}(${list.join(", ")}) -> ${typeOf(result)}:`;
-  const types = parameters.map(({ type }) => `("${CODES[type.scalar]}", ${type.depth})`);
+`,
+  TreeNode: `class TreeNode:
+    def __init__(self, val=0, left=None, right=None):
+        self.val = val
+        self.left = left
+        self.right = right
+
+`,
+};
+
+/** Enough to recurse along a linked list of 100,000 nodes. */
+const RECURSION_LIMIT = 110_000;
+const truth = (value: boolean): string => (value ? "True" : "False");
+
+export function pythonCode(signature: Signature): FunctionCode {
+  const { name, parameters, result, inPlace = false } = signature;
+  const list = parameters.map((each) => `${each.name}: ${spell(each.type, TYPES)}`);
+  const declaration = `def ${name}(${list.join(", ")}) -> ${inPlace ? "None" : spell(result, TYPES)}:`;
+  const constants = `NAME = "${name}"
+SHAPES = [${parameters.map(({ type }) => shapeOf(type)).join(", ")}]
+IN_PLACE = ${truth(inPlace)}
+MAY_BE_NONE = ${truth(mayBeNull(result))}
+IS_JSON = ${truth(result.parts === undefined && !isNode(result.scalar))}
+`;
   return {
     declaration,
-    starter: `${declaration}\n    # ${PLACEHOLDER}\n    pass\n`,
-    grader: `NAME = "${name}"\nTYPES = [${types.join(", ")}]\n${GRADER}`,
+    starter: `${forNodes(signature, NODES)}${declaration}\n    # ${PLACEHOLDER}\n    pass\n`,
+    grader: constants + GRADER,
+    // Compiling takes time in every test, so rarely needed code is apart.
+    modules: { [`${GRADER_NAME}Trial.py`]: PYTHON_TRIAL, [`${GRADER_NAME}Values.py`]: VALUES },
   };
 }
 
-const GRADER = String.raw`
-import _ast, gc, json, os, struct, sys
+const VALUES = `import collections.abc as abc, decimal, json, numbers, reprlib
 
-PATH = os.path.join(os.path.dirname(os.path.abspath(__file__)), ${SUBMITTED_FILE})
-FUTURE_ANNOTATIONS = 0x1000000
+${NODES.ListNode}${NODES.TreeNode}class Cycle(Exception):
+    pass
+
+def link(values, make):
+    head = None
+    for value in reversed(values):
+        node = make(value)
+        node.next, head = head, node
+    return head
+
+def plant(values, make):
+    nodes = []
+    for i, value in enumerate(values):
+        if value is not None:
+            nodes.append(make(value))
+            if i > 0:
+                setattr(nodes[(i - 1) // 2], "left" if i % 2 else "right", nodes[-1])
+    return nodes[0] if nodes else None
+
+def linked_values(node):
+    values, mark = [], None
+    while node is not None:
+        if node is mark:
+            raise Cycle
+        if len(values) & len(values) - 1 == 0:
+            mark = node
+        values.append(node.val)
+        node = node.next
+    return values
+
+def tree_values(root):
+    paths = [(root, None, 0)]
+    while paths:
+        node, mark, depth = paths.pop()
+        if node is None:
+            continue
+        if node is mark:
+            raise Cycle
+        if depth & depth - 1 == 0:
+            mark = node
+        paths += (node.left, mark, depth + 1), (node.right, mark, depth + 1)
+    nodes = [root]
+    for node in nodes:
+        if node is not None:
+            nodes += node.left, node.right
+    while nodes[-1] is None:
+        nodes.pop()
+    # A node without a value must not pass for a missing node.
+    return [None if node is None else ... if node.val is None else node.val for node in nodes]
+
+def describe(value, depth=0):
+    if type(value) is int and value.bit_length() < 1024:
+        return str(value)
+    if isinstance(value, int) and value.bit_length() > 1024:
+        return "<a huge integer>"
+    if value is None or isinstance(value, (str, int, float)):
+        return json.dumps(value, ensure_ascii=False)
+    if depth > ${DESCRIBED_DEPTH_MAX}:
+        return "..."
+    if isinstance(value, numbers.Rational) and value.denominator == 1:
+        return describe(value.numerator)
+    if isinstance(value, numbers.Rational):
+        digits = len(str(value.denominator)) + len(str(value.numerator)) + 20
+        value = decimal.Context(digits).divide(value.numerator, value.denominator)
+    if isinstance(value, decimal.Decimal):
+        return format(value, "f")
+    if isinstance(value, abc.Mapping):
+        return "{" + ", ".join([describe(k, depth + 1) + ": " + describe(v, depth + 1) for k, v in value.items()]) + "}"
+    if hasattr(value, "val") and hasattr(value, "left"):
+        return "TreeNode" + describe(tree_values(value), depth)
+    if hasattr(value, "val") and hasattr(value, "next"):
+        return "ListNode" + describe(linked_values(value), depth)
+    if isinstance(value, (abc.Collection, abc.Iterator)) and not isinstance(value, (bytes, bytearray)):
+        is_unordered = isinstance(value, (set, frozenset))
+        return ("Set[" if is_unordered else "[") + ", ".join([describe(each, depth + 1) for each in value]) + "]"
+    return "<" + type(value).__name__ + ">"
+
+def reply_for(result):
+    try:
+        return ${REPLY.described}, describe(result)
+    except Cycle:
+        return ${REPLY.cycle}, ""
+    except AttributeError as error:
+        if error.name not in ("val", "next", "left", "right"):
+            raise
+        return ${REPLY.otherType}, "a node that links to " + reprlib.repr(error.obj)
+`;
+
+const GRADER = `
+import _ast, builtins, gc, io, json, os, struct, sys
+
+FOLDER = os.path.dirname(os.path.abspath(__file__))
+PATH = os.path.join(FOLDER, ${SUBMITTED_FILE})
+FUTURE_ANNOTATIONS, HAS_VARARGS = 0x1000000, 4
+CODES = {"int": "i", "long": "q", "float": "d", "bool": "?"}
+# Of two modules with the same name in them, the first one counts.
+MODULES = "collections heapq bisect math itertools functools typing operator string copy random statistics re datetime io sys json".split()
 length_at = struct.Struct("<i").unpack_from
+data = memoryview(sys.stdin.buffer.read())
+sys.dont_write_bytecode = True
+sys.modules["submission"] = type(sys)("submission")
+names = sys.modules["submission"].__dict__
+names["__file__"] = PATH
 
-def read(data, at, code, depth, count):
+def values_module():
+    return __import__("${GRADER_NAME}Values")
+
+def read(at, shape, count):
     """Returns a list of so many values, and where they end."""
-    size = struct.calcsize(code)
-    if depth == 0 and code != "s":
-        return data[at:at + count * size].cast(code).tolist(), at + count * size
+    kind, *parts = shape
+    if kind in CODES:
+        end = at + count * struct.calcsize(CODES[kind])
+        return data[at:end].cast(CODES[kind]).tolist(), end
     values = []
-    if depth == 1 and code == "i" and count > 16:
+    if parts == [["int"]] and kind != "tuple" and count > 16:
         words, i = data[at:len(data) - (len(data) - at) % 4].cast("i"), 0
         for _ in range(count):
             start = i + 1
             i = start + words[i]
             values.append(words[start:i].tolist())
-        return values, at + 4 * i
+        return values if kind == "list" else [each[0] if each else None for each in values], at + 4 * i
     for _ in range(count):
         length = length_at(data, at)[0]
-        start = at + 4
-        at = start + length * size
-        if depth == 0:
-            value = str(data[start:at], "utf-8")
-        elif depth == 1 and code != "s":
-            value = data[start:at].cast(code).tolist()
+        at += 4
+        if kind in ("string", "char"):
+            value = str(data[at:at + length], "utf-8")
+            at += length
+        elif kind in ("list", "optional"):
+            value, at = read(at, parts[0], length)
+            if kind == "optional":
+                value = value[0] if value else None
+        elif parts:
+            members = []
+            for part in parts * length if kind == "map" else parts:
+                value, at = read(at, part, 1)
+                members += value
+            value = dict(zip(members[::2], members[1::2])) if kind == "map" else tuple(members)
         else:
-            value, at = read(data, start, code, depth - 1, length)
+            module = values_module()
+            build, part = (module.link, ["int"]) if kind == "ListNode" else (module.plant, ["optional", ["int"]])
+            value, at = read(at, part, length)
+            value = build(value, names.get(kind) or getattr(module, kind))
         values.append(value)
     return values, at
 
 def read_arguments():
-    data, at, values = memoryview(sys.stdin.buffer.read()), 4, []
+    at, values = 4, []
     gc.disable()
-    for code, depth in TYPES:
-        value, at = read(data, at, code, depth, 1)
+    for shape in SHAPES:
+        value, at = read(at, shape, 1)
         values += value
     gc.enable()
     return values
 
-def is_test_code(statement, names):
-    if isinstance(statement, (_ast.Expr, _ast.Assert)):
-        return NAME in names or "main" in names or "input" in names
-    if isinstance(statement, _ast.Assign) and isinstance(statement.value, _ast.Call):
-        return getattr(statement.value.func, "id", "") == NAME or "input" in names
-    return isinstance(statement, (_ast.While, _ast.For)) and ("input" in names or {NAME, "print"} <= set(names))
+def names_in(code):
+    return set(code.co_names).union(*[names_in(each) for each in code.co_consts if type(each) is type(code)])
 
-def load():
-    """Returns the submission's names, and the errors of its top-level statements."""
-    module = sys.modules["submission"] = type(sys)("submission")
-    module.__file__ = PATH
-    with open(PATH, "rb") as file:
-        tree = compile(file.read(), PATH, "exec", _ast.PyCF_ONLY_AST)
-    errors, flags, skipped = [], 0, set()
-    for statement in tree.body:
-        code = compile(_ast.Module([statement], []), PATH, "exec", flags)
-        flags |= code.co_flags & FUTURE_ANNOTATIONS
-        if is_test_code(statement, code.co_names):
-            skipped.update(code.co_names)
-            continue
+def supply(used):
+    """As built-ins, the standard names give way to the submission's own."""
+    found = {}
+    lacking = {name for name in used if name[0] != "_" and not hasattr(builtins, name)}
+    for module in map(__import__, reversed(MODULES)):
+        for name in lacking.intersection(getattr(module, "__all__", module.__dict__)):
+            found[name] = getattr(module, name)
+    for name in lacking.intersection(MODULES):
+        found[name] = sys.modules[name]
+    for name in lacking & {"ListNode", "TreeNode"}:
+        found[name] = getattr(values_module(), name)
+    for name in lacking & {"sortedcontainers", "SortedList", "SortedKeyList", "SortedDict", "SortedSet"}:
         try:
-            exec(code, vars(module))
-        except MemoryError:
-            raise
-        except (Exception, SystemExit) as error:
-            lacks_skipped = isinstance(error, NameError) and error.name in skipped
-            if lacks_skipped or isinstance(error, (EOFError, SystemExit)):
-                skipped.update(code.co_names)
-            else:
-                errors.append((error, code.co_names))
-    return vars(module), errors
+            import sortedcontainers
+            found[name] = getattr(sortedcontainers, name, sortedcontainers)
+        except ImportError:
+            pass
+    builtins.__dict__.update(found)
+    return found
 
-def call():
-    arguments = read_arguments()
-    names, errors = load()
-    function = names.get(NAME)
-    if function is None and hasattr(names.get("Solution"), NAME):
-        function = getattr(names["Solution"](), NAME)
-    if not callable(function):
-        if errors:
-            raise errors[0][0]
-        return ${REPLY.uncallable}, ""
-    for error, _ in errors[:3]:
-        line = error.__traceback__.tb_next.tb_lineno
-        print(f"Line {line}, outside the function, failed and was skipped: {type(error).__name__}: {error}", file=sys.stderr)
-    try:
-        result = function(*arguments)
-    except TypeError as error:
-        if error.__traceback__.tb_next is not None or "argument" not in str(error):
+def is_main_guard(statement):
+    test = statement.test if isinstance(statement, _ast.If) and not statement.orelse else None
+    if not isinstance(test, _ast.Compare) or not isinstance(test.ops[0], _ast.Eq):
+        return False
+    return {getattr(each, "id", getattr(each, "value", None)) for each in [test.left, *test.comparators]} == {"__name__", "__main__"}
+
+def unwrapped(function):
+    for _ in range(9):
+        function = getattr(function, "__wrapped__", None) or getattr(function, "func", function)
+    return function
+
+def is_own(function):
+    inner = unwrapped(function)
+    return callable(function) and (getattr(inner, "__module__", "") == "submission" or
+        hasattr(inner, "__code__") and os.path.dirname(inner.__code__.co_filename) == FOLDER)
+
+def fits(function, bound):
+    inner = unwrapped(function)
+    if not hasattr(inner, "__code__"):
+        return True
+    spare = inner.__code__.co_argcount - bound - len(SHAPES)
+    return spare <= len(inner.__defaults__ or ()) and (spare >= 0 or inner.__code__.co_flags & HAS_VARARGS > 0)
+
+class NoInput(io.RawIOBase):
+    """A loop that asks again after every error cannot be left with an exception, so the grader continues from in here."""
+    reads = 0
+    def readable(self):
+        return True
+    def fileno(self):
+        return 0
+    def readinto(self, buffer):
+        NoInput.reads += 1
+        if NoInput.reads > 3 and run.is_loading:
+            try:
+                run.finish()
+            except SystemExit:
+                pass
+            except BaseException:
+                sys.excepthook(*sys.exc_info())
+                os._exit(1)
+            os._exit(0)
+        return 0
+
+class Run:
+    def __init__(self):
+        with open(PATH, "rb") as file:
+            tree = compile(file.read(), PATH, "exec", _ast.PyCF_ONLY_AST)
+        self.codes, guarded, flags = {}, set(), 0
+        for outer in tree.body:
+            if is_main_guard(outer):
+                guarded.update(outer.body)
+            for statement in outer.body if is_main_guard(outer) else [outer]:
+                code = self.codes[statement] = compile(_ast.Module([statement], []), PATH, "exec", flags)
+                flags |= code.co_flags & FUTURE_ANNOTATIONS
+        used = {statement: names_in(code) for statement, code in self.codes.items()}
+        definitions = _ast.FunctionDef, _ast.ClassDef, _ast.Import, _ast.ImportFrom
+        self.skipped = set()
+        if not all(isinstance(each, definitions) or isinstance(getattr(each, "value", None), _ast.Constant) for each in used):
+            self.skipped = __import__("${GRADER_NAME}Trial").trial_statements(used, guarded, NAME)
+        self.supplied = supply(set().union(*used.values()))
+        self.pending = iter([each for each in used if each not in self.skipped])
+        # The submission may later use the function's or the class's name for something else.
+        self.errors, self.functions, self.classes = [], [], []
+        self.is_loading = True
+
+    def load(self):
+        for statement in self.pending:
+            NoInput.reads = 0
+            try:
+                exec(self.codes[statement], names)
+            except MemoryError:
+                raise
+            except (EOFError, SystemExit):
+                self.skipped.add(statement)
+            except Exception as error:
+                self.errors.append((error, statement))
+                for target in getattr(statement, "targets", ()):
+                    if self.supplied.pop(getattr(target, "id", ""), None):
+                        delattr(builtins, target.id)
+            function, defined = names.get(NAME), getattr(statement, "name", None)
+            if is_own(function) or defined == NAME and callable(function):
+                self.functions.insert(0, function)
+            for owner in names.get(defined), names.get("Solution"):
+                if isinstance(owner, type) and is_own(getattr(owner, NAME, None)) and owner not in self.classes:
+                    self.classes.insert(0, owner)
+        self.is_loading = False
+
+    def find(self):
+        """Solution's method comes first, because a function beside it is its helper. Other classes come last."""
+        candidates = [(not fits(each, hasattr(each, "__self__")), 1, None, each) for each in self.functions]
+        for owner in self.classes:
+            method = getattr(owner, NAME)
+            rank = 0 if owner.__name__ == "Solution" else 2
+            if not isinstance(owner.__dict__.get(NAME), staticmethod):
+                candidates.append((not fits(method, 1), rank, owner, None))
+            if not hasattr(unwrapped(method), "__code__") or unwrapped(method).__code__.co_varnames[:1] not in (("self",), ("cls",)):
+                candidates.append((not fits(method, 0), rank, None, method))
+        if not candidates:
+            return None
+        _, rank, owner, function = min(candidates, key=lambda each: each[:2])
+        if rank == 1 and not is_own(names.get(NAME)):
+            names[NAME] = function
+        return function if owner is None else getattr(owner(), NAME)
+
+    def cause_of(self, name):
+        """The error of the statement that should have defined the name."""
+        return next((error for error, statement in self.errors if name in self.codes[statement].co_names), None)
+
+    def call(self):
+        function = self.find()
+        if function is None:
+            if cause := self.cause_of(NAME) or self.cause_of("Solution"):
+                raise cause
+            return ${REPLY.missing}, ""
+        if lines := sorted({each.lineno for each in self.skipped})[:20]:
+            print("Skipped as trial code: line" + "s" * (len(lines) > 1), str(lines)[1:-1], file=sys.stderr)
+        for error, statement in self.errors[:3]:
+            print(f"Line {statement.lineno}, outside the function, failed and was skipped: {type(error).__name__}: {error}", file=sys.stderr)
+        arguments = read_arguments()
+        try:
+            result = function(*arguments)
+        except TypeError as error:
+            if error.__traceback__.tb_next is not None or "argument" not in str(error):
+                raise
+            return ${REPLY.uncallable}, ""
+        except EOFError as error:
+            error.args = ("there is no input to read; use the function's parameters",)
             raise
-        return ${REPLY.uncallable}, ""
-    except EOFError as error:
-        error.args = ("there is no input to read; use the function's parameters",)
-        raise
-    except NameError as error:
-        # The statement that should have defined the name is the cause.
-        raise next((cause for cause, used in errors if error.name in used), error) from None
-    if result is None:
-        return ${REPLY.nothing}, ""
-    try:
-        return ${REPLY.json}, json.dumps(result, ensure_ascii=False)
-    except (TypeError, ValueError):
-        import reprlib
-        return ${REPLY.otherType}, reprlib.repr(result)
+        except NameError as error:
+            raise self.cause_of(error.name) or error from None
+        if IN_PLACE:
+            result = arguments[0]
+        if result is None and not MAY_BE_NONE:
+            return ${REPLY.nothing}, ""
+        try:
+            if IS_JSON:
+                return ${REPLY.described}, json.dumps(result, ensure_ascii=False)
+        except (TypeError, ValueError):
+            pass
+        return values_module().reply_for(result)
+
+    def finish(self):
+        self.load()
+        kind, text = self.call()
+        text = text.encode("utf-8", "backslashreplace")
+        with open(1, "wb", closefd=False) as out:
+            out.write(bytes([${MARK}, kind]) + struct.pack("<i", len(text)) + text)
 
 sys.stdout.reconfigure(line_buffering=True)
-kind, text = call()
-text = text.encode("utf-8", "backslashreplace")
-with open(1, "wb", closefd=False) as out:
-    out.write(bytes([${REPLY_MARK.join(", ")}, kind]) + struct.pack("<i", len(text)) + text)
+sys.stdin = io.TextIOWrapper(io.BufferedReader(NoInput()))
+sys.setrecursionlimit(${RECURSION_LIMIT})
+run = Run()
+run.finish()
 `;

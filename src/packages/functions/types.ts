@@ -1,30 +1,50 @@
-/** Statically typed graders have one function for each type that they read or write. */
-import { REPLY, REPLY_MARK } from "../../model/functions/grader-contract.ts";
-import type { Signature, ValueType } from "../../model/functions/signature.ts";
+/** What the languages' generators share. */
+import { REPLY_MARK } from "../../model/functions/grader-contract.ts";
+import {
+  childOf,
+  type Kind,
+  kindOf,
+  nodesOf,
+  type NodeType,
+  type Signature,
+  type ValueType,
+} from "../../model/functions/signature.ts";
 
-/** The bytes before a result, as a list of numbers. */
-export const VALUE_HEADER = [...REPLY_MARK, REPLY.value].join(", ");
-
-export const readerOf = ({ scalar, depth }: ValueType): string => `dikast_read_${scalar}${depth}`;
-export const writerOf = ({ scalar, depth }: ValueType): string => `dikast_write_${scalar}${depth}`;
-
-/** The list types among these and inside them, each after its element type. */
-export function listsIn(types: readonly ValueType[]): readonly ValueType[] {
-  const lists = types.flatMap(({ scalar, depth }) =>
-    Array.from({ length: depth }, (_, i) => ({ scalar, depth: i + 1 })),
-  );
-  return [...new Map(lists.map((type) => [readerOf(type), type])).values()];
-}
-
-export function listsRead({ parameters }: Signature): readonly ValueType[] {
-  return listsIn(parameters.map(({ type }) => type));
-}
-
-/** For languages that evaluate arguments from left to right. */
-export function readArguments({ parameters }: Signature): string {
-  return parameters.map(({ type }) => `${readerOf(type)}()`).join(", ");
-}
-
-/** What the starter code returns, in most languages' spelling. */
-export const ZEROS = { int: "0", long: "0", float: "0.0", bool: "false", string: '""' } as const;
+/** As a list of numbers. */
+export const MARK = REPLY_MARK.join(", ");
 export const PLACEHOLDER = "Write your code here.";
+/** What the starter code returns, in most languages' spelling. */
+export const ZEROS: Readonly<Partial<Record<Kind, string>>> = {
+  int: "0",
+  long: "0",
+  float: "0.0",
+  bool: "false",
+  string: '""',
+  char: "' '",
+};
+/** A result that is nested deeper than any type is cut off there, since it may contain itself. */
+export const DESCRIBED_DEPTH_MAX = 8;
+
+/** How a language writes each kind of type, given the spellings of its parts. */
+export type Spelling = Readonly<Record<Kind, string | ((...parts: string[]) => string)>>;
+
+export function partsOf(type: ValueType): readonly ValueType[] {
+  return type.depth > 0 ? [childOf(type)] : (type.parts ?? []);
+}
+
+export function spell(type: ValueType, spelling: Spelling): string {
+  const entry = spelling[kindOf(type)];
+  return typeof entry === "string" ? entry : entry(...partsOf(type).map((part) => spell(part, spelling)));
+}
+
+/** A type for graders that interpret it, as in `["list", ["int"]]`. */
+export function shapeOf(type: ValueType): string {
+  return `[${[`"${kindOf(type)}"`, ...partsOf(type).map(shapeOf)].join(", ")}]`;
+}
+
+/** The code for each kind of node that the signature has. */
+export function forNodes(signature: Signature, code: Readonly<Record<NodeType, string>>): string {
+  return nodesOf(signature)
+    .map((node) => `${code[node]}\n`)
+    .join("");
+}

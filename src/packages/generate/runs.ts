@@ -210,7 +210,7 @@ export class Generation {
       outputMiB: OUTPUT_MIB,
       codeKiB: SOURCE_BYTES_MAX / 1024,
     };
-    const prompts = this.ignoresPrompts && { ignoresPrompts: true as const };
+    const prompts = this.ignoresPrompts && { ignoresPrompts: true as const, endsWithInput: true as const };
     const task = { language, sources, problem: { ...rest, limits, ...prompts }, packageDirectory: tree.directory };
     const reports: SolutionReport[] = [];
     const result = await sandbox.judge(

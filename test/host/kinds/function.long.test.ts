@@ -24,7 +24,7 @@ test("a function problem is solved by nodes and a guest, and audited", { skip: N
     options: { sage: ["--guests", guests] },
     files: {
       "contest.yaml":
-        "name: Functions\nduration: 1h\nproblems: [function]\nlanguages: [c, cpp, python3]\nevaluators: solvers\ncluster_size: 3\n",
+        "name: Functions\nduration: 1h\nproblems: [function]\nlanguages: [c, cpp, python3, javascript]\nevaluators: solvers\ncluster_size: 3\n",
     },
   });
   const [ada, bo, cy] = nodes;
@@ -70,6 +70,17 @@ test("a function problem is solved by nodes and a guest, and audited", { skip: N
     await runInPage(FAILURE);
     await page.getByRole("tabpanel").getByText("looking for 6").waitFor();
     await checkView(page, "function-samples");
+  });
+
+  await t.test("the browser finds a JavaScript method beside its trial code", async () => {
+    const language = page.getByLabel("Language", { exact: true });
+    await language.selectOption("javascript");
+    await page.locator(".cm-content").getByText("function twoSum(nums, target)").waitFor();
+    await page.getByText("Your code runs in this browser.").waitFor({ timeout: 180_000 });
+    await write(page, "while (true) console.log(1);\nclass Solution { twoSum() { return new Set([7, 8]); } }");
+    await runInPage("twoSum([3, 2, 4], 6) returned [7, 8]");
+    await language.selectOption("python3");
+    await page.locator(".cm-content").getByText("looking for").waitFor();
   });
 
   await t.test("custom tests are arguments, and are compared in any order", async () => {

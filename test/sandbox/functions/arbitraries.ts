@@ -39,3 +39,11 @@ export function edgeCasesOf({ scalar, depth }) {
   const inner = edgeCasesOf({ scalar, depth: depth - 1 });
   return [[], inner, Array.from({ length: 40 }, (_, index) => inner[index % 2])];
 }
+
+/** As the judge must write it. */
+export function textOf(value, type) {
+  if (Array.isArray(value)) return `[${value.map((each) => textOf(each, type)).join(", ")}]`;
+  if (typeof value === "string") return JSON.stringify(value);
+  const text = Object.is(value, -0) ? "-0" : String(value);
+  return type.scalar === "float" && /^-?\d+$/.test(text) ? `${text}.0` : text;
+}

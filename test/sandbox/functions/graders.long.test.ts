@@ -1,17 +1,12 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { formatSignature } from "../../../src/model/functions/signature.ts";
-import { formatArguments, formatValue } from "../../../src/model/functions/values.ts";
 import { FUNCTION_LANGUAGES } from "../../../src/packages/functions/index.ts";
 import { fc } from "../../support/properties.ts";
-import { BOUNDARIES, edgeCasesOf, valueOf } from "./arbitraries.ts";
-import { programOf, useFunctions } from "./support.ts";
+import { BOUNDARIES, edgeCasesOf, textOf, valueOf } from "./arbitraries.ts";
+import { programOf, useFunctions, withBody } from "./support.ts";
 
 const { problem, judge, sandbox } = useFunctions();
-
-/** The starter code with another body, which also shows that its declaration is right. */
-const withBody = (made, language, body) =>
-  made.problem.function.code[language].starter.replace(/(?:\/\/|#) Write your code here\.[^]*?(?=\n *\}\n|$)/, body);
 
 const SIZES_IN_C = ["Size", "ColSizes", "Level3Sizes", "Level4Sizes"].map((size) => `*return${size} = value${size}; `);
 /** A list is read and written through its element's code, so the slow compilers get one depth for each scalar. */
@@ -33,8 +28,8 @@ describe("function graders: values come back unchanged", () => {
           const values = [...edgeCasesOf(type), ...fc.sample(valueOf(type), 12)];
           const firsts = fc.sample(fc.tuple(...others.map((each) => valueOf(each.type))), values.length);
           const tests = values.map((value, at) => [
-            formatArguments(signature, [...firsts[at], value]),
-            `${formatValue(value, type)}\n`,
+            [...firsts[at], value].map((each, index) => textOf(each, signature.parameters[index].type)).join("\n"),
+            `${textOf(value, type)}\n`,
           ]);
           const made = await problem(formatSignature(signature), tests);
           const body = `${language === "c" ? SIZES_IN_C.slice(0, depth).join("") : ""}return value;`;

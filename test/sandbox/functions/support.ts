@@ -13,6 +13,10 @@ export const programOf = (language, source) => ({
   sources: [{ name: `main.${LANGUAGE_TABLE[language].extensions[0]}`, bytes: Buffer.from(source) }],
 });
 
+/** The starter code with another body, which also shows that its declaration is right. */
+export const withBody = (made, language, body) =>
+  made.problem.function.code[language].starter.replace(/(?:\/\/|#) Write your code here\.[^]*?(?=\n *\}\n|$)/, body);
+
 export function useFunctions() {
   const root = mkdtempSync(path.join(tmpdir(), "dikast-functions-"));
   let sandbox;

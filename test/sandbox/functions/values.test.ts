@@ -1,26 +1,28 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { bind, outlined } from "../../../sandbox/judging/functions/binding.ts";
+import { bind, outlined } from "../../../sandbox/judging/functions/version-1/binding.ts";
 import { compareResult } from "../../../sandbox/judging/functions/call.ts";
-import { encodeArguments, splitOutput } from "../../../sandbox/judging/functions/wire.ts";
+import { splitOutput } from "../../../sandbox/judging/functions/wire.ts";
 import { isSameResult, parseResultRules } from "../../../src/model/functions/comparison.ts";
 import { CALLEE, REPLY, REPLY_MARK } from "../../../src/model/functions/grader-contract.ts";
 import { formatSignature, parseSignature } from "../../../src/model/functions/signature.ts";
-import { formatBriefly, formatValue, parseArguments, parseValue } from "../../../src/model/functions/values.ts";
+import { formatBriefly, formatValue } from "../../../src/model/functions/formatting.ts";
+import { parseArguments, parseReturned, parseValue } from "../../../src/model/functions/values.ts";
 import { fc } from "../../support/properties.ts";
-import { BOUNDARIES, valueOf } from "./arbitraries.ts";
+import { BOUNDARIES, textOf, valueOf } from "./arbitraries.ts";
 
 const types = fc.record({ scalar: fc.constantFrom(...Object.keys(BOUNDARIES)), depth: fc.nat(4) });
 const typedValues = types.chain((type) => valueOf(type).map((value) => [type, value]));
+const typeOf = (text) => parseSignature(`f(): ${text}`).result;
 const replyWith = (bytes) => Buffer.from([...REPLY_MARK, REPLY.value, ...bytes]);
 
 test("function values: text and bytes keep every value, and printed text stays apart", () => {
   fc.assert(
     fc.property(typedValues, ([type, value]) => {
-      assert.deepEqual(parseValue(formatValue(value, type), type), value);
-      const whole = replyWith(encodeArguments({ parameters: [{ type }] }, [value]).subarray(4));
+      const text = textOf(value, type);
+      const whole = replyWith(parseValue(text, type).bytes());
       const { reply, printed } = splitOutput(Buffer.from([97, 255, ...whole, 98]), type, 1e6);
-      assert.deepEqual([reply.value, [...printed]], [value, [97, 255, 98]]);
+      assert.deepEqual([formatValue(reply.value), [...printed]], [text, [97, 255, 98]]);
       assert.equal(splitOutput(whole.subarray(0, -1), type, 1e6).reply.type, "absent");
     }),
   );
@@ -35,12 +37,19 @@ test("function signatures: Python's spelling is read, and mistakes are named", (
     formatSignature(parseSignature("def f(a: list[List[str]],b:double) -> bool:")),
     "f(a: string[][], b: float): bool",
   );
+  const canonical = "f(a: map[string, int[]], b: TreeNode, c: int[]?, d: int[]): tuple[int?, char][]";
+  const pasted =
+    "def f(self, a: Dict[str, List[int]], b: 'Optional[TreeNode]', c: list[int] | None, d: Tuple[int, ...],) -> list[(int?, char)]:";
+  for (const text of [canonical, pasted]) assert.equal(formatSignature(parseSignature(text)), canonical);
   for (const [text, message] of [
     ["f(a: int)", /the result's type/],
     ["f(int a): int", /as a name and a type/],
     ["f(a: int, a: int): int", /two parameters/],
     ["größe(): int", /not a valid name/],
-    ["f(): void", /not a type/],
+    ["f(a: int): void", /must change its first parameter/],
+    ["f(): dict[str]", /"dict\[str\]" is not a type/],
+    ["f(): map[float, int]", /keys of a map/],
+    ["f(): int | str", /one type, or null/],
     ["f(): int[][][][][]", /nested 4 deep/],
   ])
     assert.throws(() => parseSignature(text), message);
@@ -66,8 +75,15 @@ test("function arguments: mistakes are named", () => {
 });
 
 test("function results: order and tolerance", () => {
-  for (const [args, got, expected, isSame] of [
+  for (const [args, got, expected, isSame, named] of [
     ["", "[1, 2]", "[2, 1]", false],
+    ["float_tolerance 0.01", "1005", "1000", false, "int"],
+    ["", "{1: 'a', 2: 'bc'}", '{"2": "bc", "1": "a"}', true, "map[int, str]"],
+    ["", "{1: 'a', 2: 'b'}", "{2: 'a', 1: 'b'}", false, "map[int, str]"],
+    ["any_order_nested", "[(1, 2)]", "[(2, 1)]", false, "tuple[int, int][]"],
+    ["any_order", "[1, null]", "[None, 1]", true, "int?[]?"],
+    ["", "[1, 2, null, null]", "[1, 2]", true, "TreeNode"],
+    ["any_order", "[1, 2, 3]", "[1, 3, 2]", false, "TreeNode"],
     ["", "-0", "0", true],
     ["", "0.30000000000000004", "0.3", false],
     ["any_order", "[10, 9]", "[9, 10]", true],
@@ -76,26 +92,51 @@ test("function results: order and tolerance", () => {
     ["any_order_nested", "[[1, 2], []]", "[[], [2, 1]]", true],
     ["float_tolerance 0.01", "1005", "1000", true],
     ["float_absolute_tolerance 0.01", "1005", "1000", false],
-    ["float_tolerance 0.01", "1", "1e999", false],
+    ["float_tolerance 0.01", "1", "Infinity", false],
     ["any_order float_tolerance 0.01", "[[1.001, 2], [1, 3]]", "[[1, 2], [1, 3]]", true],
     ["any_order float_tolerance 0.01", "[[1.001, 2], [1, 2]]", "[[1, 2], [1, 3]]", false],
   ]) {
     const rules = parseResultRules(args.split(" ").filter(Boolean));
-    assert.equal(isSameResult(JSON.parse(got), JSON.parse(expected), rules, true), isSame, `${args}: ${got}`);
+    const type = typeOf(named ?? `float${"[]".repeat(got.search(/[^[]/))}`);
+    assert.equal(isSameResult(parseValue(got, type), parseValue(expected, type), rules), isSame, `${args}: ${got}`);
   }
-  assert.equal(isSameResult(1005, 1000, parseResultRules(["float_tolerance", "0.01"]), false), false);
+});
+
+test("function values: mistakes in structures are named", () => {
+  for (const [type, text, message] of [
+    ["TreeNode", "[1, null, null, 2]", /element 3 of the tree has no parent/],
+    ["map[int, int]", '{1: 1, "1": 2}', /key 1 occurs twice/],
+    ["tuple[int, int]", "(1, 2, 3)", /has 2 members/],
+    ["char", '"ab"', /one ASCII character/],
+    ["int[]", "null", /a list in brackets/],
+  ])
+    assert.throws(() => parseValue(text, typeOf(type)), message);
+});
+
+test("function results: a value of another type is never converted", () => {
+  for (const [type, text] of [
+    ["int", "3.5"],
+    ["int", "1e10"],
+    ["int", "true"],
+    ["long", "9.223372036854776e18"],
+    ["ListNode", "[1]"],
+    ["TreeNode", "ListNode[1]"],
+    ["int[][]", "[Set[1]]"],
+    ["map[int, int]", '{"1": 1}'],
+  ])
+    assert.throws(() => parseReturned(text, typeOf(type), 1), /expected/, text);
 });
 
 test("function results: a difference that the shortened list hides is named", () => {
   const signature = parseSignature("f(): int[][]");
   const row = Array.from({ length: 500 }, () => 0);
-  const result = [row, row.with(400, 7)];
-  const report = { ending: "returned", returned: formatBriefly(result, signature.result), printed: "" };
+  const result = parseValue(JSON.stringify([row, row.with(400, 7)]), signature.result);
+  const report = { ending: "returned", returned: formatBriefly(result), printed: "" };
   const { advice } = compareResult({ signature, result, report }, Buffer.from(JSON.stringify([row, row])), []);
   assert.deepEqual(advice, { code: "element", index: "[1][400]", got: "7", expected: "0" });
 });
 
-test("function binding: the function is found wherever it is declared", () => {
+test("function binding of 0.5.0: the function is found wherever it is declared", () => {
   for (const [language, source, callee] of [
     ["cpp", "struct Dsu { int f(int) { return 0; } };\nauto f(int a) -> int { return a; }", "::f"],
     ["cpp", "namespace mine { int f(int a) { return '}'; } }", "::mine::f"],

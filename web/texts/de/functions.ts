@@ -11,6 +11,8 @@ export const functions: Translation<typeof functionTexts> = {
   "any-order": "Die Reihenfolge spielt keine Rolle.",
   rejected: "Der Checker hat dieses Ergebnis abgelehnt.",
   exited: "Deine Funktion hat das Programm beendet. Gib stattdessen das Ergebnis zurück.",
+  cycle: "Das Ergebnis enthält einen Zyklus: Ein Knoten verweist auf sich selbst oder auf einen früheren Knoten.",
+  missing: "Dein Code definiert diese Funktion nicht.",
   type: (type) => `Das Ergebnis muss den Typ ${type} haben.`,
   declare: (declaration) => `Deklariere die Funktion wie im Startcode: ${declaration}`,
   element: (index, got, expected) => `Element ${index} ist ${got} statt ${expected}.`,

@@ -11,6 +11,8 @@ export const functions: Translation<typeof functionTexts> = {
   "any-order": "El orden no importa.",
   rejected: "El verificador rechazó este resultado.",
   exited: "Tu función terminó el programa. Devuelve el resultado con return.",
+  cycle: "El resultado tiene un ciclo: un nodo apunta a sí mismo o a un nodo anterior.",
+  missing: "Tu código no define esta función.",
   type: (type) => `El resultado debe ser de tipo ${type}.`,
   declare: (declaration) => `Declara la función como en el código inicial: ${declaration}`,
   element: (index, got, expected) => `El elemento ${index} es ${got} en lugar de ${expected}.`,

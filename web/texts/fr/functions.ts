@@ -11,6 +11,8 @@ export const functions: Translation<typeof functionTexts> = {
   "any-order": "L’ordre n’a pas d’importance.",
   rejected: "Le vérificateur a refusé ce résultat.",
   exited: "La fonction a quitté le programme. Elle doit renvoyer son résultat.",
+  cycle: "Le résultat contient un cycle : un nœud pointe vers lui-même ou vers un nœud précédent.",
+  missing: "Le code ne définit pas cette fonction.",
   type: (type) => `Le résultat doit être de type ${type}.`,
   declare: (declaration) => `La fonction doit être déclarée comme dans le code de départ : ${declaration}`,
   element: (index, got, expected) => `L’élément ${index} vaut ${got} au lieu de ${expected}.`,

@@ -11,6 +11,8 @@ export const functions: Translation<typeof functionTexts> = {
   "any-order": "順序は問いません。",
   rejected: "チェッカーがこの結果を不正解と判定しました。",
   exited: "関数がプログラムを終了しました。結果を return で返してください。",
+  cycle: "結果に循環があります。ノードが自分自身または前のノードを指しています。",
+  missing: "この関数はコード内で定義されていません。",
   type: (type) => `戻り値の型は ${type} でなければなりません。`,
   declare: (declaration) => `ひな形と同じように関数を宣言してください: ${declaration}`,
   element: (index, got, expected) => `要素 ${index} が ${expected} ではなく ${got} です。`,

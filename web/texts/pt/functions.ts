@@ -11,6 +11,8 @@ export const functions: Translation<typeof functionTexts> = {
   "any-order": "A ordem não importa.",
   rejected: "O verificador rejeitou este resultado.",
   exited: "Sua função encerrou o programa. Retorne o resultado com return.",
+  cycle: "O resultado tem um ciclo: um nó aponta para si mesmo ou para um nó anterior.",
+  missing: "Seu código não define esta função.",
   type: (type) => `O resultado deve ser do tipo ${type}.`,
   declare: (declaration) => `Declare a função como no código inicial: ${declaration}`,
   element: (index, got, expected) => `O elemento ${index} é ${got} em vez de ${expected}.`,

@@ -11,6 +11,8 @@ export const functions: Translation<typeof functionTexts> = {
   "any-order": "Порядок не важен.",
   rejected: "Чекер отклонил этот результат.",
   exited: "Функция завершила программу. Верните результат с помощью return.",
+  cycle: "В результате есть цикл: узел ссылается на себя или на один из предыдущих узлов.",
+  missing: "В коде нет определения этой функции.",
   type: (type) => `Результат должен иметь тип ${type}.`,
   declare: (declaration) => `Объявите функцию так же, как в заготовке: ${declaration}`,
   element: (index, got, expected) => `Элемент ${index} равен ${got}, а не ${expected}.`,

@@ -1,13 +1,26 @@
 /** Checks the tests of a function problem. */
+import { contains } from "../../../model/functions/signature.ts";
 import { mistakesInTests } from "../../functions/index.ts";
 import type { Report } from "../finding.ts";
 import type { PackageSubject } from "../subject.ts";
 
-export async function checkFunctionTests({ package: read, tests }: PackageSubject, report: Report): Promise<void> {
+export async function checkFunctionTests(
+  { package: read, tests, lineOf }: PackageSubject,
+  report: Report,
+): Promise<void> {
   for (const { file, message } of await mistakesInTests(read)) report("error", "function-test", { file }, message);
   const { problem } = read;
+  const signature = problem.function?.signature;
+  if (signature === undefined) return;
+  for (const obstacle of problem.function?.obstacles ?? [])
+    report(
+      "warning",
+      "function-language",
+      { file: "problem.yaml", line: lineOf("function") },
+      `${obstacle}, so this problem cannot be solved in it`,
+    );
   const exact = tests.find(({ validatorArgs }) => !validatorArgs.some((arg) => arg.startsWith("float_")));
-  if (problem.function?.signature.result.scalar === "float" && problem.validator.type === "default" && exact)
+  if (contains(signature.result, "float") && problem.validator.type === "default" && exact)
     report(
       "warning",
       "tolerance-missing",

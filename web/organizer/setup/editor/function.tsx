@@ -1,7 +1,9 @@
 /** The parts of the problem editor that only function problems have. */
 import { RESULT_ORDERS, type ResultOrder } from "../../../../src/model/functions/comparison.ts";
 import {
+  contains,
   EXAMPLE_SIGNATURE,
+  nestingOf,
   NotationError,
   orMistake,
   parseSignature,
@@ -18,13 +20,17 @@ export function signatureOf({ signature }: Pick<Form, "signature">): Signature |
   return parsed instanceof NotationError ? undefined : parsed;
 }
 
+function returnsFloats(form: Pick<Form, "signature">): boolean {
+  const signature = signatureOf(form);
+  return signature !== undefined && contains(signature.result, "float");
+}
+
 function setSignature(signature: string | null): void {
   // Floats are hardly ever meant to be compared exactly.
-  const returnsFloats = signatureOf({ signature })?.result.scalar === "float";
   edit(({ tests, tolerance }) => ({
     signature,
     tests: tests.map(withoutGenerated),
-    tolerance: tolerance ?? (returnsFloats ? USUAL_TOLERANCE : null),
+    tolerance: tolerance ?? (returnsFloats({ signature }) ? USUAL_TOLERANCE : null),
   }));
 }
 
@@ -70,13 +76,14 @@ export function KindChoice({ form: { signature } }: { readonly form: Form }) {
 
 export function FunctionJudging({ form }: { readonly form: Form }) {
   const text = editorTexts();
-  const { scalar, depth = 0 } = signatureOf(form)?.result ?? {};
+  const result = signatureOf(form)?.result;
+  const depth = result === undefined ? 0 : nestingOf(result);
   const orders = RESULT_ORDERS.filter((order, levels) => levels <= depth || order === form.order);
   return (
     <section class="card padded setup-section">
       <h2>{text.judging}</h2>
       <p class="muted">{text.function.judgingMore}</p>
-      <Limits values={form} hasChecker={scalar !== "float"} onChange={(changed) => edit(() => changed)} />
+      <Limits values={form} hasChecker={!returnsFloats(form)} onChange={(changed) => edit(() => changed)} />
       {depth > 0 && (
         <div class="setup-judging">
           <label class="field">

@@ -38,7 +38,7 @@ export const editorTexts = translated("organizer/editor", {
     function: "A function",
     signature: "Signature",
     signatureMore:
-      "The types are int, long, float, bool and string. Add [] for a list. Contestants get starter code in their language.",
+      "The types are int, long, float, bool, string, char, ListNode, TreeNode, map[K, V] and tuple[A, B]. Add [] for a list, and ? to allow null. Contestants get starter code in their language.",
     statementExample: "Return the indices of the two numbers in `nums` that add up to `target`.",
     insertStarter: "Start from the signature",
     noStarter: (language: string) => `This function cannot be written in ${language}.`,

@@ -24,7 +24,7 @@ export const editor: Translation<typeof editorTexts> = {
     function: "Una función",
     signature: "Firma",
     signatureMore:
-      "Los tipos son int, long, float, bool y string. Añade [] para una lista. Los concursantes reciben el código inicial en su lenguaje.",
+      "Los tipos son int, long, float, bool, string, char, ListNode, TreeNode, map[K, V] y tuple[A, B]. Añade [] para una lista y ? para permitir null. Los concursantes reciben el código inicial en su lenguaje.",
     statementExample: "Devuelve los índices de los dos números de `nums` que suman `target`.",
     insertStarter: "Empezar con la firma",
     noStarter: (language) => `Esta función no se puede escribir en ${language}.`,

@@ -1,0 +1,192 @@
+/**
+ * C and C++. The grader is appended, because a single file compiles fastest. A declaration that is inserted right after
+ * the function repeats its parameters' types, where the same macros and aliases apply. The grader does not compile
+ * without that declaration, so it never calls a library's function of the same name.
+ */
+import { GRADER_NAME } from "../../../../src/model/functions/grader-contract.ts";
+import { isNode } from "../../../../src/model/functions/signature.ts";
+import type { CompileOutcome } from "../../../engine.ts";
+import {
+  type Binder,
+  blamesGrader,
+  type Bound,
+  errorsIn,
+  firstThatFits,
+  graderWith,
+  lackingNodes,
+  onlyPrints,
+  type Submission,
+  withoutInsertions,
+} from "../binding.ts";
+import { declarationsOf, type Definition, placeRank, takes } from "../declarations.ts";
+import { type Edit, edited, fileOf, has, inserting, isWord, Source, splitAtCommas, type Token } from "../source.ts";
+
+/** What the judge supplies around a submission. */
+interface Surroundings {
+  /** Directives. Some of the sandbox's own repairs count lines, so these are added only if they are needed. */
+  readonly headers?: string;
+  readonly opening?: string;
+  readonly closing?: string;
+}
+
+type Attempt = (surroundings: Surroundings) => Promise<CompileOutcome>;
+
+interface Dialect {
+  readonly markerOf: (definition: Definition, source: Source) => string;
+  readonly graderOf: (definition: Definition, submission: Submission) => string;
+  /** Compiles with the standard names that the submission lacks. */
+  readonly supply: (source: Source, attempt: Attempt) => Promise<CompileOutcome>;
+}
+
+const TYPE_WORDS = new Set("void char short int long float double signed unsigned _Bool const".split(" "));
+/** clang's and GCC's words for a name that they do not know. */
+const UNKNOWN_TO_GCC = /was not declared|not been declared|does not name a|not a member of .{1,3}std|incomplete type/;
+const UNKNOWN_TO_CLANG = /undeclared|unknown type name|no template named|implicit declaration/;
+
+const isMember = ({ scopes }: Definition): boolean => ["class", "struct"].includes(scopes.at(-1)?.keyword ?? "");
+const isSettled = (outcome: CompileOutcome): boolean => outcome.type === "compiled" || blamesGrader(outcome.log);
+const lacksNames = ({ log }: CompileOutcome): boolean => UNKNOWN_TO_CLANG.test(log) || UNKNOWN_TO_GCC.test(log);
+
+function better(first: CompileOutcome, second: CompileOutcome): CompileOutcome {
+  return isSettled(second) || errorsIn(second.log).length < errorsIn(first.log).length ? second : first;
+}
+
+async function bind(submission: Submission, { markerOf, graderOf, supply }: Dialect): Promise<Bound> {
+  const { source, signature, code } = submission;
+  const { functions } = declarationsOf(source);
+  // A missing brace would show up as errors in the grader.
+  if (!source.isBalanced) {
+    const alone = await supply(source, attemptWith(submission, [], ""));
+    if (errorsIn(alone.log).length > 0) return alone;
+  }
+  const defined = functions.filter((each) => each.body !== undefined || isMember(each));
+  const named = defined.filter(({ name }) => name === signature.name);
+  if (named.length === 0) return { type: "missing", names: defined.map(({ name }) => name) };
+  if (onlyPrints(submission, named)) return { type: "only-prints" };
+  const [starter] = declarationsOf(new Source(fileOf("", `${code.declaration} {}`), source.language)).functions;
+  const wanted = starter?.parameters?.map(typeKey) ?? [];
+  const differences = ({ parameters = [] }: Definition): number =>
+    parameters.filter((each, index) => typeKey(each) !== wanted[index]).length;
+  const candidates = named
+    .filter((each) => takes(each, wanted.length))
+    .sort((a, b) => placeRank(a) - placeRank(b) || differences(a) - differences(b));
+  const mains = functions.filter(({ name, scopes }) => name === "main" && scopes.length === 0);
+  // A menu may call `main` again, so it stays declared.
+  const erased = mains.flatMap(({ tokens }) => [inserting(tokens[0]!.at, "signed main();"), ...source.erasing(tokens)]);
+  return await firstThatFits(candidates, async (found) => {
+    const marker = inserting(found.tokens.at(-1)!.end, markerOf(found, source));
+    return await supply(source, attemptWith(submission, [marker, ...erased], graderOf(found, submission)));
+  });
+}
+
+function attemptWith(submission: Submission, edits: readonly Edit[], grader: string): Attempt {
+  const { source, signature, code, compile } = submission;
+  const nodes = lackingNodes(submission).map((node) => code.nodes?.[node].replaceAll(/\s+/g, " "));
+  const macros = source.directives.flatMap((directive) => /^define\s+(\w+)/.exec(directive)?.[1] ?? []);
+  const undefs = macros.filter((macro) => macro !== signature.name).map((macro) => `#undef ${macro}\n`);
+  const appended = grader === "" ? "" : `\n\n#line 1 "${GRADER_NAME}"\n${undefs.join("")}${grader}`;
+  const [first] = source.topLevel;
+  return async ({ headers = "", opening = "", closing = "" }) => {
+    const supplied = nodes.join("") + opening;
+    const hasRoom = first !== undefined && !first.isConditional;
+    const all = hasRoom ? [inserting(first.at, supplied), ...edits] : edits;
+    const above = hasRoom ? headers : headers + supplied;
+    const text = (above === "" ? "" : `${above}\n#line 1\n`) + edited(source.text, all) + closing + appended;
+    return withoutInsertions(await compile([fileOf(source.name, text)]), all);
+  };
+}
+
+function withoutDefault(parameter: readonly Token[]): readonly Token[] {
+  const equals = parameter.findIndex(({ text }) => text === "=");
+  return equals < 0 ? parameter : parameter.slice(0, equals);
+}
+
+/** The words of a parameter's type, without qualifiers and pointers. */
+function typeKey(parameter: readonly Token[]): string {
+  const words = withoutDefault(parameter)
+    .filter(isWord)
+    .map(({ text }) => text);
+  if (words.length > 1 && !TYPE_WORDS.has(words.at(-1) ?? "")) words.pop();
+  return words.filter((word) => !["const", "std", "register", "restrict", "__restrict"].includes(word)).join(" ");
+}
+
+/** The names that the submission declares outside any function or class. */
+function globalNames({ topLevel }: Source): readonly string[] {
+  const names = new Set<string>();
+  let isValue = false;
+  for (const [at, token] of topLevel.entries()) {
+    if (["=", ";", ","].includes(token.text)) isValue = token.text === "=";
+    if (token.text === "{" && has(topLevel.slice(Math.max(0, at - 2), at), "enum"))
+      for (const [name] of splitAtCommas(token.inside)) names.add(name!.text);
+    const endsDeclarator = has(topLevel.slice(at + 1, at + 2), "(", "[", "{", "=", ",", ";");
+    if (isWord(token) && endsDeclarator && !isValue && !token.text.startsWith("_")) names.add(token.text);
+  }
+  return [...names].filter((name) => !TYPE_WORDS.has(name) && !["struct", "union", "enum", "main"].includes(name));
+}
+
+const C_HEADERS = "assert ctype float limits math stdbool stddef stdint stdio stdlib string time".split(" ");
+
+const C: Dialect = {
+  markerOf: ({ parameters = [] }) =>
+    ` enum { dikast_defined };${parameters.map((each, index) => ` typedef ${typeKey(each)} dikast_type_${index};`).join("")}`,
+  graderOf: ({ name }, { code }) => graderWith(code, name),
+  supply: async (source, attempt) => {
+    const plain = await attempt({});
+    if (!lacksNames(plain)) return plain;
+    // The headers' own `abs` or `index` gets another name if the submission has one too.
+    const own = globalNames(source);
+    const lines = [
+      ...own.map((name) => `#define ${name} dikast_library_${name}`),
+      ...C_HEADERS.map((header) => `#include <${header}.h>`),
+      ...own.map((name) => `#undef ${name}`),
+    ];
+    const supplied = await attempt({ headers: `${lines.join("\n")}\n` });
+    return plain.type === "compiled" && supplied.type === "rejected" ? plain : better(plain, supplied);
+  },
+};
+
+const USING_STD: Surroundings = { opening: "using namespace ::std; " };
+/** Inside a namespace, the submission's own `count` or `max` hides the library's. */
+const OWN_NAMES_FIRST: Surroundings = {
+  opening: `${USING_STD.opening}inline namespace dikast_own { `,
+  closing: "\n\n}",
+};
+
+function surroundingsOf(source: Source): readonly Surroundings[] {
+  if (source.mentions("using", "namespace", "std")) return [{}];
+  const hasOwnNames = globalNames(source).some((name) => name !== "Solution" && !isNode(name));
+  const supplied = hasOwnNames ? [OWN_NAMES_FIRST, USING_STD] : [USING_STD];
+  return source.directives.some((directive) => directive.startsWith("include")) ? [{}, ...supplied] : supplied;
+}
+
+const CPP: Dialect = {
+  markerOf: (found, source) => {
+    const { head, parameters = [] } = found;
+    // A template gets the starter code's types.
+    const isTemplate = has(head, "template") || parameters.some((each) => has(each, "auto"));
+    const required = isTemplate ? [] : parameters.map(withoutDefault);
+    const marker = `void dikast_parameters(${required.map((each) => source.spell(each)).join(", ")});`;
+    return isMember(found) ? ` friend struct dikast_grader; public: static ${marker}` : ` ${marker}`;
+  },
+  graderOf: (found, { code }) => {
+    const path = found.scopes.map(({ name }) => (name === "" ? "" : `::${name}`)).join("");
+    const isOnInstance = isMember(found) && !has(found.head, "static");
+    return graderWith(code, (isOnInstance ? `(new ${path}())->` : `${path}::`) + found.name, path);
+  },
+  supply: async (source, attempt) => {
+    let best: CompileOutcome | undefined;
+    for (const surroundings of surroundingsOf(source)) {
+      let outcome = await attempt(surroundings);
+      // The embedded compiler always has every header.
+      if (outcome.type === "rejected" && UNKNOWN_TO_GCC.test(outcome.log))
+        outcome = better(outcome, await attempt({ ...surroundings, headers: "#include <bits/stdc++.h>\n" }));
+      best = best === undefined ? outcome : better(best, outcome);
+      const mayImprove = surroundings === OWN_NAMES_FIRST || (!isSettled(outcome) && lacksNames(outcome));
+      if (outcome.type === "compiled" || !mayImprove) break;
+    }
+    return best!;
+  },
+};
+
+export const bindC: Binder = (submission) => bind(submission, C);
+export const bindCpp: Binder = (submission) => bind(submission, CPP);

@@ -1,0 +1,180 @@
+/**
+ * JavaScript and TypeScript. Trial code is taken out, and each remaining top-level statement is guarded, so that a
+ * failure ends only that statement.
+ */
+import type { SyntaxNode } from "@lezer/common";
+import { GRADER_NAME, OFFER, SUBMITTED_FILE } from "../../../../src/model/functions/grader-contract.ts";
+import { NODE_TYPES } from "../../../../src/model/functions/signature.ts";
+import type { CompileOutcome } from "../../../engine.ts";
+import type { SourceFile } from "../../../sandbox.ts";
+import { type Binder, graderWith } from "../binding.ts";
+import { blank, type Edit, edited, fileOf, inserting } from "../source.ts";
+import { childrenOf, descendantsOf, type Step, stepsOf, trialSteps } from "./javascript-steps.ts";
+
+const utf8File = (name: string, text: string): SourceFile => ({ name, bytes: new TextEncoder().encode(text) });
+const hasErrors = (node: SyntaxNode): boolean => descendantsOf(node, "⚠").length > 0;
+/** The note about skipped lines stays short. */
+const NAMED_LINES_MAX = 20;
+
+const withExport = ({ statement }: Step): SyntaxNode =>
+  statement.parent?.name === "ExportDeclaration" ? statement.parent : statement;
+
+interface Owner {
+  readonly step: Step;
+  /** The class or object that has the function, or the function's own name. */
+  readonly holder: string;
+  readonly definition: SyntaxNode;
+}
+
+function ownerOf(step: Step, name: string, text: string): Owner | undefined {
+  const textOf = (node: SyntaxNode | null | undefined): string => (node ? text.slice(node.from, node.to) : "");
+  const { statement, target, declares } = step;
+  const definition = step.value ?? statement;
+  const isPackage = statement.name === "ImportDeclaration" && textOf(statement.getChild("String"))[1] !== ".";
+  const isResult = definition.name === "CallExpression" && textOf(definition.firstChild) === name;
+  if (isPackage || isResult) return undefined;
+  if (declares.has(name) || textOf(target) === name) return { step, holder: name, definition };
+  const holder = target === undefined ? [...declares][0] : textOf(target);
+  if (holder === undefined || !/^[\p{ID_Continue}$.]+$/u.test(holder)) return undefined;
+  if (holder.endsWith(`.${name}`))
+    return { step, holder: holder.slice(0, -name.length - 1).replace(/\.prototype$/, ""), definition };
+  if (holder === "module.exports" && textOf(definition.getChild("VariableDefinition")) === name)
+    return { step, holder: `({ ${name}: ${holder} })`, definition };
+  const members = childrenOf(definition.getChild("ClassBody") ?? definition);
+  const member = members.find((each) => textOf(each.getChild("PropertyDefinition")) === name);
+  return member && { step, holder, definition: member };
+}
+
+/** The type of each parameter, from TypeScript or from a documentation comment. */
+function declaredTypes({ step, definition }: Owner, text: string): readonly string[] {
+  const before = definition.name === "MethodDeclaration" ? definition.prevSibling : withExport(step).prevSibling;
+  const comment = before?.name === "BlockComment" ? text.slice(before.from, before.to) : "";
+  const types = Array.from(comment.matchAll(/@param\s{1,9}\{([^}]{1,200})\}/g), ([, type = ""]) => type);
+  let index = 0;
+  for (const { name, from, to } of childrenOf(definition.getChild("ParamList"))) {
+    if (name === ",") index += 1;
+    if (name === "TypeAnnotation") types[index] = text.slice(from, to);
+  }
+  return types;
+}
+
+/** What a variable gets in place of its value. Both kinds of pattern can take an empty array apart. */
+const standInFor = ({ target }: Step): string => (target?.name === "VariableDefinition" ? "void 0" : "[]");
+const isStatement = ({ name }: SyntaxNode): boolean => name.endsWith("Statement") || name === "Block";
+
+function replacing({ from, to }: SyntaxNode, by: string, text: string): Edit[] {
+  return [{ at: from, end: to, text: by + blank(text.slice(from, to)) }];
+}
+
+function skipping(step: Step, text: string): Edit[] {
+  const { statement, value } = step;
+  if (statement.name === "VariableDeclaration")
+    return value === undefined ? [] : replacing(value, standInFor(step), text);
+  const isOwnFile = text[(statement.getChild("String")?.from ?? 0) + 1] === ".";
+  return isStatement(statement) || (statement.name === "ImportDeclaration" && !isOwnFile)
+    ? replacing(statement, ";", text)
+    : [];
+}
+
+function guarding(step: Step, line: number): Edit[] {
+  const { statement, value } = step;
+  if (step.isDefinition) return [];
+  if (isStatement(statement))
+    return [
+      inserting(statement.from, "try{"),
+      inserting(statement.to, `}catch(error){${OFFER}.failed(${line},error)}`),
+    ];
+  if (value === undefined || descendantsOf(value, "await").length > 0) return [];
+  return [inserting(value.from, `${OFFER}.guard(${line},${standInFor(step)},()=>(`), inserting(value.to, "))")];
+}
+
+/** The grader has these packages as globals. */
+function supplying(step: Step, text: string): Edit[] | undefined {
+  const { statement, value } = step;
+  const isRequired = value?.name === "CallExpression" && step.uses.reads.has("require");
+  const literal = (isRequired ? value.lastChild : statement)?.getChild("String");
+  const path = literal ? text.slice(literal.from + 1, literal.to - 1) : "";
+  if (path !== "lodash" && !path.startsWith("@datastructures-js/")) return undefined;
+  const object = path === "lodash" ? "globalThis._" : "globalThis";
+  if (isRequired) return replacing(value, object, text);
+  if (statement.name !== "ImportDeclaration" || step.declares.size === 0) return undefined;
+  const names = [...step.declares].join();
+  return replacing(statement, `const ${statement.getChild("ImportGroup") ? `{${names}}` : names}=${object};`, text);
+}
+
+/** `if (require.main === module)` is false under the grader, but the function may need what it prepares. */
+function enteringMainBlock({ statement }: Step, text: string): Edit[] {
+  const condition = statement.name === "IfStatement" ? statement.getChild("ParenthesizedExpression") : null;
+  const operands = childrenOf(condition?.getChild("BinaryExpression")).map(({ from, to }) => text.slice(from, to));
+  const isGuard = operands.includes("require.main") && operands.includes("module") && operands[1]?.startsWith("=");
+  return condition !== null && isGuard ? replacing(condition, "(true)", text) : [];
+}
+
+/** The positions must be asked for in order. */
+function lineCounter(text: string): (position: number) => number {
+  let [line, done] = [1, 0];
+  return (position) => {
+    for (; done < position; done += 1) if (text[done] === "\n") line += 1;
+    return line;
+  };
+}
+
+export const bindJavaScript: Binder = async ({ signature: { name }, code, source, compile }) => {
+  const original = fileOf(source.name, source.text);
+  const text = new TextDecoder().decode(original.bytes);
+  const { parser } = await import("@lezer/javascript");
+  const script = parser.configure({ dialect: source.language === "typescript" ? "ts" : "" }).parse(text).topNode;
+  const all = stepsOf(script, text);
+  // Code that is inserted before `#!` or "use strict" would disable them.
+  const steps = all.slice(
+    all.findIndex(({ statement }) => statement.name !== "Hashbang" && statement.firstChild?.name !== "String"),
+  );
+  const rankOf = ({ holder }: Owner): number => [name, "Solution"].indexOf(holder);
+  const owners = steps.flatMap((step) => ownerOf(step, name, text) ?? []).sort((a, b) => rankOf(b) - rankOf(a));
+  const isUnderstood = !hasErrors(script);
+  if (owners.length === 0 && isUnderstood)
+    return { type: "missing", names: steps.filter((step) => step.isDefinition).flatMap((step) => [...step.declares]) };
+
+  const holders = new Set([...owners.map(({ holder }) => holder), ...(isUnderstood ? [] : ["Solution", name])]);
+  const finders = [...NODE_TYPES, ...holders].map((holder) => `()=>(${holder === name ? `{${name}}` : holder})`);
+  const offer = inserting(steps[0] === undefined ? 0 : withExport(steps[0]).from, `;${OFFER}(${finders.join()});`);
+  const trial = trialSteps(
+    steps,
+    owners.map(({ step }) => step),
+    name,
+    text,
+  );
+  const broken = new Set(isUnderstood ? [] : [...new Set(steps.map(({ statement }) => statement))].filter(hasErrors));
+  const lineAt = lineCounter(text);
+  const skipped = new Set<number>();
+  const edits = steps.flatMap((step) => {
+    const line = lineAt(step.statement.from);
+    if (broken.has(step.statement)) return [];
+    if (!trial.has(step)) return supplying(step, text) ?? [...guarding(step, line), ...enteringMainBlock(step, text)];
+    const skips = skipping(step, text);
+    if (skips.length > 0 && skipped.size < NAMED_LINES_MAX) skipped.add(line);
+    return skips;
+  });
+  // A loop that asks again after every error would otherwise never end.
+  for (const clause of descendantsOf(script, "CatchClause"))
+    edits.push(inserting((clause.lastChild?.from ?? 0) + 1, `${OFFER}.caught();`));
+
+  const attempt = (changes: readonly Edit[], skippedLines: readonly number[]): Promise<CompileOutcome> => {
+    const facts = {
+      skippedLines,
+      declaredTypes: owners[0] === undefined ? [] : declaredTypes(owners[0], text),
+      readsElement: steps.some(({ uses }) => uses.properties.has("element")) || source.mentions("{", "element"),
+    };
+    const named = { ...code, grader: code.grader.replace(SUBMITTED_FILE, () => JSON.stringify(source.name)) };
+    return compile([
+      utf8File(`${GRADER_NAME}.cjs`, graderWith(named, "", JSON.stringify(facts))),
+      utf8File(source.name, edited(text, [offer, ...changes])),
+      ...Object.entries(code.modules ?? {}).map(([file, content]) => utf8File(file, content)),
+    ]);
+  };
+  const outcome = await attempt(edits, [...skipped]);
+  if (outcome.type === "compiled") return outcome;
+  // Either the submission has a syntax error, or it has syntax that our parser misread.
+  const alone = await compile([original]);
+  return alone.type === "rejected" ? alone : await attempt([], []);
+};

@@ -1,0 +1,81 @@
+import assert from "node:assert/strict";
+import { describe, test } from "node:test";
+import { FUNCTION_LANGUAGES } from "../../../src/packages/functions/index.ts";
+import { STYLES } from "./styles.ts";
+import { useFunctions, withBody } from "./support.ts";
+
+const { problem, judge } = useFunctions();
+
+/** Each sets a link to the root if `loops`, and otherwise to another node. The nodes' classes are not declared. */
+const linking = (Node, link, other) => ({
+  c: `void f(struct ${Node}* a, bool loops) { a.${link} = loops ? a : a.${other}; }`.replaceAll(".", "->"),
+  cpp: `void f(${Node}* a, bool loops) { a.${link} = loops ? a : a.${other}; }`.replaceAll(".", "->"),
+  python3: `def f(a, loops): a.${link} = a if loops else a.${other}`,
+  javascript: `function f(a, loops) { a.${link} = loops ? a : a.${other}; }`,
+  java: `class Solution { void f(${Node} a, boolean loops) { a.${link} = loops ? a : a.${other}; } }`,
+  kotlin: `fun f(a: ${Node}, loops: Boolean) { a.${link} = if (loops) a else a.${other} }`.replaceAll(".", "!!."),
+  go: `func f(a *${Node}, loops bool) { if loops { a.${link} = a } else { a.${link} = a.${other} } }`.replaceAll(
+    /\.\w/g,
+    (each) => each.toUpperCase(),
+  ),
+});
+
+describe("function structures", () => {
+  const type =
+    "tuple[map[string, int[]], map[long, bool], int?[], tuple[char, float][], ListNode[], TreeNode, string[]?]";
+  const values = [
+    '[{"b": [1], "a\\"": []}, {"7": true, "-1": false}, [1, null], [["x", 0.5]], [[1, 2], []], [1, null, 2, 3], []]',
+    "({}, {3: True}, [], [], [None], [], None)",
+  ];
+  const members = [
+    "[0].(map[string][]int)",
+    "[1].(map[int64]bool)",
+    "[2].([]*int)",
+    "[3].([][]any)",
+    "[4].([]*ListNode)",
+    "[5].(*TreeNode)",
+  ];
+  const inGo = `last, _ := v[6].([]string); return ${members.map((each) => `v${each}`).join()}, last`;
+  for (const language of FUNCTION_LANGUAGES.filter((each) => each !== "c"))
+    test(`${language}: maps, tuples, nulls and nodes come back unchanged`, async () => {
+      const made = await problem(
+        `echo(v: ${type}): ${type}`,
+        values.map((each) => [each, each]),
+      );
+      const { verdict, said } = await judge(
+        made,
+        language,
+        withBody(made, language, language === "go" ? inGo : "return v;"),
+      );
+      assert.deepEqual([verdict, said], ["AC", ""]);
+    });
+
+  for (const [Node, link, other, changed] of [
+    ["ListNode", "next.next", "next.next.next", "[1, 2, 4]"],
+    ["TreeNode", "right.right", "left", "[1, 2, 3, 4, null, null, 2, null, null, 4]"],
+  ])
+    for (const [language, source] of Object.entries(linking(Node, link, other)))
+      test(`${language}: a ${Node} is changed in place, and a cycle is named`, async () => {
+        const tests = [false, true].map((loops) => [`[1, 2, 3, 4], ${loops}`, changed]);
+        const { reports, said } = await judge(
+          await problem(`f(a: ${Node}, loops: bool): void`, tests),
+          language,
+          source,
+        );
+        assert.equal(reports.map(({ verdict }) => verdict).join(), "AC,AC,WA", said);
+        assert.match(said, /has a cycle/);
+      });
+});
+
+describe("function styles", () => {
+  for (const { signature, tests, attempts, ...options } of STYLES)
+    for (const [what, language, source, expected, message = /^/] of attempts)
+      test(`${signature.split("(")[0]}: ${String(language)}, ${String(what)}: ${String(expected)}`, async () => {
+        const { verdict, said } = await judge(await problem(signature, tests, options), language, source, {
+          tests: "samples",
+        });
+        assert.equal(verdict, expected, said);
+        assert.match(said, message);
+        assert.doesNotMatch(said, /dikast|m4in|node:internal/i);
+      });
+});
