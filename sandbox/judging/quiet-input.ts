@@ -93,7 +93,7 @@ export interface Ending {
   readonly ifRight?: RunOutcome;
 }
 
-/** Translates the launcher's exit codes. A program that has printed something and then only waits has ended normally. */
+/** Translates the launcher's exit codes. A program that has printed and then only waits has ended normally. */
 export function endingOf(outcome: RunOutcome): Ending {
   const { status, stdout, stderr } = outcome;
   if (status.type !== "exited" || (status.code !== ASKED && status.code !== WAITED)) return { outcome };

@@ -1,5 +1,5 @@
 /**
- * A submission as tokens, grouped by their brackets. That is enough to find declarations, and unlike a grammar it is not
+ * A submission as tokens, grouped by brackets. That is enough to find declarations, and unlike a grammar it is not
  * thrown off by macros or by new syntax inside a function. The compiler then confirms what was found.
  */
 import type { Language } from "../../../src/model/language.ts";

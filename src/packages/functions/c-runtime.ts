@@ -1,4 +1,4 @@
-/** The part of the grader that C and C++ share. It includes only stdio.h, because a submission may have its own `abs`. */
+/** The part of the grader that C and C++ share. It includes only stdio.h, as a submission may have its own `abs`. */
 import { REPLY } from "../../model/functions/grader-contract.ts";
 import { MARK } from "./types.ts";
 

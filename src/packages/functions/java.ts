@@ -1,5 +1,5 @@
 /**
- * Java: a method of any class. The judge replaces `CALLEE` with the whole call, `BINDING` with the methods that read its
+ * Java: a method of any class. The judge replaces `CALLEE` with the call, `BINDING` with the methods that read its
  * arguments, and `@ListNode@` and `@new ListNode@` with the submission's class and its constructor.
  */
 import { BINDING, CALLEE, type FunctionCode, GRADER_NAME, REPLY } from "../../model/functions/grader-contract.ts";

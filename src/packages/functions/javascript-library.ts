@@ -1,5 +1,5 @@
 /**
- * The queues and the lodash functions that solutions from LeetCode use without an import. This is our own implementation
+ * The queues and the lodash functions that LeetCode's solutions use without an import. This is our own implementation
  * of their interfaces. It is loaded when one of its names is first used.
  */
 export const LIBRARY_GLOBALS = [

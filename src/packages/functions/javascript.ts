@@ -1,5 +1,5 @@
 /**
- * JavaScript and TypeScript share one grader. A long is a bigint, because a number has only 53 bits. `BINDING` is what the
+ * JavaScript and TypeScript share one grader. A long is a bigint, because a number has 53 bits. `BINDING` is what the
  * judge has learned from the submission's syntax.
  */
 import {

@@ -71,6 +71,11 @@ def defined_name(statement):
         return root_of(statement.targets[0])
     return statement.name if isinstance(statement, DEFINITIONS) else None
 
+def is_placeholder(value):
+    if isinstance(value, BinOp):
+        return is_placeholder(value.left)
+    return not (isinstance(value, Constant) and value.value)
+
 def trial_statements(names_of, guarded, name):
     """names_of has each statement in order, with its names. Those in guarded run only in the main program."""
     direct = {statement: uses_of(statement, names) for statement, names in names_of.items()}
@@ -101,20 +106,27 @@ def trial_statements(names_of, guarded, name):
     own = with_helpers(own)
     effects = {statement: with_helpers(direct[statement]) for statement in running}
     data = {each for uses in effects.values() for each in uses.assigns}
-    trial, tainted, prepared = set(), OUTSIDE_WORLD | {name}, set()
+    trial, tainted, prepared, constants = set(), OUTSIDE_WORLD | {name}, set(), set()
     for statement, uses in effects.items():
         if statement in guarded or isinstance(statement, Assert) or uses.reads & tainted or uses.attributes & {name, "stdin"}:
             trial.add(statement)
-            tainted |= uses.assigns - prepared
+            tainted |= uses.assigns
         else:
             prepared |= uses.assigns
+            if isinstance(statement, Assign) and not is_placeholder(statement.value):
+                constants |= uses.assigns
     state = (own.assigns | own.stores | own.receivers) & prepared
     needed = own.reads | own.assigns | owners
 
     def is_needed(statement, uses):
-        if name in direct[statement].calls and isinstance(statement, Assign):
+        if statement in trial and isinstance(statement, Assign):
+            targets = direct[statement].assigns
             # "sum = add(1, 2)" or "result = walk(3)" would take a name away from the function.
-            if any(each in state or each in owners or hasattr(builtins, each) for each in direct[statement].assigns):
+            hides_built_in = any(hasattr(builtins, each) for each in targets & own.calls - owners)
+            if hides_built_in or name in direct[statement].calls and targets & (state | owners):
+                return False
+            # The main block tries the function with another setting.
+            if statement in guarded and targets & constants and isinstance(statement.value, Constant):
                 return False
         if uses.assigns & needed or uses.stores & needed:
             return True
@@ -122,6 +134,9 @@ def trial_statements(names_of, guarded, name):
             return True
         fills_memo = isinstance(statement, (For, While)) and name in uses.commands and state
         mutates = uses.stores or uses.calls & MUTATORS or uses.commands - helpers.keys() - OUTSIDE_WORLD - {name}
+        changed = uses.stores | uses.receivers
+        if changed and changed <= prepared - needed - uses.assigns and uses.commands <= MUTATORS & uses.attributes:
+            mutates = uses.calls & helpers.keys()
         is_alias = isinstance(statement, Assign) and isinstance(statement.value, (Name, Attribute, Subscript))
         return fills_memo or (mutates or is_alias) and uses.reads & needed & data
 

@@ -238,7 +238,7 @@ def supply(used):
     return found
 
 def is_main_guard(statement):
-    test = statement.test if isinstance(statement, _ast.If) and not statement.orelse else None
+    test = statement.test if isinstance(statement, _ast.If) else None
     if not isinstance(test, _ast.Compare) or not isinstance(test.ops[0], _ast.Eq):
         return False
     return {getattr(each, "id", getattr(each, "value", None)) for each in [test.left, *test.comparators]} == {"__name__", "__main__"}
@@ -288,7 +288,7 @@ class Run:
         for outer in tree.body:
             if is_main_guard(outer):
                 guarded.update(outer.body)
-            for statement in outer.body if is_main_guard(outer) else [outer]:
+            for statement in outer.body + outer.orelse if is_main_guard(outer) else [outer]:
                 code = self.codes[statement] = compile(_ast.Module([statement], []), PATH, "exec", flags)
                 flags |= code.co_flags & FUTURE_ANNOTATIONS
         used = {statement: names_in(code) for statement, code in self.codes.items()}

@@ -136,6 +136,12 @@ export const STYLES = [
         "seen = []\ndef square(n):\n seen.append(n * n)\n return sum(seen)\nsum = square(2)\nseen = square(3)\nsquare = square(4)",
         "AC",
       ],
+      [
+        "the main block tries another setting",
+        "python3",
+        'P = 2\ndef square(n): return max([n ** P])\nif __name__ == "__main__":\n P = 3\n r = square(2)\n max = r',
+        "AC",
+      ],
       ["recurses deeply", "python3", "def square(n, d=5000): return square(n, d - 1) if d else n * n", "AC"],
       ["is wrong", "python3", "def square(n): return 0\nprint(square(2))", "WA", /Skipped as trial code: line 2/],
       [

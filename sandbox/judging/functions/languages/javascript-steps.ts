@@ -1,5 +1,5 @@
 /**
- * Finds the trial code of a JavaScript or TypeScript submission: top-level code that calls the function, prints or reads,
+ * Finds the trial code of JavaScript or TypeScript: top-level code that calls the function, prints or reads,
  * and that the function does not depend on. Python's grader follows the same rules.
  */
 import type { SyntaxNode } from "@lezer/common";
@@ -191,7 +191,7 @@ export function trialSteps(
   for (const [step, uses] of effects) {
     if (!calls(uses) && !meets(uses.reads, tainted) && step.statement.name !== "ImportDeclaration") continue;
     trial.add(step);
-    for (const each of step.declares) tainted.add(each);
+    for (const each of [...step.declares, ...uses.assigns]) tainted.add(each);
   }
 
   const own = withHelpers(...owners, ...owners.flatMap(bindingsOf).flatMap((each) => helpersByName.get(each) ?? []));

@@ -34,6 +34,9 @@ function ownerOf(step: Step, name: string, text: string): Owner | undefined {
   const isResult = definition.name === "CallExpression" && textOf(definition.firstChild) === name;
   if (isPackage || isResult) return undefined;
   if (declares.has(name) || textOf(target) === name) return { step, holder: name, definition };
+  const exported = childrenOf(statement.getChild("ExportGroup"));
+  const alias = exported.findIndex((each, at) => each.name === "as" && textOf(exported[at + 1]) === name);
+  if (alias > 0) return { step, holder: `({ ${name}: ${textOf(exported[alias - 1])} })`, definition };
   const holder = target === undefined ? [...declares][0] : textOf(target);
   if (holder === undefined || !/^[\p{ID_Continue}$.]+$/u.test(holder)) return undefined;
   if (holder.endsWith(`.${name}`))

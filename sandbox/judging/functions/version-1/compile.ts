@@ -1,5 +1,5 @@
 /**
- * Compiles a function with a grader that 0.5.0 packed. This folder must not change, even where it is wrong: its contests
+ * Compiles a function with a grader that 0.5.0 packed. This folder must not change, even if it is wrong: its contests
  * and archives have to give the same results on every release.
  */
 import { CALL_SENTENCES } from "../../../../src/model/functions/call-report.ts";
