@@ -87,9 +87,9 @@ function openRivalList(
   return { certificate, list, hash };
 }
 
-/** A contestant that once held a seat must not be able to start the contest afresh. */
+/** A contestant that once held a seat, or a laptop that is locked out, must not be able to start the contest afresh. */
 function isTrusted({ joining: { seats } }: Machine, node: NodeId): boolean {
-  return seats !== null && (seats.isHolder(node) || seats.seats.includes(node));
+  return seats !== null && (seats.isHolder(node) || seats.mayReclaim(node));
 }
 
 function recordReport(m: Machine, live: Live, rival: RivalList, signer: NodeId, weight: number): Report {
