@@ -19,7 +19,7 @@ import { type Installation, openInstallation } from "./installation.ts";
 import { fixedPrices } from "./fixed-prices.ts";
 import { COUNTING_VERSION } from "./instrument.ts";
 import { SNAPSHOT_PARTS, snapshotOf } from "./snapshot.ts";
-import { HEADER_FILE, RUNTIME_PARTS, sysroot } from "./sysroot.ts";
+import { HEADER_FILE, type LazySysroot, lazySysroot, RUNTIME_PARTS } from "./sysroot.ts";
 import { Llvm } from "./llvm.ts";
 import { LP64_PARTS } from "./lp64.ts";
 import type { CompilerSnapshot } from "./snapshot-format.ts";
@@ -55,15 +55,14 @@ export function createClangToolchain(options: ClangOptions): ClangToolchain {
   const installation = openInstallation(cache);
   const parts = partsOf(installation);
   let llvm: Llvm | undefined;
-  let prepared: Prepared | undefined;
+  let prepared: (Prepared & LazySysroot) | undefined;
 
   const loaded = (): Llvm => (llvm ??= new Llvm(installation, cache, { module: options.module }));
 
-  const ready = (): Prepared => {
-    if (prepared !== undefined) return prepared;
+  const prepare = (): Prepared & LazySysroot => {
     const profile = madeUnder(installation);
     const { usr, runtime } = installation;
-    const directory = sysroot({
+    const root = lazySysroot({
       runtime,
       usr,
       llvm: loaded,
@@ -72,14 +71,19 @@ export function createClangToolchain(options: ClangOptions): ClangToolchain {
       prebuilt: prebuiltParts(installation, cache),
     });
     let paused: CompilerSnapshot | undefined;
-    const snapshot = (): CompilerSnapshot => (paused ??= snapshotOf(loaded(), { usr, kit: directory }, cache, profile));
-    prepared = { llvm: loaded(), usr, kit: directory, snapshot, onlyChecks: options.onlyChecks === true };
+    const snapshot = (): CompilerSnapshot => (paused ??= snapshotOf(loaded(), { usr, kit: root.kit }, cache, profile));
+    return { ...root, llvm: loaded(), usr, snapshot, onlyChecks: options.onlyChecks === true };
+  };
+
+  const ready = (language: "c" | "cpp"): Prepared & LazySysroot => {
+    prepared ??= prepare();
+    if (language === "cpp") prepared.buildHeader();
     return prepared;
   };
 
   /** Compiles one sample, and returns whether more warming is useful. */
   const warmPart = (language: "c" | "cpp", step: number): boolean => {
-    const compiler = ready();
+    const compiler = ready(language);
     const all = SAMPLES[language];
     const knowsThem = step === 0 && compiler.llvm.compiles >= all.length;
     const source = all[step];
@@ -98,7 +102,13 @@ export function createClangToolchain(options: ClangOptions): ClangToolchain {
       signal?: AbortSignal,
     ): Promise<CompileOutcome> {
       signal?.throwIfAborted();
-      const outcome = compile(ready(), language, sources, limits);
+      const compiler = ready(language);
+      let outcome = compile(compiler, language, sources, limits);
+      // A source in C can name the header's file, for example in `#embed`.
+      if (compiler.wasHeaderMissed()) {
+        compiler.buildHeader();
+        outcome = compile(compiler, language, sources, limits);
+      }
       // No job waits for it.
       later(() => loaded().tidy());
       return outcome;
