@@ -20,7 +20,7 @@ import { dikast, medians, row, timed } from "./waiting/setup.ts";
 const { values } = parseArgs({
   options: {
     node: { type: "string", default: process.execPath },
-    beside: { type: "string", default: "7d256bca" },
+    beside: { type: "string", default: "780ddfcd" },
     pairs: { type: "string", default: "3" },
     rows: { type: "string", default: "clone,run,compile" },
   },

@@ -47,7 +47,7 @@ test("first start: a short-lived sandbox gives the same result, to the instructi
 
 test("first start: only commands that are about to compile wait for the compiler", () => {
   const waiting = ["run a.cpp", "test a.C", "run a.txt --language=c++", "verify .", "join"];
-  const others = ["web", "sage --contest abc", "run a.py", "--help"];
+  const others = ["web", "sage --contest abc", "run a.py", "run a.c", "--help"];
   assert.deepEqual(
     [...waiting, ...others].filter((line) => needsCompilerAtOnce(line.split(" "))),
     waiting,

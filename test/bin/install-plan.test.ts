@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { installPlan, pythonPlan } from "../../bin/launch/checkout/install-plan.mjs";
+import { installPlan, pythonPlan, toolsPlan } from "../../bin/launch/checkout/install-plan.mjs";
 
 const committed = JSON.parse(readFileSync(new URL("../../package-lock.json", import.meta.url), "utf8"));
 const REGISTRY = "https://example.org/npm/";
@@ -45,4 +45,14 @@ test("install plan: the early copy of Python is one package, with the locked che
   const { "": _, "node_modules/pyodide": pyodide, ...others } = lock.packages;
   assert.deepEqual([Object.keys(manifest.dependencies), pyodide.dependencies, others], [["pyodide"], {}, {}]);
   assert.equal(pyodide.integrity, committed.packages["node_modules/pyodide"].integrity);
+});
+
+test("install plan: the tools are exactly what a checkout that only runs dikast lacks", () => {
+  const plans = [
+    installPlan(committed, REGISTRY, false),
+    toolsPlan(committed, REGISTRY),
+    installPlan(committed, REGISTRY, true),
+  ];
+  const [running, tools, all] = plans.map(({ lock }) => Object.keys(lock.packages).filter((key) => key !== ""));
+  assert.deepEqual([...running, ...tools].toSorted(), all.toSorted());
 });

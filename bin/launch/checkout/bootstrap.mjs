@@ -5,13 +5,13 @@
  * Plain JavaScript for Node 18 and newer, without dependencies. The built package does not have this folder.
  */
 import { spawnSync } from "node:child_process";
-import { copyFileSync, existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import module from "node:module";
 import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { withProgress } from "../progress.cjs";
 import { fail, LaunchError, locked, nodeBinary, npm, readJson, runUnder, say } from "../runtime.cjs";
-import { installPlan, isWanted, pythonPlan } from "./install-plan.mjs";
+import { installPlan, isTool, isWanted, pythonPlan, toolsPlan } from "./install-plan.mjs";
 import { needsCompilerAtOnce, prepareCompiler, preparePython } from "./prepare-languages.mjs";
 
 export const ROOT = path.resolve(path.dirname(fileURLToPath(import.meta.url)), "..", "..", "..");
@@ -56,12 +56,37 @@ async function installStaged(name, { manifest, lock }, use, onOutput) {
   }
 }
 
+/** Adds the development tools to an installation that lacks nothing else. Returns whether it is complete now. */
+async function addTools(lock, registry, target) {
+  const recordFile = path.join(target, ".package-lock.json");
+  const record = readJson(recordFile);
+  // Merging into an outdated tool would leave its old files behind.
+  if (!dependenciesInstalled(false) || Object.keys(record.packages).some(isTool)) return false;
+  await installStaged("install", toolsPlan(lock, registry), (modules) => {
+    const added = readJson(path.join(modules, ".package-lock.json")).packages;
+    rmSync(path.join(modules, ".package-lock.json"));
+    moveInto(modules, target);
+    // The record comes last, so that an interrupted installation is repeated.
+    writeFileSync(recordFile, JSON.stringify({ ...record, packages: { ...record.packages, ...added } }));
+  });
+  return dependenciesInstalled(true);
+}
+
+function moveInto(source, target) {
+  for (const entry of readdirSync(source, { withFileTypes: true })) {
+    const [from, to] = [path.join(source, entry.name), path.join(target, entry.name)];
+    if (entry.isDirectory() && existsSync(to)) moveInto(from, to);
+    else renameSync(from, to);
+  }
+}
+
 /** Returns whether it worked. `node` is a promise of the binary. */
 async function installPlanned(withTools, node) {
   let registry = "";
   if (!(await npm(["config", "get", "registry"], ROOT, (text) => (registry += text)))) return false;
   const lock = readJson(path.join(ROOT, "package-lock.json"));
   const target = path.join(ROOT, "node_modules");
+  if (withTools && (await addTools(lock, registry.trim(), target))) return true;
   // npm keeps only one core busy, so a fresh clone prepares Python meanwhile, from a copy that arrives sooner.
   const prepare = async (modules) => {
     const binary = await node;

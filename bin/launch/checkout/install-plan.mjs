@@ -22,6 +22,20 @@ export function installPlan(lock, registry, withTools) {
   return planOf(lock, registry, (name) => isWanted(name, withTools));
 }
 
+export function isTool(name) {
+  return isWanted(name, true) && !isWanted(name, false);
+}
+
+/** Only what a checkout that can already run dikast still needs to check and test it. */
+export function toolsPlan(lock, registry) {
+  // Some of them are reached only through packages that are left out here, so the root asks for each one itself.
+  const dependencies = Object.entries(lock.packages)
+    .filter(([key, entry]) => isTool(key) && entry.optional !== true && key.lastIndexOf("node_modules/") === 0)
+    .map(([key, entry]) => [key.slice("node_modules/".length), entry.version]);
+  const root = { ...lock.packages[""], dependencies: {}, devDependencies: Object.fromEntries(dependencies) };
+  return planOf({ ...lock, packages: { ...lock.packages, "": root } }, registry, (name) => name === "" || isTool(name));
+}
+
 /** Only the files of the Python interpreter, without the packages that Pyodide's own loader needs. */
 export function pythonPlan(lock, registry) {
   return planOf(lock, registry, (name) => ["", "pyodide", "node_modules/pyodide"].includes(name));

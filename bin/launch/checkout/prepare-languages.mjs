@@ -6,11 +6,11 @@ import { say } from "../runtime.cjs";
 
 /** These may have to compile at once, whatever their arguments are. */
 const JUDGING_COMMANDS = ["doctor", "join", "verify"];
-const CLANG_ARGUMENT = /(^|[.=])(c|cc|cpp|cxx|c\+\+)$/i;
+const CPP_ARGUMENT = /(^|[.=])(cc|cpp|cxx|c\+\+)$/i;
 
 /** Whether a command would only wait for the compiler later, and without saying why. */
 export function needsCompilerAtOnce(args) {
-  return JUDGING_COMMANDS.includes(args[0]) || args.some((arg) => CLANG_ARGUMENT.test(arg));
+  return JUDGING_COMMANDS.includes(args[0]) || args.some((arg) => CPP_ARGUMENT.test(arg) || arg.endsWith(".C"));
 }
 
 /** Builds the precompiled C++ header and the compiler snapshot, which only the published package ships. */
