@@ -1,5 +1,6 @@
 /** Every operation that a page can call, whichever server answers it. */
 import type { ArchiveOperations } from "../src/api/operations/archive.ts";
+import type { DEMO_OPERATIONS } from "../src/api/operations/demo.ts";
 import type { DRAFT_OPERATIONS, HOSTED_OPERATIONS } from "../src/api/operations/draft.ts";
 import type { GuestOperations } from "../src/api/operations/guests.ts";
 import type { FIRST_PAGE_OPERATIONS, HOME_OPERATIONS } from "../src/api/operations/home.ts";
@@ -17,6 +18,7 @@ import type { CLASS_OPERATIONS } from "../src/api/operations/classes.ts";
 export type AllOperations = Operations &
   Pick<GuestOperations, "run-kit"> &
   ArchiveOperations &
+  TypesOf<typeof DEMO_OPERATIONS> &
   TypesOf<typeof FIRST_PAGE_OPERATIONS & typeof HOME_OPERATIONS & typeof CLASS_OPERATIONS> &
   TypesOf<
     typeof GUEST_SERVING_OPERATIONS & typeof HELPER_OPERATIONS & typeof LINK_OPERATIONS & typeof SEALED_OPERATIONS

@@ -86,7 +86,7 @@ async function begin(options: DemoOptions): Promise<void> {
   const interrupted = Promise.withResolvers<NodeJS.Signals>();
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(signal, interrupted.resolve);
   const directory = makeDirectory();
-  const page = await startDemoPage(directory, options);
+  const page = await startDemoPage(directory, options, () => interrupted.resolve("SIGTERM"));
   try {
     const { runDemo } = await import("../demo/run.ts");
     // Otherwise every node would crash with this error.
@@ -101,13 +101,17 @@ async function begin(options: DemoOptions): Promise<void> {
 }
 
 /** `--once` runs without a page. */
-async function startDemoPage(directory: string, options: DemoOptions): Promise<DemoPage | undefined> {
+async function startDemoPage(
+  directory: string,
+  options: DemoOptions,
+  onQuit: () => void,
+): Promise<DemoPage | undefined> {
   const { web, once: isCampaign, json, nodes } = options;
   // If the contest is missing, the demo is about to fail with a message.
   const isMissing = options.contest !== undefined && !existsSync(options.contest);
   if (web === "off" || isCampaign === true || isMissing) return undefined;
   const { DemoPage } = await import("../demo/page.ts");
-  const page = await DemoPage.start({ directory, port: web, participants: nodes });
+  const page = await DemoPage.start({ directory, port: web, participants: nodes, onQuit });
   const address = page.server.addressWithToken;
   if (json === true) printJson({ type: "page", at: Date.now(), address });
   else print(`Open the contest in your browser: ${styled("bold", address)}\n`);

@@ -1,8 +1,8 @@
 /** Prints what happens in the network: each event once, however many nodes report it. */
 import process from "node:process";
-import type { NodeId } from "../../src/model/index.ts";
+import { DISPUTE_PANEL, type NodeId } from "../../src/model/index.ts";
 import { noticeLine, type NoticeNames } from "../support/notices.ts";
-import { print, printJson, styled } from "../support/output.ts";
+import { counted, print, printJson, styled } from "../support/output.ts";
 import { wrapped } from "../support/paragraphs.ts";
 import type { AnyNotice, NodeProcess } from "./node-process.ts";
 import { type Activity, StatusLine } from "./status-line.ts";
@@ -129,9 +129,16 @@ export class Narrator {
       ? !ROUTINE.has(notice.type) && !OF_SUBMISSIONS.has(notice.type)
       : !ROUTINE.has(notice.type) || isInTimeline(notice);
     if (!verbose && !isWanted) return;
-    const line = SILENT.has(notice.type) ? undefined : noticeLine(notice, this.names);
+    const line = SILENT.has(notice.type) ? undefined : this.#lineOf(notice);
     if (line === undefined) return;
     this.say(`${LOCAL.has(notice.type) ? `${node.name}: ` : ""}${line}`);
+  }
+
+  #lineOf(notice: AnyNotice): string | undefined {
+    const { names } = this;
+    if (this.#options.once === true || this.#options.verbose === true) return noticeLine(notice, names);
+    if (notice.type !== "session-started") return noticeLine(numberedAsOnPage(notice), names);
+    return `session ${notice.session + 1} began with ${counted(notice.clusters.length, "newly drawn cluster")}`;
   }
 
   #time(): string {
@@ -153,6 +160,15 @@ export class Narrator {
 function isInTimeline(notice: AnyNotice): boolean {
   if (notice.type === "leader-elected") return notice.scope === "central";
   return ["session-started", "assigned", "died", "returned"].includes(notice.type);
+}
+
+/** The protocol counts sessions and clusters from 0, and the page from 1. */
+function numberedAsOnPage(notice: AnyNotice): AnyNotice {
+  if (notice.type === "disputed") return { ...notice, session: notice.session + 1 };
+  const hasCluster = notice.type === "assigned" || notice.type === "verdict-settled";
+  if (!hasCluster || notice.cluster >= DISPUTE_PANEL) return notice;
+  const choice = notice.type === "assigned" ? notice.choice : undefined;
+  return { ...notice, cluster: notice.cluster + 1, ...(choice && { choice: { ...choice, home: choice.home + 1 } }) };
 }
 
 /** The key by which duplicate reports are recognized. Undefined for events that are not printed. */

@@ -9,6 +9,7 @@ export interface DemoPageOptions {
   readonly directory: string;
   readonly port: number;
   readonly participants: number;
+  readonly onQuit: () => void;
 }
 
 export class DemoPage {
@@ -29,9 +30,9 @@ export class DemoPage {
     this.#report("starting the organizer's node");
   }
 
-  static async start({ directory, port, participants }: DemoPageOptions): Promise<DemoPage> {
+  static async start({ directory, port, participants, onQuit }: DemoPageOptions): Promise<DemoPage> {
     const starting = new StartingBackend(version());
-    const server = await startPage({ dataDirectory: directory, port, backend: starting });
+    const server = await startPage({ dataDirectory: directory, port, backend: starting, onQuit });
     return new DemoPage(server, starting, participants);
   }
 

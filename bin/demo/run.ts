@@ -46,7 +46,7 @@ export interface DemoStage {
 
 const CLUSTER_SIZE_DEFAULT = 3;
 /** While the participants submit, a scoreboard after every verdict would bury the events. */
-const BOARD_DELAY_MS = { quiet: 1_000, busy: 30_000 };
+const BOARD_DELAY_MS = { quiet: 2_000, busy: 30_000 };
 const READY_MS_MAX = 120_000;
 
 /** Exits the process when the demo ends. @throws if the contest is invalid or the network does not start */

@@ -216,6 +216,25 @@ export function fakeContest(options: ContestOptions): FakeContest {
             ],
       ),
     }),
+    network: {
+      type: "network",
+      network: {
+        machines: Object.fromEntries(teams.map(({ id, displayName }) => [id, { name: displayName, standing: "good" }])),
+        sages: [nodeOf(teams.length)],
+        leader: central,
+        session: 1,
+        clusters: [...Map.groupBy(teams, (_, index) => groupOf(index))].map(([index, members]) => ({
+          index,
+          members: members.map(({ id }) => id),
+          leader: leaderOf(index),
+          tasks: index % 3,
+          loadMs: null,
+        })),
+        omittedClusters: 0,
+        events: [{ type: "elected", node: central, term: 1, voters: [], block: 0, at: now }],
+        board: null,
+      },
+    },
     disputes: { type: "disputes", disputes: [], left: 3 },
   };
   return { answers, hello, own, rules, teams, submissions: shown, another: () => submission(Date.now()) };

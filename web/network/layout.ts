@@ -1,6 +1,6 @@
 /**
- * Lays out the network diagram: the leader on top and the clusters in rows. Sizes are in pixels, so names stay
- * readable.
+ * Lays out the network diagram: the sage, the central leader and the log on top, and the clusters in rows below. Sizes
+ * are in pixels, so names stay readable.
  */
 
 export interface Point {
@@ -11,51 +11,68 @@ export interface Group {
   readonly index: number;
   readonly members: readonly string[];
 }
-export interface PositionedGroup extends Group, Point {
+export interface Box extends Point {
   readonly width: number;
   readonly height: number;
   readonly cellWidth: number;
   /** The position of each member in the diagram. */
   readonly places: readonly Point[];
 }
-export interface Layout {
+export interface Layout<Of extends Group = Group> {
   readonly width: number;
   readonly height: number;
+  /** In a large network, machines are dots without names. */
+  readonly isDense: boolean;
+  readonly origin: Point;
   readonly leader: Point;
-  readonly groups: readonly PositionedGroup[];
+  readonly log: Point;
+  readonly groups: readonly (Of & Box)[];
 }
 
+const NAMED = { cell: 66, row: 78, head: 24, middle: 44, foot: 47, padding: 4, gap: 14, boxMin: 80, boxMax: 320 };
+const DENSE = { cell: 12, row: 13, head: 18, middle: 6, foot: 10, padding: 4, gap: 6, boxMin: 46, boxMax: 160 };
+const NAMED_MACHINES_MAX = 24;
 const NARROW = 560;
-const MEMBER = { width: 84, height: 66 };
-const HEAD = 30;
-const GAP = 16;
-const LEADER_Y = 44;
-const FIRST_ROW_Y = 138;
-/** A larger diagram would be unreadable. */
-export const GROUPS_MAX = 12;
-export const MEMBERS_MAX = 12;
+const TOP_Y = 72;
+const FIRST_ROW_Y = 172;
+/** Room for the outlines. */
+const MARGIN = 2;
 
-export function layoutOf(width: number, groups: readonly Group[]): Layout {
-  const perRow = width < NARROW ? 2 : 3;
-  const groupWidth = Math.min(perRow * MEMBER.width + GAP, width < NARROW ? (width - GAP) / 2 : width);
-  const cell = (groupWidth - GAP) / perRow;
-  const columns = Math.max(1, Math.min(groups.length, Math.floor((width + GAP) / (groupWidth + GAP))));
-  const left = (width - columns * groupWidth - (columns - 1) * GAP) / 2;
-  const placed: PositionedGroup[] = [];
-  let y = FIRST_ROW_Y;
-  for (let from = 0; from < groups.length; from += columns) {
-    const row = groups.slice(from, from + columns);
-    const most = Math.max(1, ...row.map(({ members }) => Math.min(members.length, MEMBERS_MAX)));
-    const height = HEAD + Math.ceil(most / perRow) * MEMBER.height + 6;
-    for (const [column, group] of row.entries()) {
-      const x = left + column * (groupWidth + GAP);
-      const places = group.members.slice(0, MEMBERS_MAX).map((_, index) => ({
-        x: x + GAP / 2 + ((index % perRow) + 0.5) * cell,
-        y: y + HEAD + 20 + Math.floor(index / perRow) * MEMBER.height,
-      }));
-      placed.push({ ...group, x, y, width: groupWidth, height, cellWidth: cell, places });
-    }
-    y += height + GAP;
-  }
-  return { width, height: Math.max(y - GAP + 2, FIRST_ROW_Y), leader: { x: width / 2, y: LEADER_Y }, groups: placed };
+export function layoutOf<Of extends Group>(width: number, groups: readonly Of[]): Layout<Of> {
+  const largest = Math.max(1, ...groups.map(({ members }) => members.length));
+  const isDense = groups.reduce((sum, { members }) => sum + members.length, 0) > NAMED_MACHINES_MAX;
+  const size = isDense ? DENSE : NAMED;
+  const room = width - 2 * MARGIN + size.gap;
+  // On a phone, clusters stand side by side as columns, so that the whole network fits on one screen.
+  const membersAcross = width < NARROW && !isDense ? 1 : Math.min(largest, isDense ? 7 : 2);
+  const boxMin = Math.max(size.boxMin, membersAcross * size.cell + 2 * size.padding);
+  const rows = Math.ceil(groups.length / Math.max(1, Math.floor(room / (boxMin + size.gap))));
+  const columns = Math.ceil(groups.length / Math.max(1, rows));
+  const boxWidth = Math.min(size.boxMax, room / Math.max(1, columns) - size.gap);
+  const inner = boxWidth - 2 * size.padding;
+  const perRow = Math.max(1, Math.min(largest, Math.floor(inner / size.cell)));
+  const height = size.head + Math.ceil(largest / perRow) * size.row + size.foot;
+  const cellWidth = inner / perRow;
+  const left = (width - columns * (boxWidth + size.gap) + size.gap) / 2;
+  const placed = groups.map((group, position) => {
+    const x = left + (position % columns) * (boxWidth + size.gap);
+    const y = FIRST_ROW_Y + Math.floor(position / columns) * (height + size.gap);
+    const places = group.members.map((_, member) => {
+      const row = Math.floor(member / perRow);
+      const inRow = Math.min(perRow, group.members.length - row * perRow);
+      const across = ((member % perRow) - (inRow - 1) / 2) * cellWidth;
+      return { x: x + boxWidth / 2 + across, y: y + size.head + size.middle + row * size.row };
+    });
+    return { ...group, x, y, width: boxWidth, height, cellWidth, places };
+  });
+  const at = (share: number): Point => ({ x: width * share, y: TOP_Y });
+  return {
+    width,
+    height: rows === 0 ? 2 * TOP_Y : FIRST_ROW_Y + rows * (height + size.gap) - size.gap + MARGIN,
+    isDense,
+    origin: at(1 / 6),
+    leader: at(1 / 2),
+    log: at(5 / 6),
+    groups: placed,
+  };
 }

@@ -1,25 +1,40 @@
-/** The network diagram, with animations of submissions and verdicts. */
+/** The network diagram, in which submissions travel and votes become verdicts. */
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import type { ComponentChildren } from "preact";
+import type { NetworkCluster } from "../../src/api/views/index.ts";
+import type { Verdict } from "../../src/model/index.ts";
+import { DISPUTE_PANEL, TRUSTED } from "../../src/model/messages/evaluation.ts";
+import { milliseconds } from "../parts/quantity.ts";
+import { toneOf } from "../parts/verdict.tsx";
+import { labelOf } from "../state/contest.ts";
 import { networkTexts } from "../texts/en/network.ts";
-import { type Group, type PositionedGroup, layoutOf, type Point } from "./layout.ts";
-import { isGroupLeader, isSelf, type Move, nameOf, nameOfGroup, peers } from "./state.ts";
+import type { Flight } from "./flights.ts";
+import { type Box, type Group, type Layout, layoutOf, type Point } from "./layout.ts";
+import { at, Ballot, Chip, type Condition, CROWN, initialOf, Machine, shortened } from "./machine.tsx";
+import { nameOf, nameOfGroup } from "./state.ts";
+
+type Cluster = Group & Partial<Pick<NetworkCluster, "leader" | "tasks" | "loadMs">>;
 
 interface PictureProps {
   readonly label: string;
+  /** What stands to the leader's left. */
+  readonly origin: { readonly role: "organizer" | "submitter"; readonly nodes: readonly string[] };
   readonly leader: string | null;
-  readonly groups: readonly Group[];
-  readonly moves?: readonly Move[];
-  /** The nodes that signed a verdict. */
-  readonly signers?: ReadonlySet<string>;
+  /** The votes fly to the leader whenever the term changes. */
+  readonly election?: { readonly term: number; readonly voters: readonly string[] } | undefined;
+  readonly groups: readonly Cluster[];
+  readonly flights: readonly Flight[];
+  /** The log's verdicts, newest first. */
+  readonly verdicts: readonly { readonly key: string; readonly verdict: Verdict }[];
+  readonly conditionOf?: (node: string) => Condition | undefined;
 }
 
-/** Height of the leader's name and role. */
-const LABELS_HEIGHT = 64;
-const CHARACTER_WIDTH = 7;
-const TRAVEL_MS = 1_100;
+const WIDTH_MIN = 280;
+const LEADER_RADIUS = 27;
+const CHIP_STEP = 34;
+/** A cluster's bar is full with this many tasks, unless another one has more. */
+const FULL_TASKS = 3;
 
-export function Picture({ label, leader, groups, moves = [], signers }: PictureProps) {
+export function Picture(props: PictureProps) {
   const element = useRef<HTMLDivElement>(null);
   const [width, setWidth] = useState(0);
   useLayoutEffect(() => {
@@ -30,152 +45,186 @@ export function Picture({ label, leader, groups, moves = [], signers }: PictureP
     setWidth(current.clientWidth);
     return () => observer.disconnect();
   }, []);
-  const places = layoutOf(Math.max(width, 280), groups);
   return (
     <div class="picture" ref={element}>
-      {width > 0 && (
-        <svg viewBox={`0 0 ${places.width} ${places.height}`} width={places.width} height={places.height} role="img">
-          <title>{label}</title>
-          {places.groups.map((group) => (
-            <path key={group.index} class="line" d={wayTo(places.leader, group, group.y === places.groups[0]?.y)} />
-          ))}
-          {places.groups.map((group) => (
-            <GroupBox key={group.index} group={group} signers={signers} />
-          ))}
-          <Machine place={places.leader} node={leader} kind="leader" radius={24} room={200}>
-            <text class="role" x={places.leader.x} y={places.leader.y + 56}>
-              {networkTexts().leader}
-            </text>
-          </Machine>
-          {moves.map((move) => (
-            <Packet key={move.id} move={move} leader={places.leader} groups={places.groups} />
-          ))}
-        </svg>
-      )}
+      {width > 0 && <Diagram key={width} {...props} layout={layoutOf(Math.max(width, WIDTH_MIN), props.groups)} />}
     </div>
   );
 }
 
-function top(group: PositionedGroup): Point {
-  return { x: group.x + group.width / 2, y: group.y };
-}
+type DiagramProps = PictureProps & { readonly layout: Layout<Cluster> };
 
-/** Routes the line through the gaps between the clusters. */
-function wayTo(leader: Point, group: PositionedGroup, isFirstRow: boolean): string {
-  const start = { x: leader.x, y: leader.y + LABELS_HEIGHT };
-  const turnY = start.y + 12;
-  const to = top(group);
-  if (isFirstRow) return `M${start.x} ${start.y}V${turnY}H${to.x}V${to.y}`;
-  const gapX = Math.max(1, group.x - 8);
-  return `M${start.x} ${start.y}V${turnY}H${gapX}V${group.y + 16}H${group.x}`;
-}
-
-interface GroupBoxProps {
-  readonly group: PositionedGroup;
-  readonly signers: ReadonlySet<string> | undefined;
-}
-
-function GroupBox({ group, signers }: GroupBoxProps) {
-  const isOwn = group.members.some(isSelf);
-  const more = group.members.length - group.places.length;
+function Diagram(props: DiagramProps) {
+  const { label, layout, leader, election, flights, conditionOf } = props;
+  const votes = new Map(flights.flatMap(({ frame }) => frame.votes).map((vote) => [vote.node, vote]));
+  // One list in a fixed order, so that the machines move to their new clusters when a session begins.
+  const machines = new Map(
+    layout.groups.flatMap((group) =>
+      group.places.map((place, index) => [group.members[index] ?? "", { group, place }] as const),
+    ),
+  );
+  const placeOf = (node: string | undefined): Point => machines.get(node ?? "")?.place ?? layout.origin;
+  const destinationOf = ({ frame, submitter }: Flight): Point => {
+    if (frame.place === "submitter") return placeOf(submitter);
+    if (frame.place === "corrector") return placeOf(frame.votes[0]?.node);
+    if (frame.place !== "cluster") return layout[frame.place];
+    const group = layout.groups.find(({ index }) => index === frame.cluster);
+    if (group !== undefined) return topOf(group);
+    return frame.cluster === TRUSTED ? layout.origin : layout.leader;
+  };
   return (
-    <g>
-      <rect
-        class={isOwn ? "group own" : "group"}
-        x={group.x}
-        y={group.y}
-        width={group.width}
-        height={group.height}
-        rx={10}
-      />
-      <text class="group-name" x={group.x + 12} y={group.y + 20}>
-        {nameOfGroup(group.index)}
-        {more > 0 ? ` · +${more}` : ""}
-      </text>
-      {group.places.map((place, index) => {
-        const node = group.members[index] ?? "";
-        const kind = signers === undefined ? "" : signers.has(node) ? "signed" : "silent";
-        return (
-          <Machine
-            key={node}
-            place={place}
-            node={node}
-            kind={isGroupLeader(node) && signers === undefined ? "head" : kind}
-            radius={16}
-            room={group.cellWidth}
-          >
-            {signers?.has(node) === true && <path class="check" d={`M${place.x - 6} ${place.y}l4.5 4.5 8-8.5`} />}
-          </Machine>
-        );
-      })}
-    </g>
+    <svg class={layout.isDense ? "dense" : undefined} viewBox={`0 0 ${layout.width} ${layout.height}`} role="img">
+      <title>{label}</title>
+      {layout.groups.map((group) => (
+        <ClusterBox key={group.index} {...props} group={group} />
+      ))}
+      <TopRow {...props} />
+      <g>
+        {[...machines]
+          .toSorted(([a], [b]) => (a < b ? -1 : 1))
+          .map(([node, { group, place }]) => (
+            <Machine
+              key={node}
+              node={node}
+              place={place}
+              room={layout.isDense ? undefined : group.cellWidth}
+              office={node === leader ? "central" : node === group.leader ? "head" : undefined}
+              condition={conditionOf?.(node)}
+              vote={votes.get(node)}
+            />
+          ))}
+      </g>
+      <g key={election?.term}>
+        {election?.voters.map((voter) => {
+          const { x, y } = placeOf(voter);
+          return (
+            <path
+              key={voter}
+              class="election-vote"
+              pathLength={1}
+              d={`M${x} ${y}L${layout.leader.x} ${layout.leader.y}`}
+            />
+          );
+        })}
+      </g>
+      {flights.map((flight) => (
+        <g
+          key={flight.submission}
+          class={`parcel at-${flight.frame.place} tone-${toneOf(flight.frame.verdict)}`}
+          style={at(destinationOf(flight))}
+        >
+          <rect x={-20} y={-13} width={40} height={26} rx={13} />
+          <text y={4.5}>{flight.frame.verdict ?? shortened(labelOf(flight.problem), 30)}</text>
+        </g>
+      ))}
+    </svg>
   );
 }
 
-interface MachineProps {
-  readonly place: Point;
-  readonly node: string | null;
-  readonly kind: string;
-  readonly radius: number;
-  /** The width available for the name, in pixels. */
-  readonly room: number;
-  readonly children?: ComponentChildren;
+function TopRow({ layout, origin, leader, election, flights, verdicts, conditionOf }: DiagramProps) {
+  const words = networkTexts();
+  const room = layout.width / 3;
+  const [first, ...others] = origin.nodes;
+  const vote = flights.flatMap(({ frame }) => frame.votes).find(({ node }) => origin.nodes.includes(node));
+  const condition = leader === null ? undefined : conditionOf?.(leader);
+  const isVacant = leader === null || condition === "killed" || condition === "cutOff";
+  const slots = Math.min(5, Math.floor((room - 16) / CHIP_STEP));
+  const logWidth = slots * CHIP_STEP + 10;
+  return (
+    <>
+      <path class="wire" d={`M${layout.origin.x} ${layout.origin.y}H${layout.log.x}`} />
+      <g class="origin" style={at(layout.origin)}>
+        <Caption
+          kind={words[origin.role]}
+          name={
+            (first === undefined ? "" : shortened(nameOf(first), room)) +
+            (others.length > 0 ? ` +${others.length}` : "")
+          }
+        />
+        <rect x={-22} y={-22} width={44} height={44} rx={origin.role === "organizer" ? 11 : 22} />
+        {origin.role === "organizer" ? (
+          <path d="M-10-8h20v13h-20zM-14 9h28" />
+        ) : (
+          <text class="initial" y={5}>
+            {initialOf(first ?? "")}
+          </text>
+        )}
+        {vote !== undefined && <Ballot vote={vote} />}
+      </g>
+      <g class={isVacant ? "central-leader vacant" : "central-leader"} style={at(layout.leader)}>
+        <Caption kind={words.leader} name={isVacant ? words.noLeader : shortened(nameOf(leader), room)} />
+        <circle key={election?.term} class="halo" r={LEADER_RADIUS} />
+        <circle class="disc" r={LEADER_RADIUS} />
+        <path d={CROWN} transform="scale(1.25)" />
+      </g>
+      <g class="signed-log" style={at(layout.log)}>
+        <Caption kind={words.everywhere} name={words.log} />
+        <rect x={-logWidth / 2} y={-18} width={logWidth} height={36} rx={9} />
+        {verdicts.slice(0, slots).map(({ key, verdict }, index) => (
+          <g key={key} class="logged" style={at({ x: (index - (slots - 1) / 2) * CHIP_STEP, y: 0 })}>
+            <Chip verdict={verdict} />
+          </g>
+        ))}
+      </g>
+    </>
+  );
 }
 
-function Machine({ place: { x, y }, node, kind, radius, room, children }: MachineProps) {
-  const name = node === null ? networkTexts().noLeader : nameOf(node);
-  const isGone = node !== null && !isSelf(node) && peers.value.get(node)?.standing === "excluded";
+function Caption({ kind, name }: { readonly kind: string; readonly name: string }) {
   return (
-    <g class={`machine ${kind} ${node !== null && isSelf(node) ? "self" : ""} ${isGone ? "gone" : ""}`}>
-      <title>{name}</title>
-      <circle cx={x} cy={y} r={radius} />
-      {kind !== "signed" && (
-        <text class="initial" x={x} y={y + 4.5}>
-          {node === null ? "…" : String.fromCodePoint(name.codePointAt(0) ?? 63).toUpperCase()}
-        </text>
+    <>
+      <text class="role" y={-56}>
+        {kind}
+      </text>
+      <text class="holder" y={-38}>
+        {name}
+      </text>
+    </>
+  );
+}
+
+function topOf({ x, y, width }: Box): Point {
+  return { x: x + width / 2, y };
+}
+
+function ClusterBox({ group, layout, flights, conditionOf }: DiagramProps & { readonly group: Cluster & Box }) {
+  const words = networkTexts();
+  const { x, y, width, height, index, members, loadMs } = group;
+  const here = flights.filter(({ frame }) => frame.cluster === index && frame.place === "cluster");
+  // The animation runs behind the log, and the load should match what is seen.
+  const tasks = Math.max(group.tasks ?? 0, here.filter(({ frame }) => frame.verdict === null).length);
+  const full = Math.max(FULL_TASKS, tasks, ...layout.groups.map((each) => each.tasks ?? 0));
+  const load = tasks === 0 ? words.idle : words.judging(tasks);
+  const isCutOff = 2 * members.filter((node) => conditionOf?.(node) === "cutOff").length > members.length;
+  const [from, to] = [{ x: layout.leader.x, y: layout.leader.y + LEADER_RADIUS }, topOf(group)];
+  const middle = (from.y + to.y) / 2;
+  const inset = layout.isDense ? 6 : 12;
+  const bar = { x: x + inset, y: y + height - (layout.isDense ? 7 : 13), height: layout.isDense ? 3 : 5, rx: 2 };
+  return (
+    <g class={`cluster ${here.length > 0 ? "active" : ""} ${isCutOff ? "severed" : ""}`}>
+      <title>{[nameOfGroup(index), load, ...(loadMs ? [milliseconds(loadMs)] : [])].join(" · ")}</title>
+      {y === layout.groups[0]?.y && (
+        <path
+          class="wire"
+          pathLength={100}
+          d={`M${from.x} ${from.y}C${from.x} ${middle} ${to.x} ${middle} ${to.x} ${to.y}`}
+        />
       )}
-      <text class="name" x={x} y={y + radius + 14}>
-        {shortened(name, room)}
+      <rect class="group" x={x} y={y} width={width} height={height} rx={layout.isDense ? 6 : 12} />
+      <text class="group-name" x={x + inset} y={y + (layout.isDense ? 13 : 24)}>
+        {layout.isDense && index < DISPUTE_PANEL ? index + 1 : nameOfGroup(index)}
       </text>
-      {children}
+      {group.tasks !== undefined && (
+        <>
+          <rect class="load-track" {...bar} width={width - 2 * inset} />
+          <rect class="load" {...bar} width={((width - 2 * inset) * tasks) / full} />
+          {!layout.isDense && (
+            <text class="load-text" x={bar.x} y={bar.y - 5}>
+              {load}
+            </text>
+          )}
+        </>
+      )}
     </g>
   );
-}
-
-function shortened(name: string, room: number): string {
-  const most = Math.floor(room / CHARACTER_WIDTH);
-  return name.length > most ? `${name.slice(0, most - 1).toWellFormed()}…` : name;
-}
-
-interface PacketProps {
-  readonly move: Move;
-  readonly leader: Point;
-  readonly groups: readonly PositionedGroup[];
-}
-
-/** Animates a submission or a verdict once. */
-function Packet({ move, leader, groups }: PacketProps) {
-  const element = useRef<SVGCircleElement>(null);
-  const group = groups.find(({ index }) => index === move.group);
-  const home = placeOf(move.submitter, groups);
-  const at = group === undefined ? undefined : top(group);
-  const [from, to] =
-    move.type === "submitted" ? [home, leader] : move.type === "assigned" ? [leader, at] : [at, leader];
-  useLayoutEffect(() => {
-    if (from === undefined || to === undefined || matchMedia("(prefers-reduced-motion: reduce)").matches) return;
-    const step = ({ x, y }: Point, opacity: number) => ({ transform: `translate(${x}px, ${y}px)`, opacity });
-    element.current?.animate([step(from, 0.4), { ...step(to, 1), offset: 0.85 }, step(to, 0)], {
-      duration: TRAVEL_MS,
-      easing: "ease-in-out",
-    });
-  }, []);
-  return <circle ref={element} class={`parcel tone-${move.tone}`} r={8} />;
-}
-
-function placeOf(node: string | null, groups: readonly PositionedGroup[]): Point | undefined {
-  for (const group of groups) {
-    const index = node === null ? -1 : group.members.indexOf(node);
-    if (index >= 0) return group.places[index];
-  }
-  return undefined;
 }

@@ -10,16 +10,13 @@ import { guest } from "../state/guest.ts";
 import { Verification } from "../submissions/verification.tsx";
 import { t } from "../texts/index.ts";
 import { networkTexts } from "../texts/en/network.ts";
-import { Picture } from "./picture.tsx";
+import { Replay } from "./replay.tsx";
 import { isSelf, nameOf } from "./state.ts";
 
 export function ProofOf({ proof }: { readonly proof: Proof }) {
   const words = networkTexts();
   const { submission, receipt, attempts, certificate } = proof;
   const last = attempts.at(-1);
-  const signers = new Set<string>(certificate?.signers);
-  const members = last === undefined || last.members.length === 0 ? [...signers] : last.members;
-  const group = { index: last?.cluster ?? 0, members };
   return (
     <>
       <div class="proof-head">
@@ -61,10 +58,16 @@ export function ProofOf({ proof }: { readonly proof: Proof }) {
       {guest.value !== null && certificate !== null && isSelf(submission.submitter) && (
         <Verification submission={submission.submission} />
       )}
-      {last !== undefined && members.length > 0 && (
-        <div class="card padded">
-          <Picture label={words.proofPicture} leader={last.leader} groups={[group]} signers={signers} />
-        </div>
+      {last !== undefined && <Replay proof={proof} />}
+      {certificate?.signatures !== undefined && (
+        <section class="signatures">
+          <h2>{words.signatures}</h2>
+          {certificate.signers.map((signer, index) => (
+            <p key={signer}>
+              <strong>{nameOf(signer)}</strong> <code>{certificate.signatures?.[index]}</code>
+            </p>
+          ))}
+        </section>
       )}
       {attempts.length > 1 && <p class="muted">{words.attempts(attempts.length)}</p>}
       <details class="proof-details">

@@ -1,53 +1,62 @@
-/** The current clusters, their leaders and the recent activity. */
-import { computed, signal } from "@preact/signals";
-import type { PeerView } from "../../sessions/index.ts";
-import { onEvent } from "../events.ts";
-import { resource } from "../resource.ts";
-import { hello, labelOf, status } from "../state/contest.ts";
-import { t } from "../texts/index.ts";
+/** The network's overview, and the names of its machines and clusters. */
+import { computed } from "@preact/signals";
+import { useEffect } from "preact/hooks";
 import { DISPUTE_PANEL, PANEL, TRUSTED } from "../../src/model/messages/evaluation.ts";
+import { resource } from "../resource.ts";
+import { hello } from "../state/contest.ts";
+import { guest } from "../state/guest.ts";
 import { networkTexts } from "../texts/en/network.ts";
-import type { Tone } from "../parts/verdict.tsx";
-import { describeResult } from "../state/results.ts";
-import { type Group, GROUPS_MAX } from "./layout.ts";
+import { locale, t } from "../texts/index.ts";
 
+/** One host answers up to thousands of guests. */
+const POLL_MS = { demo: 300, owner: 1_000, guest: 3_000 };
+
+export const overviewReply = resource("network", {});
+export const demoReply = resource("demo", {});
 const peersReply = resource("peers", {});
 
-export const peers = computed<ReadonlyMap<string, PeerView>>(
-  () => new Map(peersReply.value?.peers.map((peer) => [peer.peer, peer])),
+export const overview = computed(() => overviewReply.value?.network ?? null);
+export const isDemo = computed(() => hello.value?.isDemo === true);
+/** Null in a real contest. */
+export const demo = computed(() => (isDemo.value ? demoReply.value : null));
+const peerNames = computed(
+  () => new Map<string, string>(peersReply.value?.peers.map((each) => [each.peer, each.displayName])),
 );
+
+/** Keeps the overview current while the calling view is visible. */
+export function usePolledOverview(): void {
+  const viewer = isDemo.value ? "demo" : guest.value === null ? "owner" : "guest";
+  useEffect(() => {
+    const poll = (): void => {
+      if (document.hidden) return;
+      void overviewReply.reload();
+      if (viewer === "demo") void demoReply.reload();
+    };
+    if (overviewReply.isKnown) poll();
+    const timer = setInterval(poll, POLL_MS[viewer]);
+    return () => clearInterval(timer);
+  }, [viewer]);
+}
 
 export function isSelf(node: string): boolean {
   return node === hello.value?.node;
 }
 
+/** For labels. */
 export function nameOf(node: string): string {
-  if (isSelf(node)) return t().common.you;
-  const name = peers.value.get(node)?.displayName ?? "";
-  return name === "" ? `…${node.slice(-5)}` : name;
+  return isSelf(node) ? t().common.you : properNameOf(node);
 }
 
-/** The clusters to draw, always including this node's, and the number of omitted ones. */
-export const groups = computed<{ readonly shown: readonly Group[]; readonly hidden: number }>(() => {
-  const members = new Map<number, string[]>();
-  const own = status.value?.cluster ?? null;
-  const self = hello.value?.node;
-  if (own !== null) members.set(own.index, [...own.members]);
-  else if (self == null) return { shown: [], hidden: 0 };
-  for (const { peer, cluster } of peers.value.values()) {
-    if (cluster === null || cluster === own?.index) continue;
-    const known = members.get(cluster);
-    if (known === undefined) members.set(cluster, [peer]);
-    else known.push(peer);
-  }
-  const all = [...members].map(([index, of]) => ({ index, members: of })).toSorted((a, b) => a.index - b.index);
-  const first = all.filter(({ index }) => index === own?.index);
-  const shown = [...first, ...all.filter(({ index }) => index !== own?.index)].slice(0, GROUPS_MAX);
-  return { shown: shown.toSorted((a, b) => a.index - b.index), hidden: all.length - shown.length };
-});
+/** For sentences, in which "You" would need a grammar of its own. */
+export function properNameOf(node: string): string {
+  const { machines, sages = [] } = overview.value ?? {};
+  if (sages.some((sage) => sage === node)) return networkTexts().sage;
+  const name = machines?.[node]?.name || peerNames.value.get(node);
+  return name || (isSelf(node) ? t().common.you : `…${node.slice(-5)}`);
+}
 
-export function isGroupLeader(node: string): boolean {
-  return status.value?.cluster?.leader === node || peers.value.get(node)?.isClusterLeader === true;
+export function listOf(names: readonly string[]): string {
+  return new Intl.ListFormat(locale()).format(names);
 }
 
 /** Dispute panels, trusted judges and panels of solvers have reserved numbers beyond those of the clusters. */
@@ -57,64 +66,4 @@ export function nameOfGroup(cluster: number): string {
     { [DISPUTE_PANEL]: words.jury, [TRUSTED]: words.trusted, [PANEL]: words.solvers }[cluster] ??
     words.group(cluster + 1)
   );
-}
-
-/** One event of the live activity. `group` is null for a submission on its way to the leader. */
-export interface Move {
-  readonly id: number;
-  readonly type: "submitted" | "assigned" | "judged";
-  readonly group: number | null;
-  readonly submitter: string | null;
-  readonly tone: Tone;
-  /** A function, because names can arrive after the event. */
-  readonly text: () => string;
-  readonly submission: string;
-}
-
-const MOVES_MAX = 12;
-
-/** Newest first. */
-export const moves = signal<readonly Move[]>([]);
-let count = 0;
-
-function add(move: Omit<Move, "id">): void {
-  moves.value = [{ ...move, id: (count += 1) }, ...moves.peek()].slice(0, MOVES_MAX);
-}
-
-const SOON_MS = 1_000;
-let isReading = false;
-
-/** Reloads the peers once for a burst of changes. */
-function readSoon(): void {
-  if (isReading) return;
-  isReading = true;
-  setTimeout(() => {
-    isReading = false;
-    void peersReply.reload();
-  }, SOON_MS);
-}
-
-/** Records activity until the returned function is called. */
-export function watch(): () => void {
-  return onEvent((event) => {
-    if (event.type !== "notice") return;
-    const { notice } = event;
-    if (notice.type === "submission-accepted") {
-      const { submission, submitter, problem } = notice;
-      const text = (): string =>
-        isSelf(submitter)
-          ? networkTexts().moves.submittedByYou(labelOf(problem))
-          : networkTexts().moves.submitted(nameOf(submitter), labelOf(problem));
-      add({ type: "submitted", group: null, submitter, tone: "pending", text, submission });
-    } else if (notice.type === "assigned") {
-      const { submission, cluster } = notice;
-      const text = (): string => networkTexts().moves.assigned(nameOfGroup(cluster));
-      add({ type: "assigned", group: cluster, submitter: null, tone: "pending", text, submission });
-    } else if (notice.type === "verdict-settled") {
-      const { submission, submitter, cluster, voters, problem } = notice;
-      const text = (): string =>
-        networkTexts().moves.judged(nameOfGroup(cluster), labelOf(problem), describeResult(notice).text, voters.length);
-      add({ type: "judged", group: cluster, submitter, tone: describeResult(notice).tone, text, submission });
-    } else if (["session-started", "leader-elected", "died", "returned", "excluded"].includes(notice.type)) readSoon();
-  });
 }

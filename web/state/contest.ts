@@ -24,6 +24,7 @@ export const isJuryLink = computed(() => hello.value?.isJury === true);
 /** The view that `/` shows. */
 export const home = computed(() => {
   if (isArchived.value) return "practice";
+  if (hello.value?.isDemo === true) return "network";
   return hello.value?.organizes === true ? "dashboard" : "problems";
 });
 

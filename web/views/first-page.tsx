@@ -12,7 +12,7 @@ import { listing, listingFault, useListing } from "../first-page/state.ts";
 import { classesReply } from "../organizer/classes/state.ts";
 import { Mark } from "../parts/icon.tsx";
 import { lazy } from "../parts/lazy.tsx";
-import { route } from "../router.ts";
+import { go, route } from "../router.ts";
 import { isChoosing, showsAllSettings } from "../state/setup.ts";
 import { homeTexts } from "../texts/en/home.ts";
 
@@ -27,6 +27,11 @@ export function FirstPageView() {
     // Opening a draft from this page must show that draft, in its short form.
     isChoosing.value = false;
     showsAllSettings.value = false;
+    // The demo's "Create a contest" leads here.
+    if (new URLSearchParams(location.search).get("view") === "make") {
+      isChoosing.value = true;
+      go("/make", "replace");
+    }
   }, []);
   if (route.value[0] === "history") return <OwnHistory />;
   if (listing.value === null && listingFault.value === "") return <div class="empty" aria-busy="true" />;

@@ -1,18 +1,22 @@
-/** `/network` shows the current clusters, and `/network/SUBMISSION` the proof of a verdict. */
+/** `/network` shows the network at work, and `/network/SUBMISSION` the proof of a verdict. */
 import { useEffect } from "preact/hooks";
 import type { Hash } from "../../src/model/index.ts";
 import { lazy } from "../parts/lazy.tsx";
 import { Connections } from "../network/connections.tsx";
-import { Picture } from "../network/picture.tsx";
+import { isHiddenFromViewer } from "../board/hidden.tsx";
+import { LivePicture } from "../network/live-picture.tsx";
+import { Timeline } from "../network/timeline.tsx";
+import { TopTeams } from "../network/top-teams.tsx";
+import { DemoControls, DemoLinks } from "../network/demo.tsx";
 import { ProofOf } from "../network/proof.tsx";
-import { groups, moves, watch } from "../network/state.ts";
+import { isDemo, overview, overviewReply, usePolledOverview } from "../network/state.ts";
 import { Icon } from "../parts/icon.tsx";
 import { duration } from "../parts/time.tsx";
 import { ResultBadge } from "../submissions/badge.tsx";
 import { onEvent } from "../events.ts";
 import { useResource } from "../use-resource.ts";
 import { route } from "../router.ts";
-import { isJudge, isSecret, labelOf, life, status, submissions } from "../state/contest.ts";
+import { isJudge, isSecret, labelOf, status, submissions } from "../state/contest.ts";
 import { guest } from "../state/guest.ts";
 import { now } from "../state/time.ts";
 import { networkTexts } from "../texts/en/network.ts";
@@ -22,61 +26,43 @@ const BackupHost = lazy(async () => (await import("../organizer/setup/backup-hos
 
 export function NetworkView() {
   const submission = route.value[1];
-  useEffect(() => watch(), []);
+  usePolledOverview();
   return submission === undefined ? <Overview /> : <OneProof key={submission} submission={submission as Hash} />;
 }
 
 function Overview() {
   const words = networkTexts();
-  const { shown, hidden } = groups.value;
-  const { central, sessionEndsAt, clusters = 0 } = status.value ?? {};
+  const network = overview.value;
+  const { sessionEndsAt } = status.value ?? {};
   const own = submissions.value ?? [];
+  const lead = isSecret.value ? words.secretLead : words.lead;
   return (
-    <div class="sheet network">
+    <div class="sheet network overview">
       <div class="sheet-head">
-        <h1>{words.title}</h1>
-        {sessionEndsAt != null && (
-          <span class="muted">{words.newGroupsIn(duration(Math.max(0, sessionEndsAt - now.value)))}</span>
-        )}
+        <h1>{isDemo.value ? words.demo.title : words.title}</h1>
+        {isDemo.value && <DemoLinks />}
       </div>
-      <p class="lead">{isSecret.value ? words.secretLead : words.lead}</p>
+      <p class="lead">{isDemo.value && !isSecret.value ? words.demo.lead : lead}</p>
       {isJudge.value && <BackupHost />}
-      {shown.length === 0 ? (
-        <p class="empty">{life.value === null ? words.noGroups : words.noClusters}</p>
+      {network?.session == null ? (
+        <p class="empty">{overviewReply.value !== null ? words.noGroups : overviewReply.fault}</p>
       ) : (
-        <div class="card padded">
-          <Picture
-            label={words.picture(clusters)}
-            leader={central?.leader ?? null}
-            groups={shown}
-            moves={moves.value}
-          />
-          {hidden > 0 && <p class="muted small">{words.moreGroups(hidden)}</p>}
-          <ul class="picture-legend">
-            <li>
-              <span class="dot self" /> {words.legendYou}
-            </li>
-            <li>
-              <span class="dot head" /> {words.legendHead}
-            </li>
-            <li>
-              <span class="dot parcel" /> {words.legendParcel}
-            </li>
-          </ul>
+        <div class="network-live">
+          <div class="card network-stage">
+            <p class="network-session">
+              <strong key={network.session}>{words.session(network.session + 1)}</strong>
+              {sessionEndsAt != null && words.newGroupsIn(duration(Math.max(0, sessionEndsAt - now.value)))}
+            </p>
+            <LivePicture network={network} />
+            {isDemo.value && <DemoControls />}
+          </div>
+          <div class="network-side">
+            {network.board !== null && !isHiddenFromViewer.value && <TopTeams board={network.board} />}
+            <Timeline events={network.events} />
+          </div>
         </div>
       )}
       <div class="network-lists">
-        <section>
-          <h2>{words.happening}</h2>
-          {moves.value.length === 0 && <p class="muted">{words.quiet}</p>}
-          <ol class="happening">
-            {moves.value.map(({ id, text, tone, submission }) => (
-              <li key={id} class={`tone-${tone}`}>
-                <a href={`/network/${submission}`}>{text()}</a>
-              </li>
-            ))}
-          </ol>
-        </section>
         <section>
           <h2>{words.yours}</h2>
           {own.length === 0 && <p class="muted">{words.noneYet}</p>}

@@ -45,13 +45,15 @@ export async function recentEvents(node: ServiceNode, state: ParticipantState): 
   // Organizers get no exception, because this page is often on a projector.
   const isHidden = (logged: LedgerSubmission): boolean =>
     isSealed(logged) || (logged.at >= frozenFrom && logged.submitter !== state.self);
+  // A contest that hides its scoreboard does not show who submits either.
+  const isBoardHidden = frozenFrom <= ledger.basis.startsAt;
   const verdicts = Map.groupBy(ledger.verdicts.slice(-EVENTS_MAX), ({ block }) => block);
   const events: NetworkEvent[] = [];
   for (const [position, { block, standings }] of blocks.entries()) {
     const place = { block: block.index, at: block.at };
     for (const event of electionIn(block, blocks[position - 1]?.block)) events.push({ ...event, ...place });
     for (const [logged, step] of stepsIn(ledger, block, verdicts.get(block.index) ?? [])) {
-      if (isHidden(logged) && revealsResult(step)) continue;
+      if (isHidden(logged) && (isBoardHidden || revealsResult(step))) continue;
       events.push({ ...step, submission: logged.id, submitter: logged.submitter, problem: logged.problem, ...place });
     }
     for (const event of standings) events.push({ ...event, ...place });
@@ -144,8 +146,12 @@ function* stepsIn(
 }
 
 function verdictStep({ disputes }: Ledger, logged: LedgerSubmission, verdict: LedgerVerdict): SubmissionStep {
-  const heard = disputes.decided.get(verdict);
-  return heard?.outcome === "overturned" && heard.after === verdict
+  const heard = disputes.heard
+    .slice(-ENTRIES_MAX)
+    .find(
+      ({ submission, after }) => submission === logged.id && after?.statement.attempt === verdict.statement.attempt,
+    );
+  return heard?.outcome === "overturned" && heard.after?.block === verdict.block
     ? { type: "corrected", before: resultOf(logged, heard.before), ...resultOf(logged, verdict) }
     : { type: "judged", cluster: verdict.statement.cluster, ...resultOf(logged, verdict) };
 }

@@ -11,6 +11,7 @@ import {
   LOG_RANGE_BYTES_MAX,
   type NodeId,
   type SignedMessage,
+  toHex,
   verifyMessage,
 } from "../../model/index.ts";
 import { fastVerifier } from "../../node/identity/index.ts";
@@ -58,6 +59,7 @@ async function certificateIn(
   return {
     digest: statement.digest,
     signers: votes.map(({ evaluator }) => evaluator),
+    signatures: votes.map(({ signature }) => toHex(signature)),
     quorum,
     clusterSize: members,
     block: index,

@@ -108,6 +108,8 @@ export interface Proof {
     readonly digest: Hash;
     /** The nodes that signed the same result. */
     readonly signers: readonly NodeId[];
+    /** Their signatures in hex, in the same order. Absent if a host of an earlier release answers. */
+    readonly signatures?: readonly string[];
     /** The number of matching results required. */
     readonly quorum: number;
     readonly clusterSize: number;

@@ -194,9 +194,9 @@ export class PageServer {
     if (known !== undefined) {
       const search = invite === null ? "" : `?invite=${encodeURIComponent(invite)}`;
       const fragment = known.hasFragment ? "" : `#key=${pageKeyOf(known.token)}`;
-      // The demo links to the form for a new contest.
-      const view = query.get("view") === "make" ? `${HOME_PATH}/make` : `${front ?? base}/`;
-      const location = `${view}${search}${fragment}`;
+      // The demo links to the form for a new contest. Another origin may open only the root, so the page goes there.
+      const start = query.get("view") === "make" ? `${HOME_PATH}/?view=make` : `${front ?? base}/${search}`;
+      const location = `${start}${fragment}`;
       response.writeHead(303, { ...redirect, location, "set-cookie": cookieOf(this.port, known.token) }).end();
       return;
     }

@@ -5,11 +5,12 @@ import { layoutOf } from "../../../web/network/layout.ts";
 import { NO_BROWSER } from "../browser.ts";
 import { leave, newContext } from "./browser.ts";
 import { hashOf, fakeContest, nodeOf } from "../contest.ts";
+import { checkView } from "../pictures.ts";
 import { openStage } from "../stage.ts";
 
 test("page: network: any groups at any width: nothing overlaps, nothing leaves the picture", () => {
   for (const width of [280, 390, 700, 1200])
-    for (const sizes of [[3], [5, 4], [7, 7, 6, 6, 6], [1, 12, 30, 2, 5, 5, 5, 9]]) {
+    for (const sizes of [[3], [5, 4], [7, 7, 6, 6, 6], [1, 12, 30, 2, 5, 5, 5, 9], Array(67).fill(3)]) {
       const groups = sizes.map((size, index) => ({
         index,
         members: Array.from({ length: size }, (_, at) => `${index}/${at}`),
@@ -81,27 +82,38 @@ test("page: network: activity is listed; a proof names the signers and reports a
     await page.goto(`${stage.server.address}network`);
     await page.waitForSelector(".picture svg");
     assert.equal(await page.locator(".picture .group").count(), 2);
-    assert.equal(await page.locator(".picture .machine").count(), 12, "everybody, and the leader above");
+    assert.equal(await page.locator(".picture .machine").count(), 11);
+    assert.equal(await page.getByRole("button", { name: "Kill the leader" }).count(), 0, "only the demo has controls");
     for (const text of ["1 direct, 1 relayed", "Relayed by", "1 node depends on this machine"])
       await page.getByText(text).waitFor();
-    const settled = {
-      ...submission,
-      attempt: 1,
-      cluster: 1,
-      verdict: "WA",
-      scoreMicros: 0,
-      voters: members,
-      tookMs: 1,
-    };
-    stage.emit({ type: "notice", at, notice: { type: "verdict-settled", ...settled } as never });
-    await page.getByText("Cluster 2, problem B: Wrong answer, signed by 3").click();
+    const judged = { ...submission, type: "judged", cluster: 1, scoreMicros: 0, signers: certificate.signers };
+    made.answers.network.network.events.push({ ...judged, block: 5, at });
+    await page.getByRole("link", { name: /got Wrong answer on B, signed by .* and / }).press("Enter");
     await page.getByText("2 of 3 machines signed the same result; 2 are needed").waitFor();
     await page.getByText("Your machine verified every signature.").waitFor();
+    await page.locator(".replay .parcel.at-log").waitFor({ state: "attached" });
     assert.equal(await page.locator(".picture .signed").count(), 2);
     isForged = true;
     await page.reload();
     await page.getByText("Verification failed: a signature does not fit").waitFor();
   } finally {
     await leave(stage);
+  }
+});
+
+test("page: network: 3 and 200 machines: all are drawn, also on a phone", { skip: NO_BROWSER }, async () => {
+  for (const teams of [3, 200]) {
+    const made = fakeContest({ teams, problems: 3 });
+    const stage = await openStage(made.answers, made.hello);
+    try {
+      const page = await (await newContext()).newPage();
+      await page.goto(stage.address);
+      await page.goto(`${stage.server.address}network`);
+      await page.waitForSelector(".picture svg");
+      assert.equal(await page.locator(".picture .machine").count(), teams);
+      await checkView(page, `network-${teams}`);
+    } finally {
+      await leave(stage);
+    }
   }
 });

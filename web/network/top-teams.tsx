@@ -1,0 +1,45 @@
+/** The head of the scoreboard, beside the network. */
+import type { Board, BoardCell } from "../../src/contest/index.ts";
+import { points } from "../parts/quantity.ts";
+import { networkTexts } from "../texts/en/network.ts";
+import { isSelf } from "./state.ts";
+
+const ROW_REM = 1.5;
+/** With more problems, only the totals fit. */
+const PROBLEMS_MAX = 8;
+
+export function TopTeams({ board: { rows, problems, rules } }: { readonly board: Board }) {
+  return (
+    <section class="card top-teams">
+      <h2>
+        <a href="/board">{networkTexts().scoreboard}</a>
+      </h2>
+      <ol style={{ height: `${rows.length * ROW_REM}rem` }}>
+        {rows.map((row, place) => (
+          <li
+            key={row.team}
+            class={isSelf(row.team) ? "own" : undefined}
+            style={{ transform: `translateY(${place * ROW_REM}rem)` }}
+          >
+            <span class="muted">{row.rank || "–"}</span>
+            <bdi>{row.displayName}</bdi>
+            {problems.length <= PROBLEMS_MAX &&
+              row.cells.map((cell, index) => (
+                <span key={cell.problem} class={`top-cell ${classOf(cell)}`} aria-hidden="true">
+                  {problems[index]?.label}
+                </span>
+              ))}
+            <strong>{rules === "icpc" ? row.solved : points(row.pointsMicros)}</strong>
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+function classOf({ solved, pending, attempts, pointsMicros }: BoardCell): string {
+  if (solved) return "tone-good";
+  if (pending > 0) return "tone-pending";
+  if (pointsMicros > 0) return "tone-slow";
+  return attempts > 0 ? "tone-bad" : "";
+}
