@@ -1,9 +1,6 @@
 /** Removes everything that a node's own page has stored, in all of its tabs. */
 import { withBase } from "./base.ts";
-import { isStorageBlocked } from "./state/settings.ts";
-
-/** The database of half-written problems, which contain hidden tests. */
-export const UNSAVED_PROBLEMS = "dikast-unsaved-problems";
+import { isStorageBlocked, UNSAVED_PROBLEMS } from "./state/settings.ts";
 
 const channel = new BroadcastChannel("dikast-sign-out");
 

@@ -1,5 +1,5 @@
 /** Names a verdict for the user. In a scored contest, `AC` without the full score is only a partial solution. */
-import { isFull, pointsOf, scoreFor } from "../../src/contest/index.ts";
+import { isFull, pointsOf, scoreFor } from "../../src/contest/scoring/index.ts";
 import type { Verdict } from "../../src/model/index.ts";
 import { points } from "../parts/quantity.ts";
 import { type Tone, toneOf } from "../parts/verdict.tsx";

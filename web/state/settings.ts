@@ -58,6 +58,9 @@ export function read(name: string): string | null {
   }
 }
 
+/** The database of half-written problems. They contain hidden tests, so signing out deletes it. */
+export const UNSAVED_PROBLEMS = "dikast-unsaved-problems";
+
 /** Precedes the name of a value to give the name of its time. */
 export const CHANGED_AT = "dikast-changed/";
 

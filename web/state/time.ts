@@ -1,6 +1,6 @@
 /** The contest clock. */
 import { computed, effect, signal } from "@preact/signals";
-import { elapsedMs, ownTimeline, ownTimelineAt, type Timeline } from "../../src/contest/index.ts";
+import { elapsedMs, ownTimeline, ownTimelineAt, type Timeline } from "../../src/contest/scoring/index.ts";
 import type { NodeId } from "../../src/model/index.ts";
 import { contestNow, life, status } from "./contest.ts";
 import { ownStandings } from "./standings.ts";

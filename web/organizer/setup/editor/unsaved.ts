@@ -1,7 +1,7 @@
 /** Keeps a half-written problem in the browser, with its dropped files, so that it survives a reload. */
 import { useEffect } from "preact/hooks";
 import { LargeStorage } from "../../../sandbox/storage.ts";
-import { UNSAVED_PROBLEMS } from "../../../sign-out.ts";
+import { UNSAVED_PROBLEMS } from "../../../state/settings.ts";
 import { type Form, form, newRow } from "./form.ts";
 
 /** A form can hold many megabytes of tests, so it is not written at every keystroke. */
