@@ -12,6 +12,7 @@ import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { t } from "../../texts/index.ts";
 import { juryPath, problemPath, teamPath } from "../jury/paths.ts";
 import { submissions } from "./state.ts";
+import { teamLabel } from "../team-label.ts";
 
 const LATEST_SHOWN = 8;
 const LEADERS_SHOWN = 5;
@@ -34,7 +35,7 @@ export function LatestSubmissions() {
         <div class="card">
           <Table
             caption={words.latest}
-            columns={[columns.time, t().board.team, columns.problem, columns.verdict].map((label) => ({ label }))}
+            columns={[columns.time, teamLabel(), columns.problem, columns.verdict].map((label) => ({ label }))}
           >
             {latest.value.map((each) => (
               <tr key={each.id}>

@@ -6,9 +6,9 @@ import { call, type RequestOf } from "../../node.ts";
 import { Table } from "../../parts/table.tsx";
 import { Ago } from "../../parts/time.tsx";
 import { devicesTexts } from "../../texts/en/organizer/devices.ts";
-import { t } from "../../texts/index.ts";
 import { ActionButton } from "../action-button.tsx";
 import { devicesReply } from "./state.ts";
+import { teamLabel } from "../team-label.ts";
 
 /** The search finds the others. */
 const ROWS_MAX = 100;
@@ -64,7 +64,7 @@ export function DevicesTab() {
 
 function Visits({ title, rows }: { readonly title: string; readonly rows: readonly Row[] }) {
   const words = devicesTexts();
-  const columns = [t().board.team, words.device, words.address, words.time, words.action];
+  const columns = [teamLabel(), words.device, words.address, words.time, words.action];
   return (
     <>
       <h2>

@@ -10,6 +10,7 @@ import { resource } from "../../resource.ts";
 import { clarifications, life, status, isJuryLink } from "../../state/contest.ts";
 import { standings } from "../../state/standings.ts";
 import { warningsOf } from "./warnings.ts";
+import { isClass } from "../../state/classroom.ts";
 
 export const machinesReply = resource("machines", {});
 export const balloonsReply = resource("balloons", {});
@@ -84,9 +85,9 @@ export const openQuestions = computed(() =>
     .toSorted((a, b) => a.at - b.at),
 );
 
-/** Homework is not done in a hall, so no balloon waits. */
+/** A class has no balloons, and neither has a contest that is not held in a hall. */
 export const waitingBalloons = computed(() =>
-  status.value?.window === undefined
+  status.value?.window === undefined && !isClass.value
     ? (balloonsReply.value?.balloons ?? []).filter(({ brought, isHidden }) => brought === null && !isHidden)
     : [],
 );

@@ -3,11 +3,11 @@ import { Table } from "../../parts/table.tsx";
 import { duration, wallTime } from "../../parts/time.tsx";
 import { now } from "../../state/time.ts";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
-import { t } from "../../texts/index.ts";
 import { ExtraTimeButton } from "../jury/extra-time.tsx";
 import { teamPath } from "../jury/paths.ts";
 import { useReply } from "../jury/reply.ts";
 import { juryTexts } from "../../texts/en/organizer/jury.ts";
+import { teamLabel } from "../team-label.ts";
 
 const SHOWN_MAX = 200;
 
@@ -26,7 +26,7 @@ export function TeamTimes() {
         <Table
           caption={title}
           columns={[
-            ...[t().board.team, juryTexts().started, juryTexts().timeLeft].map((label) => ({ label })),
+            ...[teamLabel(), juryTexts().started, juryTexts().timeLeft].map((label) => ({ label })),
             { label: dashboardTexts().teams.actions, isQuiet: true },
           ]}
         >

@@ -16,8 +16,7 @@ import { type Filter, juryPath, mainFilter, problemPath, teamPath } from "./path
 import { useReply } from "./reply.ts";
 import { juryTexts } from "../../texts/en/organizer/jury.ts";
 import { rejudgingTexts } from "../../texts/en/organizer/rejudging.ts";
-import { isClass } from "../../state/classroom.ts";
-import { classTexts } from "../../texts/en/organizer/classroom.ts";
+import { teamLabel } from "../team-label.ts";
 
 type Listed = ReplyOf<"jury-submissions">["submissions"][number];
 
@@ -36,7 +35,7 @@ export function SubmissionList({ only }: { readonly only?: Pick<Filter, "team" |
       <div class="jury-filters">
         {only?.team === undefined && (
           <label class="field">
-            {submitterLabel()}
+            {teamLabel()}
             <input
               class="input"
               type="search"
@@ -106,7 +105,7 @@ function Rows({ filter }: { readonly filter: RequestOf<"jury-submissions"> }) {
           <caption class="visually-hidden">{all}</caption>
           <thead>
             <tr aria-rowindex={1}>
-              {[columns.time, submitterLabel(), columns.problem, columns.verdict, columns.language].map((label) => (
+              {[columns.time, teamLabel(), columns.problem, columns.verdict, columns.language].map((label) => (
                 <th key={label} scope="col">
                   {label}
                 </th>
@@ -184,8 +183,4 @@ function Choice({ name, filter, options }: ChoiceProps) {
       </select>
     </label>
   );
-}
-
-function submitterLabel(): string {
-  return isClass.value ? classTexts().pupil : t().board.team;
 }

@@ -17,6 +17,7 @@ import { Matrix, type Way } from "./matrix.tsx";
 import { RejudgingState, selectionWords } from "./overview.tsx";
 import { rejudgingTexts } from "../../texts/en/organizer/rejudging.ts";
 import { rankText } from "../../../src/contest/index.ts";
+import { teamLabel } from "../team-label.ts";
 
 const Sources = lazy(async () => (await import("./sources.tsx")).Sources);
 /** The number of rows before "Show all". */
@@ -155,7 +156,7 @@ function Rows({ rows }: { readonly rows: readonly Row[] }) {
     <div class="card">
       <Table
         caption={words.scoreboard}
-        columns={[{ label: t().board.team }, { label: words.columns.before }, { label: words.columns.after }]}
+        columns={[{ label: teamLabel() }, { label: words.columns.before }, { label: words.columns.after }]}
       >
         {rows.slice(0, isAll ? rows.length : SHOWN).map((row) => (
           <tr key={row.team} class={`rejudging-${directionOf(row)}`}>
@@ -197,7 +198,7 @@ function Changes({ changes, onCompare }: ChangesProps) {
       <Table
         caption={words.verdicts}
         columns={[
-          { label: t().board.team },
+          { label: teamLabel() },
           { label: columns.problem },
           { label: columns.language },
           { label: words.columns.before },

@@ -5,14 +5,14 @@ export const juryTexts = translated("organizer/jury", {
   all: "All",
   count: (count: number) => (count === 1 ? "1 submission" : `${count.toLocaleString("en")} submissions`),
   pointsUpTo: (max: number) => `Points (0 to ${max})`,
-  compared: (compared: number, teams: number) => `Compared the solutions of ${compared} of ${teams} teams.`,
+  compared: (compared: number, teams: number) => `Compared the solutions of ${compared} of ${teams} contestants.`,
   inMinute: (team: string, minute: number) => `${team}, minute ${minute}`,
   haveStarted: (started: number, teams: number) => `Started: ${started} of ${teams}`,
   overridden: "Overridden",
   override: "Override",
   overrideTitle: "Override the result",
   overrideMore:
-    "The team sees the new result with your reason, and the audit log records both. The override stays in force after a rejudging.",
+    "The contestant sees the new result with your reason, and the audit log records both. The override stays in force after a rejudging.",
   removeOverride: "Remove the override",
   overrideRemoved: "Override removed",
   notRun: "Not run; click to run it",
@@ -27,7 +27,7 @@ export const juryTexts = translated("organizer/jury", {
   disputed: "Disputed",
   extraTime: "Extra time",
   extraTimeMore:
-    "This team's time ends that much later, even if that is after the contest's end. The results can be revealed once it is over.",
+    "This contestant's time ends that much later, even if that is after the contest's end. The results can be revealed once it is over.",
   reopenMore:
     "This contestant's time is over. They can work again from now on, for the minutes that you enter. What they submitted in between stays practice, so they must submit it again.",
   minutesFromNow: "Minutes from now",
