@@ -65,7 +65,7 @@ export function dueSubmissions(m: Machine, live: Live): readonly LedgerSubmissio
 
 export function renewPlan(m: Machine, live: Live): void {
   const { confirming } = live;
-  if (confirming.plan.length > 0 && Math.abs(m.now - confirming.plannedAt) < PLAN_MS) return;
+  if (confirming.plan.length > 0 && m.now - confirming.plannedAt < PLAN_MS) return;
   const available = dueSubmissions(m, live).filter((submission) => isAvailable(m, live, submission));
   const ordered = confirming.isTrusted && available.length > 0 ? inOrderOfUrgency(m, live, available) : available;
   confirming.plan = ordered.map(({ id }) => id).reverse();

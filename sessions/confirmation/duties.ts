@@ -34,6 +34,8 @@ const SLOW_TICK_MS = 15_000;
 const RUN_WEIGHT = 0.05;
 
 export function onConfirmationTimer(m: Machine, live: Live): void {
+  // The clock was set back, so the waits that were measured on it would last too long.
+  if (m.now < Math.max(live.confirming.plannedAt, live.confirming.changedAt)) return startOver(m, live);
   live.confirming.wakesAt = null;
   renewPlan(m, live);
   advance(m, live);

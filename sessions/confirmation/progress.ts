@@ -56,7 +56,8 @@ export function objectionToFinalizing(m: Machine, live: Live): Failed | undefine
     live.confirming.isAwaited = true;
     return faulty(live.ledger, "confirming", m.now);
   }
-  const suspicious = awaitedSubmissions(m, live).filter((submission) => isSuspicious(m, live, submission));
+  const hasWorked = live.confirming.runMs !== null || confirmationCounts(live.ledger).confirmed > 0;
+  const suspicious = awaitedSubmissions(m, live).filter((submission) => isSuspicious(m, live, submission, hasWorked));
   const [first] = suspicious;
   if (first === undefined) return undefined;
   const named = suspicious.slice(0, STUCK_LISTED_MAX).map(({ id }) => id.slice(0, 8));
@@ -71,14 +72,13 @@ export function objectionToFinalizing(m: Machine, live: Live): Failed | undefine
  * A contest whose organizer has no working judge, or was offline until the sources had gone home, is finalized with
  * unconfirmed verdicts. But cheaters could also make one verdict unconfirmable, so a person decides about those.
  */
-function isSuspicious(m: Machine, live: Live, submission: LedgerSubmission): boolean {
+function isSuspicious(m: Machine, live: Live, submission: LedgerSubmission, hasWorked: boolean): boolean {
   const { ledger, confirming } = live;
   const waiting = confirming.backlog.get(submission.id);
   if (waiting === undefined || submission.practice || isConfirmed(submission) || isRuledOn(ledger, submission))
     return false;
-  // A program that no honest sandbox can judge, although this one judges others.
-  if (obstacleTo(m, live, submission) !== NO_SOURCE)
-    return waiting.failures >= FAILURES_MAX && confirming.runMs !== null;
+  // It may be a program that no honest sandbox can judge, since others could be confirmed.
+  if (obstacleTo(m, live, submission) !== NO_SOURCE) return hasWorked && canRerun(m, live, submission);
   // The submitter and the whole council have kept the source from a sage that could reach them.
   const wasOnline = waiting.since - submission.loggedAt < STALLED_AFTER * m.timing.deadMs;
   return wasOnline || submission.council.some((node) => m.peers.get(node)?.connected === true);
@@ -92,7 +92,7 @@ function activeSlots(m: Machine, live: Live): number {
 
 /** Why waiting would not get this verdict confirmed, or undefined if it would. */
 function obstacleTo(m: Machine, live: Live, submission: LedgerSubmission): string | undefined {
-  const { backlog, findings, changedAt } = live.confirming;
+  const { backlog, findings, failing, changedAt } = live.confirming;
   // A leader must not be able to outlast a correction by ignoring it.
   if (findings.has(submission.id)) return undefined;
   const isStalled = m.now - changedAt >= STALLED_AFTER * m.timing.deadMs;
@@ -102,6 +102,9 @@ function obstacleTo(m: Machine, live: Live, submission: LedgerSubmission): strin
   }
   if (!canRerun(m, live, submission)) return "no machine of the organizer's that can judge it is at work";
   if (live.uncollected.has(submission.id)) return isStalled ? NO_SOURCE : undefined;
+  // A broken machine would otherwise fail its way through the whole backlog, three times over.
+  if (isStalled && failing !== null && failing.until - failing.since >= STALLED_AFTER * m.timing.deadMs)
+    return failing.reason;
   const waiting = backlog.get(submission.id);
   return waiting !== undefined && waiting.failures >= FAILURES_MAX ? waiting.reason : undefined;
 }

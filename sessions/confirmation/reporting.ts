@@ -60,7 +60,7 @@ function isTimeToReport(m: Machine, live: Live): boolean {
   const { findings } = live.confirming;
   const [oldest] = findings.values();
   if (oldest === undefined) return false;
-  return findings.size >= CONFIRMED_AT_ONCE_MAX || Math.abs(m.now - oldest.at) >= GATHER_MS || isUrgent(live);
+  return findings.size >= CONFIRMED_AT_ONCE_MAX || m.now - oldest.at >= GATHER_MS || isUrgent(live);
 }
 
 function signReport(m: Machine, live: Live): void {

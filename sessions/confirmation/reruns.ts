@@ -16,6 +16,8 @@ const PREFETCHED = 1;
 /** A machine that cannot reach the log stops once it has this many results. */
 const FINDINGS_MAX = 4 * CONFIRMED_AT_ONCE_MAX;
 
+const HUNG = "the sandbox did not respond";
+
 function taskOf(id: Hash): TaskId {
   return `${id}/rerun`;
 }
@@ -37,12 +39,13 @@ export function advanceReruns(m: Machine, live: Live): void {
       stopIdleRun(m, live, task);
       reruns.delete(id);
     } else if (rerun.status === "fetching") {
-      if (Math.abs(m.now - rerun.askedAt) >= m.timing.deadMs) requestSource(m, live, id);
+      if (m.now - rerun.askedAt >= m.timing.deadMs) requestSource(m, live, id);
     } else if (startedAt === undefined) {
       if (hasIdleSlot(m, live)) start(m, live, submission);
     } else if (m.now - startedAt >= m.timing.evaluationMaxMs) {
       stopIdleRun(m, live, task);
-      recordFailure(m, live, id, "it took far too long");
+      live.confirming.failing = { since: startedAt, until: m.now, reason: HUNG };
+      recordFailure(m, live, id, HUNG);
     }
   }
   while (reruns.size < m.config.capabilities.slots + PREFETCHED && findings.size < FINDINGS_MAX) {
@@ -71,7 +74,11 @@ export function concludeRerun(m: Machine, live: Live, id: Hash, outcome: Evaluat
   const submission = stillDue(m, live, id, rerun.attempt);
   if (submission === undefined) return;
   const finding = findingOf(m, live, submission, outcome);
-  if (typeof finding === "string") return recordFailure(m, live, id, finding);
+  if (typeof finding === "string") {
+    confirming.failing = { since: confirming.failing?.since ?? m.now, until: m.now, reason: finding };
+    return recordFailure(m, live, id, finding);
+  }
+  confirming.failing = null;
   if (!finding.agrees) {
     // A difference gets someone excluded, so this machine first tests its own sandbox and repeats the run.
     if (rerun.first === undefined) {

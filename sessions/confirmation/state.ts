@@ -31,6 +31,8 @@ export interface Confirming {
   changedAt: number;
   /** The moving average of this machine's runs, or null before the first. */
   runMs: number | null;
+  /** Set while every run fails: when the first and the last one did, and why. */
+  failing: { readonly since: Instant; readonly until: Instant; readonly reason: string } | null;
   /** True once the organizer has tried to finalize on this machine. */
   isAwaited: boolean;
   /** When the timer fires, or null if it is not set. */
@@ -74,6 +76,7 @@ export function newConfirming(): Confirming {
     activeAt: new Map(),
     changedAt: 0,
     runMs: null,
+    failing: null,
     isAwaited: false,
     wakesAt: null,
   };

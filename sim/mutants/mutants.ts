@@ -4,6 +4,7 @@
  * code has no hooks for it. A mutant that no longer fits its file is an error.
  */
 
+import { CONFIRMATION_MUTANTS } from "./confirmation.ts";
 import { ONE_MACHINE_MUTANTS } from "./one-machine.ts";
 import { ORGANIZED_MUTANTS } from "./organized.ts";
 import { PROOF_MUTANTS } from "./proofs.ts";
@@ -36,6 +37,7 @@ const CENTRAL_ELECTION = "sessions/election/central-election.ts";
 const CENTRAL_SCOPE = "sessions/election/central-scope.ts";
 
 export const MUTANTS: readonly Mutant[] = [
+  ...CONFIRMATION_MUTANTS.map((mutant) => one(...mutant)),
   ...ONE_MACHINE_MUTANTS.map((mutant) => one(...mutant)),
   ...GUARD_MUTANTS.map((mutant) => one(...mutant)),
   one(

@@ -3,6 +3,7 @@ question: How often does an evaluator that runs nothing agree with the verdict?
 seeds: 12
 
 contest:
+  reruns: none # with them, liars are excluded within seconds; see the study "coalition"
   nodes: 30
   clusterSize: 5
   sessionLength: 60 min

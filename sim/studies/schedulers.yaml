@@ -3,6 +3,7 @@ question: How long does a verdict take at 70 % load, and how many incorrect prog
 seeds: 30
 
 contest:
+  reruns: none # with them, liars are excluded within seconds; see the study "coalition"
   nodes: 24
   clusterSize: 3
   redundancy: 3

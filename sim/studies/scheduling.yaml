@@ -3,6 +3,7 @@ question: How many colluders can have their friends judge them, if they wait for
 seeds: 40
 
 contest:
+  reruns: none # with them, liars are excluded within seconds; see the study "coalition"
   nodes: 40
   clusterSize: 5
   sessionLength: 10 min

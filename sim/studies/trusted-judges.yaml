@@ -4,6 +4,7 @@ seeds: 1
 
 # A contest of 30 sessions, with its clock compressed to four minutes.
 contest:
+  reruns: none # first verdicts only; the trusted judges confirm the rest in idle time
   nodes: [50, 100]
   sessionLength: 8 s
   evaluators: [all, solvers, organizers]

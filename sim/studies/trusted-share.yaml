@@ -4,6 +4,7 @@ seeds: 1
 
 # A contest of 30 sessions, with its clock compressed to half an hour, three trusted judges, and panels of five.
 contest:
+  reruns: none # first verdicts only; the trusted judges confirm the rest in idle time
   nodes: [50, 100, 250, 1000]
   clusterSize: 5
   sessionLength: 60 s

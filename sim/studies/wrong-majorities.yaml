@@ -3,6 +3,7 @@ question: How often do colluding evaluators have the majority of a cluster, and 
 seeds: 25
 
 contest:
+  reruns: none # with them, liars are excluded within seconds; see the study "coalition"
   nodes: 60
   clusterSize: [3, 5, 7]
   sessionLength: 10 min

@@ -196,8 +196,8 @@ async function loadExtension(file: string): Promise<Imported> {
   }
 }
 
-/** Extensions for 0.4.0 were free to use these names, so theirs replace the built-in role and measures. */
-const REPLACEABLE = new Set(["cheating", "cheatsAccepted", "onTime", "unsent"]);
+/** Older extensions were free to use these names, so theirs replace the built-in role and measures. */
+const REPLACEABLE = new Set(["cheating", "conspiring", "sabotaging", "cheatsAccepted", "onTime", "unsent"]);
 
 function extensionOf(file: string, { exports }: Imported): Extension {
   const { roles = {}, measures = {}, schedulers = {} } = exports as Partial<Extension>;

@@ -4,7 +4,7 @@ import { type Gauge, isMeasured, type Reading, type Watched } from "./gauge.ts";
 import type { SubmissionBook } from "./submission-book.ts";
 
 /** Reruns start a moment after their verdict, so the work is over only when nothing has run for this long. */
-const QUIET_MS = 4000;
+const QUIET_MS = 8000;
 
 export function costGauge(watched: Watched, book: SubmissionBook): Gauge {
   const { contest } = watched;

@@ -2,7 +2,7 @@
  * One run: a point of a study with one seed. Equal ones give equal numbers and the same trace hash on every machine.
  */
 import type { Notice } from "../../../sessions/index.ts";
-import { ContestWorld, idealKeys, withShortCuts } from "../../index.ts";
+import { ContestWorld, idealKeys, withShortCuts, playCoalition } from "../../index.ts";
 import { designOf, EVALUATOR_ROLES, type Point, rolesWith } from "../scenario/index.ts";
 import type { Availability, LatencyMatrix } from "../worlds/index.ts";
 import { type Cast, freeRideGauge, playRoles } from "./cast.ts";
@@ -60,17 +60,23 @@ function run(point: Point, seed: number, around: Surroundings, listeners: RunLis
   const { extension, matrix, availability } = around;
   const cast = castOf(point, seed, rolesWith(Object.keys(extension.roles)));
   const design = designOf(point);
+  const builtIn = new Map([...cast].filter(([role]) => !Object.hasOwn(extension.roles, role)));
   // The built-in gauges need only a sage's or the submitter's notices. Custom code and replays may listen to any node.
   const isHeard =
     listeners.prepared !== undefined || Object.keys({ ...extension.measures, ...extension.roles }).length > 0;
   const attended = isHeard || isSageAtRisk(point) ? "all" : "sages";
   const placementRule = placementRuleOf(point, seed, extension, (node) => contest.nodeOf.get(node) ?? -1);
-  const scenario = { ...scenarioOf(point, seed, cast, matrix), attended, placementRule } as const;
+  const scenario = { ...scenarioOf(point, seed, builtIn, matrix), attended, placementRule } as const;
   const contest: ContestWorld = new ContestWorld(scenario, idealKeys(seed));
   const { world } = contest;
-  const cheaters = Object.hasOwn(extension.roles, "cheating") ? [] : (cast.get("cheating") ?? []);
+  const careless = builtIn.get("cheating") ?? [];
+  const cheaters = [...careless, ...(builtIn.get("conspiring") ?? [])];
+  const saboteurs = builtIn.get("sabotaging") ?? [];
   playRoles(contest, cast, extension.roles);
-  if (design === "dikast") playCheaters(contest, cheaters, number(point, "cheatersWait"));
+  if (design === "dikast") {
+    playCheaters(contest, careless, number(point, "cheatersWait"));
+    playCoalition(contest, number(point, "cheatersWait"));
+  }
   const dishonest = new Set(
     [...cast].flatMap(([role, nodes]) =>
       Object.hasOwn(EVALUATOR_ROLES, role) || Object.hasOwn(extension.roles, role) ? nodes : [],
@@ -110,7 +116,11 @@ function run(point: Point, seed: number, around: Surroundings, listeners: RunLis
   else if (design === "single")
     beginSingleJudge(watched, book, {
       timeoutMs: number(point, "evaluationSilent"),
-      lieOf: (judge, { node }) => (cheaters.includes(judge) && cheaters.includes(node) ? "AC" : undefined),
+      lieOf(judge, { node, verdict }) {
+        if (cheaters.includes(judge) && cheaters.includes(node)) return "AC";
+        const isRival = !saboteurs.includes(node) && !cheaters.includes(node);
+        return saboteurs.includes(judge) && isRival && verdict === "AC" ? "WA" : undefined;
+      },
     });
   else contest.begin();
   world.runUntil(watched.toMs * 1000);

@@ -105,6 +105,7 @@ export function scenarioOf(
     machines: machinesOf(point, seed),
     evaluatorRoles,
     liars,
+    ...(point["reruns"] === "all" ? {} : { reruns: point["reruns"] as Scenario["reruns"] }),
     disputers: point["disputes"] === "wronged" ? "wronged" : "none",
     workload: withCosts(point, seed, workloadOf(point, seed, toMs)),
   });
@@ -138,6 +139,8 @@ const SIMULATED_ROLES: ReadonlySet<string> = new Set<EvaluatorRole>([
   "silent",
   "abstaining",
   "plotting",
+  "conspiring",
+  "sabotaging",
   "reforming",
 ]);
 

@@ -23,6 +23,7 @@ export function submissionGauge(
   };
   const ledgerAt = (node: number) => contest.stateOf(world.hosts[node] as Host)?.live?.ledger;
   const wrong = new Map<Hash, OpenRecord>();
+  const confirmed = new Set<Hash>();
   const look = (id: Hash, record: OpenRecord, loggedMs: number): void => {
     if (record.verdictMs !== undefined) return;
     if (book.gone.has(record.submitter)) record.verdictMs = loggedMs;
@@ -48,8 +49,14 @@ export function submissionGauge(
         ledger === undefined ||
         logged === undefined ||
         ledger.disputes.open.has(id) ||
-        ledger.disputes.unchecked.has(logged)
+        (ledger.disputes.unchecked.has(logged) && !ledger.disputes.heard.some(({ submission }) => submission === id))
       );
+    });
+  // As an organizer who finalizes, the run waits for the sages to get through their backlog.
+  const isBeingConfirmed = (): boolean =>
+    world.hosts.slice(0, contest.scenario.sages).some((host) => {
+      const backlog = contest.stateOf(host)?.live?.confirming.backlog;
+      return [...wrong.keys()].some((id) => backlog?.has(id) === true);
     });
   let sessionFromMs = 0;
   let session = -1;
@@ -57,20 +64,25 @@ export function submissionGauge(
   const isHearingNear = (): boolean =>
     sessionFromMs > watched.toMs || sessionFromMs + contest.scenario.sessionMs < watched.endMs;
   return {
-    isWaiting: () => book.isWaiting() || (isHearingNear() && mayBeCorrected()),
+    isWaiting: () => book.isWaiting() || isBeingConfirmed() || (isHearingNear() && mayBeCorrected()),
     noticed(atMs, host, notice) {
       if (notice.type === "verdict-settled") settled(atMs, host, notice);
       else if (notice.type === "session-started" && notice.session > session)
         [session, sessionFromMs] = [notice.session, atMs];
       else if (notice.type === "dispute-heard") {
         const record = recordNamed(notice.submission);
-        if (record !== undefined) record.lastVerdict = notice.after;
-        wrong.delete(notice.submission);
+        if (record === undefined) return;
+        // A node that catches up reports an old hearing, which a confirmation may have outranked since.
+        if (confirmed.has(notice.submission)) return;
+        if (notice.confirmedBy !== undefined) confirmed.add(notice.submission);
+        record.lastVerdict = notice.after;
+        if (notice.after === record.truth) wrong.delete(notice.submission);
+        else if (isMeasured(watched, record.madeMs)) wrong.set(notice.submission, record);
       }
     },
     read() {
       for (const { planned, takenMs } of contest.taken) book.made(planned, takenMs);
-      return book.close(deadlineMs, cheaters, mayBeCorrected());
+      return book.close(deadlineMs, cheaters, isBeingConfirmed() || mayBeCorrected());
     },
   };
 }

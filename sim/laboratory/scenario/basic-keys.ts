@@ -107,6 +107,13 @@ export const BASIC_KEYS: readonly Key[] = [
   },
   {
     section: "contest",
+    name: "reruns",
+    kind: ["all", "members", "none"],
+    standard: "all",
+    about: "who runs verdicts again when idle: the cluster's other members and the sages, only the members, or no one",
+  },
+  {
+    section: "contest",
     name: "disputes",
     kind: ["wronged", "none"],
     standard: "none",
@@ -204,7 +211,7 @@ export const BASIC_KEYS: readonly Key[] = [
     standard: "10 s",
     min: 0,
     max: 86_400_000,
-    about: "how long a cheating node waits for friendly judges",
+    about: "how long a cheating or conspiring node waits for friendly judges",
   },
   {
     section: "work",

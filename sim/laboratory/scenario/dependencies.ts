@@ -33,7 +33,7 @@ const DEPENDENCIES: readonly Dependency[] = [
   { keys: ["latency", "regionLatency"], when: "with a matrix", isIgnored: (point) => point["matrix"] !== "none" },
   needs(["unit"], "matrix"),
   needs(["slowdown"], "messageCost"),
-  needs(["cheatersWait"], "cheating"),
+  needs(["cheatersWait"], "cheating", "conspiring"),
   needs(["downtime"], "crashLeader", "crashClusterLeader"),
   needs(["departureAfter"], "departure"),
   needs(["churnDown"], "churnUp"),

@@ -30,7 +30,7 @@ export const MEASURES: readonly Measure[] = [
   { name: "onTime", unit: "share", about: "submissions whose verdict arrives within the deadline" },
   { name: "cheatsAccepted", unit: "share", about: "cheaters' incorrect programs that are accepted at first" },
   { name: "wrongVerdicts", unit: "share", about: "first verdicts that are wrong" },
-  { name: "wrongAtEnd", unit: "share", about: "verdicts that are wrong after disputes and checks" },
+  { name: "wrongAtEnd", unit: "share", about: "verdicts that are wrong after disputes, checks and confirmations" },
   ...spread("verdictLatency", "from submitting to the verdict at the submitter"),
   { name: "pending", unit: "number", about: "submissions in the log without a verdict, mean over time" },
   { name: "evaluations", unit: "number", about: "runs for each submission, including queued ones and reruns" },

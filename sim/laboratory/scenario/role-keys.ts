@@ -14,6 +14,8 @@ export const EVALUATOR_ROLES: Readonly<Record<string, string>> = {
   guessing: "run nothing, and claim AC with the digest of an honest run",
   copying: "run nothing, and repeat what another evaluator found: what results without commitments allow",
   cheating: "submit incorrect programs when their friends would judge them, and accept only those falsely",
+  conspiring: "cheat carefully: steer their programs, lie only among themselves, and obstruct every check",
+  sabotaging: "act like conspiring nodes, but reject their rivals' correct programs",
 };
 
 const LIAR_ABOUT: Readonly<Record<Exclude<LiarRole, "copying">, string>> = {

@@ -46,7 +46,28 @@ const sageCutOff = () => ({
   workload: work(2, 8, 6000, 3000),
   safetyMs: 32_000,
 });
+/** A sage that confirms would decide before any panel does. */
+const PANELS_ONLY = { reruns: "none" };
+const allChecked = () => ({
+  ...PANELS_ONLY,
+  sessionMs: 8000,
+  checksPercent: 100,
+  workload: work(9, 4, 3000),
+  safetyMs: 22_000,
+});
+/** Everyone but node 1 colludes, and the sage is slow enough to be behind. */
+const outnumbered = (rest) => () => ({
+  ...ONE_CLUSTER,
+  ...ONE_SESSION,
+  disputers: "none",
+  evaluatorRoles: Object.fromEntries(range(2, 4).map((node) => [node, "colluding"])),
+  machines: { 0: { slots: 1, speed: 0.002 } },
+  workload: work(1, 2),
+  livenessMs: 120_000,
+  ...rest,
+});
 const plot = () => ({
+  ...PANELS_ONLY,
   participants: 9,
   sessionMs: 8000,
   evaluatorRoles: { 1: "colluding", 2: "colluding" },
@@ -95,7 +116,7 @@ const FAMILIES = {
   "late-return-drawn": returnsLate,
   "reveal-unwatched": ledBy("biasing", { participants: 3, safetyMs: 65_000 }),
   "leader-moves-task": ledBy("steering", { workload: work(9, 3) }),
-  "held-up-unchecked": ledBy("steering", { fallback: false, workload: work(9, 9), safetyMs: 125_000 }),
+  "held-up-unchecked": ledBy("steering", { ...PANELS_ONLY, fallback: false, workload: work(9, 9), safetyMs: 125_000 }),
   "verdicts-unwatched": ledBy("shelving", {
     ...ONE_SESSION,
     participants: 12,
@@ -166,12 +187,25 @@ const FAMILIES = {
   }),
   "leader-for-ever": leaderCrashes,
   "distrust-unsaid": ledBy("stalling", { ...ONE_SESSION, ...ONE_CLUSTER, councilSize: 3, safetyMs: 70_000 }),
-  "jury-of-its-own-case": () => ({ sessionMs: 8000, checksPercent: 100, workload: work(9, 4, 3000), safetyMs: 22_000 }),
-  "jury-of-few": () => ({ sessionMs: 8000, checksPercent: 100, workload: work(9, 4, 3000), safetyMs: 22_000 }),
+  "jury-of-its-own-case": allChecked,
+  "jury-of-few": allChecked,
   "overturned-stands": plot,
   "liar-stays": plot,
   "outvoted-unheard": () => ({ ...plot(), participants: 12, redundancy: 3, disputers: "none" }),
+  "confirmed-unseen": outnumbered(),
+  "rejections-unconfirmed": outnumbered(),
+  "backlog-forgotten": outnumbered({ faults: [{ type: "crash", atMs: 8000, node: 0, downMs: 1000 }] }),
+  "finalized-unconfirmed": outnumbered({ agenda: { steps: [], requests: [], closesMs: 6000 } }),
+  "framed-stays-out": () => ({
+    sessionMs: 8000,
+    redundancy: 3,
+    evaluatorRoles: Object.fromEntries(range(2, 8).map((node) => [node, "colluding"])),
+    faults: [{ type: "crash", atMs: 3500, node: 0, downMs: 22_000 }],
+    workload: work(9, 6),
+    safetyMs: 30_000,
+  }),
   "barred-counts": () => ({
+    ...PANELS_ONLY,
     ...ONE_CLUSTER,
     evaluatorRoles: { 1: "reforming" },
     workload: work(5, 24),

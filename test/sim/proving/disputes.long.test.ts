@@ -24,6 +24,8 @@ function contestOf(
     participants: PARTICIPANTS,
     clusterSize: 3,
     sessionMs: 15_000,
+    // A sage that confirms would decide before any panel does.
+    reruns: "none",
     evaluatorRoles,
     disputers,
     workload: Array.from({ length: 12 }, (_, index) => ({
@@ -135,7 +137,9 @@ describe("disputes", () => {
   it("a majority of a cluster colludes and no one disputes: a random check exposes it", () => {
     const liars = clusterMates(2);
     // Only what the two alone judged: a third one would have been outvoted, and complained.
-    const scenario = contestOf(rolesOf(liars, "colluding"), "none");
+    // A conviction would reopen every other lie, so there is only one submission.
+    const whole = contestOf(rolesOf(liars, "colluding"), "none");
+    const scenario = { ...whole, workload: whole.workload.slice(0, 1) };
     const lies = (checksPercent: number): { readonly wrong: number; readonly unheard: number } => {
       const contest = new ContestWorld({ ...scenario, checksPercent }, idealKeys(scenario.seed));
       const disputed = new Set<Hash>();
@@ -219,6 +223,7 @@ function lonely(role: EvaluatorRole): Scenario {
     clusterSize: 5,
     // Every member is asked, so the faulty one errs twice whatever the lot says.
     redundancy: 5,
+    reruns: "none",
     sessionMs: 600_000,
     evaluatorRoles: { 3: role },
     disputers: "none",

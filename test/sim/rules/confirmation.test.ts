@@ -176,6 +176,19 @@ test("finalizing: the sage cannot judge: it does not wait", () => {
   assert.deepEqual([finalize(s), progress(s).confirmed], ["ordered", 0]);
 });
 
+test("finalizing: the sage's sandbox hangs: it waits for one run, and not for every verdict", () => {
+  const s = begin({
+    ...SMALL,
+    evaluatorRoles: { 0: "silent" },
+    timing: { heartbeatMs: 1000, suspectMs: 3000, deadMs: 4000, evaluationMaxMs: 100_000 },
+  });
+  for (const node of ALL) s.submit(node);
+  s.until(110);
+  assert.equal(finalize(s), "confirming");
+  s.until(130);
+  assert.equal(finalize(s), "ordered");
+});
+
 test("finalizing: everyone keeps a source from the sage: it is refused until the jury rules", () => {
   const s = begin(SMALL);
   lie(s, ALL);
