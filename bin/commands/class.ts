@@ -5,6 +5,7 @@ import { type SharedOptions, withDirectoryOptions } from "../support/options.ts"
 import { CommandError, counted, EXIT_USAGE, print, printable, printJson, styled } from "../support/output.ts";
 import { callClasses } from "./class/call.ts";
 import { type ImportOptions, printTable, uploadOf, withListOptions } from "./roster.ts";
+import { answersTo } from "./roster/questions.ts";
 
 interface Options extends ImportOptions {
   readonly club?: boolean;
@@ -19,9 +20,10 @@ interface Options extends ImportOptions {
   readonly yes?: boolean;
 }
 
+const UNDO = " To take this back, run: dikast class undo";
 const CLASS = ["<class>", "a class's name or id"] as const;
 const PERSON = ["<person>", "a name, username or id"] as const;
-const SET = ["--set <column=value>", "fill in a column of the list (repeatable)", withCell] as const;
+const SET = ["--set <column=value>", "fill in or add a column of the list (repeatable)", withCell] as const;
 const PASSWORD = ["--password <text>", "the password (default: generated)"] as const;
 
 export function registerClass(program: Command): void {
@@ -70,6 +72,15 @@ function addClassCommands(command: NewCommand): void {
     .option("--dry-run", "show the differences, and change nothing")
     .option("--keep-others", "people who are not on the list stay in the class")
     .action(importList);
+  command("undo", "take back the last import, merge or deletion of a class").action(async (options: Options) => {
+    const reply = await callClasses(options, "undo-class-change", {});
+    const { type, name, at } = reply.change;
+    report(
+      options,
+      reply,
+      `Undid the ${type === "import" ? "import into" : `${type} of`} ${name} (${new Date(at).toLocaleString()}).`,
+    );
+  });
   command("rename", "rename a class")
     .argument(...CLASS)
     .argument("<name>", "its new name")
@@ -79,7 +90,7 @@ function addClassCommands(command: NewCommand): void {
   command("delete", "delete a class that has no contests")
     .argument(...CLASS)
     .action(async (given: string, options: Options) =>
-      report(options, await callClasses(options, "delete-class", { class: given }), `Deleted ${given}.`),
+      report(options, await callClasses(options, "delete-class", { class: given }), `Deleted ${given}.${UNDO}`),
     );
   command("group", "make classes from the rosters of contests that have no class")
     .argument("[contest]", "only this contest, which joins the class of --to")
@@ -133,7 +144,7 @@ function addPersonCommands(command: NewCommand): void {
     .argument("<into>", "the person whose name and login stay")
     .action(async (person: string, into: string, options: Options) => {
       const reply = await callClasses(options, "merge-people", { person, into });
-      report(options, reply, `${reply.person.name} now has the results of both.`);
+      report(options, reply, `${reply.person.name} now has the results of both.${UNDO}`);
     });
   command("erase", "remove a person's name, columns, marks, drafts and programs from this machine")
     .argument(...PERSON)
@@ -208,7 +219,11 @@ async function importList(given: string, files: readonly string[], options: Opti
     keepsOthers: options.keepOthers,
     isPreview: options.dryRun,
   };
-  const reply = await callClasses(options, "import-class", request);
+  const { questions = [] } = await callClasses(options, "import-class", { ...request, isPreview: true });
+  const reply = await callClasses(options, "import-class", {
+    ...request,
+    answers: await answersTo(questions, options),
+  });
   if (options.json === true) return printJson(reply);
   const { changes, notes } = reply;
   if (changes.length > 0)
@@ -216,7 +231,7 @@ async function importList(given: string, files: readonly string[], options: Opti
   for (const note of notes) print(styled("yellow", `note: ${printable(note)}`));
   if (options.dryRun === true)
     print(`Nothing was changed. The import would make ${counted(changes.length, "change")}.`);
-  else print(`Made ${counted(changes.length, "change")}. No password has changed.`);
+  else print(`Made ${counted(changes.length, "change")}. No password has changed.${changes.length > 0 ? UNDO : ""}`);
 }
 
 async function group(contest: string | undefined, options: Options): Promise<void> {

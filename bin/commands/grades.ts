@@ -1,16 +1,18 @@
 /** `dikast grades`, `gradebook` and `combine`: results as a table, a workbook or a CSV file. */
 import path from "node:path";
 import process from "node:process";
-import { type Command, InvalidArgumentError } from "commander";
+import { type Command, InvalidArgumentError, Option } from "commander";
 import type { Spreadsheet } from "../../src/archive/index.ts";
+import type { Platform } from "../../src/contest/grades/index.ts";
 import { writeAtomic } from "../../src/files/index.ts";
 import { withReading } from "../support/api.ts";
 import { rootDirectory, type SharedOptions, withDirectoryOptions, withSharedOptions } from "../support/options.ts";
-import { print, printable, printJson, styled, table } from "../support/output.ts";
+import { CommandError, EXIT_USAGE, print, printable, printJson, styled, table } from "../support/output.ts";
 import { callClasses } from "./class/call.ts";
 
 interface Options extends SharedOptions {
   readonly out?: string;
+  readonly for?: Platform;
   readonly best?: number;
 }
 
@@ -21,6 +23,7 @@ export function registerGrades(program: Command): void {
     .description("list each contestant's points, or write them as a spreadsheet")
     .argument("[archive]", "a contest archive (default: the running contest, on an organizer's node)")
     .option(...OUT, spreadsheetFile)
+    .addOption(forPlatform())
     .addHelpText(
       "after",
       `
@@ -35,10 +38,18 @@ Examples:
 `,
     )
     .action(async (archive: string | undefined, options: Options) => {
+      const platform = platformOf(options);
       const grades =
         archive === undefined
-          ? await withReading(options, async (api) => await api.call("grades", {}))
-          : await (await import("../../src/archive/index.ts")).gradesInArchive(archive, rootDirectory(options));
+          ? await withReading(
+              options,
+              async (api) => await api.call("grades", platform === undefined ? {} : { platform }),
+            )
+          : await (await import("../../src/archive/index.ts")).gradesInArchive(
+              archive,
+              rootDirectory(options),
+              platform,
+            );
       await output(grades, options);
     });
 }
@@ -48,6 +59,7 @@ export function registerGradeBook(program: Command): void {
     .description("list a class's points in all of its contests, or a club's standings")
     .argument("[classes...]", "their names or ids (default: all)")
     .option(...OUT, spreadsheetFile)
+    .addOption(forPlatform())
     .option("--best <n>", "count only each person's n best contests", positive)
     .addHelpText(
       "after",
@@ -57,10 +69,14 @@ No contest needs to run, and no archive is needed. In a class, the best contests
 Examples:
   dikast gradebook 9A
   dikast gradebook 9A 9B --best 5 --out term.xlsx
+  dikast gradebook 9A --for canvas --out upload.csv
 `,
     )
     .action(async (classes: readonly string[], options: Options) => {
-      await output(await callClasses(options, "grade-book-sheet", { classes, best: options.best }), options);
+      await output(
+        await callClasses(options, "grade-book-sheet", { classes, best: options.best, platform: platformOf(options) }),
+        options,
+      );
     });
 }
 
@@ -96,6 +112,22 @@ async function output({ rows, xlsx, csv, warnings }: Spreadsheet, { out, json }:
   if (out === undefined) print(table(rows.map((row) => row.map((cell) => printable(String(cell))))));
   else print(`wrote ${out}`);
   for (const warning of warnings) process.stderr.write(`${styled("yellow", printable(`warning: ${warning}`))}\n`);
+}
+
+function forPlatform(): Option {
+  return new Option("--for <platform>", "only the IDs and the points, as this platform imports them")
+    .choices(["canvas", "moodle"])
+    .conflicts("best");
+}
+
+function platformOf({ for: platform, out }: Options): Platform | undefined {
+  if (platform !== undefined && /\.xlsx$/i.test(out ?? ""))
+    throw new CommandError(
+      "DIKAST_USAGE",
+      "Canvas and Moodle import CSV; give the file the extension .csv",
+      EXIT_USAGE,
+    );
+  return platform;
 }
 
 function spreadsheetFile(file: string): string {

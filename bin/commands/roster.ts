@@ -17,9 +17,9 @@ import { withApi } from "../support/api.ts";
 import { oneNamed } from "../support/nodes.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { CommandError, counted, EXIT_USAGE, print, printable, printJson, styled, table } from "../support/output.ts";
+import { type AnswerOptions, answersTo, withMatch } from "./roster/questions.ts";
 
-export interface ImportOptions extends SharedOptions {
-  readonly dryRun?: boolean;
+export interface ImportOptions extends AnswerOptions {
   readonly columns?: readonly RosterColumn[];
   readonly header?: boolean;
   readonly sheet?: string;
@@ -144,6 +144,8 @@ export function withListOptions(command: Command): Command {
     )
     .option("--header", "the first row has headings (default: detected)")
     .option("--no-header", "the first row has no headings")
+    .option("--match <row=person>", 'decide an unclear row with a username, an id or "new" (repeatable)', withMatch)
+    .option("--accept-suggestions", "decide the other unclear rows as --dry-run suggests")
     .option("--sheet <name>", "the sheet of a workbook")
     .addOption(new Option("--encoding <name>", "the encoding of a file that is not UTF-8").choices(ROSTER_ENCODINGS));
 }
@@ -203,10 +205,11 @@ async function list(options: SharedOptions & { readonly passwords?: boolean }): 
 async function importFiles(names: readonly string[], options: ImportOptions): Promise<void> {
   const { dryRun = false } = options;
   const upload = await uploadOf(names, options);
-  const reply = await withApi(
-    options,
-    async (api) => await api.call(dryRun ? "roster-preview" : "import-roster", upload),
-  );
+  const reply = await withApi(options, async (api) => {
+    const { questions = [] } = await api.call("roster-preview", upload);
+    const answers = await answersTo(questions, options);
+    return await api.call(dryRun ? "roster-preview" : "import-roster", { ...upload, answers });
+  });
   if (options.json === true) return printJson(reply);
   printPreview(reply);
   const { added, updated } = reply;
@@ -215,8 +218,8 @@ async function importFiles(names: readonly string[], options: ImportOptions): Pr
 }
 
 export async function uploadOf(names: readonly string[], options: ImportOptions): Promise<RequestOf<"import-roster">> {
-  const { columns, header: hasHeader, sheet, encoding } = options;
-  return { files: await filesOf(names), columns, hasHeader, sheet, encoding } as never;
+  const { columns, header: hasHeader, sheet, encoding, match: answers } = options;
+  return { files: await filesOf(names), columns, hasHeader, sheet, encoding, answers } as never;
 }
 
 async function filesOf(

@@ -11,6 +11,11 @@ import {
   contestGradesOf,
   type ContestResults,
   gradeSheet,
+  bookOfContest,
+  type GradeBook,
+  type Platform,
+  PLATFORMS,
+  platformSheet,
   mergedBy,
   pointsFrom,
 } from "../contest/grades/index.ts";
@@ -39,13 +44,16 @@ export async function gradesOf(
   results: ContestResults,
   isRunning: boolean,
   caveats?: readonly Caveat[],
+  platform?: Platform,
 ): Promise<Spreadsheet> {
   const warnings = caveats?.map((each) => caveatText(each, results.board.problems)) ?? warningsOf(results, isRunning);
+  if (platform !== undefined)
+    return await platformSpreadsheet(results.name, bookOfContest(results), platform, warnings);
   return await spreadsheetOf(`${results.name} grades`, gradeSheet(results), warnings);
 }
 
 /** `home` is the data directory. @throws ResultsError */
-export async function gradesInArchive(file: string, home: string): Promise<Spreadsheet> {
+export async function gradesInArchive(file: string, home: string, platform?: Platform): Promise<Spreadsheet> {
   const audited = await audit(file, home);
   const rows = await rosterOf(audited, home);
   const classList = new Map(
@@ -54,7 +62,25 @@ export async function gradesInArchive(file: string, home: string): Promise<Sprea
   const results = { ...resultsOf(audited, home), classList };
   const hadList = [...audited.ledger.administration.teams.values()].some(({ enrolled }) => enrolled === true);
   const warnings = [...archiveWarnings(audited, results), ...(hadList && classList.size === 0 ? [NO_CLASS_LIST] : [])];
+  if (platform !== undefined)
+    return await platformSpreadsheet(results.name, bookOfContest(results), platform, warnings);
   return await spreadsheetOf(`${results.name} grades`, gradeSheet(results), warnings);
+}
+
+/** @throws ResultsError */
+export async function platformSpreadsheet(
+  name: string,
+  book: GradeBook,
+  platform: Platform,
+  warnings: readonly string[],
+): Promise<Spreadsheet> {
+  const title = PLATFORMS[platform];
+  const made = platformSheet(book, platform);
+  if (made === undefined)
+    throw new ResultsError(
+      `no one has an ID or an email address that ${title} could know; import the list from ${title} first`,
+    );
+  return await spreadsheetOf(`${name} for ${title}`, made.sheet, [...warnings, ...made.warnings]);
 }
 
 const NO_CLASS_LIST =

@@ -16,7 +16,7 @@ export function bareWord(text: string): string {
   return text.toLowerCase().replaceAll(/[-_ ]/g, "");
 }
 
-function editDistance(a: string, b: string): number {
+export function editDistance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, index) => index);
   for (let i = 1; i <= a.length; i += 1) {
     const next = [i];

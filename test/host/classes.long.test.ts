@@ -56,7 +56,7 @@ test("classes: a term follows its people", async (t) => {
   const { at, teacher, run, start, signIn } = await laptop(t);
   const importList = async (name, rows) => {
     await writeFile(at("list.csv"), HEADINGS + rows.join("\n"));
-    return await run("class", "import", name, at("list.csv"));
+    return await run("class", "import", name, at("list.csv"), "--accept-suggestions");
   };
   const hold = async (name, settings) => {
     const folder = await contestFolder(
@@ -131,6 +131,23 @@ test("classes: a term follows its people", async (t) => {
     await assert.rejects(run("mark", sam.username, "A", "101", "--contest", homework), /between 0 and 100/);
     assert.deepEqual(await book("9A"), expected);
     assert.equal((await run("grades", "--contest", homework)).rows.length, 4);
+  });
+
+  await t.test("a wrong list and a wrong merge are undone, with their marks and logins", async () => {
+    await writeFile(at("list.csv"), "Name,Student ID\nAnn Other,S1002\nBo Ray,S3001");
+    await assert.rejects(run("class", "import", "9A", at("list.csv")), /these rows: 1 \(Ann Other\)/);
+    for (const mistake of [
+      ["import", "9A", at("list.csv"), "--match", `1=${tom.username}`],
+      ["merge", sam.username, tom.username],
+    ]) {
+      await run("class", ...mistake);
+      assert.notDeepEqual(await book("9A"), expected);
+      await run("class", "undo");
+      assert.deepEqual(await book("9A"), expected);
+    }
+    assert.equal((await (await signIn(lesson, sam)).call("submissions", { of: null })).submissions.length, 1);
+    assert.equal((await book("9A", "--for", "moodle"))[0], "S1002,Thomas Birchmore,100,,30");
+    assert.match(String((await run("grades", "--contest", homework, "--for", "canvas")).rows), /S1003,,,EX/);
   });
 
   await t.test("a standby gets the class with its marks, and a reset there comes back", async (inner) => {

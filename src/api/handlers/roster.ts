@@ -49,6 +49,7 @@ export function previewOf(read: ReadRoster, plan: ImportPlan = planImport([], re
     updated,
     rows: plan.rows.slice(0, PREVIEW_ROWS).map(({ row }) => ({ ...row, listed: undefined })),
     notes: [...read.notes, ...plan.notes],
+    questions: plan.questions ?? [],
     table: read.table,
     encoding: read.encoding,
   };

@@ -82,7 +82,7 @@ export const CLASSROOM_HANDLERS: Handlers<typeof CLASSROOM_OPERATIONS, Context> 
     const command = finalTestsOrder(state, state.live, problemId(node, request.problem));
     await withMachineNames(node, sendToLog(node, { ...orderOf(command), force: request.force }));
   },
-  grades: async ({ node, signal }, { judgeHere }) => {
+  grades: async ({ node, signal }, { judgeHere, platform }) => {
     const local = judgeHere ? await judgeWaiting(node, signal) : undefined;
     const results = await resultsAt(node);
     const { state } = node;
@@ -96,7 +96,7 @@ export const CLASSROOM_HANDLERS: Handlers<typeof CLASSROOM_OPERATIONS, Context> 
       return here.left === 0 ? [] : [{ type: "unjudged", count: here.left }];
     });
     const { gradesOf } = await import("../../archive/index.ts");
-    const sheet = await gradesOf({ ...results, gradedBoard }, !isOver(results.rules, state.now), caveats);
+    const sheet = await gradesOf({ ...results, gradedBoard }, !isOver(results.rules, state.now), caveats, platform);
     if (results.marks?.conflicts === undefined) return sheet;
     const conflicts = conflictWarnings(contestGradesOf(node.contest, results), results.marks);
     return { ...sheet, warnings: [...conflicts, ...sheet.warnings] };

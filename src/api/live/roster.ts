@@ -15,11 +15,14 @@ export const ROSTER_HANDLERS: Handlers<typeof ROSTER_OPERATIONS, Context> = {
   "roster-file": async ({ node }) => ({ type: "roster-file", text: await rosterOf(node).file() }),
   "roster-preview": async ({ node }, upload) => {
     const read = await readUpload(upload);
-    return { type: "roster-preview", ...previewOf(read, await (await editorOf(node)).plan(read.rows)) };
+    return { type: "roster-preview", ...previewOf(read, await (await editorOf(node)).plan(read.rows, upload.answers)) };
   },
   "import-roster": async ({ node }, upload) => {
     const read = await readUpload(upload);
-    return { type: "roster-imported", ...previewOf(read, await (await editorOf(node)).import(rowsToImport(read))) };
+    return {
+      type: "roster-imported",
+      ...previewOf(read, await (await editorOf(node)).import(rowsToImport(read), upload.answers)),
+    };
   },
   "roster-add": async (
     { node },

@@ -4,6 +4,7 @@ import type { Spreadsheet } from "../../archive/index.ts";
 import type { GradeBook } from "../../contest/grades/index.ts";
 import { USERNAME_CHARACTERS_MAX } from "../../contest/roster/index.ts";
 import type { ClassImport, ClassView, ContestGroup, Erasure, PersonView } from "../views/index.ts";
+import type { UndoableChange } from "../views/classes.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { line, name, password, rosterUpload, teamChange } from "./roster.ts";
 import { integer, text } from "./schemas.ts";
@@ -24,7 +25,15 @@ const personReply = typed<{ type: "person"; person: PersonView }>();
 
 export const CLASS_OPERATIONS = {
   /** `ungrouped` counts the contests that have logins but no class. */
-  classes: { reply: typed<{ type: "classes"; classes: readonly ClassView[]; ungrouped: number }>(), allow: ["owner"] },
+  classes: {
+    reply: typed<{
+      type: "classes";
+      classes: readonly ClassView[];
+      ungrouped: number;
+      lastChange: UndoableChange | null;
+    }>(),
+    allow: ["owner"],
+  },
   "class-people": {
     request: v.object({ class: named }),
     reply: typed<{ type: "class-people"; class: ClassView; people: readonly PersonView[] }>(),
@@ -72,6 +81,12 @@ export const CLASS_OPERATIONS = {
   },
   /** `person` can also be someone who joined a contest without a login. */
   "merge-people": { request: v.object({ person: named, into: named }), reply: personReply, allow: ["owner"] },
+  /** Takes back the last import or merge. With `at`, it fails if there has been another one since. */
+  "undo-class-change": {
+    request: v.object({ at: v.optional(v.number()) }),
+    reply: typed<{ type: "undone"; change: UndoableChange }>(),
+    allow: ["owner"],
+  },
   "erase-person": {
     request: v.object({ person: named, isPreview }),
     reply: typed<{ type: "erasure" } & Erasure>(),
@@ -92,5 +107,9 @@ export const CLASS_OPERATIONS = {
     reply: typed<{ type: "grade-book"; book: GradeBook; warnings: readonly string[] }>(),
     allow: ["owner"],
   },
-  "grade-book-sheet": { request: ofBook, reply: typed<Spreadsheet>(), allow: ["owner"] },
+  "grade-book-sheet": {
+    request: v.object({ ...ofBook.entries, platform: v.optional(v.picklist(["canvas", "moodle"])) }),
+    reply: typed<Spreadsheet>(),
+    allow: ["owner"],
+  },
 } satisfies Contracts;

@@ -96,7 +96,10 @@ export const CLASSROOM_OPERATIONS = {
    * judges the submissions that have no verdict yet.
    */
   grades: {
-    request: v.object({ judgeHere: v.optional(v.boolean(), false) }),
+    request: v.object({
+      judgeHere: v.optional(v.boolean(), false),
+      platform: v.optional(v.picklist(["canvas", "moodle"])),
+    }),
     reply: typed<Spreadsheet>(),
     allow: ["organizer"],
     when: "complete",

@@ -57,6 +57,12 @@ export const rosterUpload = v.object({
   hasHeader: v.optional(v.boolean()),
   sheet: v.optional(text(255)),
   encoding: v.optional(v.picklist(ROSTER_ENCODINGS)),
+  answers: v.optional(
+    v.pipe(
+      v.record(text(6), text(100)),
+      v.description("For each row in a preview's questions, a candidate's id or `new`."),
+    ),
+  ),
 });
 
 export const ROSTER_OPERATIONS = {

@@ -34,6 +34,13 @@ export interface ClassImport extends RosterPreview {
   readonly changes: readonly ListChange[];
 }
 
+/** The last import, merge or deletion of a class. `name` is the class, or the person who disappeared. */
+export interface UndoableChange {
+  readonly type: "import" | "merge" | "deletion";
+  readonly name: string;
+  readonly at: number;
+}
+
 /** Earlier contests that become part of one class. */
 export interface ContestGroup {
   readonly name: string;

@@ -1,5 +1,5 @@
 /** The organizer's roster. */
-import type { ListedRows, RosterColumn, RosterRow } from "../../contest/roster/index.ts";
+import type { ImportQuestion, ListedRows, RosterColumn, RosterRow } from "../../contest/roster/index.ts";
 import type { NodeId } from "../../model/index.ts";
 
 export interface RosterTeam {
@@ -28,6 +28,8 @@ export interface RosterPreview {
   readonly rows: readonly RosterRow[];
   /** What was guessed, skipped or changed, in full sentences. */
   readonly notes: readonly string[];
+  /** The rows that need an answer before anything is saved. */
+  readonly questions: readonly ImportQuestion[];
   /** How a class list was read. Null for DOMjudge's files. */
   readonly table: {
     readonly headings: readonly string[] | null;

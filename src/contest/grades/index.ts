@@ -23,3 +23,4 @@ export {
 } from "./sheet.ts";
 export { type ContestGrades, contestGradesOf, emptyGrade, type EntrantGrade } from "./summary.ts";
 export { isDue, isGraded, weightedTotal } from "./total.ts";
+export { bookOfContest, type Platform, PLATFORMS, platformSheet } from "./platforms.ts";

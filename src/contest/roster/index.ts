@@ -2,7 +2,34 @@
 import { csvFile } from "../export/csv.ts";
 import { listColumnsOf, type ListedRows, ROSTER_HEADINGS } from "./listed.ts";
 
-export { type Clues, loginKeysOf, type Match, matchPeople, namesakeLabeler, plainNameOf } from "./identity.ts";
+export {
+  cellsOfKind,
+  fingerprintOf,
+  identifyingCells,
+  isAssignment,
+  kindOfColumn,
+  ROUNDED_NUMBER,
+  withIdsOf,
+} from "./clues.ts";
+export {
+  described,
+  type ImportAnswers,
+  type ImportQuestion,
+  NEW_PERSON,
+  QUESTION_REASONS,
+  questionText,
+} from "./questions.ts";
+export {
+  type Clues,
+  haveDifferentIds,
+  identify,
+  type Standing,
+  loginKeysOf,
+  type Match,
+  matchPeople,
+  namesakeLabeler,
+  plainNameOf,
+} from "./identity.ts";
 export { boundedLists, type ListedRows, ownListOf } from "./listed.ts";
 
 export interface RosterRow {

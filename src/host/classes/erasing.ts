@@ -20,6 +20,7 @@ import { contestsIn } from "../../node/config/index.ts";
 import { readFolderRoster } from "../../node/roster/index.ts";
 import type { RunningNode } from "../../node/runtime/index.ts";
 import { DRAFTS_FILE } from "../../setup/drafts/index.ts";
+import { RESTORED_FOLDER } from "../restored.ts";
 import { saveGrades } from "../summary.ts";
 import { type ClassHost, gradedContests, nameOf } from "./contests.ts";
 
@@ -46,6 +47,7 @@ export async function erasePerson(
     files: [
       ...lists.flatMap(({ file, isOurs }) => (isOurs ? [] : [file])),
       ...attended.map(({ known }) => path.join(known.directory, "damaged")).filter(existsSync),
+      ...[path.join(root, RESTORED_FOLDER), path.join(root, "downloads", "dikast.dikast-backup")].filter(existsSync),
     ],
   };
   if (isPreview) return erasure;

@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import type { ContestGroup } from "../../api/views/index.ts";
-import { ROSTER_FILE, type RosterRow } from "../../contest/roster/index.ts";
+import { described, ROSTER_FILE, type RosterRow } from "../../contest/roster/index.ts";
 import { classLike, createClassFor, importList } from "../../node/classes/editing/index.ts";
 import { type ClassRecord, membersOf, type Registry, type SavedGrades } from "../../node/classes/index.ts";
 import type { KnownContest } from "../../node/config/index.ts";
@@ -39,7 +39,7 @@ export function groupContests(
   for (const { grades, rows } of rosters) {
     const target = into ?? classLike(registry, rows) ?? createClassFor(registry, rows, grades.name, kind);
     const isPast = inUse.has(target.id) || rows.length === 0;
-    const { people, changes, notes } = importList(registry, target, rows, isPast ? "past" : "replay");
+    const { people, changes, notes, questions } = importList(registry, target, rows, isPast ? "past" : "replay");
     const teams = new Map(grades.teams.map(({ name, team }) => [name, team]));
     for (const [index, { id }] of people.entries()) {
       const team = teams.get(rows[index]?.name ?? "");
@@ -50,6 +50,12 @@ export function groupContests(
       if (type === "renamed") return [`${from} and ${name} are one person.`];
       return type === "moved" ? [`${name} has come from ${from}.`] : type === "left" ? [`${name} has left.`] : [];
     });
+    for (const { candidates, suggestion, ...row } of questions) {
+      const chosen = candidates.find(({ id }) => id === suggestion);
+      found.push(
+        `Check this: ${described(row)} in ${grades.name} counts as ${chosen ? described(chosen) : "someone new"}.`,
+      );
+    }
     const before = groups.get(target.id);
     groups.set(target.id, {
       name: target.name,
@@ -58,6 +64,7 @@ export function groupContests(
       notes: [...new Set([...(before?.notes ?? []), ...found, ...notes])],
     });
   }
+  if (groups.size > 0) registry.lastChange = undefined;
   return Array.from(groups, ([id, group]) => ({ ...group, members: membersOf(registry, id).length }));
 }
 

@@ -11,12 +11,16 @@ import {
   classLike,
   createClass,
   createClassFor,
-  deleteClass,
+  deleteClassUndoably,
   importList,
+  importUndoably,
   mergePeople,
   movePerson,
+  personForTeam,
   resetPerson,
   saveClass,
+  undoably,
+  undoLastChange,
 } from "../../node/classes/editing/index.ts";
 import {
   bookOf,
@@ -48,7 +52,14 @@ export const CLASS_ROUTES: Routes<{ readonly host: ClassHost }> = implement(CLAS
     const known = contestsIn(options.root);
     const classes = Array.from(registry.classes.values(), (record) => classView(registry, record, known));
     classes.sort((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }));
-    return { type: "classes", classes, ungrouped: known.filter((each) => isUngrouped(registry, each)).length };
+    const last = registry.lastChange;
+    const lastChange = last === undefined ? null : { type: last.type, name: last.name, at: last.at };
+    return {
+      type: "classes",
+      classes,
+      lastChange,
+      ungrouped: known.filter((each) => isUngrouped(registry, each)).length,
+    };
   },
   "class-people": ({ host: { options } }, request) => {
     const registry = readRegistry(options.root);
@@ -74,18 +85,24 @@ export const CLASS_ROUTES: Routes<{ readonly host: ClassHost }> = implement(CLAS
         contestsIn(host.options.root),
       );
       if (contests.length > 0) throw refuse("DIKAST_CONTEST_NOT_EMPTY", `${name} has contests; delete those first`);
-      deleteClass(registry, id);
+      deleteClassUndoably(registry, classNamed(registry, id));
     }),
-  "import-class": async ({ host }, { class: given, newName, keepsOthers, isPreview, ...upload }) => {
+  "import-class": async ({ host }, { class: given, newName, keepsOthers, isPreview, answers, ...upload }) => {
     const read = await readUpload(upload);
     const rows = isPreview ? read.rows : rowsToImport(read);
     const work = (registry: Registry) => {
       const found = given === undefined ? classLike(registry, rows) : classNamed(registry, given);
       const target = found ?? createClassFor(registry, rows, newName, "class");
-      const imported = importList(registry, target, rows, keepsOthers ? "add" : "replace");
+      const imported = (isPreview ? importList : importUndoably)(
+        registry,
+        target,
+        rows,
+        keepsOthers ? "add" : "replace",
+        answers,
+      );
       return { ...imported, target: { id: target.id, name: target.name, isNew: found === undefined } };
     };
-    const { people, changes, notes, target } = await edit(host, work, isPreview);
+    const { people, changes, notes, questions, target } = await edit(host, work, isPreview);
     const planned = rows.map((row, index) => ({
       row: { ...row, username: people[index]?.username ?? "" },
       known: undefined,
@@ -94,7 +111,7 @@ export const CLASS_ROUTES: Routes<{ readonly host: ClassHost }> = implement(CLAS
     // A class keeps every column, and uses IDs to tell people apart.
     const preview = previewOf(
       { ...read, notes: read.notes.filter((note) => !UNUSED_COLUMNS.test(note)) },
-      { rows: planned, notes },
+      { rows: planned, notes, questions },
     );
     return { type: "class-import", ...preview, added, updated: rows.length - added, changes, class: target };
   },
@@ -115,14 +132,26 @@ export const CLASS_ROUTES: Routes<{ readonly host: ClassHost }> = implement(CLAS
     }),
   "merge-people": async ({ host }, request) => {
     const kept = personNamed(readRegistry(host.options.root), request.into).id;
-    const { id } = await anyoneNamed(host, request.person, kept);
+    const { id, name } = await anyoneNamed(host, request.person, kept);
+    const linked = readRegistry(host.options.root).contests;
+    const { contests } = await gradedContests(host, ({ contest }) => linked.has(contest));
     return await editPerson(host, (registry) => {
-      const into = personNamed(registry, kept);
-      if (registry.people.has(id)) return mergePeople(registry, personNamed(registry, id), into);
-      registry.teams.set(id, kept);
-      return into;
+      const merged = registry.people.has(id) ? personNamed(registry, id) : personForTeam(registry, id, name);
+      const teams = contests
+        .flatMap(({ grades }) => grades.teams)
+        .filter(({ team, person }) => personBehind(registry, team, person)?.id === merged.id)
+        .map(({ team }) => [team, merged.id] as const);
+      return undoably(registry, { type: "merge", name, teams }, () =>
+        mergePeople(registry, merged, personNamed(registry, kept)),
+      );
     });
   },
+  "undo-class-change": async ({ host }, request) =>
+    await edit(host, (registry) => {
+      const { type, name, at } = undoLastChange(registry);
+      if (at !== (request.at ?? at)) throw refuse("DIKAST_NOT_FOUND", "there has been another import or merge since");
+      return { type: "undone", change: { type, name, at } };
+    }),
   "erase-person": async ({ host }, { person, isPreview }) => ({
     type: "erasure",
     ...(await erasePerson(host, await anyoneNamed(host, person), isPreview)),
@@ -142,9 +171,10 @@ export const CLASS_ROUTES: Routes<{ readonly host: ClassHost }> = implement(CLAS
     const { book, warnings } = await openBook(host, classes, best);
     return { type: "grade-book", book, warnings };
   },
-  "grade-book-sheet": async ({ host }, { classes, best }) => {
+  "grade-book-sheet": async ({ host }, { classes, best, platform }) => {
     const { name, book, warnings } = await openBook(host, classes, best);
-    const { spreadsheetOf } = await import("../../archive/index.ts");
+    const { platformSpreadsheet, spreadsheetOf } = await import("../../archive/index.ts");
+    if (platform !== undefined) return await platformSpreadsheet(name, book, platform, warnings);
     return await spreadsheetOf(`${name} ${book.isRanked ? "standings" : "grade book"}`, bookSheet(book), warnings);
   },
 });

@@ -9,7 +9,16 @@ import {
   type Marks,
 } from "../../contest/grades/index.ts";
 import { stateFile } from "../../files/index.ts";
-import { type ClassRecord, isErased, isMember, membersOf, peopleOf, personBehind, type Registry } from "./records.ts";
+import {
+  type ClassRecord,
+  isErased,
+  isMember,
+  isPerson,
+  membersOf,
+  peopleOf,
+  personBehind,
+  type Registry,
+} from "./records.ts";
 
 export interface SavedGrades extends ContestGrades {
   /** Null before the start, and during a pause. */
@@ -35,7 +44,9 @@ function moversInto(registry: Registry, classes: readonly ClassRecord[]): Readon
   for (const { id, kind } of classes) {
     const members = kind === "class" ? membersOf(registry, id) : [];
     for (const other of registry.classes.values()) {
-      const moved = members.filter(({ places }) => other.kind === "class" && places[other.id]?.hasLeft);
+      const moved = members.filter(
+        ({ places }) => other.kind === "class" && places[other.id]?.hasLeft && !places[other.id]?.isUndone,
+      );
       // When most of a class has moved on together, a new year has begun, and its grades start afresh.
       if (moved.length === 0 || (moved.length > 2 && moved.length * 2 > members.length)) continue;
       movers.set(other.id, new Set([...(movers.get(other.id) ?? []), ...moved.map((person) => person.id)]));
@@ -70,8 +81,22 @@ export function bookOf(
   });
   for (const grade of columns.flatMap(({ teams }) => teams)) {
     const id = personOf(grade);
-    if (people.has(id) || isErased(registry.people.get(id))) continue;
-    people.set(id, { id, name: grade.name, listed: undefined, unofficial: false, status: "unlisted" });
+    const known = registry.people.get(id);
+    if (people.has(id) || isErased(known)) continue;
+    // Someone whose import was undone keeps a row only if they have done something.
+    if (
+      isPerson(known) &&
+      grade.submissions === 0 &&
+      grade.cells.every(({ source, late }) => (source ?? late) === undefined)
+    )
+      continue;
+    people.set(id, {
+      id,
+      name: isPerson(known) ? known.name : grade.name,
+      listed: undefined,
+      unofficial: false,
+      status: "unlisted",
+    });
   }
   const isRanked = classes.every(({ kind }) => kind === "club");
   return gradeBookOf([...people.values()], columns, { isRanked, best, personOf, now });

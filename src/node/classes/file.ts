@@ -4,7 +4,15 @@ import path from "node:path";
 import * as v from "valibot";
 import { stateFile } from "../../files/index.ts";
 import { lockSoon } from "../store/index.ts";
-import { type ClassRecord, type Person, refuse, type Registry, type Tombstone } from "./records.ts";
+import {
+  type ClassRecord,
+  isErased,
+  type LastChange,
+  type Person,
+  refuse,
+  type Registry,
+  type Tombstone,
+} from "./records.ts";
 
 const isRevised = (value: unknown): boolean => v.is(v.object({ id: v.string(), revision: v.number() }), value);
 const pairs = v.array(v.tuple([v.string(), v.string()]));
@@ -14,6 +22,7 @@ const saved = v.object({
   contests: pairs,
   teams: pairs,
   erasing: v.array(v.string()),
+  lastChange: v.optional(v.custom<LastChange>((value) => v.is(v.looseObject({ at: v.number() }), value))),
 });
 const FILE = stateFile("classes.json", saved, {
   damaged: (file) =>
@@ -29,13 +38,14 @@ let editing: Promise<unknown> = Promise.resolve();
 
 /** The result is the caller's own copy. @throws TeamError */
 export function readRegistry(root: string): Registry {
-  const { classes = [], people = [], contests, teams, erasing } = FILE.read(root) ?? {};
+  const { classes = [], people = [], contests, teams, erasing, lastChange } = FILE.read(root) ?? {};
   return {
     classes: new Map(classes.map((each) => [each.id, each])),
     people: new Map(people.map((each) => [each.id, each])),
     contests: new Map(contests),
     teams: new Map(teams),
     erasing: new Set(erasing),
+    lastChange,
   };
 }
 
@@ -53,6 +63,7 @@ export async function saveEdit<T>(root: string, work: (registry: Registry) => T)
         contests: [...registry.contests],
         teams: [...registry.teams],
         erasing: [...registry.erasing],
+        lastChange: withoutErased(registry),
       });
       return done;
     } finally {
@@ -61,6 +72,15 @@ export async function saveEdit<T>(root: string, work: (registry: Registry) => T)
   });
   editing = result.catch(() => undefined);
   return await result;
+}
+
+/** The record of the last change must not keep the name of someone who was erased, or bring them back. */
+function withoutErased({ lastChange, people }: Registry): LastChange | undefined {
+  const others = lastChange?.people.filter(({ after }) => !isErased(people.get(after.id))) ?? [];
+  const isAffected = lastChange?.people.some(
+    ({ after }) => "mergedInto" in after && isErased(people.get(after.mergedInto ?? "")),
+  );
+  return lastChange === undefined || isAffected === true ? undefined : { ...lastChange, people: others };
 }
 
 /** Also waits until the open contests have the change. The others take it over when they are opened. */

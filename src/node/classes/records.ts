@@ -21,6 +21,10 @@ export interface ClassRecord extends Revised {
 export interface Place {
   readonly position: number;
   readonly hasLeft: boolean;
+  /** The fingerprint of the person's row in this class's last list. */
+  readonly row?: string;
+  /** True if the import or merge that gave this place was undone. */
+  readonly isUndone?: true;
 }
 
 export interface Person extends Revised, Details, Pick<Login, "username" | "password" | "isGenerated"> {
@@ -39,15 +43,29 @@ export interface Tombstone extends Revised {
   readonly mergedInto: string | null;
 }
 
+/** The last import, merge or deletion of a class, for undoing it. */
+export interface LastChange {
+  readonly type: "import" | "merge" | "deletion";
+  /** The class, or the person who disappeared. */
+  readonly name: string;
+  readonly at: number;
+  readonly people: readonly { readonly before: Person | null; readonly after: Person | Tombstone }[];
+  /** A deleted class, and the people who were in no other. */
+  readonly deleted?: { readonly record: ClassRecord; readonly people: readonly Person[] };
+  /** The teams that a merge gave away, each with its person. */
+  readonly teams?: readonly (readonly [string, string])[];
+}
+
 export interface Registry {
   readonly classes: Map<string, ClassRecord>;
   readonly people: Map<string, Person | Tombstone>;
   /** The class of each contest. */
   readonly contests: Map<string, string>;
-  /** The person behind each team that is older than its class, or that registered itself. */
+  /** The person behind each team that is older than its class, that registered itself, or whose merge was undone. */
   readonly teams: Map<string, string>;
   /** The contests that may still hold something of an erased person. */
   readonly erasing: Set<string>;
+  lastChange?: LastChange | undefined;
 }
 
 export function isPerson(entry: Person | Tombstone | undefined): entry is Person {
@@ -96,7 +114,7 @@ export function mergesOf({ people }: Registry, id: string | undefined): readonly
 
 /** `person` is what the contest itself says about the team. */
 export function personBehind(registry: Registry, team: string, person?: string): Person | Tombstone | undefined {
-  return mergesOf(registry, person ?? registry.teams.get(team)).at(-1);
+  return mergesOf(registry, registry.teams.get(team) ?? person).at(-1);
 }
 
 export function everyoneIn({ people }: Registry): readonly Person[] {
@@ -112,7 +130,7 @@ export function peopleOf(registry: Registry, classId: string): readonly Person[]
   const order = (person: Person): number =>
     2 * (person.places[classId]?.position ?? 0) + Number(isMember(person, classId));
   return everyoneIn(registry)
-    .filter(({ places }) => places[classId] !== undefined)
+    .filter(({ places }) => places[classId] !== undefined && places[classId].isUndone !== true)
     .sort((a, b) => order(a) - order(b));
 }
 

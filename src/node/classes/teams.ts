@@ -45,7 +45,11 @@ export function teamsFor(
     if (isErased(person) && hasStarted) records.push(...own.map((team) => erased(retired(team), person.id)));
     if (!isPerson(person) || !(hasStarted || isMember(person, classId))) continue;
     const withLogin = own.filter(({ login }) => login !== null && login.issue !== RETIRED);
-    const main = withLogin.find((team) => (team.person ?? registry.teams.get(team.id)) === person.id) ?? withLogin[0];
+    // Someone whose logins are all retired was merged, and that has been undone.
+    const main =
+      withLogin.find((team) => (team.person ?? registry.teams.get(team.id)) === person.id) ??
+      withLogin[0] ??
+      own.find(({ login }) => login !== null);
     const needsLogin = main !== undefined || (situation.takesNewcomers && isMember(person, classId));
     const further = own.filter((team) => team !== main && (hasStarted || team.login === null)).map(retired);
     for (const team of [...(needsLogin ? [withLoginOf(person, main, situation)] : []), ...further]) {

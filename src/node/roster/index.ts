@@ -19,3 +19,4 @@ export {
 export type { RosterNode } from "./publisher.ts";
 export { TeamStore } from "./store.ts";
 export { Roster, type TeamChange } from "./roster.ts";
+export { assertAnswered, choicesIn, questionOn, withAnswers } from "./questions.ts";

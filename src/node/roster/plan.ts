@@ -1,9 +1,14 @@
 /** Works out what importing a list would change. Importing the same list twice changes nothing. */
-import { ROSTER_TEAMS_MAX, type RosterRow } from "../../contest/roster/index.ts";
+import {
+  type ImportAnswers,
+  type ImportQuestion,
+  ROSTER_TEAMS_MAX,
+  type RosterRow,
+} from "../../contest/roster/index.ts";
 import { distinctName, lookAlikeKeys, nameKey } from "../../model/index.ts";
 import { usernameKey } from "../../model/login.ts";
-import { isCalled, matchRows } from "./matching.ts";
-import { TeamError, type TeamRecord } from "./records.ts";
+import { isCalled, matchRows, settleRows } from "./matching.ts";
+import { defaultDetails, TeamError, type TeamRecord } from "./records.ts";
 
 export interface PlannedRow {
   /** With its final name and username. */
@@ -15,16 +20,22 @@ export interface PlannedRow {
 export interface ImportPlan {
   readonly rows: readonly PlannedRow[];
   readonly notes: readonly string[];
+  readonly questions?: readonly ImportQuestion[];
 }
 
 const NOTES_MAX = 100;
 const GENERATED_USERNAME_MAX = 20;
 
 /** @throws TeamError */
-export function planImport(teams: readonly TeamRecord[], rows: readonly RosterRow[]): ImportPlan {
+export function planImport(
+  teams: readonly TeamRecord[],
+  rows: readonly RosterRow[],
+  answers?: ImportAnswers,
+): ImportPlan {
   const withLogin = teams.filter(({ login }) => login !== null);
   const notes: string[] = [];
-  const matches = matchRows(withLogin, rows, notes);
+  const { settled, questions } = settleRows(withLogin, rows, answers);
+  const matches = matchRows(withLogin, rows, notes, settled);
   if (withLogin.length + matches.filter((known) => known === undefined).length > ROSTER_TEAMS_MAX)
     throw new TeamError("DIKAST_TOO_MANY", `a roster can have at most ${ROSTER_TEAMS_MAX} teams`);
   const claimed = new Set(matches);
@@ -36,21 +47,39 @@ export function planImport(teams: readonly TeamRecord[], rows: readonly RosterRo
     [...withLogin.map(({ login }) => login ?? { username: "" }), ...rows].map(({ username }) => usernameKey(username)),
   );
   const counts = new Map<string, number>();
+  const given = new Set(rows.map(({ username }) => usernameKey(username)));
+  const keptUsername = ({ name, login }: TeamRecord): string => {
+    if (!given.has(usernameKey(login?.username ?? ""))) return login?.username ?? "";
+    const username = newUsername(name, usernames, counts);
+    notes.push(`${name} gets the username ${username}, because the list gives theirs to someone else.`);
+    return username;
+  };
   const planned = rows.map((row, index): PlannedRow => {
     const known = matches[index];
     const name = keptNames[index] || distinctName(names, row.name);
     if (keptNames[index] === "" && name !== row.name)
       notes.push(`The name ${row.name} is taken, so this team is ${name}.`);
-    const username = row.username || known?.login?.username || newUsername(name, usernames, counts);
+    const username = row.username || (known && keptUsername(known)) || newUsername(name, usernames, counts);
     if (known?.login != null && row.password !== "" && row.password !== known.login.password)
       notes.push(`${name} gets a new password, so its devices are signed out.`);
     return { row: { ...row, name, username }, known };
   });
   const all = [...untouched.map(({ name }) => name), ...planned.map(({ row }) => row.name)];
+  for (const known of untouched.filter(({ login }) => login?.username && given.has(usernameKey(login.username))))
+    planned.push({
+      row: {
+        ...defaultDetails("", null),
+        name: known.name,
+        unofficial: null,
+        username: keptUsername(known),
+        password: "",
+      },
+      known,
+    });
   const alike = lookAlikesAmong(all);
   for (const { row } of planned) if (alike.has(row.name)) notes.push(`${row.name} looks like ${alike.get(row.name)}.`);
   const more = notes.length > NOTES_MAX ? [`There are ${notes.length - NOTES_MAX} more notes.`] : [];
-  return { rows: planned, notes: [...notes.slice(0, NOTES_MAX), ...more] };
+  return { rows: planned, notes: [...notes.slice(0, NOTES_MAX), ...more], questions };
 }
 
 /** Empty for a team that is new or renamed. */

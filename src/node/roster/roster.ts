@@ -1,12 +1,13 @@
 /** The operations on a roster. They run one at a time, and each is durable before it is published. */
 import { setTimeout as delay } from "node:timers/promises";
 import { type Team, teamDetailsOf } from "../../contest/index.ts";
-import { rosterCsv, type RosterRow } from "../../contest/roster/index.ts";
+import { rosterCsv, type ImportAnswers, type RosterRow } from "../../contest/roster/index.ts";
 import { describedTeamsOf } from "../../ledger/administration/teams.ts";
 import { lookAlikeKeys, type NodeId, supports, withoutJoiners } from "../../model/index.ts";
 import { usernameKey } from "../../model/login.ts";
 import { dropInitialRoster, initialRoster, keepRosterCopy } from "./files.ts";
 import { type ImportPlan, planImport } from "./plan.ts";
+import { assertAnswered } from "./questions.ts";
 import { publishToLog, publishToSage, registrationsAt, type RosterNode } from "./publisher.ts";
 import {
   defaultDetails,
@@ -135,14 +136,15 @@ export class Roster {
   }
 
   /** Changes nothing. @throws TeamError */
-  async plan(rows: readonly RosterRow[]): Promise<ImportPlan> {
-    return this.#plan(await this.teams(), rows);
+  async plan(rows: readonly RosterRow[], answers?: ImportAnswers): Promise<ImportPlan> {
+    return this.#plan(await this.teams(), rows, answers);
   }
 
   /** Empty cells leave an existing team's fields as they are. @throws TeamError */
-  async import(rows: readonly RosterRow[]): Promise<ImportPlan> {
+  async import(rows: readonly RosterRow[], answers?: ImportAnswers): Promise<ImportPlan> {
     return await this.#edit(async (teams) => {
-      const plan = this.#plan(teams, rows);
+      const plan = this.#plan(teams, rows, answers);
+      assertAnswered(plan.questions);
       await this.#store(plan, positionsOf(plan, teams));
       return plan;
     });
@@ -217,9 +219,9 @@ export class Roster {
     if (isChanged && !this.#isStopped) await Promise.race([this.#log(), delay(LOGGED_MS, undefined, { ref: false })]);
   }
 
-  #plan(teams: readonly TeamRecord[], rows: readonly RosterRow[]): ImportPlan {
+  #plan(teams: readonly TeamRecord[], rows: readonly RosterRow[], answers?: ImportAnswers): ImportPlan {
     const storable = rows.map((row) => this.#storable(row));
-    const plan = planImport(teams, storable);
+    const plan = planImport(teams, storable, answers);
     if (storable.every((row, index) => row === rows[index])) return plan;
     const note = "This contest was created by an earlier version, so names lose their zero-width joiners.";
     return { ...plan, notes: [note, ...plan.notes] };

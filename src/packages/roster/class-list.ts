@@ -1,5 +1,11 @@
 /** Reads a table as a class list. Every row and column is used, or a note says that it is not. */
-import { ownListOf, type RosterColumn, type RosterRow } from "../../contest/roster/index.ts";
+import {
+  kindOfColumn,
+  ownListOf,
+  ROUNDED_NUMBER,
+  type RosterColumn,
+  type RosterRow,
+} from "../../contest/roster/index.ts";
 import type { Line } from "./delimited.ts";
 import { headingOf } from "./headings.ts";
 import { columnLabel, detectedColumns, filledOf, NAMING, tableStartOf, usualWidthOf } from "./layout.ts";
@@ -37,8 +43,6 @@ const COLUMNS_NAMED_MAX = 12;
 /** What a spreadsheet shows in place of a formula's value. */
 const FORMULA_ERROR = /^(?:#(?:N\/A|NV|N\/D|[\p{Lu}¡¿/0]{3,10}[!?])|Err:\d{3})$/u;
 const NUMBERING = /^\s*(\d+)[.)、]\s*(?=\p{L})/u;
-/** What Excel makes of a long number when it saves CSV. */
-const ROUNDED_NUMBER = /^\d[.,]\d+E\+\d\d$/;
 
 /** @throws RosterError */
 export function classListOf(file: string, all: readonly Line[], layout: Layout, notes: string[]): ClassList {
@@ -67,6 +71,7 @@ export function classListOf(file: string, all: readonly Line[], layout: Layout, 
   const columns = Array.from({ length: width }, (_, index) => chosen[index] ?? "ignore");
   const table = { file, headings, columns, body };
   if (layout.columns === undefined) noteUnusedColumns(table, note);
+  noteRoundedIds(table, note);
   for (const line of [...titles, ...laterTitles]) notes.push(skipped(file, line, "it is above the table"));
   const entries = columns.some((column) => NAMING.has(column)) ? entriesOf(table, header, notes) : [];
   const isByMember =
@@ -144,6 +149,15 @@ function noteUnusedColumns({ headings, columns, body }: Table, note: (text: stri
   const more = unused.length > COLUMNS_NAMED_MAX ? ` and ${unused.length - COLUMNS_NAMED_MAX} more` : "";
   if (unused.length === 1) note(`column ${unused[0]} is not used.`);
   if (unused.length > 1) note(`columns ${unused.slice(0, COLUMNS_NAMED_MAX).join(", ")}${more} are not used.`);
+}
+
+function noteRoundedIds({ headings, body }: Table, note: (text: string) => void): void {
+  for (const [index, heading] of headings.entries()) {
+    const rounded = kindOfColumn(heading) === "id" && body.find(({ cells }) => ROUNDED_NUMBER.test(cells[index] ?? ""));
+    if (!rounded) continue;
+    const cause = `a spreadsheet has rounded IDs in column ${quoted(heading)}, such as ${rounded.cells[index]}`;
+    note(`${cause}, so they identify no one. Export the list again, or format the column as text.`);
+  }
 }
 
 function entriesOf(table: Table, header: Line | undefined, notes: string[]): readonly Entry[] {

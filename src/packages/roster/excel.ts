@@ -52,7 +52,8 @@ export function excelSheets(files: ReadonlyMap<string, Uint8Array>): readonly Sh
   const strings: string[] = [];
   scanValues(files.get("xl/sharedStrings.xml"), "si", (value) => strings.push(value));
   const book = { strings, formats: formatsOf(files.get("xl/styles.xml")), isFrom1904 };
-  return [...listed].map(([path, name]) => ({ name, lines: excelLines(files.get(path), book) }));
+  const { used } = new Grid();
+  return [...listed].map(([path, name]) => ({ name, lines: excelLines(files.get(path), book, new Grid(used)) }));
 }
 
 /** Reports the text inside each `container` element, without formulas and without Japanese reading aids (`rPh`). */
@@ -107,8 +108,7 @@ function formatsOf(styles: Uint8Array | undefined): readonly string[] {
   return formats;
 }
 
-function excelLines(bytes: Uint8Array | undefined, book: Book): readonly Line[] {
-  const grid = new Grid();
+function excelLines(bytes: Uint8Array | undefined, book: Book, grid: Grid): readonly Line[] {
   let [row, column, hasFormula] = [0, -1, false];
   const onOpen: Handlers["open"] = (tag, { r, ref = "", hidden }) => {
     if (tag === "c" || tag === "f") hasFormula = tag === "f";

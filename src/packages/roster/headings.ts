@@ -1,5 +1,5 @@
 /** Recognizes the column headings of class lists. */
-import type { RosterColumn } from "../../contest/roster/index.ts";
+import { isAssignment, type RosterColumn } from "../../contest/roster/index.ts";
 import { FILLER_WORDS, type Heading, HEADING_WORDS, WORDS_WITH_ACCENTS } from "./heading-words.ts";
 
 const HEADING_CHARACTERS_MAX = 100;
@@ -40,6 +40,7 @@ function keyOf(text: string): string {
 
 /** `Member 2 (optional)` and `member` are the same heading. Undefined if the text is not known. */
 export function headingOf(cell: string): Heading | undefined {
+  if (isAssignment(cell)) return undefined;
   const text = cell
     .slice(0, HEADING_CHARACTERS_MAX)
     .normalize("NFC")
@@ -72,7 +73,11 @@ export function countHeadings(cells: readonly string[]): number {
 }
 
 export function columnsOfHeadings(cells: readonly string[]): readonly RosterColumn[] {
-  const headings = cells.map(headingOf);
+  // In a grade book from Canvas, an assignment can have a short id. Elsewhere, "Name (2)" is a second member.
+  const lastOwn = cells.includes("ID") && cells.includes("SIS Login ID") ? cells.indexOf("Section") : -1;
+  const headings = cells.map((cell, index) =>
+    lastOwn >= 0 && index > lastOwn && /\(\d\)$/.test(cell) ? undefined : headingOf(cell),
+  );
   const has = (heading: Heading): boolean => headings.includes(heading);
   const hasFirstName = has("first-name") || (has("preferred-name") && !has("last-name"));
   const columnOf = (heading: Heading | undefined): RosterColumn => {

@@ -1,5 +1,5 @@
 /** Finds the header of a table and the meaning of its columns. Whatever is guessed gets a note. */
-import type { RosterColumn } from "../../contest/roster/index.ts";
+import { isAssignment, type RosterColumn } from "../../contest/roster/index.ts";
 import type { Line } from "./delimited.ts";
 import { columnsOfHeadings, countHeadings, headingOf } from "./headings.ts";
 import { cleaned, quoted } from "./rows.ts";
@@ -77,7 +77,8 @@ export function detectedColumns(
     isMostly([...new Set(texts(index))].filter((text) => /\p{L}/u.test(text)));
   const isNames = (index: number): boolean => isMostly(texts(index).filter((text) => NAME_LIKE.test(text)));
   const isOneWord = (index: number): boolean => isMostly(texts(index).filter((text) => !text.includes(" ")));
-  const isUnknown = (index: number): boolean => index in headings && headingOf(headings[index] ?? "") === undefined;
+  const isUnknown = (index: number): boolean =>
+    index in headings && !isAssignment(headings[index] ?? "") && headingOf(headings[index] ?? "") === undefined;
   const label = (index: number): string => columnLabel(headings, index);
 
   const known = columnsOfHeadings(headings);

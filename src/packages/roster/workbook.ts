@@ -8,17 +8,31 @@ import { scan } from "./xml.ts";
 
 const MIB = 1024 * 1024;
 const WORKBOOK_ZIP = { files: 2_000, fileBytes: 32 * MIB, bytes: 64 * MIB };
+/** The largest roster, with twenty columns, has about this many. */
+const TAGS_MAX = 2_500_000;
 
 /** Hidden sheets are left out. @throws RosterError */
 export async function sheetsOf(name: string, bytes: Uint8Array): Promise<readonly Sheet[]> {
   try {
     const files = await readZip(bytes, WORKBOOK_ZIP);
+    assertFewTags(files);
     if (files.has("xl/workbook.xml")) return excelSheets(files);
     if (files.has("content.xml")) return openSheets(files.get("content.xml"));
   } catch (error) {
     throw new RosterError(`${name} cannot be read (${(error as Error).message}); save it again as xlsx or CSV`);
   }
   throw new RosterError(`${name} is not an Excel or LibreOffice spreadsheet; export it as xlsx or CSV`);
+}
+
+function assertFewTags(files: ReadonlyMap<string, Uint8Array>): void {
+  const opening = "<".charCodeAt(0);
+  let tags = 0;
+  for (const bytes of files.values()) {
+    for (let at = bytes.indexOf(opening); at >= 0; at = bytes.indexOf(opening, at + 1)) {
+      tags += 1;
+      if (tags > TAGS_MAX) throw new RangeError("it is too large");
+    }
+  }
 }
 
 function openSheets(bytes: Uint8Array | undefined): readonly Sheet[] {
@@ -38,7 +52,7 @@ function openSheets(bytes: Uint8Array | undefined): readonly Sheet[] {
   scan(bytes, {
     open(tag, attributes) {
       const count = (attribute: string): number => Math.max(1, Number(attributes[attribute]) || 1);
-      if (tag === "table") [name, grid, row] = [attributes["name"] ?? "", new Grid(), 1];
+      if (tag === "table") [name, grid, row] = [attributes["name"] ?? "", new Grid(grid.used), 1];
       if (tag === "table-row") [column, rows] = [0, count("number-rows-repeated")];
       if (tag === "table-row" && (attributes["visibility"] ?? "visible") !== "visible") grid.hide(row);
       if (tag.endsWith("table-cell")) {

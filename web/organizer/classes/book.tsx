@@ -14,6 +14,7 @@ import { ActionButton } from "../action-button.tsx";
 import { saveSpreadsheet } from "../setup/spreadsheet.ts";
 import { Notes, Pending } from "./parts.tsx";
 import { type ClassProps, detailsOf, PersonDialogs, type Task } from "./person-dialogs.tsx";
+import { PlatformButtons } from "./platforms.tsx";
 import { gradeTexts } from "../../texts/en/organizer/grades.ts";
 
 export function Book(props: ClassProps) {
@@ -55,6 +56,9 @@ export function Book(props: ClassProps) {
         <ActionButton class="plain" onAction={async () => await save("csv")}>
           {next.csv}
         </ActionButton>
+        {of.kind === "class" && (
+          <PlatformButtons load={async (platform) => await call("grade-book-sheet", { ...request, platform })} />
+        )}
       </div>
       <Notes notes={warnings} />
       {book.contests.length === 0 ? (

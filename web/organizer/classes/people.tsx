@@ -6,6 +6,7 @@ import { peopleTexts } from "../../texts/en/organizer/people.ts";
 import { rosterTexts } from "../../texts/en/organizer/roster.ts";
 import { ImportButton } from "../roster/import.tsx";
 import { type ClassProps, detailsOf, PersonDialogs, type Task } from "./person-dialogs.tsx";
+import { UndoButton } from "./undo.tsx";
 
 const TASKS = ["edit", "reset", "move", "merge", "erase"] as const;
 
@@ -22,6 +23,7 @@ export function People(props: ClassProps) {
           <input type="checkbox" checked={showsPasswords} onChange={() => setShowsPasswords(!showsPasswords)} />
           {words.showPasswords}
         </label>
+        <UndoButton {...props} />
         <ImportButton
           files={files}
           label={rosterTexts().importList}

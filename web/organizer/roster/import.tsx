@@ -17,6 +17,7 @@ import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { t } from "../../texts/index.ts";
 import { ActionButton } from "../action-button.tsx";
 import { base64Of } from "../setup/upload.ts";
+import { Questions } from "./questions.tsx";
 import { messageOf } from "./state.ts";
 import { rosterTexts } from "../../texts/en/organizer/roster.ts";
 import { peopleTexts } from "../../texts/en/organizer/people.ts";
@@ -91,6 +92,11 @@ function ImportDialog({ files, preview, onImport }: ImportProps) {
   return (
     <Dialog title={text.importTitle(files.value.map(({ name }) => name).join(", "))} onClose={close} isWide>
       {result !== undefined && <Layout preview={result} corrections={corrections} />}
+      <Questions
+        questions={result?.questions ?? []}
+        answers={corrections.value.answers ?? {}}
+        onAnswers={(answers) => (corrections.value = { ...corrections.value, answers })}
+      />
       {fault.value !== "" && (
         <p class="message tone-bad" role="alert">
           {fault.value}
@@ -105,7 +111,7 @@ function ImportDialog({ files, preview, onImport }: ImportProps) {
         {result !== undefined && upload !== undefined && count > 0 && fault.value === "" && (
           <ActionButton
             class="primary"
-            disabled={isStale.value}
+            disabled={isStale.value || result.questions.some(({ answer }) => answer === null)}
             onAction={async () => {
               await onImport(upload);
               close();
@@ -140,7 +146,9 @@ interface LayoutProps {
 function Layout({ preview, corrections }: LayoutProps) {
   const { table, encoding } = preview;
   const text = rosterTexts();
-  const correct = (change: Corrections): void => void (corrections.value = { ...corrections.value, ...change });
+  // Another reading of the file has other rows, so the answers are dropped.
+  const correct = (change: Corrections): void =>
+    void (corrections.value = { ...corrections.value, ...change, answers: {} });
   const columnSelect = (column: RosterColumn, index: number) => (
     <>
       <select

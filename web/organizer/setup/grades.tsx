@@ -5,6 +5,8 @@ import { ActionButton } from "../action-button.tsx";
 import { Caveats, saveGrades } from "../end/caveats.tsx";
 import { nextTexts } from "../../texts/en/organizer/next.ts";
 import { peopleTexts } from "../../texts/en/organizer/people.ts";
+import { call } from "../../node.ts";
+import { PlatformButtons } from "../classes/platforms.tsx";
 import { MarksTable } from "../class/marks.tsx";
 import { isClass } from "../../state/classroom.ts";
 
@@ -25,6 +27,7 @@ export function Grades() {
         <ActionButton class="plain" onAction={async () => await saveGrades("csv")}>
           {text.csv}
         </ActionButton>
+        {isClass.value && <PlatformButtons load={async (platform) => await call("grades", { platform })} />}
         {!showsMarks && (
           <button type="button" class="button plain" onClick={() => setAskedFor(true)}>
             {peopleTexts().showMarks}

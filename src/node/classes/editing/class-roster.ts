@@ -5,7 +5,7 @@ import { type ImportPlan, RETIRED, type Roster, type TeamChange } from "../../ro
 import { editRegistry, readRegistry } from "../file.ts";
 import type { ClassLink } from "../link.ts";
 import { type ClassRecord, type Person, personNamed, refuse, type Registry } from "../records.ts";
-import { type Imported, importList } from "./importing.ts";
+import { type Imported, importList, importUndoably } from "./importing.ts";
 import { addPerson, changePerson, movePerson, resetPerson } from "./people.ts";
 
 export type RosterEditor = Pick<Roster, "plan" | "import" | "add" | "change" | "reset" | "remove">;
@@ -24,19 +24,21 @@ export function classRoster(roster: Roster, link: ClassLink, record: ClassRecord
   };
   const planOf = async (rows: readonly RosterRow[], run: () => Imported | Promise<Imported>): Promise<ImportPlan> => {
     const teams = new Map((await roster.teams()).map((team) => [team.person, team]));
-    const { people, notes } = await run();
+    const { people, notes, questions } = await run();
     return {
       rows: people.map(({ id, username }, index) => ({
         row: { ...(rows[index] as RosterRow), username },
         known: teams.get(id),
       })),
       notes: [`This changes ${record.name} in all of its contests.`, ...notes],
+      questions,
     };
   };
   return {
-    plan: async (rows) => await planOf(rows, () => importList(readRegistry(link.root), record, rows, "add")),
-    import: async (rows) =>
-      await planOf(rows, async () => await edit((registry) => importList(registry, record, rows, "add"))),
+    plan: async (rows, answers) =>
+      await planOf(rows, () => importList(readRegistry(link.root), record, rows, "add", answers)),
+    import: async (rows, answers) =>
+      await planOf(rows, async () => await edit((registry) => importUndoably(registry, record, rows, "add", answers))),
     add: async (row) => await teamOf(await edit((registry) => addPerson(registry, record.id, row))),
     change: async (ids, change: TeamChange) => {
       if (ids.length > 1 && (change.name ?? change.username) !== undefined)

@@ -1,11 +1,19 @@
 /** Brings a class up to date with a list. A preview does the same to a copy of the registry. */
 import type { ListChange } from "../../../api/views/index.ts";
-import { loginKeysOf, type Match, matchPeople, plainNameOf, type RosterRow } from "../../../contest/roster/index.ts";
+import {
+  fingerprintOf,
+  type ImportAnswers,
+  type ImportQuestion,
+  plainNameOf,
+  type RosterRow,
+  withIdsOf,
+} from "../../../contest/roster/index.ts";
 import { distinctName, nameKey } from "../../../model/index.ts";
 import {
   afterLeaving,
   CLASS_PEOPLE_MAX,
   createClass,
+  freeUsernames,
   nextPosition,
   personMaker,
   savePerson,
@@ -22,6 +30,9 @@ import {
   type Registry,
   withNewLogin,
 } from "../records.ts";
+import { assertAnswered } from "../../roster/index.ts";
+import { classLeft, isInOtherClass, isSharedAndUnchanged, recognize } from "./recognizing.ts";
+import { undoably } from "./undoing.ts";
 
 export interface Imported {
   /** The person of each row. */
@@ -29,6 +40,8 @@ export interface Imported {
   readonly changes: readonly ListChange[];
   /** What was guessed or ignored, in full sentences. */
   readonly notes: readonly string[];
+  /** A row without an answer was imported as suggested, so the registry must not be saved unseen. */
+  readonly questions: readonly ImportQuestion[];
 }
 
 /**
@@ -39,35 +52,10 @@ export interface Imported {
  */
 export type ImportMode = "replace" | "add" | "replay" | "past";
 
-function matchesIn(
-  registry: Registry,
-  classId: string,
-  rows: readonly RosterRow[],
-): readonly (Match<Person> | undefined)[] {
-  const positionOf = ({ places }: Person): number => places[classId]?.position ?? 0;
-  const people = everyoneIn(registry)
-    .toSorted((a, b) => positionOf(a) - positionOf(b))
-    .map((person) => ({ ...person, person, keys: keysOf(person) }));
-  const clues = rows.map((row) => ({ ...row, keys: keysOf(row) }));
-  return matchPeople(people, clues, ({ places }) => places[classId] !== undefined).map(
-    (match) => match && { ...match, known: match.known.person },
-  );
-}
-
-/** Two classes may both use logins such as pc1 with one password, so a login counts only with its name. */
-function keysOf(each: Person | RosterRow): readonly string[] {
-  return loginKeysOf(each).map((key) => `${key}\n${plainNameOf(each.name)}`);
-}
-
 /** The class that this list is a version of: they share most of their people, or someone and their name. */
 export function classLike(registry: Registry, rows: readonly RosterRow[]): ClassRecord | undefined {
   const shares = Array.from(registry.classes.values(), (record) => {
-    const shared = matchesIn(registry, record.id, rows).filter(
-      (match, index) =>
-        match !== undefined &&
-        isMember(match.known, record.id) &&
-        (match.by !== "username" || plainNameOf(match.known.name) === plainNameOf(rows[index]?.name ?? "")),
-    );
+    const shared = recognize(registry, record, rows).people.filter((known) => known && isMember(known, record.id));
     if (shared.length > 0 && nameKey(sharedCategory(rows)) === nameKey(record.name)) return { record, share: 1 };
     return { record, share: shared.length / Math.max(rows.length, membersOf(registry, record.id).length) };
   });
@@ -91,23 +79,31 @@ export function importList(
   target: ClassRecord,
   rows: readonly RosterRow[],
   mode: ImportMode,
+  answers?: ImportAnswers,
 ): Imported {
   const before = membersOf(registry, target.id);
   const isWhole = mode === "replace" || mode === "replay";
   if (rows.length + (isWhole ? 0 : before.length) > CLASS_PEOPLE_MAX)
     throw refuse("DIKAST_TOO_MANY", `a class can have at most ${CLASS_PEOPLE_MAX} people`);
-  const matches = matchesIn(registry, target.id, rows);
-  const matched = new Set(matches.map((match) => match?.known.id));
+  const { people: matches, questions, byOrder } = recognize(registry, target, rows, answers);
+  const asked = new Set(questions.map(({ row }) => row - 1));
+  const matched = new Set(matches.map((known) => known?.id));
   const others = everyoneIn(registry).filter(({ id }) => !matched.has(id));
   const namesakes = new Map(others.map((person) => [plainNameOf(person.name), person]));
   const [make, next] = [personMaker(registry, rows), nextPosition(registry, target.id)];
   const changes: ListChange[] = [];
-  const notes = new Set<string>();
+  const notes = new Set(
+    byOrder.map((name) => `Several people are called ${name}, so they are matched in the order of the list.`),
+  );
   const people = rows.map((row, index): Person => {
     const { name } = row;
-    const { known, by } = matches[index] ?? {};
+    const known = matches[index];
     const held = known?.places[target.id];
-    const place = { position: isWhole ? index : (held?.position ?? next + index), hasLeft: mode === "past" };
+    const place = {
+      position: isWhole ? index : (held?.position ?? next + index),
+      hasLeft: mode === "past",
+      row: fingerprintOf(row),
+    };
     if (known === undefined) {
       const namesake = namesakes.get(plainNameOf(name))?.username;
       if (namesake !== undefined)
@@ -115,13 +111,15 @@ export function importList(
       changes.push({ type: "added", name });
       return savePerson(registry, withPlace(make(row), target.id, place));
     }
-    if (by === "order") notes.add(`Several people are called ${name}, so they are matched in the order of the list.`);
     const hasOtherPassword = row.password !== "" && row.password !== known.password;
     if (hasOtherPassword && mode === "replay") notes.add(`${name} has several passwords. Only the latest will work.`);
     else if (hasOtherPassword) notes.add(`${name} keeps the present password, although this list has another one.`);
     if (mode === "past") return savePerson(registry, withPlace(known, target.id, held ?? place));
-    let person = updated(known, row);
-    if (known.name !== name) changes.push({ type: "renamed", name, from: known.name });
+    // Taking a second course changes nothing in the first one.
+    const onlyJoins = isInOtherClass(known, target) && !isMember(known, target.id) && !asked.has(index);
+    const staysAsIs = onlyJoins || isSharedAndUnchanged(known, row, target);
+    let person = staysAsIs ? { ...known, listed: withIdsOf(known.listed, row.listed) } : updated(known, row);
+    if (known.name !== person.name) changes.push({ type: "renamed", name, from: known.name });
     if (!isMember(known, target.id)) {
       const from = classLeft(registry, known, row, target);
       changes.push(from === undefined ? { type: "joined", name } : { type: "moved", name, from: from.name });
@@ -137,7 +135,25 @@ export function importList(
   }
   if (changes.some(({ type }) => type === "left") && changes.some(({ type }) => type === "added"))
     notes.add("If someone who leaves is on the new list with another spelling, merge the two afterwards.");
-  return { people, changes, notes: [...notes] };
+  const owners = people.filter(({ username }, index) => username === rows[index]?.username);
+  for (const { name, username } of mode === "past" ? [] : freeUsernames(registry, target.id, owners))
+    notes.add(`${name} gets the username ${username}, because the list gives theirs to someone else.`);
+  return { people, changes, notes: [...notes], questions };
+}
+
+/** An import that is to be saved. @throws TeamError while a row is undecided */
+export function importUndoably(
+  registry: Registry,
+  target: ClassRecord,
+  rows: readonly RosterRow[],
+  mode: ImportMode,
+  answers?: ImportAnswers,
+): Imported {
+  const imported = undoably(registry, { type: "import", name: target.name }, () =>
+    importList(registry, target, rows, mode, answers),
+  );
+  assertAnswered(imported.questions);
+  return imported;
 }
 
 /** Empty cells leave a field as it is. */
@@ -151,13 +167,6 @@ function updated(known: Person, row: RosterRow): Person {
     organization: row.organization || known.organization,
     country: row.country || known.country,
     unofficial: row.unofficial ?? known.unofficial,
-    listed: row.listed ?? known.listed,
+    listed: withIdsOf(row.listed, known.listed),
   };
-}
-
-/** A pupil whose class column has changed has moved. Anyone else takes a second course. */
-function classLeft(registry: Registry, known: Person, row: RosterRow, target: ClassRecord): ClassRecord | undefined {
-  if (target.kind === "club" || row.category === "" || [row.category, ""].includes(known.category)) return undefined;
-  const own = [...registry.classes.values()].filter(({ id, kind }) => kind === "class" && isMember(known, id));
-  return own.length === 1 ? own[0] : undefined;
 }

@@ -1,5 +1,5 @@
 /** Changes to classes and people. They bring the readers of class lists, so a node loads them on first use. */
-export { classLike, createClassFor, type Imported, importList } from "./importing.ts";
+export { classLike, createClassFor, type Imported, importList, importUndoably } from "./importing.ts";
 export {
   addPerson,
   changePerson,
@@ -7,7 +7,9 @@ export {
   deleteClass,
   mergePeople,
   movePerson,
+  personForTeam,
   resetPerson,
   saveClass,
 } from "./people.ts";
 export { classRoster, type RosterEditor } from "./class-roster.ts";
+export { deleteClassUndoably, undoably, undoLastChange } from "./undoing.ts";

@@ -3,7 +3,7 @@ import { boundedLists, type ListedRows, type RosterRow } from "../../../contest/
 import { nameKey } from "../../../model/index.ts";
 import { usernameKey } from "../../../model/login.ts";
 import { columnsOfHeadings } from "../../../packages/roster/index.ts";
-import { newSecretKey, newUsername, passwordFields, type TeamChange } from "../../roster/index.ts";
+import { defaultDetails, newSecretKey, newUsername, passwordFields, type TeamChange } from "../../roster/index.ts";
 import {
   type ClassRecord,
   everyoneIn,
@@ -40,7 +40,7 @@ export function saveClass({ classes }: Registry, record: ClassRecord): void {
 
 /** People who are in no other class go with it. */
 export function deleteClass(registry: Registry, classId: string): void {
-  for (const person of peopleOf(registry, classId)) {
+  for (const person of everyoneIn(registry).filter(({ places }) => Object.hasOwn(places, classId))) {
     const { [classId]: _deleted, ...places } = person.places;
     if (Object.keys(places).length === 0) registry.people.delete(person.id);
     else savePerson(registry, { ...person, places });
@@ -121,6 +121,19 @@ function assertFreeUsername(registry: Registry, { id, username, places }: Person
   if (other !== undefined) throw refuse("DIKAST_NAME_TAKEN", `${other.name} already has the username ${username}`);
 }
 
+/** Generates a username for anyone else in the class who has one of the owners'. Returns those people. */
+export function freeUsernames(registry: Registry, classId: string, owners: readonly Person[]): readonly Person[] {
+  const ownerOf = new Map(owners.map(({ id, username }) => [usernameKey(username), id]));
+  const everyone = everyoneIn(registry);
+  const taken = new Set(everyone.map(({ username }) => usernameKey(username)));
+  const counts = new Map<string, number>();
+  return everyone
+    .filter(
+      ({ id, username, places }) => Object.hasOwn(places, classId) && (ownerOf.get(usernameKey(username)) ?? id) !== id,
+    )
+    .map((person) => savePerson(registry, { ...person, username: newUsername(person.name, taken, counts) }));
+}
+
 export function changePerson(registry: Registry, person: Person, change: TeamChange, cells: Cells = {}): Person {
   const given = Object.fromEntries(Object.entries(change).filter(([, value]) => value !== undefined));
   const changed: Person = { ...person, ...given };
@@ -130,12 +143,10 @@ export function changePerson(registry: Registry, person: Person, change: TeamCha
 }
 
 /** Carries changed fields into the list's own columns, because the grades are returned in those. */
-function filledIn(listed: ListedRows, before: Person | undefined, after: Person, cells: Cells): ListedRows | undefined {
+function filledIn(own: ListedRows, before: Person | undefined, after: Person, cells: Cells): ListedRows | undefined {
+  const { listed, given } = withColumns(own, after.name, cells);
   const { headings } = listed;
-  const unknown = Object.keys(cells).find((heading) => !headings.includes(heading));
-  if (unknown !== undefined) throw refuse("DIKAST_NOT_FOUND", `the list has no column "${unknown}"`);
-  const columns: readonly string[] = headings.length === 1 ? ["person"] : columnsOfHeadings(headings);
-  const given = new Map(Object.entries(cells));
+  const columns: readonly string[] = own.headings.length === 1 ? ["person"] : columnsOfHeadings(headings);
   const rows = listed.rows.map((row) => {
     const values = new Map<string, string>();
     for (const field of ["username", "category", "organization", "country"] as const)
@@ -152,6 +163,22 @@ function filledIn(listed: ListedRows, before: Person | undefined, after: Person,
     });
   });
   return rows.flat().some(Boolean) ? boundedLists([{ ...after, listed: { headings, rows } }])[0]?.listed : undefined;
+}
+
+/** Adds the columns that the list lacks. A heading may be typed in any letter case. */
+function withColumns(
+  listed: ListedRows,
+  name: string,
+  cells: Cells,
+): { readonly listed: ListedRows; readonly given: ReadonlyMap<string, string> } {
+  const spelled = (heading: string): string =>
+    listed.headings.find((each) => nameKey(each) === nameKey(heading.trim())) ?? heading.trim();
+  const given = new Map(Object.entries(cells).map(([heading, cell]) => [spelled(heading), cell]));
+  if (given.size === 0) return { listed, given };
+  // The grades are returned in the list's columns, so one of them must be the name.
+  const base = listed.headings.length === 0 ? { headings: ["Name"], rows: [[name]] } : listed;
+  const headings = [...base.headings, ...[...given.keys()].filter((heading) => !base.headings.includes(heading))];
+  return { listed: { headings, rows: base.rows.map((row) => headings.map((_, index) => row[index] ?? "")) }, given };
 }
 
 /** A half that is unchanged shows where to split. Otherwise the last word is the last name. */
@@ -174,6 +201,16 @@ export function movePerson(registry: Registry, person: Person, from?: ClassRecor
   if (to === undefined) return savePerson(registry, left);
   const category = (from && sharedCategory(membersOf(registry, to.id))) || undefined;
   return changePerson(registry, join(registry, left, to.id), { category });
+}
+
+/** Someone who joined without a login becomes a person of no class, so that their merge can be undone. */
+export function personForTeam(registry: Registry, team: string, name: string): Person {
+  const person = savePerson(
+    registry,
+    personMaker(registry, [])({ ...defaultDetails(name, null), name, username: "", password: "" }),
+  );
+  registry.teams.set(team, person.id);
+  return person;
 }
 
 /** `into` keeps its name and login, and gets the other's results and classes. */

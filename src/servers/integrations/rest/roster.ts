@@ -23,6 +23,17 @@ const Imported = object({
   added: count,
   updated: count,
   notes: described(list(text), "What was guessed, skipped or changed."),
+  questions: described(
+    list(
+      object({
+        row: count,
+        name: text,
+        suggestion: text,
+        candidates: list(object({ id: text, name: text, username: text, details: text })),
+      }),
+    ),
+    "The rows that an import needs `answers` for.",
+  ),
   columns: described(v.nullable(list(text)), "The meaning of each column. Null for DOMjudge's files."),
   teams: described(list(object({ name: text, username: text, ...details })), "The first 50 teams of the files."),
 });
@@ -42,7 +53,14 @@ function teamObject(whole: RosterTeam): v.InferOutput<typeof Team> {
   return { ...team, members: [...members], looks_like: lookAlike };
 }
 
-function importedObject({ added, updated, notes, table, rows }: RosterPreview): v.InferOutput<typeof Imported> {
+function importedObject({
+  added,
+  updated,
+  notes,
+  table,
+  rows,
+  questions,
+}: RosterPreview): v.InferOutput<typeof Imported> {
   const teams = rows.map(({ name, username, members, category, organization, country, unofficial }) => ({
     name,
     username,
@@ -52,7 +70,13 @@ function importedObject({ added, updated, notes, table, rows }: RosterPreview): 
     country,
     unofficial: unofficial === true,
   }));
-  return { added, updated, notes: [...notes], columns: table && [...table.columns], teams };
+  const asked = questions.map(({ row, name, suggestion, candidates }) => ({
+    row,
+    name,
+    suggestion,
+    candidates: [...candidates],
+  }));
+  return { added, updated, notes: [...notes], questions: asked, columns: table && [...table.columns], teams };
 }
 
 function importRoute(name: "roster-preview" | "import-roster", path: string, id: string, summary: string): Route {

@@ -59,7 +59,7 @@ export const peopleTexts = translated("organizer/people", {
   nowhere: "None, they only leave",
   stays: (name: string) => `Stay in ${name} too`,
   mergeMore: (name: string) =>
-    `The results of ${name} go to the person that you choose, whose name and login stay. In each problem, the better result counts. This cannot be undone.`,
+    `The results of ${name} go to the person that you choose, whose name and login stay. In each problem, the better result counts. You can undo this under People, until the next import or merge.`,
   mergeInto: "Is the same person as",
   eraseMore:
     "This removes the person's name, list columns, login, marks, drafts and programs from all classes and their contests on this machine.",

@@ -60,7 +60,7 @@ export const people: Translation<typeof peopleTexts> = {
   nowhere: "Ninguna, solo se va",
   stays: (name) => `Seguir también en ${name}`,
   mergeMore: (name) =>
-    `Los resultados de ${name} pasan a la persona que elijas, que conserva su nombre y su acceso. En cada problema cuenta el mejor resultado. No se puede deshacer.`,
+    `Los resultados de ${name} pasan a la persona que elijas, que conserva su nombre y su acceso. En cada problema cuenta el mejor resultado. Se puede deshacer hasta la próxima importación o fusión.`,
   mergeInto: "Es la misma persona que",
   eraseMore:
     "Se eliminan de todas las clases y sus concursos en este ordenador el nombre, las columnas de la lista, el acceso, las notas, los borradores y los programas de la persona.",

@@ -1,0 +1,17 @@
+/** The questions of an import, undoing it, and grades for a learning platform. */
+import { QUESTION_REASONS } from "../../../../src/contest/roster/index.ts";
+import { translated } from "../../translated.ts";
+
+export const listTexts = translated("lists", {
+  questions: "Who is who?",
+  questionsMore:
+    "Nothing is saved until you have decided these rows. Results and passwords stay with the person that you choose.",
+  reasons: QUESTION_REASONS,
+  someoneNew: "Someone new",
+  suggested: "suggested",
+  acceptAll: "Accept the suggestions",
+  undoImport: (name: string) => `Undo the import into ${name}`,
+  undoMerge: (name: string) => `Undo the merge of ${name}`,
+  undoQuestion: (time: string) => `Undo the change of ${time}? Anyone it added leaves the class. No results are lost.`,
+  exportFor: (platform: string) => `For ${platform}`,
+});
