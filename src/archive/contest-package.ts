@@ -2,8 +2,9 @@
  * The contest as a CLICS contest package: a folder with the objects of every endpoint, the event feed, and the sources
  * of submissions.
  */
+import { randomUUID } from "node:crypto";
 import { createWriteStream } from "node:fs";
-import { mkdir, readdir, rm, writeFile } from "node:fs/promises";
+import { mkdir, readdir, rm, rmdir, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { pipeline } from "node:stream/promises";
 import {
@@ -51,8 +52,7 @@ export async function exportContestPackage(
   const { ledger } = audit;
   const role = reader === undefined || mayOrder(ledger, reader) ? "admin" : "public";
   const given = { ledger, at: Math.max(at, ledger.blockAt), role, version } as const;
-  const partial = `${directory}.partial`;
-  await rm(partial, { recursive: true, force: true });
+  const partial = `${directory}.${randomUUID()}.partial`;
   try {
     await mkdir(partial, { recursive: true });
     const held = new Set<Hash>();
@@ -74,7 +74,7 @@ export async function exportContestPackage(
     for (const [endpoint, objects] of Object.entries(endpointsOf(view))) await write(endpoint, objects);
     const lines = [...resolverFeedOf(view)].map((event) => `${JSON.stringify(event)}\n`);
     await writeFile(path.join(partial, "event-feed.ndjson"), lines.join(""));
-    await rm(directory, { recursive: true, force: true });
+    await rmdir(directory).catch(ifMissing(undefined));
     await move(partial, directory);
     return {
       frozen: view.hiddenFrom !== null,

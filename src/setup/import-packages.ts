@@ -10,6 +10,7 @@ import { MAY_DIFFER } from "../packages/generate/index.ts";
 import { findProblems, ImportError } from "../packages/import/index.ts";
 import { CONTEST_PROBLEMS_MAX } from "../packages/index.ts";
 import { SetupError } from "./errors.ts";
+import { keepCopyOf } from "./replaced.ts";
 import { editSettings } from "./settings.ts";
 import { withValue, writtenIn } from "./yaml-edit.ts";
 
@@ -101,8 +102,11 @@ export async function adoptRoster(from: string, contest: string): Promise<readon
  * contest.yaml.
  */
 export async function adoptSettings(from: string, contest: string, before: string): Promise<void> {
-  for (const name of CONTEST_FILES)
-    if (await isFile(path.join(from, name))) await copyFile(path.join(from, name), path.join(contest, name));
+  for (const name of CONTEST_FILES) {
+    if (!(await isFile(path.join(from, name)))) continue;
+    await keepCopyOf(contest, name);
+    await copyFile(path.join(from, name), path.join(contest, name));
+  }
   const given = writtenIn(before, CONTEST_KEYS.name);
   if (given !== undefined) await editSettings(contest, (text) => withValue(text, CONTEST_KEYS.name, given));
 }

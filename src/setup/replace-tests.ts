@@ -10,9 +10,9 @@ import { isZipFile, PACKAGE_ZIP, unpackZip } from "../packages/archive/index.ts"
 import { plainTestData } from "../packages/import/index.ts";
 import { type ProblemPackage, readPackage, scanPackage } from "../packages/index.ts";
 import { SetupError } from "./errors.ts";
+import { backupFolderIn } from "./replaced.ts";
 
-/** In the contest's folder. It keeps the files that were replaced or deleted. */
-const BACKUPS = ".replaced";
+export { backupFolderIn };
 
 /** Absolute paths. */
 interface DroppedTest {
@@ -99,11 +99,6 @@ export async function applyTests(
     throw error;
   }
   return undo;
-}
-
-export async function backupFolderIn(contest: string, problem: string): Promise<string> {
-  await mkdir(path.join(contest, BACKUPS), { recursive: true });
-  return await mkdtemp(path.join(contest, BACKUPS, `${problem}-`));
 }
 
 async function droppedTests(directory: string): Promise<readonly DroppedTest[]> {

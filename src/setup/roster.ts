@@ -6,6 +6,7 @@ import { loginKeysOf, matchPeople, ROSTER_FILE, rosterCsv, type RosterRow } from
 import { writeAtomic } from "../files/index.ts";
 import type { ContestSetup } from "./contest-setup.ts";
 import { SetupError } from "./errors.ts";
+import { keepCopyOf } from "./replaced.ts";
 
 /** @throws SetupError */
 export async function folderOf(setup: ContestSetup): Promise<string> {
@@ -43,9 +44,11 @@ async function withKeptLogins(folder: string, rows: readonly RosterRow[]): Promi
 /** Replaces the file. It may contain passwords, so only its owner can read it. @throws RosterError */
 export async function saveDraftRoster(folder: string, upload: RosterUpload): Promise<void> {
   const rows = await withKeptLogins(folder, rowsToImport(await readUpload(upload)));
+  await keepCopyOf(folder, ROSTER_FILE);
   await writeAtomic(path.join(folder, ROSTER_FILE), rosterCsv(rows), { mode: 0o600 });
 }
 
 export async function removeDraftRoster(folder: string): Promise<void> {
+  await keepCopyOf(folder, ROSTER_FILE);
   await rm(path.join(folder, ROSTER_FILE), { force: true });
 }

@@ -65,6 +65,7 @@ function unfrozen(name: string): string {
 /** Deletes this contest's exports only. The folder also has the organizer's installers and the page's backups. */
 export async function removeDownloads(dataDirectory: string, contestName = "Contest"): Promise<void> {
   const own = Object.values(FILES).flatMap((nameOf) => [nameOf(contestName), unfrozen(nameOf(contestName))]);
+  own.push(`${fileNameOf(contestName)}-website.zip`);
   const folder = path.join(dataDirectory, FOLDER);
   for (const name of await readdir(folder).catch(ifMissing([])))
     if (own.some((each) => name === each || (name.startsWith(`${each}.`) && name.endsWith(".partial"))))

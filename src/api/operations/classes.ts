@@ -30,7 +30,7 @@ export const CLASS_OPERATIONS = {
       type: "classes";
       classes: readonly ClassView[];
       ungrouped: number;
-      lastChange: UndoableChange | null;
+      lastChange?: UndoableChange | undefined;
     }>(),
     allow: ["owner"],
   },

@@ -53,7 +53,13 @@ function headingKey(heading: string): string {
 /** A spreadsheet drops leading zeros. Empty for a cell that identifies no one, such as the mark 17.00. */
 function cellKey(cell: string): string {
   const key = nameKey(cell);
-  if (NO_VALUE.test(key) || ROUNDED_NUMBER.test(key) || REOPENED_NUMBER.test(key) || /^\d{1,3}(?:[.,]\d{1,2} ?%?| ?%)$/.test(key)) return "";
+  if (
+    NO_VALUE.test(key) ||
+    ROUNDED_NUMBER.test(key) ||
+    REOPENED_NUMBER.test(key) ||
+    /^\d{1,3}(?:[.,]\d{1,2} ?%?| ?%)$/.test(key)
+  )
+    return "";
   return key.replaceAll(/^[#']?0*|(?<=\d)[.,]0{1,2}$|(?<=\d)[., ](?=\d{3}\b)/g, "");
 }
 

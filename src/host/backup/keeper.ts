@@ -18,7 +18,7 @@ const IGNORED = /^(?:backup-|lock|log$|LOG|process$|contests$|downloads$|store$)
 /** For commands. A running process notices their changes itself. */
 export async function refreshIfStopped(root: string): Promise<BackupFault | null> {
   if ((await holderOf(processFolder(root))) !== undefined) return null;
-  return await (await import("./folder.ts")).refreshBackup(root);
+  return await (await import("./folder.ts")).refreshBackup(root, undefined, { verifies: false });
 }
 
 export class BackupKeeper {

@@ -26,6 +26,7 @@ export interface Target {
 
 export interface SaveOptions {
   readonly running?: OpenContests | undefined;
+  /** Whether to read everything again. By default, that happens once a day. */
   readonly verifies?: boolean;
   readonly nowMs?: number;
 }
@@ -39,7 +40,7 @@ export async function saveGeneration(root: string, target: Target, options: Save
   const latest = path.join(target.folder, LATEST_BACKUP);
   await using _cleanup = await withoutLeftovers(target.folder);
   const state = backupStateIn(root);
-  const isDue = options.verifies === true || Math.abs(nowMs - state.verifiedAt) > VERIFY_MS;
+  const isDue = options.verifies ?? Math.abs(nowMs - state.verifiedAt) > VERIFY_MS;
   const sources = await sourcesOf(root, running, [target.folder]);
   const found = await openLatest(target, isDue || state.intactFile !== (await stampOfFile(latest)));
   await using file = found?.file ?? (await ChunkFile.create(path.join(target.folder, INCOMING), target.passphrase));

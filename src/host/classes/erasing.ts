@@ -1,5 +1,5 @@
 /** Erases a person from the classes, and from every contest and list of the data directory. */
-import { existsSync } from "node:fs";
+import { existsSync, globSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import path from "node:path";
 import { eraseNotes, eraseWork } from "../../api/classes/index.ts";
@@ -19,7 +19,7 @@ import {
 import { contestsIn } from "../../node/config/index.ts";
 import { readFolderRoster } from "../../node/roster/index.ts";
 import type { RunningNode } from "../../node/runtime/index.ts";
-import { DRAFTS_FILE } from "../../setup/drafts/index.ts";
+import { DRAFTS_FILE, REPLACED_FOLDER } from "../../setup/drafts/index.ts";
 import { RESTORED_FOLDER } from "../restored.ts";
 import { saveGrades } from "../summary.ts";
 import { type ClassHost, gradedContests, nameOf } from "./contests.ts";
@@ -104,8 +104,11 @@ async function listsWith(root: string, registry: Registry, id: string): Promise<
   const sources = [...(DRAFTS_FILE.read(root) ?? []), ...contests.flatMap(({ source }) => source ?? [])];
   const ungrouped = contests.flatMap(({ contest, directory }) => (registry.contests.has(contest) ? [] : [directory]));
   const people = everyoneIn(registry).map((person) => ({ ...person, keys: loginKeysOf(person) }));
+  const replaced = sources.flatMap((cwd) =>
+    globSync(`${REPLACED_FOLDER}/${ROSTER_FILE}-*`, { cwd }).map((name) => path.join(cwd, name)),
+  );
   const lists: List[] = [];
-  for (const folder of new Set([...sources, ...ungrouped])) {
+  for (const folder of new Set([...sources, ...replaced, ...ungrouped])) {
     // A contest's source may be a packed file, or a folder that has gone.
     const rows = (await readFolderRoster(folder).catch(() => undefined))?.rows ?? [];
     const matches = matchPeople(

@@ -53,7 +53,7 @@ export const CLASS_ROUTES: Routes<{ readonly host: ClassHost }> = implement(CLAS
     const classes = Array.from(registry.classes.values(), (record) => classView(registry, record, known));
     classes.sort((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }));
     const last = registry.lastChange;
-    const lastChange = last === undefined ? null : { type: last.type, name: last.name, at: last.at };
+    const lastChange = last && { type: last.type, name: last.name, at: last.at };
     return {
       type: "classes",
       classes,

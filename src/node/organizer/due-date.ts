@@ -29,10 +29,12 @@ export async function keepDueDate(
   return { durationMs };
 }
 
-/** How far the end must move, the first time that this is called after the start. Afterwards it is 0. */
-export function takeMoveToDueDate({ administration: { timeline } }: Ledger, dataDirectory: string): number {
+/** How far the end must still move. The date is forgotten only once the log has a move, so a crash cannot lose it. */
+export function takeMoveToDueDate({ administration: { timeline, orders } }: Ledger, dataDirectory: string): number {
   const dueAt = FILE.read(dataDirectory)?.at;
   if (dueAt === undefined) return 0;
-  FILE.remove(dataDirectory);
-  return dueAt - timeline.startsAt - timeline.durationMs;
+  const hasMoved = orders.some(({ action }) => action.type === "extend");
+  const byMs = hasMoved ? 0 : dueAt - timeline.startsAt - timeline.durationMs;
+  if (byMs === 0) FILE.remove(dataDirectory);
+  return byMs;
 }

@@ -12,6 +12,7 @@ import type { ProblemView } from "./problem-text.ts";
 import { appearanceIn } from "../organizer/appearance.ts";
 import { Logins, Roster, type RosterNode, TeamStore } from "../roster/index.ts";
 import { ClassLink } from "../classes/index.ts";
+import { openOrder } from "../../ledger/administration/orders.ts";
 import { takeMoveToDueDate } from "../organizer/due-date.ts";
 import { orderOf } from "../../model/order-request.ts";
 
@@ -45,6 +46,7 @@ export class Organizing {
   readonly #options: OrganizingOptions;
   readonly #sharing: LwwMapSync;
   readonly #machines: OtherMachines;
+  #hasMovedEnd = false;
   #isOnline = false;
 
   constructor(options: OrganizingOptions) {
@@ -139,7 +141,13 @@ export class Organizing {
     const { machine, dataDirectory, command, onError } = this.#options;
     const ledger = machine.participant.live?.ledger;
     const byMs = ledger === undefined || !this.#isOnline ? 0 : takeMoveToDueDate(ledger, dataDirectory);
-    if (byMs !== 0) command(orderOf({ type: "extend", byMs })).catch(onError);
+    const waiting = Array.from(machine.participant.requests.values(), ({ message }) => openOrder(message)?.action.type);
+    // A command that was stored before a restart is still on its way, and a second one would move the end twice.
+    if (byMs === 0 || this.#hasMovedEnd || waiting.includes("extend")) return;
+    this.#hasMovedEnd = true;
+    command(orderOf({ type: "extend", byMs }))
+      .then(() => this.#moveToDueDate())
+      .catch(onError);
   }
 
   /** Fetches other organizers' changes immediately, until the returned function is called. */

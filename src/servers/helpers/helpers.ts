@@ -88,8 +88,8 @@ export class Helpers extends OrganizerBackend {
   static async open(options: HelpersOptions): Promise<Helpers> {
     const helpers = new Helpers(options);
     const saved = FILE.read(options.directory);
-    // If the links cannot be served, the node still starts.
-    if (saved !== undefined) await helpers.#apply(saved).catch(() => undefined);
+    // If the links cannot be served, the node still starts. They stay saved, and the next change tries again.
+    if (saved !== undefined) await helpers.#apply(saved).catch(() => (helpers.#saved = saved));
     return helpers;
   }
 

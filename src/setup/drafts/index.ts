@@ -6,3 +6,6 @@ import { SetupError } from "../errors.ts";
 export const DRAFTS_FILE = stateFile("made.json", v.array(v.string()), {
   damaged: (file) => new SetupError("DIKAST_DAMAGED", `${file} is damaged; delete it and open your drafts again`),
 });
+
+/** In a contest's folder. It keeps the files that were replaced or deleted. */
+export const REPLACED_FOLDER = ".replaced";
