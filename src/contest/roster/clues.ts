@@ -7,7 +7,7 @@ export type ColumnKind = "id" | "address" | "number" | "mark" | "other";
 
 /** Canvas ends an assignment's heading with its id, Moodle with its display type, and Blackboard with its points. */
 const GRADE_BOOK_HEADING =
-  /\((?:\d{2,}|real|percentage|letter|feedback|punkte|prozent|brut|porcentaje)\)$|^(?:assignment|quiz|aufgabe|tarea|devoir) ?:|\[total pts|points grade </i;
+  /\((?:(?!20\d\d\))\d{3,}|real|percentage|letter|feedback|punkte|prozent|brut|porcentaje)\)$|^(?:assignment|quiz|aufgabe|tarea|devoir) ?:|\[total pts|points grade </i;
 const MARK_HEADING = /\b(?:scores?|points|marks?|total|quiz|homework|punkte|downloaded)\b|(?:current|final) grade/;
 const ADDRESS_HEADING = /mail|correo|courriel|\bupn\b|почта|邮箱|メール/;
 const ID_WORD =
@@ -25,7 +25,7 @@ export const ROUNDED_NUMBER = /^\d(?:[.,]\d+)?E\+\d\d$/i;
 /** What that becomes when the file is opened and saved as a workbook. */
 const REOPENED_NUMBER = /^\d{6}0{6,}$/;
 
-/** The title of an assignment can be anything, even "Password". */
+/** The title of an assignment can be anything, even "Password". "Students (28)" and "Name (2026)" are ordinary headings. */
 export function isAssignment(heading: string): boolean {
   return GRADE_BOOK_HEADING.test(heading.trim());
 }
@@ -33,7 +33,7 @@ export function isAssignment(heading: string): boolean {
 export function kindOfColumn(heading: string): ColumnKind {
   const key = headingKey(heading);
   const words = key.split(" ");
-  if (isAssignment(heading) || MARK_HEADING.test(key)) return "mark";
+  if (isAssignment(heading) || /\(\d+\)$/.test(heading) || MARK_HEADING.test(key)) return "mark";
   if (NOT_AN_ID.test(key)) return "other";
   // A login is often derived from the name, and changes with it.
   if (ADDRESS_HEADING.test(key) || key.includes("login id")) return "address";

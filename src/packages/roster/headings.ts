@@ -76,7 +76,7 @@ export function columnsOfHeadings(cells: readonly string[]): readonly RosterColu
   // In a grade book from Canvas, an assignment can have a short id. Elsewhere, "Name (2)" is a second member.
   const lastOwn = cells.includes("ID") && cells.includes("SIS Login ID") ? cells.indexOf("Section") : -1;
   const headings = cells.map((cell, index) =>
-    lastOwn >= 0 && index > lastOwn && /\(\d\)$/.test(cell) ? undefined : headingOf(cell),
+    lastOwn >= 0 && index > lastOwn && /\(\d+\)$/.test(cell) ? undefined : headingOf(cell),
   );
   const has = (heading: Heading): boolean => headings.includes(heading);
   const hasFirstName = has("first-name") || (has("preferred-name") && !has("last-name"));
