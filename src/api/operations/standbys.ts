@@ -54,7 +54,7 @@ export const STANDBY_OPERATIONS = {
     when: "online",
   },
   /** The unfrozen scoreboard of a contest without secrets that has ended and has lost its organizer. */
-  "unofficial-board": { reply: typed<{ type: "board"; board: Board }>(), allow: ["socket"] },
+  "unofficial-board": { reply: typed<{ type: "board"; board: Board }>(), allow: ["socket", "owner"] },
   "in-charge": { reply: typed<InChargeReply>(), allow: ["socket", "owner"] },
   /** Whether submissions would have to wait if this node stopped. */
   "is-last-judge": { reply: typed<{ type: "is-last-judge"; isLast: boolean }>(), allow: ["socket", "owner"] },
