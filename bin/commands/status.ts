@@ -18,6 +18,7 @@ import { TEAM_SEAT_TEXTS } from "../support/team-seat.ts";
 import { keptBackupIn, keptBackupText, rootOf } from "../../src/node/config/index.ts";
 import type { InChargeReply } from "../../src/api/operations/standbys.ts";
 import { doubtLines, NO_DOUBTS } from "../support/doubts.ts";
+import { queuedCommandLines } from "../support/queued-commands.ts";
 
 export function registerStatus(program: Command): void {
   withSharedOptions(program.command("status"))
@@ -43,10 +44,12 @@ export function registerStatus(program: Command): void {
             inCharge: inCharge?.machines,
             doubts: guard.doubts,
           });
-        const reply = status.paused ? await api.request({ type: "life" }) : undefined;
+        // There is no answer before the start.
+        const reply = await api.call("life", {}).catch(() => undefined);
         const pausedFor = reply?.type === "life" ? reply.life.pausedFor : "";
         const concealment = await concealmentAt(api, status.frozen);
         print(statusText(info, status, await peopleOf(api, status, pausedFor), network, concealment, inCharge));
+        if (reply !== undefined) for (const line of queuedCommandLines(reply.life)) print(line);
         if (standbys !== undefined) print(`\n${survivalText(standbys)}`);
         for (const line of doubtLines({ ...guard, doubts: guard.doubts.filter(({ type }) => type !== "members") }))
           print(line);

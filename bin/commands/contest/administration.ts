@@ -14,6 +14,7 @@ import { registerHeld } from "./held.ts";
 import { mergeText } from "./merges.ts";
 import { blockerLines, registerSettle } from "./settle.ts";
 import { confirmationLines, registerFinalize } from "./finalize.ts";
+import { queuedCommandLines } from "../../support/queued-commands.ts";
 
 /** The end cannot be moved into the past, so the command needs some time to reach the log. */
 const END_DELAY_MS = 5_000;
@@ -155,7 +156,7 @@ function stateText(life: AdministrationView, concealment: Concealment): string {
       "machines",
       styled("yellow", `only ${life.cutOff.reachable} of ${life.cutOff.members} are within reach`),
     ]);
-  return [table(rows), ...(life.merges ?? []).map(mergeText)].join("\n\n");
+  return [table(rows), ...queuedCommandLines(life), ...(life.merges ?? []).map(mergeText)].join("\n\n");
 }
 
 function clock(at: number): string {

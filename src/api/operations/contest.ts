@@ -54,6 +54,7 @@ export const CONTEST_OPERATIONS = {
       "submission-delayed",
       "fork-merged",
       "resume-unheard",
+      "queued-command-failed",
       "council-recovered",
       "submission-retimed",
       "phase-changed",

@@ -38,20 +38,15 @@ function pressesButtonOnEnter({ key, currentTarget }: TargetedKeyboardEvent<HTML
 /** The end cannot be moved into the past, so the command needs some time to reach the log. */
 const END_DELAY_MS = 5_000;
 
+async function end(): Promise<unknown> {
+  const state = clock.peek();
+  const leftMs = "leftMs" in state ? Math.round(state.leftMs) : 0;
+  const result = leftMs > END_DELAY_MS ? await order({ type: "extend", byMs: END_DELAY_MS - leftMs }) : "done";
+  return state.type === "paused" ? await order({ type: "resume" }) : result;
+}
+
 export function EndNow({ class: kind = "" }: { readonly class?: string }) {
   const words = dashboardTexts().clock;
-  const end = async (): Promise<unknown> => {
-    const state = clock.peek();
-    const leftMs = "leftMs" in state ? Math.round(state.leftMs) : 0;
-    if (leftMs > END_DELAY_MS) await order({ type: "extend", byMs: END_DELAY_MS - leftMs }).then(mustBeLogged);
-    return state.type === "paused" ? await order({ type: "resume" }) : "done";
-  };
-  // A queued command would arrive after the end that it names, and be refused.
-  const mustBeLogged = (result: "done" | "kept"): void => {
-    if (result === "kept") throw new Error(words.endNowLate);
-  };
-  if (life.value?.refuses?.extensions === true) return null;
-  const hasFinalTests = (status.value?.secrecy?.pretests.length ?? 0) > 0;
   return (
     <ActionButton
       class={kind}

@@ -36,6 +36,7 @@ import { resource } from "../../resource.ts";
 import { GuardWarning } from "./guard.tsx";
 import { confirmations } from "../end/confirmations.tsx";
 import { confirmationTexts } from "../../texts/en/organizer/confirmations.ts";
+import { FailedCommands } from "./failed-commands.tsx";
 
 const backupReply = resource("kept-backup", {});
 
@@ -62,10 +63,12 @@ export function OverviewTab() {
         <AddressWarning />
         <CaveatList shown={decisions.value} />
         <UnheardResume />
+        <FailedCommands />
         <GuardWarning />
         <Warnings />
         {warnings.value.length + decisions.value.length === 0 &&
           life.value?.unheardResume === undefined &&
+          life.value?.failedCommands === undefined &&
           backupReply.value?.kept?.fault == null && (
             <p class="message tone-good">
               <Icon name="check" />

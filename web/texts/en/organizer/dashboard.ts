@@ -80,7 +80,8 @@ export const dashboardTexts = translated("organizer/dashboard", {
     endNow: "End now",
     endNowMore:
       "The contest will end in five seconds. Submissions that were already received are still judged. Until you finalize the results, you can reopen it with Change end time.",
-    endNowLate: "The network did not confirm this in time. If the clock is still running, try again.",
+    commandFailed: (command: string, time: string, reason: string) =>
+      `Your change from ${time} (${command}) did not take effect: ${reason}.`,
   },
   questions: {
     waiting: "Unanswered",

@@ -80,7 +80,7 @@ export const dashboard: Translation<typeof dashboardTexts> = {
     endNow: "Terminar ahora",
     endNowMore:
       "El concurso terminará en cinco segundos. Los envíos ya recibidos se evaluarán. Hasta que finalices los resultados, puedes reabrirlo con Cambiar la hora final.",
-    endNowLate: "La red no lo confirmó a tiempo. Si el reloj sigue corriendo, inténtalo de nuevo.",
+    commandFailed: (command, time, reason) => `Tu cambio de las ${time} (${command}) no se aplicó: ${reason}.`,
   },
   questions: {
     waiting: "Sin responder",
