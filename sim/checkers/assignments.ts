@@ -77,7 +77,6 @@ export const assignments: CheckerMaker = ({ contest, isHonest, maps, model }) =>
   };
   return {
     name: NAME,
-    needsFixedRules: true,
     committed({ block, message }) {
       look(block, message.signer);
     },

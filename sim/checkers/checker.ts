@@ -33,11 +33,6 @@ export interface Checker {
    * `model`. Every other checker is made once for each branch.
    */
   readonly survivesForks?: boolean;
-  /**
-   * It assumes that a submission is judged once, against the first tests, by the nodes of the member list. Organized
-   * contests, with their rejudgings and seat transfers, run without it.
-   */
-  readonly needsFixedRules?: boolean;
   /** Describes what it is still waiting for. A run does not end before that has happened, or its time is up. */
   readonly awaited?: () => string | undefined;
   /** After every step of every node, before its effects are carried out. */

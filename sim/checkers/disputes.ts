@@ -50,7 +50,6 @@ export const disputes: CheckerMaker = ({ contest, isHonest, maps, model }) => {
   };
   return {
     name: NAME,
-    needsFixedRules: true,
     noticed(host, notice) {
       if (notice.type === "evaluation-finished" && judges(host)) {
         const place = `${host.index}/${host.incarnation}/${notice.submission}/${notice.attempt}`;
@@ -96,7 +95,13 @@ export const disputes: CheckerMaker = ({ contest, isHonest, maps, model }) => {
           const { id, perjurers } = known;
           const verdict = known.verdict && openedStatement(contest, known, known.verdict);
           const view = submissionOf(state, id);
-          if (verdict !== undefined && view !== undefined && view.verdict !== verdict.verdict) {
+          const isOverridden = state.live?.ledger.administration.orders.some(
+            ({ action }) => action.type === "override" && action.submission === id,
+          );
+          // Only an organized contest can end frozen, or before a team has opened its window.
+          const isHidden = contest.scenario.agenda !== undefined && view?.verdict === null;
+          const isShown = view !== undefined && !isHidden && isOverridden !== true;
+          if (verdict !== undefined && isShown && view.verdict !== verdict.verdict) {
             throw new Violation(NAME, `node ${host.index} shows ${view.verdict}, the log says ${verdict.verdict}`);
           }
           const unpunished = perjurers.find((node) => node !== host.id && !unheard.has(node));

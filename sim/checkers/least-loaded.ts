@@ -35,7 +35,6 @@ export const leastLoaded: CheckerMaker = ({ contest, isHonest, maps, model }) =>
   };
   return {
     name: NAME,
-    needsFixedRules: true,
     kinds: [],
     committed({ index, block, message }) {
       if (sessionOfTerm(block.term) !== session) tasks.clear();

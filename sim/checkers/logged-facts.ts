@@ -1,5 +1,5 @@
 /** Reads receipts and admin commands from an entry, including those that it merges from another branch. */
-import { type Action, decodeBody, type Hash, type LogEntry, requestIdOf } from "../../src/model/index.ts";
+import { type Action, decodeBody, type Hash, type LogEntry, type NodeId, requestIdOf } from "../../src/model/index.ts";
 import type { Fact, ReceiptFact } from "../../src/model/messages/merge.ts";
 
 export interface LoggedCommand {
@@ -15,6 +15,22 @@ function factsIn(entry: LogEntry): readonly Fact[] {
 
 export function mergedReceiptsIn(entry: LogEntry): readonly ReceiptFact[] {
   return factsIn(entry).filter((fact) => fact.type === "receipt");
+}
+
+function bodiesIn(entry: LogEntry, kind: "authority" | "admission"): readonly Uint8Array[] {
+  const signed = entry.type === kind ? [entry] : factsIn(entry).filter((fact) => fact.type === "signed");
+  return signed.flatMap(({ message }) => (message.kind === kind ? [message.body] : []));
+}
+
+export function newHoldersIn(entry: LogEntry): readonly NodeId[] {
+  return bodiesIn(entry, "authority").flatMap((body) => decodeBody("authority", body)?.to ?? []);
+}
+
+/** The teams that an entry admits or imports. */
+export function newcomersIn(entry: LogEntry): readonly NodeId[] {
+  const admitted = bodiesIn(entry, "admission").flatMap((body) => decodeBody("admission", body)?.node ?? []);
+  const imported = commandsIn(entry, 0).flatMap(({ action }) => (action.type === "teams" ? action.teams : []));
+  return [...admitted, ...imported.map(({ id }) => id)];
 }
 
 export function commandsIn(entry: LogEntry, blockAt: number): readonly LoggedCommand[] {

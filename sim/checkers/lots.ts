@@ -17,6 +17,7 @@ import { beaconOf } from "../../src/ledger/clusters/history.ts";
 import { assignsByLoad, hasLots } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 import { commandsIn } from "./logged-facts.ts";
+import { Bans } from "./bans.ts";
 
 const NAME = "14-lots";
 
@@ -27,7 +28,10 @@ export const lots: CheckerMaker = ({ contest, isHonest, model }) => {
   let council: readonly NodeId[] = [];
   /** Every node that may be left out of a draw, now or earlier: confirmed absent, excluded or banned. */
   const excusable = new Set<NodeId>();
-  const banned = new Map<NodeId, number>();
+  const banned = new Bans(contest);
+  // The team's seat decides whether these take part, and they share a place in the lot (invariant 16).
+  const teamNodes = Object.keys(contest.scenario.teamNodes ?? {}).map((node) => contest.keys.signer(Number(node)).id);
+  for (const node of teamNodes) excusable.add(node);
 
   const councils: { readonly index: number; readonly session: number; readonly council: readonly NodeId[] }[] = [];
   /** Each submitter's first cluster and each task's latest, since the clusters or the attendance last changed. */
@@ -39,6 +43,7 @@ export const lots: CheckerMaker = ({ contest, isHonest, model }) => {
   let session = -1;
   /** A cluster with too many liars is passed over, which moves a submitter's home. */
   let isDisturbed = false;
+  let hasRejudging = false;
 
   const confirm = ({ messages }: EntryOf<"absence">): void => {
     const reports = new Map(
@@ -53,12 +58,17 @@ export const lots: CheckerMaker = ({ contest, isHonest, model }) => {
   const place = ({ submission, cluster, attempt, abstentions }: EntryOf<"assignment">, at: number): void => {
     const submitter = model.submissions.get(submission)?.submitter;
     if (submitter === undefined || isDisturbed) return;
-    const isTie = !assignsByLoad(contest.scenario) || unsettled.size === 0;
+    const isTie = !assignsByLoad(contest.scenario) || (unsettled.size === 0 && !hasRejudging);
     if (attempt === 1 && isTie) {
       const home = homes.get(submitter) ?? cluster;
       homes.set(submitter, home);
       if (home !== cluster)
         throw new Violation(NAME, `node ${contest.nodeOf.get(submitter)} has two homes in session ${session}`);
+    }
+    // A rejudging is a new task, and the model knows only a submission's first verdict.
+    if (model.submissions.get(submission)?.settled === "verdict") {
+      hasRejudging = true;
+      return;
     }
     const stay = stays.get(submission);
     if (stay?.cluster === cluster) return;
@@ -70,7 +80,6 @@ export const lots: CheckerMaker = ({ contest, isHonest, model }) => {
 
   return {
     name: NAME,
-    needsFixedRules: true,
     kinds: [],
     noticed(host, notice) {
       if (!isHonest(host.index)) return;
@@ -118,15 +127,16 @@ export const lots: CheckerMaker = ({ contest, isHonest, model }) => {
             if ((byMembers === true ? appointed : living)?.includes(node) === false) excusable.add(node);
         } else if (entry.type === "assignment" && entry.cluster < DISPUTE_PANEL && isFair) place(entry, block.at);
         if (entry.type === "assignment") unsettled.add(entry.submission);
+        if (entry.type === "dead-letter") stays.delete(entry.submission);
+        banned.see(entry, block);
         for (const { action } of commandsIn(entry, block.at)) {
-          if (action.type !== "disqualify" || banned.has(action.node)) continue;
-          banned.set(action.node, index);
+          if (action.type !== "disqualify") continue;
           excusable.add(action.node);
           isDisturbed = true;
         }
       }
       for (const id of unsettled) if (model.submissions.get(id)?.settled === "verdict") unsettled.delete(id);
-      if (block.entries.some(({ type }) => type === "absence" || type === "presence")) {
+      if (block.entries.some(({ type }) => type === "absence" || type === "presence" || type === "team-seat")) {
         homes.clear();
         stays.clear();
       }
@@ -155,7 +165,9 @@ export const lots: CheckerMaker = ({ contest, isHonest, model }) => {
           .map(({ id }) => ({ id, rank: hashOfText(`${lot}/${id}`) }))
           .sort((a, b) => (a.rank < b.rank ? -1 : 1));
         const isFull = each.council.length >= Math.max(3, manifest.councilSize);
-        const end = isFull ? order.findLastIndex(({ id }) => each.council.includes(id)) : order.length;
+        const end = isFull
+          ? order.findLastIndex(({ id }) => each.council.includes(id) && !teamNodes.includes(id))
+          : order.length;
         const skipped = order
           .slice(0, Math.max(0, end))
           .find(({ id }) => !each.council.includes(id) && !excusable.has(id));

@@ -4,7 +4,7 @@
  */
 import { type Block, DISPUTE_PANEL, type NodeId, type Statement } from "../../src/model/index.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
-import { commandsIn } from "./logged-facts.ts";
+import { Bans } from "./bans.ts";
 
 const NAME = "9-quarantine";
 
@@ -32,7 +32,7 @@ export const quarantine: CheckerMaker = ({ contest, isHonest, maps, model }) => 
     // A node that forgot its vote may give another one.
     !scenario.faults.some(({ type }) => type === "wipe");
   /** The block of each ban. It also concerns tasks that were assigned before. */
-  const bannedAt = new Map<NodeId, number>();
+  const bannedAt = new Bans(contest);
   const isBarred = (node: NodeId, assigned: number, settled: number): boolean =>
     (bannedAt.get(node) ?? settled) < settled ||
     (suspended.get(node) ?? []).some(({ from, until }) => from < assigned && settled < until);
@@ -40,8 +40,7 @@ export const quarantine: CheckerMaker = ({ contest, isHonest, maps, model }) => 
   const look = (index: number, block: Block): void => {
     for (const entry of block.entries) {
       if (entry.type === "assignment") assignedAt.set(`${entry.submission}/${entry.attempt}`, index);
-      for (const { action } of commandsIn(entry, block.at))
-        if (action.type === "disqualify" && !bannedAt.has(action.node)) bannedAt.set(action.node, index);
+      bannedAt.see(entry, block);
       if (entry.type !== "verdict" || entry.certificate.statement.cluster >= DISPUTE_PANEL) continue;
       const { statement, votes } = entry.certificate;
       const known = model.submissions.get(statement.submission);
@@ -53,7 +52,6 @@ export const quarantine: CheckerMaker = ({ contest, isHonest, maps, model }) => 
   };
   return {
     name: NAME,
-    needsFixedRules: true,
     noticed(host, notice) {
       if (!isHonest(host.index)) return;
       if (notice.type === "block-committed") folding.set(host.index, notice.index);

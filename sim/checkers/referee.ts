@@ -64,9 +64,7 @@ export class Referee {
       contradicted: new Set(),
       fork: { index: null, hasRecovery: false },
     };
-    const made = makers
-      .map((make) => ({ make, checker: make(this.context) }))
-      .filter(({ checker }) => scenario.agenda === undefined || checker.needsFixedRules !== true);
+    const made = makers.map((make) => ({ make, checker: make(this.context) }));
     const ofBranch = made.filter(({ checker }) => checker.survivesForks !== true);
     const all = made.map(({ checker }) => checker);
     this.#shared = [...all.filter(({ survivesForks }) => survivesForks === true), this.sometimes];

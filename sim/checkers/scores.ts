@@ -3,16 +3,16 @@
  * computes, both with the freeze and without it.
  */
 import { type Board, type BoardCell, boardOf } from "../../src/contest/index.ts";
-import { openAdmission } from "../../src/ledger/administration/late-admission.ts";
 import { hiddenFrom } from "../../src/ledger/administration/orders.ts";
 import type { Ledger } from "../../src/ledger/state.ts";
-import { type Hash, type Manifest, PANEL } from "../../src/model/index.ts";
+import { type Hash, type Manifest, type NodeId, PANEL } from "../../src/model/index.ts";
 import { kindOf, objectiveOf } from "../contest/kinds.ts";
 import type { Scenario } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 import { attemptsOf, rankedTeams } from "./scoreboard/attempts.ts";
 import { type Attempt, bestOf, expectedCell, rankingKey, sum, valuesOf } from "./scoreboard/formulas.ts";
 import { wrongFreeze } from "./scoreboard/freeze.ts";
+import { newcomersIn } from "./logged-facts.ts";
 
 const NAME = "17-scores";
 /** The fold rounds down in each test. */
@@ -24,14 +24,15 @@ export const scores: CheckerMaker = ({ contest, isHonest }) => {
   /** Submissions to problems in which a solver can still improve its result. */
   const improvable = new Set<Hash>();
   const admittedAt = new Map<string, number>();
+  const committed = new Set<string>();
   const checked = new Set<string>();
   return {
     name: NAME,
     survivesForks: true,
-    committed({ block }) {
+    committed({ block, hash }) {
+      committed.add(hash);
       for (const entry of block.entries) {
-        const admission = entry.type === "admission" ? openAdmission(entry.message) : undefined;
-        if (admission !== undefined) admittedAt.set(admission.node, block.at);
+        for (const team of newcomersIn(entry)) admittedAt.set(team, Math.max(block.at, admittedAt.get(team) ?? 0));
         if (entry.type === "receipt") {
           const kind = kindOf(scenario, entry.problem);
           if (objectiveOf(kind) !== undefined || (kind === "program" && measure !== undefined))
@@ -49,6 +50,9 @@ export const scores: CheckerMaker = ({ contest, isHonest }) => {
       for (const host of contest.world.hosts) {
         const state = host.status === "up" && isHonest(host.index) ? contest.stateOf(host) : undefined;
         if (state?.live == null) continue;
+        // The checkers see a block, and the teams that it admits, only once it is on the disk.
+        const { head } = state.live.chain.committed;
+        if (head.index >= 0 && !committed.has(head.hash)) continue;
         const from = hiddenFrom(state.live.ledger, state.now);
         // Invariant 5 compares the other nodes that have this log.
         const name = `${state.live.chain.committed.head.hash}/${from}`;
@@ -72,26 +76,17 @@ function* differences(
   yield* wrongFreeze(ledger, from, now);
   const teams = rankedTeams(ledger);
   const attempts = attemptsOf(ledger).filter(({ team }) => teams.has(team));
-  const unlisted = joinedAfterFinalizing(ledger, admittedAt);
   const board = boardOf(ledger.standings, from);
-  if (board.rows.length < teams.size - unlisted || board.rows.some(({ team }) => !teams.has(team)))
+  const listed = new Set(board.rows.map(({ team }) => team));
+  // A team that came after the finalization gets no row. Invariant 15 checks that the final rows stay the same.
+  const finalizedAt = ledger.administration.finalized?.at ?? Number.POSITIVE_INFINITY;
+  const isMissing = (team: NodeId): boolean => !listed.has(team) && (admittedAt.get(team) ?? 0) < finalizedAt;
+  if ([...teams].some(isMissing) || board.rows.some(({ team }) => !teams.has(team)))
     yield "the scoreboard lists the wrong teams";
   const visible = attempts.map((each) => (from !== null && each.at >= from ? { ...each, verdict: undefined } : each));
   yield* wrongCells(scenario, rules, board, visible);
   yield* wrongRows(rules, board);
   if (from !== null) yield* wrongCells(scenario, rules, boardOf(ledger.standings, null), attempts);
-}
-
-/** How many teams came too late for a row. Invariant 15 checks that the final rows stay the same. */
-function joinedAfterFinalizing({ administration }: Ledger, admittedAt: ReadonlyMap<string, number>): number {
-  const finalizedAt = administration.finalized?.at ?? Infinity;
-  const merges = administration.merges.filter(({ at }) => at >= finalizedAt);
-  const actions = merges.flatMap(({ failed }) => failed.map(({ order }) => order.action));
-  return (
-    sum(merges.map(({ admissions }) => admissions)) +
-    sum(actions.map((action) => (action.type === "teams" ? action.teams.length : 0))) +
-    [...admittedAt.values()].filter((at) => at >= finalizedAt).length
-  );
 }
 
 function* wrongCells(

@@ -17,11 +17,11 @@ import {
 } from "../../src/model/index.ts";
 import { isSecretLevel, keyIndexOf, sourceKeysOf } from "../../src/model/secrecy.ts";
 import { claimOf, METER_LIMITS } from "../contest/judge.ts";
-import { nodesFrom } from "../contest/scenario.ts";
+import { GUEST_KEYS_FROM, nodesFrom } from "../contest/scenario.ts";
 import { keysIn, openedStatement, rootKeysOf, secretsOfProblem } from "../contest/secrets.ts";
 import type { Host } from "../world/host.ts";
 import { type Checker, type CheckerMaker, Violation } from "./checker.ts";
-import { commandsIn, type LoggedCommand, mergedReceiptsIn } from "./logged-facts.ts";
+import { commandsIn, type LoggedCommand, mergedReceiptsIn, newHoldersIn } from "./logged-facts.ts";
 import { kindOf, objectiveOf } from "../contest/kinds.ts";
 import { certificatesIn } from "../../src/model/messages/confirmation.ts";
 
@@ -56,14 +56,23 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
   /** The block from which a node is entitled, by `node/problem`; `node/*` for trusted judges. */
   const entitled = new Map(nodesFrom(0, scenario.sages).map((sage) => [`${contest.keys.signer(sage).id}/*`, -1]));
   const removed = new Map<NodeId, number>();
+  /** A node that gets a seat gets all keys with it. */
+  const holders = new Set<NodeId>();
   const frozen = new Set<Hash>();
   const unkeyedDigests = new Set<string>();
   const commands = new Set<Hash>();
   const lastSetAt = new Map<string, number>();
   let freezeFrom: number | null = null;
+  const replacesTests = scenario.agenda?.steps.some(({ type }) => type === "replace") === true;
+  /** The organizer has published the keys on this branch. */
+  let isPublic = false;
   let blocks = 0;
   let accesses: Access[] = [];
   const blocksAt = (host: Host): number => (contest.stateOf(host)?.live?.chain.committed.head.index ?? -1) + 1;
+  const teamOf = (node: NodeId): NodeId => {
+    const planned = scenario.teamNodes?.[contest.nodeOf.get(node) ?? -1];
+    return planned === undefined ? node : contest.keys.signer(GUEST_KEYS_FROM + planned.guest).id;
+  };
   const fail = (what: string): never => {
     throw new Violation(NAME, what);
   };
@@ -74,9 +83,10 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
     if (commands.has(id) || at < (lastSetAt.get(subject) ?? at)) return;
     commands.add(id);
     lastSetAt.set(subject, at);
+    isPublic ||= action.type === "publish-keys";
     if (action.type === "freeze") freezeFrom ??= at;
     if (action.type === "unfreeze") freezeFrom = null;
-    if (action.type !== "judge") return;
+    if (action.type !== "judge" || holders.has(action.node)) return;
     if (!action.trusted) {
       removed.set(action.node, removed.get(action.node) ?? index);
       return;
@@ -91,7 +101,7 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
     const signers = votes.map(({ evaluator }) => evaluator);
     const isCorrection = statement.cluster === TRUSTED && known?.heard?.attempt === statement.attempt;
     const isCounted = known?.first === statement || known?.heard === statement || isCorrection;
-    if (known === undefined || !isCounted) return;
+    if (known === undefined || !isCounted || isPublic) return;
     if (frozen.has(known.id) && (statement.sealed === undefined || statement.verdict !== "JE" || statement.costMax > 0))
       fail(`block ${index} shows a frozen verdict`);
     const { verdict, costMax, digest } = openedStatement(contest, known, statement);
@@ -101,7 +111,7 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
     if ((costMax % (METER_LIMITS.cost / 10) !== 0 && !isRanked) || unkeyedDigests.has(digest))
       fail(`block ${index} reveals the exact cost of a submission`);
     if (statement.cluster === PANEL) {
-      const stranger = signers.find((node) => !((entitled.get(`${node}/${known.problem}`) ?? index) < index));
+      const stranger = signers.find((node) => !((entitled.get(`${teamOf(node)}/${known.problem}`) ?? index) < index));
       if (stranger !== undefined) fail(`node ${contest.nodeOf.get(stranger)} sat on a panel without a solve`);
       return;
     }
@@ -115,6 +125,8 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
 
   const onKeys = (host: Host, to: NodeId, message: SignedMessage): void => {
     for (const hash of keysIn(contest.contest, host.id, to, message).map((key) => hashOf(key))) {
+      // The keys of replaced tests are random, and only `secrecy-across-forks.ts` follows them.
+      if (replacesTests && !problemOfKey.has(hash)) continue;
       const problem = problemOfKey.get(hash) ?? fail("an unknown key was sent");
       delivered.add(`${to}/${hash}`);
       accesses.push({ node: to, problem, blocks: blocksAt(host), what: "was sent a key" });
@@ -142,7 +154,7 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
       if (encrypted.some(({ key, blocks: then }) => index < then && delivered.has(`${judge}/${key}`)))
         fail(`node ${contest.nodeOf.get(judge)} can decrypt a source that was submitted after its removal`);
     for (const { node, problem, blocks: then, what } of accesses.filter((each) => each.blocks <= blocks)) {
-      const since = Math.min(entitled.get(`${node}/*`) ?? then, entitled.get(`${node}/${problem}`) ?? then);
+      const since = Math.min(entitled.get(`${node}/*`) ?? then, entitled.get(`${teamOf(node)}/${problem}`) ?? then);
       if (since >= then) fail(`node ${contest.nodeOf.get(node)} ${what} of ${problem} without being entitled`);
     }
     accesses = accesses.filter((each) => each.blocks > blocks);
@@ -150,10 +162,9 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
 
   return {
     name: NAME,
-    needsFixedRules: true,
     kinds: ["keys", "problem-keys", "progress"],
     stepped(host, _event, effects) {
-      if (!isHonest(host.index)) return;
+      if (!isHonest(host.index) || isPublic) return;
       for (const effect of effects) {
         if (effect.type === "send") onSend(host, effect.to, effect.message);
         if (effect.type === "reply") onReply(host, effect.body as ParticipantReply);
@@ -171,6 +182,11 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
     },
     committed({ index, block }) {
       for (const entry of block.entries) {
+        for (const holder of newHoldersIn(entry)) {
+          holders.add(holder);
+          removed.delete(holder);
+          if (!entitled.has(`${holder}/*`)) entitled.set(`${holder}/*`, index);
+        }
         for (const command of commandsIn(entry, block.at)) onOrder(command, index);
         for (const { submission, sealed } of mergedReceiptsIn(entry)) if (sealed === true) frozen.add(submission);
         if (entry.type === "receipt" && freezeFrom !== null && entry.at >= freezeFrom) frozen.add(entry.submission);

@@ -6,7 +6,7 @@
 import { decodeBody, type Hash } from "../../src/model/index.ts";
 import { hasLots } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
-import { mergedReceiptsIn } from "./logged-facts.ts";
+import { commandsIn, mergedReceiptsIn } from "./logged-facts.ts";
 import { openedStatement } from "../contest/secrets.ts";
 
 const NAME = "3-settled-once";
@@ -20,8 +20,13 @@ export const settledOnce: CheckerMaker = ({ contest, isHonest, model }) => {
   /** Dead letters that the log took up again, and submissions whose time an attestation or a merge may have moved. */
   const retried = new Set<Hash>();
   const attested = new Set<Hash>();
+  /** A command can void a receipt that was on its way, and the submission then gets another one. */
+  const loggedTimes = new Set<string>();
+  const buried = new Set<Hash>();
+  const dismissed = new Set<Hash>();
+  const isOrganized = contest.scenario.agenda !== undefined;
   const record = (incarnation: string, submission: Hash, outcome: string): void => {
-    if (retried.has(submission)) {
+    if (retried.has(submission) || dismissed.has(submission)) {
       outcomes.delete(submission);
       return;
     }
@@ -35,13 +40,20 @@ export const settledOnce: CheckerMaker = ({ contest, isHonest, model }) => {
   };
   return {
     name: NAME,
-    needsFixedRules: true,
     committed({ block }) {
       for (const entry of block.entries) {
         const [first] = entry.type === "attested" ? entry.messages : [];
         const id = first && decodeBody("attestation", first.body)?.submission;
         if (id !== undefined) attested.add(id);
         for (const { submission } of mergedReceiptsIn(entry)) attested.add(submission);
+        for (const { action } of commandsIn(entry, block.at)) {
+          if (action.type === "accept-time") attested.add(action.submission);
+          if (action.type === "dismiss") dismissed.add(action.submission);
+        }
+        if (entry.type === "receipt") loggedTimes.add(`${entry.submission}/${entry.at}`);
+        // The organizer has had a dead letter judged again.
+        if (entry.type === "dead-letter") buried.add(entry.submission);
+        if (entry.type === "assignment" && isOrganized && buried.has(entry.submission)) retried.add(entry.submission);
       }
     },
     noticed(host, notice) {
@@ -63,9 +75,11 @@ export const settledOnce: CheckerMaker = ({ contest, isHonest, model }) => {
     },
     settled() {
       for (const [id, at] of receipts) {
-        if (model.submissions.get(id)?.at !== at && !attested.has(id))
-          throw new Violation(NAME, "a receipt was reported that is not in the log");
+        const isLogged = isOrganized ? loggedTimes.has(`${id}/${at}`) : model.submissions.get(id)?.at === at;
+        if (!isLogged && !attested.has(id)) throw new Violation(NAME, "a receipt was reported that is not in the log");
       }
+      // The model does not know which entries a command voids. Invariants 7 and 15 check that everything is judged.
+      if (isOrganized) return;
       for (const submission of model.submissions.values()) {
         const verdict = submission.first && openedStatement(contest, submission, submission.first);
         if (submission.settled === "no") throw new Violation(NAME, "a submission with a receipt was never settled");
