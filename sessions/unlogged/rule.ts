@@ -13,9 +13,9 @@ import type { UnloggedFact } from "./state.ts";
 export type FactStatus = "due" | "held" | "settled" | Failed | DisputeFailed;
 
 export interface DeliveryRule {
-  statusOf(m: Machine, live: Live, fact: UnloggedFact): FactStatus;
+  readonly statusOf: (m: Machine, live: Live, fact: UnloggedFact) => FactStatus;
   /** Sends it to those who can log it. By default, that is the leader. */
-  offer?(m: Machine, live: Live, fact: UnloggedFact): void;
+  readonly offer?: (m: Machine, live: Live, fact: UnloggedFact) => void;
   /** The time until the next offer. By default, the usual back-off. */
-  waitMs?(m: Machine, fact: UnloggedFact): number;
+  readonly waitMs?: (m: Machine, fact: UnloggedFact) => number;
 }

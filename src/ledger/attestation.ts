@@ -78,7 +78,7 @@ export function validateTime(
   if (administration.finalized !== null) return "finalized";
   if (at >= submission.at) return "not-earlier";
   if (at < basis.startsAt || isBeforeWindow(administration.timeline, submission.submitter, at)) return "not-started";
-  // A cut-off team sends a draft during a pause, and its solution afterwards. Without its time, the draft would be last.
+  // A cut-off team sends a draft during a pause, and then its solution. Without its time, the draft would be last.
   const outlastsPause = proof === "attested" && supports(basis.manifest, "attestedInPause");
   if (isPaused(administration.timeline, at) && !outlastsPause) return "paused";
   const becomesLive = submission.practice && !isOverFor(administration.timeline, submission.submitter, at);

@@ -7,7 +7,7 @@ import { begin } from "./script.ts";
 
 const STANDBY = { sages: 2, appointed: { 1: "standby" } };
 const SLOW = { heartbeatMs: 2500, suspectMs: 7000, deadMs: 12_000, electionTimeoutMaxMs: 20_000 };
-const simulate = (name, run) => test(`unlogged facts: ${name}`, () => withShortCuts({}, run));
+const simulate = (name, run) => void test(`unlogged facts: ${name}`, () => withShortCuts({}, run));
 const viewOf = (s, node = 0) => administrationView(s.state(node), s.state(node).live);
 const restart = (s, node) => {
   s.world.crash(node);

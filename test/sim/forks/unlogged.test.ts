@@ -30,7 +30,7 @@ test("unlogged facts: a full quota refuses its signer's next fact, and no one el
 
 test("unlogged facts: queued commands are listed, and keep their order through a restart", () => {
   const s = begin({ participants: 3 });
-  const texts = [..."abcdef"];
+  const texts = ["a", "b", "c", "d", "e", "f"];
   for (const node of s.far) s.world.crash(node);
   for (const [index, text] of texts.entries()) {
     s.command(0, { type: "order", wish: { type: "notice", problem: null, text } });

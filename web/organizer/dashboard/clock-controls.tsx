@@ -47,6 +47,8 @@ async function end(): Promise<unknown> {
 
 export function EndNow({ class: kind = "" }: { readonly class?: string }) {
   const words = dashboardTexts().clock;
+  if (life.value?.refuses?.extensions === true) return null;
+  const hasFinalTests = (status.value?.secrecy?.pretests.length ?? 0) > 0;
   return (
     <ActionButton
       class={kind}
