@@ -257,7 +257,8 @@ function call(failure) {
   let values, result;
   try {
     values = SHAPES.map((shape, index) => readerOf(shape, FACTS.declaredTypes[index] ?? "")());
-    result = found.make()[NAME](...values);
+    const holder = found.make(), plain = holder[NAME];
+    result = holder.dikastIsPlain ? plain(...values) : holder[NAME](...values);
   } catch (error) {
     if (error === UNFIT) return reply(${REPLY.uncallable});
     if (hasBigInts && error instanceof TypeError && /bigint/i.test(error.message))

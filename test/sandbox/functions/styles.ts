@@ -187,6 +187,7 @@ export const STYLES = [
         'const { sum } = require("lodash")\nlet K\nfunction square(n) { return sum([n, K]) }\nif (require.main === module) { K = 20 }',
         "AC",
       ],
+      ["sets a global through this", "javascript", "function square(n) { this.k = n; return k * n }", "AC"],
       ["is strict", "javascript", "// mine\n'use strict'\nfunction square(n) { x = n; return x * n }", "RE"],
       [
         "LeetCode's queues",

@@ -139,7 +139,9 @@ export const bindJavaScript: Binder = async ({ signature: { name }, code, source
     return { type: "missing", names: steps.filter((step) => step.isDefinition).flatMap((step) => [...step.declares]) };
 
   const holders = new Set([...owners.map(({ holder }) => holder), ...(isUnderstood ? [] : ["Solution", name])]);
-  const finders = [...NODE_TYPES, ...holders].map((holder) => `()=>(${holder === name ? `{${name}}` : holder})`);
+  const finders = [...NODE_TYPES, ...holders].map(
+    (holder) => `()=>(${holder === name ? `{${name},dikastIsPlain:true}` : holder})`,
+  );
   const offer = inserting(steps[0] === undefined ? 0 : withExport(steps[0]).from, `;${OFFER}(${finders.join()});`);
   const trial = trialSteps(
     steps,
