@@ -128,7 +128,7 @@ export interface SubmissionView {
   readonly scoreMicros: number | null;
   /** Present if the jury has overridden the result. `verdict` and `scoreMicros` then follow its ruling. */
   readonly override?: OverrideView;
-  /** Whether an organizer's machine has checked the peers' verdict. Absent if such a machine judged it to begin with. */
+  /** Whether an organizer's machine has checked the peers' verdict. Absent if such a machine signed it. */
   readonly confirmation?: "unconfirmed" | "confirmed" | "corrected";
   /** The score of each subtask, if the problem has any. */
   readonly groupScoresMicros?: readonly number[];

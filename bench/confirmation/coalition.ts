@@ -1,4 +1,4 @@
-/** A contest of one hour and six problems against the careful coalition. No one is disqualified, and no one disputes. */
+/** A contest of one hour and six problems against the careful coalition. No person intervenes. */
 import type { Notice } from "../../sessions/index.ts";
 import {
   type ContestWorld,

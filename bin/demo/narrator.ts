@@ -274,6 +274,7 @@ function keyOf(node: NodeProcess, notice: AnyNotice): string | undefined {
     case "evaluation-started":
     case "result-received":
     case "progress":
+    case "verdicts-confirmed":
     case "block-committed":
     case "board-changed":
     case "refused":

@@ -11,7 +11,7 @@ import { hasUsableSandbox } from "../upgrades/own-sandbox.ts";
 import { needsCrossCheck } from "./cross-check.ts";
 
 /** An idle machine of the organizer's confirms a verdict within this time, which saves everyone else the run. */
-const HEAD_START_MS = 6000;
+const GRACE_MS = 6000;
 /** A machine that has confirmed nothing for this long loses its share to the others. */
 const ACTIVE_MS = 60_000;
 /** Planning sorts the whole backlog, so a plan is used for this long. */
@@ -36,7 +36,7 @@ export function addToBacklog(m: Machine, live: Live, submission: LedgerSubmissio
   if (!isDue(m, live, submission)) return;
   // A sage that cannot run it still has to know that finalizing waits for it.
   if (!confirming.isTrusted && !canRerun(m, live, submission)) return;
-  const retryAt = confirming.isTrusted ? 0 : m.now + HEAD_START_MS;
+  const retryAt = confirming.isTrusted ? 0 : m.now + GRACE_MS;
   confirming.backlog.set(submission.id, { since: m.now, failures: 0, reason: "", retryAt });
   confirming.changedAt = m.now;
 }
@@ -115,7 +115,7 @@ function inOrderOfUrgency(m: Machine, live: Live, available: readonly LedgerSubm
   const others: LedgerSubmission[] = [];
   for (const submission of sorted) {
     // A machine may be inactive only because there was nothing to do, so new verdicts are shared among all.
-    const isNew = m.now - (confirming.backlog.get(submission.id)?.since ?? 0) < HEAD_START_MS;
+    const isNew = m.now - (confirming.backlog.get(submission.id)?.since ?? 0) < GRACE_MS;
     if (ownerAmong(isNew ? all : active, submission.id) === m.self) own.push(submission);
     else if (!isNew) others.push(submission);
   }

@@ -82,6 +82,14 @@ function startOver(m: Machine, live: Live): void {
   schedule(m, live);
 }
 
+/** The final results must not depend on `affectedBy` knowing every way in which a verdict can take effect. */
+export function completeBacklog(m: Machine, live: Live): void {
+  if (!live.confirming.isTrusted) return;
+  for (const submission of live.ledger.submissions.values())
+    if (!live.confirming.backlog.has(submission.id)) addToBacklog(m, live, submission);
+  schedule(m, live);
+}
+
 function onBlock(m: Machine, live: Live, changes: readonly LedgerChange[]): void {
   const { ledger, confirming } = live;
   if (confirming.isTrusted !== confirms(m, live)) return startOver(m, live);
@@ -99,23 +107,14 @@ function onBlock(m: Machine, live: Live, changes: readonly LedgerChange[]): void
 
 /** The submissions that may need a run after this change. */
 function affectedBy({ administration, submissions }: Ledger, change: LedgerChange): readonly LedgerSubmission[] {
-  switch (change.type) {
-    case "settled":
-    case "rejudged":
-    case "heard":
-    case "contradicted":
-      return [change.submission];
-    case "disputed":
-      return [change.hearing.submission];
-    case "ordered": {
-      const { action } = change.order;
-      return "rejudging" in action ? (administration.rejudgings.get(action.rejudging)?.submissions ?? []) : [];
-    }
-    case "merged":
-      return [...submissions.values()];
-    default:
-      return [];
-  }
+  const { type } = change;
+  if (type === "settled" || type === "rejudged" || type === "heard" || type === "contradicted")
+    return [change.submission];
+  if (type === "disputed") return [change.hearing.submission];
+  if (type === "merged") return [...submissions.values()];
+  if (type !== "ordered") return [];
+  const { action } = change.order;
+  return "rejudging" in action ? (administration.rejudgings.get(action.rejudging)?.submissions ?? []) : [];
 }
 
 /** In a large contest most verdicts concern other clusters, so nodes in one process share this table. */
@@ -146,8 +145,7 @@ function explainCorrection(m: Machine, live: Live, submission: LedgerSubmission)
 }
 
 export function onConfirmed(m: Machine, live: Live, change: Extract<LedgerChange, { type: "confirmed" }>): void {
-  const { request, by, submissions } = change;
-  live.leading?.queued.delete(request);
+  const { by, submissions } = change;
   live.confirming.activeAt.set(by, m.now);
   if (submissions.length === 0) return;
   live.confirming.changedAt = m.now;

@@ -10,6 +10,7 @@ import { activeMachines, canRerun, dueSubmissions, FAILURES_MAX } from "./backlo
 import { NO_SOURCE } from "./sources.ts";
 import { isRuledOn } from "../../src/ledger/administration/settling.ts";
 import { type Failed, failed, faulty } from "../administration/faults.ts";
+import { completeBacklog } from "./duties.ts";
 
 /** Finalizing stops waiting for a source, or for other machines, if nothing was confirmed in this many `deadMs`. */
 const STALLED_AFTER = 24;
@@ -52,6 +53,7 @@ export function isConfirming(m: Machine, live: Live): boolean {
 
 /** Why this organizer should not finalize now, unless it chooses to skip the confirmations. */
 export function objectionToFinalizing(m: Machine, live: Live): Failed | undefined {
+  completeBacklog(m, live);
   if (isConfirming(m, live)) {
     live.confirming.isAwaited = true;
     return faulty(live.ledger, "confirming", m.now);

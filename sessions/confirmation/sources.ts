@@ -39,7 +39,7 @@ export function requestSource(m: Machine, live: Live, id: Hash): void {
   sendAll(m, asked, "submission-request", { submissions: [id] });
 }
 
-/** Members spread their requests over the council. Trusted judges ask a sage, which stays when the contestants leave. */
+/** Members spread their requests over the council. Trusted judges ask a sage, which stays after the end. */
 function firstToAsk(m: Machine, { ledger, confirming }: Live, { council, index }: LedgerSubmission): readonly NodeId[] {
   const keepers = (confirming.isTrusted ? ledger.administration.seats.holders() : council).filter(
     (node) => node !== m.self,

@@ -82,6 +82,7 @@ export function onChange(m: Machine, live: Live, change: LedgerChange): void {
       leading.queued.delete(change.question.id);
       return;
     case "resealed":
+    case "confirmed":
       leading.queued.delete(change.request);
       return;
     case "authority":

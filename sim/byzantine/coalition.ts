@@ -4,7 +4,7 @@
  * - lie only if no honest member is asked, and as cluster leaders ask each other first;
  * - hold a wrong program back until their cluster is next, and load the other clusters with slow programs;
  * - refuse its source to the honest members that want to check it;
- * - uphold a lie on a panel that they control, and abstain on any other;
+ * - uphold a false verdict on a panel that they control, and abstain on any other;
  * - ignore corrections as leaders and council members.
  */
 import { askingOrder } from "../../sessions/index.ts";

@@ -87,7 +87,7 @@ export function evaluatorOf(
     const { verdict, serial } = planOf(sourceIn(request));
     if (verdict === "JE") return { type: "abstained", reason: "modelled" };
     switch (role) {
-      // The careful coalition decides when to lie in sim/byzantine/coalition.ts.
+      // sim/byzantine/coalition.ts decides when these two cheat.
       case "conspiring":
       case "sabotaging":
       case "honest":

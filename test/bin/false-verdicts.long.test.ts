@@ -13,6 +13,12 @@ const DEMO = path.resolve(import.meta.dirname, "../../bin/demo");
 const WAIT_MS = 150_000;
 const times = (factor) => `console.log(${factor} * Number(require("fs").readFileSync(0, "utf8")));\n`;
 
+const at = async (node, ...args) => {
+  const ran = await run(...args, "--data-dir", node.dataDirectory);
+  assert.equal(ran.code, 0, ran.stdout + ran.stderr);
+  return ran;
+};
+
 test("a whole cluster signs AC for a wrong program: no one intervenes, and the final scoreboard is right", async () => {
   await using folder = await writeFolder({
     "contest/contest.yaml":
@@ -45,11 +51,6 @@ test("a whole cluster signs AC for a wrong program: no one intervenes, and the f
   await using _ = { [Symbol.asyncDispose]: async () => await network.stop() };
   const { sage, participants } = network;
   const [solver, cheater] = participants;
-  const at = async (node, ...args) => {
-    const ran = await run(...args, "--data-dir", node.dataDirectory);
-    assert.equal(ran.code, 0, ran.stdout + ran.stderr);
-    return ran;
-  };
   const firstVerdictOf = async (node, program) => {
     await at(node, "submit", file(program), "--problem", "A");
     const find = () => notices.find(({ type, submitter }) => type === "verdict-settled" && submitter === node.id);

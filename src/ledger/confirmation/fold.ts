@@ -133,7 +133,7 @@ function correct(
   return verdict;
 }
 
-/** Whoever disputed the false verdict and lost before a panel was right after all. */
+/** A contestant who disputed the false verdict and lost before a panel was right after all. */
 function refundDisputes({ disputes }: Ledger, { verdict }: LedgerSubmission): void {
   const heard = disputes.decided.get(verdict as LedgerVerdict);
   if (heard?.outcome !== "upheld" || heard.by === null) return;

@@ -4,7 +4,7 @@ import { majorityOf } from "../certificates/quorum.ts";
 import { hasConfirmations, isConfirmed, isReviewable, mayScore } from "../confirmation/status.ts";
 import { keepsSecrets } from "../secrecy/judges.ts";
 import type { Ledger } from "../state.ts";
-import type { LedgerSubmission, LedgerVerdict } from "../submission.ts";
+import type { LedgerSubmission } from "../submission.ts";
 import { decisionOn } from "./challenges.ts";
 import { disputeQuorum } from "./panel.ts";
 
@@ -25,8 +25,9 @@ export function taintedVerdicts(ledger: Ledger): readonly TaintedVerdict[] {
   const tainted: TaintedVerdict[] = [];
   for (const submission of ledger.submissions.values()) {
     if (submission.practice || isConfirmed(submission) || !isReviewable(ledger, submission)) continue;
+    if (submission.verdict === null) continue;
     // A verdict that a panel has upheld rests on that panel.
-    const { statement, voters } = decisionOn(ledger, submission)?.after ?? (submission.verdict as LedgerVerdict);
+    const { statement, voters } = decisionOn(ledger, submission)?.after ?? submission.verdict;
     const { attempt } = statement;
     if (submission.reopenedAttempt === attempt || disputes.open.has(submission.id)) continue;
     const signersLeft = voters.filter((voter) => !excluded.has(voter)).length;

@@ -1,4 +1,4 @@
-/** What the contestants' machines do about false verdicts while no sage is online, and what the sage does on its return. */
+/** What the contestants' machines do about false verdicts while no sage is online, and what follows its return. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { begin } from "../forks/script.ts";
