@@ -20,7 +20,7 @@ interface Delivered {
 /** The message to print once it has taken effect. */
 type Done = string | (() => Promise<string>);
 
-/** For a command that the node may hold back for long. It shows that, and returns the function that stops showing it. */
+/** Shows progress while the node holds a command back. It returns the function that stops showing it. */
 type WhileWaiting = () => () => void;
 
 /** Sends an organizer command and reports the result. @throws CommandError with the node's reason if it is invalid. */
