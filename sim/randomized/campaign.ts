@@ -71,7 +71,22 @@ function drawMixedWorld(seed: number): Scenario {
   if (protocol === 4)
     return { ...random.pick([drawScenario, drawScenario, drawContest, drawUpgradeScenario])(seed), protocol };
   const special = (["long-outage", "two-mishaps", "upgrade"] as const)[Math.floor(random.fraction() / SPECIAL_SHARE)];
-  return { ...drawWorld(seed, special ?? "basic"), ...(protocol !== undefined && { protocol }) };
+  const world = drawWorld(seed, special ?? "basic");
+  return protocol === undefined ? withDrawnWithdrawals(world) : { ...world, protocol };
+}
+
+const WITHDRAWAL_SHARE = 0.2;
+
+function withDrawnWithdrawals(scenario: Scenario): Scenario {
+  const { agenda, seed, sages } = scenario;
+  const random = new Randomness(seed).stream(-1, "draw/withdrawals");
+  if (agenda === undefined || !random.chance(WITHDRAWAL_SHARE)) return scenario;
+  const steps = Array.from({ length: random.between(1, 3) }, () => ({
+    atMs: random.between(Math.floor(agenda.closesMs / 4), agenda.closesMs),
+    seat: random.integer(sages),
+    type: "withdraw" as const,
+  }));
+  return { ...scenario, agenda: { ...agenda, steps: [...agenda.steps, ...steps] } };
 }
 
 function drawBasicWorld(seed: number): Scenario {

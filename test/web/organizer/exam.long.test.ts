@@ -94,7 +94,6 @@ test("an exam: a forgotten problem, closed homework, a later sitting and weights
   const ben = await pupilAt(exam, "ben");
   await ben.getByText("Ask your teacher for a later sitting").waitFor();
   await visit("/dashboard");
-  await look(page, "class");
   await page.getByRole("link", { name: "ben" }).click();
   await press(page, "Later sitting");
   await page.getByLabel("Minutes from now").fill("45");
@@ -103,6 +102,7 @@ test("an exam: a forgotten problem, closed homework, a later sitting and weights
 
   await visit("/results");
   await page.getByRole("row", { name: "ben" }).getByText("submitted").waitFor();
+  await page.getByText("A later sitting is still running").waitFor();
   assert.equal(await page.getByRole("button", { name: /End now|Change end time/ }).count(), 0);
   await look(page, "grades");
   await press(page, "Weights");

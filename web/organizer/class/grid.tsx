@@ -28,6 +28,7 @@ import { seemsStuck } from "./progress.ts";
 import { type ProblemGrade, weightedTotal } from "../../../src/contest/grades/index.ts";
 import { remarkOn } from "./marks.tsx";
 import { PupilActions } from "./pupil-actions.tsx";
+import { rules as contestRules } from "../../state/rules.ts";
 
 const times = resource("team-times", {});
 const marks = resource("marks", {});
@@ -271,7 +272,7 @@ function FailedTestsChoice() {
           onChange={(event) => void choose(event.currentTarget.value as keyof typeof words.when)}
         >
           {Object.entries(words.when).map(([value, label]) => (
-            <option key={value} value={value}>
+            <option key={value} value={value} disabled={value === "at-once" && contestRules.value?.rules.feedback !== undefined}>
               {label}
             </option>
           ))}

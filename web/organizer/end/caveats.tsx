@@ -110,6 +110,7 @@ function describe(caveat: Caveat): readonly [text: string, action?: ComponentChi
   );
   switch (caveat.type) {
     case "running":
+      if (life.value?.refuses?.extensions === true) return [words.sitting, review("/dashboard")];
       return [words.running, status.value?.phase === "running" ? <EndNow class="compact" /> : review("/dashboard")];
     case "unjudged":
       return [

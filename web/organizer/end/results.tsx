@@ -206,7 +206,7 @@ function Reveal() {
         <a class="button" href="/ceremony">
           {words.open}
         </a>
-        {isFrozen && life.value?.over === true && <Unfreeze />}
+        {isFrozen && life.value?.unfinished.isRunning === false && <Unfreeze />}
       </div>
     </>
   );

@@ -19,6 +19,7 @@ import { classTexts } from "../../texts/en/organizer/classroom.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
 import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
 import { classroom } from "../../state/classroom.ts";
+import { teams } from "../roster/state.ts";
 
 const LOOPBACK = /^https?:\/\/(?:127\.[\d.]+|\[::1\]|localhost)(?:[:/]|$)/;
 
@@ -175,10 +176,11 @@ function Wall({ address }: { readonly address: string }) {
 function WayIn({ address }: { readonly address: string }) {
   const [typed] = address.split("/#token=");
   const code = guests.value?.code ?? null;
+  const isForLoginsOnly = status.value?.isExam === true && teams.value?.some(({ username }) => username !== null) !== false;
   return (
     <>
       <p class="guests-address">{typed}</p>
-      {code !== null && classroom.value?.preset !== "exam" && (
+      {code !== null && !isForLoginsOnly && (
         <p>
           {setupTexts().guests.token} <strong class="guests-code">{code}</strong>
         </p>

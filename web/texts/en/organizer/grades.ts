@@ -38,6 +38,7 @@ export const gradeTexts = translated("organizer/grades", {
   restore: "Restore",
   endsForGood:
     "The contest will end in five seconds. The hidden tests start within a minute, and then it cannot be reopened for everyone.",
+  sitting: "A later sitting is still running.",
   laterSitting: "Later sitting",
   laterSittingMore:
     "The exam opens now for this pupil alone, under the same rules. The result goes into the same column of the grade book.",

@@ -45,6 +45,7 @@ export const grades: Translation<typeof gradeTexts> = {
   restore: "Restablecer",
   endsForGood:
     "El concurso terminará en cinco segundos. Los casos ocultos empiezan en un minuto, y después no se podrá reabrir para todos.",
+  sitting: "Todavía hay un examen aplazado en curso.",
   laterSitting: "Examen aplazado",
   laterSittingMore:
     "El examen se abre ahora solo para esta persona, con las mismas reglas. El resultado va a la misma columna del libro de notas.",
