@@ -20,7 +20,10 @@ export function Unsubmitted({ class: kind, lead, onFollow }: UnsubmittedProps) {
   // Drafts are not signals, so they are read again at each tick of the clock.
   if (clock.value.type === "before" || hello.value?.organizes === true) return null;
   const contest = status.value?.contest ?? "";
-  const open = problems.value?.filter(({ id, state }) => state === "open" && !status.value?.withdrawn?.includes(id) && isUnsubmitted(read, contest, id)) ?? [];
+  const open =
+    problems.value?.filter(
+      ({ id, state }) => state === "open" && !status.value?.withdrawn?.includes(id) && isUnsubmitted(read, contest, id),
+    ) ?? [];
   if (open.length === 0) return null;
   return (
     <div class={`${kind} tone-slow unsubmitted`}>

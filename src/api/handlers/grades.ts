@@ -1,4 +1,5 @@
 /** The grades of a live contest. */
+import { setTimeout as delay } from "node:timers/promises";
 import { logOf } from "../../../sessions/index.ts";
 import { type Board, endOf, type JudgedSubmission, ownTimeline } from "../../contest/index.ts";
 import type { Ledger } from "../../ledger/state.ts";
@@ -106,6 +107,18 @@ export function pointsIn({ teams, problems, weight = 1 }: SavedGrades, team: Nod
     ...(open === "pending" && { isPending: true }),
     ...(!isDue(grade, Date.now()) && { isNotDue: true }),
   };
+}
+
+/** "End now" takes five seconds. */
+const ENDING_MS = 6_000;
+/** A timer can fire a little early. */
+const TIMER_ERROR_MS = 50;
+
+/** Grades that are downloaded right after "End now" must not call the missing work not due yet. */
+export async function awaitImminentEnd(node: ServiceNode, signal: AbortSignal): Promise<void> {
+  const { live, now } = node.stateNow?.() ?? node.state;
+  const leftMs = ((live && endOf(live.ledger.administration.timeline)) ?? now) - now;
+  if (leftMs > 0 && leftMs <= ENDING_MS) await delay(leftMs + TIMER_ERROR_MS, undefined, { signal });
 }
 
 type LocalResults = ReadonlyMap<Hash, Awaited<ReturnType<typeof judgeHere>>>;

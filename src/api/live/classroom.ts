@@ -18,7 +18,7 @@ import { contestGradesOf } from "../../contest/grades/index.ts";
 import { conflictWarnings } from "../handlers/marks.ts";
 import { ApiError } from "../client/errors.ts";
 import { classroomOf, failedTestOf, setFailedTests } from "../handlers/classroom.ts";
-import { boardWith, judgeWaiting, resultsAt } from "../handlers/grades.ts";
+import { awaitImminentEnd, boardWith, judgeWaiting, resultsAt } from "../handlers/grades.ts";
 import { timeOf } from "../handlers/jury-summaries.ts";
 import { nameOf } from "../handlers/jury.ts";
 import { askMachine, problemId, sendToLog, startedContest } from "../handlers/machine.ts";
@@ -83,6 +83,7 @@ export const CLASSROOM_HANDLERS: Handlers<typeof CLASSROOM_OPERATIONS, Context> 
     await withMachineNames(node, sendToLog(node, { ...orderOf(command), force: request.force }));
   },
   grades: async ({ node, signal }, { judgeHere, platform }) => {
+    await awaitImminentEnd(node, signal);
     const local = judgeHere ? await judgeWaiting(node, signal) : undefined;
     const results = await resultsAt(node);
     const { state } = node;

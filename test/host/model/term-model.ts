@@ -24,12 +24,11 @@ export function enrol({ people, contests }) {
         contest.work.set(person, { submissions: [], decision: null, drafts: [] });
 }
 
-/** Points out of 100, "excused" or "not-due". */
+/** Points out of 100, or "excused". */
 export function gradeOf(contest, person) {
   const { submissions, decision } = contest.work.get(person);
   if (decision?.type === "excused") return "excused";
   if (decision?.type === "mark") return decision.points;
-  if (!contest.isOver && submissions.length === 0) return "not-due";
   const deduction = decision?.deduction ?? contest.deduction ?? 100;
   return Math.max(
     0,
@@ -37,9 +36,15 @@ export function gradeOf(contest, person) {
   );
 }
 
+function cellOf(contest, person) {
+  const { submissions, decision } = contest.work.get(person);
+  const isDecided = decision?.type === "excused" || decision?.type === "mark";
+  return contest.isOver || isDecided || submissions.length > 0 ? gradeOf(contest, person) : "not-due";
+}
+
 /** A person's row in the grade book of all classes, if only their `best` contests count. */
 export function rowOf({ contests }, person, best) {
-  const cells = contests.map((contest) => (contest.work.has(person) ? gradeOf(contest, person) : null));
+  const cells = contests.map((contest) => (contest.work.has(person) ? cellOf(contest, person) : null));
   const counted = cells
     .filter((cell) => typeof cell === "number")
     .toSorted((a, b) => b - a)

@@ -272,7 +272,11 @@ function FailedTestsChoice() {
           onChange={(event) => void choose(event.currentTarget.value as keyof typeof words.when)}
         >
           {Object.entries(words.when).map(([value, label]) => (
-            <option key={value} value={value} disabled={value === "at-once" && contestRules.value?.rules.feedback !== undefined}>
+            <option
+              key={value}
+              value={value}
+              disabled={value === "at-once" && contestRules.value?.rules.feedback !== undefined}
+            >
               {label}
             </option>
           ))}

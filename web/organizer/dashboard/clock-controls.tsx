@@ -24,7 +24,7 @@ export function ClockControls() {
   return (
     <div class="dashboard-clock">
       {phase === "running" && <Pause />}
-      {life.value?.refuses?.extensions !== true && <Extension />}
+      {life.value !== null && life.value.refuses?.extensions !== true && <Extension />}
       {phase === "running" && <EndNow />}
       <Freeze />
     </div>

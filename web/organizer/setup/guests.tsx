@@ -176,7 +176,8 @@ function Wall({ address }: { readonly address: string }) {
 function WayIn({ address }: { readonly address: string }) {
   const [typed] = address.split("/#token=");
   const code = guests.value?.code ?? null;
-  const isForLoginsOnly = status.value?.isExam === true && teams.value?.some(({ username }) => username !== null) !== false;
+  const isForLoginsOnly =
+    status.value?.isExam === true && teams.value?.some(({ username }) => username !== null) !== false;
   return (
     <>
       <p class="guests-address">{typed}</p>
