@@ -93,7 +93,8 @@ export function unsupportedInScript(script: string): readonly string[] {
     ...matches(script, /(?<![\w.$])([A-Z]\w{2,}\.\w+)/g).filter((reference) => !isStaticSupported(reference)),
     ...matches(script, /\bnew ([A-Z]\w{2,})\b/g).filter((name) => !isSupported(globals.get(name))),
     ...matches(script, /(?<![\w.$])([a-z]\w{5,})\(/g).filter((name) => !isSupported(globals.get("Window")?.[name])),
-    ...matches(script, /\.(\w+)\(/g).filter((name) => METHODS.has(name) && NEW_MEMBERS.has(name)),
+    // In `...xr(a)`, the dots are a spread, and the name is the minifier's.
+    ...matches(script, /(?<!\.)\.(\w+)\(/g).filter((name) => METHODS.has(name) && NEW_MEMBERS.has(name)),
   ].filter((name) => !OPTIONAL.has(name));
 }
 

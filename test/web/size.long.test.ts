@@ -67,6 +67,7 @@ test("page: the browser check finds features that are too new, and accepts old o
     "popover-open",
     "starting-style",
   ]);
+  assert.deepEqual(unsupportedInScript("[...xr(a)]"), []);
   const script = "Promise.withResolvers();Map.groupBy(a);AbortSignal.any([]);a.union(b);a.toSorted();Object.hasOwn(a)";
   assert.deepEqual(unsupportedInScript(script), [
     "Promise.withResolvers",
