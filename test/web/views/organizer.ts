@@ -20,7 +20,7 @@ test("page: dashboard: its old path, recent activity, Enter in a dialog, and the
   // tidy-allow
   await page.goto(`${stage.server.address}evening`);
   await page.getByRole("table", { name: "Latest submissions" }).getByRole("row").nth(8).waitFor();
-  await page.getByRole("heading", { name: "Top teams" }).waitFor();
+  await page.getByRole("heading", { name: "Top contestants" }).waitFor();
 
   await page.getByRole("button", { name: "Change end time" }).click();
   await page.getByRole("spinbutton").fill("-7");

@@ -76,7 +76,10 @@ test("a club writes a problem, fixes a test, and adds up two contests", { skip: 
   await writeFile(at("data", "made", "lesson-1", "roster.csv"), "Name\nBob\n");
 
   await user.press("Fewer settings");
+  // The model solution fails the wrong test, so the page asks first.
+  await page.locator(".preset .setup-findings .tone-bad").first().waitFor();
   await user.press("Invite the class");
+  await user.press("Invite the class", dialog());
   const address = await page.locator(".guests-address").innerText();
   const ada = await newPage(address);
   await ada.getByText("Join without a login").click();
