@@ -15,7 +15,7 @@ import { animatedWebp, type RecordedFrame } from "./screenshots/animation.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "..");
 const BYTES_MAX = 1_000_000;
-const QUALITIES = [0.7, 0.4, 0.2];
+const QUALITIES = [0.5, 0.25, 0.1];
 const FRAME_MS = 90;
 /** Longer pauses are shortened. */
 const PAUSE_MS_MAX = 450;
@@ -26,7 +26,7 @@ const RUN_MS_MAX = 600_000;
 const FILMED = [
   ["Submit an example", ".top-teams .own [class*=tone-]", "judged"],
   ["Kill the leader", ".machine.killed", "elected"],
-  ["Make a judge lie", ".machine.lying, .outcome-outvoted", "outvoted"],
+  ["Make a judge lie", ".machine.lying", "outvoted"],
   ["Make a whole cluster lie", ".machine.lying", "corrected"],
 ] as const;
 const ONLY_TIMED = [
@@ -44,7 +44,7 @@ async function press(page: Page, [name, effect, outcome]: readonly [string, stri
   await page.locator(".demo-controls button", { hasText: name }).dispatchEvent("click");
   await timed(
     `${name}, first effect`,
-    async () => await page.waitForFunction(`document.querySelector(${JSON.stringify(effect)}) !== null`),
+    async () => await page.waitForSelector(`${effect}, .outcome-${outcome}`, { state: "attached" }),
   );
   await page.waitForSelector(`.outcome-${outcome}`);
   await delay(READING_MS);
@@ -57,11 +57,10 @@ async function film(page: Page): Promise<readonly RecordedFrame[]> {
   session.on("Page.screencastFrame", ({ data, metadata, sessionId }) => {
     pictures.set(Math.floor(((metadata.timestamp ?? 0) * 1000) / FRAME_MS), data);
     // A late acknowledgement slows the camera down, which leaves the processor to the nodes.
-    setTimeout(() => void session.send("Page.screencastFrameAck", { sessionId }).catch(() => undefined), FRAME_MS);
+    setTimeout(() => void session.send("Page.screencastFrameAck", { sessionId }).catch(() => undefined), 2 * FRAME_MS);
   });
   await session.send("Page.startScreencast", { format: "png" });
   for (const step of FILMED) await press(page, step);
-  await delay(READING_MS);
   await session.send("Page.stopScreencast");
   const ordered = [...pictures].toSorted(([a], [b]) => a - b);
   return ordered.map(([at, png], index) => ({
@@ -76,7 +75,7 @@ try {
   const address = (): string | undefined => /this page is open: (\S+)/.exec(demo.stdout())?.[1];
   await eventually("the demo would open its page", () => address() !== undefined, RUN_MS_MAX);
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, locale: "en" });
-  page.setDefaultTimeout(90_000);
+  page.setDefaultTimeout(45_000);
   await timed("first verdict on the page", async () => {
     await page.goto(address() ?? "");
     await page.waitForSelector(".logged");
@@ -91,6 +90,9 @@ try {
   if (file === undefined || file.length >= BYTES_MAX) throw new Error("the animation does not fit into 1 MB");
   writeFileSync(path.join(ROOT, "docs", "images", "demo.webp"), file);
   console.log(`docs/images/demo.webp: ${frames.length} frames, ${file.length} bytes`);
+} catch (error) {
+  console.error(demo.stdout());
+  throw error;
 } finally {
   demo.process.kill();
   await Promise.all([browser.close(), demo.ended]);

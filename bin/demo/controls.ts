@@ -17,6 +17,8 @@ const TARGET_MS_MAX = 4_000;
 const DEAD_MS = 4_000;
 /** A split that the visitor forgets about ends automatically. */
 const SPLIT_MS_MAX = 60_000;
+/** A lie is over in a moment, and the page's animation of it comes later. */
+const LIAR_MARK_MS = 3_000;
 const UNAVAILABLE = { type: "unavailable" } as const;
 const TIMEOUT = { type: "timeout" } as const;
 
@@ -140,7 +142,10 @@ export class Controls {
     const onLying = (liars: readonly NodeId[]): void => void (this.#lying = liars);
     const outcome = this.#lastLie
       .then(async () => await deceive(this.#network, { by, attempt, isReachable, onLying, waitMs: TARGET_MS_MAX }))
-      .finally(() => onLying([]));
+      .finally(() => {
+        const liars = this.#lying;
+        setTimeout(() => this.#lying === liars && onLying([]), LIAR_MARK_MS);
+      });
     this.#lastLie = outcome.catch(() => undefined);
     return await outcome;
   }

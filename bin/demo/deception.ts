@@ -1,6 +1,7 @@
 /** Submits a wrong solution, makes one of its judges or all of them accept it, and reads what the log made of that. */
 import type { ControlOutcome } from "../../src/api/operations/demo.ts";
 import type { NetworkCluster } from "../../src/api/views/index.ts";
+import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
 import { CLUSTER_SIZE_MIN } from "../../src/ledger/clusters/cluster-map.ts";
 import type { Hash, NodeId } from "../../src/model/index.ts";
 import { checked } from "../support/api.ts";
@@ -62,10 +63,11 @@ async function planOf(network: DemoNetwork, deception: Deception): Promise<Plan 
     const cluster = overview.clusters.find(({ index }) => index === places[position]);
     if (cluster === undefined || cluster.members.includes(id)) return [];
     const fit = cluster.members.filter(isFit).length;
+    const majority = majorityOf(cluster.members.length);
     // Outvoting a judge takes all of the others, whereas a majority is enough for a false verdict.
-    const isEnough = by === "judge" ? fit === cluster.members.length : 2 * fit > cluster.members.length;
-    // Liars are excluded, and a whole cluster should remain.
-    const leavesEnough = honest - (by === "judge" ? 1 : fit) >= CLUSTER_SIZE_MIN;
+    const isEnough = by === "judge" ? fit === cluster.members.length : fit >= majority;
+    // Those who sign the lie are excluded, and a whole cluster should remain.
+    const leavesEnough = honest - (by === "judge" ? 1 : majority) >= CLUSTER_SIZE_MIN;
     return isEnough && leavesEnough ? [{ submitter: node, cluster }] : [];
   });
   // The visitor's machine should stay honest. A single liar is best spent in its cluster, which saves the others.

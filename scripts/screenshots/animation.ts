@@ -10,18 +10,18 @@ export interface RecordedFrame {
 /** Runs in the page. It makes the blocks that have not changed transparent, so that they cost almost nothing. */
 const ENCODE = `async (png, quality) => {
   const BLOCK = 16;
-  const image = await createImageBitmap(await (await fetch("data:image/png;base64," + png)).blob());
+  const image = await createImageBitmap(new Blob([Uint8Array.fromBase64?.(png) ?? Uint8Array.from(atob(png), (c) => c.charCodeAt(0))]));
   const { width, height } = image;
   const canvasOf = (width, height) => Object.assign(document.createElement("canvas"), { width, height });
   const whole = canvasOf(width, height).getContext("2d", { willReadFrequently: true });
   whole.drawImage(image, 0, 0);
   const pixels = new Uint32Array(whole.getImageData(0, 0, width, height).data.buffer);
-  const before = window.before;
+  const before = window.before ?? new Uint32Array(pixels.length);
   window.before = pixels;
   const changed = new Set();
   for (let y = 0; y < height; y += 1)
     for (let x = 0; x < width; x += 1)
-      if (pixels[y * width + x] !== before?.[y * width + x]) changed.add((y - (y % BLOCK)) * width + x - (x % BLOCK));
+      if (pixels[y * width + x] !== before[y * width + x]) changed.add((y - (y % BLOCK)) * width + x - (x % BLOCK));
   const corners = changed.size === 0 ? [0] : [...changed];
   const [xs, ys] = [corners.map((at) => at % width), corners.map((at) => Math.floor(at / width))];
   const [left, top] = [Math.min(...xs), Math.min(...ys)];
@@ -37,10 +37,10 @@ const RIFF_HEADER_BYTES = 12;
 const HAS_ALPHA_AND_ANIMATION = 0x12;
 
 export async function animatedWebp(page: Page, frames: readonly RecordedFrame[], quality: number): Promise<Buffer> {
-  await page.evaluate("delete window.before");
+  await page.evaluate(`delete window.before; void (window.encode = ${ENCODE})`);
   const chunks: Buffer[] = [];
   for (const { png, ms } of frames) {
-    const { left, top, width, height, webp } = await page.evaluate<Patch>(`(${ENCODE})("${png}", ${quality})`);
+    const { left, top, width, height, webp } = await page.evaluate<Patch>(`encode("${png}", ${quality})`);
     if (chunks.length === 0) {
       chunks.push(chunk("VP8X", Buffer.of(HAS_ALPHA_AND_ANIMATION, 0, 0, 0), uint24s(width - 1, height - 1)));
       // A white background, and an endless loop.

@@ -1,0 +1,125 @@
+/** Presses every control of the demo's page, and checks each outcome with the sage. Only the sandbox is fake. */
+import assert from "node:assert/strict";
+import path from "node:path";
+import { test } from "node:test";
+import { connectApi } from "../../src/api/client/index.ts";
+import { start } from "../support/command.ts";
+import { eventually } from "../support/eventually.ts";
+import { writeFolder } from "../support/folders.ts";
+import { NO_BROWSER, startBrowser } from "./browser.ts";
+import { checkView } from "./pictures.ts";
+
+const LONG_MS = 120_000;
+const FILES = {
+  "contest/sum/problem.yaml": "name: Sum\nlimits:\n  time_limit: 1\n",
+  "contest/sum/problem_statement/problem.en.tex": "\\problemname{Sum}\nAdd two numbers.\n",
+  "contest/sum/data/secret/1.in": "1 2\n",
+  "contest/sum/data/secret/1.ans": "3\n",
+  "contest/sum/submissions/accepted/good.py": "# @FAKE@ sum\n",
+  "contest/sum/submissions/wrong_answer/wrong.py": "# @FAKE@ print 4\n",
+};
+
+test("demo: every control acts on the real nodes", { skip: NO_BROWSER }, async (t) => {
+  const folder = await writeFolder(FILES);
+  const flags = ["--sandbox", "fake", "--json", "--session-length", "3600", "--contest", `${folder.directory}/contest`];
+  const demo = start(["demo", ...flags], { DIKAST_DATA_DIR: `${folder.directory}/own` }, 5 * LONG_MS);
+  t.after(async () => {
+    demo.process.kill();
+    await demo.ended;
+    await folder[Symbol.asyncDispose]();
+  });
+  const printed = (type) => JSON.parse(new RegExp(`^{"type":"${type}".*\n`, "m").exec(demo.stdout())?.[0] ?? "null");
+  await eventually("the network is up", () => printed("submit-command") !== null, LONG_MS);
+  const directory = path.dirname(printed("submit-command").command.split(" ").at(-1));
+  const ask = async (type, request = {}, name = "sage") => {
+    const api = await connectApi(path.join(directory, name.toLowerCase()));
+    return await api.call(type, request).finally(() => api.close());
+  };
+  const status = async (name) => (await ask("status", {}, name)).status;
+  const { peers } = await ask("peers");
+  const nameOf = (id) => peers.find(({ peer }) => peer === id)?.displayName;
+  const idOf = (name) => peers.find(({ displayName }) => displayName === name).peer;
+
+  const browser = await startBrowser();
+  t.after(async () => await browser.close());
+  const page = await browser.newPage({ reducedMotion: "reduce" });
+  page.setDefaultTimeout(LONG_MS);
+  const errors = [];
+  page.on("pageerror", (error) => errors.push(error));
+  assert.equal((await status()).judged + (await status()).pending, 0, "no one submits while no page is open");
+  await assert.rejects(ask("demo-control", { control: "kill-leader" }), "a node has no controls");
+  await page.goto(printed("page").address);
+  await page.locator(".happening").getByText("signed by").first().waitFor();
+  assert.equal(await page.locator(".picture .machine").count(), 9);
+
+  const press = async (name, control, pattern) => {
+    await page.getByRole("button", { name }).press("Enter");
+    const outcome = page.locator(`[data-control=${control}]:not(.outcome-awaited)`);
+    const text = await outcome.innerText();
+    t.diagnostic(text);
+    assert.match(text, pattern);
+    const [submission] = await outcome.locator("a").evaluateAll((links) => links.map(({ href }) => href.slice(-64)));
+    const logged = submission && (await ask("submission", { submission })).submission;
+    return { names: pattern.exec(text).slice(1), logged };
+  };
+
+  const example = await press("Submit an example", "submit", /^(\w+) and (\w+) ran .* signed Accepted/);
+  assert.deepEqual(
+    [nameOf(example.logged.submitter), example.logged.verdict, example.logged.voters.map(nameOf)],
+    ["Solon", "AC", example.names],
+  );
+
+  const before = (await status()).central;
+  const kill = await press("Kill the leader", "kill-leader", /^(\w+) was killed\. (\w+) was elected .*s later/);
+  assert.ok((await status()).central.term > before.term);
+  await page.locator(".happening").getByText(`${kill.names[1]} was elected central leader`).first().waitFor();
+  await page.locator(".machine.killed").waitFor({ state: "detached" });
+
+  const split = await press("Split the network", "split", /^With (\w+).* cut off, the others kept judging/);
+  const [stranded] = split.names;
+  assert.equal(split.logged.verdict, "AC");
+  await assert.rejects(ask("submission", { submission: split.logged.submission }, stranded), "it is really cut off");
+  await eventually("its own submission waits", async () => (await status(stranded)).undelivered > 0, LONG_MS);
+  await checkView(page, "demo");
+  await press("Heal the network", "heal", /all 10 machines have the same log/);
+  assert.equal((await ask("submission", { submission: split.logged.submission }, stranded)).submission.verdict, "AC");
+  await page.locator(".machine.absent").first().waitFor({ state: "detached" });
+
+  const lie = await press("Make a judge lie", "lying-judge", /^(\w+) lied and was outvoted: .* signed Wrong answer/);
+  assert.equal(lie.logged.verdict, "WA");
+  assert.ok(!lie.logged.voters.includes(idOf(lie.names[0])));
+  await page.locator(".happening").getByText(`${lie.names[0]} signed Accepted and was outvoted`).waitFor();
+
+  const plot = await press(
+    "Make a whole cluster lie",
+    "lying-cluster",
+    /^(\w+).* and (\w+) accepted .* to Wrong answer/,
+  );
+  assert.deepEqual([plot.logged.verdict, plot.logged.voters], ["WA", [(await status()).node]]);
+  const excluded = (await ask("peers")).peers.filter(({ standing }) => standing === "excluded");
+  for (const name of plot.names)
+    assert.ok(
+      excluded.some(({ displayName }) => displayName === name),
+      name,
+    );
+  await eventually("new participants replace the liars", async () => (await status()).registered >= 11, LONG_MS);
+
+  await page.locator("[data-control=lying-cluster]").getByRole("link", { name: "Replay" }).click();
+  await page.locator(".replay-steps .reached").getByText("from Accepted to Wrong answer").waitFor();
+  assert.match(await page.locator(".signatures code").innerText(), /^[\da-f]{128,}$/);
+  await checkView(page, "replay");
+  await page.goBack();
+  const { judged } = await status();
+  await eventually("the contest still works", async () => (await status()).judged > judged, LONG_MS);
+
+  await page.getByRole("link", { name: "Solve a problem" }).click();
+  await page.getByText("Add two numbers.").waitFor();
+  await page.goBack();
+  await page.getByRole("button", { name: "Create a contest" }).click();
+  await page.waitForURL("**/home/make");
+  await page.locator("main form").first().waitFor();
+  assert.deepEqual(errors, []);
+  demo.process.kill();
+  assert.equal((await demo.ended).code, 0);
+  await assert.rejects(fetch(page.url()), "the home page's process ends with the demo");
+});
