@@ -67,9 +67,8 @@ function drawWorld(seed: number, worlds: WorldKind): Scenario {
 function drawMixedWorld(seed: number): Scenario {
   const random = new Randomness(seed).stream(-1, "draw/mix");
   const protocol = [4, 5][Math.floor(random.fraction() / RELEASED_PROTOCOL_SHARE)];
-  // Protocol 4 has no standbys, and its members cannot replace a council.
-  if (protocol === 4)
-    return { ...random.pick([drawScenario, drawScenario, drawContest, drawUpgradeScenario])(seed), protocol };
+  // Protocol 4 has no standbys, and a member that is upgraded after the sage can be quarantined in it.
+  if (protocol === 4) return { ...random.pick([drawScenario, drawContest])(seed), protocol };
   const special = (["long-outage", "two-mishaps", "upgrade"] as const)[Math.floor(random.fraction() / SPECIAL_SHARE)];
   const world = drawWorld(seed, special ?? "basic");
   return protocol === undefined ? withDrawnWithdrawals(world) : { ...world, protocol };
