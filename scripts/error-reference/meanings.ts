@@ -175,6 +175,7 @@ export const MEANINGS: Readonly<Record<string, string>> = {
   OTHER_BOARD: "The scoreboard changed while it was being finalized. Try again.",
   OUTBOX_FULL: "Too many of your submissions are waiting for a verdict.",
   OVER: "The contest is over.",
+  OVERTAKEN: "The contest changed while the command was queued, so it did not take effect.",
   PAUSED: "The contest is paused.",
   PORT: "The port number is invalid.",
   PORT_TAKEN: "Another program uses the port.",
