@@ -68,7 +68,8 @@ function noSage(): void {
 function cost(): void {
   for (const nodes of sizes) {
     for (const load of [0.05, 0.7]) {
-      const before = overSeeds((seed) => playHonestly(seed, nodes, load, BEFORE));
+      // Another protocol number would draw other lots. Without cheaters, the reruns are the only difference.
+      const before = overSeeds((seed) => playHonestly(seed, nodes, load, { reruns: "none" }));
       const now = overSeeds((seed) => playHonestly(seed, nodes, load));
       const p95 = (results: typeof now): number =>
         percentile(

@@ -2,12 +2,12 @@
 import type { Notice } from "../../sessions/index.ts";
 import { type PlannedSubmission, Randomness, type Scenario } from "../../sim/index.ts";
 import { CORRECT_SHARE, defaultContest, FROM_MS } from "./world.ts";
+import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
 
 const SUBMISSIONS = 200;
 /** Running times are exponentially distributed. */
 const MEAN_MS = 1000;
-/** The majority of a cluster of five. */
-const EVALUATIONS = 3;
+const CLUSTER_SIZE = 5;
 /** Long enough for the confirmations, and for the spot checks of the next session. */
 const AFTERMATH_MS = 700_000;
 
@@ -21,9 +21,11 @@ export interface Cost {
 /** @param load the share of all nodes' time that first verdicts take */
 export function playHonestly(seed: number, nodes: number, load: number, rules: Partial<Scenario> = {}): Cost {
   const random = new Randomness(seed).stream(-1, "workload");
+  // Fewer than ten nodes form one larger cluster.
+  const evaluations = majorityOf(Math.floor(nodes / Math.max(1, Math.floor(nodes / CLUSTER_SIZE))));
   let atMs = FROM_MS;
   const workload = Array.from({ length: SUBMISSIONS }, (): PlannedSubmission => {
-    atMs += Math.round(((EVALUATIONS * MEAN_MS) / (nodes * load)) * random.exponential());
+    atMs += Math.round(((evaluations * MEAN_MS) / (nodes * load)) * random.exponential());
     const verdict = random.chance(CORRECT_SHARE) ? "AC" : "WA";
     return {
       atMs,

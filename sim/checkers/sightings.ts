@@ -5,6 +5,7 @@ import { competes } from "../../src/ledger/clusters/history.ts";
 import type { Ledger } from "../../src/ledger/state.ts";
 import { isSealed } from "../../src/ledger/submission.ts";
 import type { Hash, Instant, NodeId, Verdict } from "../../src/model/index.ts";
+import { wasRerun } from "../../src/ledger/confirmation/status.ts";
 
 export interface SeenSubmission {
   readonly submitter: NodeId;
@@ -106,7 +107,11 @@ export class Sightings {
       seen.at = Math.min(seen.at, at);
       seen.counted ||= !practice;
       seen.encrypted ||= isSealed(submission);
-      if (verdict !== null && !isSealed(submission)) seen.verdict ??= verdict.statement.verdict;
+      if (verdict === null || isSealed(submission)) continue;
+      // A correction takes the false verdict's place, and must stay from then on. Invariant 4 checks that it is right.
+      if (wasRerun(submission) && submission.confirmation?.replaced !== undefined)
+        seen.verdict = verdict.statement.verdict;
+      else seen.verdict ??= verdict.statement.verdict;
     }
   }
 

@@ -197,6 +197,8 @@ const FAMILIES = {
   "backlog-forgotten": outnumbered({ faults: [{ type: "crash", atMs: 8000, node: 0, downMs: 1000 }] }),
   "finalized-unconfirmed": outnumbered({ agenda: { steps: [], requests: [], closesMs: 6000 } }),
   "framed-stays-out": () => ({
+    // The whole council may be excluded, and the sage then has to take over.
+    timing: { recoveryMs: 6000 },
     sessionMs: 8000,
     redundancy: 3,
     evaluatorRoles: Object.fromEntries(range(2, 8).map((node) => [node, "colluding"])),
