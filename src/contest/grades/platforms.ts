@@ -120,7 +120,7 @@ function withOwnValue(all: readonly Pupil[], valueOf: (pupil: Pupil) => string):
   return all.filter((pupil) => valueOf(pupil) !== "" && sharers.get(valueOf(pupil))?.length === 1);
 }
 
-/** The teacher chooses the column that identifies users. One empty cell in it spoils the import, so all are complete. */
+/** The teacher chooses the column that identifies users. An empty cell spoils the import, so all are complete. */
 function moodleSheet(book: GradeBook, all: readonly Pupil[]): PlatformSheet {
   const columns = [...new Set(all.flatMap((pupil) => [...pupil.columns.keys()]))]
     .filter((heading) => ["id", "address"].includes(kindOfColumn(heading)) || MOODLE_USERNAME.test(heading))

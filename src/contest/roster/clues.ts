@@ -25,7 +25,7 @@ export const ROUNDED_NUMBER = /^\d(?:[.,]\d+)?E\+\d\d$/i;
 /** What that becomes when the file is opened and saved as a workbook. */
 const REOPENED_NUMBER = /^\d{6}0{6,}$/;
 
-/** The title of an assignment can be anything, even "Password". "Students (28)" and "Name (2026)" are ordinary headings. */
+/** The title of an assignment can be anything, even "Password". "Students (28)" and "Name (2026)" are names. */
 export function isAssignment(heading: string): boolean {
   return GRADE_BOOK_HEADING.test(heading.trim());
 }

@@ -212,7 +212,7 @@ export class ChunkFile {
   }
 }
 
-/** It covers the position, so that a record of another backup among the user's files is not mistaken for one of ours. */
+/** It covers the position, so that a record of another backup among the user's files is not taken for ours. */
 function checksumOfHead(head: Buffer, at: number): number {
   return crc32(head.subarray(0, HEAD.ownChecksum), at % 2 ** 32);
 }
