@@ -64,6 +64,8 @@ const FRAME_BYTES_MAX = 64 * 1024 * 1024;
 /** A file is cut into frames of this size. */
 export const DATA_BYTES = 256 * 1024;
 const NAME_BYTES_MAX = 4_096;
+/** The first frame, a catalog or a list of chunks. */
+const DESCRIPTION_BYTES_MAX = 8 * 1024 * 1024;
 /** Parsing takes far more memory than the text. The classes of a large school stay well below these. */
 const JSON_MAX = { bytes: 48 * 1024 * 1024, depth: 32, values: 1_500_000 };
 const FRAME_HEADER_BYTES = 5;
@@ -109,6 +111,7 @@ export function jsonGuard(): (piece: Buffer) => void {
 
 /** @throws ApiError */
 export function parsed<T>(schema: v.GenericSchema<unknown, T>, bytes: Buffer): T {
+  if (bytes.length > DESCRIPTION_BYTES_MAX) throw damaged();
   jsonGuard()(bytes);
   try {
     return v.parse(schema, JSON.parse(bytes.toString()), { abortEarly: true });

@@ -8,8 +8,8 @@ import { scan } from "./xml.ts";
 
 const MIB = 1024 * 1024;
 const WORKBOOK_ZIP = { files: 2_000, fileBytes: 32 * MIB, bytes: 64 * MIB };
-/** The largest roster, with twenty columns, has about this many. */
-const TAGS_MAX = 2_500_000;
+/** The largest roster, with ten columns, has about this many opening tags. */
+const TAGS_MAX = 800_000;
 
 /** Hidden sheets are left out. @throws RosterError */
 export async function sheetsOf(name: string, bytes: Uint8Array): Promise<readonly Sheet[]> {
@@ -26,10 +26,11 @@ export async function sheetsOf(name: string, bytes: Uint8Array): Promise<readonl
 
 function assertFewTags(files: ReadonlyMap<string, Uint8Array>): void {
   const opening = "<".charCodeAt(0);
+  const slash = "/".charCodeAt(0);
   let tags = 0;
   for (const bytes of files.values()) {
     for (let at = bytes.indexOf(opening); at >= 0; at = bytes.indexOf(opening, at + 1)) {
-      tags += 1;
+      if (bytes[at + 1] !== slash) tags += 1;
       if (tags > TAGS_MAX) throw new RangeError("it is too large");
     }
   }
