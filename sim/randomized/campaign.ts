@@ -79,8 +79,8 @@ const WITHDRAWAL_SHARE = 0.2;
 function withDrawnWithdrawals(scenario: Scenario): Scenario {
   const { agenda, seed, sages } = scenario;
   const random = new Randomness(seed).stream(-1, "draw/withdrawals");
-  if (agenda === undefined || !random.chance(WITHDRAWAL_SHARE)) return scenario;
-  const endMs = agenda.closesMs ?? scenario.safetyMs;
+  if (agenda?.closesMs == null || !random.chance(WITHDRAWAL_SHARE)) return scenario;
+  const endMs = agenda.closesMs;
   const steps = Array.from({ length: random.between(1, 3) }, () => ({
     atMs: random.between(Math.floor(endMs / 4), endMs),
     seat: random.integer(sages),
