@@ -1,6 +1,6 @@
 /** Real processes: nothing irreversible on partial knowledge. Machines lose sight of each other by running in turns. */
 import assert from "node:assert/strict";
-import { cp } from "node:fs/promises";
+import { cp, readFile } from "node:fs/promises";
 import path from "node:path";
 import { describe, test } from "node:test";
 import { temporaryDirectory } from "../support/directories.ts";
@@ -199,7 +199,8 @@ describe("partial knowledge", { concurrency: 3 }, () => {
     const { laptop, spare, node, ...w } = await begin(t, "");
     await w.order(laptop, { type: "freeze" });
     await w.joinAndSolve();
-    const exporting = async () => await node.command(["export", "--unofficial", "--format", "json"]);
+    const file = path.join(w.directory, "standings.json");
+    const exporting = async () => await node.command(["export", "--unofficial", "--out", file]);
     assert.match((await exporting()).stderr, /only after the contest has ended/);
     await w.end(laptop);
     assert.match((await exporting()).stderr, /organizer's machine is online/);
@@ -214,6 +215,7 @@ describe("partial knowledge", { concurrency: 3 }, () => {
     await Promise.all([laptop.kill(), spare.kill()]);
     await w.waitFor(node, "in-charge", ({ machines }) => !machines[0].connected);
     assert.equal(await w.solved(node), 0);
-    assert.match((await exporting()).stdout, /"num_solved": ?1/);
+    assert.match((await exporting()).stderr, /these standings are unofficial/);
+    assert.match(await readFile(file, "utf8"), /"num_solved": ?1/);
   });
 });
