@@ -3,7 +3,7 @@ import type { Command } from "commander";
 import { formatDuration } from "../../src/model/format.ts";
 import type { Status } from "../../sessions/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
-import type { NodeInfo } from "../../src/api/operations/index.ts";
+import type { InChargeReply, NodeInfo } from "../../src/api/operations/index.ts";
 import { upgradedFrom } from "../../src/model/judge-profile.ts";
 import type { Connectivity } from "../../src/node/network/index.ts";
 import { withApi } from "../support/api.ts";
@@ -16,7 +16,6 @@ import { shortAddress } from "../../src/model/short-address.ts";
 import { inChargeText, survivalText } from "../support/survival.ts";
 import { TEAM_SEAT_TEXTS } from "../support/team-seat.ts";
 import { keptBackupIn, keptBackupText, rootOf } from "../../src/node/config/index.ts";
-import type { InChargeReply } from "../../src/api/operations/standbys.ts";
 import { doubtLines, NO_DOUBTS } from "../support/doubts.ts";
 import { queuedCommandLines } from "../support/queued-commands.ts";
 

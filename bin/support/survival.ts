@@ -1,7 +1,7 @@
 /** Says which machine a contest could not survive losing, and what to do about it. */
 import type { Precaution, Risk } from "../../src/model/survival.ts";
 import { printable, styled } from "./output.ts";
-import type { InChargeReply, StandbysReply } from "../../src/api/operations/standbys.ts";
+import type { InChargeReply, StandbysReply } from "../../src/api/operations/index.ts";
 
 const REMEDIES: Readonly<Record<Risk["cause"], (other: string) => string>> = {
   alone: () => "add a second one with `dikast standby invite`, or print `dikast recovery-key` and keep a backup",

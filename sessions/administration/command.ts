@@ -125,7 +125,7 @@ export function onGuardTimer(m: Machine, live: Live): void {
     issue(m, live, request, command, (body, final) => m.effects.push({ type: "reply", request, body, final }), true);
 }
 
-/** `isCleared`: the guard has no doubts, or a person has overruled them. */
+/** `isCleared`: the guard has let it pass, or a person has overruled the guard. */
 function issue(m: Machine, live: Live, request: string, command: AdminCommand, reply: Reply, isCleared: boolean): void {
   if (!mayAdministerSoon(m, live, m.self)) {
     reply(notOrganizer(m), true);

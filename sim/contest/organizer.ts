@@ -49,7 +49,7 @@ const OPEN_MICROS = 2_000_000;
 /** A step that does not apply, or is refused, is tried this many times. */
 const TRIES_MAX = 16;
 /** After the last fault, the machines have met again by then. */
-const PATIENCE_MS = 10_000;
+const REUNION_MS = 10_000;
 const LOGIN_KEYS_FROM = 2 * GUEST_KEYS_FROM;
 export const SEAT_STEPS: ReadonlySet<string> = new Set(["transfer", "give-back", "reclaim"]);
 
@@ -157,7 +157,7 @@ export class Organizer {
   /** Half of the organizers overrule the guard at once. The others do so only when no machine will come back. */
   #overrulesGuard(): boolean {
     const { scenario, world } = this.#at;
-    return scenario.seed % 2 === 0 || world.now >= (scenario.safetyMs + PATIENCE_MS) * 1000;
+    return scenario.seed % 2 === 0 || world.now >= (scenario.safetyMs + REUNION_MS) * 1000;
   }
 
   #watchFinalTests(): void {

@@ -36,7 +36,7 @@ export function genesisOf(
   };
   const isRecovery = (found: Recovery, commonIndex = Number.POSITIVE_INFINITY): boolean => {
     const known = seats();
-    // Another branch must stay readable whoever runs it, so that its submissions can be kept.
+    // A removed machine's branch must stay readable, so that its submissions can be kept.
     const isChecked = commonIndex === Number.POSITIVE_INFINITY && supports(basis.manifest, "removals");
     if (isChecked && known !== null && isByFormerSages(found, current().administration.seats, known)) return false;
     const { base } = found.statement;

@@ -115,7 +115,7 @@ export const CAPABILITIES = {
   syncReports: 6,
   /** A removed machine's branch loses and its commands are held, and the recovery key can be replaced. */
   removals: 6,
-  /** Of two finalized branches, the one with more submissions counts. */
+  /** If both branches are finalized, the one with more submissions counts. */
   fullerFinal: 6,
 } as const;
 
