@@ -18,7 +18,6 @@ test("page: a standby joins, the key recovers the contest, and a backup continue
   const folder = await contestFolder(path.join(directory, "c"), "Final", "evaluators: organizers\n");
   const { contest } = await laptop.start(["sage", "--contest", folder]);
   const backup = path.join(directory, "b.dikast-backup");
-  await command(laptop, "backup", backup);
   const [page, other] = [await newPage(browser), await newPage(browser)];
   const openHome = async (machine) => await other.goto((await machine.start(["web"], "page")).address);
   const isMain = async (machine) => (await machine.call(contest, "standbys")).machines[0].role === "main";
@@ -27,6 +26,8 @@ test("page: a standby joins, the key recovers the contest, and a backup continue
   await page.getByRole("link", { name: "Dashboard" }).click();
   await page.getByText("The contest cannot do without this machine").waitFor();
   await inspect(page, "standbys-alone");
+  await command(laptop, "backup", backup);
+  await page.getByText("Your backup can continue the contest").waitFor();
   await page.getByRole("button", { name: "Add a standby" }).click();
   const invite = await page.getByRole("textbox", { name: "Standby invite" }).inputValue();
   await page.keyboard.press("Escape");
