@@ -64,7 +64,7 @@ try {
       nowMs += 600_000;
       assert.equal(await refreshBackup(at("data"), running, { nowMs, verifies: false }), null);
       const after = await sizeIn("stick");
-      // A file that has shrunk was written anew.
+      // A file that has shrunk was rewritten.
       if (length === 1) singles.push(after > before ? after - before : after);
     }
     await store.close();

@@ -268,6 +268,7 @@ const RULES: Readonly<Record<string, FolderRule>> = {
       "src/platform",
       "src/similarity",
       "src/node",
+      "src/api/operations",
       "src/api",
       "src/servers",
       "src/setup",
@@ -285,7 +286,7 @@ const RULES: Readonly<Record<string, FolderRule>> = {
 };
 
 const IMPORT =
-  /\b(?:import|export)\s+(?:type\s+)?[\w$*\s{},]+?\s+from\s*["']([^"']+)["']|\bimport\s*\(?\s*["']([^"']+)["']/g;
+  /\b(?:import|export)\s+(?:type\s+)?[\w$*\s{},]+?\s+from\s*["']([^"']+)["']|(?<!["'])\bimport\s*\(?\s*["']([^"']+)["']/g;
 const TYPE_IMPORT = /\b(?:import|export)\s+type\s[^;]*;/g;
 /** What a pure machine must receive as an event or request as an effect. */
 const IMPURE =

@@ -48,7 +48,7 @@ export class DemoBackend implements PageBackend {
   async call(operation: string, request: unknown, hooks: CallHooks): Promise<unknown> {
     if (routeNamed(this.#routes, operation) !== undefined)
       return await route(this.#routes, operation, request, { ...hooks, roles: ["owner"], target: {} });
-    // The visitor's own node may be the killed leader. The picture must go on, and everything else waits for it.
+    // The visitor's own node may be the killed leader. The picture must continue, and everything else waits.
     if (operation === "network") {
       this.#watchedMs = performance.now();
       return await this.#sage.call(operation, request, hooks);

@@ -275,6 +275,7 @@ function keyOf(node: NodeProcess, notice: AnyNotice): string | undefined {
     case "result-received":
     case "progress":
     case "verdicts-confirmed":
+    case "queued-command-failed":
     case "block-committed":
     case "board-changed":
     case "refused":

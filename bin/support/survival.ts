@@ -34,6 +34,7 @@ export function inChargeText({ machines, former }: InChargeReply): string {
   return former === null ? text : styled("yellow", `${text}, and no longer this machine; ${WAYS_BACK[former]}`);
 }
 
+// oxlint-disable-next-line typescript/no-useless-default-assignment -- a running 0.5.0 omits it
 export function survivalText({ risk, copies, precautions = [] }: StandbysReply): string {
   if (risk === null) return "the contest survives the loss of any one machine";
   const { machine, cause, other } = risk;

@@ -119,7 +119,7 @@ test("an exam: every route against every restriction", async (t) => {
 
   await t.test("a pupil at their place has the guests' routes, and no others", async () => {
     const allowed = [...routesOf("guest", "visitor"), "events"];
-    assert.deepEqual(allowed.sort(), [...ENTRANCE, ...EVERYTHING].sort());
+    assert.deepEqual(allowed.sort(), [...ENTRANCE, ...EVERYTHING].map(String).sort());
     await assertOpen(ada.host);
     for (const name of Object.keys(ROUTES).filter((each) => !allowed.includes(each)))
       await assert.rejects(ada.host.ask(name, 7), /there is no operation/, name);

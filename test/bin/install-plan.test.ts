@@ -54,5 +54,5 @@ test("install plan: the tools are exactly what a checkout that only runs dikast 
     installPlan(committed, REGISTRY, true),
   ];
   const [running, tools, all] = plans.map(({ lock }) => Object.keys(lock.packages).filter((key) => key !== ""));
-  assert.deepEqual([...running, ...tools].toSorted(), all.toSorted());
+  assert.deepEqual([...running, ...tools].map(String).toSorted(), all.toSorted());
 });

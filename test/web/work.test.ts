@@ -94,7 +94,7 @@ const TERMS = {
 
 for (const [name, [choices, results, expected]] of Object.entries(TERMS))
   test(`a pupil's total: ${name}`, () => {
-    const term = { name: "9A", kind: "class", best: null, hasPoints: true, ...choices };
+    const term = { name: "9A", kind: "class", best: null, hasPoints: true, ...(choices as object) };
     const totals = termTotals(results.map(([points, possible, more]) => ({ points, possible, term, ...more })));
     assert.equal(totals.map(({ points, possible }) => `${points}/${possible}`).join(), expected);
   });

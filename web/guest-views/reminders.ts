@@ -19,7 +19,7 @@ function seenKey(contest: string): string {
   return `dikast/questions-seen/${contest}`;
 }
 
-/** Of these times of comments, those that the pupil has not read in this browser. */
+/** The times of the comments that the pupil has not read in this browser. */
 export function stillUnread(contest: string, comments: readonly number[] = []): readonly number[] {
   if (comments.length === 0) return [];
   const seenUntil = Number(draftsIn(contest)?.read(seenKey(contest)) ?? 0);

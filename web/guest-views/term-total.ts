@@ -1,4 +1,7 @@
-/** A pupil's total in each class, by the grade book's rules. Each contest reports its own grade, so the page adds them. */
+/**
+ * A pupil's total in each class, by the grade book's rules. Each contest reports its own grade, so the page adds
+ * them.
+ */
 import type { OwnGrade } from "../../src/api/views/index.ts";
 import { SOLVED_POINTS } from "../../src/contest/grades/index.ts";
 
@@ -27,7 +30,7 @@ function totalOf(grades: readonly OwnGrade[]): Omit<TermTotal, "name"> {
   });
   const isByShare = kind === "class" && due.every(({ possible }) => possible !== null);
   const shareOf = ({ points, possible }: (typeof due)[number]): number => (isByShare ? points / (possible ?? 1) : 0);
-  // Of two equal results, the grade book counts the earlier one.
+  // If two results are equal, the grade book counts the earlier one.
   const counted = due
     .toReversed()
     .toSorted((a, b) => shareOf(b) - shareOf(a) || b.points - a.points)

@@ -78,7 +78,7 @@ function stepsIn({ submission: view, receipt, attempts, certificate }: Proof): r
   return steps.map((step) => ({ ...step, submission, submitter, problem, block: 0, at: receipt?.at ?? 0 }));
 }
 
-/** The cluster that decided, and whoever corrected it. */
+/** The cluster that decided, and the judges that corrected it. */
 function groupsOf({ attempts }: Proof, steps: readonly Step[]): readonly Group[] {
   const judged = steps.findLast((step) => step.type === "judged");
   const signers = judged?.signers ?? [];

@@ -15,7 +15,7 @@ import {
   type NodeId,
   sessionOfTerm,
 } from "../../model/index.ts";
-import type { MachineEvent, NetworkEvent, SignedResult, SubmissionStep } from "../views/network.ts";
+import type { MachineEvent, NetworkEvent, SignedResult, SubmissionStep } from "../views/index.ts";
 import type { ServiceNode } from "./node-info.ts";
 import { StoredBlocks } from "./proof.ts";
 

@@ -6,7 +6,7 @@ import { isQuarantined } from "../../ledger/disputes/quarantine.ts";
 import { loadMsOf } from "../../ledger/scheduling/scheduler.ts";
 import type { Ledger } from "../../ledger/state.ts";
 import type { NodeId } from "../../model/index.ts";
-import type { NetworkCluster, NetworkEvent, NetworkMachine, NetworkOverview } from "../views/network.ts";
+import type { NetworkCluster, NetworkEvent, NetworkMachine, NetworkOverview } from "../views/index.ts";
 import { recentEvents } from "./network-events.ts";
 import type { ServiceNode } from "./node-info.ts";
 

@@ -55,7 +55,9 @@ export const DRAFT_OPERATIONS = {
     allow: ["owner"],
   },
   "take-from-library": { request: v.object({ directory: line }), allow: ["owner"] },
-  /** Creates a contest of that name, or opens a local folder that is empty or holds a contest. `isClass` is a lesson. */
+  /**
+   * Creates a contest of that name, or opens a local folder that is empty or holds a contest. `isClass` is a lesson.
+   */
   make: {
     request: v.union(
       [

@@ -174,7 +174,9 @@ export const HOME_OPERATIONS = {
     reply: typed<{ type: "contest-losses" } & ContestLosses>(),
     allow: ["owner"],
   },
-  /** Discards a contest that has not started, so that its folder can be changed and opened again with the same logins. */
+  /**
+   * Discards a contest that has not started, so that its folder can be changed and opened again with the same logins.
+   */
   "back-to-draft": { request: ofContest, reply: typed<{ type: "draft"; folder: string }>(), allow: ["owner"] },
   "delete-contest": { request: ofContest, allow: ["owner"] },
 } satisfies Contracts;

@@ -30,7 +30,9 @@ export const MARK_OPERATIONS = {
   },
   /** Counts everyone's late work, less this many percent. With null, it counts only where `mark` says so. */
   "late-work": { request: v.object({ deduction: v.nullable(percent) }), allow: ["organizer"] },
-  /** Multiplies a problem's points and maximum in the grades. A null `problem` weights the contest in the grade book. */
+  /**
+   * Multiplies a problem's points and maximum in the grades. A null `problem` weights the contest in the grade book.
+   */
   weight: {
     request: v.object({
       problem: v.nullable(problem),

@@ -7,8 +7,7 @@ import type { Readiness } from "../../node/readiness/index.ts";
 import type { Written } from "../handlers/downloads.ts";
 import type { MachineReply } from "../handlers/machine.ts";
 import type { StoredEntry } from "../handlers/page-storage.ts";
-import { DOWNLOAD_KINDS, type NodeInfo } from "../views/index.ts";
-import type { NetworkOverview } from "../views/network.ts";
+import { DOWNLOAD_KINDS, type NetworkOverview, type NodeInfo } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { absolutePath, flag, integer, text } from "./schemas.ts";
 

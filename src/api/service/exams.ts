@@ -1,4 +1,7 @@
-/** The exams that this process serves. While a pupil takes one, the data directory's other contests are closed to them. */
+/**
+ * The exams that this process serves. While a pupil takes one, the data directory's other contests are closed to
+ * them.
+ */
 import { awaitsStart, isOverFor, isOverForAll } from "../../contest/index.ts";
 import type { NodeId } from "../../model/index.ts";
 import { isExam } from "../handlers/devices.ts";

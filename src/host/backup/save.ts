@@ -99,7 +99,7 @@ async function stampOfFile(file: string): Promise<string> {
   return `${found?.size} ${found?.ctimeMs}`;
 }
 
-/** Undefined if there is no file to add to: it is missing or ruined, or has another passphrase or format. */
+/** Undefined if the file cannot be extended: it is missing or ruined, or has another passphrase or format. */
 async function openLatest(
   { folder, passphrase }: Target,
   verifies: boolean,
@@ -132,7 +132,7 @@ export async function rewrite(target: Target, passphrase: string | null): Promis
   await using source = found.file;
   const ids = [...(await new Generations(source).chunksOf(found.entries))];
   const { bavail, bsize } = await statfs(target.folder);
-  // Otherwise every save would fill a nearly full drive in vain.
+  // Otherwise every save would fill a nearly full drive needlessly.
   if (bavail * bsize < ids.reduce((bytes, id) => bytes + source.bytesOf(id), 0))
     throw Object.assign(new Error("the drive is full"), { code: "ENOSPC" });
   const incoming = path.join(target.folder, INCOMING);

@@ -52,7 +52,7 @@ function fromRecords(name: string, records: ReadonlyMap<string, Uint8Array>): Re
 
 function* framesOfRecords(name: string, records: ReadonlyMap<string, Uint8Array>): Generator<Buffer> {
   yield frame(FRAME.store, name);
-  for (const key of Array.from(records.keys(), (each) => Buffer.from(each)).sort(Buffer.compare)) {
+  for (const key of Array.from(records.keys(), (each) => Buffer.from(each)).sort((a, b) => a.compare(b))) {
     yield frame(FRAME.key, key);
     yield frame(FRAME.value, records.get(key.toString()));
   }

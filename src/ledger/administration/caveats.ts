@@ -62,7 +62,7 @@ export function caveatsOf(ledger: Ledger, at: number): readonly Caveat[] {
         return { type: "rejudging", rejudging: id, problem: other === undefined ? problem : null, ...counted };
       }),
     ...outdatedVerdicts(ledger, rejudged),
-    // Until the end, it is no news that the final tests have not run.
+    // Until the end, it is normal that the final tests have not run.
     ...(isOver ? problemsWithPretests(ledger) : []).map((problem) => ({ type: "final-tests", problem }) as const),
   ];
 }

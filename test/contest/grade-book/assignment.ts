@@ -1,4 +1,6 @@
-/** One assignment's ledger, fed with blocks as its leader and its judge would write them. Signatures are not checked. */
+/**
+ * One assignment's ledger, fed with blocks as its leader and its judge would write them. Signatures are not checked.
+ */
 import assert from "node:assert/strict";
 import { plainProblem } from "../../../sim/contest/plain-manifest.ts";
 import { validateAdminCommand } from "../../../src/ledger/administration/orders.ts";

@@ -1,4 +1,7 @@
-/** Random terms go through the ledger and the grade book, and through the rules of docs/guides/classes.md as written here. */
+/**
+ * Random terms go through the ledger and the grade book, and through the rules of docs/guides/classes.md as written
+ * here.
+ */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { RandomStream } from "../../../sim/engine/random.ts";
@@ -162,7 +165,13 @@ test("grade book: late work, extensions, corrections, weights, marks and later s
       assert.deepEqual(actualRows(term, best), expected, `seed ${seed}, minute ${now}, after ${event}`);
     }
   }
-  assert.deepEqual([...seen].sort(), ["excused", "later sitting", "not-due", "pending", "punctual after all"]);
+  assert.deepEqual(Array.from(seen, String).sort(), [
+    "excused",
+    "later sitting",
+    "not-due",
+    "pending",
+    "punctual after all",
+  ]);
 });
 
 test("grades: an extension: late work counts only within the limit on submissions", () => {
