@@ -79,10 +79,11 @@ test("the stick is pulled out, the laptop is lost, and a page that stayed open r
   await mkdir(stick);
   const [teacher, bea] = [await newPage(browser), await newPage(browser)];
   await teacher.goto(laptop.pageOf(null));
+  await teacher.getByText("Backup and recovery").click();
   await teacher.getByLabel("Folder for the backup").fill(stick);
   await checkView(teacher, "backup-folder");
   await teacher.getByRole("button", { name: "Turn on" }).click();
-  await teacher.getByText("Last saved").waitFor();
+  await teacher.getByText("Last saved").first().waitFor();
 
   await laptop.kill();
   await start(laptop);
