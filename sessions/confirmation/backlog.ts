@@ -37,7 +37,8 @@ export function addToBacklog(m: Machine, live: Live, submission: LedgerSubmissio
   // A sage that cannot run it still has to know that finalizing waits for it.
   if (!confirming.isTrusted && !canRerun(m, live, submission)) return;
   const retryAt = confirming.isTrusted ? 0 : m.now + GRACE_MS;
-  confirming.backlog.set(submission.id, { since: m.now, failures: 0, reason: "", retryAt });
+  const firstSeenAt = confirming.backlog.get(submission.id)?.firstSeenAt ?? m.now;
+  confirming.backlog.set(submission.id, { since: m.now, firstSeenAt, failures: 0, reason: "", retryAt });
   confirming.changedAt = m.now;
 }
 

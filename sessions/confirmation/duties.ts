@@ -180,6 +180,6 @@ export function onRerunSourceRead(m: Machine, live: Live, read: string, [record]
 
 export function onRerunSources(m: Machine, live: Live, messages: readonly SignedMessage[]): void {
   if (live.confirming.reruns.size === 0) return;
-  for (const message of messages) acceptSource(live, message);
+  for (const message of messages) acceptSource(m, live, message);
   advanceReruns(m, live);
 }

@@ -4,6 +4,8 @@ import { costOf } from "../../src/ledger/state.ts";
 import type { LedgerSubmission } from "../../src/ledger/submission.ts";
 import type { ConfirmationCounts } from "../../src/model/confirmation-counts.ts";
 import { counted, type Hash } from "../../src/model/index.ts";
+import { canJudgeIn } from "../../src/model/language-table.ts";
+import { FALSE_RECEIPT } from "../evaluation/false-receipt.ts";
 import { canJudge, onlineJudges } from "../secrecy/online-judges.ts";
 import type { Live, Machine } from "../state.ts";
 import { activeMachines, canRerun, dueSubmissions, FAILURES_MAX } from "./backlog.ts";
@@ -16,6 +18,9 @@ import { completeBacklog } from "./duties.ts";
 const STALLED_AFTER = 24;
 /** The number of unconfirmable verdicts that are named. */
 const STUCK_LISTED_MAX = 20;
+
+const NO_MACHINE = "no machine of the organizer's that can judge it is at work";
+const OTHER_LANGUAGE = "its receipt names a language that the contest does not have";
 
 export interface ConfirmationProgress extends ConfirmationCounts {
   /** The verdicts that finalizing waits for. */
@@ -58,8 +63,8 @@ export function objectionToFinalizing(m: Machine, live: Live): Failed | undefine
     live.confirming.isAwaited = true;
     return faulty(live.ledger, "confirming", m.now);
   }
-  const hasWorked = live.confirming.runMs !== null || confirmationCounts(live.ledger).confirmed > 0;
-  const suspicious = awaitedSubmissions(m, live).filter((submission) => isSuspicious(m, live, submission, hasWorked));
+  const latest = latestConfirmed(live);
+  const suspicious = awaitedSubmissions(m, live).filter((submission) => isSuspicious(m, live, submission, latest));
   const [first] = suspicious;
   if (first === undefined) return undefined;
   const named = suspicious.slice(0, STUCK_LISTED_MAX).map(({ id }) => id.slice(0, 8));
@@ -70,19 +75,32 @@ export function objectionToFinalizing(m: Machine, live: Live): Failed | undefine
   );
 }
 
+/** The receipt number of the last submission with a confirmed verdict, or -1. */
+function latestConfirmed({ ledger }: Live): number {
+  let latest = -1;
+  for (const submission of ledger.submissions.values())
+    if (!submission.practice && isConfirmed(submission)) latest = Math.max(latest, submission.index);
+  return latest;
+}
+
 /**
  * A contest whose organizer has no working judge, or was offline until the sources had gone home, is finalized with
  * unconfirmed verdicts. But cheaters could also make one verdict unconfirmable, so a person decides about those.
  */
-function isSuspicious(m: Machine, live: Live, submission: LedgerSubmission, hasWorked: boolean): boolean {
+function isSuspicious(m: Machine, live: Live, submission: LedgerSubmission, latest: number): boolean {
   const { ledger, confirming } = live;
   const waiting = confirming.backlog.get(submission.id);
   if (waiting === undefined || submission.practice || isConfirmed(submission) || isRuledOn(ledger, submission))
     return false;
+  const obstacle = obstacleTo(m, live, submission);
+  if (obstacle === FALSE_RECEIPT || obstacle === OTHER_LANGUAGE) return true;
   // It may be a program that no honest sandbox can judge, since others could be confirmed.
-  if (obstacleTo(m, live, submission) !== NO_SOURCE) return hasWorked && canRerun(m, live, submission);
+  const hasWorked = confirming.runMs !== null || latest >= 0;
+  if (obstacle !== NO_SOURCE) return hasWorked && (canRerun(m, live, submission) || hasHelpWith(m, live, submission));
+  // The contestants had not left yet, since a later source arrived. The log shows that after a restart too.
+  if (latest > submission.index) return true;
   // The submitter and the whole council have kept the source from a sage that could reach them.
-  const wasOnline = waiting.since - submission.loggedAt < STALLED_AFTER * m.timing.deadMs;
+  const wasOnline = waiting.firstSeenAt - (submission.verdict?.at ?? 0) < STALLED_AFTER * m.timing.deadMs;
   return wasOnline || submission.council.some((node) => m.peers.get(node)?.connected === true);
 }
 
@@ -102,7 +120,8 @@ function obstacleTo(m: Machine, live: Live, submission: LedgerSubmission): strin
     if (!isStalled) return undefined;
     if (live.uncollected.has(submission.id)) return NO_SOURCE;
   }
-  if (!canRerun(m, live, submission)) return "no machine of the organizer's that can judge it is at work";
+  if (!canRerun(m, live, submission))
+    return canJudgeIn(live.basis.manifest.languages, submission.language) ? NO_MACHINE : OTHER_LANGUAGE;
   if (live.uncollected.has(submission.id)) return isStalled ? NO_SOURCE : undefined;
   // A broken machine would otherwise fail its way through the whole backlog, three times over.
   if (isStalled && failing !== null && failing.until - failing.since >= STALLED_AFTER * m.timing.deadMs)

@@ -14,6 +14,7 @@ import {
   CONFIRMATION_KIND,
   CONFIRMED_AT_ONCE_MAX,
 } from "../../src/model/messages/confirmation.ts";
+import { ATTEMPTS_MAX } from "../../src/model/messages/evaluation.ts";
 import { watchRequest } from "../council/ignored.ts";
 import { enqueue } from "../council/leading.ts";
 import { backOff, forward, signed } from "../effects.ts";
@@ -68,6 +69,11 @@ function signReport(m: Machine, live: Live): void {
   const verdicts: CheckedVerdict[] = [];
   for (const [id, finding] of [...confirming.findings].slice(0, CONFIRMED_AT_ONCE_MAX)) {
     const submission = ledger.submissions.get(id) as LedgerSubmission;
+    // A correction is a new attempt, and a leader can use up their numbers.
+    if (!finding.agrees && submission.assignments.length >= ATTEMPTS_MAX) {
+      recordFailure(m, live, id, "this machine found another result, but the log has no attempt left to correct it");
+      continue;
+    }
     const correction = finding.agrees ? {} : { correction: signCorrection(m, live, submission, finding) };
     const checked = { submission: id, attempt: finding.statement.attempt, exact: finding.isExact, ...correction };
     if (isEffective(ledger, m.self, checked)) verdicts.push(checked);

@@ -10,9 +10,12 @@ import {
   SUBMISSION_BYTES_MAX,
   SUBMISSION_KIND,
   submissionIdOf,
+  verifyMessage,
 } from "../../src/model/index.ts";
 import { sourcesOf } from "../administration/sources.ts";
 import { sendAll } from "../effects.ts";
+import { FALSE_RECEIPT, matchesReceipt } from "../evaluation/false-receipt.ts";
+import { cachingVerifierOf } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
 import { recordFailure } from "./backlog.ts";
 import { crossCheckersOf } from "./cross-check.ts";
@@ -49,14 +52,20 @@ function firstToAsk(m: Machine, { ledger, confirming }: Live, { council, index }
   return candidates.filter((_, place) => place === index % candidates.length);
 }
 
-/** The hash in the receipt authenticates a source. */
-export function acceptSource({ confirming }: Live, message: SignedMessage): void {
+/** The hash in the receipt identifies a source, but only the council has compared the two so far. */
+export function acceptSource(m: Machine, live: Live, message: SignedMessage): void {
+  const { confirming, ledger } = live;
   if (message.kind !== SUBMISSION_KIND) return;
   const id = submissionIdOf(message);
   const rerun = confirming.reruns.get(id);
-  if (rerun?.status !== "fetching") return;
+  const logged = ledger.submissions.get(id);
+  if (rerun?.status !== "fetching" || logged === undefined) return;
+  // The hash does not cover the signature, so another node may still have a valid copy.
+  if (!verifyMessage(cachingVerifierOf(m), m.contest, message)) return;
   const source = decodeBody(SUBMISSION_KIND, message.body);
-  if (source !== undefined) confirming.reruns.set(id, { status: "ready", attempt: rerun.attempt, source });
+  if (source === undefined || !matchesReceipt(logged, message.signer, source))
+    return recordFailure(m, live, id, FALSE_RECEIPT);
+  confirming.reruns.set(id, { status: "ready", attempt: rerun.attempt, source });
 }
 
 /** Whether the log gives this node a reason to run the submission again, and so to read its source. */

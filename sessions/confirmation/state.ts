@@ -41,6 +41,8 @@ export interface Confirming {
 
 export interface Waiting {
   readonly since: Instant;
+  /** Unlike `since`, a dispute or a merge does not renew this. */
+  readonly firstSeenAt: Instant;
   /** How often this machine could not run it, and why not the last time. */
   failures: number;
   reason: string;

@@ -55,6 +55,7 @@ import { addJob, fairest } from "./task-order.ts";
 import { changedLanguages, mustAbstain, OTHER_SANDBOX, profileField } from "../upgrades/own-sandbox.ts";
 import { PENDING_MAX } from "../submissions/admissible.ts";
 import { makeRoomForTask } from "./idle.ts";
+import { FALSE_RECEIPT, matchesReceipt } from "./false-receipt.ts";
 
 export const EVALUATION_TIMER_PREFIX = "evaluation/";
 /** The maximum queue length at one evaluator. Beyond it the evaluator abstains, and the leader asks others. */
@@ -282,9 +283,14 @@ function statementToSign(m: Machine, live: Live, id: string, judged: UnsignedRes
     abstain(m, job, digest === undefined ? "the sandbox gave no digest" : "the judge could not decide");
     return undefined;
   }
-  const assigned = live.ledger.submissions.get(job.task.submission)?.assignments[job.task.attempt - 1];
-  if (assigned === undefined) {
+  const logged = live.ledger.submissions.get(job.task.submission);
+  const assigned = logged?.assignments[job.task.attempt - 1];
+  if (logged === undefined || assigned === undefined) {
     postpone(live, id, judged);
+    return undefined;
+  }
+  if (!matchesReceipt(logged, job.submitter, job.submission)) {
+    abstain(m, job, FALSE_RECEIPT);
     return undefined;
   }
   // A leader that names other test data or another task than the log could make an honest evaluator sign a wrong
