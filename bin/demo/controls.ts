@@ -152,6 +152,8 @@ export class Controls {
 
   async #split(): Promise<ControlOutcome> {
     const network = this.#network;
+    // A heal ends when all logs are equal. A new split would prevent that, and its button would stay busy.
+    await waitFor(() => this.#presses.get("heal") !== null || undefined, Infinity);
     if (this.#cutOff.length > 0 || !network.isControllable) return UNAVAILABLE;
     const cutOff = await this.#minority();
     if (cutOff.length === 0) return UNAVAILABLE;
