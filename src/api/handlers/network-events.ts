@@ -53,7 +53,7 @@ export async function recentEvents(node: ServiceNode, state: ParticipantState): 
     const place = { block: block.index, at: block.at };
     for (const event of electionIn(block, blocks[position - 1]?.block)) events.push({ ...event, ...place });
     for (const [logged, step] of stepsIn(ledger, block, verdicts.get(block.index) ?? [])) {
-      if (isHidden(logged) && (isBoardHidden || revealsResult(step))) continue;
+      if (isHidden(logged) && (isBoardHidden || revealsResult(step, logged, block))) continue;
       events.push({ ...step, submission: logged.id, submitter: logged.submitter, problem: logged.problem, ...place });
     }
     for (const event of standings) events.push({ ...event, ...place });
@@ -61,8 +61,10 @@ export async function recentEvents(node: ServiceNode, state: ParticipantState): 
   return events.slice(-EVENTS_MAX);
 }
 
-function revealsResult(step: SubmissionStep): boolean {
+function revealsResult(step: SubmissionStep, { assignments }: LedgerSubmission, { index }: Block): boolean {
   if (step.type === "received") return false;
+  // A later assignment may belong to a rejudging, which can select submissions by their verdict.
+  if (assignments[0]?.index !== index) return true;
   // Whether a panel of solvers or the trusted judges get a task depends on who has solved the problem.
   if (step.type === "assigned") return step.cluster >= DISPUTE_PANEL;
   return true;
@@ -133,6 +135,8 @@ function* stepsIn(
       if (logged?.block === index) yield [logged, { type: "received" }];
     } else if (entry.type === "assignment") {
       const logged = ledger.submissions.get(entry.submission);
+      // A rejudging is shown once it is applied. Until then, no verdict would follow its assignment.
+      if (logged?.verdict != null && logged.verdict.block < index) continue;
       const assignment = logged?.assignments[entry.attempt - 1];
       if (logged && assignment?.index === index) yield [logged, { type: "assigned", cluster: assignment.cluster }];
     } else if (entry.type === "dispute") {
