@@ -187,9 +187,11 @@ test("damage: a sage that has judged twelve submissions", async (t) => {
       await until("it is repaired", async () => !(await damage()).isRepairing);
       await judge("AC", "later");
       assert.deepEqual([(await status()).judged, (await status(ada)).forks], [13, undefined]);
+      // Ada's node keeps its own sources, and the sage asks for them a moment after it has the log again.
+      await until("the sources are back", async () => !(await damage()).findings.join().includes("source code"));
       await command(sage, "export", "--archive", at("repaired.dikast-archive"));
-      assert.match((await damage()).findings.join(), /the source code of \d+ submissions is missing/);
       await sage.kill("SIGTERM");
+      assert.equal((await startOnce(sage, contest)).results.sources.length, 13);
       assert.doesNotMatch((await sage.ok("repair", "--from", at("saved.dikast-backup"))).stdout, /source code/);
     },
   );

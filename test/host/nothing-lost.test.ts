@@ -6,6 +6,7 @@ import path from "node:path";
 import { test } from "node:test";
 import { removeDownloads } from "../../src/api/handlers/downloads.ts";
 import { keepDueDate, takeMoveToDueDate } from "../../src/node/organizer/due-date.ts";
+import { DamageReport, FINDINGS_FILE } from "../../src/node/runtime/damage.ts";
 import { openStore, PROGRESS_FILE } from "../../src/node/store/index.ts";
 import { removeDraftRoster } from "../../src/setup/roster.ts";
 import { temporaryDirectory } from "../support/directories.ts";
@@ -49,4 +50,14 @@ test("store on macOS: a write counts only once the drive's cache is flushed", as
   failing.mock.restore();
   await store.close();
   assert.equal(PROGRESS_FILE.read(folder).sequence, 1);
+});
+
+test("a store that lost records: missing sources are reported until they are collected again", async (t) => {
+  const folder = await temporaryDirectory(t);
+  await FINDINGS_FILE.write(folder, [{ file: "store", problem: "has lost its end", outcome: "records-lost" }]);
+  const uncollected = new Map(["a", "b"].map((id) => [id, 0]));
+  const report = new DamageReport(folder, { status: () => ({}), participant: { live: { uncollected } } }, () => {});
+  assert.match(report.view().findings.join(), /the source code of 2 submissions is missing/);
+  uncollected.clear();
+  assert.doesNotMatch(report.view().findings.join(), /source code/);
 });
