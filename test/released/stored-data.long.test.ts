@@ -1,6 +1,6 @@
 /** What each released version stored opens with today's commands, and means what it meant then. */
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { mkdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
 import { parse } from "csv-parse/sync";
@@ -9,6 +9,12 @@ import { lineOf, run, start } from "../support/command.ts";
 import { RELEASED_COMMITS, releasedSample } from "../support/released.ts";
 
 const OFFLINE = ["--json", "--web", "off", "--sandbox", "fake", "--listen", "/ip4/127.0.0.1/tcp/0"];
+
+/** Up to 0.5.0, missing work counted as 0 before it was due. A recent sample's contest may still be running. */
+function onceDue(row: Record<string, string>): Record<string, string> {
+  if (row["Note"] !== "Not due yet") return row;
+  return { ...row, "A. Sum": "0", Solved: "0", Percent: "0", Note: "No submissions" };
+}
 
 for (const release of RELEASED_COMMITS) {
   test(`released ${release}: a participant's data directory: the node starts with the same standings`, async () => {
@@ -77,7 +83,7 @@ for (const release of RELEASED_COMMITS.slice(2)) {
       assert.equal(grades.code, 0, grades.stderr);
       // Later releases may add columns.
       const rowsOf = (name: string) => parse(read(name), { bom: true, columns: true });
-      assert.partialDeepStrictEqual(rowsOf("today.csv"), rowsOf("grades.csv"));
+      assert.partialDeepStrictEqual(rowsOf("today.csv").map(onceDue), rowsOf("grades.csv"));
 
       const roster = await run("roster", "list", "--json", ...at("sage"));
       for (const { Username } of rowsOf("sage/roster.csv")) assert.ok(roster.stdout.includes(Username), roster.stderr);
@@ -107,8 +113,33 @@ for (const release of RELEASED_COMMITS.slice(3)) {
         const out = `${directory}-${contest}.csv`;
         const grades = await run("grades", "--contest", contest, "--out", file(out), "--data-dir", file(directory));
         assert.equal(grades.code, 0, grades.stderr);
-        assert.partialDeepStrictEqual(rowsOf(out), rowsOf(`${contest}.grades.csv`));
+        assert.partialDeepStrictEqual(rowsOf(out).map(onceDue), rowsOf(`${contest}.grades.csv`));
       }
+    }
+  });
+}
+
+for (const release of RELEASED_COMMITS.slice(4)) {
+  test(`released ${release}: a class, its encrypted backup and a new backup of that: the grade book is unchanged`, async () => {
+    using sample = releasedSample(release);
+    const file = (name: string) => path.join(sample.directory, "class", name);
+    const rowsOf = (name: string) => parse(readFileSync(file(name), "utf8"), { bom: true, columns: true });
+    const succeed = async (directory: string, args: string[], input?: string) => {
+      const running = start([...args, "--data-dir", file(directory)]);
+      running.process.stdin?.end(input);
+      const { code, stdout, stderr } = await running.ended;
+      assert.equal(code, 0, stderr);
+      return stdout;
+    };
+    const restore = ["restore", file("class.dikast-backup")];
+    assert.match(await succeed("restored", restore, "sample-passphrase\n"), /read-only/);
+    assert.doesNotMatch(await succeed("continued", [...restore, "--continue"], "sample-passphrase\n"), /read-only/);
+    mkdirSync(file("stick"));
+    assert.match(await succeed("continued", ["backup", "--keep", file("stick")]), /kept current/);
+    await succeed("again", ["restore", file("stick")]);
+    for (const directory of ["sage", "restored", "continued", "again"]) {
+      await succeed(directory, ["gradebook", "9A", "--out", file(`${directory}.csv`)]);
+      assert.partialDeepStrictEqual(rowsOf(`${directory}.csv`), rowsOf("gradebook.csv"), directory);
     }
   });
 }
