@@ -5,7 +5,15 @@ import { confirm } from "./confirm.ts";
 import { CommandError, printable } from "./output.ts";
 
 /** The other commands with these options refuse an existing file, or add to it. */
-const EXPORTERS: ReadonlySet<string> = new Set(["cards", "combine", "export", "gradebook", "grades", "similar"]);
+const EXPORTERS: ReadonlySet<string> = new Set([
+  "cards",
+  "combine",
+  "export",
+  "gradebook",
+  "grades",
+  "keys",
+  "similar",
+]);
 const FILE_OPTIONS = ["out", "archive", "submissions", "feed"];
 
 export async function askBeforeReplacing(_program: Command, command: Command): Promise<void> {

@@ -17,6 +17,10 @@ export interface FoundFile {
 const COARSE_TICK_MS = 2_000;
 const FINE_TICK_MS = 20;
 
+function unlessLinkToItself(error: NodeJS.ErrnoException): undefined {
+  if (error.code !== "ELOOP") throw error;
+}
+
 /** Follows links, except those that lead back to a folder in `above`. */
 export async function filesAt(
   file: string,
@@ -24,7 +28,7 @@ export async function filesAt(
   isLeftOut: (file: string) => boolean = () => false,
   above: readonly string[] = [],
 ): Promise<readonly FoundFile[]> {
-  const stats = await statOf(file);
+  const stats = await statOf(file).catch(unlessLinkToItself);
   if (stats?.isFile() === true) return [{ file, name, stats }];
   const real = stats?.isDirectory() === true ? await realpath(file).catch(ifMissing(undefined)) : undefined;
   if (real === undefined || above.includes(real)) return [];

@@ -6,7 +6,7 @@ import { DRAFTS_FILE } from "../../setup/drafts/index.ts";
 import { contestsIn } from "../../node/config/index.ts";
 
 /** Where the setup page keeps its folders. */
-const MADE_FOLDER = "made";
+export const MADE_FOLDER = "made";
 
 export interface Outside {
   /** The name that each folder or packed contest has in the backup, by its path. */

@@ -15,7 +15,7 @@ import { keyOf } from "../key.ts";
 import { isOfFirstContest } from "../removal.ts";
 import { filesAt, type FoundFile, framesOfFiles, stampOf } from "./files.ts";
 import type { Item } from "./format.ts";
-import { type Outside, outsideOf } from "./outside.ts";
+import { MADE_FOLDER, type Outside, outsideOf } from "./outside.ts";
 import { readStore } from "./stores.ts";
 
 /** The contests that this process has open. Their stores are read in place. */
@@ -82,7 +82,7 @@ export async function sourcesOf(root: string, running: OpenContests, skipped: re
   groups.push({
     id: ROOT_GROUP,
     title: "the data directory",
-    items: rootItems(root, key),
+    items: [...rootItems(root, key), ...draftItems(root)],
     async *parts() {
       const files = await filesAt(
         root,
@@ -99,13 +99,25 @@ export async function sourcesOf(root: string, running: OpenContests, skipped: re
     groups.push({
       id: folder,
       title: folder,
-      items: [{ type: "folder", id: folder, name: folder }],
+      items: isEmptyFolder(folder) ? [] : [{ type: "folder", id: folder, name: folder }],
       async *parts() {
         yield filesPart(name, await filesAt(folder, name, isLeftOut));
       },
     });
   }
   return { ...outside, groups };
+}
+
+/** That is all that a missing drive leaves at its mount point. A packed contest is a file, and so is never one. */
+function isEmptyFolder(folder: string): boolean {
+  return attempt(() => readdirSync(folder).length === 0, ifUnreadable(false));
+}
+
+function draftItems(root: string): readonly Item[] {
+  return attempt(() => readdirSync(path.join(root, MADE_FOLDER)), ifMissing<string[]>([]))
+    .filter((name) => !name.startsWith(".") && !isEmptyFolder(path.join(root, MADE_FOLDER, name)))
+    .sort()
+    .map((name) => ({ type: "folder", id: `${MADE_FOLDER}/${name}`, name: `${MADE_FOLDER}/${name}` }));
 }
 
 function rootItems(root: string, key: Uint8Array | undefined): readonly Item[] {

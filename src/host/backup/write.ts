@@ -1,7 +1,7 @@
 /** Writes a data directory to one file: keys, contests, their folders, rosters and drafts, but no caches or logs. */
 import { randomBytes } from "node:crypto";
 import { createWriteStream } from "node:fs";
-import { rm, stat } from "node:fs/promises";
+import { access, constants, rm, stat } from "node:fs/promises";
 import path from "node:path";
 import { pipeline } from "node:stream/promises";
 import { createGzip } from "node:zlib";
@@ -97,7 +97,7 @@ export async function writeBackup(
       },
       createWriteStream(partial, { mode: 0o600, flush: true }),
     );
-    const reason = await reasonToKeep(file, passphrase, intact);
+    const reason = await reasonToKeep(root, file, passphrase, intact);
     const kept = reason === undefined ? null : { file: await keptNameOf(file), reason };
     const bytes = (await stat(partial)).size;
     if (kept !== null) await replaceFile(file, kept.file);
@@ -126,6 +126,7 @@ async function verified(groups: readonly Group[]): Promise<{ readonly intact: It
 
 /** Undefined if the new backup has everything that the file has. */
 async function reasonToKeep(
+  root: string,
   file: string,
   passphrase: string | null,
   items: readonly Item[],
@@ -142,7 +143,17 @@ async function reasonToKeep(
   if (old.isMove) return "it moves contests to another machine";
   if (old.items === undefined) return "it is from an earlier version of dikast, which did not list its contents";
   const lost = namesOf(lacking(old.items, items));
-  return lost.length === 0 ? undefined : `it has data that the new backup lacks: ${lost.join(", ")}`;
+  if (lost.length > 0) return `it has data that the new backup lacks: ${lost.join(", ")}`;
+  return (await isFromAnotherCopy(root, old))
+    ? "another copy of this data directory wrote it, and may have had more"
+    : undefined;
+}
+
+/** Marks and drafts are not in the log, so its length does not show that a restored or old copy lacks some. */
+async function isFromAnotherCopy(root: string, { savedAt = 0 }: About): Promise<boolean> {
+  // A read-only directory cannot record its backups, and would keep every night's file.
+  const [writable] = await Promise.allSettled([access(root, constants.W_OK)]);
+  return writable.status === "fulfilled" && savedAt > (BACKUP_TIME_FILE.read(root)?.savedAt ?? 0);
 }
 
 async function keptNameOf(file: string): Promise<string> {

@@ -1,7 +1,7 @@
 /** `backup FILE`: what it replaces, what it leaves out, and the files that `restore` refuses. */
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
-import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdir, readdir, readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 import { ChunkFile } from "../../../src/host/backup/chunk-file.ts";
@@ -12,6 +12,7 @@ import { backupAt } from "../../../src/host/backup/read.ts";
 import { restoreBackup } from "../../../src/host/backup/restore.ts";
 import { writeBackup } from "../../../src/host/backup/write.ts";
 import { deleteContest } from "../../../src/host/removal.ts";
+import { saveMembership } from "../../../src/node/config/index.ts";
 import { addContest, laptop, setMark } from "./laptop.ts";
 
 const LOSSES = {
@@ -45,6 +46,33 @@ test("backup FILE: a document, another machine's backup and the automatic backup
   assert.match((await writeBackup((await laptop(t)).root, request)).kept.reason, /a machine's key/);
   await chooseBackupFolder(root, stick, null);
   await assert.rejects(writeBackup(root, { ...request, file: await backupAt(stick) }), /never replaced/);
+});
+
+test("backup FILE: a deleted draft, an emptied folder and marks that an old copy lacks all survive", async (t) => {
+  const { root, at } = await laptop(t);
+  const known = await addContest(root, "one");
+  const save = async (from, name) => (await writeBackup(from, { file: at(name), passphrase: null })).kept?.reason;
+  await saveMembership(known.directory, { ...known, source: at("week1") });
+  for (const folder of [at("week1"), at("data", "made", "week2")]) {
+    await mkdir(folder, { recursive: true });
+    await writeFile(`${folder}/contest.yaml`, "name: Week");
+    await save(root, "nightly");
+    await rm(`${folder}/contest.yaml`);
+    assert.match(await save(root, "nightly"), /lacks: .*week\d$/);
+  }
+  await restoreBackup(at("nightly"), at("old"));
+  await setMark(known, "80");
+  assert.equal(await save(root, "nightly"), undefined);
+  assert.match(await save(at("old"), "nightly"), /another copy/);
+  assert.equal(await save(at("old"), "nightly"), undefined);
+});
+
+const NO_LINKS = process.platform === "win32" && "links need a privilege on Windows";
+
+test("backup: a link to itself is skipped", { skip: NO_LINKS }, async (t) => {
+  const { at } = await laptop(t);
+  await symlink("link", at("stick", "link"));
+  assert.deepEqual(await filesAt(at("stick"), ""), []);
 });
 
 const ABOUT = frame(FRAME.about, '{"root":"/data","isMove":false}');
