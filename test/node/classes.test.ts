@@ -56,6 +56,14 @@ for (const [name, [first, second, expected]] of Object.entries(LISTS)) {
   });
 }
 
+test("a new list: a namesake with another ID is someone else, whatever the school calls its IDs", async () => {
+  for (const heading of ["Student #", "SID", "EMPLID", "Student code", "StudentNo", "Schülernr.", "Personnummer"]) {
+    const { registry, record, people } = await classWith(`Name,${heading}|Sam Elm,40017`);
+    const [other] = importList(registry, record, await rowsOf(`Name,${heading}|Sam Elm,51234`), "replace").people;
+    assert.deepEqual([other.name, other.id === people[0].id], ["Sam Elm", false], heading);
+  }
+});
+
 test("a new list: a name alone never matches in another class", async () => {
   const { registry, people } = await classWith("Name|Sam Elm|Ann Lee|Bo Ray");
   const rows = await rowsOf("Name|Sam Elm|Cy Fox");

@@ -11,8 +11,9 @@ const GRADE_BOOK_HEADING =
 const MARK_HEADING = /\b(?:scores?|points|marks?|total|quiz|homework|punkte|downloaded)\b|(?:current|final) grade/;
 const ADDRESS_HEADING = /mail|correo|courriel|\bupn\b|почта|邮箱|メール/;
 const ID_WORD =
-  /^(?:u?id|nia|dni|ine|cpf|urn|(?:student|user|pupil|org|net|schüler)(?:defined)?id|idnumber|matr[ií][ck]\S*|identif\S*|\S*(?:学号|學號|学籍|학번)\S*)$/;
+  /^(?:[su]?id|emplid|personnummer|(?:student|pupil|schüler)(?:no|nr|code)|nia|dni|ine|cpf|urn|(?:student|user|pupil|org|net|schüler)(?:defined)?id|idnumber|matr[ií][ck]\S*|identif\S*|\S*(?:学号|學號|学籍|학번)\S*)$/;
 const NUMBER_WORD = /^(?:no|nr|n|roll)$|(?:number|nummer|n[uú]m[eé]ro|номер)$/;
+const CODE_HEADING = /^(?:(?:student|pupil|learner) code|c[oó]digo (?:de |del |do )?(?:alumno|aluno|estudiante))$/;
 /** With one of these, a number is an ID. "Prime number" is an exercise. */
 const OWNER_WORD =
   /student|pupil|learner|candidate|admission|enrol|\breg(?:istration)?\b|index|member|personal|schüler|leerling|[eé]l[eè]ve|[eé]tudiant|alumno|aluno|estudiante|expediente|студен|зач[её]т/;
@@ -37,7 +38,7 @@ export function kindOfColumn(heading: string): ColumnKind {
   if (NOT_AN_ID.test(key)) return "other";
   // A login is often derived from the name, and changes with it.
   if (ADDRESS_HEADING.test(key) || key.includes("login id")) return "address";
-  if (words.some((word) => ID_WORD.test(word))) return "id";
+  if (CODE_HEADING.test(key) || words.some((word) => ID_WORD.test(word))) return "id";
   if (!words.some((word) => NUMBER_WORD.test(word))) return "other";
   if (words.includes("roll")) return "number";
   if (OWNER_WORD.test(key)) return "id";
@@ -46,6 +47,7 @@ export function kindOfColumn(heading: string): ColumnKind {
 
 function headingKey(heading: string): string {
   return nameKey(heading)
+    .replace(/(?<=\p{L}) ?#$/u, " number")
     .replaceAll(/[^\p{L}\p{M}\p{N}]+/gu, " ")
     .trim();
 }

@@ -1,5 +1,5 @@
 /** Recognizes the column headings of class lists. */
-import { isAssignment, type RosterColumn } from "../../contest/roster/index.ts";
+import { isAssignment, kindOfColumn, type RosterColumn } from "../../contest/roster/index.ts";
 import { FILLER_WORDS, type Heading, HEADING_WORDS, WORDS_WITH_ACCENTS } from "./heading-words.ts";
 
 const HEADING_CHARACTERS_MAX = 100;
@@ -41,6 +41,8 @@ function keyOf(text: string): string {
 /** `Member 2 (optional)` and `member` are the same heading. Undefined if the text is not known. */
 export function headingOf(cell: string): Heading | undefined {
   if (isAssignment(cell)) return undefined;
+  // Only letters count below, so "Student #" would be a name.
+  if (cell.endsWith("#") && kindOfColumn(cell) === "id") return "other";
   const text = cell
     .slice(0, HEADING_CHARACTERS_MAX)
     .normalize("NFC")
