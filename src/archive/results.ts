@@ -49,7 +49,24 @@ export async function gradesOf(
   const warnings = caveats?.map((each) => caveatText(each, results.board.problems)) ?? warningsOf(results, isRunning);
   if (platform !== undefined)
     return await platformSpreadsheet(results.name, bookOfContest(results), platform, warnings);
-  return await spreadsheetOf(`${results.name} grades`, gradeSheet(results), warnings);
+  return await spreadsheetOf(`${results.name} grades`, gradeSheet(await withAddedTeams(results)), warnings);
+}
+
+/** Gives the teams that were added by hand a row in the list's columns. A learning platform would not know them. */
+async function withAddedTeams(results: ContestResults): Promise<ContestResults> {
+  const classList = new Map(results.classList);
+  const added = [...(results.usernames ?? [])].filter(([name]) => (classList.get(name)?.rows.length ?? 0) === 0);
+  const headings = [...classList.values()].find(({ rows }) => rows.length > 0)?.headings;
+  if (headings === undefined || added.length === 0) return results;
+  const columns = (await import("../packages/roster/index.ts")).columnsOfHeadings(headings);
+  const nameAt = columns.indexOf(columns.includes("team") ? "team" : "person");
+  // The sheet then adds a column for the name.
+  if (nameAt < 0) return results;
+  for (const [name, username] of added) {
+    const row = columns.map((column) => (column === "username" ? username : "")).with(nameAt, name);
+    classList.set(name, { position: classList.get(name)?.position ?? Number.MAX_SAFE_INTEGER, headings, rows: [row] });
+  }
+  return { ...results, classList };
 }
 
 /** `home` is the data directory. @throws ResultsError */
@@ -59,12 +76,13 @@ export async function gradesInArchive(file: string, home: string, platform?: Pla
   const classList = new Map(
     rows.map(({ name, listed }, position) => [name, { headings: [], rows: [], ...listed, position }]),
   );
-  const results = { ...resultsOf(audited, home), classList };
+  const usernames = new Map(rows.flatMap(({ name, username }) => (username === "" ? [] : [[name, username] as const])));
+  const results = { ...resultsOf(audited, home), classList, usernames };
   const hadList = [...audited.ledger.administration.teams.values()].some(({ enrolled }) => enrolled === true);
   const warnings = [...archiveWarnings(audited, results), ...(hadList && classList.size === 0 ? [NO_CLASS_LIST] : [])];
   if (platform !== undefined)
     return await platformSpreadsheet(results.name, bookOfContest(results), platform, warnings);
-  return await spreadsheetOf(`${results.name} grades`, gradeSheet(results), warnings);
+  return await spreadsheetOf(`${results.name} grades`, gradeSheet(await withAddedTeams(results)), warnings);
 }
 
 /** @throws ResultsError */

@@ -47,6 +47,7 @@ export async function resultsAt(node: ServiceNode): Promise<ContestResults | nul
   return {
     ...resultsIn(ledger, entrantsOf(teams)),
     classList,
+    usernames: new Map(teams.flatMap(({ name, login }) => (login === null ? [] : [[name, login.username] as const]))),
     marks: marksAt(node),
     now: (node.stateNow?.() ?? node.state).now,
   };

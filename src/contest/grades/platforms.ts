@@ -87,11 +87,9 @@ function titlesOf({ contests }: GradeBook, reserved: readonly string[]): readonl
 }
 
 function canvasIdsOf({ columns }: Pupil): readonly string[] {
-  if (
-    ["SIS User ID", "SIS Login ID", "Section"].some((heading) => columns.has(heading)) &&
-    CANVAS_IDS.some((heading) => columns.has(heading))
-  )
-    return CANVAS_IDS.map((heading) => columns.get(heading) ?? "");
+  const has = (heading: string): boolean => columns.has(heading);
+  const isFromCanvas = ["SIS User ID", "SIS Login ID"].some(has) || ["Student", "ID", "Section"].every(has);
+  if (isFromCanvas) return CANVAS_IDS.map((heading) => columns.get(heading) ?? "");
   // A school's own ID must not go into "ID", where it could be another user's number in Canvas.
   return [
     "",
