@@ -119,7 +119,8 @@ test("contest replace: packs the fixed package for the sage and orders it; witho
 
 test("rejudge: shows what would change, applies when asked; dead letters are listed and replayed", async (t) => {
   const root = await temporaryDirectory(t);
-  const network = new AdministeredContest(5, { attemptsMax: 1 });
+  // In a deterministic contest, another result on the same tests would prove a lie and be corrected at once.
+  const network = new AdministeredContest(5, { attemptsMax: 1, deterministic: false });
   const sage = await at(t, root, network, network.sage);
   network.judge = (source) => (source === "lost" ? undefined : "WA");
   const wrong = network.submit(0, "right after all");

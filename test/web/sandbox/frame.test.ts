@@ -9,6 +9,10 @@ test("browser sandbox: the policy allows the frame's script", () => {
 });
 
 test("browser sandbox: the engines need nothing of Node", async () => {
-  const script = Buffer.from(await workerScript()).toString();
+  // Lezer reads its debugging switch only where there is a process.
+  const guarded = /typeof process\S{1,16}&&process\.env&&\S{1,20}\(process\.env\.LOG\)/;
+  const script = Buffer.from(await workerScript())
+    .toString()
+    .replace(guarded, "");
   assert.doesNotMatch(script, /\bprocess\.(?:env|versions|execArgv|platform)|\bsetImmediate\(|new SharedArrayBuffer/);
 });
