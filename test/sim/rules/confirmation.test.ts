@@ -27,6 +27,7 @@ test("confirmation: a whole cluster lies: the sage corrects it, with a certifica
   wait(s, 5);
   const { verdict, confirmation, tests } = submissionOf(s.state(1), id);
   assert.deepEqual([verdict, confirmation, tests[0].verdict], ["WA", "corrected", "WA"]);
+  assert.equal(s.ledger().standings.submissions.get(s.id(1))[0].verdict, "WA");
   assert.deepEqual(
     runs.map(({ selfTest }) => selfTest),
     [undefined, true],
@@ -142,14 +143,16 @@ test("confirmation: signed by a contestant, or on another branch: it has no effe
   wait(s, 1);
   const { head } = s.state().live.chain.committed;
   s.order({ type: "freeze" });
-  const confirmedAfter = (node, named) => {
+  const confirmedAfter = (node, named, signer = s.id(node)) => {
     const message = s.sign(node, "confirmation", {
       head: named,
       verdicts: [{ submission: id, attempt: 1, exact: true }],
     });
-    applyConfirmation(s.ledger(), { message }, { index: head.index + 2, at: s.state().now }, s.contest.keys.verifier);
+    const entry = { message: { ...message, signer } };
+    applyConfirmation(s.ledger(), entry, { index: head.index + 2, at: s.state().now }, s.contest.keys.verifier);
     return progress(s).confirmed;
   };
+  assert.equal(confirmedAfter(2, head, s.id(0)), 0, "in the sage's name");
   assert.deepEqual(
     [confirmedAfter(2, head), confirmedAfter(0, { ...head, hash: id }), confirmedAfter(0, head)],
     [0, 0, 1],
