@@ -31,7 +31,7 @@ test("home page: a contest is left, joined again and deleted", { skip: NO_BROWSE
   await row.getByRole("button", { name: "Stop" }).waitFor();
 
   await row.getByRole("button", { name: "Delete" }).click();
-  await dialog.getByText("All teams' submissions").waitFor();
+  await dialog.getByText("Everyone's submissions").waitFor();
   await inspect(page, "home-delete");
   await dialog.getByRole("button", { name: "Cancel" }).click();
   assert.equal(laptop.known(contest).isRunning, true);

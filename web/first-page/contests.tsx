@@ -53,7 +53,8 @@ export function Contests({ of }: { readonly of?: ClassView }) {
   const remove = (kind: Removal["kind"], each: Contest) =>
     button("", words[kind], async () => {
       const { contest } = each;
-      removal.value = { kind, contest, name: nameOf(each), losses: await call("contest-losses", { contest }) };
+      const losses = await call("contest-losses", { contest });
+      removal.value = { kind, contest, name: nameOf(each), losses, isInClass: of !== undefined };
     });
   const onRemovalClosed = (): void => {
     removal.value = null;

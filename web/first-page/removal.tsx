@@ -11,9 +11,17 @@ export interface Removal {
   readonly contest: string;
   readonly name: string;
   readonly losses: ReplyOf<"contest-losses">;
+  readonly isInClass: boolean;
 }
 
-export function RemovalDialog({ kind, contest, name, losses, onClose }: Removal & { readonly onClose: () => void }) {
+export function RemovalDialog({
+  kind,
+  contest,
+  name,
+  losses,
+  isInClass,
+  onClose,
+}: Removal & { readonly onClose: () => void }) {
   const words = homeTexts();
   const isBusy = useSignal(false);
   const fault = useSignal("");
@@ -34,7 +42,7 @@ export function RemovalDialog({ kind, contest, name, losses, onClose }: Removal 
               {losses.submissions > 0 && <li>{words.losesSubmissions(losses.submissions)}</li>}
               {losses.hasDrafts && <li>{words.losesDrafts}</li>}
             </ul>
-            {losses.keptSource !== null && <p class="muted">{words.keptSource(losses.keptSource)}</p>}
+            {losses.keptSource !== null && !isInClass && <p class="muted">{words.keptSource(losses.keptSource)}</p>}
           </>
         )}
         {losses.organizes && !losses.isOver && <p class="message tone-bad">{words.stillNeeded}</p>}

@@ -37,6 +37,8 @@ import { GuardWarning } from "./guard.tsx";
 import { confirmations } from "../end/confirmations.tsx";
 import { confirmationTexts } from "../../texts/en/organizer/confirmations.ts";
 import { FailedCommands } from "./failed-commands.tsx";
+import { isClass } from "../../state/classroom.ts";
+import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
 
 const backupReply = resource("kept-backup", {});
 
@@ -155,7 +157,7 @@ function Registered() {
       <p class="dashboard-large">{words.registered(present.length)}</p>
       <p>
         {own.length === 0 ? attendance().judging : words.ready(ready, own.length)}{" "}
-        <a href="/dashboard/teams">{dashboardTexts().tabs.teams}</a>
+        <a href="/dashboard/teams">{isClass.value ? teachingTexts().machines : dashboardTexts().tabs.teams}</a>
       </p>
       {invite != null && (
         <div class="dashboard-invitation">

@@ -18,6 +18,7 @@ import { TrustedJudges } from "./judges.tsx";
 import { Organizers } from "./organizers.tsx";
 import { machines, machinesReply } from "./state.ts";
 import { isClass } from "../../state/classroom.ts";
+import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
 import { peopleTexts } from "../../texts/en/organizer/people.ts";
 
 /** The same threshold as in `dikast doctor`. */
@@ -52,7 +53,7 @@ export function TeamsTab() {
       </div>
       <div class="card" hidden={isClass.value && listed.length === 0}>
         <Table
-          caption={words.caption}
+          caption={isClass.value ? teachingTexts().machines : words.caption}
           columns={[
             { label: isClass.value ? peopleTexts().name : words.team },
             { label: words.machine },

@@ -18,10 +18,17 @@ import { WANTS_GUESTS } from "./state.ts";
 import { classTexts } from "../../texts/en/organizer/classroom.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
 import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
-import { classroom } from "../../state/classroom.ts";
+import { classroom, isClass } from "../../state/classroom.ts";
 import { teams } from "../roster/state.ts";
 
 const LOOPBACK = /^https?:\/\/(?:127\.[\d.]+|\[::1\]|localhost)(?:[:/]|$)/;
+
+/** In a class, the guests are called pupils. */
+function accessTexts() {
+  if (!isClass.value) return setupTexts().guests;
+  const { access, open, address, addressCode } = teachingTexts();
+  return { ...setupTexts().guests, ...access, open, address, code: addressCode };
+}
 
 /** An empty `address` removes the public one, and undefined keeps it. */
 async function turn(isOn: boolean, address?: string): Promise<void> {
@@ -47,7 +54,7 @@ export function useGuestAccess(): void {
 
 /** All that a class needs to get in: the address and the cards. */
 export function ClassAddress() {
-  const [text, words] = [setupTexts().guests, teachingTexts()];
+  const [text, words] = [accessTexts(), teachingTexts()];
   const reply = guests.value;
   if (reply === null) return null;
   const [address] = reply.addresses;
@@ -86,7 +93,7 @@ export function ClassAddress() {
 }
 
 export function GuestsInvitation({ onPrint }: { readonly onPrint: (address: string) => void }) {
-  const text = setupTexts().guests;
+  const text = accessTexts();
   const reply = guests.value;
   const isOn = reply?.isOn === true;
   if (reply === null) return null;
@@ -158,12 +165,7 @@ function Wall({ address }: { readonly address: string }) {
     void element.current?.requestFullscreen?.().catch(() => undefined);
   }, []);
   return (
-    <dialog
-      class="guests-wall"
-      ref={element}
-      aria-label={setupTexts().guests.title}
-      onClose={() => (isLarge.value = false)}
-    >
+    <dialog class="guests-wall" ref={element} aria-label={accessTexts().title} onClose={() => (isLarge.value = false)}>
       <GuestsPoster address={address} />
       <button type="button" class="button plain" onClick={() => element.current?.close()}>
         {t().common.close}
@@ -183,7 +185,7 @@ function WayIn({ address }: { readonly address: string }) {
       <p class="guests-address">{typed}</p>
       {code !== null && !isForLoginsOnly && (
         <p>
-          {setupTexts().guests.token} <strong class="guests-code">{code}</strong>
+          {accessTexts().token} <strong class="guests-code">{code}</strong>
         </p>
       )}
     </>
@@ -191,7 +193,7 @@ function WayIn({ address }: { readonly address: string }) {
 }
 
 export function GuestsPoster({ address }: { readonly address: string }) {
-  const text = setupTexts().guests;
+  const text = accessTexts();
   useEffect(() => handOut(address), [address]);
   return (
     <>

@@ -40,7 +40,7 @@ export const home: Translation<typeof homeTexts> = {
   deleteMore:
     "Das lässt sich nicht rückgängig machen. Für eine Kopie vorher eine Sicherung herunterladen. Auf diesem Rechner gehen verloren:",
   losesContest: "Die Aufgaben, die Rangliste und die Rückfragen",
-  losesTeams: "Einsendungen, Noten und Zugänge aller Teams sowie die Schlüssel des Veranstalters",
+  losesTeams: "Einsendungen, Noten und Zugänge aller Teilnehmenden sowie die Schlüssel des Veranstalters",
   losesSubmissions: (count) => `Die eigenen Einsendungen (${count}) mit ihrem Quelltext`,
   losesDrafts: "Die eigenen Entwürfe im Editor",
   keptSource: (folder) => `Der Ordner, aus dem er erstellt wurde, bleibt erhalten: ${folder}`,

@@ -34,7 +34,7 @@ export const homeTexts = translated("home", {
   deleteQuestion: (name: string) => `Delete “${name}”?`,
   deleteMore: "This cannot be undone. To keep a copy, download a backup first. This machine loses:",
   losesContest: "The problems, the scoreboard and the clarifications",
-  losesTeams: "All teams' submissions, grades and logins, and the organizer's keys",
+  losesTeams: "Everyone's submissions, grades and logins, and the organizer's keys",
   losesSubmissions: (count: number) => `Your submissions (${count}), with their source code`,
   losesDrafts: "Your drafts in the editor",
   keptSource: (folder: string) => `The folder that it was created from is kept: ${folder}`,

@@ -34,7 +34,7 @@ export const home: Translation<typeof homeTexts> = {
   deleteQuestion: (name) => `¿Eliminar «${name}»?`,
   deleteMore: "No se puede deshacer. Para conservarlo, descarga antes una copia de seguridad. Esta máquina pierde:",
   losesContest: "Los problemas, la clasificación y las aclaraciones",
-  losesTeams: "Los envíos, notas y accesos de todos los equipos, y las claves del organizador",
+  losesTeams: "Los envíos, notas y accesos de todos los participantes, y las claves del organizador",
   losesSubmissions: (count) => `Tus envíos (${count}), con su código fuente`,
   losesDrafts: "Tus borradores del editor",
   keptSource: (folder) => `Se conserva la carpeta a partir de la que se creó: ${folder}`,

@@ -40,7 +40,7 @@ export const home: Translation<typeof homeTexts> = {
   deleteMore:
     "Cette action est irréversible. Pour garder une copie, téléchargez d’abord une sauvegarde. Cette machine perd :",
   losesContest: "Les problèmes, le classement et les clarifications",
-  losesTeams: "Les soumissions, notes et identifiants de toutes les équipes, et les clés de l’organisateur",
+  losesTeams: "Les soumissions, notes et identifiants de tous les participants, et les clés de l’organisateur",
   losesSubmissions: (count) => `Vos soumissions (${count}), avec leur code source`,
   losesDrafts: "Vos brouillons dans l’éditeur",
   keptSource: (folder) => `Le dossier d’origine est conservé : ${folder}`,

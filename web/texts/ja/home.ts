@@ -39,7 +39,7 @@ export const home: Translation<typeof homeTexts> = {
   deleteMore:
     "元に戻せません。残すには先にバックアップをダウンロードしてください。このマシンから次のものが失われます。",
   losesContest: "問題、順位表、質問",
-  losesTeams: "全チームの提出、成績、ログイン情報と、主催者の鍵",
+  losesTeams: "全参加者の提出、成績、ログイン情報と、主催者の鍵",
   losesSubmissions: (count) => `自分の提出（${count} 件）とそのソースコード`,
   losesDrafts: "エディタの下書き",
   keptSource: (folder) => `作成元のフォルダは残ります: ${folder}`,

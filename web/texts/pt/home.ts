@@ -39,7 +39,7 @@ export const home: Translation<typeof homeTexts> = {
   deleteQuestion: (name) => `Excluir “${name}”?`,
   deleteMore: "Isso não pode ser desfeito. Para guardar uma cópia, baixe um backup antes. Esta máquina perde:",
   losesContest: "Os problemas, o placar e os esclarecimentos",
-  losesTeams: "As submissões, notas e logins de todas as equipes, e as chaves do organizador",
+  losesTeams: "As submissões, notas e logins de todos os participantes, e as chaves do organizador",
   losesSubmissions: (count) => `Suas submissões (${count}), com o código-fonte`,
   losesDrafts: "Seus rascunhos no editor",
   keptSource: (folder) => `A pasta de origem é mantida: ${folder}`,

@@ -38,7 +38,7 @@ export const home: Translation<typeof homeTexts> = {
   deleteQuestion: (name) => `删除“${name}”？`,
   deleteMore: "此操作无法撤销。如需保留，请先下载备份。本机将失去：",
   losesContest: "题目、排行榜和答疑",
-  losesTeams: "所有队伍的提交、成绩和账号，以及组织者的密钥",
+  losesTeams: "所有参赛者的提交、成绩和账号，以及组织者的密钥",
   losesSubmissions: (count) => `你的提交（${count} 份）及其源代码`,
   losesDrafts: "编辑器中的草稿",
   keptSource: (folder) => `创建比赛所用的文件夹会保留：${folder}`,

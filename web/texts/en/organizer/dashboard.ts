@@ -221,7 +221,7 @@ export const dashboardTexts = translated("organizer/dashboard", {
     folder: "Contest folder on this machine",
     replace: "Replace",
     confirm:
-      "Every machine will download the new tests, limits and validators, and the teams will be notified. To revert, replace them again.",
+      "Every machine will download the new tests, limits and validators, and the contestants will be notified. To revert, replace them again.",
     done: (label: string) => `Problem ${label} now uses the new tests. Rejudge earlier submissions?`,
   },
   statistics: {

@@ -20,7 +20,8 @@ export const endTexts = translated("organizer/end", {
       more: "The contest ends in five seconds.",
     },
     "extra-time": {
-      text: (count: number) => (count === 1 ? "1 team has extra time left." : `${count} teams have extra time left.`),
+      text: (count: number) =>
+        count === 1 ? "1 contestant has extra time left." : `${count} contestants have extra time left.`,
       button: "End the extra time",
       more: "All extra time ends in five seconds.",
     },
@@ -40,7 +41,7 @@ export const endTexts = translated("organizer/end", {
     questions: {
       text: (count: number) => (count === 1 ? "1 question is unanswered." : `${count} questions are unanswered.`),
       button: "Answer “No comment”",
-      more: "Each team gets this answer privately.",
+      more: "Each contestant gets this answer privately.",
     },
     rejudgings: {
       text: (count: number) =>
@@ -94,7 +95,7 @@ export const endTexts = translated("organizer/end", {
       csv: { name: "Scoreboard (CSV)", about: "for spreadsheets" },
       tsv: { name: "Scoreboard (TSV)", about: "for ICPC tools" },
       json: { name: "Scoreboard (JSON)", about: "for scripts" },
-      submissions: { name: "All submissions", about: "ZIP with a folder for each problem and team" },
+      submissions: { name: "All submissions", about: "ZIP with a folder for each problem and contestant" },
       archive: { name: "Archive", about: "the whole contest in one file that anyone can audit" },
       feed: { name: "Event feed", about: "NDJSON, for the ICPC resolver" },
     },

@@ -23,8 +23,8 @@ export const rejudgingTexts = translated("organizer/rejudging", {
   progress: (judged: number, total: number) => `${judged} of ${total} judged`,
   summary: (changed: number, total: number) =>
     changed === 0 ? `None of the ${total} verdicts changed.` : `${changed} of ${total} verdicts changed.`,
-  gained: (count: number) => (count === 1 ? "1 team moves up" : `${count} teams move up`),
-  lost: (count: number) => (count === 1 ? "1 team moves down" : `${count} teams move down`),
+  gained: (count: number) => (count === 1 ? "1 contestant moves up" : `${count} contestants move up`),
+  lost: (count: number) => (count === 1 ? "1 contestant moves down" : `${count} contestants move down`),
   apply: "Apply",
   applyMore: (changed: number) =>
     `This changes ${changed === 1 ? "1 verdict" : `${changed} verdicts`} and updates the scoreboard. This cannot be undone.`,

@@ -35,6 +35,20 @@ export const teachingTexts = translated("organizer/teaching", {
   savesOnMove: "Going to another pupil saves the mark and sends the comment.",
   discard: "Discard the mark and the comment that you have not saved?",
   noComments: "The results are final, so comments can no longer be sent.",
+  access: {
+    title: "Access for pupils",
+    lead: "Pupils work in a browser, with nothing to install. They connect to this machine.",
+    close: "Disconnect the pupils",
+    closeMore: "Pupils will switch to another host. If there is none, they cannot continue until you let them connect.",
+    failed: (reason: string) => `Pupils cannot connect: ${reason}`,
+    poster: "Print a poster for pupils",
+    count: (count: number) => `${counted(count, "pupil")} connected`,
+    forward: (port: number) => `For pupils at home, your router must forward port ${port} to this machine.`,
+    alone:
+      "Pupils have no backup host. Join from a second machine with the Judges' invite, and let it serve browsers on its Network page. It counts from the start.",
+    others: (names: string) => `If this machine fails, pupils will switch to ${names}.`,
+    mixed: "Only some hosts use HTTPS, so not all pupils can switch hosts automatically. Give every host HTTPS.",
+  },
   list: {
     empty: "No pupils yet",
     lead: "Import a class list (CSV, Excel or LibreOffice), and each pupil gets a login.",

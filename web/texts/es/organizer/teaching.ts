@@ -34,6 +34,20 @@ export const teaching: Translation<typeof teachingTexts> = {
   savesOnMove: "Al pasar a otra persona se guarda la nota y se envía el comentario.",
   discard: "¿Descartar la nota y el comentario sin guardar?",
   noComments: "Los resultados son definitivos, así que ya no se pueden enviar comentarios.",
+  access: {
+    title: "Acceso para alumnos",
+    lead: "Los alumnos trabajan en un navegador, sin instalar nada. Se conectan a esta máquina.",
+    close: "Desconectar a los alumnos",
+    closeMore: "Los alumnos pasarán a otro anfitrión. Si no lo hay, no podrán seguir hasta que les dejes conectarse.",
+    failed: (reason) => `Los alumnos no pueden conectarse: ${reason}`,
+    poster: "Imprimir un cartel para los alumnos",
+    count: (count) => `Alumnos conectados: ${count}`,
+    forward: (port) => `Para entrar desde casa, tu router debe redirigir el puerto ${port} a esta máquina.`,
+    alone:
+      "No hay anfitrión de reserva. Únete desde otra máquina con la invitación de jueces y activa el acceso en su página Red. Cuenta desde el inicio.",
+    others: (names) => `Si esta máquina falla, los alumnos pasarán a ${names}.`,
+    mixed: "Solo algunos anfitriones usan HTTPS, así que no todos los alumnos podrán cambiar. Activa HTTPS en todos.",
+  },
   list: {
     empty: "Aún no hay alumnos",
     lead: "Importa una lista de clase (CSV, Excel o LibreOffice) y cada alumno recibirá su acceso.",
