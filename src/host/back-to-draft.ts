@@ -3,6 +3,7 @@
  * discarded, and its folder is opened again with the same logins.
  */
 import path from "node:path";
+import { Devices } from "../api/classes/index.ts";
 import { ApiError } from "../api/client/index.ts";
 import { ROSTER_FILE } from "../contest/roster/index.ts";
 import { isFolder, writeAtomic } from "../files/index.ts";
@@ -34,6 +35,10 @@ export async function backToDraft({ options, opener }: DraftHost, known: KnownCo
   const { saveSetting } = await import("../setup/index.ts");
   await opener.withNode(known, async (node) => {
     assertNotStarted(node);
+    // Addresses that were set on the dashboard would be lost, and the exam would be open to everyone at home.
+    const { addresses } = new Devices(node).view();
+    if (addresses !== (node.manifest()?.registration.loginAddresses ?? ""))
+      await saveSetting(source, "login_addresses", addresses);
     const roster = await node.organizing.roster.file();
     if (classId !== undefined) await saveSetting(source, "class", classId);
     else if (roster !== null) await writeAtomic(path.join(source, ROSTER_FILE), roster, { mode: 0o600 });

@@ -1,5 +1,6 @@
 /** What the host and the setup page use of a contest's grades and class, outside of its operations. */
 export { classOfFolder } from "../../node/classes/index.ts";
+export { Devices } from "../handlers/devices.ts";
 export { gradesAt } from "../handlers/grades.ts";
 export { eraseNotes, gradesRevision } from "../handlers/marks.ts";
 export { eraseWork } from "../handlers/erase-work.ts";

@@ -65,11 +65,13 @@ test("an exam: a forgotten problem, closed homework, a later sitting and weights
 
   // A second problem is added while Ada waits.
   await ada.locator(".problem-list").waitFor();
+  await teacher.ask(exam, "set-login-addresses", { addresses: "127.0.0.0/8, 192.0.2.0/24" });
   await visit("/dashboard/judging");
   await press(page, "Change the problems");
   await confirm(page, "Change the problems");
   await page.waitForURL(/\/home\/make/);
   exam = await inviteWith("more");
+  assert.match(JSON.stringify(await teacher.ask(exam, "devices", {})), /127\.0\.0\.0.*192\.0\.2\.0/);
   await ada.locator(".problem-list tbody tr").nth(1).waitFor();
 
   const homework = await create("homework");

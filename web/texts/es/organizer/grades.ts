@@ -39,7 +39,7 @@ export const grades: Translation<typeof gradeTexts> = {
   weight: (weight: number) => `peso ${weight}`,
   changeProblems: "Cambiar los problemas",
   changeProblemsMore:
-    "Se vuelve al borrador. Los accesos y sus tarjetas siguen valiendo. Las invitaciones, el código de entrada, los equipos de reserva, los enlaces de ayudantes y la dirección pública se deben configurar de nuevo.",
+    "Se vuelve al borrador. Los accesos y sus tarjetas siguen valiendo. Las invitaciones, el código de entrada, los equipos de reserva, los enlaces de ayudantes, la dirección pública, los pesos, las exenciones y la regla de entregas tardías se deben configurar de nuevo.",
   withdraw: "Retirar",
   withdrawMore: "El problema dejará de contar en la clasificación y en las notas. Puedes restablecerlo.",
   restore: "Restablecer",
