@@ -1,7 +1,9 @@
 /** Grades for Canvas and Moodle. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { platformSheet } from "../../src/contest/grades/index.ts";
+import { bookOfContest, gradeSheet, platformSheet } from "../../src/contest/grades/index.ts";
+import { resultsIn } from "../../src/ledger/grading.ts";
+import { Assignment } from "./grade-book/assignment.ts";
 
 const cell = (points, possible, ...flags) => ({ points, possible, flags });
 const CELLS = [
@@ -56,4 +58,23 @@ test("Moodle: only complete identity columns, and no words among the points", ()
   ]);
   assert.match(warnings, /Visitor.*Quiz \(2\), 20$/);
   assert.equal(exported("moodle", "Name", "Al Lee"), undefined);
+});
+
+test("half of the homework is not scaled up to full marks before it is due", () => {
+  const homework = new Assignment({ isExam: false, durationMs: 600_000 });
+  homework.submit(0, "a", () => 100);
+  for (const problem of ["a", "b"]) homework.submit(1, problem, () => 60);
+  const entrants = new Map(homework.teams.map((team, index) => [team, { name: `S${index}` }]));
+  const classList = new Map(["S0", "S1", "S2"].map((name) => [name, { headings: ["ID number"], rows: [[name]] }]));
+  assert.match(String(gradeSheet({ ...resultsIn(homework.ledger), now: homework.now })), /percentage leaves out/);
+  for (const platform of ["canvas", "moodle"]) {
+    const pointsAt = (now) => {
+      const book = bookOfContest({ ...resultsIn(homework.ledger, entrants), classList, now });
+      return platformSheet(book, platform)
+        .sheet.slice(-3)
+        .map((row) => row.at(-1));
+    };
+    assert.deepEqual(pointsAt(homework.now), ["", 120, ""]);
+    assert.deepEqual(pointsAt(homework.now + 600_000), [100, 120, 0]);
+  }
 });

@@ -22,6 +22,8 @@ export interface BookCell {
    * hidden tests have not run, there are no points yet.
    */
   readonly flags: readonly ("late" | "excused" | "missing" | "disqualified" | "dropped" | "not-due" | "pending")[];
+  /** Some problems are neither submitted nor due, and `possible` leaves them out. */
+  readonly isUnfinished?: true;
 }
 
 export interface BookRow extends BookPerson {
@@ -101,7 +103,12 @@ export function gradeBookOf(
       else if (grade.submissions === 0 && total.micros === 0 && total.possibleMicros !== 0 && isDue(grade, now))
         flags.push("missing");
       if (dropped.has(each)) flags.push("dropped");
-      return { points: pointsFrom(total.micros), possible: pointsOrNull(total.possibleMicros), flags };
+      return {
+        points: pointsFrom(total.micros),
+        possible: pointsOrNull(total.possibleMicros),
+        flags,
+        ...(total.isUnfinished && { isUnfinished: true }),
+      };
     });
     return {
       ...person,

@@ -43,7 +43,7 @@ export function gradeSheet(contest: ContestResults): Sheet {
       hasTotal ? pointsFrom(total.micros) : "",
       hasTotal ? (percentOf(total) ?? "") : "",
       grade.submissions,
-      total.open === "not-due" ? "Not due yet" : noteOn(grade, problems),
+      total.open === "not-due" ? "Not due yet" : noteOn(grade, problems, total.isUnfinished),
     ];
     return { name, listed: classList?.get(name), details: details.map((column) => column.of(row)), results };
   });
@@ -67,11 +67,16 @@ const NOTES: Readonly<Record<string, (cell: ProblemGrade) => boolean>> = {
   Excused: ({ source }) => source === "excused",
 };
 
-function noteOn({ cells, submissions, pending }: TeamGrade, problems: readonly { readonly label: string }[]): string {
+function noteOn(
+  { cells, submissions, pending }: TeamGrade,
+  problems: readonly { readonly label: string }[],
+  isUnfinished = false,
+): string {
   const notes = Object.entries(NOTES).flatMap(([note, applies]) => {
     const labels = cells.flatMap((cell, index) => (applies(cell) ? [problems[index]?.label] : []));
     return labels.length === 0 ? [] : [`${note}: ${labels.join(", ")}`];
   });
+  if (isUnfinished) notes.push("The percentage leaves out problems that are not due yet");
   if (pending > 0) notes.push(`${pending} not judged yet`);
   return notes.length === 0 && submissions === 0 ? "No submissions" : notes.join("; ");
 }

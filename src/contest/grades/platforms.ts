@@ -68,7 +68,7 @@ function pupilsOf({ name, listed, cells }: BookRow): readonly Pupil[] {
 
 /** A platform has one maximum for everyone, so the points of someone who was excused from a problem are scaled up. */
 function pointsOf(cell: BookCell | null, maximum: number | null | undefined): number | undefined {
-  if (cell === null || !hasResult(cell)) return undefined;
+  if (cell === null || !hasResult(cell) || cell.isUnfinished === true) return undefined;
   return cell.possible && maximum ? Math.round((100 * cell.points * maximum) / cell.possible) / 100 : cell.points;
 }
 

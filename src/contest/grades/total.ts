@@ -10,6 +10,8 @@ export interface WeightedProblem {
 export interface WeightedTotal extends Total {
   /** Present if there is no result yet: nothing is submitted or due, or the hidden tests have not run. */
   readonly open?: "not-due" | "pending";
+  /** There is a result, but the maximum leaves out problems that are neither submitted nor due. */
+  readonly isUnfinished?: true;
 }
 
 export function isDue({ dueAt }: Pick<TeamGrade, "dueAt">, now: number | undefined): boolean {
@@ -41,8 +43,9 @@ export function weightedTotal(grade: TeamGrade, problems: readonly WeightedProbl
   );
   if (weighted.length === 0) return { ...total, isExcused: false };
   if (counted.some(({ awaits }) => awaits === "tests")) return { ...total, open: "pending" };
-  const isNotDue = counted.length < weighted.length && counted.every(({ source }) => source === "excused");
-  return isNotDue ? { ...total, isExcused: false, open: "not-due" } : total;
+  if (counted.length === weighted.length) return total;
+  const isNotDue = counted.every(({ source }) => source === "excused");
+  return isNotDue ? { ...total, isExcused: false, open: "not-due" } : { ...total, isUnfinished: true };
 }
 
 function worthOf({ maxMicros, weight = 1 }: WeightedProblem): number | null {
