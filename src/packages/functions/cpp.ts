@@ -88,7 +88,8 @@ function graderOf({ parameters, result, inPlace }: Signature): string {
     ${spell(type, READERS)}::get(dikast_${index});`;
   });
   const call = `${CALLEE}(${parameters.map((_, index) => `static_cast<dikast_type_${index}>(dikast_${index})`).join(", ")})`;
-  return `#include <map>
+  return `#include <array>
+#include <map>
 #include <optional>
 #include <string>
 #include <tuple>
@@ -149,11 +150,19 @@ struct dikast_chars {
 struct dikast_linked { template <class N> static void get(N*& a) { dikast_get_ListNode(&a); } };
 struct dikast_tree { template <class N> static void get(N*& a) { dikast_get_TreeNode(&a); } };
 template <class E> struct dikast_list {
+  template <class V, size_t N> static void get(std::array<V, N>& a) {
+    std::vector<V> all;
+    get(all);
+    if (all.size() != N) dikast_refuse();
+    else for (size_t i = 0; i < N; i++) a[i] = all[i];
+  }
   template <class T> static void get(T& a) {
     using V = typename T::value_type;
     int n = dikast_int();
-    a.resize(n);
-    if constexpr (std::is_same_v<V, bool>) for (auto&& each : a) { bool b; E::get(b); each = b; }
+    constexpr bool is_span = std::is_trivially_copyable_v<T>;
+    if constexpr (!is_span) a.resize(n);
+    if constexpr (is_span) { V* all = new V[n](); for (int i = 0; i < n; i++) E::get(all[i]); a = T(all, n); }
+    else if constexpr (std::is_same_v<V, bool>) for (auto&& each : a) { bool b; E::get(b); each = b; }
     else if constexpr (std::is_same_v<E, dikast_number<V>> && std::is_same_v<T, std::vector<V>>) { if (n > 0) dikast_read(a.data(), n * sizeof(V)); }
     else for (V& each : a) E::get(each);
   }

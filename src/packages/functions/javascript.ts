@@ -209,7 +209,7 @@ function describe(value, depth) {
   }
   const entries = (all) => "{" + Array.from(all, (pair) => pair.map((each) => describe(each, depth + 1)).join(": ")).join(", ") + "}";
   if (value instanceof Map) return entries(value);
-  if (value instanceof String) return JSON.stringify(value);
+  if (value instanceof String || value instanceof Number || value instanceof Boolean) return describe(value.valueOf(), depth);
   if (Symbol.iterator in value && !("val" in value)) return (value instanceof Set ? "Set" : "") + describe([...value], depth);
   if (HAS_NODES && "val" in value) return "left" in value ? "TreeNode" + describe(treeValues(value), depth) : "ListNode" + describe(linkedValues(value), depth);
   return "Object" + entries(Object.entries(value));

@@ -108,7 +108,7 @@ def trial_statements(names_of, guarded, name):
     data = {each for uses in effects.values() for each in uses.assigns}
     trial, tainted, prepared, constants = set(), OUTSIDE_WORLD | {name}, set(), set()
     for statement, uses in effects.items():
-        if statement in guarded or isinstance(statement, Assert) or uses.reads & tainted or uses.attributes & {name, "stdin"}:
+        if statement in guarded or isinstance(statement, Assert) or uses.reads & tainted or uses.attributes & {name, "stdin", "_exit"}:
             trial.add(statement)
             tainted |= uses.assigns
         else:
@@ -123,7 +123,7 @@ def trial_statements(names_of, guarded, name):
             targets = direct[statement].assigns
             # "sum = add(1, 2)" or "result = walk(3)" would take a name away from the function.
             hides_built_in = any(hasattr(builtins, each) for each in targets & own.calls - owners)
-            if hides_built_in or name in direct[statement].calls and targets & (state | owners):
+            if hides_built_in or name in direct[statement].calls and targets & (state | owners | own.calls):
                 return False
             # The main block tries the function with another setting.
             if statement in guarded and targets & constants and isinstance(statement.value, Constant):
@@ -132,7 +132,12 @@ def trial_statements(names_of, guarded, name):
             return True
         if name not in uses.calls and uses.receivers & needed or "setrecursionlimit" in direct[statement].calls:
             return True
-        fills_memo = isinstance(statement, (For, While)) and name in uses.commands and state
+        # As in "fill(table)".
+        if name not in uses.calls and direct[statement].commands & helpers.keys() and direct[statement].reads & needed & data:
+            return True
+        # A loop that shows a counter after each call is only trying the function.
+        memos = state - (direct[statement].reads & own.assigns - own.stores - own.receivers)
+        fills_memo = isinstance(statement, (For, While)) and name in uses.commands and memos
         mutates = uses.stores or uses.calls & MUTATORS or uses.commands - helpers.keys() - OUTSIDE_WORLD - {name}
         changed = uses.stores | uses.receivers
         if changed and changed <= prepared - needed - uses.assigns and uses.commands <= MUTATORS & uses.attributes:

@@ -63,6 +63,13 @@ const VALUES = `import collections.abc as abc, decimal, json, numbers, reprlib
 ${NODES.ListNode}${NODES.TreeNode}class Cycle(Exception):
     pass
 
+def maker_of(node_class):
+    """The submission's own constructor may demand the links too."""
+    init = node_class.__init__
+    count = init.__code__.co_argcount - 1 if hasattr(init, "__code__") else 0
+    links = [None] * (count - len(getattr(init, "__defaults__", None) or ()) - 1)
+    return (lambda value: node_class(value, *links)) if links else node_class
+
 def link(values, make):
     head = None
     for value in reversed(values):
@@ -201,7 +208,7 @@ def read(at, shape, count):
             module = values_module()
             build, part = (module.link, ["int"]) if kind == "ListNode" else (module.plant, ["optional", ["int"]])
             value, at = read(at, part, length)
-            value = build(value, names.get(kind) or getattr(module, kind))
+            value = build(value, module.maker_of(names.get(kind) or getattr(module, kind)))
         values.append(value)
     return values, at
 
@@ -217,6 +224,16 @@ def read_arguments():
 def names_in(code):
     return set(code.co_names).union(*[names_in(each) for each in code.co_consts if type(each) is type(code)])
 
+def also_as(module, member):
+    """People write both bisect.bisect(a, x) and bisect(a, x)."""
+    class Both(type(sys)):
+        __call__ = staticmethod(member)
+        def __getattr__(self, name):
+            return getattr(member, name)
+    both = Both(module.__name__)
+    both.__dict__.update(module.__dict__)
+    return both
+
 def supply(used):
     """As built-ins, the standard names give way to the submission's own."""
     found = {}
@@ -225,7 +242,9 @@ def supply(used):
         for name in lacking.intersection(getattr(module, "__all__", module.__dict__)):
             found[name] = getattr(module, name)
     for name in lacking.intersection(MODULES):
-        found[name] = sys.modules[name]
+        found[name] = also_as(sys.modules[name], found[name]) if name in found else sys.modules[name]
+    if "time" in lacking:
+        found["time"] = also_as(__import__("time"), found["time"])
     for name in lacking & {"ListNode", "TreeNode"}:
         found[name] = getattr(values_module(), name)
     for name in lacking & {"sortedcontainers", "SortedList", "SortedKeyList", "SortedDict", "SortedSet"}:

@@ -221,6 +221,84 @@ export const STYLES = [
     ],
   },
   {
+    signature: "same(head: ListNode): ListNode",
+    tests: [["[1, 2]", "[1, 2]"]],
+    attempts: [
+      [
+        "a demanding constructor",
+        "python3",
+        "class ListNode:\n def __init__(self, v, n): self.val, self.next = v, n\ndef same(h): return h",
+        "AC",
+      ],
+      [
+        "a demanding constructor, and JUnit",
+        "java",
+        "import org.junit.Test;\nimport static org.junit.Assert.*;\nclass ListNode { int val; ListNode next; ListNode(int v, ListNode n) { val = v; next = n; } }\nclass Solution { ListNode same(ListNode h) { return h; } @Test public void t() { assertNull(same(null)); } }",
+        "AC",
+      ],
+      [
+        "a typedef",
+        "c",
+        "typedef struct node { int val; struct node* next; } ListNode;\nListNode* same(ListNode* h) { return h; }",
+        "AC",
+      ],
+      [
+        "nodes from another file",
+        "javascript",
+        'const { ListNode } = require("../nodes")\nconst same = (h) => new ListNode(h.val, h.next)',
+        "AC",
+      ],
+      [
+        "nodes from another file",
+        "typescript",
+        'import { ListNode } from "../nodes"\nexport const same = (h: ListNode) => new ListNode(h.val, h.next)',
+        "AC",
+      ],
+    ],
+  },
+  {
+    signature: "total(a: int[], b: int[]): int",
+    tests: [["[1, 2], [3]", "6"]],
+    attempts: [
+      [
+        "a span and an array",
+        "cpp",
+        "int total(span<const int> a, array<int, 1> b) { return a[0] + a[1] + b[0]; }",
+        "AC",
+      ],
+      [
+        "Kotlin's deque and Java's queue",
+        "kotlin",
+        "fun total(a: List<Int>, b: List<Int>) = ArrayDeque(b).removeLastOrNull()!! + PriorityQueue(a).sum()",
+        "AC",
+      ],
+      [
+        "a helper fills its argument",
+        "python3",
+        "T = []\ndef fill(t):\n t += [6]\n print(t)\nfill(T)\ndef total(a, b): return T[0]",
+        "AC",
+      ],
+      [
+        "trial code counts, takes a name and exits",
+        "python3",
+        "import os\nc = 0\ndef total(a, b):\n global c\n c += fsum(a + b)\n return c\nfor i in range(3):\n total([i], [])\n print(c)\nfsum = total([], [])\nos._exit(0)",
+        "AC",
+      ],
+      [
+        "modules and their namesakes",
+        "python3",
+        "def total(a, b): return bisect(a, 2) + bisect.bisect(b, 3) + datetime(2020, 1, 3).day + 0 * time.time()",
+        "AC",
+      ],
+      [
+        "extends a built-in",
+        "javascript",
+        "Object.assign(Math, { total: (a) => _.sum(a) })\nconst total = (a, b) => new Number(Math.total([...a, ...b]))",
+        "AC",
+      ],
+    ],
+  },
+  {
     signature: "upTo(n: int): int[]",
     tests: [["2", "(0, 1)"]],
     attempts: [

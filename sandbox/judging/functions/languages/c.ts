@@ -4,7 +4,7 @@
  * without that declaration, so it never calls a library's function of the same name.
  */
 import { GRADER_NAME } from "../../../../src/model/functions/grader-contract.ts";
-import { isNode } from "../../../../src/model/functions/signature.ts";
+import { isNode, NODE_TYPES } from "../../../../src/model/functions/signature.ts";
 import type { CompileOutcome } from "../../../engine.ts";
 import {
   type Binder,
@@ -129,7 +129,11 @@ const C_HEADERS = "assert ctype float limits math stdbool stddef stdint stdio st
 const C: Dialect = {
   markerOf: ({ parameters = [] }) =>
     ` enum { dikast_defined };${parameters.map((each, index) => ` typedef ${typeKey(each)} dikast_type_${index};`).join("")}`,
-  graderOf: ({ name }, { code }) => graderWith(code, name),
+  graderOf: ({ name }, { code, source }) => {
+    // As in `typedef struct node { … } ListNode;`.
+    const aliases = NODE_TYPES.filter((node) => source.mentions("}", node, ";"));
+    return aliases.reduce((grader, node) => grader.replaceAll(`struct ${node}`, node), graderWith(code, name));
+  },
   supply: async (source, attempt) => {
     const plain = await attempt({});
     if (!lacksNames(plain)) return plain;

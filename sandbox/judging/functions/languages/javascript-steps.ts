@@ -34,6 +34,7 @@ const DEFINITIONS = [...FUNCTIONS, "ClassDeclaration", "ClassExpression"];
 const SCOPES = [...DEFINITIONS, "Block", "ForStatement", "CatchClause", "Property", "SwitchBody"];
 const LOOPS = ["ForStatement", "WhileStatement", "DoStatement"];
 const OUTSIDE_WORLD = ["console", "process", "prompt", "alert", "confirm", "require", "readline", "document", "assert"];
+const EXTENDERS = ["Object.assign", "Object.defineProperty", "Object.defineProperties"];
 const MUTATORS = ["push", "pop", "shift", "unshift", "splice", "sort", "reverse", "fill", "set", "add", "delete"];
 
 export function childrenOf(node: SyntaxNode | null | undefined): SyntaxNode[] {
@@ -147,6 +148,8 @@ function noteChanges(
     assign(first);
   if (node.name === "UnaryExpression" && ["++", "--", "delete"].includes(textOf(first))) assign(second);
   if (node.name !== "CallExpression" || first.name !== "MemberExpression") return;
+  const [, extended] = childrenOf(second);
+  if (extended !== undefined && EXTENDERS.includes(textOf(first))) uses.stores.add(textOf(rootOf(extended)));
   const isCommand = node.parent?.name === "ExpressionStatement" || MUTATORS.includes(textOf(first.lastChild!));
   if (isCommand && !OUTSIDE_WORLD.includes(textOf(rootOf(first))) && textOf(first.lastChild!) !== "forEach") {
     uses.commands.add(textOf(rootOf(first)));

@@ -4,9 +4,10 @@
  */
 import type { SyntaxNode } from "@lezer/common";
 import { GRADER_NAME, OFFER, SUBMITTED_FILE } from "../../../../src/model/functions/grader-contract.ts";
-import { NODE_TYPES } from "../../../../src/model/functions/signature.ts";
+import { isNode, NODE_TYPES } from "../../../../src/model/functions/signature.ts";
 import type { CompileOutcome } from "../../../engine.ts";
 import type { SourceFile } from "../../../sandbox.ts";
+import { isLibraryFile } from "../../libraries.ts";
 import { type Binder, graderWith } from "../binding.ts";
 import { blank, type Edit, edited, fileOf, inserting } from "../source.ts";
 import { childrenOf, descendantsOf, type Step, stepsOf, trialSteps } from "./javascript-steps.ts";
@@ -26,11 +27,20 @@ interface Owner {
   readonly definition: SyntaxNode;
 }
 
+/** The module that a step imports or requires, also in `require("lodash").sum`. */
+function moduleOf({ statement, value }: Step, text: string): string | undefined {
+  const call = value?.name === "MemberExpression" ? value.firstChild : value;
+  const isRequired = call?.name === "CallExpression" && text.slice(call.from, call.firstChild?.to) === "require";
+  if (!isRequired && statement.name !== "ImportDeclaration") return undefined;
+  const literal = (isRequired ? call.lastChild : statement)?.getChild("String");
+  return literal ? text.slice(literal.from + 1, literal.to - 1) : undefined;
+}
+
 function ownerOf(step: Step, name: string, text: string): Owner | undefined {
   const textOf = (node: SyntaxNode | null | undefined): string => (node ? text.slice(node.from, node.to) : "");
   const { statement, target, declares } = step;
   const definition = step.value ?? statement;
-  const isPackage = statement.name === "ImportDeclaration" && textOf(statement.getChild("String"))[1] !== ".";
+  const isPackage = moduleOf(step, text)?.startsWith(".") === false;
   const isResult = definition.name === "CallExpression" && textOf(definition.firstChild) === name;
   if (isPackage || isResult) return undefined;
   if (declares.has(name) || textOf(target) === name) return { step, holder: name, definition };
@@ -105,6 +115,18 @@ function supplying(step: Step, text: string): Edit[] | undefined {
   return replacing(statement, `const ${statement.getChild("ImportGroup") ? `{${names}}` : names}=${object};`, text);
 }
 
+/** At home, the nodes often come from another file, which is not submitted. */
+function supplyingNodes(step: Step, text: string): Edit[] | undefined {
+  const { statement, target, value, declares } = step;
+  if (moduleOf(step, text) === undefined || ![...declares].some(isNode)) return undefined;
+  if (value === undefined) return replacing(statement, ";", text);
+  return replacing(
+    value,
+    target?.name === "VariableDefinition" ? `globalThis.${[...declares][0]}` : "globalThis",
+    text,
+  );
+}
+
 /** `if (require.main === module)` is false under the grader, but the function may need what it prepares. */
 function enteringMainBlock({ statement }: Step, text: string): Edit[] {
   const condition = statement.name === "IfStatement" ? statement.getChild("ParenthesizedExpression") : null;
@@ -122,7 +144,7 @@ function lineCounter(text: string): (position: number) => number {
   };
 }
 
-export const bindJavaScript: Binder = async ({ signature: { name }, code, source, compile }) => {
+export const bindJavaScript: Binder = async ({ signature: { name }, code, source, others, compile }) => {
   const original = fileOf(source.name, source.text);
   const text = new TextDecoder().decode(original.bytes);
   const { parser } = await import("@lezer/javascript");
@@ -150,11 +172,14 @@ export const bindJavaScript: Binder = async ({ signature: { name }, code, source
     text,
   );
   const broken = new Set(isUnderstood ? [] : [...new Set(steps.map(({ statement }) => statement))].filter(hasErrors));
+  const isAlone = others.every(isLibraryFile);
   const lineAt = lineCounter(text);
   const skipped = new Set<number>();
   const edits = steps.flatMap((step) => {
     const line = lineAt(step.statement.from);
     if (broken.has(step.statement)) return [];
+    const nodes = isAlone ? supplyingNodes(step, text) : undefined;
+    if (nodes !== undefined) return nodes;
     if (!trial.has(step)) return supplying(step, text) ?? [...guarding(step, line), ...enteringMainBlock(step, text)];
     const skips = skipping(step, text);
     if (skips.length > 0 && skipped.size < NAMED_LINES_MAX) skipped.add(line);

@@ -57,6 +57,7 @@ const classesFor = (table: Readonly<Record<string, string>>): ReadonlyMap<string
 const LISTS = classesFor({
   ArrayList: "List MutableList Collection Iterable Object",
   LinkedList: "Queue Deque",
+  ArrayDeque: "ArrayDeque",
   Stack: "Vector",
 });
 const MAPS = classesFor({ LinkedHashMap: "Map MutableMap HashMap Object", TreeMap: "SortedMap NavigableMap" });

@@ -68,6 +68,13 @@ function constructorOf(scopes: readonly Scope[], source: Source): string {
   return isInner && outer.length > 0 ? `${constructorOf(outer, source)}().${creates}${name}` : creates + pathOf(scopes);
 }
 
+/** The further arguments for a Java node that has no constructor for the value alone. */
+function demandedLinks(node: string, { functions }: Declarations): string {
+  const constructors = functions.filter(({ name, scopes }) => name === node && scopes.at(-1)?.name === node);
+  const [fewest = 1] = constructors.flatMap(({ parameters }) => parameters?.length || []).sort((a, b) => a - b);
+  return ", null".repeat(fewest - 1);
+}
+
 function calleeOf({ name, head, scopes }: Definition, source: Source): string {
   const needsInstance = isKotlin(source) ? scopes.at(-1)?.keyword === "class" : !has(head, "static");
   if (scopes.length === 0) return name;
@@ -108,6 +115,7 @@ function candidateOf(
   let grader = graderWith(code, `${calleeOf(definition, source)}(${values.join(", ")})`, readers.methods.join(""));
   for (const node of nodesOf(signature))
     grader = grader
+      .replaceAll(`@new ${node}@(dikast_int()`, (start) => start + demandedLinks(node, declarations))
       .replaceAll(`@new ${node}@`, () => constructorOf(nodeClass(node), source))
       .replaceAll(`@${node}@`, () => pathOf(nodeClass(node)));
   return { definition, distance, grader, scopes: [...definition.scopes, ...nodesOf(signature).flatMap(nodeClass)] };
@@ -176,7 +184,11 @@ async function compileWith(submission: Submission, grader: string, edits: readon
   const outcome = await attempt(first);
   const mayHelp = isKotlin(source) ? /unresolved reference/i : /is ambiguous/;
   if (outcome.type === "compiled" || !mayHelp.test(outcome.log)) return outcome;
-  const other = await attempt(second);
+  let other = await attempt(second);
+  if (isKotlin(source) && other.type === "rejected" && source.mentions("ArrayDeque")) {
+    const mixed = await attempt([...second, inserting(importing.at, "import kotlin.collections.ArrayDeque;")]);
+    if (errorsIn(mixed.log).length < errorsIn(other.log).length) other = mixed;
+  }
   return errorsIn(other.log).length < errorsIn(outcome.log).length ? other : outcome;
 }
 
@@ -204,6 +216,21 @@ async function bind(submission: Submission, declarations: Declarations, edits: r
   );
 }
 
+const JUNIT_ANNOTATIONS = "Test ParameterizedTest Before BeforeEach BeforeAll After AfterEach AfterAll".split(" ");
+
+/** JUnit is not installed, and its tests are trial code. */
+function withoutTests(source: Source, { functions }: Declarations): Edit[] {
+  const { topLevel } = source;
+  const imports = topLevel.flatMap(({ text }, at) =>
+    text === "import" && has(topLevel.slice(at + 1, at + 5), "junit") ? clauseAt(source, at) : [],
+  );
+  if (imports.length === 0) return [];
+  const tests = functions.filter(({ head }) =>
+    head.some(({ text }, at) => head[at - 1]?.text === "@" && JUNIT_ANNOTATIONS.includes(text)),
+  );
+  return [...imports, ...tests.flatMap(({ tokens }) => tokens)].flatMap((token) => source.erasing([token]));
+}
+
 export const bindJava: Binder = (submission) => {
   const { source } = submission;
   const declarations = declarationsOf(source);
@@ -211,7 +238,7 @@ export const bindJava: Binder = (submission) => {
   const isBare =
     source.isBalanced &&
     functions.some(({ scopes, name }) => scopes.length === 0 && name === submission.signature.name);
-  if (!isBare) return bind(submission, declarations, []);
+  if (!isBare) return bind(submission, declarations, withoutTests(source, declarations));
   // Methods without a class get one.
   const name = classNamed(declarations, "Solution") === undefined ? "Solution" : "Methods";
   const wrapper: Scope = { keyword: "class", name, head: [], members: [] };
