@@ -64,6 +64,13 @@ test("a new list: a namesake with another ID is someone else, whatever the schoo
   }
 });
 
+test("a new list: a namesake with the same short ID in another class needs a question", async () => {
+  const list = "Name,ID|Sam Elm,7";
+  const { registry } = await classWith(list);
+  const other = createClass(registry, "9B", "class");
+  assert.equal(importList(registry, other, await rowsOf(list), "replace").questions.length, 1);
+});
+
 test("a new list: a name alone never matches in another class", async () => {
   const { registry, people } = await classWith("Name|Sam Elm|Ann Lee|Bo Ray");
   const rows = await rowsOf("Name|Sam Elm|Cy Fox");
