@@ -1,7 +1,7 @@
 /** Grades for Canvas and Moodle. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { bookOfContest, gradeSheet, platformSheet } from "../../src/contest/grades/index.ts";
+import { bookOfContest, gradeSheet, isDue, platformSheet } from "../../src/contest/grades/index.ts";
 import { resultsIn } from "../../src/ledger/grading.ts";
 import { Assignment } from "./grade-book/assignment.ts";
 
@@ -77,4 +77,8 @@ test("half of the homework is not scaled up to full marks before it is due", () 
     assert.deepEqual(pointsAt(homework.now), ["", 120, ""]);
     assert.deepEqual(pointsAt(homework.now + 600_000), [100, 120, 0]);
   }
+});
+
+test("nothing is due during a pause", () => {
+  assert.equal(isDue({ dueAt: null }, 1), false);
 });
