@@ -80,7 +80,9 @@ export const disputes: CheckerMaker = ({ contest, isHonest, maps, model }) => {
       maps.seePanel(notice.submission, notice.attempt, notice.members);
       // At a secret level the trusted judges hear every dispute.
       if (isSecretLevel(contest.scenario)) return;
-      const involved = [...known.signers, known.submitter, ...known.contradicting];
+      // After a rejudging the panel reviews the new verdict, in which the first one's signers have no stake.
+      const evaluators = known.rejudgedBy.get(notice.disputed) ?? [...known.signers, ...known.contradicting];
+      const involved = [known.submitter, ...evaluators];
       if (notice.members.some((member) => involved.includes(member))) {
         throw new Violation(NAME, "somebody sits in the jury of its own case");
       }

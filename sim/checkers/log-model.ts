@@ -38,6 +38,8 @@ export interface ModelSubmission {
   heard?: EntryOf<"verdict">["certificate"]["statement"];
   /** The signers of the first verdict. */
   signers: readonly NodeId[];
+  /** The signers of each later attempt that a rejudging has logged. Its verdict is not modelled. */
+  readonly rejudgedBy: Map<number, readonly NodeId[]>;
   /** Evaluators whose logged results disagree. */
   readonly contradicting: NodeId[];
   /** The signers of the current verdict. */
@@ -112,6 +114,7 @@ export class LogModel {
       verdict: undefined,
       first: undefined,
       signers: [],
+      rejudgedBy: new Map(),
       contradicting: [],
       voters: [],
       perjurers: [],
@@ -136,6 +139,10 @@ export class LogModel {
     const { statement } = entry.certificate;
     const submission = this.submissions.get(statement.submission);
     if (statement.cluster === DISPUTE_PANEL) return this.#recordPanelVerdict(entry, submission, block);
+    const signers = entry.certificate.votes.map((vote) => vote.evaluator);
+    const isRejudged = submission?.settled === "verdict" && statement.attempt > submission.attempts.length;
+    if (isRejudged && !submission.rejudgedBy.has(statement.attempt))
+      submission.rejudgedBy.set(statement.attempt, signers);
     const { session } = statement;
     // The fold passes some assignments for trusted judges on to panels.
     const cluster = statement.cluster === PANEL ? TRUSTED : statement.cluster;
@@ -149,7 +156,7 @@ export class LogModel {
     submission.settled = "verdict";
     submission.verdict = statement;
     submission.first = statement;
-    submission.signers = entry.certificate.votes.map((vote) => vote.evaluator);
+    submission.signers = signers;
     submission.voters = submission.signers;
     return { type: "settled", submission, entry };
   }
