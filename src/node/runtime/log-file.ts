@@ -2,8 +2,8 @@
  * The log's destination. A full or missing disk loses log lines and nothing else. Pino's own destination would throw an
  * uncaught error, and its flush would block the process forever.
  */
-import { closeSync, existsSync, fstatSync, openSync, renameSync, write, writeSync } from "node:fs";
-import { attempt, ifUnreadable } from "../../files/index.ts";
+import { closeSync, existsSync, fstatSync, openSync, write, writeSync } from "node:fs";
+import { attempt, ifUnreadable, replaceFileSync } from "../../files/index.ts";
 
 /** The limit on lines that are waiting to be written. Older ones are dropped. */
 const WAITING_CHARACTERS_MAX = 1024 * 1024;
@@ -49,7 +49,7 @@ export class LogFile {
       const full = this.#fd;
       if (fstatSync(full).size <= this.#bytesMax) return;
       // It is gone if the last attempt failed halfway, or if someone has deleted it.
-      if (existsSync(this.#file)) renameSync(this.#file, `${this.#file}.1`);
+      if (existsSync(this.#file)) replaceFileSync(this.#file, `${this.#file}.1`);
       this.#fd = openSync(this.#file, "a", 0o600);
       closeSync(full);
     };
