@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { test } from "node:test";
-import type { AdministrationView, Status } from "../../../sessions/index.ts";
+import type { Status } from "../../../sessions/index.ts";
 import { ContestNetwork } from "../../support/contest-network.ts";
 import { run } from "../../support/command.ts";
 import { eventually } from "../../support/eventually.ts";
@@ -47,9 +47,7 @@ test("real processes: a contest outlives all its contestants, and the organizer 
     .findLast(({ type }) => type === "submission-accepted" || type === "submission-retimed");
   assert.equal(receipt?.["at"], attested["at"]);
 
-  const life = (await atSage("contest", "state"))?.["life"] as AdministrationView;
-  const cutSeconds = Math.floor(((life.endsAt ?? 0) - Date.now()) / 1000) - 10;
-  await run("contest", "extend", "--data-dir", network.at("sage"), "--", `-${cutSeconds}s`);
+  await atSage("contest", "end");
   await eventually("the contest is over", async () => (await status()).phase === "ended", 60_000);
   const unconfirmed = await run("contest", "finalize", "--data-dir", network.at("sage"));
   assert.match(unconfirmed.stderr, /can reach only 0 of the contest's 4 machines.*--force/s);
