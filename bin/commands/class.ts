@@ -255,6 +255,7 @@ async function erase(person: string, options: Options): Promise<void> {
     options,
     reply,
     options.yes === true ? `Erased ${what}.` : `Nothing was changed. Add --yes to erase ${what}.`,
+    ...(options.yes === true ? [] : ["That also deletes all copies in replaced-files/ in the data directory."]),
     "These stay:",
     "  Verdicts, times, questions and comments, in the signed logs.",
     ...reply.namedIn.map((contest) => `  The name, in the signed log of ${contest}, until you delete that contest.`),

@@ -3,6 +3,7 @@ import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
 import type { Command } from "commander";
 import { exists } from "../../src/files/index.ts";
+import { keepingReplaced } from "../../src/files/replaced/index.ts";
 import { folderOf, writeSamples, writeStatement } from "../support/sample-files.ts";
 import type { ProblemText, ProblemView } from "../../src/node/runtime/index.ts";
 import type { Sample } from "../../src/api/operations/index.ts";
@@ -34,7 +35,7 @@ Examples:
 `,
     )
     .action(async (options: SharedOptions & { readonly download?: string }) => {
-      if (options.download !== undefined) return await downloadSamples(options.download, options);
+      if (options.download !== undefined) return await download(options.download, options);
       const { problems } = await ask(options, { type: "problems" });
       if (options.json === true) return printJson({ type: "problems", problems });
       const limits = await limitsOf(problems, options);
@@ -76,6 +77,10 @@ function limitsText({ limits, timeFactors = {}, fileIo, answers, function: task 
     ...(fileIo?.input === undefined ? [] : [`input from ${printable(fileIo.input)}`]),
     ...(fileIo?.output === undefined ? [] : [`output to ${printable(fileIo.output)}`]),
   ].join(", ");
+}
+
+async function download(directory: string, options: SharedOptions): Promise<void> {
+  await keepingReplaced(rootDirectory(options), directory, async () => await downloadSamples(directory, options));
 }
 
 async function downloadSamples(directory: string, options: SharedOptions): Promise<void> {

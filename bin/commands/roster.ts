@@ -53,6 +53,7 @@ export function addRosterCommands(parent: Command): void {
     .argument("<files...>", "a list, or files that belong together, such as teams.tsv and accounts.tsv")
     .option("--dry-run", "show the columns and the teams, and change nothing");
   withListOptions(importing).action(importFiles);
+  command("undo").description("take back the last import").action(undoImport);
   withDetails(command("add").aliases(["new", "create"]))
     .description("add a team with a login")
     .argument("<name>", "the name on the scoreboard")
@@ -216,6 +217,14 @@ async function importFiles(names: readonly string[], options: ImportOptions): Pr
   const { added, updated } = reply;
   if (dryRun) print(`Nothing was changed. The import would add ${counted(added, "team")} and update ${updated}.`);
   else print(`Added ${counted(added, "team")} and updated ${updated}. Print their logins with: dikast team cards`);
+}
+
+async function undoImport(options: SharedOptions): Promise<void> {
+  const reply = await withApi(options, async (api) => await api.call("roster-undo", {}));
+  if (options.json === true) return printJson(reply);
+  print("The last import was undone.");
+  if (reply.staying.length > 0)
+    print(`These added teams stay, because the contest has started: ${printable(reply.staying.join(", "))}`);
 }
 
 export async function uploadOf(names: readonly string[], options: ImportOptions): Promise<RequestOf<"import-roster">> {

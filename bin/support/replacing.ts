@@ -1,8 +1,9 @@
-/** Asks before an export replaces a file, which may be the class list. Scripts expect it to be replaced. */
+/** Before an export replaces a file, which may be the class list, this asks at a terminal and keeps a copy. */
 import { statSync } from "node:fs";
 import type { Command } from "commander";
 import { confirm } from "./confirm.ts";
-import { CommandError, printable } from "./output.ts";
+import { rootDirectory } from "./options.ts";
+import { CommandError, printable, printNote } from "./output.ts";
 
 /** The other commands with these options refuse an existing file, or add to it. */
 const EXPORTERS: ReadonlySet<string> = new Set([
@@ -18,10 +19,19 @@ const FILE_OPTIONS = ["out", "archive", "submissions", "feed"];
 
 export async function askBeforeReplacing(_program: Command, command: Command): Promise<void> {
   const options: Readonly<Record<string, unknown>> = command.opts();
-  if (!EXPORTERS.has(command.name()) || options["json"] === true) return;
+  if (!EXPORTERS.has(command.name())) return;
+  const isJson = options["json"] === true;
   for (const file of FILE_OPTIONS.map((name) => options[name])) {
     if (typeof file !== "string" || statSync(file, { throwIfNoEntry: false })?.isFile() !== true) continue;
-    if ((await confirm(`${printable(file)} already exists. Replace it?`)) === false)
+    if (!isJson && (await confirm(`${printable(file)} already exists. Replace it?`)) === false)
       throw new CommandError("DIKAST_EXISTS", `${file} was not replaced; choose another name`);
+    try {
+      const { keepCopy } = await import("../../src/files/replaced/index.ts");
+      const copy = await keepCopy(rootDirectory(command.optsWithGlobals()), file);
+      if (!isJson) printNote(`note: a copy of the existing ${printable(file)} is kept as ${printable(copy)}\n`);
+    } catch (error) {
+      // An export must also work from a data directory that is full or read-only.
+      printNote(`note: ${printable(file)} will be replaced without a copy: ${printable((error as Error).message)}\n`);
+    }
   }
 }

@@ -2,6 +2,7 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { ifMissing } from "../../src/files/index.ts";
+import { keepOriginal } from "../../src/files/replaced/index.ts";
 import { languageOfFile } from "../../src/model/index.ts";
 import { statementFiles } from "../../src/model/statement-files.ts";
 import { plainStatement } from "./statement-text.ts";
@@ -34,8 +35,14 @@ export async function writeSamples(directory: string, label: string, files: read
   await mkdir(folder, { recursive: true });
   for (const [index, sample] of samples.entries())
     for (const [extension, bytes = ""] of Object.entries(sample))
-      await writeFile(path.join(folder, `sample-${index + 1}.${extension}`), bytes, "base64");
+      await save(path.join(folder, `sample-${index + 1}.${extension}`), Buffer.from(bytes, "base64"));
   return samples.length;
+}
+
+async function save(file: string, bytes: Buffer): Promise<void> {
+  const existing = await readFile(file).catch(ifMissing(undefined));
+  if (existing?.equals(bytes) === false) await keepOriginal(file);
+  await writeFile(file, bytes);
 }
 
 const asText = (source: string): string => source.replace(/\.tex$/, ".txt");
@@ -62,10 +69,11 @@ export async function writeStatement(
     const existing = languageOfFile(target) && (await readFile(target, "base64").catch(ifMissing(undefined)));
     const differs = existing !== undefined && existing !== file.bytes;
     if (differs) kept.push(target);
-    await writeFile(differs ? `${target}.new` : target, file.bytes, "base64");
+    const bytes = Buffer.from(file.bytes, "base64");
+    await save(differs ? `${target}.new` : target, bytes);
     // Few contestants have LaTeX, or the style files that a statement needs.
     if (statements.has(file.path) && !files.some((other) => other.path === asText(file.path)))
-      await writeFile(asText(target), `${plainStatement(Buffer.from(file.bytes, "base64").toString(), "tex")}\n`);
+      await save(asText(target), Buffer.from(`${plainStatement(bytes.toString(), "tex")}\n`));
   }
   return kept;
 }

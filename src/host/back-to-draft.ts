@@ -6,7 +6,8 @@ import path from "node:path";
 import { Devices } from "../api/classes/index.ts";
 import { ApiError } from "../api/client/index.ts";
 import { ROSTER_FILE } from "../contest/roster/index.ts";
-import { isFolder, writeAtomic } from "../files/index.ts";
+import { isFile, isFolder, writeAtomic } from "../files/index.ts";
+import { keepCopy } from "../files/replaced/index.ts";
 import { readRegistry } from "../node/classes/index.ts";
 import type { KnownContest } from "../node/config/index.ts";
 import type { RunningNode } from "../node/runtime/index.ts";
@@ -41,7 +42,11 @@ export async function backToDraft({ options, opener }: DraftHost, known: KnownCo
       await saveSetting(source, "login_addresses", addresses);
     const roster = await node.organizing.roster.file();
     if (classId !== undefined) await saveSetting(source, "class", classId);
-    else if (roster !== null) await writeAtomic(path.join(source, ROSTER_FILE), roster, { mode: 0o600 });
+    else if (roster !== null) {
+      const file = path.join(source, ROSTER_FILE);
+      if (await isFile(file)) await keepCopy(options.root, file);
+      await writeAtomic(file, roster, { mode: 0o600 });
+    }
   });
   await deleteContest(known, async () => await opener.stop(directory));
   return source;

@@ -17,7 +17,7 @@ const STOP_MS_MAX = 15_000;
  * names that belong to the contest, by subfolder.
  */
 const OF_FIRST_CONTEST: Readonly<Record<string, RegExp>> = {
-  "": /^(?:store(?:\.partial|\.rebuilt)?|damaged|bundles|editor|guest-drafts|upsolving|contest-source|for-guests|read-only|api\.sock|(?:contest|resume|schedule|history|guests|helpers|login|classroom|appearance|initial-roster|initial-class|due-date|grades|hooks|damage)\.json(?:\..*)?)$/,
+  "": /^(?:store(?:\.partial|\.rebuilt)?|damaged|bundles|editor|guest-drafts|upsolving|contest-source|for-guests|read-only|api\.sock|(?:contest|resume|schedule|history|guests|helpers|login|classroom|appearance|initial-roster|last-import|initial-class|due-date|grades|hooks|damage)\.json(?:\..*)?)$/,
   problems: /^[0-9a-f]{64}/,
   log: /^dikast.*\.log/,
 };
@@ -54,6 +54,8 @@ export async function deleteContest(known: KnownContest, stop: () => Promise<voi
     await noteDeleted(root, contest);
     const files =
       directory === root ? await filesOfFirst(known) : await filesIn(directory, /^(?!lock|left|membership)/);
+    if (files.includes(path.join(root, ROSTER_FILE)))
+      await (await import("../node/roster/index.ts")).keepUsersRoster(root);
     for (const file of [...files, ...LAST.map((name) => path.join(directory, name))]) await remove(file);
   } finally {
     await lock.release();

@@ -3,6 +3,7 @@ import { cp, mkdtemp, readdir, rm } from "node:fs/promises";
 import path from "node:path";
 import type { SavedChange } from "../api/operations/editor.ts";
 import type { ProblemBasics, ProblemChange, ProblemPage, Setup, Taken, TestChanges } from "../api/operations/types.ts";
+import { keepingReplaced, keepOriginal } from "../files/replaced/index.ts";
 import type { Language } from "../model/language-table.ts";
 import type { ProblemPackage } from "../packages/index.ts";
 import { shownFiles } from "../packages/shown/index.ts";
@@ -14,7 +15,7 @@ import type { EditorTarget, TestReplacement } from "./editor-operations.ts";
 import { cannotFix, SetupError } from "./errors.ts";
 import { type FixInput, PACKAGE_FIXES } from "./fixes.ts";
 import { copiedFolder, draftsIn, existingFolder, newFolder } from "./folders.ts";
-import { adoptRoster, adoptSettings, findPackages, type Found, placePackages } from "./import-packages.ts";
+import { adoptRoster, adoptSettings, findPackages, type Found, placeOf, placePackages } from "./import-packages.ts";
 import { LanguageChoice } from "./languages.ts";
 import { libraryOf, type LibraryProblem, shippedProblems } from "./library.ts";
 import { saveBasics } from "./problem-basics.ts";
@@ -202,6 +203,7 @@ export class ContestSetup implements EditorTarget {
       const work = await mkdtemp(path.join(folder, ".work-"));
       try {
         const packages = new Map([[id, await this.editor.write(id, form, work)]]);
+        await keepOriginal(await placeOf(folder, id));
         await placePackages({ packages }, folder);
       } finally {
         await rm(work, { recursive: true, force: true });
@@ -366,7 +368,7 @@ export class ContestSetup implements EditorTarget {
       // Another program may have changed the folder.
       await this.#read(folder);
       try {
-        return await work(this.#opened());
+        return await keepingReplaced(this.#tools.home, folder, async () => await work(this.#opened()));
       } finally {
         await this.#read(folder);
       }

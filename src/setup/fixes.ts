@@ -4,6 +4,7 @@ import { existsSync } from "node:fs";
 import { mkdir, readFile, stat, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { move as movePath, writeAtomic } from "../files/index.ts";
+import { keepOriginal } from "../files/replaced/index.ts";
 import { testsOf } from "../model/problem.ts";
 import { toUtf8 } from "../model/text.ts";
 import {
@@ -110,13 +111,18 @@ function at({ directory }: ProblemPackage, file: string): string {
   return path.join(directory, ...file.split("/"));
 }
 
+async function rewrite(file: string, data: string | Uint8Array): Promise<void> {
+  await keepOriginal(file);
+  await writeAtomic(file, data);
+}
+
 async function changeTests(read: ProblemPackage, change: (bytes: Buffer) => Buffer): Promise<void> {
   const files = new Set(testsOf(read.problem.root).flatMap(({ inputFile, answerFile }) => [inputFile, answerFile]));
   for (const file of files) {
     const place = at(read, file);
     const before = await readFile(place);
     const after = change(before);
-    if (!after.equals(before)) await writeAtomic(place, after);
+    if (!after.equals(before)) await rewrite(place, after);
   }
 }
 
@@ -126,7 +132,7 @@ async function removePrompts(read: ProblemPackage): Promise<void> {
   for (const { answerFile } of testsOf(read.problem.root)) {
     const before = await readFile(at(read, answerFile), "latin1");
     const after = prompts.reduce((text, prompt) => text.replaceAll(prompt, ""), before);
-    if (after !== before) await writeAtomic(at(read, answerFile), Buffer.from(after, "latin1"));
+    if (after !== before) await rewrite(at(read, answerFile), Buffer.from(after, "latin1"));
   }
 }
 
@@ -156,7 +162,7 @@ async function setLimit(read: ProblemPackage, key: string, value: number): Promi
 async function editPackageYaml(read: ProblemPackage, edit: (text: string) => string): Promise<void> {
   const file = path.join(read.directory, "problem.yaml");
   const before = await readFile(file);
-  await writeAtomic(file, edit(new TextDecoder().decode(toUtf8(new Uint8Array(before)))));
+  await rewrite(file, edit(new TextDecoder().decode(toUtf8(new Uint8Array(before)))));
   await readPackage(read.directory).catch(async (error: unknown) => {
     await writeAtomic(file, before);
     throw error;

@@ -2,6 +2,7 @@
 import { readFile, rm } from "node:fs/promises";
 import path from "node:path";
 import { ifMissing, writeAtomic } from "../files/index.ts";
+import { keepOriginal } from "../files/replaced/index.ts";
 import { type TestCase, testsOf } from "../model/problem.ts";
 import { toUtf8 } from "../model/text.ts";
 import { type ProblemPackage, readPackage, scanPackage } from "../packages/index.ts";
@@ -26,6 +27,7 @@ export async function editFiles(edits: readonly Edit[], verify: () => Promise<un
       const text = before === undefined ? "" : new TextDecoder().decode(toUtf8(before));
       const after = change(text);
       if (after === text) continue;
+      await keepOriginal(file);
       steps.push(async () => await (before === undefined ? rm(file, { force: true }) : writeAtomic(file, before)));
       await writeAtomic(file, after);
     }

@@ -1,6 +1,7 @@
 /** Edits contest.yaml, and never writes anything that `dikast contest check` could not read. */
 import path from "node:path";
 import { writeAtomic } from "../files/index.ts";
+import { keepOriginal } from "../files/replaced/index.ts";
 import type { Finding } from "../packages/check/index.ts";
 import { CONTEST_KEYS, type ContestYaml, readContestYaml } from "../packages/contest-yaml/index.ts";
 import { parseDurationMs, readContestFile } from "../packages/index.ts";
@@ -79,6 +80,7 @@ export async function editSettings(folder: string, edit: (text: string) => strin
   const after = edit(before);
   if (after === before) return;
   readContestYaml(after, file, refuse, () => undefined);
+  await keepOriginal(path.join(folder, file));
   await writeAtomic(path.join(folder, file), after);
 }
 

@@ -47,6 +47,11 @@ const CASES = {
   ],
   "an ID with another name": ["Name,ID|Al Lee,S1", "a", "Name,ID|Bo Lee,S1", ["unclear"]],
   "a namesake with another short ID": ["Name,Student ID|Al Lee,7", "a", "Name,Student ID|Al Lee,8", ["new"]],
+  "another Código": ["Nombre,Código|Al Lee,40017", "a", "Nombre,Código|Al Lee,51234", ["new"]],
+  "IDs with a year": ["Name,Student ID (2026)|Al Lee,S1", "a", "Name,Student ID (2026)|Al Lee,S2", ["new"]],
+  "an assignment numbered like a year": ["Name,Valid ID (2026)|Al Lee,90", "a", "Name,Valid ID (2026)|Al Lee,100", [0]],
+  "IDs under an unknown heading": ["Name,Legajo|Al Lee,40017", "a", "Name,Legajo|Al Lee,51234", ["unclear"]],
+  "a new postal code": ["Name,Código postal|Al Lee,40017", "a", "Name,Código postal|Al Lee,51234", [0]],
   "one of two namesakes": ["Name|Al Lee|Al Lee", "a", "Name|Al Lee", ["unclear"]],
   "rounded IDs": [
     "Name,ID|Al Lee,202600120011|Bo Ray,202600120012",
@@ -202,6 +207,24 @@ test("adding: a new class gets the column, and a later list finds the person by 
   const added = addPerson(registry, a.id, (await rowsOf("Name|Al Lee"))[0], { "Student ID": "1815" });
   assert.deepEqual(added.listed, { headings: ["Name", "Student ID"], rows: [["Al Lee", "1815"]] });
   assert.equal((await save(a, "Name,Student ID|Ali Lee,1815")).people[0].id, added.id);
+});
+
+test("adding: only a username that was given goes into the school's column", async () => {
+  const { registry, a, save } = school();
+  await save(a, "Name,Username|Al Lee,s1");
+  const added = (await rowsOf("Name,Username|Bo Ray,|Cy Fox,s3")).map((row) => addPerson(registry, a.id, row));
+  assert.deepEqual(
+    added.map(({ username, listed }) => `${username}: ${listed.rows}`),
+    ["bo.ray: Bo Ray,", "s3: Cy Fox,s3"],
+  );
+});
+
+test("a roster without a class: IDs under an unknown heading are a question", async () => {
+  const [row] = await rowsOf("Name,Legajo|Al Lee,40017");
+  const teams = [{ ...row, id: "al", login: { username: "al" } }];
+  assert.deepEqual(planImport(teams, [row]).questions, []);
+  const { questions, rows } = planImport(teams, await rowsOf("Name,Legajo|Al Lee,51234"), { 1: "new" });
+  assert.deepEqual([questions.length, rows[0].known], [1, undefined]);
 });
 
 test("undo: a later reset stays, and a deleted class comes back", async () => {

@@ -24,6 +24,11 @@ export const ROSTER_HANDLERS: Handlers<typeof ROSTER_OPERATIONS, Context> = {
       ...previewOf(read, await (await editorOf(node)).import(rowsToImport(read), upload.answers)),
     };
   },
+  "roster-undo": async ({ node }) => {
+    if (node.organizing.classLink.record !== undefined)
+      throw new ApiError("DIKAST_NOT_FOUND", "this contest belongs to a class; use `dikast class undo`");
+    return { type: "roster-undone", staying: await rosterOf(node).undoImport() };
+  },
   "roster-add": async (
     { node },
     { members = [], category = "", organization = "", country = "", unofficial, ...login },

@@ -86,6 +86,12 @@ export const ROSTER_OPERATIONS = {
     allow: ["organizer"],
     when: "online",
   },
+  /** Takes back the last import into a roster without a class. After the start, the teams that it added stay. */
+  "roster-undo": {
+    reply: typed<{ type: "roster-undone"; staying: readonly string[] }>(),
+    allow: ["organizer"],
+    when: "online",
+  },
   "roster-add": {
     request: v.object({ name, username: v.optional(line(USERNAME_CHARACTERS_MAX), ""), password, ...details }),
     reply: typed<{ type: "team"; team: RosterTeam }>(),

@@ -13,13 +13,18 @@ const ADDRESS_HEADING = /mail|correo|courriel|\bupn\b|почта|邮箱|メー�
 const ID_WORD =
   /^(?:[su]?id|emplid|personnummer|(?:student|pupil|schüler)(?:no|nr|code)|nia|dni|ine|cpf|urn|(?:student|user|pupil|org|net|schüler)(?:defined)?id|idnumber|matr[ií][ck]\S*|identif\S*|\S*(?:学号|學號|学籍|학번)\S*)$/;
 const NUMBER_WORD = /^(?:no|nr|n|roll)$|(?:number|nummer|n[uú]m[eé]ro|номер)$/;
-const CODE_HEADING = /^(?:(?:student|pupil|learner) code|c[oó]digo (?:de |del |do )?(?:alumno|aluno|estudiante))$/;
+const CODE_HEADING =
+  /^(?:(?:student|pupil|learner) code|c[oó]d(?:igo)? (?:de |del |do )?(?:alumno|aluno|estudiante|estudiantil)|c[oó]digo)$/;
 /** With one of these, a number is an ID. "Prime number" is an exercise. */
 const OWNER_WORD =
   /student|pupil|learner|candidate|admission|enrol|\breg(?:istration)?\b|index|member|personal|schüler|leerling|[eé]l[eè]ve|[eé]tudiant|alumno|aluno|estudiante|expediente|студен|зач[её]т/;
 /** These change during a year, or are shared by several people. */
 const NOT_AN_ID =
   /phone|\bt[eé]l|mobil|parent|guardian|eltern|family|teacher|room|raum|seat|locker|class|group|team|course|section/;
+const YEAR_SUFFIX = /\(20\d\d(?:[/–-]\d{2,4})?\)$/;
+/** A cell that looks like an ID. A year does not. */
+const CODE_CELL = /^(?!(?:19|20)\d\d$)(?:\p{L}{1,4}-?\d{3,}|\d{4,})(?:[/-]\d{3,}|-?[\p{L}\d])?$/u;
+const CHANGING_CODE = /post|zip|plz|user|login|benutzer|usuario|date|time/;
 const NO_VALUE = /^(?:[^\p{L}\p{N}]*|0+|n\/?a|none|null|tbd|#\D+)$/u;
 /** What Excel makes of a long number when it saves CSV. */
 export const ROUNDED_NUMBER = /^\d(?:[.,]\d+)?E\+\d\d$/i;
@@ -32,6 +37,7 @@ export function isAssignment(heading: string): boolean {
 }
 
 export function kindOfColumn(heading: string): ColumnKind {
+  if (isIdWithYear(heading)) return "id";
   const key = headingKey(heading);
   const words = key.split(" ");
   if (isAssignment(heading) || /\(\d+\)$/.test(heading) || MARK_HEADING.test(key)) return "mark";
@@ -43,6 +49,15 @@ export function kindOfColumn(heading: string): ColumnKind {
   if (words.includes("roll")) return "number";
   if (OWNER_WORD.test(key)) return "id";
   return words.length === 1 ? "number" : "other";
+}
+
+/** Such as "Student ID (2026)". In "Valid ID (2026)", the number is that of an assignment in Canvas. */
+function isIdWithYear(heading: string): boolean {
+  const plain = heading.replace(YEAR_SUFFIX, "").trim();
+  if (!YEAR_SUFFIX.test(heading) || YEAR_SUFFIX.test(plain)) return false;
+  const key = headingKey(plain);
+  const isAboutPerson = !key.includes(" ") || OWNER_WORD.test(key) || /user id|id number/.test(key);
+  return isAboutPerson && kindOfColumn(plain) === "id";
 }
 
 function headingKey(heading: string): string {
@@ -89,6 +104,23 @@ export function cellsOfKind(listed: ListedRows | undefined, kind: ColumnKind): R
     if (value !== "" && (kind !== "address" || /\p{L}/u.test(value))) cells.set(column.key, value);
   }
   return cells;
+}
+
+/** No list of headings is complete. This is true if an unknown column looks like IDs, and the two rows differ in it. */
+export function haveDifferentCodes(one: ListedRows | undefined, other: ListedRows | undefined): boolean {
+  const theirs = codesOf(other);
+  return theirs.size > 0 && compareIds(codesOf(one), theirs) === "different";
+}
+
+function codesOf(listed: ListedRows | undefined): ReadonlyMap<string, string> {
+  const codes = new Map<string, string>();
+  for (const [index, { heading, key, kind }] of listed?.rows.length === 1 ? columnsOf(listed).entries() : []) {
+    const cell = listed?.rows[0]?.[index] ?? "";
+    const isUnknown = kind === "other" || (YEAR_SUFFIX.test(heading) && !MARK_HEADING.test(key));
+    if (!isUnknown || !CODE_CELL.test(cell) || NOT_AN_ID.test(key) || CHANGING_CODE.test(key)) continue;
+    if (cellKey(cell) !== "") codes.set(key, cellKey(cell));
+  }
+  return codes;
 }
 
 /** Excel keeps 15 digits of a number, and makes the others 0. */

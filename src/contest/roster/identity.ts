@@ -1,7 +1,7 @@
 /** Decides which rows of a list are people who are known already. Imports, grouping and `combine` all use this. */
 import { nameKey } from "../../model/index.ts";
 import { editDistance } from "../../model/nearest.ts";
-import { cellsOfKind, compareIds, fingerprintOf, identifyingCells } from "./clues.ts";
+import { cellsOfKind, compareIds, fingerprintOf, haveDifferentCodes, identifyingCells } from "./clues.ts";
 import type { ListedRows } from "./listed.ts";
 
 export interface Clues {
@@ -226,6 +226,9 @@ export function identify<Known extends Clues, Row extends Clues>(
     const blocked = new Set(
       pairs.flatMap(({ known, row }) => (undecided.has(known) || undecided.has(row) ? row.name : [])),
     );
+    // Nor does it decide against a column that may hold IDs.
+    for (const { known, row } of rule.by === "name" ? pairs : [])
+      if (!blocked.has(row.name) && haveDifferentCodes(known.clues.listed, row.clues.listed)) blocked.add(row.name);
     matching.settle(
       rule.by,
       pairs.filter(({ row }) => !blocked.has(row.name)),

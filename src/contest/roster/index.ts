@@ -5,6 +5,7 @@ import { listColumnsOf, type ListedRows, ROSTER_HEADINGS } from "./listed.ts";
 export {
   cellsOfKind,
   fingerprintOf,
+  haveDifferentCodes,
   identifyingCells,
   isAssignment,
   kindOfColumn,

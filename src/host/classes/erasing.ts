@@ -6,6 +6,7 @@ import { eraseNotes, eraseWork } from "../../api/classes/index.ts";
 import type { Erasure } from "../../api/views/index.ts";
 import { loginKeysOf, matchPeople, ROSTER_FILE, rosterCsv, type RosterRow } from "../../contest/roster/index.ts";
 import { writeAtomic } from "../../files/index.ts";
+import { clearReplaced } from "../../files/replaced/index.ts";
 import {
   everyoneIn,
   newId,
@@ -51,6 +52,8 @@ export async function erasePerson(
     ],
   };
   if (isPreview) return erasure;
+  // Any replaced export or list can name the person.
+  await clearReplaced(root);
   for (const { file, others } of lists.filter(({ isOurs }) => isOurs))
     await (others.length === 0 ? rm(file, { force: true }) : writeAtomic(file, rosterCsv(others), { mode: 0o600 }));
   // A contest also remembers someone who left its class before the start.
@@ -74,6 +77,7 @@ export async function finishErasing({ options: { root }, opener }: ClassHost): P
   for (const known of erasing.size === 0 ? [] : contestsIn(root).filter(({ contest }) => erasing.has(contest))) {
     try {
       await opener.withNode(known, eraseIn);
+      await clearReplaced(root);
       await saveEdit(root, (latest) => latest.erasing.delete(known.contest));
     } catch (error) {
       const { message } = error as Error;

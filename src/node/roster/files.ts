@@ -2,8 +2,10 @@
 import { readdir, readFile, rm } from "node:fs/promises";
 import path from "node:path";
 import * as v from "valibot";
-import { ROSTER_FILE, type RosterRow } from "../../contest/roster/index.ts";
-import { ifMissing, stateFile, writeAtomic } from "../../files/index.ts";
+import { ROSTER_FILE, rosterCsv, type RosterRow } from "../../contest/roster/index.ts";
+import { ifMissing, ifUnreadable, stateFile, writeAtomic } from "../../files/index.ts";
+import { keepCopy } from "../../files/replaced/index.ts";
+import { rootOf } from "../config/index.ts";
 import { planImport } from "./plan.ts";
 
 const row = v.custom<RosterRow>((value) => v.is(v.object({ name: v.string() }), value));
@@ -45,6 +47,15 @@ export async function initialRoster(dataDirectory: string): Promise<readonly Ros
 
 export async function dropInitialRoster(dataDirectory: string): Promise<void> {
   INITIAL_FILE.remove(dataDirectory);
+}
+
+/** Keeps a roster.csv that the user has put there or edited. `written` is dikast's last text, if that is known. */
+export async function keepUsersRoster(dataDirectory: string, written?: string | null): Promise<void> {
+  const file = path.join(dataDirectory, ROSTER_FILE);
+  const text = await readFile(file, "utf8").catch(ifUnreadable(undefined));
+  if (text === undefined) return;
+  const isOurs = written === undefined ? text.startsWith(rosterCsv([]).trimEnd()) : text === written;
+  if (!isOurs) await keepCopy(rootOf(dataDirectory), file);
 }
 
 /** This copy lets the next contest take over the roster while this node is stopped. Null removes it. */

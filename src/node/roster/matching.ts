@@ -6,6 +6,7 @@ import {
   type ImportQuestion,
   NEW_PERSON,
   numberInUsername,
+  haveDifferentCodes,
   haveDifferentIds,
   type RosterRow,
 } from "../../contest/roster/index.ts";
@@ -52,20 +53,21 @@ export function settleRows(
   );
   const recognized = new Set(identities.map(({ match, guess }) => (match?.known ?? guess)?.team));
   const byUsername = new Map(teams.map((team) => [usernameKey(team.login?.username ?? ""), team]));
-  const asked = identities.flatMap(({ match, guess }, index) => {
+  const asked = identities.flatMap(({ match, guess, candidates: possible }, index) => {
     const row = rows[index] as RosterRow;
     const own = (match?.known ?? guess)?.team;
     const owner = row.username === "" ? undefined : byUsername.get(usernameKey(row.username));
     const isById = match?.by === "id";
     if (isById) settled.set(index, own);
+    if (owner === undefined && guess !== undefined && haveDifferentCodes(guess.listed, row.listed)) {
+      const candidates = possible.map(({ team }) => candidateOf(team));
+      return questionOn(row, index, { reason: "unclear", candidates, suggestion: guess.team.id });
+    }
     if (owner === undefined || owner === own) return [];
     const hasOtherId = haveDifferentIds(owner.listed ?? undefined, row.listed);
     const isOwnerElsewhere = !isCalled(owner.name, row.name) && (own !== undefined || recognized.has(owner));
     if (!isById && !hasOtherId && !isOwnerElsewhere) return [];
-    const candidates = [own ?? [], isById ? [] : owner].flat().map(({ id, name, login, listed }) => {
-      const username = login?.username ?? "";
-      return { id, name, username, details: [...identifyingCells(listed), username].join(", ") };
-    });
+    const candidates = [own ?? [], isById ? [] : owner].flat().map(candidateOf);
     return questionOn(row, index, { reason: "username", candidates, suggestion: own?.id ?? NEW_PERSON });
   });
   const questions = withAnswers(asked, answers);
@@ -75,6 +77,11 @@ export function settleRows(
   for (const [index, team] of settled) if (chosen.has(team?.id ?? "")) settled.delete(index);
   for (const [index, id] of choices) settled.set(index, byId.get(id));
   return { settled, questions };
+}
+
+function candidateOf({ id, name, login, listed }: TeamRecord): ImportQuestion["candidates"][number] {
+  const username = login?.username ?? "";
+  return { id, name, username, details: [...identifyingCells(listed), username].join(", ") };
 }
 
 /**

@@ -5,7 +5,7 @@ import { rosterCsv, type ImportAnswers, type RosterRow } from "../../contest/ros
 import { describedTeamsOf } from "../../ledger/administration/teams.ts";
 import { lookAlikeKeys, type NodeId, supports, withoutJoiners } from "../../model/index.ts";
 import { usernameKey } from "../../model/login.ts";
-import { dropInitialRoster, initialRoster, keepRosterCopy } from "./files.ts";
+import { dropInitialRoster, initialRoster, keepRosterCopy, keepUsersRoster } from "./files.ts";
 import { type ImportPlan, planImport } from "./plan.ts";
 import { assertAnswered } from "./questions.ts";
 import { publishToLog, publishToSage, registrationsAt, type RosterNode } from "./publisher.ts";
@@ -21,6 +21,7 @@ import {
   type TeamRecord,
 } from "./records.ts";
 import type { TeamStore } from "./store.ts";
+import { isSameRecord, LAST_IMPORT_FILE, planUndo } from "./undo.ts";
 
 export interface RosterOptions extends RosterNode {
   readonly store: TeamStore;
@@ -67,6 +68,7 @@ export class Roster {
     const rows = await initialRoster(dataDirectory);
     if (rows !== undefined) {
       await this.import(rows);
+      LAST_IMPORT_FILE.remove(dataDirectory);
       await dropInitialRoster(dataDirectory);
     }
     this.#publishSoon(GATHER_MS);
@@ -145,8 +147,24 @@ export class Roster {
     return await this.#edit(async (teams) => {
       const plan = this.#plan(teams, rows, answers);
       assertAnswered(plan.questions);
-      await this.#store(plan, positionsOf(plan, teams));
+      const changes = (await this.#store(plan, positionsOf(plan, teams)))
+        .map((after, index) => ({ before: plan.rows[index]?.known ?? null, after }))
+        .filter(({ before, after }) => !isSameRecord(before, after));
+      if (changes.length > 0) await LAST_IMPORT_FILE.write(this.#options.dataDirectory, changes);
       return plan;
+    });
+  }
+
+  /** Takes back this machine's last import. Returns the names of the added teams that stay. @throws TeamError */
+  async undoImport(): Promise<readonly string[]> {
+    const { store, dataDirectory } = this.#options;
+    return await this.#edit(async (teams) => {
+      const changes = LAST_IMPORT_FILE.read(dataDirectory);
+      if (changes === undefined) throw new TeamError("DIKAST_NOT_FOUND", "there is no import to undo");
+      const plan = planUndo(changes, teams, this.#hasStarted(), (team) => this.#afterReset(team, ""));
+      await store.write([...plan.restored, ...plan.staying], plan.removed);
+      LAST_IMPORT_FILE.remove(dataDirectory);
+      return plan.staying.map(({ name }) => name);
     });
   }
 
@@ -213,6 +231,8 @@ export class Roster {
     const isChanged = await this.#inTurn(async () => {
       const { records, removed } = await work(await this.teams(), this.#hasStarted());
       if (!(await this.#options.store.write(this.#storable(records), removed))) return false;
+      // A class has its own undo, and an erased person must not stay in this file.
+      LAST_IMPORT_FILE.remove(this.#options.dataDirectory);
       await this.#publishLocally();
       return true;
     });
@@ -306,7 +326,9 @@ export class Roster {
     if (!this.#isStopped) await store.restoreResets();
     if (!this.#isStopped) await publishToSage(this.#options, store);
     const text = await this.file();
-    if (text !== this.#copy) await keepRosterCopy(dataDirectory, text);
+    if (text === this.#copy) return;
+    await keepUsersRoster(dataDirectory, this.#copy);
+    await keepRosterCopy(dataDirectory, text);
     this.#copy = text;
   }
 

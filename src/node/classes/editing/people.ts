@@ -95,7 +95,9 @@ export function addPerson(registry: Registry, classId: string, row: RosterRow, c
   const others = membersOf(registry, classId);
   const headings = others.find(({ listed }) => listed !== undefined)?.listed?.headings ?? [];
   const made = personMaker(registry, [])({ ...row, category: row.category || sharedCategory(others) });
-  const listed = filledIn({ headings, rows: [headings.map(() => "")] }, undefined, made, cells);
+  // The list's usernames are the school's, and its platform would not know a generated one.
+  const given = { ...made, username: row.username };
+  const listed = filledIn({ headings, rows: [headings.map(() => "")] }, undefined, given, cells);
   return join(registry, { ...made, listed }, classId);
 }
 
