@@ -20,9 +20,10 @@ test("bundles: arguments choose the bundle, and long-running commands have none"
 /**
  * What Node 20.12 lacks. `Promise.withResolvers` is supplied by the launcher. The modules that read a stopped contest,
  * read a library or open a sandbox are loaded only after the command has restarted on dikast's own Node.
+ * No portable command updates the backup or replaces an export.
  */
 const NEWER_THAN_NODE_20 =
-  /\.(groupBy|fromAsync|toArray|union|intersection|difference|isSubsetOf|getBuiltinModule)\(|\b(Promise\.try|RegExp\.escape|Iterator\.|DisposableStack)|\.(keys|values|entries)\(\)\.(map|filter|flatMap|some|every|find|take|reduce)\(|require\("\.\.\/(?!commands\/|\.\.\/src\/(host\/reading|(yaml|packages)\/index)\.|\.\.\/sandbox\/(docker|fake|wasm\/evaluator)\/index\.)/;
+  /\.(groupBy|fromAsync|toArray|union|intersection|difference|isSubsetOf|getBuiltinModule)\(|\b(Promise\.try|RegExp\.escape|Iterator\.|DisposableStack)|\.(keys|values|entries)\(\)\.(map|filter|flatMap|some|every|find|take|reduce)\(|require\("\.\.\/(?!commands\/|\.\.\/src\/(host\/(reading|backup\/keeper)|(yaml|packages|files\/replaced)\/index)\.|\.\.\/sandbox\/(docker|fake|wasm\/evaluator)\/index\.)/;
 
 test("bundles: an older Node runs only the portable commands itself", () => {
   const portable = [[], ["--help"], ["help"], ["status", "--json"], ["submit", "a.cpp"], ["run", "a.cpp"]];
