@@ -163,6 +163,7 @@ async function nodeIn(
       asked.push(body);
       if (body.type === "board") reply({ type: "board", board }, true);
       if (body.type === "status") reply({ type: "status", status: STATUS }, true);
+      if (body.type === "life") reply({ type: "life", life: { pausedFor: "" } }, true);
       if (body.type === "watch") reply({ type: "submission", submission }, true);
       if (body.type === "submission") {
         looks += 1;
