@@ -39,7 +39,10 @@ function contestWithOneVerdict(t, isFrozen) {
       digest: submission,
       block: blocks.at(-1).previous,
     };
-    const votes = judges.toSorted().map((evaluator) => ({ evaluator, signature }));
+    const votes = judges
+      .map(String)
+      .toSorted()
+      .map((evaluator) => ({ evaluator, signature }));
     commit({ type: "verdict", certificate: { statement, votes } });
   };
   if (isFrozen) command({ type: "freeze" });

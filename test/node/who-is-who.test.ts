@@ -214,7 +214,7 @@ test("adding: only a username that was given goes into the school's column", asy
   await save(a, "Name,Username|Al Lee,s1");
   const added = (await rowsOf("Name,Username|Bo Ray,|Cy Fox,s3")).map((row) => addPerson(registry, a.id, row));
   assert.deepEqual(
-    added.map(({ username, listed }) => `${username}: ${listed.rows}`),
+    added.map(({ username, listed }) => `${username}: ${listed.rows.join()}`),
     ["bo.ray: Bo Ray,", "s3: Cy Fox,s3"],
   );
 });

@@ -60,7 +60,7 @@ export interface ContestResults {
   readonly disqualified: readonly string[];
   /** By the name on the scoreboard, which is unique. */
   readonly classList?: ReadonlyMap<string, ListedTeam>;
-  /** Of the teams with a login, by the same name. */
+  /** The usernames of the teams with a login, by the same name. */
   readonly usernames?: ReadonlyMap<string, string>;
   /** Submissions from after their team's time, oldest first. */
   readonly late?: readonly JudgedSubmission[];
