@@ -3,7 +3,8 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 
-const QUALITY = 60;
+/** At a lower quality the encoder ignores faint changes, and highlights leave stains behind. */
+const QUALITY = 78;
 /** Longer pauses are shortened. */
 const PAUSE_MS_MAX = 450;
 const LAST_FRAME_MS = 2_500;
