@@ -172,7 +172,7 @@ test("homework for one class runs during the lesson of another, and each gets it
   await lesson.button().click();
   await lesson.confirm();
   await t.test("a judge's machine becomes the second host", async () => {
-    await lesson.page.getByText("If this machine fails, guests will switch to Spare laptop").waitFor();
+    await lesson.page.getByText("If this machine fails, pupils will switch to Spare laptop").waitFor();
     await inspect(spare, "second-host");
     assert.doesNotMatch(await lesson.page.locator("main").innerText(), / --[a-z]/);
   });
