@@ -175,7 +175,7 @@ test("an exam: every route against every restriction", async (t) => {
     });
 
   await t.test(
-    "after the end, the problems stay closed to strangers, to other nodes and to whoever was ill",
+    "after the end, the problems stay closed to strangers, to other nodes and to absent pupils",
     async () => {
       await ada.submit();
       await exam.until("it is submitted", async () => (await cellOf(ada)).awaits === "tests");
