@@ -41,7 +41,7 @@ export class Gossip {
     this.#host = host;
     this.#topic = topic;
     this.#internals = host.services.gossip as unknown as Internals;
-    // Gossipsub forgets a peer when one of its streams breaks, even if another connection to that peer works.
+    // Gossipsub forgets a peer when its newest stream breaks, even if another connection to that peer works.
     this.#internals.handlePeerReadStreamError = () => undefined;
   }
 
