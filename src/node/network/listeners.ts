@@ -74,9 +74,8 @@ export class Listeners {
     if (this.#hasTriedIpv6 || wildcard === undefined || port === undefined || !hasIpv6()) return;
     this.#hasTriedIpv6 = true;
     if (this.#options.listen.some((address) => address.startsWith("/ip6/"))) return;
-    const { transportManager } = this.#host.services.components();
     // If the port is taken there, the node stays reachable over IPv4.
-    await transportManager.listen([multiaddr(`/ip6/::/tcp/${port}`)]).catch(() => undefined);
+    await this.#host.listen(multiaddr(`/ip6/::/tcp/${port}`)).catch(() => undefined);
   }
 
   serveStun(): void {
