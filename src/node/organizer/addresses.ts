@@ -26,8 +26,18 @@ export function reachableFrom(address: string): readonly string[] {
   return byScope([...own, ...ipv6.filter((each) => scopeOf(endpointOf(each)?.host ?? "") !== "local")]);
 }
 
-/** Adds what the running sage has found since the manifest was signed: a public address, and WebSocket. */
+/**
+ * Adds what the running sage has found since the manifest was signed: a new place in the local network, a public
+ * address, and WebSocket. The signed addresses stay, because a laptop may return to the network where it had them.
+ */
 export function inviteAddresses(signed: readonly string[], announced: readonly string[]): readonly string[] {
-  const found = announced.filter((each) => isPublic(each) || endpointOf(each)?.transport === "websocket");
-  return [...new Set([...signed, ...found].map(withoutPeer))];
+  const earlier = signed.map(withoutPeer);
+  const added = announced.map(withoutPeer).filter((each) => !earlier.includes(each));
+  const found = added.filter((each) => isPublic(each) || endpointOf(each)?.transport === "websocket");
+  return [...new Set([...added.filter(isOnLocalNetwork), ...earlier, ...found])];
+}
+
+function isOnLocalNetwork(address: string): boolean {
+  const endpoint = endpointOf(address);
+  return endpoint?.transport === "tcp" && scopeOf(endpoint.host) === "private";
 }
