@@ -41,6 +41,9 @@ export interface DaemonOptions extends SharedOptions {
   readonly api?: string | true;
   readonly guests?: string | true;
   readonly guestsUrl?: string;
+  readonly trustedProxies?: string;
+  readonly juryPort?: string;
+  readonly juryUrl?: string;
   readonly tlsCert?: string;
   readonly tlsKey?: string;
   readonly keepAwake?: string;
@@ -99,6 +102,9 @@ export function withDaemonOptions(command: Command): Command {
       "--guests-url <url>",
       "the address that guests open, if it is a DNS name or a reverse proxy; implies --guests",
     )
+    .option("--trusted-proxies <ranges>", "the reverse proxies whose X-Forwarded-For header is believed, or none")
+    .option("--jury-port <port>", "the port of the jury's links (default: a free port, reused on later starts)")
+    .option("--jury-url <url>", "the address in the jury's links, if it is a DNS name or a reverse proxy")
     .option("--tls-cert <file>", "serve guests over HTTPS with this certificate (PEM)")
     .option("--tls-key <file>", "the certificate's private key, if it is in a separate file")
     .option("--keep-awake <on|off>", "prevent this machine from sleeping until the contest is over (default: on)")
@@ -116,10 +122,11 @@ export async function settingsOf(options: DaemonOptions): Promise<Settings> {
   const api = options.api === true ? "on" : options.api;
   const guests = options.guests === true ? "on" : options.guests;
   const places = { web, nearby, api, guests, guestsUrl, tlsCert, tlsKey, keepAwake, directoryUrl };
-  const { websocket, websocketUrl, relayLimit, stun } = options;
+  const { websocket, websocketUrl, relayLimit, stun, trustedProxies, juryPort, juryUrl } = options;
   const internet = options.internet === true ? "on" : undefined;
   const network = { announce, internet, websocket, websocketUrl, relay, relayLimit, stun };
-  const rest = { ...network, name, region, logLevel, slots, sandbox, evaluator, ...places };
+  const ingress = { trustedProxies, juryPort, juryUrl };
+  const rest = { ...network, name, region, logLevel, slots, sandbox, evaluator, ...places, ...ingress };
   const given = Object.entries({ ...rest, dataDirectory: dataDir, listen: listenOf(options) });
   const flags = Object.fromEntries(given.filter(([, value]) => value !== undefined)) as SettingsSources["flags"];
   return await loadSettings({ flags, environment: process.env, workingDirectory: process.cwd() });

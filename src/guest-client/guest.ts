@@ -96,7 +96,7 @@ export interface Guest extends Transport {
   /** Replaces the key. Reload all data afterwards. @throws NodeError if the text contains no key */
   importKey(text: string): Promise<void>;
   /** Returns a URL that signs in at that host. The key is in the fragment, which browsers do not send. */
-  addressAt(host: GuestHost): string;
+  addressAt(host: Pick<GuestHost, "addresses">): string;
   /** Continues at this address. @throws NodeError if the contest is not there */
   switchHost(address: string): Promise<GuestHost>;
 }
@@ -476,7 +476,7 @@ class BrowserGuest implements Guest {
     await this.#hosts.connect();
   }
 
-  addressAt({ addresses: [address = ""] }: GuestHost): string {
+  addressAt({ addresses: [address = ""] }: Pick<GuestHost, "addresses">): string {
     // A host of 0.3.0 has no paths for its contests, but ignores this parameter.
     return `${address}/?contest=${this.#store.contest ?? ""}#guest=${this.#store.key().text}`;
   }

@@ -258,10 +258,13 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
     parts.guests = await openGuests(options, service, guestSettings, token, await shared.guestServers());
     if (parts.guests.warning !== null) plan.onWarning?.(parts.guests.warning);
   }
+  if (settings.web !== "off" || settings.juryPort > 0 || Boolean(settings.juryUrl)) {
+    const { openHelpers } = await import("./helpers.ts");
+    const warn = plan.onWarning ?? ((text: string): void => logger.warn(text));
+    parts.helpers = await openHelpers(options, parts.guests ?? service, settings, warn);
+  }
   parts.backend =
-    settings.web === "off" || parts.guests === undefined
-      ? service
-      : await pageOf(parts, parts.guests, directory, sandbox);
+    settings.web === "off" || parts.helpers === undefined ? service : await pageOf(parts.helpers, directory, sandbox);
   const isOfCommand = (): boolean => shared.isOfCommand(run);
   if (!isReadOnly) await startIntegrations(parts, { node, service, root, logger, isOfCommand }, settings);
   else if (isRestored(directory)) plan.onWarning?.(RESTORED);
@@ -292,17 +295,9 @@ async function reportIsolation(
 }
 
 /** Adds the organizer's operations that only the page has. */
-async function pageOf(
-  parts: Parts,
-  guests: Guests,
-  directory: string,
-  sandbox: DaemonContext["sandbox"],
-): Promise<PageBackend> {
-  const { Helpers } = await import("../servers/helpers/index.ts");
-  const { pageClient } = await import("./page.ts");
-  parts.helpers = await Helpers.open({ node: guests, directory, client: pageClient() });
+async function pageOf(helpers: Helpers, directory: string, sandbox: DaemonContext["sandbox"]): Promise<PageBackend> {
   const { HostedContestPage } = await import("./hosted-contest.ts");
-  return new HostedContestPage(parts.helpers, directory, sandbox);
+  return new HostedContestPage(helpers, directory, sandbox);
 }
 
 async function startIntegrations(parts: Parts, options: Omit<ToolsOptions, "at">, settings: Settings): Promise<void> {

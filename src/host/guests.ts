@@ -23,7 +23,7 @@ export async function openGuests(
 ): Promise<Guests> {
   // Anyone who has the judges' token gets the hidden tests, so it must never be part of the guests' link.
   const token = isJudgeToken(ownToken) ? null : ownToken;
-  const { dataDirectory: directory, guests, guestsUrl } = settings;
+  const { dataDirectory: directory, guests, guestsUrl, trustedProxies } = settings;
   const url = guestsUrl === "" ? undefined : guestsUrl;
   const place = guests === "off" ? { address: null, port: null } : guests;
   const tls = await tlsOf(settings);
@@ -33,7 +33,8 @@ export async function openGuests(
     const downloads = path.join(rootOf(directory), DOWNLOADS_FOLDER);
     const shared = { client: pageClient(), servers, downloads, earlier: await earlierAddresses(directory) };
     const isReadOnly = options.node.isReadOnly === true;
-    return await Guests.open({ ...shared, node, desk, directory, place, isAsked, isReadOnly, tls, token, url });
+    const listening = { place, tls, url, trustedProxies };
+    return await Guests.open({ ...shared, ...listening, node, desk, directory, isAsked, isReadOnly, token });
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === "EADDRINUSE")
@@ -62,7 +63,7 @@ function nameOf(place: GuestsAddress): string {
 }
 
 /** @throws ApiError if the files are not a certificate and its key */
-async function tlsOf({
+export async function tlsOf({
   tlsCert,
   tlsKey,
 }: Settings): Promise<{ readonly cert: string; readonly key: string } | undefined> {

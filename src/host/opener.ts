@@ -34,7 +34,7 @@ export interface OpeningHost {
 const DAY_MS = 86_400_000;
 /** A contest that has not started or been opened for this long was given up. An ended one expects no guests. */
 const ABANDONED_MS = 30 * DAY_MS;
-const NO_ACCESS = { guests: "off", guestsUrl: "", internet: "off" } as const;
+const NO_ACCESS = { guests: "off", guestsUrl: "", internet: "off", juryPort: 0, juryUrl: "" } as const;
 
 export class Opener {
   readonly #host: OpeningHost;

@@ -22,6 +22,9 @@ const OF_CONTEST = [
   "api",
   "guests",
   "guestsUrl",
+  "trustedProxies",
+  "juryPort",
+  "juryUrl",
   "tlsCert",
   "tlsKey",
 ] as const satisfies readonly (keyof Settings)[];

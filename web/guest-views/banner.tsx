@@ -7,6 +7,7 @@ import { t } from "../texts/index.ts";
 import { GUEST_CONTEST } from "../base.ts";
 import { stored } from "../state/settings.ts";
 import { loginTexts } from "../texts/en/login.ts";
+import { ContinueAt, mayBeBlocked } from "./blocked-hosts.tsx";
 import { move } from "./failover.ts";
 import { SaveKey } from "./key.tsx";
 import { hasLogin } from "./login.tsx";
@@ -39,16 +40,12 @@ export function HostBanner({ guest }: { readonly guest: Guest }) {
       </div>
     );
   if (host !== null && connection.value !== "lost") return <KeyReminder guest={guest} />;
-  // An HTTPS page may not send requests to an HTTP host, but it may navigate there. That is the user's decision.
-  const unencrypted =
-    location.protocol === "https:" ? others.filter(({ addresses }) => addresses[0]?.startsWith("http:")) : [];
+  const blocked = others.filter(({ addresses }) => mayBeBlocked(addresses));
   return (
     <div class="banner tone-slow">
       <strong>{t().guest.noHost}</strong> <span>{words.noHostMore}</span>
-      {unencrypted.slice(0, OFFERED_HOSTS_MAX).map((other) => (
-        <button key={other.node} type="button" class="button compact" onClick={() => void move(other)}>
-          {words.continueUnencrypted(nameOfHost(other))}
-        </button>
+      {blocked.slice(0, OFFERED_HOSTS_MAX).map((other) => (
+        <ContinueAt key={other.node} host={other} />
       ))}
       <NewAddress guest={guest} />
     </div>

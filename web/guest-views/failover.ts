@@ -68,7 +68,9 @@ export function followHost(): void {
 let isMoving = false;
 
 /** Navigates to a host, by default the current one. */
-export async function move(host: GuestHost | null | undefined = guest.peek()?.status.peek().host): Promise<void> {
+export async function move(
+  host: Pick<GuestHost, "addresses"> | null | undefined = guest.peek()?.status.peek().host,
+): Promise<void> {
   if (host == null || isMoving) return;
   isMoving = true;
   // No one is signed in, so the new host shows its own sign-in page. What waits here is delivered first.

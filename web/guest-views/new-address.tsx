@@ -2,15 +2,21 @@
 import { useState } from "preact/hooks";
 import type { Guest } from "../../src/guest-client/index.ts";
 import { loginTexts } from "../texts/en/login.ts";
+import { ContinueAt, isPrivate, mayBeBlocked } from "./blocked-hosts.tsx";
 import { move } from "./failover.ts";
 
 export function NewAddress({ guest }: { readonly guest: Guest }) {
   const words = loginTexts().newAddress;
   const [state, setState] = useState<"closed" | "open" | "connecting" | "failed">("closed");
   const [typed, setTyped] = useState("");
+  const [blocked, setBlocked] = useState<string | null>(null);
   const connect = async (): Promise<void> => {
     setState("connecting");
-    await move(await guest.switchHost(hostIn(typed)));
+    setBlocked(null);
+    const address = hostIn(typed);
+    // Navigating takes the guest's key along, so a typing error must not lead to a stranger's site.
+    if (isPrivate(address) && mayBeBlocked([address])) setBlocked(address);
+    await move(await guest.switchHost(address));
   };
   if (state === "closed")
     return (
@@ -40,6 +46,7 @@ export function NewAddress({ guest }: { readonly guest: Guest }) {
         {words.connect}
       </button>
       {state === "failed" && <strong role="alert">{words.failed}</strong>}
+      {state === "failed" && blocked !== null && <ContinueAt host={{ name: "", addresses: [blocked] }} />}
     </form>
   );
 }

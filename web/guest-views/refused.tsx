@@ -18,7 +18,7 @@ export function Refused({ contest, refusal }: { readonly contest: string | null;
       <p class="message tone-slow" role="alert">
         {words[refusal.reason]}
       </p>
-      {(refusal.reason === "device" || refusal.reason === "address") && (
+      {["device", "address", "proxy"].includes(refusal.reason) && (
         <p class="card padded">
           {words.ask} <strong>{refusal.device}</strong> ({refusal.address})
         </p>

@@ -6,7 +6,11 @@ import { oneNamed } from "../../support/nodes.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
 import { CommandError, EXIT_USAGE, print, printable, printJson, styled, table } from "../../support/output.ts";
 
-const REASONS = { address: "refused: address not allowed", device: "refused: another device" };
+const REASONS = {
+  address: "refused: address not allowed",
+  device: "refused: another device",
+  proxy: "refused: a proxy hides the address; see --trusted-proxies",
+};
 
 export function registerDevices(parent: Command): void {
   withSharedOptions(parent.command("devices"))

@@ -7,7 +7,7 @@ import { isOverFor, isOverForAll } from "../../contest/index.ts";
 import type { NodeId } from "../../model/index.ts";
 import { ADDRESS_RANGES_SYNTAX, AddressRanges } from "../../platform/index.ts";
 import { ApiError, malformed } from "../client/errors.ts";
-import type { DevicesView, Refusal, Visit } from "../views/index.ts";
+import { type DevicesView, isProxyAddress, type Refusal, type Visit } from "../views/index.ts";
 import type { ServiceNode } from "./node-info.ts";
 import { submissionsBy } from "../../ledger/submission-index.ts";
 
@@ -66,7 +66,7 @@ export class Devices {
     const addresses = this.#addresses;
     if (parsed.text !== addresses) parsed = new AddressRanges(addresses);
     const isExempt = isMoved === true && holder?.device === device && holder.address === address;
-    if (addresses !== "" && !parsed.has(address) && !isExempt) return "address";
+    if (addresses !== "" && !parsed.has(address) && !isExempt) return isProxyAddress(address) ? "proxy" : "address";
     if (!this.#isOneDevice || !this.isTeam(team)) return undefined;
     return device === "" || device === released || (holder !== null && holder.device !== device) ? "device" : undefined;
   }

@@ -73,8 +73,11 @@ export const HELPER_OPERATIONS = {
 } satisfies Contracts;
 
 export const LINK_OPERATIONS = {
-  /** Tells a helper's page whose link it is and what it may do. */
-  helper: { reply: typed<{ type: "helper" } & Omit<HelperLink, "id">>(), allow: ["visitor"] },
+  /** Tells a helper's page whose link it is and what it may do. `elsewhere` is that link at other machines. */
+  helper: {
+    reply: typed<{ type: "helper"; elsewhere: readonly string[] } & Omit<HelperLink, "id">>(),
+    allow: ["visitor"],
+  },
 } satisfies Contracts;
 
 /** With `epoch`, the call was not made, and must be encrypted again for that epoch. */

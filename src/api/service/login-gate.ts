@@ -25,6 +25,8 @@ const MESSAGES: Readonly<Record<Reason, string>> = {
   exam: "this contest is closed while you take an exam",
   absent: "you have not taken this exam; ask your teacher for a later sitting",
   address: "logins do not work from this network address; ask the organizers",
+  proxy:
+    "a proxy hides your network address; the organizers must name it with --trusted-proxies, and it must send X-Forwarded-For",
   device: "this login is tied to another device; ask the organizers to move it here",
   host: "this contest limits its logins, so they work only at the organizers' address",
 };
@@ -70,7 +72,7 @@ export class LoginGate {
         this.#devices.claim(guest, origin).catch(() => undefined);
       return;
     }
-    if (purpose === "work" && (reason === "address" || reason === "device"))
+    if (purpose === "work" && (reason === "address" || reason === "device" || reason === "proxy"))
       this.#devices.noteRefusal(guest, origin, reason).catch(() => undefined);
     const message = `${MESSAGES[reason]} (device ${deviceLabel(origin.device)}, address ${origin.address})`;
     throw new ApiError("DIKAST_LOGIN_REFUSED", message, { status: 403 });

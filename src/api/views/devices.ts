@@ -9,7 +9,7 @@ export interface Visit {
 }
 
 export interface Refusal extends Visit {
-  readonly reason: "address" | "device";
+  readonly reason: "address" | "device" | "proxy";
 }
 
 export interface DevicesView {
@@ -31,6 +31,15 @@ export interface DevicesView {
 /** A refused contestant and the organizer both see this, so that the right device is let in. */
 export function deviceLabel(device: string): string {
   return device.slice(0, 6);
+}
+
+/** Stands for the address of a client that a proxy hides. It is in no range. */
+export function proxyAddress(proxy: string): string {
+  return `via ${proxy}`;
+}
+
+export function isProxyAddress(address: string): boolean {
+  return address.startsWith(proxyAddress(""));
 }
 
 /** What a refused contestant is told. `device` is its label. */

@@ -1,5 +1,6 @@
-/** Validates `--guests-url`. */
+/** Validates the settings for a reverse proxy: `--guests-url`, `--jury-url` and `--trusted-proxies`. */
 import { PAGE_ADDRESS, PAGE_CHARACTERS_MAX } from "../../model/index.ts";
+import { AddressRanges } from "../../platform/index.ts";
 
 /** The server's own folders. A proxy may or may not remove the sub-path, so these would be ambiguous. */
 const RESERVED = /^\/(?:guest|assets|files)(?:\/|$)/;
@@ -11,4 +12,15 @@ export function readGuestsUrl(text: string): string | undefined {
   if (url === null || RESERVED.test(url.pathname)) return undefined;
   const address = url.href.replace(/\/$/, "");
   return PAGE_ADDRESS.test(address) && address.length <= PAGE_CHARACTERS_MAX ? address : undefined;
+}
+
+export function readOrigin(text: string): string | undefined {
+  const address = readGuestsUrl(text);
+  return address === "" || address === URL.parse(text)?.origin ? address : undefined;
+}
+
+export function readProxies(text: string): string | undefined {
+  if (text === "none") return text;
+  const ranges = new AddressRanges(text);
+  return ranges.invalid === undefined ? ranges.text : undefined;
 }

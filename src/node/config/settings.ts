@@ -3,7 +3,7 @@ import { isIP } from "node:net";
 import { expandHome } from "../../platform/index.ts";
 import { hostAddress, websocketAddress } from "../network/addresses.ts";
 import { RELAY_MEGABITS_PER_SECOND } from "../network/limits.ts";
-import { readGuestsUrl } from "./guests-url.ts";
+import { readGuestsUrl, readOrigin, readProxies } from "./guests-url.ts";
 
 /** `SETTINGS` describes each field. An empty string means that the setting was not given. */
 export interface Settings {
@@ -33,6 +33,10 @@ export interface Settings {
   readonly api: ToolsAddress | "off";
   readonly guests: GuestsAddress | "off";
   readonly guestsUrl: string;
+  /** Address ranges, or `none`. */
+  readonly trustedProxies: string;
+  readonly juryPort: number;
+  readonly juryUrl: string;
   readonly guestsRun: "browser" | "host";
   readonly tlsCert: string;
   readonly tlsKey: string;
@@ -314,6 +318,29 @@ export const SETTINGS: Table = {
     help: "the address that guests open, if it is a DNS name or a reverse proxy",
     read: readGuestsUrl,
     expected: "a URL such as https://contest.example.org/round1, whose path does not start with guest, assets or files",
+    fallback: "",
+  },
+  trustedProxies: {
+    variable: "DIKAST_TRUSTED_PROXIES",
+    help: "the reverse proxies whose X-Forwarded-For header is believed",
+    read: readProxies,
+    expected: "none, or addresses and ranges such as 10.42.0.0/16",
+    fallback: "",
+    fallbackText: "this machine, if guests-url is set",
+  },
+  juryPort: {
+    variable: "DIKAST_JURY_PORT",
+    help: "the port of the links for the jury and other helpers",
+    read: (text) => (isPort(text) ? Number(text) : undefined),
+    expected: "a port from 0 to 65535",
+    fallback: 0,
+    fallbackText: "a free port, reused on later starts",
+  },
+  juryUrl: {
+    variable: "DIKAST_JURY_URL",
+    help: "the address in those links, if it is a DNS name or a reverse proxy",
+    read: readOrigin,
+    expected: "a URL without a path, such as https://jury.example.org",
     fallback: "",
   },
   guestsRun: {

@@ -31,8 +31,8 @@ const RETRY_MS_MAX = 60_000;
 /** The organizer's uplink also carries the contest. */
 const DELIVERIES_MAX = 8;
 const MERGED_MAX = 10_000;
-/** These change with every solved problem, and a contest can do without them. */
-const LEFT_OUT = /^(?:balloon|print)/;
+/** Balloons and printouts change all the time, and the jury's links must not open with a lost recovery key. */
+const LEFT_OUT = /^(?:balloon|print|jury-(?:host|link)\/)/;
 
 interface Delivery {
   digest: Hash | null;

@@ -104,6 +104,15 @@ export class Organizing {
     return [...all].filter((id) => speaksForContest(machine, id));
   }
 
+  /** Every machine that has ever had that right, by what has become of it. */
+  organizerMachines(): Readonly<Record<"current" | "replaced" | "removed", readonly NodeId[]>> {
+    const seats = this.#options.machine.seats();
+    const { replaced = [], removed = [] } = Object.groupBy(seats?.formerHolders() ?? [], (id) =>
+      seats?.departureOf(id)?.head === undefined ? "replaced" : "removed",
+    );
+    return { current: this.organizers(), replaced, removed };
+  }
+
   /** Whether this node may currently issue admin commands. */
   get isOrganizer(): boolean {
     return speaksForContest(this.#options.machine, this.#options.network.id);

@@ -3,38 +3,27 @@
  * separate from the organizer's page, which enforces each link's scopes and runs only while there are links.
  */
 import { randomBytes } from "node:crypto";
+import { isDeepStrictEqual } from "node:util";
 import * as v from "valibot";
-import { malformed } from "../../api/client/index.ts";
+import { ApiError, malformed } from "../../api/client/index.ts";
 import type { TypesOf } from "../../api/operations/operation.ts";
 import { implement, type Routes } from "../../api/operations/router.ts";
 import { integer } from "../../api/operations/schemas.ts";
-import {
-  exposure,
-  HELPER_OPERATIONS,
-  type HelpersReply,
-  type LINK_OPERATIONS,
-  scopes,
-} from "../../api/operations/serving.ts";
+import { exposure, HELPER_OPERATIONS, type HelpersReply, type LINK_OPERATIONS } from "../../api/operations/serving.ts";
 import { stateFile } from "../../files/index.ts";
-import { newAccess, pageKeyOf, TOKEN } from "../page/access.ts";
+import { newAccess, pageKeyOf } from "../page/access.ts";
 import { OrganizerBackend, type PageBackend, type Visitor } from "../page/backend.ts";
 import type { Client } from "../page/client-build.ts";
 import { ownAddresses } from "../page/own-addresses.ts";
-import { type PageServer, servePage } from "../page/page-server.ts";
+import { type PageServer, type PageServerOptions, servePage } from "../page/page-server.ts";
 import { ScopedBackend } from "./scoped-backend.ts";
 import { SealedBackend } from "./sealed-backend.ts";
+import { LINKS_MAX, type SavedLink, savedLink, type SharedLinks } from "./shared-links.ts";
 
-const LINKS_MAX = 20;
 const ID_BYTES = 6;
+/** How often to look for links that another machine has created or revoked. */
+const REFRESH_MS = 1_000;
 
-const savedLink = v.object({
-  id: v.string(),
-  name: v.string(),
-  scopes,
-  token: v.pipe(v.string(), v.regex(TOKEN)),
-  /** Present if the link's calls are encrypted. */
-  secret: v.optional(v.pipe(v.string(), v.regex(/^[\da-f]{64}$/))),
-});
 const savedFile = v.object({ port: integer(0, 65_535), place: exposure, links: v.array(savedLink) });
 const FILE = stateFile("helpers.json", savedFile, { grantsAccess: true });
 
@@ -42,21 +31,31 @@ type Saved = v.InferOutput<typeof savedFile>;
 
 export type HelperOperations = TypesOf<typeof HELPER_OPERATIONS & typeof LINK_OPERATIONS>;
 
-export interface HelpersOptions {
+export interface HelpersOptions extends Pick<PageServerOptions, "origin" | "tls"> {
   readonly node: PageBackend;
   readonly directory: string;
   readonly client: Pick<Client, "files">;
+  /** By default the server takes a free port, and reuses it. */
+  readonly port?: number;
+  readonly shared?: SharedLinks | undefined;
+  readonly onWarning?: (text: string) => void;
 }
 
 /** Adds the operations that create and revoke links to the node's page. */
 export class Helpers extends OrganizerBackend {
   readonly #options: HelpersOptions;
+  /** This machine's own links. */
   #saved: Saved = { port: 0, place: "machine", links: [] };
   #visitors: readonly (Visitor & { readonly id: string })[] = [];
   #server: PageServer | undefined;
+  #timer: NodeJS.Timeout | undefined;
+  #warning: string | undefined;
 
   readonly operations: Routes = implement(HELPER_OPERATIONS, {
-    helpers: () => this.#reply(),
+    helpers: async () => {
+      await this.#refresh();
+      return this.#reply();
+    },
     "invite-helper": async (_, { place, ...wanted }) => {
       const { links } = this.#saved;
       if (links.length >= LINKS_MAX) throw malformed(`there are already ${LINKS_MAX} links; revoke one first`);
@@ -68,11 +67,13 @@ export class Helpers extends OrganizerBackend {
         scopes: [...new Set(wanted.scopes)],
         token: newAccess().token,
         ...(isEncrypted && { secret: randomBytes(32).toString("hex") }),
+        unknownTo: [...(this.#options.shared?.removed ?? [])],
       };
       await this.#apply({ ...this.#saved, place, links: [...links, link] });
       return this.#reply();
     },
     "dismiss-helper": async (_, { id }) => {
+      if (this.#linksWith(this.#saved.links).some((link) => link.id === id)) await this.#options.shared?.revoke(id);
       await this.#apply({ ...this.#saved, links: this.#saved.links.filter((link) => link.id !== id) });
       return this.#reply();
     },
@@ -87,60 +88,108 @@ export class Helpers extends OrganizerBackend {
   /** Restores the stored links. */
   static async open(options: HelpersOptions): Promise<Helpers> {
     const helpers = new Helpers(options);
-    const saved = FILE.read(options.directory);
-    // If the links cannot be served, the node still starts. They stay saved, and the next change tries again.
-    if (saved !== undefined) await helpers.#apply(saved).catch(() => (helpers.#saved = saved));
+    helpers.#saved = FILE.read(options.directory) ?? helpers.#saved;
+    await helpers.#refresh();
+    helpers.#timer = setInterval(() => {
+      if (helpers.queue.size === 0) void helpers.queue.add(async () => await helpers.#refresh());
+    }, REFRESH_MS).unref();
     return helpers;
   }
 
   async close(): Promise<void> {
+    clearInterval(this.#timer);
     await this.idle();
     await this.#server?.close();
   }
 
+  /** If the links cannot be served, the node still runs. They stay saved, and the next refresh tries again. */
+  async #refresh(): Promise<void> {
+    try {
+      await this.#apply(this.#saved);
+      this.#warning = undefined;
+    } catch (error) {
+      const { message } = error as Error;
+      if (message !== this.#warning) this.#options.onWarning?.(message);
+      this.#warning = message;
+    }
+  }
+
   async #apply(next: Saved): Promise<void> {
-    const before = this.#saved;
-    const { directory, node } = this.#options;
-    const known = new Map(this.#visitors.map((visitor) => [visitor.id, visitor]));
-    this.#visitors = next.links.map((link) => known.get(link.id) ?? { id: link.id, ...visitorOf(link, node) });
-    for (const { id, token } of before.links)
-      if (!next.links.some((link) => link.id === id)) this.#server?.forget(token);
-    const isNeeded = next.links.length > 0;
-    if (this.#server !== undefined && (!isNeeded || next.place !== before.place)) {
+    const { directory, shared } = this.#options;
+    const own = next.links.filter((link) => shared?.isValid(link) ?? true);
+    const links = this.#linksWith(own);
+    this.#admit(links);
+    // Other machines share only the links that are meant for the network.
+    const place = own.length === 0 && links.length > 0 ? "network" : next.place;
+    if (this.#server !== undefined && (links.length === 0 || place !== this.#saved.place)) {
       await this.#server.close();
       this.#server = undefined;
     }
-    if (isNeeded) this.#server ??= await this.#serve(next);
-    this.#saved = { ...next, port: this.#server?.port ?? next.port };
-    await FILE.write(directory, this.#saved);
+    if (links.length > 0) this.#server ??= await this.#serve({ ...next, place });
+    const saved = { port: this.#server?.port ?? next.port, place, links: own };
+    const hasChanged = !isDeepStrictEqual(saved, this.#saved);
+    this.#saved = saved;
+    if (hasChanged) await FILE.write(directory, saved);
+    if (place === "network" && links.length > 0) await shared?.publish(this.#origin, own);
+    else await shared?.publish(null, []);
   }
 
-  async #serve({ port, place }: Saved): Promise<PageServer> {
-    return await servePage({
-      // No one learns this token, because this server has only visitors.
-      access: { ...newAccess(), port },
-      backend: new ScopedBackend({ id: "", name: "", scopes: [] }, this.#options.node),
-      port: 0,
-      client: this.#options.client,
-      others: () => this.#visitors,
-      place,
-    });
+  /** A machine that continues a backup has the same links as the one that it replaces. */
+  #linksWith(own: readonly SavedLink[]): readonly SavedLink[] {
+    const all = [...(this.#options.shared?.linksOfOthers() ?? []), ...own];
+    return [...new Map(all.map((link) => [link.id, link])).values()];
+  }
+
+  /** Lets these links in, and disconnects the pages of all others. */
+  #admit(links: readonly SavedLink[]): void {
+    const known = new Map(this.#visitors.map((visitor) => [visitor.id, visitor]));
+    this.#visitors = links.map((link) => known.get(link.id) ?? { id: link.id, ...this.#visitorOf(link) });
+    for (const { id, token } of known.values()) if (!links.some((link) => link.id === id)) this.#server?.forget(token);
+  }
+
+  #visitorOf(link: SavedLink): Visitor {
+    const { id, name, scopes, token, secret } = link;
+    const { node, shared } = this.#options;
+    const elsewhere = (): readonly string[] =>
+      [...new Set(shared?.otherOrigins())].filter((each) => each !== this.#origin).map((each) => urlOf(each, link));
+    const backend = new ScopedBackend({ id, name, scopes, elsewhere }, node);
+    if (secret === undefined) return { token, backend };
+    return { token, backend: new SealedBackend(secret, backend), hasFragment: true };
+  }
+
+  /** @throws ApiError if the fixed port is taken */
+  async #serve({ port: lastPort, place }: Saved): Promise<PageServer> {
+    const { client, node, origin, port = 0, tls } = this.#options;
+    // No one learns this token, because this server has only visitors.
+    const access = { ...newAccess(), port: lastPort };
+    const backend = new ScopedBackend({ id: "", name: "", scopes: [] }, node);
+    try {
+      return await servePage({ access, backend, port, client, others: () => this.#visitors, place, origin, tls });
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== "EADDRINUSE") throw error;
+      const advice = "each contest needs its own --jury-port";
+      throw new ApiError("DIKAST_PORT_TAKEN", `the jury's links need port ${port}, which is already in use; ${advice}`);
+    }
+  }
+
+  get #hosts(): readonly string[] {
+    return this.#saved.place === "network" ? ownAddresses() : ["127.0.0.1"];
+  }
+
+  get #origin(): string {
+    return this.#options.origin ?? `http://${this.#hosts[0] ?? "127.0.0.1"}:${this.#saved.port}`;
   }
 
   #reply(): HelpersReply {
-    const { place, port, links } = this.#saved;
-    const hosts = place === "network" ? ownAddresses() : ["127.0.0.1"];
-    const listed = links.map(({ secret, ...link }) => {
-      const fragment = secret === undefined ? "" : `#key=${pageKeyOf(link.token)}.${secret}`;
-      return { ...link, url: `http://${hosts[0] ?? "127.0.0.1"}:${port}/?token=${link.token}${fragment}` };
+    const { place, port } = this.#saved;
+    const links = this.#linksWith(this.#saved.links).map((link) => {
+      const { id, name, scopes, token } = link;
+      return { id, name, scopes, token, url: urlOf(this.#origin, link) };
     });
-    return { type: "helpers", place, port, hosts, links: listed };
+    return { type: "helpers", place, port, hosts: this.#hosts, links };
   }
 }
 
-function visitorOf({ token, secret, ...link }: Saved["links"][number], node: PageBackend): Visitor {
-  const backend = new ScopedBackend(link, node);
-  return secret === undefined
-    ? { token, backend }
-    : { token, backend: new SealedBackend(secret, backend), hasFragment: true };
+function urlOf(origin: string, { token, secret }: SavedLink): string {
+  return `${origin}/?token=${token}${secret === undefined ? "" : `#key=${pageKeyOf(token)}.${secret}`}`;
 }

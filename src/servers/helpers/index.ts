@@ -1,1 +1,2 @@
 export { type HelperOperations, Helpers, type HelpersOptions } from "./helpers.ts";
+export { SharedLinks } from "./shared-links.ts";

@@ -8,15 +8,20 @@ import { httpError } from "../http/responses.ts";
 import type { CallHooks, PageBackend } from "../page/backend.ts";
 import type { Role } from "../../api/operations/operation.ts";
 
-const ROUTES: Routes<HelperLink> = implement(LINK_OPERATIONS, {
-  helper: ({ name, scopes }) => ({ type: "helper", name, scopes }),
+interface ServedLink extends HelperLink {
+  /** The same link at the organizer's other machines. */
+  readonly elsewhere?: () => readonly string[];
+}
+
+const ROUTES: Routes<ServedLink> = implement(LINK_OPERATIONS, {
+  helper: ({ name, scopes, elsewhere }) => ({ type: "helper", name, scopes, elsewhere: elsewhere?.() ?? [] }),
 });
 
 export class ScopedBackend implements PageBackend {
-  readonly #link: HelperLink;
+  readonly #link: ServedLink;
   readonly #node: PageBackend;
 
-  constructor(link: HelperLink, node: PageBackend) {
+  constructor(link: ServedLink, node: PageBackend) {
     this.#link = link;
     this.#node = node;
   }

@@ -43,14 +43,15 @@ export function checkHost({ headers }: GuardedRequest, exposure: Exposure = "mac
   throw new ApiError("DIKAST_FOREIGN_HOST", `this server answers only to ${names}`, { status: 403 });
 }
 
-/** For requests that change or run something. @throws ApiError */
-export function checkWrite({ method, headers }: GuardedRequest, exposure: Exposure = "machine"): void {
+/** For requests that change or run something. `origin` is the page's public address, if it has one. @throws ApiError */
+export function checkWrite({ method, headers }: GuardedRequest, exposure: Exposure = "machine", origin?: string): void {
   const site = headers["sec-fetch-site"];
+  const isPublic = origin !== undefined && headers.origin === origin;
   const isOwn =
     method === "POST" &&
-    headers.origin === `http://${headers.host}` &&
+    (isPublic || headers.origin === `http://${headers.host}`) &&
     // Browsers send this header only to secure origins, which include loopback but not other plain HTTP addresses.
-    (site === "same-origin" || (site === undefined && exposure === "network")) &&
+    (site === "same-origin" || (site === undefined && (isPublic || exposure === "network"))) &&
     typeof headers[OWN_HEADER] === "string";
   if (!isOwn) throw foreignOrigin("only the node's own page may send this request");
 }

@@ -14,11 +14,12 @@ import { randomBytes } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { ApiError, errorBody } from "../../api/client/index.ts";
 import { HOME_PATH, splitPath } from "../../model/contest-path.ts";
+import { PublicUrl } from "../guests/public-url.ts";
 import { checkHost, checkRead, checkWrite, type Exposure, OWN_HEADER } from "../http/guard.ts";
 import { pageHeaders } from "../http/headers.ts";
 import { answerOperation } from "../http/operation-requests.ts";
 import { decoded, methodNotAllowed, notFound, send, sendJson } from "../http/responses.ts";
-import { type HttpLimits, HttpServer } from "../http/server.ts";
+import { type HttpLimits, HttpServer, type HttpServerOptions } from "../http/server.ts";
 import { type Access, cookieOf, expiredCookie, hasCookie, isEqual, pageKeyOf } from "./access.ts";
 import { Assets } from "./assets.ts";
 import type { PageBackend, Visitor } from "./backend.ts";
@@ -53,6 +54,9 @@ export interface PageServerOptions {
   readonly others?: () => readonly Visitor[];
   /** `network` admits other machines. Use it only for a server that the owner does not use. */
   readonly place?: Exposure;
+  /** What visitors open, if that is a DNS name or a reverse proxy. */
+  readonly origin?: string | undefined;
+  readonly tls?: HttpServerOptions["tls"];
 }
 
 interface Target {
@@ -81,10 +85,11 @@ export class PageServer {
     this.#http = new HttpServer({
       address: options.place === "network" ? undefined : ADDRESS,
       port: options.port,
+      tls: options.tls,
       limits: { ...LIMITS, ...options.limits },
       sendError: sendErrorOrPage,
       handle: async (url, request, response) => {
-        checkHost(request, options.place);
+        if (!this.#isPublic(request)) checkHost(request, options.place);
         const [base, pathname] = options.site === undefined ? ["", url.pathname] : splitPath(url.pathname);
         const target = { base, pathname, query: url.searchParams };
         if (request.method === "POST") await this.#write(target, request, response);
@@ -142,7 +147,7 @@ export class PageServer {
   }
 
   async #write({ base, pathname }: Target, request: IncomingMessage, response: ServerResponse): Promise<void> {
-    checkWrite(request, this.#options.place);
+    checkWrite(request, this.#options.place, this.#options.origin);
     const visitor = this.#visitorOf(request);
     if (visitor === undefined || !isEqual(String(request.headers[OWN_HEADER]), pageKeyOf(visitor.token)))
       throw unknownBrowser();
@@ -197,7 +202,9 @@ export class PageServer {
       // The demo links to the form for a new contest. Another origin may open only the root, so the page goes there.
       const start = query.get("view") === "make" ? `${HOME_PATH}/?view=make` : `${front ?? base}/${search}`;
       const location = `${start}${fragment}`;
-      response.writeHead(303, { ...redirect, location, "set-cookie": cookieOf(this.port, known.token) }).end();
+      const isSecure = this.#isPublic(request) && this.#options.origin?.startsWith("https:") === true;
+      const cookie = cookieOf(this.port, known.token) + (isSecure ? "; Secure" : "");
+      response.writeHead(303, { ...redirect, location, "set-cookie": cookie }).end();
       return;
     }
     const visitor = this.#visitorOf(request);
@@ -215,6 +222,11 @@ export class PageServer {
     const backend = await site.backendAt(base, isNavigation);
     if (backend !== undefined) return backend;
     throw new ApiError("DIKAST_NO_CONTEST", "this data directory has no such contest", { status: 404 });
+  }
+
+  #isPublic({ headers }: IncomingMessage): boolean {
+    const { origin } = this.#options;
+    return origin !== undefined && new PublicUrl(origin).isHost(headers.host);
   }
 
   #visitors(): readonly Visitor[] {

@@ -48,7 +48,7 @@ export async function serveApi(options: ApiServerOptions): Promise<ApiServer> {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-const NO_PAGE = "helpers' links need the page; start this node without --web off";
+const NO_PAGE = "helpers' links need the page; start this node without --web off, or with --jury-port";
 const BUSY = { code: "DIKAST_API_BUSY", message: "too many requests are open on this connection" };
 
 function serve(

@@ -5,7 +5,9 @@ import path from "node:path";
 import { test, type TestContext } from "node:test";
 import type { HelperScope, PageEvent } from "../../../src/api/operations/index.ts";
 import { checkHost, checkWrite } from "../../../src/servers/http/guard.ts";
-import { type HelperOperations, Helpers } from "../../../src/servers/helpers/index.ts";
+import { type HelperOperations, Helpers, SharedLinks } from "../../../src/servers/helpers/index.ts";
+import { LwwMap } from "../../../src/node/desk/index.ts";
+import { MemoryStore } from "../../support/memory-store.ts";
 import { type PageBackend, pageKeyOf } from "../../../src/servers/page/index.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { type Answer, send } from "./rig.ts";
@@ -29,7 +31,7 @@ const BALLOONS = [
   { team: "b", isHidden: true },
 ];
 
-async function organizer(t: TestContext, isOrganizer = true): Promise<Organizer> {
+async function organizer(t: TestContext, isOrganizer = true, options = {}): Promise<Organizer> {
   const directory = await temporaryDirectory(t);
   writeFileSync(path.join(directory, "main-1.js"), "export {};");
   const asked: (readonly [string, unknown])[] = [];
@@ -51,7 +53,7 @@ async function organizer(t: TestContext, isOrganizer = true): Promise<Organizer>
     files: async () => ({ directory, script: "main-1.js", imports: [], styles: [], files: ["main-1.js"] }),
   };
   const open = async (): Promise<Helpers> => {
-    const helpers = await Helpers.open({ node, directory, client });
+    const helpers = await Helpers.open({ node, directory, client, ...options });
     t.after(async () => await helpers.close());
     return helpers;
   };
@@ -197,6 +199,75 @@ test("helpers: a jury link takes each encrypted call once, and nothing without i
   assert.equal((await post(recorded)).type, "epoch");
   assert.equal(asked.length, before);
   assert.equal((await ask("node")).invite, null);
+});
+
+/** A sage and a standby, whose desks meet in `sync`. */
+async function twoMachines(t: TestContext) {
+  const machines = { current: ["sage", "standby"], replaced: [], removed: [] };
+  const open = async (id: string) => {
+    const desk = new LwwMap(new MemoryStore(), () => {});
+    const shared = new SharedLinks(id, desk, () => machines);
+    const machine = await organizer(t, true, { shared, origin: `https://${id}.example.org` });
+    const call = async (operation: string, request = {}) => await machine.helpers.call(operation, request, HOOKS);
+    return { ...machine, desk, call };
+  };
+  const [sage, standby] = [await open("sage"), await open("standby")];
+  const sync = async () => {
+    await standby.desk.merge(sage.desk.entries());
+    const listed = await standby.call("helpers");
+    await sage.desk.merge(standby.desk.entries());
+    await sage.call("helpers");
+    return listed;
+  };
+  return { machines, sage, standby, sync };
+}
+
+const FOR_NETWORK = { name: "Balloons", scopes: ["balloons"], place: "network" };
+
+test("helpers: a link works on the standby after a takeover, and either machine can revoke it", async (t) => {
+  const { machines, sage, standby, sync } = await twoMachines(t);
+  await sage.call("invite-helper", FOR_NETWORK);
+  const { links, port: first } = await sage.call("invite-helper", FOR_NETWORK);
+  const [kept, revoked] = links;
+  const { port } = await sync();
+  const { elsewhere } = JSON.parse((await sage.as(kept, first, "helper")).body);
+  assert.deepEqual(elsewhere, [`https://standby.example.org/?token=${kept.token}`]);
+  Object.assign(machines, { current: ["standby"], replaced: ["sage"] });
+  await standby.call("dismiss-helper", { id: revoked.id });
+  assert.equal((await standby.as(kept, port, "balloons")).status, 200);
+  assert.equal((await standby.as(revoked, port, "balloons")).status, 401);
+  await sync();
+  assert.equal((await sage.as(revoked, first, "balloons")).status, 401);
+});
+
+test("helpers: a link for one machine is not shared, and a removal ends the links that the machine knew", async (t) => {
+  const { machines, sage, sync } = await twoMachines(t);
+  await sage.invite("Here", ["balloons"]);
+  assert.deepEqual((await sync()).links, []);
+  await sage.call("invite-helper", FOR_NETWORK);
+  const [known] = (await sync()).links;
+  Object.assign(machines, { current: ["sage"], removed: ["standby"] });
+  const { links, port } = await sage.call("invite-helper", FOR_NETWORK);
+  assert.equal(links.length, 1);
+  assert.equal((await sage.as(links[0], port, "balloons")).status, 200);
+  assert.equal((await sage.as(known, port, "balloons")).status, 401);
+});
+
+test("helpers: the public address is accepted, and a fixed port that is taken is an error", async (t) => {
+  const origin = "https://jury.example.org";
+  const { port, links } = await (await organizer(t, true, { origin })).invite("Balloons", ["balloons"]);
+  const [{ token, url }] = links;
+  assert.equal(url, `${origin}/?token=${token}`);
+  const headers = { ...headersOf(token, port), host: "jury.example.org", origin };
+  assert.match(String((await send(port, "GET", `/?token=${token}`, headers, "")).headers["set-cookie"]), /; Secure$/);
+  const statusWith = async (other) =>
+    (await send(port, "POST", "/node/balloons", { ...headers, ...other }, "{}")).status;
+  assert.equal(await statusWith({}), 200);
+  assert.equal(await statusWith({ origin: "https://other.example.org" }), 403);
+  assert.equal(await statusWith({ host: "other.example.org" }), 403);
+  const second = await organizer(t, true, { port });
+  await assert.rejects(second.invite("Balloons", ["balloons"]), { code: "DIKAST_PORT_TAKEN" });
+  assert.deepEqual((await second.helpers.call("helpers", {}, HOOKS)).links, []);
 });
 
 test("helpers: invalid requests are refused", async (t) => {

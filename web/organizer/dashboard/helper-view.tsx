@@ -24,24 +24,40 @@ const PROBE_MS = 10_000;
 
 export function HelperView() {
   const [isSilent, setSilent] = useState(false);
+  const [probed, setProbed] = useState<readonly string[] | null>(null);
   useEffect(() => {
     const timer = setInterval(() => {
       call("helper", {}, AbortSignal.timeout(PROBE_MS)).then(
-        () => setSilent(false),
+        ({ elsewhere }) => {
+          setSilent(false);
+          setProbed(elsewhere);
+        },
         () => setSilent(true),
       );
     }, PROBE_MS);
     return () => clearInterval(timer);
   }, []);
   const words = dashboardTexts().helpers;
+  const others = probed ?? helperReply.value?.elsewhere ?? [];
   return (
     <>
       {(isSilent || connection.value === "lost") && helperReply.fault === null && (
         <div class="banner tone-slow" role="alert">
           <strong>{words.silent}</strong> <span>{words.silentMore}</span>
+          {others.map((url) => (
+            <a key={url} class="button compact" href={url}>
+              {words.continueAt(new URL(url).host)}
+            </a>
+          ))}
         </div>
       )}
       <Tasks />
+      {helperReply.fault === null &&
+        others.map((url) => (
+          <p key={url} class="sheet muted small">
+            <a href={url}>{words.alsoAt(new URL(url).host)}</a>
+          </p>
+        ))}
     </>
   );
 }

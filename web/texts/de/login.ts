@@ -15,6 +15,7 @@ export const login: Translation<typeof loginTexts> = {
     absent: "Du hast diese Prüfung nicht mitgeschrieben. Frage deine Lehrkraft nach einem Nachtermin.",
     device: "Dieser Zugang ist an ein anderes Gerät gebunden.",
     address: "Aus diesem Netz ist keine Anmeldung möglich.",
+    proxy: "Ein Proxy verbirgt die Netzwerkadresse, daher kann sie nicht geprüft werden.",
     host: "Dieser Wettbewerb funktioniert nur unter der Adresse der Jury.",
     ask: "Um hier weiterzumachen, zeige der Jury diesen Code:",
   },
@@ -49,6 +50,7 @@ export const login: Translation<typeof loginTexts> = {
     switchedMore: "Es ging nichts verloren.",
     move: "Vom neuen Host neu laden",
     moved: (host) => `${host} antwortet nicht mehr. Du wurdest mit deiner ganzen Arbeit hierher umgeleitet.`,
+    continueAt: (host) => `Weiter bei ${host}`,
     continueUnencrypted: (host) => `Weiter bei ${host} (unverschlüsselt)`,
   },
   newAddress: {

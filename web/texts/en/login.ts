@@ -14,6 +14,7 @@ export const loginTexts = translated("login", {
     absent: "You have not taken this exam. Ask your teacher for a later sitting.",
     device: "This login is tied to another device.",
     address: "Logins do not work from this network.",
+    proxy: "A proxy hides your network address, so it cannot be checked.",
     host: "This contest works only at the organizers' address.",
     ask: "To continue here, show the organizers this code:",
   },
@@ -47,6 +48,7 @@ export const loginTexts = translated("login", {
     move: "Reload from the new host",
     moved: (host: string) => `${host} stopped responding. You were moved here with all your work.`,
 
+    continueAt: (host: string) => `Continue at ${host}`,
     continueUnencrypted: (host: string) => `Continue at ${host} (not encrypted)`,
   },
   newAddress: {

@@ -14,6 +14,7 @@ export const login: Translation<typeof loginTexts> = {
     absent: "No has hecho este examen. Pide a tu docente hacerlo otro día.",
     device: "Este acceso está vinculado a otro dispositivo.",
     address: "No se puede acceder desde esta red.",
+    proxy: "Un proxy oculta la dirección de red, así que no se puede comprobar.",
     host: "Este concurso solo funciona en la dirección de la organización.",
     ask: "Para continuar aquí, muestra este código a la organización:",
   },
@@ -47,6 +48,7 @@ export const login: Translation<typeof loginTexts> = {
     move: "Recargar desde el nuevo servidor",
     moved: (host: string) => `${host} dejó de responder. Continúas aquí con todo tu trabajo.`,
 
+    continueAt: (host) => `Continuar en ${host}`,
     continueUnencrypted: (host) => `Continuar en ${host} (sin cifrar)`,
   },
   newAddress: {

@@ -15,6 +15,7 @@ export const login: Translation<typeof loginTexts> = {
     absent: "Vous n’avez pas passé cet examen. Demandez un rattrapage à votre enseignant.",
     device: "Ces identifiants sont liés à un autre appareil.",
     address: "La connexion est impossible depuis ce réseau.",
+    proxy: "Un proxy masque l’adresse réseau, qui ne peut donc pas être vérifiée.",
     host: "Ce concours ne fonctionne qu’à l’adresse des organisateurs.",
     ask: "Pour continuer ici, montrez ce code aux organisateurs :",
   },
@@ -49,6 +50,7 @@ export const login: Translation<typeof loginTexts> = {
     switchedMore: "Rien n’a été perdu.",
     move: "Recharger depuis le nouvel hôte",
     moved: (host) => `${host} ne répond plus. Vous avez été redirigé ici avec tout votre travail.`,
+    continueAt: (host) => `Continuer sur ${host}`,
     continueUnencrypted: (host) => `Continuer sur ${host} (non chiffré)`,
   },
   newAddress: {

@@ -14,6 +14,7 @@ export const login: Translation<typeof loginTexts> = {
     absent: "この試験は未受験です。先生に追試を依頼してください。",
     device: "このログインは別の端末に紐づいています。",
     address: "このネットワークからはログインできません。",
+    proxy: "プロキシによりネットワークアドレスを確認できません。",
     host: "このコンテストは運営のアドレスでのみ利用できます。",
     ask: "この端末で続けるには、運営に次のコードを見せてください：",
   },
@@ -45,6 +46,7 @@ export const login: Translation<typeof loginTexts> = {
     switchedMore: "失われたものはありません。",
     move: "新しいホストから再読み込み",
     moved: (host) => `${host} が応答しなくなったため、作業内容とともにこちらへ移動しました。`,
+    continueAt: (host) => `${host} で続ける`,
     continueUnencrypted: (host) => `${host} で続ける（暗号化なし）`,
   },
   newAddress: {

@@ -14,6 +14,7 @@ export const login: Translation<typeof loginTexts> = {
     absent: "Você não fez esta prova. Peça uma segunda chamada ao professor.",
     device: "Este acesso está vinculado a outro dispositivo.",
     address: "Não é possível entrar a partir desta rede.",
+    proxy: "Um proxy oculta o endereço de rede, por isso não é possível verificá-lo.",
     host: "Esta competição só funciona no endereço da organização.",
     ask: "Para continuar aqui, mostre este código à organização:",
   },
@@ -46,6 +47,7 @@ export const login: Translation<typeof loginTexts> = {
     switchedMore: "Nada se perdeu.",
     move: "Recarregar do novo servidor",
     moved: (host) => `${host} parou de responder. Você foi trazido para cá com todo o seu trabalho.`,
+    continueAt: (host) => `Continuar em ${host}`,
     continueUnencrypted: (host) => `Continuar em ${host} (sem criptografia)`,
   },
   newAddress: {

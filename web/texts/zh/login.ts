@@ -14,6 +14,7 @@ export const login: Translation<typeof loginTexts> = {
     absent: "你没有参加这场考试，请向老师申请补考。",
     device: "该账号已绑定到另一台设备。",
     address: "无法从当前网络登录。",
+    proxy: "代理隐藏了网络地址，因此无法验证。",
     host: "本比赛只能通过主办方的地址参加。",
     ask: "如需在此继续，请向主办方出示此代码：",
   },
@@ -45,6 +46,7 @@ export const login: Translation<typeof loginTexts> = {
     switchedMore: "没有丢失任何内容。",
     move: "从新主机重新加载",
     moved: (host) => `${host} 没有响应。你和你的全部内容已转移到这里。`,
+    continueAt: (host) => `前往 ${host} 继续`,
     continueUnencrypted: (host) => `前往 ${host} 继续（未加密）`,
   },
   newAddress: {

@@ -292,7 +292,9 @@ export const dashboardTexts = translated("organizer/dashboard", {
     end: "Revoke",
     code: (name: string) => `QR code of the link for ${name}`,
     silent: "The organizer's machine is not responding.",
-    silentMore: "This page is out of date until it returns. If another machine has taken over, ask for a new link.",
+    silentMore: "This page is out of date until it returns. If another machine has taken over, continue there.",
+    alsoAt: (host: string) => `This link also works at ${host}`,
+    continueAt: (host: string) => `Continue at ${host}`,
     ended: "This link is no longer valid, or part of it is missing. Ask the organizers for a new one.",
   },
 });

@@ -8,7 +8,11 @@ export const devicesTexts = translated("organizer/devices", {
   address: "Address",
   time: "Time",
   action: "Action",
-  reasons: { address: "The address is not allowed", device: "Tied to another device" },
+  reasons: {
+    address: "The address is not allowed",
+    device: "Tied to another device",
+    proxy: "A proxy hides the address. Name it with --trusted-proxies, and have it send X-Forwarded-For",
+  },
   allowed: "Allowed now",
   move: "Move here",
   moveMore: (device: string) =>

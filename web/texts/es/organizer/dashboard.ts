@@ -288,8 +288,9 @@ export const dashboard: Translation<typeof dashboardTexts> = {
     end: "Revocar",
     code: (name) => `Código QR del enlace para ${name}`,
     silent: "La máquina de la organización no responde.",
-    silentMore:
-      "Esta página no se actualizará hasta que vuelva. Si otra máquina la ha sustituido, pide un enlace nuevo.",
+    silentMore: "Esta página no se actualizará hasta que vuelva. Si otra máquina la ha sustituido, continúa allí.",
+    alsoAt: (host) => `Este enlace también funciona en ${host}`,
+    continueAt: (host) => `Continuar en ${host}`,
     ended: "Este enlace ya no es válido o está incompleto. Pide otro a la organización.",
   },
 };

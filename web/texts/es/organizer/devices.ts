@@ -8,7 +8,11 @@ export const devices: Translation<typeof devicesTexts> = {
   address: "Dirección",
   time: "Hora",
   action: "Acción",
-  reasons: { address: "La dirección no está permitida", device: "Vinculado a otro dispositivo" },
+  reasons: {
+    address: "La dirección no está permitida",
+    device: "Vinculado a otro dispositivo",
+    proxy: "Un proxy oculta la dirección. Indícalo con --trusted-proxies y haz que envíe X-Forwarded-For",
+  },
   allowed: "Ya permitido",
   move: "Trasladar aquí",
   moveMore: (device) => `El acceso funcionará en el dispositivo que muestra el código ${device}. Compruébalo antes.`,
