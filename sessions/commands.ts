@@ -83,6 +83,7 @@ export type CommandFailure =
   | "source-too-large"
   | "bad-filename"
   | "outbox-full"
+  | "host-busy"
   | "too-many-watches"
   | "not-a-participant"
   | "not-registered"

@@ -38,6 +38,7 @@ export { isBehindAcknowledged } from "./council/validate-block.ts";
 export { CENTRAL_ELECTION_TIMER } from "./election/central-scope.ts";
 export { CLUSTER_ELECTION_TIMER } from "./election/cluster-scope.ts";
 export { CHECKPOINT_INTERVAL_MS, inclusionOf } from "./guests/checkpoints.ts";
+export { isLastMinuteFor } from "./guests/capacity.ts";
 export { hostsOf } from "./guests/hosts.ts";
 export { guestNameOf } from "./guests/registering.ts";
 export {

@@ -110,6 +110,8 @@ export interface SubmissionView {
   readonly receivedAt: Instant | null;
   /** There is no receipt yet, but a sage or the council has attested this time, and it will count. */
   readonly attestedAt?: Instant;
+  /** True while a guest's client keeps it, because the host has no room for it yet. */
+  readonly isHostBusy?: boolean;
   /** The submitter's own, much earlier time. No one attested it, so it counts only if an organizer accepts it. */
   readonly claimedAt?: Instant;
   readonly settledAt: Instant | null;

@@ -173,6 +173,7 @@ export const MEANINGS: Readonly<Record<string, string>> = {
   OPEN_TESTS: "The contest keeps its tests secret, but the new tests are not encrypted for trusted judges.",
   OTHER_ATTEMPT: "The verdict changed while the dispute was being sent.",
   OTHER_BOARD: "The scoreboard changed while it was being finalized. Try again.",
+  HOST_BUSY: "The host has no room for another submission yet. The browser keeps it and tries again.",
   OUTBOX_FULL: "Too many of your submissions are waiting for a verdict.",
   OVER: "The contest is over.",
   OVERTAKEN: "The contest changed while the command was queued, so it did not take effect.",

@@ -69,6 +69,7 @@ export function buildBlock(
     bodyBytes: 0,
     undo: [],
   };
+  if (leading.queue.length > APPEND_BODIES_MAX) putVerdictsFirst(leading.queue);
   let taken = 0;
   for (const proposal of leading.queue) {
     if (isFull(draft) || draft.entries.length >= entriesMax) break;
@@ -78,6 +79,21 @@ export function buildBlock(
   leading.queue.splice(0, taken);
   for (const step of draft.undo.reverse()) step();
   return draft;
+}
+
+/**
+ * When the queue needs several blocks, finishing goes before accepting. A verdict passes only receipts and their
+ * times, because a command or a new cluster map can change what it means.
+ */
+function putVerdictsFirst(queue: Proposal[]): void {
+  const passed: Proposal[] = [];
+  let next = 0;
+  for (const proposal of queue) {
+    if (proposal.type === "verdict") queue[next++] = proposal;
+    else if (proposal.type === "receipt" || proposal.type === "attested") passed.push(proposal);
+    else break;
+  }
+  for (const proposal of passed) queue[next++] = proposal;
 }
 
 function isFull(draft: Draft): boolean {

@@ -28,11 +28,10 @@ import { isCountersigned, isCurrentLogin, LOGIN_RESET } from "../../src/ledger/a
 import { loggedStart, validateStartMessage } from "../../src/ledger/administration/windows.ts";
 import { START_KIND } from "../../src/model/messages/jury.ts";
 import { unloggedOf } from "../unlogged/set.ts";
+import { hasRoomFor } from "./capacity.ts";
 
-/** Limits on unsettled submissions: per guest, per host, and their memory. */
+/** The limit on one guest's submissions without a verdict. */
 const GUEST_SUBMISSIONS_MAX = 32;
-const SUBMISSIONS_MAX = 4_000;
-const BYTES_MAX = 128 * 1024 * 1024;
 /** Limits on unlogged questions and disputes: per guest and per host. */
 const GUEST_REQUESTS_MAX = 4;
 const REQUESTS_MAX = 1_000;
@@ -51,8 +50,8 @@ export function presentForGuest(m: Machine, request: string, message: SignedMess
   if (!live.ledger.maps.guests.has(message.signer))
     return respond(failed("not-registered", "this key does not belong to a guest of this contest"), true);
   // Under overload, a refusal must cost less than verifying a signature.
-  if (message.kind === SUBMISSION_KIND && isOverloaded(m, message) && !isKnown(m, live, submissionIdOf(message)))
-    return respond(failed("outbox-full", "this host is overloaded; another host may accept the submission"), true);
+  if (message.kind === SUBMISSION_KIND && !hasRoomFor(m, message) && !isKnown(m, live, submissionIdOf(message)))
+    return respond(failed("host-busy", "this host is busy with other submissions"), true);
   if (!verifyMessage(m.config.verifier, m.contest, message))
     return respond(failed("not-a-guest", "this message was not signed by the guest it names"), true);
   if (message.kind === SUBMISSION_KIND) return respond(submitForGuest(m, live, message), true);
@@ -90,10 +89,6 @@ function submitForGuest(m: Machine, live: Live, message: SignedMessage): Partici
 
 function isKnown({ outbox }: Machine, { ledger }: Live, submission: Hash): boolean {
   return outbox.has(submission) || ledger.submissions.has(submission);
-}
-
-function isOverloaded({ outbox, self }: Machine, { body }: SignedMessage): boolean {
-  return outbox.size - outbox.of(self).size >= SUBMISSIONS_MAX || outbox.bytes + body.length > BYTES_MAX;
 }
 
 /** If the request is already logged, returns the reply that the guest missed. */

@@ -43,7 +43,7 @@ export function takeBack(m: Machine, command: Returned): ParticipantReply {
   const receipt = live !== null && takesReceipts(m, live) ? openReceipt(m, live, command) : undefined;
   if (live === null || receipt === undefined) return { type: "taken-back", isTaken: false };
   if (returned.size >= RETURNED_MAX)
-    return { type: "failed", code: "outbox-full", reason: "this host is overloaded; try again in a moment" };
+    return { type: "failed", code: "host-busy", reason: "this host is overloaded; try again in a moment" };
   const { ledger, basis } = live;
   const { guest, displayName, startedAt, submission } = receipt;
   // With a backup from before the start, the contest has started a second time.

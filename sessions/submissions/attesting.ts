@@ -27,7 +27,8 @@ import type { Live, Machine } from "../state.ts";
 import type { Attested } from "./state.ts";
 import { validateSubmission } from "./admissible.ts";
 import { isBeingMerged } from "../log/merging.ts";
-import { hasReminders, isRush, remind, slowBackOff, SWEEP_MS, sweepWithin } from "./rush.ts";
+import { hasReminders, isRush, logShowsRush, remind, slowBackOff, SWEEP_MS, sweepWithin } from "./rush.ts";
+import { holdMsMax } from "./window.ts";
 
 export const ATTESTED_TIMER = "attested";
 
@@ -129,8 +130,10 @@ export function onAttestation(m: Machine, live: Live, { submission }: Attestatio
     return ACCEPT;
   }
   const known = live.attested.get(submission)?.attestations.get(signer);
-  if (item !== undefined && ledger.administration.seats.isHolder(signer))
+  if (item !== undefined && ledger.administration.seats.isHolder(signer)) {
     m.outbox.sage = { answeredAt: m.now, isSilent: false };
+    item.isAttestedBySage = m.outbox.window.waiting.has(submission);
+  }
   if (known !== undefined && timeOf(known) <= timeOf(message)) return ACCEPT;
   const before = provenTime(m, live, submission);
   hold(m, live, submission, [message]);
@@ -222,11 +225,19 @@ function sweepInRush(m: Machine, live: Live, hasNewLeader: boolean): void {
       held.retryAt = isDue ? m.now : later(m.now, rushWaitMs(m, live, id, 0));
     }
     if (m.now < held.retryAt && !hasChanged) continue;
+    if (loggedAt === undefined && isLeftToHost(m, live, id, held)) continue;
     if (isDone(m, live, id, held)) drop(m, live.attested, id);
     else if (held.retryAt <= m.now && !isBeingMerged(m, live, id)) offerInRush(m, live, id, held, reminders);
   }
   remind(m, live, reminders);
   if (live.attested.size > 0) sweepWithin(m, live.attested, ATTESTED_TIMER, SWEEP_MS);
+}
+
+/** A guest's submission is probably waiting for its host's window, which an attestor must not bypass. */
+function isLeftToHost(m: Machine, live: Live, id: Hash, { submission, since }: Attested): boolean {
+  if (m.outbox.window.waiting.has(id)) return true;
+  if (submission === null || !live.ledger.maps.guests.has(submission.signer)) return false;
+  return logShowsRush(m, live) && m.now - since < holdMsMax(m);
 }
 
 function offerInRush(m: Machine, live: Live, id: Hash, held: Attested, reminders: Hash[]): void {

@@ -40,7 +40,7 @@ export function queueOf({ message, submission }: OutboxItem): string {
 
 function needsTime(m: Machine, live: Live, id: Hash, item: OutboxItem): boolean {
   const { message, submission, refusal } = item;
-  if (provenTime(m, live, id) !== undefined) {
+  if (item.isAttestedBySage === true || provenTime(m, live, id) !== undefined) {
     item.provenAt ??= m.now;
     return m.now < item.provenAt + ORDER_GAP_MS;
   }

@@ -46,6 +46,7 @@ import { transferMs } from "../large-messages.ts";
 import { holdBack, ORDER_GAP_MS, queueOf } from "./ordering.ts";
 import { provenTime } from "./attesting.ts";
 import { hasReminders, isRush, remind, slowBackOff, SWEEP_MS, sweepWithin } from "./rush.ts";
+import { advanceWindow, countVerdict, enterWindow, LAST_MOMENTS_MS, passesWindow } from "./window.ts";
 
 export { OUTBOX_TIMER };
 export const OUTBOX_KEY_PREFIX = STORED.outbox;
@@ -88,6 +89,7 @@ function nextSigningTime({ outbox, self, now }: Machine): number {
 /** Adds this node's or a guest's submission, which is resent until it is logged and kept until the verdict. */
 export function keepSubmission(m: Machine, id: Hash, message: SignedMessage, submission: Submission): void {
   m.outbox.set(id, { message, submission, refusal: null, since: m.now, retryAt: m.now, attempts: 0 });
+  if (message.signer !== m.self) enterWindow(m, id);
   beginDetail(m, id, message.signer);
   store(m, { key: OUTBOX_KEY_PREFIX + id, value: encodeMessage(message) });
   deliver(m, message.signer);
@@ -192,6 +194,7 @@ export function restoreOutboxItem(m: Machine, value: Uint8Array): void {
   if (message === undefined || body === undefined) return;
   const id = submissionIdOf(message);
   m.outbox.set(id, { message, submission: body, refusal: null, since: m.now, retryAt: 0 as Instant, attempts: 0 });
+  if (message.signer !== m.self) enterWindow(m, id);
   beginDetail(m, id, message.signer);
 }
 
@@ -205,18 +208,22 @@ export function deliver(m: Machine, submitter?: NodeId): void {
   const inRush = isRush(m, live);
   const isPartial = inRush && submitter !== undefined;
   if (!isPartial) outbox.timerAt = Number.POSITIVE_INFINITY;
+  if (!isPartial) advanceWindow(m, live);
   const reminders: Hash[] = [];
   let soonest = Number.POSITIVE_INFINITY;
   for (const each of isPartial ? [submitter] : outbox.submitters()) {
     const held = holdBack(m, live, outbox.of(each));
     for (const [id, item] of outbox.of(each)) {
       if (!isWaiting(live, id, item) || held.has(item)) continue;
-      if (isBeingMerged(m, live, id)) item.retryAt = later(m.now, m.timing.retryMinMs);
-      if (item.retryAt <= m.now) {
+      const maySend = passesWindow(m, live, id, item);
+      // From here on the proof is read each time, because its sage may be replaced.
+      if (maySend) item.isAttestedBySage = false;
+      if (maySend && isBeingMerged(m, live, id)) item.retryAt = later(m.now, m.timing.retryMinMs);
+      if (maySend && item.retryAt <= m.now) {
         if (inRush) retryInRush(m, live, id, item, reminders);
         else retry(m, live, id, item);
       }
-      if (inRush) seekProofInRush(m, live, id, item);
+      if (inRush && item.isAttestedBySage !== true) seekProofInRush(m, live, id, item);
       soonest = Math.min(soonest, inRush ? SWEEP_MS : item.retryAt - m.now);
       const gapMs = (item.provenAt ?? 0) + ORDER_GAP_MS - m.now;
       if (gapMs > 0) soonest = Math.min(soonest, inRush ? ORDER_GAP_MS : gapMs);
@@ -240,7 +247,7 @@ export function releaseAfterReceipt(m: Machine, id: Hash): void {
   if (item?.isAwaited !== true) return;
   const queue = queueOf(item);
   for (const next of m.outbox.of(item.message.signer).values())
-    if (next.attempts === 0 && queueOf(next) === queue) next.since = m.now;
+    if (next.attempts === 0 && next.shown === undefined && queueOf(next) === queue) next.since = m.now;
   deliverNext(m, id);
 }
 
@@ -305,8 +312,6 @@ function extraWaitMs(m: Machine, message: SignedMessage): number {
 const PRESENT_ATTEMPTS = 3;
 /** Almost every receipt comes sooner. */
 const ATTEST_AFTER_MS = 1000;
-/** This close to the end every moment counts, so the submitter does not wait for the leader first. */
-const LAST_MOMENTS_MS = 3000;
 
 function needsAttestation(m: Machine, live: Live, id: Hash, { since, refusal, message }: OutboxItem): boolean {
   const { signer } = message;
@@ -344,6 +349,7 @@ export function settleOutbox(m: Machine, id: Hash): void {
   const item = m.outbox.get(id);
   if (item === undefined) return;
   m.outbox.delete(id);
+  countVerdict(m);
   // Its submitter keeps its own source, even if others have it.
   store(
     m,

@@ -12,6 +12,8 @@ export interface OutboxItem {
   since: Instant;
   /** When the outbox first saw the attestations that prove its time. */
   provenAt?: Instant;
+  /** Whether a sage attested it while it waited for the window. Sweeps then need not read its proof again. */
+  isAttestedBySage?: boolean;
   /** Whether a later submission has been held back for it. */
   isAwaited?: boolean;
   /** Not before this instant, after a refusal with a time. */
@@ -25,12 +27,30 @@ export interface OutboxItem {
   shown?: { readonly times: number; readonly againAt: number } | undefined;
 }
 
+/** See `window.ts`. */
+export interface SendWindow {
+  /** Guests' submissions that the leader has not been sent, oldest first. */
+  readonly waiting: Set<Hash>;
+  /** Those that fill the window, and when each one's receipt was seen. */
+  readonly underWay: Map<Hash, Instant | null>;
+  /** A count of verdicts that fades with time, as of `verdictAt`. */
+  verdicts: number;
+  verdictAt: number;
+}
+
 export class Outbox extends Backlog<OutboxItem> {
   /** When a sage last attested one of these, and whether a request has gone unanswered since. */
   sage = { answeredAt: Number.NEGATIVE_INFINITY, isSilent: false };
+  readonly window: SendWindow = { waiting: new Set(), underWay: new Map(), verdicts: 0, verdictAt: 0 };
 
   constructor() {
     super(({ message }) => message);
+  }
+
+  override delete(id: Hash): boolean {
+    this.window.waiting.delete(id);
+    this.window.underWay.delete(id);
+    return super.delete(id);
   }
 }
 

@@ -14,6 +14,7 @@ import { ownOutbox } from "./outbox.ts";
 import { isSealed } from "../../src/ledger/submission.ts";
 import { readableSubmission } from "../secrecy/readable.ts";
 import { provenTime } from "./attesting.ts";
+import { logShowsRush } from "./rush.ts";
 import { currentTests } from "./details.ts";
 import { isClosed } from "../administration/windows.ts";
 import { withOverride } from "../../src/contest/index.ts";
@@ -197,6 +198,8 @@ function waitOf(m: Machine, id: Hash, item: OutboxItem): Pick<SubmissionView, "w
   const time = attestedAt === undefined ? {} : { attestedAt };
   if (live === null) return time;
   if (!supports(live.basis.manifest, "attestations")) return isLeaderless(m) ? { waits: LEADERLESS } : time;
+  const { waiting } = m.outbox.window;
+  if (waiting.size > 0 && logShowsRush(m, live)) return attestedAt === undefined ? time : { ...time, waits: BUSY };
   // A leader that has lost its council still sends heartbeats.
   const isOverdue = item.refusal === null && m.now - item.submission.at > LEADERLESS_AFTER * m.timing.deadMs;
   if (!isOverdue && !isLeaderless(m)) return time;
@@ -206,4 +209,5 @@ function waitOf(m: Machine, id: Hash, item: OutboxItem): Pick<SubmissionView, "w
   };
 }
 
+const BUSY = "many submissions are ahead of this one; its time is attested, so the wait costs nothing";
 const UNATTESTED = "no sage or council is reachable, so its time counts only if an organizer accepts it";

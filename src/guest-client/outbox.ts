@@ -39,6 +39,11 @@ const FINAL: ReadonlySet<string> = new Set([
   "DIKAST_NOT_DETERMINISTIC",
   "DIKAST_OTHER_ATTEMPT",
 ]);
+/** Refusals that only mean "not now". */
+const BUSY: ReadonlySet<string> = new Set(["DIKAST_HOST_BUSY", "DIKAST_GUEST_PACE", "DIKAST_API_BUSY"]);
+/** The longest wait is well below the contest's last minute, in which a host takes what it refused before. */
+const BUSY_RETRY_MS = 1_000;
+const BUSY_RETRY_MS_MAX = 10_000;
 /** If there is no receipt after this time, the host may be withholding the message, so it also goes to another host. */
 const RESEND_MS = 15_000;
 const RESEND_MS_MAX = 240_000;
@@ -52,6 +57,8 @@ export class GuestOutbox {
   readonly #accepted = new WeakMap<HostConnection, Set<string>>();
   #isWatching = false;
   #resendMs = RESEND_MS;
+  #isRetryDue = false;
+  #busyRetryMs = BUSY_RETRY_MS;
 
   constructor(hosts: Hosts, store: GuestStore) {
     this.#hosts = hosts;
@@ -75,11 +82,13 @@ export class GuestOutbox {
         this.#acceptedBy(host).add(submission);
       });
     } catch (error) {
+      const isTemporary = isUnreachable(error) || isBusy(error);
       // Answers may not fit into the browser's storage. The guest still has the files, and must know to try again.
-      if (!isUnreachable(error) || (body.language === "text" && !this.#store.isSaved(submission))) {
+      if (!isTemporary || (body.language === "text" && !this.#store.isSaved(submission))) {
         this.#store.logged(submission);
         throw error;
       }
+      if (isBusy(error)) this.#onBusy(submission);
     }
     return { type: "submitted", submission };
   }
@@ -158,8 +167,18 @@ export class GuestOutbox {
 
   /** Sends all unlogged messages to this host. A submission never overtakes an earlier one for its problem. */
   async presentAgain(host: HostConnection): Promise<void> {
+    await this.#presentInOrder(host, this.#waiting());
+  }
+
+  /** Sends only the submissions that this host has not stored. */
+  async #presentMissing(host: HostConnection): Promise<void> {
+    const missing = this.#waiting().filter(({ id, view }) => view !== null && !this.#acceptedBy(host).has(id));
+    await this.#presentInOrder(host, missing);
+  }
+
+  async #presentInOrder(host: HostConnection, messages: readonly Unlogged[]): Promise<void> {
     const stalled = new Set<string>();
-    for (const unlogged of this.#waiting()) {
+    for (const unlogged of messages) {
       const queue = unlogged.view?.problem ?? unlogged.id;
       if (!stalled.has(queue)) await this.#resend(host, unlogged).catch(() => stalled.add(queue));
     }
@@ -192,13 +211,36 @@ export class GuestOutbox {
     try {
       if (!(await this.giveBack(host, id, sealed))) await host.ask("present", { sealed });
       this.#acceptedBy(host).add(id);
+      this.#busyRetryMs = BUSY_RETRY_MS;
+      this.#showBusy(id, false);
     } catch (error) {
+      if (isBusy(error) && view !== null) this.#onBusy(id);
       if (!isFinal(error)) throw error;
       // The guest was told that the submission is saved, so it stays in the list with the reason.
       if (view === null) this.#store.logged(id);
       else if (this.#waiting().some((each) => each.id === id))
-        this.#store.keep({ ...unlogged, view: { ...view, refusal: error.message } });
+        this.#store.keep({ ...unlogged, view: { ...view, isHostBusy: false, refusal: error.message } });
     }
+  }
+
+  #onBusy(id: string): void {
+    this.#showBusy(id, true);
+    this.#watch();
+    if (this.#isRetryDue) return;
+    this.#isRetryDue = true;
+    // The jitter keeps a class from trying again all at once.
+    inBackground(this.#busyRetryMs * (0.5 + Math.random()), () => {
+      this.#isRetryDue = false;
+      void this.#hosts.known().then(async (host) => await this.#presentMissing(host));
+    });
+    this.#busyRetryMs = Math.min(2 * this.#busyRetryMs, BUSY_RETRY_MS_MAX);
+  }
+
+  #showBusy(id: string, isHostBusy: boolean): void {
+    // It is read again, because its receipt may have come in the meantime.
+    const unlogged = this.#waiting().find((each) => each.id === id);
+    if (unlogged?.view == null || (unlogged.view.isHostBusy ?? false) === isHostBusy) return;
+    this.#store.keep({ ...unlogged, view: { ...unlogged.view, isHostBusy } });
   }
 
   /** Returns false without a receipt that the host accepts. `id` is null for the registration. @throws NodeError */
@@ -214,22 +256,21 @@ export class GuestOutbox {
     if (this.#isWatching) return;
     this.#isWatching = true;
     const before = new Set(this.#store.unlogged().map(({ id }) => id));
-    const timer: { unref?(): void } | number = setTimeout(() => {
+    inBackground(this.#resendMs, () => {
       this.#isWatching = false;
       const left = this.#store.unlogged();
       if (left.some(({ id }) => before.has(id))) void this.#presentElsewhere();
       // Backs off, so that a busy or leaderless contest does not get more load.
       this.#resendMs = left.length > 0 ? Math.min(2 * this.#resendMs, RESEND_MS_MAX) : RESEND_MS;
       if (left.length > 0) this.#watch();
-    }, this.#resendMs);
-    // Outside a browser, this timer must not keep the process alive.
-    if (typeof timer !== "number") timer.unref?.();
+    });
   }
 
   async #presentElsewhere(): Promise<void> {
     try {
       const other = await this.#hosts.another();
-      if (other !== undefined) await this.presentAgain(other);
+      if (other === undefined) await this.#presentMissing(await this.#hosts.known());
+      else await this.presentAgain(other);
     } catch {
       // That host is gone too. The next attempt picks another one.
     }
@@ -240,6 +281,16 @@ export class GuestOutbox {
     const isAgain = event.type === "changed" && event.what.includes("life");
     if (isAgain && this.#store.unlogged().length > 0) void this.presentAgain(host);
   }
+}
+
+/** Outside a browser, this timer does not keep the process alive. */
+function inBackground(afterMs: number, work: () => void): void {
+  const timer: { unref?(): void } | number = setTimeout(work, afterMs);
+  if (typeof timer !== "number") timer.unref?.();
+}
+
+function isBusy(error: unknown): boolean {
+  return error instanceof NodeError && BUSY.has(error.code);
 }
 
 export function isFinal(error: unknown): error is NodeError {

@@ -171,6 +171,6 @@ test("a full host: it refuses a new submission without verifying it, and still c
   present(network, 0, held);
   network.machines[0].state.outbox.bytes += 2 ** 30;
   const unsigned = { ...submissionBy(network, guest, "second"), signature: held.signature };
-  assert.equal(present(network, 0, unsigned).code, "outbox-full");
+  assert.equal(present(network, 0, unsigned).code, "host-busy");
   assert.equal(present(network, 0, held).type, "submitted");
 });

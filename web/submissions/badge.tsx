@@ -45,8 +45,8 @@ function State({ submission }: { readonly submission: SubmissionView }) {
   );
 }
 
-function isUndelivered({ phase, sentAt }: SubmissionView): boolean {
-  return phase === "queued" && now.value - (sentAt ?? 0) > DELIVERY_MS;
+function isUndelivered({ phase, sentAt, isHostBusy }: SubmissionView): boolean {
+  return phase === "queued" && (isHostBusy === true || now.value - (sentAt ?? 0) > DELIVERY_MS);
 }
 
 /** Says that a delayed submission is safe, and which time counts. Null while it is making normal progress. */
@@ -57,6 +57,7 @@ export function delayOf(submission: SubmissionView): string | null {
   if (verdict !== null || (waits === undefined && refusal === null && !isUndelivered(submission))) return null;
   const at = receivedAt ?? attestedAt;
   const time = at === undefined ? words.countsOnArrival : words.countsAt(wallTime(at));
+  if (submission.isHostBusy === true) return `${words.hostBusy} ${words.safeUndelivered} ${time}`;
   return `${receivedAt === null ? words.safeUndelivered : words.safeWaiting} ${time}`;
 }
 

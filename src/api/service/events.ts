@@ -207,8 +207,9 @@ export class EventHub {
 
   /** A place changes with other people's verdicts, so no notice names the submission. */
   #emitPlaces(): void {
-    for (const [id, { message }] of this.#node.state.outbox) {
-      if (!this.#listeners.has(message.signer)) continue;
+    const { outbox, live } = this.#node.state;
+    for (const [id, { message }] of outbox) {
+      if (live?.ledger.pending.has(id) !== true || !this.#listeners.has(message.signer)) continue;
       const place = submissionOf(this.#audience.stateOf(message.signer), id)?.place;
       if (place !== this.#places.get(id)) this.#emitSubmission(id);
     }

@@ -3,7 +3,7 @@
  * loses nothing if this node fails, because the browser fails over to another host.
  */
 import type { ToolchainFiles } from "../../../sandbox/index.ts";
-import { guestNameOf, isClosed, statusOf } from "../../../sessions/index.ts";
+import { guestNameOf, isClosed, isLastMinuteFor, statusOf } from "../../../sessions/index.ts";
 import { LOGIN_RESET } from "../../ledger/administration/teams.ts";
 import type { Language, NodeId } from "../../model/index.ts";
 import { fastVerifier } from "../../node/identity/index.ts";
@@ -137,6 +137,12 @@ export class GuestService {
   /** Whether the contest has an output-only problem, whose submissions are larger than programs. */
   get takesAnswers(): boolean {
     return this.#options.node.manifest()?.problems.some(({ outputOnly }) => outputOnly !== undefined) === true;
+  }
+
+  /** Whether the time of this session's guest is nearly over. @throws ApiError if the session is unknown */
+  isLastMinute(session: string | null): boolean {
+    const { node } = this.#options;
+    return isLastMinuteFor(node.stateNow?.() ?? node.state, this.#sessions.guestOf(session));
   }
 
   others(): readonly GuestHost[] {

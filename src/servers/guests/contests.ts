@@ -5,7 +5,7 @@ import { contestPath } from "../../model/contest-path.ts";
 import type { EntryCodes } from "./entry-code.ts";
 
 export type Desk = Pick<GuestService, "call" | "contest" | "listen" | "file" | "others"> &
-  Partial<Pick<GuestService, "describe" | "takesAnswers" | "toolchain">>;
+  Partial<Pick<GuestService, "describe" | "isLastMinute" | "takesAnswers" | "toolchain">>;
 
 export interface ServedContest {
   readonly desk: Desk;

@@ -183,7 +183,8 @@ export class GuestServer {
     if (operation === "login") this.#limit("loginsOfAddress", address);
     const isMessage = operation === "present" || operation === "deliver";
     if (isMessage) {
-      this.#limit("messagesOfAddress", address);
+      // No guest may be late because of the others in its school.
+      if (desk.isLastMinute?.(session) !== true) this.#limit("messagesOfAddress", address);
       this.#limit("messagesOfGuest", session ?? address);
     }
     const largeMax = isMessage && desk.takesAnswers === true ? ANSWERS_REQUEST_BYTES_MAX : REQUEST_BYTES_MAX;

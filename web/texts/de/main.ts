@@ -274,6 +274,7 @@ export const main: Translation<typeof t> = {
       "Dein Code wurde kompiliert, aber nicht ausgeführt: Diese Aufgabe hat keine Beispiele, die hier laufen. Verwende Eigene Tests.",
   },
   submissions: {
+    hostBusy: "Der Rechner des Wettbewerbs ist ausgelastet. Lass diese Seite geöffnet.",
     safeUndelivered: "Deine Einsendung ist gesichert und wird automatisch übermittelt.",
     safeWaiting: "Deine Einsendung ist gesichert und wartet auf die Bewertung.",
     countsAt: (time) => `Als Einsendezeit gilt ${time}.`,

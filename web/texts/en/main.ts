@@ -258,6 +258,7 @@ export const t = translated("main", {
     nothingRan: "Your code compiled but was not run: this problem has no samples that can run here. Use Custom tests.",
   },
   submissions: {
+    hostBusy: "The contest's machine is busy. Keep this page open.",
     safeUndelivered: "Your submission is safe and will be delivered automatically.",
     safeWaiting: "Your submission is safe and is waiting for a judge.",
     countsAt: (time: string) => `It counts as submitted at ${time}.`,

@@ -255,6 +255,7 @@ export const main: Translation<typeof t> = {
       "Tu código compiló, pero no se ejecutó: este problema no tiene ejemplos que se puedan ejecutar aquí. Usa tus propios casos.",
   },
   submissions: {
+    hostBusy: "La máquina del concurso está ocupada. Deja esta página abierta.",
     safeUndelivered: "Tu envío está a salvo y se entregará automáticamente.",
     safeWaiting: "Tu envío está a salvo y espera a ser evaluado.",
     countsAt: (time) => `Cuenta con la hora ${time}.`,

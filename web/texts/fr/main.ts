@@ -272,6 +272,7 @@ export const main: Translation<typeof t> = {
       "Votre code a compilé mais n’a pas été exécuté : aucun exemple de ce problème ne peut tourner ici. Utilisez les tests personnels.",
   },
   submissions: {
+    hostBusy: "La machine du concours est occupée. Laissez cette page ouverte.",
     safeUndelivered: "Votre soumission est en sécurité et sera transmise automatiquement.",
     safeWaiting: "Votre soumission est en sécurité et attend son évaluation.",
     countsAt: (time) => `Heure retenue : ${time}.`,

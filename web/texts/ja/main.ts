@@ -261,6 +261,7 @@ export const main: Translation<typeof t> = {
       "コンパイルは成功しましたが、ここで実行できるサンプルがないため実行していません。コードテストを使ってください。",
   },
   submissions: {
+    hostBusy: "コンテストのマシンが混み合っています。このページを開いたままにしてください。",
     safeUndelivered: "提出は保存されており、自動的に送信されます。",
     safeWaiting: "提出は保存されており、ジャッジを待っています。",
     countsAt: (time) => `提出時刻は ${time} として扱われます。`,

@@ -271,6 +271,7 @@ export const main: Translation<typeof t> = {
       "Seu código compilou, mas não foi executado: nenhum exemplo deste problema pode rodar aqui. Use Meus testes.",
   },
   submissions: {
+    hostBusy: "A máquina da competição está ocupada. Mantenha esta página aberta.",
     safeUndelivered: "Sua submissão está segura e será entregue automaticamente.",
     safeWaiting: "Sua submissão está segura e aguarda um juiz.",
     countsAt: (time) => `Vale o horário ${time}.`,

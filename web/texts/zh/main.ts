@@ -258,6 +258,7 @@ export const main: Translation<typeof t> = {
     nothingRan: "代码已编译但没有运行：这道题没有能在这里运行的样例。请使用自定义测试。",
   },
   submissions: {
+    hostBusy: "比赛主机正忙，请不要关闭此页面。",
     safeUndelivered: "你的提交已保存，将自动送达。",
     safeWaiting: "你的提交已保存，正在等待评测。",
     countsAt: (time) => `提交时间按 ${time} 计算。`,
