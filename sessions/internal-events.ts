@@ -41,6 +41,7 @@ import { onUpgradeTimer } from "./upgrades/switching.ts";
 import { offerBranchesSoon } from "./unlogged/branches.ts";
 import { deliverFacts, deliverFactsAtOnce } from "./unlogged/delivery.ts";
 import { isHeardWithin } from "./liveness/dead-nodes.ts";
+import { askWitnessesAgain } from "./guard/restored.ts";
 
 export function onInternalEvent(m: Machine, event: InternalEvent): void {
   const { live } = m;
@@ -96,6 +97,7 @@ export function onInternalEvent(m: Machine, event: InternalEvent): void {
     case "seat-passed":
       keepTransfers(m, live);
       logTransfers(m, live);
+      askWitnessesAgain(m, live);
       offerBranchesSoon(m, live);
       // A new holder has more to do with a losing branch than a council member had.
       if (mayAdministerSoon(m, live, m.self)) live.forks.reviewed.clear();

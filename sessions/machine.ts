@@ -95,6 +95,7 @@ export function* participantRestoring(config: ParticipantConfig): Restoring<Part
     castVote: null,
     repair: null,
     fence: -1,
+    fencesPassed: new Map(),
     guard: newGuard(),
     guests: newGuests(),
     secrets: newSecrets(),

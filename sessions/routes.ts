@@ -75,6 +75,7 @@ import { onAttestation } from "./submissions/attesting.ts";
 import { onStatementRequest } from "./administration/windows.ts";
 import { onSandboxReport } from "./upgrades/switching.ts";
 import { noteOlderReport, onSyncReport, onSyncRequest } from "./guard/reports.ts";
+import { onFence } from "./repair/passing.ts";
 
 interface LiveRoute<T> {
   readonly screen?: (m: Machine, live: Live, body: T, signer: NodeId, from: NodeId) => Validity | undefined;
@@ -411,6 +412,7 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
       return validity;
     },
   }),
+  fence: during("fence", { handle: onFence }),
   "sync-request": during("sync-request", { handle: onSyncRequest }),
   "sync-report": during("sync-report", { handle: onSyncReport }),
 };

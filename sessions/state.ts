@@ -108,6 +108,8 @@ export interface Machine {
   repair: Repair | null;
   /** repair/fence: −1 if it has never lost any. */
   fence: number;
+  /** repair/passing: the session in which this node last began a new term for each council member. */
+  readonly fencesPassed: Map<NodeId, number>;
   /** guard/ */
   readonly guard: Guard;
   /** guests/ */
@@ -171,7 +173,13 @@ export interface Live {
   /** council/ignored */
   readonly watched: Map<
     Hash,
-    { readonly message: SignedMessage; readonly since: Instant; term: number; reminders: number }
+    {
+      readonly message: SignedMessage;
+      readonly since: Instant;
+      term: number;
+      reminders: number;
+      expiresAt?: number | undefined;
+    }
   >;
   /** liveness/attendance */
   readonly attendance: {

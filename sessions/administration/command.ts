@@ -29,6 +29,7 @@ import { holdForReports, releaseCommands } from "../guard/waiting.ts";
 import { objectionToFinalizing } from "../confirmation/progress.ts";
 import { QUOTAS, unloggedOf } from "../unlogged/set.ts";
 import { signDecision } from "./held.ts";
+import { markForced } from "../guard/queued.ts";
 
 type Reply = (body: AdministrationReply | Failed, final: boolean) => void;
 
@@ -54,7 +55,7 @@ export function onAdministrationCommand(
       start(m, live, request, reply);
       return;
     case "order":
-      issue(m, live, request, command.wish, reply, command.force === true);
+      issue(m, live, request, command.wish, reply, command.force === true ? "forced" : "unchecked");
       return;
     case "decide-held": {
       if (!mayAdministerSoon(m, live, m.self)) return reply(notOrganizer(m), true);
@@ -122,11 +123,20 @@ function start(m: Machine, live: Live, request: string, reply: Reply): void {
 /** The log may have grown while a command waited, so it is checked again. */
 export function onGuardTimer(m: Machine, live: Live): void {
   for (const [request, command] of releaseCommands(m, live))
-    issue(m, live, request, command, (body, final) => m.effects.push({ type: "reply", request, body, final }), true);
+    issue(
+      m,
+      live,
+      request,
+      command,
+      (body, final) => m.effects.push({ type: "reply", request, body, final }),
+      "cleared",
+    );
 }
 
-/** `isCleared`: the guard has let it pass, or a person has overruled the guard. */
-function issue(m: Machine, live: Live, request: string, command: AdminCommand, reply: Reply, isCleared: boolean): void {
+/** cleared: the guard has let the command pass. forced: a person has overruled the guard. */
+type GuardStage = "unchecked" | "cleared" | "forced";
+
+function issue(m: Machine, live: Live, request: string, command: AdminCommand, reply: Reply, stage: GuardStage): void {
   if (!mayAdministerSoon(m, live, m.self)) {
     reply(notOrganizer(m), true);
     return;
@@ -150,11 +160,14 @@ function issue(m: Machine, live: Live, request: string, command: AdminCommand, r
   if (fault !== undefined) reply(faulty(live.ledger, fault, m.now, action.type), true);
   else if (isFull(m)) reply(faulty(live.ledger, "too-many", m.now), true);
   else {
-    if (isGuarded(action.type) && !isCleared && holdForReports(m, live, request, action.type, command)) return;
+    if (isGuarded(action.type) && stage === "unchecked" && holdForReports(m, live, request, action.type, command))
+      return;
     const objection = awaitsConfirmations ? objectionToFinalizing(m, live) : undefined;
     if (objection !== undefined) return reply(objection, true);
     freezeBeforeShortening(m, live, action);
-    reply({ type: "sent", id: submitRequest(m, signAdminCommand(m, action), request) }, false);
+    const id = submitRequest(m, signAdminCommand(m, action), request);
+    if (stage === "forced") markForced(m, id);
+    reply({ type: "sent", id }, false);
   }
 }
 

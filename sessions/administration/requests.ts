@@ -26,6 +26,7 @@ import { isIrreversible } from "../../src/model/messages/orders.ts";
 import { deliverFacts } from "../unlogged/delivery.ts";
 import { isAdministrative } from "../unlogged/requests.ts";
 import { keepFact } from "../unlogged/set.ts";
+import { expiryOf, guardedStepIn } from "../guard/expiry.ts";
 
 const NONCE_BYTES = 16;
 
@@ -67,7 +68,9 @@ export function isCommandWaiting({ requests }: Machine, type: Action["type"]): b
 export function onRequest(m: Machine, live: Live, message: SignedMessage, signer: NodeId, from: NodeId): Validity {
   const { ledger, leading } = live;
   if (leading === null) {
-    if (isAdministrative(message)) watchRequest(m, live, message);
+    // Reminders between council members must not keep a step alive that its signer has given up.
+    const isRelayedStep = from !== signer && guardedStepIn(message) !== undefined;
+    if (isAdministrative(message) && !isRelayedStep) watchRequest(m, live, message);
     const leader = live.leader?.leader;
     if (from === signer && leader !== undefined && leader !== m.self) forward(m, leader, message);
     return ACCEPT;
@@ -83,7 +86,7 @@ export function onRequest(m: Machine, live: Live, message: SignedMessage, signer
     // A void command is logged too, so that its sender learns why. Commands that anyone could repeat forever are not.
     if (validateAdminCommand(ledger, body.action, m.now) === "too-many") return ignore("too-many");
     leading.queued.add(id);
-    enqueue(m, live, { type: "entry", entry: { type: "order", message } });
+    enqueue(m, live, { type: "entry", entry: { type: "order", message }, expiresAt: expiryOf(m, message) });
     return ACCEPT;
   }
   if (message.kind === MERGE_KIND) {

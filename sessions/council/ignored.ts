@@ -15,6 +15,7 @@ import { forward, setTimer } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 import { giveUpLeader } from "./distrust.ts";
 import { effectiveParts } from "../../src/ledger/confirmation/fold.ts";
+import { expiryOf } from "../guard/expiry.ts";
 
 export const IGNORED_TIMER = "ignored";
 
@@ -27,10 +28,13 @@ export function watchRequest(m: Machine, live: Live, message: SignedMessage): vo
   if (!supports(live.basis.manifest, "leaderChecks") || !(ledger.council.includes(m.self) || mayOrder(ledger, m.self)))
     return;
   const id = requestIdOf(message);
+  const expiresAt = expiryOf(m, message);
+  const known = watched.get(id);
+  if (known !== undefined) known.expiresAt = expiresAt;
   // There is at most one reveal for each sage, and other requests must not crowd it out.
   const isFull = watched.size >= WATCHED_MAX && message.kind !== "reveal";
   if (watched.has(id) || isFull || !isOpen(m, live, message)) return;
-  watched.set(id, { message, since: m.now, term: -1, reminders: 0 });
+  watched.set(id, { message, since: m.now, term: -1, reminders: 0, expiresAt });
   if (watched.size === 1) setTimer(m, IGNORED_TIMER, m.timing.censorshipMs / REMINDERS);
 }
 
@@ -57,7 +61,8 @@ export function onIgnoredTimer(m: Machine, live: Live): void {
   const isBehind = live.catchUp.target > live.chain.committed.head.index;
   let isIgnored = false;
   for (const [id, request] of watched) {
-    if (!isOpen(m, live, request.message)) watched.delete(id);
+    const hasExpired = request.expiresAt !== undefined && m.now > request.expiresAt;
+    if (hasExpired || !isOpen(m, live, request.message)) watched.delete(id);
     else if (leader !== null && !isBehind) {
       const term = live.distrust.tenure;
       request.reminders = request.term === term ? request.reminders + 1 : 0;

@@ -47,6 +47,7 @@ import { BODY_KEY_PREFIX, receiptsIn, requestBodies, sendBodies } from "./bodies
 import { CLOCK_SKEW_MAX_MS } from "./validate-block.ts";
 import { acknowledge } from "./seat.ts";
 import { hasRecovery } from "../../src/ledger/forks.ts";
+import { dropExpiredSteps } from "../guard/expiry.ts";
 
 export const APPEND_TIMER = "leading/append";
 export const PREPARE_TIMER = "leading/prepare";
@@ -192,6 +193,7 @@ export function pump(m: Machine, live: Live): void {
     return;
   }
   leading.cutAt = m.now;
+  dropExpiredSteps(m, leading);
   const cut = buildBlock(m, live, leading, buggify(m, "block-of-one") ? 1 : BLOCK_ENTRIES_MAX);
   if (cut.entries.length > 0) propose(m, live, leading, cut.entries, cut.bodies);
 }

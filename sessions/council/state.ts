@@ -105,7 +105,7 @@ export type Proposal =
   | { readonly type: "attested"; readonly id: Hash }
   | { readonly type: "council"; readonly council: readonly NodeId[] }
   | { readonly type: "verdict"; readonly certificate: VerdictCertificate }
-  | { readonly type: "entry"; readonly entry: LogEntry };
+  | { readonly type: "entry"; readonly entry: LogEntry; readonly expiresAt?: number | undefined };
 
 export interface InFlight {
   readonly since: Instant;

@@ -1,4 +1,5 @@
 /** The one guard for steps that no merge can undo (protocol.md §10, "The guard"). */
+import { isOverForAll } from "../../src/contest/index.ts";
 import { mayOrder } from "../../src/ledger/administration/authority.ts";
 import { majorityOfEach } from "../../src/ledger/certificates/quorum.ts";
 import { displayNameOf } from "../../src/ledger/clusters/history.ts";
@@ -8,6 +9,7 @@ import { type NodeId, supports } from "../../src/model/index.ts";
 import type { AdministrationView } from "../administration/commands.ts";
 import { isHeardWithin } from "../liveness/dead-nodes.ts";
 import type { Live, Machine } from "../state.ts";
+import { openArrival, openRemovals } from "./gaps.ts";
 import { isInOwnLog, isMerging, otherOrganizers } from "./reports.ts";
 
 /** A sage greets the council and the other sages every few seconds. */
@@ -17,6 +19,7 @@ const HEARD_WITHIN_MS = 20_000;
 export function doubtsAbout(m: Machine, live: Live, step: GuardedStep, since: number): readonly Doubt[] {
   const doubts = otherOrganizers(m).flatMap((node) => doubtAboutMachine(m, live, node, step, since) ?? []);
   if (isMerging(m, live)) doubts.push({ type: "merging" });
+  if (needsAllSubmissions(step)) doubts.push(...removalDoubts(m, live));
   const cutOff = needsAllSubmissions(step) ? cutOffOf(m, m.now - since) : undefined;
   return [...doubts, ...ownDoubts(m, live, cutOff)];
 }
@@ -26,9 +29,17 @@ export function standingDoubts(m: Machine, live: Live): readonly Doubt[] {
   const isGreeting = supports(live.basis.manifest, "fallback") && m.now > live.basis.startsAt + HEARD_WITHIN_MS;
   const silent = isGreeting ? otherOrganizers(m).filter((node) => !isHeardWithin(m, node, latelyMs(m))) : [];
   // A new standby gets its confirmation from the main machine within seconds, which is no reason for a warning.
-  const isJoining = silent.length === 0 && m.joining.seats?.standbys().includes(m.self) === true;
+  const isJoining = silent.length === 0 && openArrival(m)?.type === "standby";
   const own = ownDoubts(m, live, cutOffOf(m)).filter(({ type }) => !(isJoining && type === "restored"));
-  return [...silent.map((node) => machineDoubt(live, "silent", node)), ...own];
+  // The organizer knows of a removal, and needs the reminder only when it is time to finalize.
+  const removed = isOverForAll(live.ledger.administration.timeline, m.now) ? removalDoubts(m, live) : [];
+  return [...silent.map((node) => machineDoubt(live, "silent", node)), ...removed, ...own];
+}
+
+/** Removing a machine ends its commands, but the submissions of its room still count. */
+function removalDoubts(m: Machine, live: Live): readonly Doubt[] {
+  if (live.ledger.administration.finalized !== null) return [];
+  return openRemovals(m).map(({ node }) => machineDoubt(live, "removed", node));
 }
 
 /**
@@ -52,15 +63,16 @@ function doubtAboutMachine(m: Machine, live: Live, node: NodeId, step: GuardedSt
   return undefined;
 }
 
-function machineDoubt({ ledger }: Live, type: "silent" | "ahead", node: NodeId): Doubt {
+function machineDoubt({ ledger }: Live, type: "silent" | "ahead" | "removed", node: NodeId): Doubt {
   return { type, node, name: displayNameOf(ledger.maps, node) ?? `node ${node.slice(-6)}` };
 }
 
-function ownDoubts({ guard }: Machine, { ledger }: Live, cutOff: AdministrationView["cutOff"]): readonly Doubt[] {
+function ownDoubts(m: Machine, { ledger }: Live, cutOff: AdministrationView["cutOff"]): readonly Doubt[] {
   const doubts: Doubt[] = [];
   // Neither of these two can change final results.
   if (ledger.administration.finalized === null) {
-    if (guard.mayBeBehind) doubts.push({ type: "restored", at: guard.appointedAt ?? 0 });
+    const arrival = openArrival(m);
+    if (arrival !== undefined) doubts.push({ type: "restored", at: arrival.at });
     const count = ledger.administration.merges.flatMap(undecidedIn).length;
     if (count > 0) doubts.push({ type: "held", count });
   }

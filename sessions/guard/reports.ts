@@ -8,6 +8,7 @@ import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
 import { awaitingReceipt, holdsEarlierTime } from "../submissions/attesting.ts";
 import { holdsDroppedFacts } from "../unlogged/branches.ts";
+import { lastTakeover, openArrival, openGaps } from "./gaps.ts";
 
 type Report = BodyOf<"sync-report">;
 
@@ -43,23 +44,25 @@ export function isMerging(m: Machine, live: Live): boolean {
   return live.forks.replay !== null || live.forks.review !== null || awaitsMerge(m, live);
 }
 
-function followsSince({ guard, repair, admission }: Machine): Report["followsSince"] {
-  if (guard.mayBeBehind || repair !== null) return null;
-  return guard.appointedAt ?? admission?.at ?? 0;
+function followsSince(m: Machine): Report["followsSince"] {
+  if (openArrival(m) !== undefined || m.repair !== null) return null;
+  return m.admission?.at ?? 0;
 }
 
 export function onSyncReport(m: Machine, live: Live, report: Report, signer: NodeId): Validity {
-  const { reports, mayBeBehind } = m.guard;
-  const isWanted = m.joining.seats?.isHolder(signer) === true || (mayBeBehind && live.ledger.maps.members.has(signer));
-  if (!isWanted) return ignore("not-asked");
-  reports.set(signer, report);
+  const isWitness = live.ledger.maps.members.has(signer) && openGaps(m).length > 0;
+  if (m.joining.seats?.wasSage(signer) !== true && !isWitness) return ignore("not-asked");
+  m.guard.reports.set(signer, report);
   return ACCEPT;
 }
 
 /** A contest from before protocol 6 may have nodes that send no reports, so the answer to a greeting stands for one. */
 export function noteOlderReport(m: Machine, live: Live, head: LogHead, signer: NodeId): void {
   if (supports(live.basis.manifest, "syncReports")) return;
-  onSyncReport(m, live, { askedAt: m.now, head, unlogged: "nothing", followsSince: 0 }, signer);
+  // The answer does not say whether an organizer's machine is in doubt. After a takeover, any of them may be.
+  const mayBeBehind = m.joining.seats?.isHolder(signer) === true && lastTakeover(m) !== undefined;
+  const since = mayBeBehind ? null : (live.ledger.maps.joinedAt.get(signer) ?? live.basis.startsAt);
+  onSyncReport(m, live, { askedAt: m.now, head, unlogged: "nothing", followsSince: since }, signer);
 }
 
 export function isInOwnLog({ ledger, chain }: Live, { index, hash }: LogHead): boolean {

@@ -1,51 +1,94 @@
-/**
- * A machine that was set up from a backup or from another node's copy may lack part of the log. It assumes so at every
- * start, until it has stored that earlier machines confirmed its log.
- */
-import { AUTHORITY_KIND, decodeBody, type NodeId, STORED } from "../../src/model/index.ts";
+/** Who can confirm this machine's log after the organizer's machines have changed (protocol.md §10, "The guard"). */
+import { type NodeId, STORED } from "../../src/model/index.ts";
+import type { SeatChange } from "../../src/model/messages/authority.ts";
 import { ELECTORS_MAX } from "../../src/model/messages/recovery.ts";
 import { store } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
+import { gapId, lastTakeover, openGaps } from "./gaps.ts";
 import { isInOwnLog, isMerging, otherOrganizers, requestReports } from "./reports.ts";
 
 /** The record names its machine, so one that came with a backup does not count for the successor. */
 export function restoreGuard(m: Machine, stored: (key: string) => Uint8Array | undefined): void {
-  const appointment = m.config.authorities
-    ?.map(({ body }) => decodeBody(AUTHORITY_KIND, body))
-    .find((each) => each?.to === m.self && each.seat !== m.self && each.recoveryKey === undefined);
-  if (appointment === undefined) return;
-  m.guard.appointedAt = appointment.at;
-  m.guard.mayBeBehind = stored(STORED.caughtUp + m.self) === undefined;
+  const record = stored(STORED.caughtUp + m.self);
+  if (record !== undefined) for (const id of new TextDecoder().decode(record).split(" ")) m.guard.closedGaps.add(id);
+}
+
+function closeGap(m: Machine, gap: SeatChange): void {
+  const { closedGaps } = m.guard;
+  closedGaps.add(gapId(gap));
+  store(m, { key: STORED.caughtUp + m.self, value: new TextEncoder().encode([...closedGaps].join(" ")) });
+}
+
+/** What a node reported before the change says nothing about the time until then. */
+export function askWitnessesAgain(m: Machine, live: Live): void {
+  m.guard.reports.clear();
+  askWitnesses(m, live);
 }
 
 /** Called every few seconds. Looks at the reports so far, and asks again if they are not enough. */
 export function askWitnesses(m: Machine, live: Live): void {
   checkWitnesses(m, live);
-  if (!m.guard.mayBeBehind || live.ledger.administration.finalized !== null) return;
-  requestReports(m, live, [...otherOrganizers(m), ...membersToAsk(live)]);
+  if (live.ledger.administration.finalized !== null || m.joining.seats?.isHolder(m.self) !== true) return;
+  const witnesses = new Set(openGaps(m).flatMap((gap) => witnessesToAsk(m, live, gap)));
+  witnesses.delete(m.self);
+  requestReports(m, live, [...witnesses]);
 }
 
 export function checkWitnesses(m: Machine, live: Live): void {
-  if (!m.guard.mayBeBehind || live.forks.probe !== null || isMerging(m, live) || !isConfirmed(m, live)) return;
-  m.guard.mayBeBehind = false;
-  store(m, { key: STORED.caughtUp + m.self, value: new Uint8Array(1) });
+  if (live.forks.probe !== null || isMerging(m, live)) return;
+  for (const gap of openGaps(m)) if (isConfirmed(m, live, gap)) closeGap(m, gap);
 }
 
-function membersToAsk({ ledger }: Live): readonly NodeId[] {
-  return [...ledger.maps.members.keys()].filter((node) => !ledger.excluded.has(node)).slice(0, ELECTORS_MAX);
+function witnessesToAsk(m: Machine, live: Live, { type, node }: SeatChange): readonly NodeId[] {
+  if (type !== "removal") return [node, ...otherOrganizers(m), ...otherMembers(m, live).slice(0, ELECTORS_MAX)];
+  const members = hasOnlyNodes(live) ? otherMembers(m, live).filter((each) => !hasNothingToAdd(m, live, each)) : [];
+  return [node, ...members.slice(0, ELECTORS_MAX)];
 }
 
-function isConfirmed(m: Machine, live: Live): boolean {
-  const { reports, appointedAt } = m.guard;
+function isConfirmed(m: Machine, live: Live, { type, node, at }: SeatChange): boolean {
+  switch (type) {
+    case "standby":
+      if (otherOrganizers(m).some((other) => vouches(m, live, other))) return true;
+      // It may have its log from a successor that is in doubt itself, and then it needs the same witnesses.
+      return mostMembersVouch(m, live, lastTakeover(m)?.at ?? at);
+    case "takeover":
+      // A standby is no witness, because it cannot know what the replaced machine did after they last met.
+      return vouches(m, live, node) || mostMembersVouch(m, live, at);
+    case "removal":
+      if (hasNothingToAdd(m, live, node)) return true;
+      // Its room may have been a single node, so a majority is not enough.
+      return hasOnlyNodes(live) && otherMembers(m, live).every((member) => hasNothingToAdd(m, live, member));
+  }
+}
+
+function mostMembersVouch(m: Machine, live: Live, joinedBy: number): boolean {
+  const joinedAt = (node: NodeId): number =>
+    m.guard.reports.get(node)?.followsSince ?? live.ledger.maps.joinedAt.get(node) ?? 0;
   // A node that came after the takeover has its log from this machine, so its agreement proves nothing.
-  const isEarlier = (node: NodeId): boolean => (reports.get(node)?.followsSince ?? 0) <= (appointedAt ?? 0);
-  const agrees = (node: NodeId): boolean => {
-    const report = reports.get(node);
-    if (report === undefined || report.followsSince === null) return false;
-    return report.unlogged !== "commands" && isInOwnLog(live, report.head);
-  };
-  if (otherOrganizers(m).filter(isEarlier).some(agrees)) return true;
+  const earlier = otherMembers(m, live)
+    .slice(0, ELECTORS_MAX)
+    .filter((node) => joinedAt(node) <= joinedBy);
   // One member is not enough, because it may have been offline since before the backup.
-  const members = membersToAsk(live).filter(isEarlier);
-  return 2 * members.filter(agrees).length > members.length;
+  return 2 * earlier.filter((node) => vouches(m, live, node)).length > earlier.length;
+}
+
+/** The node has no doubt about its own log, and knows no block or command that this one lacks. */
+function vouches(m: Machine, live: Live, node: NodeId): boolean {
+  const report = m.guard.reports.get(node);
+  if (report === undefined || report.followsSince === null) return false;
+  return report.unlogged !== "commands" && isInOwnLog(live, report.head);
+}
+
+function hasNothingToAdd(m: Machine, live: Live, node: NodeId): boolean {
+  const report = m.guard.reports.get(node);
+  return report?.unlogged === "nothing" && isInOwnLog(live, report.head);
+}
+
+/** Browsers cannot be asked. */
+function hasOnlyNodes({ ledger: { maps } }: Live): boolean {
+  return maps.guests.size === 0 && maps.members.size > 0;
+}
+
+function otherMembers(m: Machine, { ledger }: Live): readonly NodeId[] {
+  return [...ledger.maps.members.keys()].filter((node) => node !== m.self && !ledger.excluded.has(node));
 }

@@ -7,10 +7,8 @@ export interface Guard {
   readonly reports: Map<NodeId, BodyOf<"sync-report">>;
   /** People's commands that wait for reports, by request. They are not signed yet. */
   readonly waiting: Map<string, WaitingStep>;
-  /** When this machine became one of the organizer's by its own appointment. Null for every other node. */
-  appointedAt: number | null;
-  /** True from such an appointment until earlier machines have confirmed the log. */
-  mayBeBehind: boolean;
+  /** The changes of machines after which witnesses have confirmed this log, by `gapId`. */
+  readonly closedGaps: Set<string>;
   /** True while the final tests are due and this machine leaves the decision to a person. */
   withholdsFinalTests: boolean;
 }
@@ -23,6 +21,12 @@ export interface WaitingStep {
   waitedMs: number;
 }
 
+/** Where a signed step that is still queued stands with the guard. */
+export type Clearance =
+  | { readonly type: "forced" }
+  | { readonly type: "cleared"; readonly at: number }
+  | { readonly type: "asking"; readonly since: number; readonly askedAt: number };
+
 export function newGuard(): Guard {
-  return { reports: new Map(), waiting: new Map(), appointedAt: null, mayBeBehind: false, withholdsFinalTests: false };
+  return { reports: new Map(), waiting: new Map(), closedGaps: new Set(), withholdsFinalTests: false };
 }

@@ -1,8 +1,8 @@
 /** An irreversible step waits a few seconds for the other machines' reports. Then it is taken, or left to a person. */
-import { type GuardedStep, refusalText } from "../../src/model/doubts.ts";
+import { type Doubt, type GuardedStep, refusalText } from "../../src/model/doubts.ts";
 import { LIVING_MAX } from "../../src/model/index.ts";
 import type { AdminCommand } from "../administration/commands.ts";
-import { failed } from "../administration/faults.ts";
+import { type Failed, failed } from "../administration/faults.ts";
 import { notify, setTimer } from "../effects.ts";
 import { greet } from "../liveness/greeting.ts";
 import type { Live, Machine } from "../state.ts";
@@ -12,9 +12,9 @@ import { askWitnesses, checkWitnesses } from "./restored.ts";
 
 export const GUARD_TIMER = "guard";
 const TICK_MS = 50;
-const ASK_AGAIN_MS = 20 * TICK_MS;
+export const ASK_AGAIN_MS = 20 * TICK_MS;
 
-function timeoutMs({ timing }: Machine): number {
+export function timeoutMs({ timing }: Machine): number {
   return 2 * timing.deadMs;
 }
 
@@ -33,10 +33,17 @@ export function holdForReports(
   return true;
 }
 
-function ask(m: Machine, live: Live): void {
+export function ask(m: Machine, live: Live, doubts: readonly Doubt[] = []): void {
   requestReports(m, live, otherOrganizers(m));
   greet(m, live, live.chain.committed.councils.flat());
   askWitnesses(m, live);
+  // The council may be dead although most members are there.
+  if (doubts.some(({ type }) => type === "members"))
+    greet(m, live, [...live.ledger.maps.members.keys()].slice(0, LIVING_MAX));
+}
+
+export function refusalOf(step: GuardedStep, doubts: readonly Doubt[]): Failed {
+  return { ...failed("cut-off", refusalText(step, doubts)), details: { step, doubts } };
 }
 
 /** Called at each tick. Refuses the commands whose time is up, and returns those that may be signed, by request. */
@@ -53,13 +60,9 @@ export function releaseCommands(m: Machine, live: Live): ReadonlyMap<string, Adm
       released.set(request, command);
     } else if (each.waitedMs >= timeoutMs(m)) {
       waiting.delete(request);
-      const body = { ...failed("cut-off", refusalText(step, doubts)), details: { step, doubts } };
-      m.effects.push({ type: "reply", request, body, final: true });
+      m.effects.push({ type: "reply", request, body: refusalOf(step, doubts), final: true });
     } else if (each.waitedMs % ASK_AGAIN_MS === 0) {
-      ask(m, live);
-      // The council may be dead although most members are there.
-      if (doubts.some(({ type }) => type === "members"))
-        greet(m, live, [...live.ledger.maps.members.keys()].slice(0, LIVING_MAX));
+      ask(m, live, doubts);
     }
   }
   if (waiting.size > 0) setTimer(m, GUARD_TIMER, TICK_MS);

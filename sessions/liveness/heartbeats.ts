@@ -40,6 +40,7 @@ import type { Leading, Live, Machine, SessionView } from "../state.ts";
 import { answerRecovery } from "../recovery/councils.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import { greet } from "./greeting.ts";
+import { showFence } from "../repair/passing.ts";
 
 export const HEARTBEAT_TIMER = "heartbeat";
 export const DISCOVERY_TIMER = "roam";
@@ -207,6 +208,7 @@ function hearCentral(m: Machine, live: Live, body: Heartbeat, signer: NodeId): b
   const { leader } = live;
   if (leader?.leader !== signer || leader.session !== body.session || leader.round !== body.round) return false;
   onCentralLeaderHeard(m, live);
+  showFence(m, live, signer);
   watchProgress(m, live, body);
   return true;
 }

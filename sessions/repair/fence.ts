@@ -3,9 +3,12 @@
  * had voted in that term, so it cannot vote, acknowledge or lead twice in any term (protocol.md §8, "Lost data").
  */
 import { endOf } from "../../src/ledger/chain.ts";
-import { codec, roundOfTerm, sessionOfTerm, STORED, termOf } from "../../src/model/index.ts";
+import { codec, roundOfTerm, ROUNDS_MAX, sessionOfTerm, STORED, termOf } from "../../src/model/index.ts";
 import { store } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
+
+/** Only in a session of more than 50 minutes could the fence pass this round, and leave too few for later elections. */
+export const FENCE_ROUND_MAX = Math.floor(ROUNDS_MAX / 2);
 
 const storedFence = codec.integer(0, Number.MAX_SAFE_INTEGER);
 

@@ -6,15 +6,7 @@ import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
 import { sessionAt } from "../../src/ledger/clusters/session-clock.ts";
 import { hashIn } from "../../src/ledger/forks.ts";
 import { forgottenMark, readForgotten } from "../../src/model/forgotten.ts";
-import {
-  decodeBody,
-  nextInteger,
-  type NodeId,
-  ROUNDS_MAX,
-  type SignedMessage,
-  STORED,
-  termOf,
-} from "../../src/model/index.ts";
+import { decodeBody, nextInteger, type NodeId, type SignedMessage, STORED, termOf } from "../../src/model/index.ts";
 import { standDown } from "../council/leading.ts";
 import { notify, sendAll, setTimer, store } from "../effects.ts";
 import { beginCentralElection } from "../election/central-election.ts";
@@ -27,7 +19,7 @@ import { greet } from "../liveness/greeting.ts";
 import { councilsInForce } from "../recovery/councils.ts";
 import { RECOVERY_TIMER, startWatching } from "../recovery/recovery.ts";
 import type { Live, Machine } from "../state.ts";
-import { raiseFence } from "./fence.ts";
+import { FENCE_ROUND_MAX, raiseFence } from "./fence.ts";
 import { newRepair, type Repair } from "./state.ts";
 import { blocksOf, LISTENING_CHECKS, repairView } from "./view.ts";
 
@@ -63,8 +55,6 @@ const CHECK_MS = 700;
 const CHECKS_MIN = 3;
 /** The number of nodes, besides the council and the sages, that each check asks. */
 const ASKED_MAX = 16;
-/** Only in a session of more than 50 minutes could the fence pass this round, and leave too few for later elections. */
-const FENCE_ROUND_MAX = Math.floor(ROUNDS_MAX / 2);
 
 /** Call this after the log is restored. A gap in it is proof of damage, with or without a mark. */
 export function restoreRepair(m: Machine, stored: Uint8Array | undefined, strays: readonly string[]): void {

@@ -12,6 +12,7 @@ import { notify, store } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 import { dropFact } from "./set.ts";
 import type { FailedCommand, QueuedCommand } from "./state.ts";
+import { isGuarded } from "../../src/model/doubts.ts";
 
 /** No client stops waiting sooner than this. */
 const ATTENDED_MS = 3000;
@@ -20,8 +21,8 @@ const SHOWN_MS = 24 * 3_600_000;
 /** As many as can be queued at once. */
 const FAILURES_MAX = 64;
 const REASON_CHARACTERS_MAX = 1000;
-/** The sage gives these again for as long as they are needed. */
-const AUTOMATIC: ReadonlySet<Action["type"]> = new Set(["open-verdicts", "final-tests", "switch-sandbox"]);
+/** No person gives these, and the sage repeats them for as long as they are needed. */
+const AUTOMATIC: ReadonlySet<Action["type"]> = new Set(["open-verdicts", "switch-sandbox"]);
 
 const storedFailures = codec.list(
   codec.struct({
@@ -86,6 +87,13 @@ export function restoreFailures(m: Machine, value: Uint8Array | undefined): void
   m.requests.failedCommands = (failures ?? []) as readonly FailedCommand[];
 }
 
+function hasTakenEffect({ administration: { orders } }: Live["ledger"], { id, command, at }: FailedCommand): boolean {
+  // A command that failed on this side of a fork may have arrived with the merge.
+  if (orders.some((each) => each.id === id)) return true;
+  // Another of the organizer's machines has taken the same step since.
+  return isGuarded(command) && orders.some((each) => each.action.type === command && each.at >= at);
+}
+
 export function commandOutcomesOf(
   m: Machine,
   { ledger }: Live,
@@ -95,9 +103,8 @@ export function commandOutcomesOf(
     if (order === undefined || m.now - order.at < ATTENDED_MS) return [];
     return [{ id, command: order.action.type, at: order.at }];
   });
-  // A command that failed on this side of a fork may have arrived with the merge.
   const failedCommands = m.requests.failedCommands.filter(
-    ({ id, failedAt }) => m.now - failedAt < SHOWN_MS && !ledger.administration.orders.some((each) => each.id === id),
+    (failure) => m.now - failure.failedAt < SHOWN_MS && !hasTakenEffect(ledger, failure),
   );
   return { ...(queuedCommands.length > 0 && { queuedCommands }), ...(failedCommands.length > 0 && { failedCommands }) };
 }

@@ -1,6 +1,6 @@
 /** When a command, merge, question, start or dispute is sent, and to whom (protocol.md §5, "Unlogged facts"). */
 import { type Hash, ORDER_KIND, requestIdOf, type SignedMessage, supports } from "../../src/model/index.ts";
-import { forward } from "../effects.ts";
+import { backOff, forward } from "../effects.ts";
 import { type DisputeFailed, disputeFailed } from "../disputes/faults.ts";
 import { validateChallenge, openChallenge } from "../../src/ledger/disputes/challenges.ts";
 import type { Live, Machine } from "../state.ts";
@@ -18,11 +18,18 @@ import { MERGE_KIND } from "../../src/model/messages/merge.ts";
 import { nextMergePart } from "../log/merging.ts";
 import type { DeliveryRule, FactStatus } from "./rule.ts";
 import type { UnloggedFact } from "./state.ts";
+import { guardedStepIn, OFFER_INTERVAL_MAX_MS } from "../guard/expiry.ts";
+import { guardQueued } from "../guard/queued.ts";
 
 /** After this many unanswered tries an order also goes to the council, since the leader may be ignoring it. */
 const TRIES_ALONE = 3;
 
-export const REQUEST_RULE: DeliveryRule = { statusOf, offer };
+export const REQUEST_RULE: DeliveryRule = { statusOf, offer, waitMs };
+
+function waitMs(m: Machine, { message, attempts }: UnloggedFact): number {
+  const usualMs = backOff(m, attempts);
+  return guardedStepIn(message) === undefined ? usualMs : Math.min(usualMs, OFFER_INTERVAL_MAX_MS);
+}
 
 function statusOf(m: Machine, live: Live, fact: UnloggedFact): FactStatus {
   const { message } = fact;
@@ -34,7 +41,7 @@ function statusOf(m: Machine, live: Live, fact: UnloggedFact): FactStatus {
   const fault = faultOf(m, live, message);
   if (fault !== undefined) return fault;
   if (message.kind === MERGE_KIND) return id === nextMergePart(m) ? "due" : "held";
-  return isPremature(m, live, fact) ? "held" : "due";
+  return isPremature(m, live, fact) ? "held" : guardQueued(m, live, fact);
 }
 
 function offer(m: Machine, live: Live, { message, attempts }: UnloggedFact): void {

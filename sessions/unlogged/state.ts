@@ -2,6 +2,7 @@
 import type { Action, Hash, Instant, SignedMessage } from "../../src/model/index.ts";
 import type { Fact } from "../../src/model/messages/merge.ts";
 import { Backlog } from "../submissions/backlog.ts";
+import type { Clearance } from "../guard/state.ts";
 
 export interface UnloggedFact {
   readonly message: SignedMessage;
@@ -13,6 +14,8 @@ export interface UnloggedFact {
   readonly heldUntil?: number;
   /** For a message that shows a dropped branch. */
   readonly branch?: DroppedBranch;
+  /** For an irreversible step. Without it, the guard last let the step pass when it was signed. */
+  clearance?: Clearance;
   retryAt: Instant;
   attempts: number;
 }

@@ -16,30 +16,34 @@ export function chooseBranch(manifest: Manifest, ours: Branch, theirs: Branch): 
   // 1. A standby was removed while it was offline, and someone has ended the contest there.
   if (ours.isUnauthorized !== theirs.isUnauthorized) return ours.isUnauthorized ? "theirs" : "ours";
 
-  // 2. The results were announced as final, or the keys are public. Neither can be taken back.
+  // 2. A backup was continued while the laptop was only out of reach, and both have run the contest.
+  if (yieldsToSuccessor(ours, theirs)) return "theirs";
+  if (yieldsToSuccessor(theirs, ours)) return "ours";
+
+  // 3. The results were announced as final, or the keys are public. Neither can be taken back.
   const moreFinal = higher(ours.finality, theirs.finality);
   if (moreFinal !== undefined) return moreFinal;
 
-  // 3. Both rooms were finalized. The loser's submissions become practice, so the emptier room has to lose.
+  // 4. Both rooms were finalized. The loser's submissions become practice, so the emptier room has to lose.
   const fuller = higher(ours.finalizedReceipts, theirs.finalizedReceipts);
   if (fuller !== undefined) return fuller;
 
-  // 4. A wrong clock has dated one branch in the future. No council would add a block to it.
+  // 5. A wrong clock has dated one branch in the future. No council would add a block to it.
   if (ours.isMisdated !== theirs.isMisdated) return ours.isMisdated ? "theirs" : "ours";
 
   const [ourTakeover, theirTakeover] = [ours.recoveries.at(-1), theirs.recoveries.at(-1)];
   if (ourTakeover !== undefined && theirTakeover !== undefined) {
-    // 5. The laptop and the standby each took their room over. If the takeover is the same, it explains no fork.
+    // 6. The laptop and the standby each took their room over. If the takeover is the same, it explains no fork.
     const later = laterTakeover(manifest, ourTakeover, theirTakeover);
     if (later !== undefined) return later;
   } else if (ourTakeover !== undefined) {
-    // 6. A sage gave the council up. Either the council was dead, or the sage was cut off.
+    // 7. A sage gave the council up. Either the council was dead, or the sage was cut off.
     return outlivesTakeover(theirs, ours, windowMs) ? "theirs" : "ours";
   } else if (theirTakeover !== undefined) {
     return outlivesTakeover(ours, theirs, windowMs) ? "ours" : "theirs";
   }
 
-  // 7. The members gave the council up, which they may do only if it has stopped.
+  // 8. The members gave the council up, which they may do only if it has stopped.
   const replacer = higher(ours.replacement?.attempt, theirs.replacement?.attempt);
   if (replacer === "theirs") return outlivesReplacement(ours, theirs, windowMs) ? "ours" : "theirs";
   if (replacer === "ours") {
@@ -47,13 +51,24 @@ export function chooseBranch(manifest: Manifest, ours: Branch, theirs: Branch): 
     return outlivesReplacement(theirs, ours, windowMs) ? "theirs" : "ours";
   }
 
-  // 8. No outage explains the fork, so someone signed twice. An old council must not be able to rewrite history.
+  // 9. No outage explains the fork, so someone signed twice. An old council must not be able to rewrite history.
   if (durationOf(ours) > windowMs) return "ours";
   if (durationOf(theirs) > windowMs) return "theirs";
 
-  // 9. Both branches are short. Any rule will do on which both sides agree.
+  // 10. Both branches are short. Any rule will do on which both sides agree.
   const higherEnd = higher(compareHeads(ours.head, theirs.head), 0);
   return higherEnd ?? (theirs.head.hash < ours.head.hash ? "theirs" : "ours");
+}
+
+function yieldsToSuccessor(branch: Branch, successor: Branch): boolean {
+  if (branch.isSuperseded !== true || successor.isSuperseded === true) return false;
+  const { finality = 0, finalizedReceipts = 0 } = branch;
+  // A merge brings its work along.
+  if (finality === 0) return true;
+  // The results were final before anyone continued the backup.
+  if (branch.wasFinalizedInCharge === true) return false;
+  // The laptop could not know of its successor, so its results stand, unless the contest had moved to the successor.
+  return finalizedReceipts < (successor.receipts ?? 0);
 }
 
 function higher(ours = 0, theirs = 0): Side | undefined {

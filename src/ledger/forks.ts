@@ -137,8 +137,14 @@ export interface Branch {
   readonly finality?: number;
   /** Since protocol 6: the submissions after the fork that the signer of that command had seen. */
   readonly finalizedReceipts?: number;
-  /** Since protocol 6: a machine that had lost its authority runs this branch, or has given a command on it. */
+  /** All submissions after the fork. */
+  readonly receipts?: number;
+  /** Since protocol 6: a machine that was removed or had handed over runs this branch, or has given a command on it. */
   readonly isUnauthorized?: boolean;
+  /** Since protocol 6: the same, but also counting machines that a recovery or a continued backup had replaced. */
+  readonly isSuperseded?: boolean;
+  /** It has an irreversible command whose signer was still in charge. */
+  readonly wasFinalizedInCharge?: boolean;
   /** Its last block is in the future by this node's clock. */
   readonly isMisdated?: boolean;
   /** Since protocol 4: see {@link councilBackAt}. */
@@ -171,13 +177,19 @@ export function branchOf(fork: Fork, history: LogHistory, head: LogHead): Branch
   if (!supports(fork.manifest, "merge")) return branch;
   const hashes = [...fork.common.previous.slice(0, fork.index), ...history.previous.slice(-length), head.hash];
   const lacksAuthority = authorityCheck(fork, hashes);
-  const named = headsOfFinalCommands(fork, history, hashes, lacksAuthority);
-  const seen = history.receipts.slice(-length).filter((_, offset) => fork.index + offset <= (named[0]?.index ?? -1));
+  const isReplaced = (node: NodeId): boolean => fork.seats.departureOf(node)?.isReplaced === true;
+  const wasRemoved: AuthorityCheck = (node, at) => lacksAuthority(node, at) && !isReplaced(node);
+  const named = headsOfFinalCommands(fork, history, hashes, wasRemoved);
+  const receipts = history.receipts.slice(-length);
+  const seen = receipts.filter((_, offset) => fork.index + offset <= (named[0]?.index ?? -1));
   return {
     ...branch,
     finality: Math.max(0, ...named.map(({ index }) => (index >= fork.index ? 2 : 1))),
     finalizedReceipts: supports(fork.manifest, "fullerFinal") ? seen.reduce((sum, count) => sum + count, 0) : 0,
-    isUnauthorized: isUnauthorized(fork, history, lacksAuthority),
+    receipts: receipts.reduce((sum, count) => sum + count, 0),
+    isUnauthorized: isUnauthorized(fork, history, wasRemoved),
+    isSuperseded: isUnauthorized(fork, history, lacksAuthority),
+    wasFinalizedInCharge: headsOfFinalCommands(fork, history, hashes, lacksAuthority).length > 0,
     councilBackAt: councilBackAt(fork, history),
     replacement: replacementAt(fork, history),
   };

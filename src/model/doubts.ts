@@ -20,7 +20,9 @@ export function isGuarded(command: string): command is GuardedStep {
 export type Doubt =
   /** Another organizer's machine has not answered, or has something that this machine's log lacks. */
   | { readonly type: "silent" | "ahead"; readonly node: NodeId; readonly name: string }
-  /** This machine took the contest over at that time, and no earlier machine has confirmed its log. */
+  /** A removed machine has not reported since, and neither has everyone who may have been in its room. */
+  | { readonly type: "removed"; readonly node: NodeId; readonly name: string }
+  /** This machine or another took the contest over at that time, and no earlier one has confirmed this log. */
   | { readonly type: "restored"; readonly at: number }
   | { readonly type: "members"; readonly reachable: number; readonly members: number }
   /** Commands of a removed machine wait for a decision. One of them may be an extension. */
@@ -34,8 +36,10 @@ export function doubtText(doubt: Doubt): string {
       return `the organizer's machine "${doubt.name}" does not answer`;
     case "ahead":
       return `the organizer's machine "${doubt.name}" has submissions or commands that have not arrived here yet`;
+    case "removed":
+      return `the removed machine "${doubt.name}" may have accepted submissions that have not arrived here`;
     case "restored":
-      return `this machine took the contest over at ${utcText(doubt.at)}, and may lack what other nodes or browsers have from before`;
+      return `an organizer's machine took the contest over at ${utcText(doubt.at)}, and this one may lack what other nodes or browsers have from before`;
     case "members":
       return `this machine can reach only ${doubt.reachable} of the contest's ${doubt.members} machines`;
     case "held":

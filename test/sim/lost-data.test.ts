@@ -80,6 +80,32 @@ test("lost data: a member forgets a block that only the leader has too: it does 
   assertHealthy(s, [id]);
 });
 
+test("lost data: the leader of three fails after a member's repair: the other two elect a new one", () => {
+  const s = begin({ participants: 3 });
+  const node = s.far.find((each) => each !== s.leader());
+  restartWith(s, node, [...copyOf(s, node), forgottenMark()]);
+  s.until(50);
+  assert.ok(s.state(node).fence >= 0);
+  const leader = s.leader();
+  s.world.crash(leader);
+  const id = s.submit(s.far.find((each) => each !== leader));
+  s.until(80);
+  assert.ok(s.ledger().submissions.has(id));
+});
+
+test("lost data: a member keeps claiming a fence: each leader begins only one new term for it", () => {
+  const s = begin({ participants: 3 });
+  const liar = s.far.find((each) => each !== s.leader());
+  const terms = new Set();
+  for (let second = 25; second < 65; second += 5) {
+    const { term } = s.ledger();
+    terms.add(term);
+    s.world.hosts[s.leader()].receive(s.id(liar), "direct", s.sign(liar, "fence", { term }));
+    s.until(second);
+  }
+  assert.equal(terms.size, 2);
+});
+
 /** The sage is the whole council, and has judged one submission. */
 function smallContest() {
   const s = begin({ participants: 1 });

@@ -11,6 +11,7 @@ function sentenceOf(doubt: Doubt): string {
   switch (doubt.type) {
     case "silent":
     case "ahead":
+    case "removed":
       return words.doubts[doubt.type](doubt.name);
     case "restored":
     case "merging":

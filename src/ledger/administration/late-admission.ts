@@ -76,7 +76,7 @@ export function admit(ledger: Ledger, found: Admission): LedgerChange {
   const taken = new Set([...members.values(), ...guests.values()].map((each) => nameKey(each.displayName)));
   const displayName = distinctName(taken, found.displayName);
   if (role === "guest") admitGuest(ledger.maps, { id, displayName });
-  else admitMember(ledger.maps, { id, displayName, role, capabilities, region });
+  else admitMember(ledger.maps, { id, displayName, role, capabilities, region }, found.at);
   // A node can be admitted after the finalization, so that its submissions are kept.
   if (ledger.administration.finalized === null) setTeams(ledger.standings, teamsOf(ledger));
   return { type: "admitted", member: { id, displayName } };

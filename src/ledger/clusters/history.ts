@@ -46,6 +46,8 @@ export interface MapHistory {
   guests: ReadonlyMap<NodeId, ListedGuest>;
   /** Admitted after the member list was signed, in the order of the log. */
   latecomers: readonly ListedMember[];
+  /** When each of those joined. */
+  joinedAt: ReadonlyMap<NodeId, number>;
   /** By session, ascending. */
   readonly anchors: Anchor[];
 }
@@ -90,6 +92,7 @@ export function newMapHistory(
     members,
     guests,
     latecomers: [],
+    joinedAt: new Map(),
     anchors: [anchorOf(0, beacon, [], memberList.absent)],
   };
 }
@@ -130,7 +133,8 @@ export function admitGuest(history: MapHistory, guest: ListedGuest): void {
 }
 
 /** Adds a member, who joins a cluster with the next logged inputs. */
-export function admitMember(history: MapHistory, member: ListedMember): void {
+export function admitMember(history: MapHistory, member: ListedMember, at: number): void {
+  history.joinedAt = new Map([...history.joinedAt, [member.id, at]]);
   history.members = new Map([...history.members, [member.id, member]]);
   history.latecomers = [...history.latecomers, member];
 }

@@ -124,7 +124,7 @@ export function applySeatClaim(
   if (seat.holder !== null && seat.silentSince !== undefined) attendance.absent.set(seat.holder, index);
   if (attendance.absent.delete(id)) attendance.returned.set(id, index);
   const displayName = maps.guests.get(team)?.displayName ?? "";
-  if (!isKnown) admitMember(maps, { id, displayName, role: "participant", capabilities, region, team });
+  if (!isKnown) admitMember(maps, { id, displayName, role: "participant", capabilities, region, team }, ledger.blockAt);
   return { type: "present", node: id };
 }
 

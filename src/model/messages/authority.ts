@@ -82,6 +82,20 @@ export interface Departure {
    * machine that handed over or was replaced is believed about what it did before `at`.
    */
   readonly head?: LogHead | undefined;
+  /** A recovered or restored machine took its place. It may have run on in good faith, without hearing of that. */
+  readonly isReplaced?: boolean;
+}
+
+/**
+ * A change of the organizer's machines without a hand-over, after which one of them may lack what another one knew.
+ * - standby: `node` has joined.
+ * - takeover: a machine that was not running the contest has claimed the seat of `node`.
+ * - removal: a person has removed `node` from a running contest (since protocol 6).
+ */
+export interface SeatChange {
+  readonly type: "standby" | "takeover" | "removal";
+  readonly node: NodeId;
+  readonly at: number;
 }
 
 /** The seats of a contest and who holds them. */
@@ -97,6 +111,7 @@ export class Seats {
   /** The latest message about each machine that is or was a standby. */
   readonly #standbys = new Map<NodeId, Authority>();
   readonly #departures = new Map<NodeId, Departure>();
+  readonly #changes: SeatChange[] = [];
   #recovery: { readonly key: NodeId; readonly seat: NodeId } | undefined;
   /** The organizer's original key, once another machine has replaced the recovery key. */
   #lockedOut: NodeId | undefined;
@@ -128,6 +143,11 @@ export class Seats {
   /** Every transfer, in an order in which it can be applied. */
   get chain(): readonly SignedMessage[] {
     return this.#chain;
+  }
+
+  /** In the order of the chain. */
+  get changes(): readonly SeatChange[] {
+    return this.#changes;
   }
 
   /** The current holders and standbys, sorted and without duplicates. */
@@ -247,24 +267,38 @@ export class Seats {
     if (!verifyMessage(verifier, contest, message)) return false;
     const { seat, to, addresses } = value;
     const before = this.holders();
+    const isTakeover = this.#isTakeover(value, message.signer);
+    if (isTakeover) this.#changes.push({ type: "takeover", node: this.holderOf(seat) ?? seat, at: value.at });
+    if (value.standby === true && !before.includes(to)) this.#changes.push({ type: "standby", node: to, at: value.at });
     if (value.recoveryKey !== undefined) this.#replaceKey(value, value.recoveryKey);
     else if (value.standby === undefined) this.#pass(value, message.signer);
     else if (outranksStandby(value, this.#standbys.get(to))) this.#standbys.set(to, value);
     this.#ever.set(to, new Set([...(this.#ever.get(to) ?? []), seat]));
     if (addresses.length > 0) this.#addresses.set(to, addresses);
-    this.#noteDepartures(value, before);
+    this.#noteDepartures(value, before, isTakeover);
     this.#chain.push(message);
     return true;
   }
 
-  #noteDepartures({ seat, to, at, head, standby, recoveryKey }: Authority, before: readonly NodeId[]): void {
+  #isTakeover(value: Authority, signer: NodeId): boolean {
+    if (value.standby !== undefined || value.recoveryKey !== undefined) return false;
+    // A backup without a recovery key reclaims a seat that its key still holds, and passes it on.
+    if (isReclaim(value, signer)) return true;
+    // A standby that removes the main machine claims the seat too, but it has been running the contest.
+    return this.#isAppointment(value, signer) && !this.isHolder(value.to);
+  }
+
+  #noteDepartures(value: Authority, before: readonly NodeId[], isTakeover: boolean): void {
+    const { seat, to, at, head, standby, recoveryKey } = value;
+    const isReplaced = isTakeover && head === undefined;
     for (const node of this.formerHolders()) {
       const isNamed = standby === false && node === to;
       // A stolen laptop is usually replaced first, and locked out afterwards.
       const isLockedOut = recoveryKey !== undefined && this.#ever.get(node)?.has(seat) === true;
-      if (before.includes(node) || isNamed || isLockedOut) this.#departures.set(node, { at, head });
+      if (before.includes(node) && head !== undefined) this.#changes.push({ type: "removal", node, at });
+      if (before.includes(node) || isNamed || isLockedOut) this.#departures.set(node, { at, head, isReplaced });
       // Its claim has arrived after the one that outranks it.
-      else if (!this.#departures.has(node)) this.#departures.set(node, { at: this.#claim?.at ?? at });
+      else if (!this.#departures.has(node)) this.#departures.set(node, { at: this.#claim?.at ?? at, isReplaced });
     }
   }
 

@@ -1,6 +1,6 @@
 /** Heartbeats, their replies, and rejoining (protocol.md §8). */
 import { integer, list, nodeId, nullable, oneOf, type ShapeOf, struct } from "../codec.ts";
-import { leaderCertificate, logHead, ROUNDS_MAX, scope } from "./election.ts";
+import { leaderCertificate, logHead, ROUNDS_MAX, scope, TERM_MAX } from "./election.ts";
 import { INSTANT_MAX } from "./manifest.ts";
 import { SESSIONS_MAX } from "./member-list.ts";
 
@@ -56,6 +56,9 @@ export const clockReport = struct({
   /** How long ago the sage started or its clock jumped. Null if the time has been confirmed since. */
   uncheckedMs: nullable(integer(0, INSTANT_MAX)),
 });
+
+/** council member → central leader: it has lost data, and can vote again once the log has passed this term (§8). */
+export const fence = struct({ term: integer(0, TERM_MAX) });
 
 /** sage → sage or member, before an irreversible step (§10). */
 export const syncRequest = struct({ at: integer(0, INSTANT_MAX) });

@@ -1,21 +1,9 @@
 /** Nothing irreversible happens on partial knowledge. Node 0 is the laptop, and node 1 the other machine. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { openArrival } from "../../../sessions/guard/gaps.ts";
+import { attempt, ROOMS } from "./rooms.ts";
 import { begin } from "./script.ts";
-
-const ROOMS = { sages: 2, appointed: { 1: "standby" }, participants: 2, evaluators: "organizers", durationMs: 105_000 };
-
-/** The kinds of doubt with which the command is refused, or else the type of the reply. */
-function attempt(s, type, node = 0) {
-  const replies = s.command(node, { type: "order", wish: { type } });
-  s.until(s.world.now / 1e6 + 16);
-  return (
-    replies
-      .at(-1)
-      .details?.doubts.map((doubt) => doubt.type)
-      .join() ?? replies.at(-1).type
-  );
-}
 
 for (const protocol of [5, 6]) {
   test(`guard: the standby's room is cut off in protocol ${protocol}: finalizing waits for its submissions`, () => {
@@ -85,7 +73,7 @@ test("guard: a successor has met no earlier node: it asks even after a restart, 
   restart(180);
   assert.equal(attempt(s, "finalize", 1), "restored,members");
   restart(300);
-  assert.equal(s.state(1).guard.mayBeBehind, false);
+  assert.equal(openArrival(s.state(1)), undefined);
   assert.equal(attempt(s, "finalize", 1), "ordered");
   assert.equal(s.describe(id, 1), "AC at 20 s");
 });

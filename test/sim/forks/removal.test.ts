@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { signStandby } from "../../../sage/index.ts";
 import { heldCommandsOf } from "../../../sessions/index.ts";
 import { recoveryKeyOf } from "../../../sim/contest/standbys.ts";
+import { attempt, ROOMS } from "./rooms.ts";
 import { begin } from "./script.ts";
 
 /** The standby, node 1, runs a room with node 3 until second 200. */
@@ -67,6 +68,32 @@ test("removal: the organizer confirms one held command and discards the other, a
     [s.end(3), s.ledger(3).administration.disqualified.size, heldCommandsOf(s.state())],
     [end + 60, 0, []],
   );
+});
+
+test("removal: a silent standby had a room of one: finalizing names it until that node has reported", () => {
+  const s = begin(ROOMS);
+  s.order({ type: "freeze" });
+  s.cutUntil(170, [1, 3]);
+  s.until(80);
+  const id = s.submit(3);
+  s.until(90);
+  s.world.crash(1);
+  removeStandby(s);
+  s.until(130);
+  assert.deepEqual([attempt(s, "finalize"), attempt(s, "unfreeze")], ["removed", "ordered"]);
+  s.until(240);
+  assert.equal(attempt(s, "finalize"), "ordered");
+  assert.equal(s.describe(id), "AC at 80 s");
+});
+
+test("removal: the standby was online: nothing is in doubt after it is switched off", () => {
+  const s = begin(ROOMS);
+  s.world.crash(3);
+  removeStandby(s);
+  s.until(21);
+  s.world.crash(1);
+  s.until(130);
+  assert.equal(attempt(s, "finalize"), "ordered");
 });
 
 function recoveryBy(s, voters, more = {}) {

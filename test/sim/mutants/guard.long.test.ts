@@ -8,6 +8,12 @@ const urlOf = (file) => JSON.stringify(new URL(file, import.meta.url).href);
 for (const [mutant, file, pattern] of [
   ["final-tests-unguarded", "guard", "unattended"],
   ["restore-forgotten", "guard", "successor"],
+  ["standby-ignores-takeover", "takeovers", "as old as"],
+  ["newcomers-vouch", "takeovers", "joins afterwards"],
+  ["removed-room-forgotten", "removal", "silent"],
+  ["backup-undoes-final", "takeovers", "offline"],
+  ["queued-step-unguarded", "queued-steps", "restart"],
+  ["copies-of-steps-kept", "queued-steps", "copy"],
   ["emptier-final-wins", "guard", "both rooms"],
   ["removed-branch-wins", "removal", "finalizes"],
   ["removed-commands-merged", "removal", "confirms"],

@@ -36,8 +36,9 @@ export const mergeTexts = translated("organizer/merges", {
   doubts: {
     silent: (name: string) => `The organizer's machine “${name}” does not answer.`,
     ahead: (name: string) => `“${name}” has submissions or commands that have not arrived here yet.`,
+    removed: (name: string) => `The removed machine “${name}” may have submissions that have not arrived here.`,
     restored:
-      "This machine took the contest over from a lost one, and may lack its latest work. Reconnect the other machines, and open the contest once in every browser that was used.",
+      "The contest was taken over from a lost machine, and this one may lack its latest work. Reconnect the other machines, and open the contest once in every browser that was used.",
     held: (count: number) => `${counted(count, "command")} of a removed machine must be confirmed or discarded.`,
     merging: "This machine is still merging the two parts of the contest after an outage.",
   },

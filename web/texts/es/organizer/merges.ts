@@ -36,8 +36,9 @@ export const merges: Translation<typeof mergeTexts> = {
   doubts: {
     silent: (name) => `La máquina de la organización «${name}» no responde.`,
     ahead: (name) => `«${name}» tiene envíos u órdenes que aún no han llegado aquí.`,
+    removed: (name) => `La máquina retirada «${name}» puede tener envíos que no han llegado aquí.`,
     restored:
-      "Esta máquina sustituyó a otra que se perdió, y puede faltarle lo más reciente. Vuelve a conectar las demás máquinas y abre el concurso una vez en cada navegador que se usó.",
+      "Se sustituyó una máquina que se perdió, y a esta puede faltarle lo más reciente. Vuelve a conectar las demás máquinas y abre el concurso una vez en cada navegador que se usó.",
     held: (count) => `Órdenes de una máquina retirada por confirmar o descartar: ${count}.`,
     merging: "Esta máquina aún está uniendo las dos partes del concurso tras un corte.",
   },

@@ -1,0 +1,33 @@
+/**
+ * Only the signer of an irreversible step can tell whether it is still safe. Other nodes therefore forget their copies
+ * unless the signer keeps offering it (`queued.ts`).
+ */
+import { openOrder } from "../../src/ledger/administration/orders.ts";
+import { type GuardedStep, isGuarded } from "../../src/model/doubts.ts";
+import { requestIdOf, type SignedMessage } from "../../src/model/index.ts";
+import type { Leading, Machine } from "../state.ts";
+
+export const OFFER_INTERVAL_MAX_MS = 5000;
+/** Two offers in a row may be lost. */
+const KEPT_MS = 3 * OFFER_INTERVAL_MAX_MS;
+
+export function guardedStepIn(message: SignedMessage): GuardedStep | undefined {
+  const type = openOrder(message)?.action.type;
+  return type !== undefined && isGuarded(type) ? type : undefined;
+}
+
+/** When to forget a request that has just been offered. Undefined unless it is such a step. */
+export function expiryOf(m: Machine, message: SignedMessage): number | undefined {
+  return guardedStepIn(message) === undefined ? undefined : m.now + KEPT_MS;
+}
+
+/** A leader that has lost its council keeps its queue until the council is back, however long that takes. */
+export function dropExpiredSteps(m: Machine, { queue, queued }: Leading): void {
+  for (let place = queue.length - 1; place >= 0; place -= 1) {
+    const proposal = queue[place];
+    if (proposal?.type !== "entry" || proposal.entry.type !== "order") continue;
+    if (proposal.expiresAt === undefined || m.now <= proposal.expiresAt) continue;
+    queue.splice(place, 1);
+    queued.delete(requestIdOf(proposal.entry.message));
+  }
+}

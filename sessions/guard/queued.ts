@@ -1,0 +1,56 @@
+/**
+ * A signed step can wait for minutes, for example until a dead council is replaced. The contest may be extended
+ * elsewhere meanwhile, so the step is offered only while the guard keeps letting it pass.
+ */
+import { openOrder } from "../../src/ledger/administration/orders.ts";
+import type { GuardedStep } from "../../src/model/doubts.ts";
+import type { Hash } from "../../src/model/index.ts";
+import type { Live, Machine } from "../state.ts";
+import type { FactStatus } from "../unlogged/rule.ts";
+import type { UnloggedFact } from "../unlogged/state.ts";
+import { doubtsAbout } from "./doubts.ts";
+import { guardedStepIn } from "./expiry.ts";
+import type { Clearance } from "./state.ts";
+import { ask, ASK_AGAIN_MS, refusalOf, timeoutMs } from "./waiting.ts";
+
+/** Long enough to reconnect after a restart, and for other nodes to forget their copies before the author is told. */
+const PATIENCE_MS = 30_000;
+
+/** A person's decision is not stored, because it was about the situation before a restart. */
+export function markForced(m: Machine, id: Hash): void {
+  const fact = m.requests.get(id);
+  if (fact !== undefined) fact.clearance = { type: "forced" };
+}
+
+/** Whether a request may be offered now. If that needs new reports, this asks for them. */
+export function guardQueued(m: Machine, live: Live, fact: UnloggedFact): FactStatus {
+  const step = guardedStepIn(fact.message);
+  if (step === undefined || isDecided(live, fact, step)) return "due";
+  const clearance: Clearance = fact.clearance ?? { type: "cleared", at: openOrder(fact.message)?.at ?? 0 };
+  if (clearance.type === "forced") return "due";
+  if (clearance.type === "cleared" && Math.abs(m.now - clearance.at) < timeoutMs(m)) return "due";
+
+  // After a sleep or a jump of the clock, the other machines get their full time again.
+  const isAsking = clearance.type === "asking" && Math.abs(m.now - clearance.askedAt) < PATIENCE_MS / 3;
+  const since = isAsking ? clearance.since : m.now;
+  const doubts = doubtsAbout(m, live, step, Math.max(since, m.now - timeoutMs(m)));
+  if (doubts.length === 0) {
+    fact.clearance = { type: "cleared", at: m.now };
+    return "due";
+  }
+  if (m.now - since >= PATIENCE_MS) return refusalOf(step, doubts);
+  if (!isAsking || m.now - clearance.askedAt >= ASK_AGAIN_MS) {
+    fact.clearance = { type: "asking", since, askedAt: m.now };
+    ask(m, live, isAsking ? doubts : []);
+  }
+  return "held";
+}
+
+/** Whether the command only completes a step that a log has already. */
+function isDecided({ ledger }: Live, { heldUntil }: UnloggedFact, step: GuardedStep): boolean {
+  // Before protocol 4, the commands of a losing branch are sent again.
+  if (heldUntil !== undefined) return true;
+  if (step === "final-tests") return ledger.secrecy.finalRuns.size > 0;
+  const { finalized } = ledger.administration;
+  return step === "publish-keys" && finalized !== null && finalized.withholdKeys !== true;
+}

@@ -1,0 +1,29 @@
+/** Shared by the tests of the guard. Node 0 is the laptop, and node 1 the other machine. */
+export const ROOMS = {
+  sages: 2,
+  appointed: { 1: "standby" },
+  participants: 2,
+  evaluators: "organizers",
+  durationMs: 105_000,
+  // With these, the simulated organizer does not overrule the guard.
+  seed: 1,
+  safetyMs: 3_600_000,
+};
+
+/** The kinds of doubt with which the command is refused, or else the type of the reply. */
+export function attempt(s, type, node = 0) {
+  const replies = s.command(node, { type: "order", wish: { type } });
+  s.until(s.world.now / 1e6 + 16);
+  return (
+    replies
+      .at(-1)
+      .details?.doubts.map((doubt) => doubt.type)
+      .join() ?? replies.at(-1).type
+  );
+}
+
+/** Gives a machine that has not started yet a backup of the laptop. */
+export function copyLaptop({ world: { hosts } }, node) {
+  hosts[node].disk.write(hosts[0].disk.read().map(([key, value]) => ({ key, value })));
+  hosts[node].disk.sync(1);
+}
