@@ -11,7 +11,7 @@ import { ROOT, tool } from "../../scripts/release/tools.ts";
 import { reasonToSkip } from "../sandbox/docker/engine.ts";
 import { eventually } from "../support/eventually.ts";
 import { downloads, lacking, QUIET, startWith, succeeds, workFolder } from "./machines.ts";
-import { assertSameRun } from "./programs.ts";
+import { assertSameRun, PORTABLE_PROGRAMS } from "./programs.ts";
 
 let built;
 const download = async (ending) =>
@@ -130,9 +130,9 @@ test("the image on an engine: the Compose example becomes healthy, stops in time
   assert.equal(invites[1], invites[0]);
 });
 
-test("arm64 under qemu: a C++ program gets the same verdict, output and cost as on x64", {
+test("arm64 under qemu: each built-in language gets the same verdict, output and cost as on x64", {
   skip: lacking(),
-}, async () => {
+}, async (t) => {
   const root = workFolder();
   await tool("cp", ["-a", `${await debianFiles("arm64", NODE_LIBRARIES)}/.`, root]);
   await tool("cp", [path.join(await debianFiles("amd64", ["qemu-user"]), "usr/bin/qemu-aarch64"), root]);
@@ -158,9 +158,7 @@ test("arm64 under qemu: a C++ program gets the same verdict, output and cost as 
     "/emulate.cjs",
     "/root/app/bin/launch/start.cjs",
   ];
-  await assertSameRun(
-    "shallow.cpp",
-    path.join(root, "tmp"),
-    (args) => inside(root)(...command, ...args("/tmp/")).ended,
-  );
+  const emulated = (args) => inside(root)(...command, ...args("/tmp/")).ended;
+  for (const name of Object.keys(PORTABLE_PROGRAMS))
+    await t.test(name, async () => await assertSameRun(name, path.join(root, "tmp"), emulated));
 });
