@@ -1,5 +1,6 @@
 /** What the buttons of the demo's page do to the real nodes. */
 import { setTimeout as delay } from "node:timers/promises";
+import Mutex from "p-mutex";
 import type { Control, ControlOutcome, DemoState } from "../../src/api/operations/demo.ts";
 import type { Hash, NodeId, Verdict } from "../../src/model/index.ts";
 import { submit } from "./campaign.ts";
@@ -34,7 +35,7 @@ export class Controls {
   /** What a machine submitted while it was cut off. */
   #stranded: Promise<Hash | undefined> | undefined;
   #healTimer: NodeJS.Timeout | undefined;
-  #lastLie: Promise<unknown> = Promise.resolve();
+  readonly #lieLock = new Mutex();
 
   constructor(network: DemoNetwork, narrator: Narrator, examples: Examples) {
     this.#network = network;
@@ -140,14 +141,12 @@ export class Controls {
     if (attempt === undefined) return UNAVAILABLE;
     const isReachable = (node: NodeId): boolean => this.isReachable(node);
     const onLying = (liars: readonly NodeId[]): void => void (this.#lying = liars);
-    const outcome = this.#lastLie
-      .then(async () => await deceive(this.#network, { by, attempt, isReachable, onLying, waitMs: TARGET_MS_MAX }))
+    return await this.#lieLock
+      .withLock(async () => await deceive(this.#network, { by, attempt, isReachable, onLying, waitMs: TARGET_MS_MAX }))
       .finally(() => {
         const liars = this.#lying;
         setTimeout(() => this.#lying === liars && onLying([]), LIAR_MARK_MS);
       });
-    this.#lastLie = outcome.catch(() => undefined);
-    return await outcome;
   }
 
   async #split(): Promise<ControlOutcome> {

@@ -3,6 +3,7 @@
  * commits to all earlier ones by hash, so it is enough to verify the signatures that define councils and those on the
  * guest's own verdicts.
  */
+import Mutex from "p-mutex";
 import type { GuestReplyOf } from "../api/operations/guests.ts";
 import { auditCommitted, beginLogAudit, type LogAudit } from "../ledger/audit.ts";
 import { judgesOf } from "../ledger/clusters/history.ts";
@@ -56,7 +57,7 @@ export class LogChecker {
   #isResumed = false;
   #fault: string | null = null;
   /** Serializes reads of the log. */
-  #reading: Promise<void> = Promise.resolve();
+  readonly #readLock = new Mutex();
 
   constructor(contest: Contest, guest: NodeId, read: ReadLog) {
     this.#contest = contest;
@@ -68,18 +69,14 @@ export class LogChecker {
   async check(submission: Hash): Promise<Checked | undefined> {
     const found = this.#checked(submission);
     if (found !== undefined) return found;
-    const reading = this.#reading
-      .catch(() => undefined)
-      .then(async () => {
-        const wasResumed = this.#audit !== undefined;
-        await this.#follow();
-        if (!wasResumed || this.#checked(submission) !== undefined) return;
-        // A restored host's log may end before the block that was read last.
-        this.#audit = undefined;
-        await this.#follow();
-      });
-    this.#reading = reading;
-    await reading;
+    await this.#readLock.withLock(async () => {
+      const wasResumed = this.#audit !== undefined;
+      await this.#follow();
+      if (!wasResumed || this.#checked(submission) !== undefined) return;
+      // A restored host's log may end before the block that was read last.
+      this.#audit = undefined;
+      await this.#follow();
+    });
     return this.#checked(submission);
   }
 

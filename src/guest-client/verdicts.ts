@@ -1,4 +1,5 @@
 /** Verifies each of the guest's verdicts from a checkpoint and a proof or, if there is none, against the log. */
+import Mutex from "p-mutex";
 import { signal } from "@preact/signals-core";
 import type { SubmissionView } from "../../sessions/index.ts";
 import type { Hash, NodeId, Statement } from "../model/index.ts";
@@ -27,7 +28,7 @@ export class CheckedVerdicts {
   readonly #decrypt: Decrypt;
   /** The views that are verified, or waiting for it. */
   readonly #shown = new Map<Hash, SubmissionView>();
-  #queue: Promise<void> = Promise.resolve();
+  readonly #checkLock = new Mutex();
   #checker: { readonly contest: string; readonly log: LogChecker } | undefined;
 
   constructor(hosts: Hosts, guest: () => NodeId, decrypt: Decrypt = (view) => view) {
@@ -57,7 +58,7 @@ export class CheckedVerdicts {
     };
     const delayMs = Math.random() * WITHIN_MS * 2 ** retries;
     setTimeout(() => {
-      this.#queue = this.#queue.then(check);
+      void this.#checkLock.withLock(check);
     }, delayMs);
   }
 

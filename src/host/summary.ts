@@ -1,5 +1,6 @@
 /** Keeps a contest's schedule, grades and own submissions in small files, for the home page and the grade book. */
 import { setTimeout as delay } from "node:timers/promises";
+import Mutex from "p-mutex";
 import * as v from "valibot";
 import { gradesAt, gradesRevision } from "../api/classes/index.ts";
 import type { NodeService } from "../api/service/index.ts";
@@ -38,7 +39,7 @@ export class SummaryKeeper {
   /** While the contest is open, the saved grades serve only to give its archives their names and marks. */
   #savedRevision: bigint | undefined;
   #timer: NodeJS.Timeout | undefined;
-  #last: Promise<void> = Promise.resolve();
+  readonly #saveLock = new Mutex();
 
   constructor(node: RunningNode, service: NodeService) {
     this.#node = node;
@@ -53,8 +54,7 @@ export class SummaryKeeper {
   async save(): Promise<void> {
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    this.#last = this.#last.then(async () => await this.#save()).catch(() => undefined);
-    await this.#last;
+    await this.#saveLock.withLock(async () => await this.#save()).catch(() => undefined);
   }
 
   async close(): Promise<void> {

@@ -1,6 +1,7 @@
 /** The contest that is being set up. One folder is open at a time, and changes to it run one after the other. */
 import { cp, mkdtemp, readdir, rm } from "node:fs/promises";
 import path from "node:path";
+import Mutex from "p-mutex";
 import type { SavedChange } from "../api/operations/editor.ts";
 import type { ProblemBasics, ProblemChange, ProblemPage, Setup, Taken, TestChanges } from "../api/operations/types.ts";
 import { keepingReplaced, keepOriginal } from "../files/replaced/index.ts";
@@ -55,7 +56,7 @@ export class ContestSetup implements EditorTarget {
   readonly #listeners = new Set<() => void>();
   #open: Open | undefined;
   /** The latest change. The next one waits for it. */
-  #last: Promise<unknown> = Promise.resolve();
+  readonly #lock = new Mutex();
   #notifyTimer: NodeJS.Timeout | undefined;
 
   constructor(tools: SetupTools) {
@@ -115,7 +116,7 @@ export class ContestSetup implements EditorTarget {
 
   async view(isFresh = false): Promise<Setup | null> {
     if (isFresh && this.#open !== undefined) await this.#change(async () => {});
-    else await this.#last;
+    else await this.#lock.withLock(() => undefined);
     if (this.#open === undefined) return null;
     const { folder } = this.#open;
     const served = this.#tools.servedFrom(folder);
@@ -376,14 +377,9 @@ export class ContestSetup implements EditorTarget {
   }
 
   async #inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const before = this.#last;
-    const { promise, resolve } = Promise.withResolvers<void>();
-    this.#last = promise;
-    await before;
     try {
-      return await work();
+      return await this.#lock.withLock(work);
     } finally {
-      resolve();
       this.#notify();
     }
   }

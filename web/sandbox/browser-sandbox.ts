@@ -1,4 +1,5 @@
 /** The embedded sandbox on the page's side: it downloads toolchains, and passes jobs and files to its workers. */
+import Mutex from "p-mutex";
 import type { ReadonlySignal } from "@preact/signals";
 import {
   type FromWorker,
@@ -47,7 +48,7 @@ export class BrowserSandbox implements Sandbox {
   readonly #toolchains: Toolchains;
   readonly #compiler: Compiler;
   #worker: ConfinedWorker | undefined;
-  #queue: Promise<unknown> = Promise.resolve();
+  readonly #workerLock = new Mutex();
   #abandon: ((reason: string) => void) | undefined;
 
   constructor(options: BrowserSandboxOptions) {
@@ -132,8 +133,7 @@ export class BrowserSandbox implements Sandbox {
     const unsupported = programs.find((language) => !isSupported(language));
     if (unsupported !== undefined) return { type: "abstained", reason: `this browser cannot run ${unsupported}` };
     const manifests = await this.download(languages, options);
-    const done = this.#queue.then(async () => await this.#inWorker(job, manifests, options));
-    this.#queue = done.catch(() => undefined);
+    const done = this.#workerLock.withLock(async () => await this.#inWorker(job, manifests, options));
     return (await unlessAborted(done, options.signal)) as JobResult & { readonly type: J["type"] };
   }
 

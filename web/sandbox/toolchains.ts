@@ -1,4 +1,5 @@
 /** Downloads each toolchain once, checks it against its hashes, and keeps it. */
+import Mutex from "p-mutex";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { signal } from "@preact/signals";
 import { SandboxError, type ToolchainFile, type ToolchainManifest } from "../../sandbox/browser/index.ts";
@@ -35,7 +36,7 @@ export class Toolchains {
   /** All their files were here when last checked. Asking the storage before each Run would take milliseconds. */
   readonly #complete = new Set<ToolchainManifest>();
   /** One download at a time leaves the browser's other connections to the contest. */
-  #downloads: Promise<unknown> = Promise.resolve();
+  readonly #downloadLock = new Mutex();
 
   constructor(url: string) {
     this.#url = new URL(url, document.baseURI).href;
@@ -53,9 +54,7 @@ export class Toolchains {
       this.#complete.add(manifest);
       return manifest;
     }
-    const done = this.#downloads.then(async () => await this.#downloadMissing(manifest, stop));
-    this.#downloads = done.catch(() => undefined);
-    await done;
+    await this.#downloadLock.withLock(async () => await this.#downloadMissing(manifest, stop));
     return manifest;
   }
 

@@ -1,5 +1,6 @@
 /** The console output of a running node: event lines and, on a terminal, the time left below them. */
 import { stripVTControlCharacters } from "node:util";
+import Mutex from "p-mutex";
 import { formatDuration } from "../../../src/model/format.ts";
 import type { NetworkChanged, NodeNotice } from "../../../src/node/runtime/index.ts";
 import { concealmentOf } from "../hidden-board.ts";
@@ -43,7 +44,7 @@ export class NodeConsole {
   readonly #offline = new Set<unknown>();
   #last: ClockReading | undefined;
   /** Keeps lines in the order of their notices, although some need a request to the node. */
-  #queue: Promise<void> = Promise.resolve();
+  readonly #printLock = new Mutex();
 
   constructor(options: NodeConsoleOptions) {
     this.#options = options;
@@ -84,7 +85,7 @@ export class NodeConsole {
     if (this.#team?.isSignedIn === true && notice.type.startsWith("question-")) return;
     const own = line?.(notice);
     if (own !== undefined) return this.say(own);
-    this.#queue = this.#queue.then(async () => {
+    void this.#printLock.withLock(async () => {
       const personal = await personalLine(node, this.#names, notice).catch(() => undefined);
       const text =
         personal ?? (verbose ? noticeLine(notice as Parameters<typeof noticeLine>[0], this.#names) : undefined);

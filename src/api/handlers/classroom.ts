@@ -1,4 +1,5 @@
 /** What a teacher decides for a class beyond the contest's rules, and the failed test that a pupil may then see. */
+import Mutex from "p-mutex";
 import * as v from "valibot";
 import { isOverForAll } from "../../contest/index.ts";
 import { stateFile } from "../../files/index.ts";
@@ -49,13 +50,13 @@ interface Memory {
   readonly failed: Map<string, FailedTest | null>;
   /** Those who wait for a run. Each has at most one. */
   readonly waiting: Set<NodeId>;
-  lastRun: Promise<unknown>;
+  readonly runLock: Mutex;
 }
 
 const memories = new WeakMap<ServiceNode, Memory>();
 
 function memoryOf(node: ServiceNode): Memory {
-  const memory = memories.get(node) ?? { failed: new Map(), waiting: new Set(), lastRun: Promise.resolve() };
+  const memory = memories.get(node) ?? { failed: new Map(), waiting: new Set(), runLock: new Mutex() };
   memories.set(node, memory);
   return memory;
 }
@@ -120,8 +121,7 @@ export async function failedTestOf(
   if (memory.waiting.has(caller))
     throw new ApiError("DIKAST_GUEST_RUNNING", "your previous run has not finished; stop it or wait for it");
   memory.waiting.add(caller);
-  const run = memory.lastRun.then(async () => await firstFailure(node, id, signal));
-  memory.lastRun = run.catch(() => undefined);
+  const run = memory.runLock.withLock(async () => await firstFailure(node, id, signal));
   const found = await run.finally(() => memory.waiting.delete(caller));
   if (memory.failed.size >= REMEMBERED_MAX) memory.failed.clear();
   memory.failed.set(key, found);

@@ -1,6 +1,7 @@
 /** The organizer's copy of the guests' drafts, with one file for each guest. This machine never decrypts them. */
 import { mkdir, readdir } from "node:fs/promises";
 import path from "node:path";
+import Mutex from "p-mutex";
 import * as v from "valibot";
 import { guestNameOf } from "../../../sessions/index.ts";
 import { ifMissing, stateFile, statOf } from "../../files/index.ts";
@@ -30,7 +31,7 @@ const CONTENT = v.object({ drafts: v.array(storedDraft), isErased: v.optional(v.
 const fileOf = (guest: NodeId) => stateFile(path.join(FOLDER, `${guest}.json`), CONTENT);
 
 const bytesByDirectory = new Map<string, number>();
-let lastChange: Promise<unknown> = Promise.resolve();
+const writeLock = new Mutex();
 let waiting = 0;
 
 /** A name appears more than once if its versions are in conflict. */
@@ -111,7 +112,5 @@ async function write(directory: string, guest: NodeId, content: v.InferOutput<ty
 /** One write at a time, so that a class that is typing cannot delay the log's writes. */
 async function inTurn(change: () => Promise<void>): Promise<void> {
   waiting += 1;
-  const result = lastChange.then(change).finally(() => (waiting -= 1));
-  lastChange = result.catch(() => undefined);
-  await result;
+  await writeLock.withLock(change).finally(() => (waiting -= 1));
 }

@@ -5,6 +5,7 @@
 import { createHash } from "node:crypto";
 import { mkdir, readdir } from "node:fs/promises";
 import path from "node:path";
+import Mutex from "p-mutex";
 import * as v from "valibot";
 import { ifMissing, stateFile } from "../../files/index.ts";
 import { PREFERENCES } from "../../model/page-storage.ts";
@@ -25,17 +26,17 @@ export interface StoredEntry {
 }
 
 /** The contests of a process share the preferences, so changes take turns. */
-let lastChange: Promise<unknown> = Promise.resolve();
+const writeLock = new Mutex();
 
 export async function storedEntries(directory: string): Promise<readonly StoredEntry[]> {
-  await lastChange;
+  await writeLock.withLock(() => undefined);
   const drafts = (await namesIn(directory)).flatMap((name) => draftFile(name).read(directory) ?? []);
   return [...(PREFERENCES_FILE.read(rootOf(directory)) ?? []), ...drafts];
 }
 
 /** Resolves when the entry is on disk. @throws ApiError */
 export async function storeEntry(directory: string, entry: StoredEntry): Promise<void> {
-  const change = lastChange.then(async () => {
+  await writeLock.withLock(async () => {
     const name = `${createHash("sha256").update(entry.key).digest("hex").slice(0, 32)}.json`;
     const isPreference = PREFERENCES.includes(entry.key);
     const [file, folder] = isPreference ? [PREFERENCES_FILE, rootOf(directory)] : [draftFile(name), directory];
@@ -46,8 +47,6 @@ export async function storeEntry(directory: string, entry: StoredEntry): Promise
     await mkdir(path.join(folder, path.dirname(file.name)), { recursive: true });
     await file.write(folder, [...known.filter(({ key }) => key !== entry.key), entry]);
   });
-  lastChange = change.catch(() => undefined);
-  await change;
 }
 
 function draftFile(name: string): typeof PREFERENCES_FILE {

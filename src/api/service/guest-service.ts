@@ -2,6 +2,7 @@
  * A live contest for guests, who take part from a browser alone. Each guest's state here is bounded, and the guest
  * loses nothing if this node fails, because the browser fails over to another host.
  */
+import Mutex from "p-mutex";
 import type { ToolchainFiles } from "../../../sandbox/index.ts";
 import { guestNameOf, isClosed, isLastMinuteFor, statusOf } from "../../../sessions/index.ts";
 import { LOGIN_RESET } from "../../ledger/administration/teams.ts";
@@ -68,7 +69,7 @@ export class GuestService {
   readonly #paged = new PagedStreams();
   /** A statement is rendered once for a whole class that opens it at the same moment. */
   readonly #pages = new Map<string, Promise<unknown>>();
-  #lastRead: Promise<unknown> = Promise.resolve();
+  readonly #readLock = new Mutex();
   #unsubscribe: (() => void) | undefined;
   #addresses: readonly string[] = [];
 
@@ -262,9 +263,7 @@ export class GuestService {
       },
       queueRun: async (run) => await this.#runs.run(caller, signal, run),
       queueRead: async (read) => {
-        const result = this.#lastRead.then(read);
-        this.#lastRead = result.catch(() => undefined);
-        return await result;
+        return await this.#readLock.withLock(read);
       },
     };
   }

@@ -1,6 +1,7 @@
 /** `classes.json` in the data directory. It holds passwords. */
 import { mkdir } from "node:fs/promises";
 import path from "node:path";
+import Mutex from "p-mutex";
 import * as v from "valibot";
 import { stateFile } from "../../files/index.ts";
 import { lockSoon } from "../store/index.ts";
@@ -34,7 +35,7 @@ const LOCK_WAIT_MS = 10_000;
 
 /** The open contests of this process, each with its data directory. */
 const followers = new Map<() => Promise<void>, string>();
-let editing: Promise<unknown> = Promise.resolve();
+const editLock = new Mutex();
 
 /** The result is the caller's own copy. @throws TeamError */
 export function readRegistry(root: string): Registry {
@@ -51,7 +52,7 @@ export function readRegistry(root: string): Registry {
 
 /** Saves what `work` changes, unless it throws. */
 export async function saveEdit<T>(root: string, work: (registry: Registry) => T): Promise<T> {
-  const result = editing.then(async () => {
+  return await editLock.withLock(async () => {
     await mkdir(path.join(root, LOCK_FOLDER), { recursive: true, mode: 0o700 });
     const lock = await lockSoon(path.join(root, LOCK_FOLDER), LOCK_WAIT_MS);
     try {
@@ -70,8 +71,6 @@ export async function saveEdit<T>(root: string, work: (registry: Registry) => T)
       await lock.release();
     }
   });
-  editing = result.catch(() => undefined);
-  return await result;
 }
 
 /** The record of the last change must not keep the name of someone who was erased, or bring them back. */

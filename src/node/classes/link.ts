@@ -2,6 +2,7 @@
  * Keeps one contest's roster equal to its class. The class and its people are also copied into the organizers' shared
  * map, so that a standby or a recovered machine rebuilds them from its contests.
  */
+import Mutex from "p-mutex";
 import * as v from "valibot";
 import { isOver } from "../../contest/index.ts";
 import type { NodeMachine } from "../../core/index.ts";
@@ -80,7 +81,7 @@ export class ClassLink {
   #names: ReadonlyMap<string, string> | undefined;
   /** An event goes to many pages, and is encoded once if it stays the same object. */
   #named = new WeakMap<object, unknown>();
-  #following: Promise<unknown> = Promise.resolve();
+  readonly #followLock = new Mutex();
   #unfollow: (() => void) | undefined;
   #timer: NodeJS.Timeout | undefined;
 
@@ -127,9 +128,7 @@ export class ClassLink {
 
   /** Resolves when the roster has everything that the class has now. @throws TeamError */
   async follow(): Promise<void> {
-    const result = this.#following.then(async () => await this.#follow());
-    this.#following = result.catch(() => undefined);
-    await result;
+    await this.#followLock.withLock(async () => await this.#follow());
   }
 
   async #tryToFollow(): Promise<void> {

@@ -1,5 +1,6 @@
 /** The operations on a roster. They run one at a time, and each is durable before it is published. */
 import { setTimeout as delay } from "node:timers/promises";
+import Mutex from "p-mutex";
 import { type Team, teamDetailsOf } from "../../contest/index.ts";
 import { rosterCsv, type ImportAnswers, type RosterRow } from "../../contest/roster/index.ts";
 import { describedTeamsOf } from "../../ledger/administration/teams.ts";
@@ -51,7 +52,8 @@ const PUBLISH_AFTER: ReadonlySet<string> = new Set([
 
 export class Roster {
   readonly #options: RosterOptions;
-  #editing: Promise<unknown> = Promise.resolve();
+  readonly #editLock = new Mutex();
+  readonly #logLock = new Mutex();
   #logging: Promise<void> = Promise.resolve();
   #isLoggingQueued = false;
   #timer: NodeJS.Timeout | undefined;
@@ -228,7 +230,7 @@ export class Roster {
       hasStarted: boolean,
     ) => Promise<{ readonly records: readonly TeamRecord[]; readonly removed: readonly NodeId[] }>,
   ): Promise<void> {
-    const isChanged = await this.#inTurn(async () => {
+    const isChanged = await this.#editLock.withLock(async () => {
       const { records, removed } = await work(await this.teams(), this.#hasStarted());
       if (!(await this.#options.store.write(this.#storable(records), removed))) return false;
       // A class has its own undo, and an erased person must not stay in this file.
@@ -305,19 +307,13 @@ export class Roster {
       throw new TeamError("DIKAST_NO_ROSTERS", "this contest was created by a version of dikast without rosters");
     if (machine.participant.live?.ledger.administration.finalized != null)
       throw new TeamError("DIKAST_FINALIZED", "the contest is final, so its teams cannot change");
-    const result = await this.#inTurn(async () => {
+    const result = await this.#editLock.withLock(async () => {
       const done = await work(await this.teams());
       await this.#publishLocally();
       return done;
     });
     await Promise.race([this.#log(), delay(LOGGED_MS, undefined, { ref: false })]);
     return result;
-  }
-
-  async #inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const result = this.#editing.then(work);
-    this.#editing = result.catch(() => undefined);
-    return await result;
   }
 
   async #publishLocally(): Promise<void> {
@@ -336,8 +332,8 @@ export class Roster {
   async #log(): Promise<void> {
     if (!this.#isLoggingQueued) {
       this.#isLoggingQueued = true;
-      this.#logging = this.#logging
-        .then(async () => {
+      this.#logging = this.#logLock
+        .withLock(async () => {
           this.#isLoggingQueued = false;
           await publishToLog(this.#options, this.#options.store);
         })
@@ -357,10 +353,12 @@ export class Roster {
       this.#timer = undefined;
       const { machine, isOrganizer } = this.#options;
       if (!isOrganizer() || !supports(machine.manifest() ?? {}, "teams")) return;
-      this.#inTurn(async () => await this.#publishLocally()).then(
-        async () => await this.#log(),
-        (error: unknown) => this.#retry(error),
-      );
+      this.#editLock
+        .withLock(async () => await this.#publishLocally())
+        .then(
+          async () => await this.#log(),
+          (error: unknown) => this.#retry(error),
+        );
     }, inMs).unref();
   }
 }

@@ -1,4 +1,5 @@
 /** What a guest's browser needs in order to run programs itself. */
+import Mutex from "p-mutex";
 import { type JudgeProfile, type ToolchainFiles, toolchainFiles } from "../../../sandbox/index.ts";
 import { readPackageFile } from "../../../sandbox/judging/index.ts";
 import type { Language, Problem } from "../../model/index.ts";
@@ -54,7 +55,7 @@ const RETRY_MS = 60_000;
 
 /** By language and pack, for all contests of this process. */
 const toolchains = new Map<string, Promise<ToolchainFiles>>();
-let last: Promise<unknown> = Promise.resolve();
+const buildLock = new Mutex();
 
 /** Prepares one toolchain at a time. Undefined if browsers cannot run this language as the sandbox does. */
 export async function toolchainFor(profile: JudgeProfile, language: Language): Promise<ToolchainFiles | undefined> {
@@ -63,9 +64,9 @@ export async function toolchainFor(profile: JudgeProfile, language: Language): P
   const key = `${language} ${pack?.hash}`;
   let files = toolchains.get(key);
   if (files === undefined) {
-    files = last.then(async () => await toolchainFiles(language, { pack }));
+    files = buildLock.withLock(async () => await toolchainFiles(language, { pack }));
     toolchains.set(key, files);
-    last = files.catch(() => setTimeout(() => toolchains.delete(key), RETRY_MS).unref());
+    files.catch(() => setTimeout(() => toolchains.delete(key), RETRY_MS).unref());
   }
   return await files;
 }

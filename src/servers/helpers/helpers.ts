@@ -91,7 +91,7 @@ export class Helpers extends OrganizerBackend {
     helpers.#saved = FILE.read(options.directory) ?? helpers.#saved;
     await helpers.#refresh();
     helpers.#timer = setInterval(() => {
-      if (helpers.queue.size === 0) void helpers.queue.add(async () => await helpers.#refresh());
+      if (!helpers.lock.isLocked) void helpers.lock.withLock(async () => await helpers.#refresh());
     }, REFRESH_MS).unref();
     return helpers;
   }

@@ -1,5 +1,5 @@
 /** What a page shows: a running node, a node that is starting, or the first page. */
-import PQueue from "p-queue";
+import Mutex from "p-mutex";
 import { route, routeNamed, type Routes } from "../../api/operations/router.ts";
 import type { PageEvent } from "../../api/operations/types.ts";
 import type { CallHooks } from "../http/operation-requests.ts";
@@ -34,7 +34,7 @@ export interface Visitor {
 /** Adds organizer operations to a node's page and forwards everything else. They run one at a time. */
 export abstract class OrganizerBackend implements PageBackend {
   readonly #node: PageBackend;
-  protected readonly queue = new PQueue({ concurrency: 1 });
+  protected readonly lock = new Mutex();
 
   abstract readonly operations: Routes;
 
@@ -48,7 +48,7 @@ export abstract class OrganizerBackend implements PageBackend {
     // The node refuses this unless its owner is an organizer.
     if (!row.allow.includes("owner")) await this.#node.call("contest-folder", {}, hooks);
     const caller = { ...hooks, roles: hooks.roles ?? (["owner", "organizer"] as const), target: {} };
-    return await this.queue.add(async () => await route(this.operations, operation, request, caller));
+    return await this.lock.withLock(async () => await route(this.operations, operation, request, caller));
   }
 
   listen(listener: (event: PageEvent) => void): () => void {
@@ -65,6 +65,6 @@ export abstract class OrganizerBackend implements PageBackend {
 
   /** Resolves when no operation is running. */
   protected async idle(): Promise<void> {
-    await this.queue.onIdle();
+    await this.lock.withLock(() => undefined);
   }
 }

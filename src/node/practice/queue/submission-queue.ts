@@ -1,4 +1,5 @@
 /** Submissions that this machine judges alone, one at a time. Each is stored as JSON, so they survive a restart. */
+import Mutex from "p-mutex";
 import type { Sandbox } from "../../../../sandbox/index.ts";
 import type { SubmissionView } from "../../../../sessions/index.ts";
 import { fromBase64, toBase64 } from "../../../model/base64.ts";
@@ -67,7 +68,7 @@ export class SubmissionQueue {
   readonly #progress = new Map<Hash, SubmissionView["progress"]>();
   readonly #listeners = new Set<(view: SubmissionView) => void>();
   readonly #stopping = new AbortController();
-  #queue: Promise<void> = Promise.resolve();
+  readonly #judgeLock = new Mutex();
 
   constructor(store: TextStore, submitter: NodeId, judge: LocalJudge) {
     this.#store = store;
@@ -149,11 +150,11 @@ export class SubmissionQueue {
 
   async stop(): Promise<void> {
     this.#stopping.abort();
-    await this.#queue;
+    await this.#judgeLock.withLock(() => undefined);
   }
 
   #enqueue(id: Hash): void {
-    this.#queue = this.#queue.then(async () => await this.#settle(id));
+    void this.#judgeLock.withLock(async () => await this.#settle(id));
   }
 
   /** Never rejects: if the sandbox or the disk fails, the submission shows a judge error with the reason. */

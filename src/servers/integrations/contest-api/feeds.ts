@@ -4,6 +4,7 @@
  */
 import { once } from "node:events";
 import type { ServerResponse } from "node:http";
+import Mutex from "p-mutex";
 import { type ApiVersion, changesSince, type Known, type Role } from "../../../clics/index.ts";
 import { DATA_HEADERS } from "../../http/headers.ts";
 import { httpError, tooManyRequests } from "../../http/responses.ts";
@@ -39,7 +40,7 @@ export class ContestFeeds {
   readonly #options: FeedsOptions;
   readonly #channels = new Map<string, Channel>();
   readonly #readers = new Set<ServerResponse>();
-  #folding: Promise<unknown> = Promise.resolve();
+  readonly #foldLock = new Mutex();
   #folds = 0;
 
   constructor(options: FeedsOptions) {
@@ -118,8 +119,7 @@ export class ContestFeeds {
     }
     if (this.#folds >= FOLDS_MAX) throw tooManyRequests("too many clients are resuming at once", 2);
     this.#folds += 1;
-    const past = this.#folding.then(async () => await backend.past(blocks));
-    this.#folding = past.catch(() => undefined);
+    const past = this.#foldLock.withLock(async () => await backend.past(blocks));
     return await past.finally(() => (this.#folds -= 1));
   }
 }

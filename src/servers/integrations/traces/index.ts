@@ -2,6 +2,7 @@
  * Sends the trace of each judged submission to the OpenTelemetry collector that `OTEL_EXPORTER_OTLP_ENDPOINT` names. An
  * organizer's node sends all traces, and a participant's node sends its own.
  */
+import Mutex from "p-mutex";
 import type { Notice } from "../../../../sessions/index.ts";
 import type { NodeService } from "../../../api/service/index.ts";
 import { reasonOf, request } from "../../../http-client/index.ts";
@@ -74,7 +75,7 @@ export function exportTraces(options: TraceExportOptions): () => void {
   const waiting = new Set<Hash>();
   const stopped = new AbortController();
   let isBroken = false;
-  let last: Promise<void> = Promise.resolve();
+  const sendLock = new Mutex();
   const send = async (submission: Hash): Promise<void> => {
     waiting.delete(submission);
     if (stopped.signal.aborted) return;
@@ -89,7 +90,7 @@ export function exportTraces(options: TraceExportOptions): () => void {
     waiting.add(submission);
     // Traces are built one at a time, because each queries several nodes.
     setTimeout(() => {
-      last = last.then(async () => await send(submission));
+      void sendLock.withLock(async () => await send(submission));
     }, restMs).unref();
   });
   return () => {
