@@ -13,7 +13,8 @@ import { loadGuests, NOTHING_SAVED, type SavedGuests, saveGuests } from "./saved
 import type { GuestServerOptions } from "./server.ts";
 import { type Attachment, GuestServers } from "./servers.ts";
 
-export interface GuestsOptions extends Pick<GuestServerOptions, "client" | "downloads" | "limits" | "tls" | "url"> {
+export interface GuestsOptions
+  extends Pick<GuestServerOptions, "client" | "downloads" | "limits" | "tls" | "trustedProxies" | "url"> {
   readonly node: PageBackend;
   readonly desk: GuestService;
   /** The contest's registration token, if it has one. Guests get it in their URL, or for the entry code. */
@@ -150,6 +151,7 @@ export class Guests extends OrganizerBackend {
       client,
       tls: this.#tls,
       url,
+      trustedProxies: this.#options.trustedProxies,
       downloads: this.#options.downloads,
     };
     this.#attachment = await this.#servers.attach(

@@ -14,10 +14,12 @@ import { randomBytes } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { ApiError } from "../../api/client/index.ts";
 import { isLargeOperation } from "../../api/service/index.ts";
+import { proxyAddress } from "../../api/views/index.ts";
 import { contestPath, HOME_PATH, splitPath } from "../../model/contest-path.ts";
 import { checkRead, foreignOrigin, isKnownHost, OWN_HEADER } from "../http/guard.ts";
 import { pageHeaders } from "../http/headers.ts";
 import { answerOperation } from "../http/operation-requests.ts";
+import { LOOPBACK, TrustedProxies } from "../http/proxies.ts";
 import { clientOf, Counts, RateLimiter } from "../http/rate-limiter.ts";
 import { ANSWERS_REQUEST_BYTES_MAX, REQUEST_BYTES_MAX } from "../http/request-body.ts";
 import { httpError, methodNotAllowed, notFound, send, sendJson, tooManyRequests } from "../http/responses.ts";
@@ -32,7 +34,7 @@ import { type ClosedContests, type Desk, notOnline, type ServedContest, ServedCo
 import { Downloads } from "./downloads.ts";
 import { EntryCodes } from "./entry-code.ts";
 import { GUEST_LIMITS, type GuestLimits, RATE_MESSAGES } from "./limits.ts";
-import { forwardedAddress, forwardedClient, isLocalProxy, PublicUrl } from "./public-url.ts";
+import { PublicUrl } from "./public-url.ts";
 import { Toolchains } from "./toolchains.ts";
 
 export interface GuestServerOptions extends Pick<HttpServerOptions, "port" | "tls"> {
@@ -40,6 +42,8 @@ export interface GuestServerOptions extends Pick<HttpServerOptions, "port" | "tl
   readonly address?: string | undefined;
   /** What guests open, if that is a DNS name or a reverse proxy. */
   readonly url?: string | undefined;
+  /** Address ranges, or `none`. By default, a server with a `url` trusts its own machine. */
+  readonly trustedProxies?: string | undefined;
   readonly client: Pick<Client, "files">;
   /** The first contest. {@link GuestServer.add} adds more. */
   readonly desk?: Desk;
@@ -83,6 +87,7 @@ export class GuestServer {
   readonly #toolchains: Toolchains;
   readonly #contests: ServedContests;
   readonly #url: PublicUrl | undefined;
+  readonly #proxies: TrustedProxies;
   readonly #limiters = new Map<keyof typeof RATE_MESSAGES, RateLimiter>();
   /** Open event streams and their sessions, oldest first. */
   readonly #streams = new Map<ServerResponse, { readonly session: string | null; readonly desk: Desk }>();
@@ -101,12 +106,13 @@ export class GuestServer {
     this.#contests = new ServedContests(options.closed);
     if (options.desk !== undefined) this.add(options.desk, options.token ?? null);
     this.#url = options.url === undefined ? undefined : new PublicUrl(options.url);
+    this.#proxies = new TrustedProxies(options.trustedProxies || (options.url === undefined ? "" : LOOPBACK));
     this.#http = new HttpServer({
       address,
       port,
       tls,
       limits: this.#limits,
-      isProxy: (remote) => this.#url !== undefined && isLocalProxy(remote),
+      isProxy: (remote) => this.#proxies.has(remote),
       sendError: sendErrorOrPage,
       handle: async (url, request, response) => {
         this.#limit("ofAddress", this.#clientOf(request));
@@ -268,13 +274,20 @@ export class GuestServer {
   }
 
   #clientOf(request: IncomingMessage): string {
-    return this.#url === undefined ? clientOf(request.socket.remoteAddress) : forwardedClient(request);
+    return clientOf(this.#proxies.clientOf(request).address);
   }
 
   /** The whole address, where `#clientOf` has only the network of an IPv6 address. */
   #addressOf(request: IncomingMessage): string {
-    const address = this.#url === undefined ? request.socket.remoteAddress : forwardedAddress(request);
-    return address?.replaceAll(/^::ffff:(?=.*\.)|%.*/g, "") ?? "";
+    const { address, isProxy } = this.#proxies.clientOf(request, this.#wasDecrypted(request));
+    return isProxy ? proxyAddress(address) : address;
+  }
+
+  /** A request for an HTTPS address that arrives as plain HTTP has passed a proxy, even if no header says so. */
+  #wasDecrypted({ headers: { host, origin } }: IncomingMessage): boolean {
+    if (this.#options.tls !== undefined) return false;
+    const secure = [this.#url?.origin ?? "", ...this.#publicOrigins()].filter((each) => each.startsWith("https:"));
+    return secure.some((each) => each === origin || new PublicUrl(each).isHost(host));
   }
 
   /** Stops DNS rebinding. */

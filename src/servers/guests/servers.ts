@@ -1,4 +1,5 @@
 /** The guests' servers of a process. Contests share one, unless a contest needs another port. */
+import Mutex from "p-mutex";
 import type { ClosedContests, Desk } from "./contests.ts";
 import { loadGuests } from "./saved.ts";
 import { type GuestServer, type GuestServerOptions, serveGuests } from "./server.ts";
@@ -9,7 +10,10 @@ export interface StoredContests {
   open(contest: string): Promise<void>;
 }
 
-export type Listening = Pick<GuestServerOptions, "address" | "client" | "downloads" | "limits" | "tls" | "url">;
+export type Listening = Pick<
+  GuestServerOptions,
+  "address" | "client" | "downloads" | "limits" | "tls" | "trustedProxies" | "url"
+>;
 
 export interface Guested {
   readonly desk: Desk;
@@ -26,7 +30,7 @@ export class GuestServers {
   /** Each server, and the kind of listener that it is. Only contests that ask for the same kind can share it. */
   readonly #servers = new Map<GuestServer, string>();
   readonly #stored: StoredContests | undefined;
-  #last: Promise<unknown> = Promise.resolve();
+  readonly #lock = new Mutex();
 
   constructor(stored?: StoredContests) {
     this.#stored = stored;
@@ -37,19 +41,19 @@ export class GuestServers {
    * that or a free one. @throws the system's error for the last port
    */
   async attach(contest: Guested, listening: Listening, ports: readonly (number | "shared")[]): Promise<Attachment> {
-    return await this.#inTurn(async () => {
+    return await this.#lock.withLock(async () => {
       const server = await this.#serverFor(listening, ports);
       const remove = server.add(contest.desk, contest.token, contest.publicOrigin);
       const detach = async (): Promise<void> => {
         remove();
         if (server.isUnused && this.#servers.delete(server)) await server.close();
       };
-      return { port: server.port, detach: async () => await this.#inTurn(detach) };
+      return { port: server.port, detach: async () => await this.#lock.withLock(detach) };
     });
   }
 
   async #serverFor(listening: Listening, ports: readonly (number | "shared")[]): Promise<GuestServer> {
-    const kind = JSON.stringify([listening.address, listening.url, listening.tls?.cert]);
+    const kind = JSON.stringify([listening.address, listening.url, listening.tls?.cert, listening.trustedProxies]);
     const alike = [...this.#servers].filter(([, each]) => each === kind).map(([server]) => server);
     let failure: unknown;
     for (const port of ports) {
@@ -89,12 +93,6 @@ export class GuestServers {
       },
       open: async (contest) => await stored.open(contest),
     };
-  }
-
-  async #inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const result = this.#last.then(work);
-    this.#last = result.catch(() => undefined);
-    return await result;
   }
 }
 

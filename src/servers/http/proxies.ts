@@ -1,0 +1,55 @@
+/** Finds a client's address behind reverse proxies (`--trusted-proxies`). */
+import type { IncomingHttpHeaders } from "node:http";
+import { isIP } from "node:net";
+import { AddressRanges } from "../../platform/index.ts";
+
+export interface ProxiedRequest {
+  readonly socket: { readonly remoteAddress?: string | undefined };
+  readonly headers: IncomingHttpHeaders;
+}
+
+export interface ClientAddress {
+  readonly address: string;
+  /** The request came through a proxy that is not trusted or names no client, so `address` is the proxy's. */
+  readonly isProxy: boolean;
+}
+
+export const LOOPBACK = "127.0.0.0/8, ::1";
+const PROXY_HEADERS = ["x-forwarded-for", "x-forwarded-host", "x-forwarded-proto", "x-real-ip", "forwarded"];
+
+export class TrustedProxies {
+  readonly #ranges: AddressRanges;
+  readonly #hasNone: boolean;
+
+  /** `none` says that the server is reached directly, so that the headers can only come from a client's own proxy. */
+  constructor(setting: string) {
+    this.#hasNone = setting === "none";
+    this.#ranges = new AddressRanges(this.#hasNone ? "" : setting);
+  }
+
+  has(remoteAddress: string | undefined): boolean {
+    return this.#ranges.text !== "" && this.#ranges.has(plainAddress(remoteAddress ?? ""));
+  }
+
+  /** `isProxied` is true if the server can tell without these headers that the request came through a proxy. */
+  clientOf({ socket, headers }: ProxiedRequest, isProxied = false): ClientAddress {
+    let address = plainAddress(socket.remoteAddress ?? "");
+    if (this.#hasNone) return { address, isProxy: false };
+    if (!this.has(address)) return { address, isProxy: isProxied || PROXY_HEADERS.some((name) => name in headers) };
+    // Each proxy appends its own peer. The client can have written everything before the last untrusted entry.
+    const entries = String(headers["x-forwarded-for"] ?? "").split(",");
+    for (const entry of entries.toReversed()) {
+      const peer = plainAddress(entry.trim());
+      if (isIP(peer) === 0) return { address, isProxy: true };
+      address = peer;
+      if (!this.has(address)) break;
+    }
+    return { address, isProxy: false };
+  }
+}
+
+/** Removes the port that some load balancers add, the prefix of an IPv4 address on an IPv6 socket, and the zone. */
+function plainAddress(text: string): string {
+  const withoutPort = /^\[(.*)\](?::\d+)?$/.exec(text)?.[1] ?? /^([\d.]+):\d+$/.exec(text)?.[1] ?? text;
+  return withoutPort.replaceAll(/^::ffff:(?=.*\.)|%.*/g, "");
+}
