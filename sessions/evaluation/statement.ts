@@ -4,11 +4,10 @@ import {
   hashOf,
   type JudgeResult,
   DISPUTE_PANEL,
-  SCORE_MICROS_MAX,
-  SCORED_GROUPS_MAX,
   type Statement,
   type Task,
 } from "../../src/model/index.ts";
+import { signedScoreOf } from "../../src/model/signed-score.ts";
 
 /** The statement that an evaluator signs. Measured time and memory differ between machines, so they are left out. */
 export function statementOf(task: Task, result: JudgeResult, digest: Hash, deterministic: boolean): Statement {
@@ -16,7 +15,7 @@ export function statementOf(task: Task, result: JudgeResult, digest: Hash, deter
   return {
     ...task,
     verdict: result.verdict,
-    ...scoreOf(result),
+    ...signedScoreOf(result),
     costMax: counted.reduce((most, test) => Math.max(most, test.cost), 0),
     memoryBytesMax: counted.reduce((most, test) => Math.max(most, test.memoryBytes), 0),
     testsDone: result.tests.length,
@@ -31,17 +30,3 @@ function witnessOf({ submission, attempt }: Task, { tests }: JudgeResult): Hash 
   const results = tests.map(({ id, verdict, cost, memoryBytes }) => [id, verdict, cost, memoryBytes]);
   return hashOf(new TextEncoder().encode(JSON.stringify([submission, attempt, results])));
 }
-
-/** Clamps the score, because packages can give negative or unbounded points. */
-function scoreOf({ scoreMicros, groupScoresMicros = [], testValues }: JudgeResult): Pick<Statement, ScoreField> {
-  const groups = groupScoresMicros.map(bounded);
-  // An average of values is within bounds already.
-  const score = testValues === undefined ? bounded(scoreMicros) : scoreMicros;
-  return { scoreMicros: score, groupScoresMicros: groups.length > SCORED_GROUPS_MAX ? [] : groups };
-}
-
-function bounded(micros: number): number {
-  return Math.min(SCORE_MICROS_MAX, Math.max(0, Math.round(micros)));
-}
-
-type ScoreField = "scoreMicros" | "groupScoresMicros";

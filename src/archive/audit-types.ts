@@ -46,6 +46,8 @@ export interface StoredSubmission {
   readonly measure?: Measure | undefined;
   /** Whether the scoreboard uses its verdict's `testValues`. */
   readonly hasTestValues?: boolean;
+  /** Whether the scoreboard adds up the best `groupScoresMicros` of a team's submissions. */
+  readonly addsSubtasks?: boolean;
   /** See `JudgeTask`. */
   readonly plainPython?: boolean;
 }

@@ -39,6 +39,7 @@ import {
   submission as submissionShape,
   submissionIdOf,
   type Verifier,
+  TRUSTED,
   verifyMessage,
   sourceFilesOf,
   toHex,
@@ -306,7 +307,7 @@ class ArchiveAudit {
     }
     const message = decodeMessage(payload, SUBMISSION_BYTES_MAX + 1024);
     const body = message && codec.decode(submissionShape, message.body, SUBMISSION_BYTES_MAX);
-    if (message?.kind !== SUBMISSION_KIND || body === undefined) throw new Fault("source", "a source is malformed");
+    if (message?.kind !== SUBMISSION_KIND) throw new Fault("source", "a source is malformed");
     const id = submissionIdOf(message);
     const wanted = this.#wanted[this.#sources];
     if (wanted?.id !== id) {
@@ -318,14 +319,22 @@ class ArchiveAudit {
       throw new Fault("source", `the submitter's signature on submission ${id} is invalid`);
     }
     const isSame =
-      wanted.submitter === message.signer && wanted.problem === body.problem && wanted.language === body.language;
-    if (!isSame) throw new Fault("source", `submission ${id} does not match its receipt`);
+      wanted.submitter === message.signer && wanted.problem === body?.problem && wanted.language === body.language;
+    if (!isSame) return this.#onFalseReceipt(wanted);
     if (
       body.login?.key !== wanted.login ||
       !countersignatureHolds(this.#verifier, this.#contestId(), submissionShape, body)
     )
       throw new Fault("source", `submission ${id} was not countersigned by its team's current login`);
     if (this.#chosen.has(id)) await this.#keep(wanted, body, message);
+  }
+
+  /** A dishonest council can log one. That must not spoil the archive, unless the peers' verdict still counts. */
+  #onFalseReceipt({ id, statement, override }: AuditedSubmission): void {
+    const text = `submission ${id} does not match its receipt`;
+    const isRejected = statement?.cluster === TRUSTED && statement.verdict === "CE";
+    if (statement !== null && override === undefined && !isRejected) throw new Fault("source", text);
+    this.#remarks.push(`${text}, and no verdict of the peers counts for it`);
   }
 
   /** A source that the exporter declared missing. One that is silently left out fails the audit. */
@@ -406,13 +415,14 @@ class ArchiveAudit {
 function rankedFigures(
   { rules, problems }: Manifest,
   { problem, statement }: AuditedSubmission,
-): Pick<StoredSubmission, "measure" | "hasTestValues"> {
+): Pick<StoredSubmission, "measure" | "hasTestValues" | "addsSubtasks"> {
   const entry = problems.find(({ id }) => id === problem);
   const isRanked =
     entry !== undefined && entry.optimization === undefined && statement !== null && isFull(rules, entry, statement);
   return {
     measure: isRanked ? measureOf(rules) : undefined,
     hasTestValues: rules.type === "ioi" && hasTestValues(entry),
+    addsSubtasks: rules.type === "ioi" && rules.scoreMode === "max_subtask",
   };
 }
 

@@ -85,7 +85,8 @@ export interface SiteSource {
   readonly source: string;
 }
 
-export interface SiteSubmission extends Pick<StoredSubmission, "measure" | "hasTestValues" | "plainPython"> {
+export interface SiteSubmission
+  extends Pick<StoredSubmission, "measure" | "hasTestValues" | "addsSubtasks" | "plainPython"> {
   readonly submitter: NodeId;
   readonly problem: string;
   readonly language: Language;

@@ -220,6 +220,7 @@ async function withSignatures(
       ...(resultKey && { resultKey: toBase64(resultKey) }),
       measure: stored.measure,
       hasTestValues: stored.hasTestValues === true,
+      ...(stored.addsSubtasks && { addsSubtasks: true }),
       ...(stored.plainPython && { plainPython: true }),
       ...(override && { override: override.verdict }),
     };

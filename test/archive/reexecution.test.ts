@@ -5,6 +5,7 @@ import path from "node:path";
 import { test } from "node:test";
 import { FakeSandbox } from "../../sandbox/fake/index.ts";
 import { type StoredSubmission, reexecute } from "../../src/archive/index.ts";
+import { rerun } from "../../src/archive/rerun/index.ts";
 import { PROBLEM_FILE } from "../../src/node/packing/index.ts";
 import { readPackage } from "../../src/packages/index.ts";
 import { temporaryDirectory } from "../support/directories.ts";
@@ -48,3 +49,21 @@ for (const { certified, script, outcome } of CASES) {
     assert.equal(byBits?.outcome, outcome === "not-judged" ? outcome : "different");
   });
 }
+
+for (const comparison of ["bits", "verdicts"])
+  test(`re-execution by ${comparison}: the true total and digest with other subtasks: different, if those count`, async (context) => {
+    const directory = path.join(await temporaryDirectory(context), "sum");
+    await writeTree(directory, PACKAGE);
+    const { problem } = await readPackage(directory);
+    const sources = [{ name: "a.py", bytes: new TextEncoder().encode("# @FAKE@ sum\n") }];
+    const task = { language: "python3", sources, problem, packageDirectory: directory, tests: "all" };
+    const sandbox = new FakeSandbox();
+    const truth = await sandbox.judge(task);
+    const outcomeOf = async (groupScoresMicros, addsSubtasks) => {
+      const statement = { ...truth, groupScoresMicros };
+      return (await rerun(sandbox, { task, statement, addsSubtasks }, () => comparison)).outcome;
+    };
+    assert.equal(await outcomeOf([], true), "equal");
+    assert.equal(await outcomeOf([0, 1_000_000], true), "different");
+    assert.equal(await outcomeOf([0, 1_000_000], false), "equal");
+  });

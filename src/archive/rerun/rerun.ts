@@ -12,6 +12,7 @@ import {
   profileOfRecord,
 } from "../../model/judge-profile.ts";
 import { keyedDigest } from "../../model/sealed-verdict.ts";
+import { signedScoreOf } from "../../model/signed-score.ts";
 import type { StoredSubmission } from "../audit-types.ts";
 
 export type Comparison = "bits" | "verdicts";
@@ -23,7 +24,7 @@ export type Comparison = "bits" | "verdicts";
 export type ReexecutionOutcome = "equal" | "near-limit" | "different" | "not-judged";
 
 /** A submission with the result that its judges signed. */
-export interface Certified extends Pick<StoredSubmission, "sourceKey" | "measure" | "hasTestValues"> {
+export interface Certified extends Pick<StoredSubmission, "sourceKey" | "measure" | "hasTestValues" | "addsSubtasks"> {
   readonly task: JudgeTask;
   readonly statement: Statement;
 }
@@ -90,19 +91,24 @@ export async function rerun(
   let outcome: ReexecutionOutcome = "different";
   if (certified === found) outcome = "equal";
   else if (result.verdict === "JE") outcome = "not-judged";
-  else if (comparison === "verdicts" && (await isNearLimit(statement, result, task, judge))) outcome = "near-limit";
+  else if (comparison === "verdicts" && (await isNearLimit(each, result, judge))) outcome = "near-limit";
   return { result, certified, found, holds: outcome === "equal", outcome, comparison };
 }
 
 /** The scoreboard takes these from the statement, and a true digest does not prove that they are true too. */
 function differingFigures(
-  { measure, hasTestValues }: Certified,
+  { measure, hasTestValues, addsSubtasks }: Certified,
   statement: Statement,
   result: JudgeResult,
   isExact: boolean,
 ): readonly [certified: string, found: string] {
   const [stated, values] = [statement, result].map(({ testValues = [] }) => ` values ${JSON.stringify(testValues)}`);
   if (hasTestValues === true && stated !== values) return [stated ?? "", values ?? ""];
+  if (addsSubtasks === true) {
+    const certified = ` subtasks ${JSON.stringify(statement.groupScoresMicros)}`;
+    const found = ` subtasks ${JSON.stringify(signedScoreOf(result).groupScoresMicros)}`;
+    if (certified !== found) return [certified, found];
+  }
   if (measure === undefined || !isExact) return ["", ""];
   const certified = measure === "time" ? statement.costMax : statement.memoryBytesMax;
   const found = result.tests.reduce(
@@ -114,11 +120,11 @@ function differingFigures(
 
 /** Judges with looser and with stricter limits. The costs in the certificate are not used: they might be forged too. */
 async function isNearLimit(
-  certified: Statement,
+  each: Certified,
   found: JudgeResult,
-  task: JudgeTask,
   judge: (task: JudgeTask) => Promise<JudgeResult>,
 ): Promise<boolean> {
+  const { task, statement: certified } = each;
   const { timeMs, memoryMiB } = task.problem.limits;
   for (const power of [1, -1]) {
     const limits = {
@@ -127,7 +133,9 @@ async function isNearLimit(
       memoryMiB: Math.ceil(memoryMiB * NEAR.memory ** power),
     };
     const other = await judge({ ...task, problem: { ...task.problem, limits } });
-    if (other.verdict === certified.verdict && other.scoreMicros === certified.scoreMicros) return true;
+    const [stated, measured] = differingFigures(each, certified, other, false);
+    const hasSameTotal = other.verdict === certified.verdict && other.scoreMicros === certified.scoreMicros;
+    if (hasSameTotal && stated === measured) return true;
     // In a scoring problem, only some of the tests near the limit may have passed.
     const isBetween = (certified.scoreMicros - found.scoreMicros) * (other.scoreMicros - certified.scoreMicros) > 0;
     if (other.verdict !== "JE" && isBetween) return true;
