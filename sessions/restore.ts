@@ -8,6 +8,7 @@ import {
   type StoredRecord,
   SUBMISSION_BYTES_MAX,
 } from "../src/model/index.ts";
+import { restoreWithheld } from "./confirmation/withheld.ts";
 import { BODY_KEY_PREFIX } from "./council/bodies.ts";
 import { restorePromise } from "./election/central-scope.ts";
 import { restoreClusterVote } from "./election/cluster-scope.ts";
@@ -73,6 +74,7 @@ export function* restoring(m: Machine): Restoring<void> {
     restoreRecovery(live, key, value);
     restoreAttested(m, live, key, value);
     restoreJustification(live, key, value);
+    restoreWithheld(live, key);
     if (key.startsWith(STORED.fork)) live.forks.seen.push(Number(key.slice(STORED.fork.length)));
   }
   restoreAcknowledged(live, stored(STORED.acknowledged));

@@ -12,6 +12,7 @@ import {
   verifyMessage,
 } from "../../src/model/index.ts";
 import { send, setTimer, store } from "../effects.ts";
+import { noteCollected, noteUnanswered } from "../confirmation/withheld.ts";
 import { BODY_KEY_PREFIX } from "../council/bodies.ts";
 import type { Live, Machine } from "../state.ts";
 import { mayOrder } from "../../src/ledger/administration/authority.ts";
@@ -54,6 +55,7 @@ export function onCollectTimer(m: Machine, live: Live): void {
   for (const [id, attempts] of next) {
     const submission = live.ledger.submissions.get(id);
     const sources = submission === undefined ? [] : sourcesOf(m, live, submission);
+    if (submission !== undefined && attempts > 0) noteUnanswered(m, live, submission);
     // Asks one node at first, and more after each failure.
     const count = Math.min(sources.length, attempts === 0 ? 1 : Math.floor(COLLECTED_MAX / next.length));
     // Moves it to the back of the queue, so that a lost source does not block the others.
@@ -85,6 +87,7 @@ export function collect(m: Machine, live: Live, messages: readonly SignedMessage
     if (!collects(m)) (live.storedSources ??= new Set()).add(id);
     live.uncollected.delete(id);
     store(m, { key: BODY_KEY_PREFIX + id, value: encodeMessage(message) });
+    noteCollected(m, live, id);
     // A leader that has looked for it before must look in its own store again.
     live.leading?.bodiesAsked.delete(id);
     live.awaitedSources -= 1;

@@ -1,4 +1,5 @@
 /** Compares this node's own run with the verdict in force. */
+import { restsOnFalseReceipt } from "../../src/ledger/confirmation/amendment.ts";
 import { sameFinding } from "../../src/ledger/disputes/finding.ts";
 import type { LedgerSubmission, LedgerVerdict } from "../../src/ledger/submission.ts";
 import { type EvaluationOutcome, parseHash, type Statement } from "../../src/model/index.ts";
@@ -37,7 +38,9 @@ export function findingOf(
   const hasSameProfile = changed.length === 0 && (signed.profile ?? statement.profile) === statement.profile;
   const isExact = deterministic && hasSameProfile;
   const agrees = matches(m, submission, { statement, isExact }, signed);
-  return { statement, agrees, isExact, languages, details: result, at: m.now };
+  // Even if its result is right, that certificate is replaced, so that the log shows who signed it.
+  const isVoid = live.confirming.isTrusted && restsOnFalseReceipt(submission);
+  return { statement, agrees: agrees && !isVoid, isExact, languages, details: result, at: m.now };
 }
 
 /** Time, memory and digests differ between sandboxes, so an inexact run compares only the verdict and the points. */

@@ -74,7 +74,7 @@ function confirms(m: Machine, { ledger }: Live): boolean {
 function startOver(m: Machine, live: Live): void {
   for (const task of live.evaluator.idle.keys()) stopIdleRun(m, live, task);
   const isTrusted = confirms(m, live);
-  live.confirming = { ...newConfirming(), isTrusted };
+  live.confirming = { ...newConfirming(), isTrusted, withheld: live.confirming.withheld };
   // The log does not say what a member has checked, so it repeats only the latest verdicts.
   const since = isTrusted ? 0 : live.ledger.blockAt - live.basis.manifest.sessionMs;
   for (const submission of live.ledger.submissions.values())

@@ -4,7 +4,6 @@ import { costOf } from "../../src/ledger/state.ts";
 import type { LedgerSubmission } from "../../src/ledger/submission.ts";
 import type { ConfirmationCounts } from "../../src/model/confirmation-counts.ts";
 import { counted, type Hash } from "../../src/model/index.ts";
-import { canJudgeIn } from "../../src/model/language-table.ts";
 import { FALSE_RECEIPT } from "../evaluation/false-receipt.ts";
 import { canJudge, onlineJudges } from "../secrecy/online-judges.ts";
 import type { Live, Machine } from "../state.ts";
@@ -13,14 +12,13 @@ import { NO_SOURCE } from "./sources.ts";
 import { isRuledOn } from "../../src/ledger/administration/settling.ts";
 import { type Failed, failed, faulty } from "../administration/faults.ts";
 import { completeBacklog } from "./duties.ts";
+import { sourcesOf } from "../administration/sources.ts";
+import { STALLED_AFTER } from "./withheld.ts";
 
-/** Finalizing stops waiting for a source, or for other machines, if nothing was confirmed in this many `deadMs`. */
-const STALLED_AFTER = 24;
 /** The number of unconfirmable verdicts that are named. */
 const STUCK_LISTED_MAX = 20;
 
 const NO_MACHINE = "no machine of the organizer's that can judge it is at work";
-const OTHER_LANGUAGE = "its receipt names a language that the contest does not have";
 
 export interface ConfirmationProgress extends ConfirmationCounts {
   /** The verdicts that finalizing waits for. */
@@ -41,7 +39,8 @@ export function confirmationProgress(m: Machine, live: Live): ConfirmationProgre
     if (reason === undefined) {
       waiting += 1;
       workMs += confirming.runMs ?? costOf(ledger, submission);
-    } else if (stuck.length < STUCK_LISTED_MAX) stuck.push({ submission: submission.id, reason });
+    } else if (stuck.length < STUCK_LISTED_MAX && !isRuledOn(ledger, submission))
+      stuck.push({ submission: submission.id, reason });
   }
   return { ...confirmationCounts(ledger), waiting, remainingMs: Math.round(workMs / activeSlots(m, live)), stuck };
 }
@@ -93,11 +92,12 @@ function isSuspicious(m: Machine, live: Live, submission: LedgerSubmission, late
   if (waiting === undefined || submission.practice || isConfirmed(submission) || isRuledOn(ledger, submission))
     return false;
   const obstacle = obstacleTo(m, live, submission);
-  if (obstacle === FALSE_RECEIPT || obstacle === OTHER_LANGUAGE) return true;
+  if (obstacle === FALSE_RECEIPT) return true;
   // It may be a program that no honest sandbox can judge, since others could be confirmed.
   const hasWorked = confirming.runMs !== null || latest >= 0;
   if (obstacle !== NO_SOURCE) return hasWorked && (canRerun(m, live, submission) || hasHelpWith(m, live, submission));
-  // The contestants had not left yet, since a later source arrived. The log shows that after a restart too.
+  if (confirming.withheld.has(submission.id)) return true;
+  // The contestants had not left yet, since a later source arrived. The log shows that after a takeover too.
   if (latest > submission.index) return true;
   // The submitter and the whole council have kept the source from a sage that could reach them.
   const wasOnline = waiting.firstSeenAt - (submission.verdict?.at ?? 0) < STALLED_AFTER * m.timing.deadMs;
@@ -116,18 +116,25 @@ function obstacleTo(m: Machine, live: Live, submission: LedgerSubmission): strin
   // A leader must not be able to outlast a correction by ignoring it.
   if (findings.has(submission.id)) return undefined;
   const isStalled = m.now - changedAt >= STALLED_AFTER * m.timing.deadMs;
+  const isSourceLost = live.uncollected.has(submission.id) && (isStalled || hasAskedEveryone(m, live, submission));
   if (hasHelpWith(m, live, submission)) {
+    if (isSourceLost) return NO_SOURCE;
     if (!isStalled) return undefined;
-    if (live.uncollected.has(submission.id)) return NO_SOURCE;
   }
-  if (!canRerun(m, live, submission))
-    return canJudgeIn(live.basis.manifest.languages, submission.language) ? NO_MACHINE : OTHER_LANGUAGE;
-  if (live.uncollected.has(submission.id)) return isStalled ? NO_SOURCE : undefined;
+  if (!canRerun(m, live, submission)) return NO_MACHINE;
+  if (live.uncollected.has(submission.id)) return isSourceLost ? NO_SOURCE : undefined;
   // A broken machine would otherwise fail its way through the whole backlog, three times over.
   if (isStalled && failing !== null && failing.until - failing.since >= STALLED_AFTER * m.timing.deadMs)
     return failing.reason;
   const waiting = backlog.get(submission.id);
   return waiting !== undefined && waiting.failures >= FAILURES_MAX ? waiting.reason : undefined;
+}
+
+/** Late submissions can keep the confirmations moving forever, so each missing source has its own deadline too. */
+function hasAskedEveryone(m: Machine, live: Live, submission: LedgerSubmission): boolean {
+  const waitedMs = m.now - (live.confirming.backlog.get(submission.id)?.firstSeenAt ?? m.now);
+  if (waitedMs < STALLED_AFTER * m.timing.deadMs) return false;
+  return (live.uncollected.get(submission.id) ?? 0) >= FAILURES_MAX * sourcesOf(m, live, submission).length;
 }
 
 function hasHelpWith(m: Machine, live: Live, submission: LedgerSubmission): boolean {

@@ -1,7 +1,9 @@
 /** Gets the findings of an organizer's machine into the log. The leader's side is here too. */
+import { mayAmend } from "../../src/ledger/confirmation/amendment.ts";
 import { effectiveParts, isEffective } from "../../src/ledger/confirmation/fold.ts";
 import type { LedgerSubmission } from "../../src/ledger/submission.ts";
 import {
+  type Hash,
   RESULT_KIND,
   requestIdOf,
   sessionOfTerm,
@@ -32,8 +34,7 @@ const TRIES_ALONE = 3;
 
 export function reportFindings(m: Machine, live: Live): void {
   const { confirming, ledger, chain, leader } = live;
-  for (const [id, { statement }] of confirming.findings)
-    if (stillDue(m, live, id, statement.attempt) === undefined) confirming.findings.delete(id);
+  for (const [id, finding] of confirming.findings) if (isOutdated(m, live, id, finding)) confirming.findings.delete(id);
   if (
     confirming.report !== null &&
     effectiveParts(ledger, confirming.report.message, chain.committed.head).length === 0
@@ -53,6 +54,12 @@ export function reportFindings(m: Machine, live: Live): void {
   report.retryAt = m.now + backOff(m, report.tries);
 }
 
+function isOutdated(m: Machine, live: Live, id: Hash, { statement, amendment }: Finding): boolean {
+  const submission = stillDue(m, live, id, statement.attempt);
+  if (submission === undefined) return true;
+  return amendment !== undefined && !mayAmend(live.ledger, submission, amendment);
+}
+
 function isUrgent({ confirming }: Live): boolean {
   return confirming.isAwaited || [...confirming.findings.values()].some(({ agrees }) => !agrees);
 }
@@ -69,19 +76,29 @@ function signReport(m: Machine, live: Live): void {
   const verdicts: CheckedVerdict[] = [];
   for (const [id, finding] of [...confirming.findings].slice(0, CONFIRMED_AT_ONCE_MAX)) {
     const submission = ledger.submissions.get(id) as LedgerSubmission;
-    // A correction is a new attempt, and a leader can use up their numbers.
+    // A correction is a new attempt, and only a few are reserved for corrections.
     if (!finding.agrees && submission.assignments.length >= ATTEMPTS_MAX) {
       recordFailure(m, live, id, "this machine found another result, but the log has no attempt left to correct it");
       continue;
     }
-    const correction = finding.agrees ? {} : { correction: signCorrection(m, live, submission, finding) };
-    const checked = { submission: id, attempt: finding.statement.attempt, exact: finding.isExact, ...correction };
+    const change = changeFor(m, live, submission, finding);
+    const checked = { submission: id, attempt: finding.statement.attempt, exact: finding.isExact, ...change };
     if (isEffective(ledger, m.self, checked)) verdicts.push(checked);
     else recordFailure(m, live, id, "this machine's result does not fit the problem");
   }
   if (verdicts.length === 0) return;
   const message = signed(m, CONFIRMATION_KIND, { head: chain.committed.head, verdicts });
   confirming.report = { message, tries: 0, retryAt: 0 };
+}
+
+function changeFor(
+  m: Machine,
+  live: Live,
+  submission: LedgerSubmission,
+  finding: Finding,
+): Pick<CheckedVerdict, "amendment" | "correction"> {
+  if (finding.amendment !== undefined) return { amendment: finding.amendment };
+  return finding.agrees ? {} : { correction: signCorrection(m, live, submission, finding) };
 }
 
 function signCorrection(m: Machine, live: Live, submission: LedgerSubmission, finding: Finding): VerdictCertificate {

@@ -14,11 +14,12 @@ import {
 } from "../../src/model/index.ts";
 import { sourcesOf } from "../administration/sources.ts";
 import { sendAll } from "../effects.ts";
-import { FALSE_RECEIPT, matchesReceipt } from "../evaluation/false-receipt.ts";
+import { matchesReceipt } from "../evaluation/false-receipt.ts";
 import { cachingVerifierOf } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
 import { recordFailure } from "./backlog.ts";
 import { crossCheckersOf } from "./cross-check.ts";
+import { findingOnFalseReceipt } from "./false-receipts.ts";
 
 export const SOURCE_READ_PREFIX = "rerun/";
 export const NO_SOURCE = "no machine that is online has the source";
@@ -63,9 +64,14 @@ export function acceptSource(m: Machine, live: Live, message: SignedMessage): vo
   // The hash does not cover the signature, so another node may still have a valid copy.
   if (!verifyMessage(cachingVerifierOf(m), m.contest, message)) return;
   const source = decodeBody(SUBMISSION_KIND, message.body);
-  if (source === undefined || !matchesReceipt(logged, message.signer, source))
-    return recordFailure(m, live, id, FALSE_RECEIPT);
-  confirming.reruns.set(id, { status: "ready", attempt: rerun.attempt, source });
+  if (source !== undefined && matchesReceipt(logged, message.signer, source)) {
+    confirming.reruns.set(id, { status: "ready", attempt: rerun.attempt, source });
+    return;
+  }
+  const finding = findingOnFalseReceipt(m, live, logged, message.signer, source);
+  if (typeof finding === "string") return recordFailure(m, live, id, finding);
+  confirming.reruns.delete(id);
+  confirming.findings.set(id, finding);
 }
 
 /** Whether the log gives this node a reason to run the submission again, and so to read its source. */

@@ -1,6 +1,6 @@
 /**
- * The verdicts that this node runs again in idle time (protocol.md §7, "Confirmation"). None of it is stored, because
- * the log says what is left to do.
+ * The verdicts that this node runs again in idle time (protocol.md §7, "Confirmation"). Only `withheld` is stored,
+ * because the log says what is left to do.
  */
 import type {
   Hash,
@@ -11,6 +11,7 @@ import type {
   Statement,
   Submission,
 } from "../../src/model/index.ts";
+import type { Amendment } from "../../src/model/messages/confirmation.ts";
 
 export interface Confirming {
   /** Whether this node confirms as one of the organizer's machines. Otherwise it checks its own cluster's verdicts. */
@@ -27,6 +28,8 @@ export interface Confirming {
   report: { readonly message: SignedMessage; tries: number; retryAt: number } | null;
   /** When each of the organizer's machines last had a confirmation logged. */
   readonly activeAt: Map<NodeId, Instant>;
+  /** At a sage: the sources that it has asked for in vain (`withheld.ts`). */
+  readonly withheld: Set<Hash>;
   /** When work last arrived or was confirmed. */
   changedAt: number;
   /** The moving average of this machine's runs, or null before the first. */
@@ -58,6 +61,8 @@ export interface Finding {
   /** This node's result, as if it had been asked in the verdict's attempt. */
   readonly statement: Statement;
   readonly agrees: boolean;
+  /** If present, this is reported instead of the result, and the submission is run afterwards. */
+  readonly amendment?: Amendment;
   /** Whether an honest evaluator of that attempt must have found exactly the same. */
   readonly isExact: boolean;
   /** The languages of the problem's own programs. */
@@ -76,6 +81,7 @@ export function newConfirming(): Confirming {
     findings: new Map(),
     report: null,
     activeAt: new Map(),
+    withheld: new Set(),
     changedAt: 0,
     runMs: null,
     failing: null,

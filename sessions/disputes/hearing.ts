@@ -4,6 +4,7 @@
  * over, and the members resend their results.
  */
 import { DISPUTE_PANEL } from "../../src/model/index.ts";
+import { ATTEMPTS_MAX } from "../../src/model/messages/evaluation.ts";
 import { coordinateMembers } from "../evaluation/coordinator.ts";
 import { taskId } from "../evaluation/task.ts";
 import { fetchBody } from "../administration/sources.ts";
@@ -18,6 +19,8 @@ export function pumpHearings(m: Machine, live: Live): void {
 
 export function hearNow(m: Machine, live: Live, { submission, jury: disputePanel }: Hearing): void {
   if (live.leading?.status !== "active" || disputePanel === null) return;
+  // Before protocol 6, the fold can draw a panel for an attempt that no message can name.
+  if (disputePanel.attempt > ATTEMPTS_MAX) return;
   const { id: of } = submission;
   const task = { submission: of, attempt: disputePanel.attempt, session: disputePanel.session, cluster: DISPUTE_PANEL };
   if (live.tasks.has(taskId(task))) return;

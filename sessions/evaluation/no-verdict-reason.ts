@@ -1,4 +1,5 @@
 /** Why a submission has no verdict (protocol.md §6.8). Cluster leaders report the reason, and dead letters show it. */
+import { FREE_ATTEMPTS_MAX, isOutOfAttempts } from "../../src/ledger/attempts.ts";
 import { isDeclined } from "../../src/ledger/scheduling/placement.ts";
 import type { LedgerSubmission } from "../../src/ledger/state.ts";
 import {
@@ -61,21 +62,21 @@ export function proofOfDecline(live: Live, id: LedgerSubmission["id"]): readonly
   return isDeclined(live.ledger, submission, abstentions, live.rules.verifier) ? abstentions : undefined;
 }
 
-/** Leaves room below `ATTEMPTS_MAX` for panels and rejudgings. */
-const ATTEMPTS_EVER_MAX = 900;
-
 /**
  * The entry that gives a submission up, if it is time for that. From protocol 3 on a timeout is never enough: the
  * evaluators must have reported that they cannot judge it, and not just that they are busy.
  */
 export function deadLetterFor(
-  { basis, leading }: Live,
-  { id, assignments, triesFrom }: LedgerSubmission,
+  { basis, ledger, leading }: Live,
+  submission: LedgerSubmission,
   mayFallBack: boolean,
 ): EntryOf<"dead-letter"> | undefined {
+  const { id, assignments, triesFrom } = submission;
+  if (isOutOfAttempts(ledger, submission))
+    return { type: "dead-letter", submission: id, reason: "it has been judged too many times" };
   if (leading === null || assignments.length - triesFrom < basis.manifest.attemptsMax) return undefined;
   const entry = { type: "dead-letter", submission: id, reason: leading.noVerdictReasons.get(id) ?? "" } as const;
-  if (!supports(basis.manifest, "homeClusters") || assignments.length >= ATTEMPTS_EVER_MAX) return entry;
+  if (!supports(basis.manifest, "homeClusters") || assignments.length >= FREE_ATTEMPTS_MAX) return entry;
   const abstained = leading.abstained.get(id);
   if (abstained?.attempt === assignments.length && abstained.moved) {
     return abstained.isBusy ? undefined : { ...entry, abstentions: [...abstained.members.values()] };

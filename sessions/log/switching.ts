@@ -62,6 +62,7 @@ function finishSwitch(m: Machine, old: Live, { fresh, rival, own, ownKeys, certi
   emit(m, { type: "roster-known" });
   for (const group of [...(rival.common ?? []), ...rival.groups]) onCommitted(m, fresh, group, m.self, null);
   for (const id of old.uncollected.keys()) if (fresh.ledger.submissions.has(id)) fresh.uncollected.set(id, 0);
+  for (const id of old.confirming.withheld) fresh.confirming.withheld.add(id);
   accuseForkers(m, fresh, [own, rival.groups], old.chain.tail);
   notify(m, { type: "log-replaced", from: index });
   notify(m, { type: "board-changed", index: fresh.chain.committed.head.index });

@@ -29,6 +29,7 @@ import { applyAdminCommand } from "./administration/orders.ts";
 import { applyQuestion } from "./administration/questions.ts";
 import { recordRejudged } from "./administration/rejudging.ts";
 import { applyStart } from "./administration/windows.ts";
+import { isOutOfAttempts, mayAssignAgain } from "./attempts.ts";
 import { applyAttested } from "./attestation.ts";
 import { applyAbsence, applyPresence, councilByLot } from "./clusters/attendance.ts";
 import { applySeatClaim } from "./clusters/team-seats.ts";
@@ -203,6 +204,7 @@ function applyAssignment(
   const submission = ledger.pending.get(entry.submission);
   if (submission === undefined) return voided("assignment", "not-pending");
   if (entry.attempt !== submission.assignments.length + 1) return voided("assignment", "wrong-attempt");
+  if (!mayAssignAgain(ledger, submission)) return voided("assignment", "too-many-attempts");
   if (entry.session !== sessionOfTerm(block.term)) return voided("assignment", "wrong-session");
   const isKnown = entry.cluster === TRUSTED || ledger.scheduler.clusters[entry.cluster] !== undefined;
   if (!isKnown) return voided("assignment", "unknown-cluster");
@@ -313,7 +315,8 @@ function applyDeadLetter(ledger: Ledger, entry: EntryOf<"dead-letter">, verifier
   const submission = ledger.pending.get(entry.submission);
   if (submission === undefined) return voided("dead-letter", "not-pending");
   const tries = submission.assignments.length - submission.triesFrom;
-  if (tries < ledger.basis.manifest.attemptsMax) return voided("dead-letter", "attempts-left");
+  if (tries < ledger.basis.manifest.attemptsMax && !isOutOfAttempts(ledger, submission))
+    return voided("dead-letter", "attempts-left");
   recordDone(ledger.scheduler, submission.id);
   done(ledger, submission);
   if (submission.rejudging !== null) {

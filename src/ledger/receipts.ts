@@ -26,7 +26,9 @@ export function applyReceipt(ledger: Ledger, entry: EntryOf<"receipt">, block: B
   if (submitter === undefined) return voided("receipt", "not-in-roster");
   const problem = ledger.basis.manifest.problems.find(({ id }) => id === entry.problem);
   if (problem === undefined) return voided("receipt", "unknown-problem");
-  if (!(problem.languages ?? LANGUAGES).includes(entry.language)) return voided("receipt", "language-not-allowed");
+  // The organizer's machines could not confirm a verdict in a language that the contest does not have.
+  const languages = supports(ledger.basis.manifest, "confirmations") ? ledger.basis.manifest.languages : LANGUAGES;
+  if (!(problem.languages ?? languages).includes(entry.language)) return voided("receipt", "language-not-allowed");
   if (entry.at > block.at) return voided("receipt", "from-the-future");
   const { administration } = ledger;
   if (isPaused(administration.timeline, entry.at)) return voided("receipt", "paused");

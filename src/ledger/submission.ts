@@ -17,9 +17,10 @@ import type { Measure } from "../model/messages/manifest.ts";
 
 export interface LedgerSubmission {
   readonly id: Hash;
-  readonly submitter: NodeId;
-  readonly problem: string;
-  readonly language: Language;
+  /** These three change only if the receipt was false (`confirmation/amendment.ts`). */
+  submitter: NodeId;
+  problem: string;
+  language: Language;
   /** The time that counts: the receipt's, or an earlier one that was attested or accepted. */
   at: Instant;
   /** The time of the block that holds its receipt. */
@@ -82,6 +83,8 @@ export interface LedgerSubmission {
   afterEnd?: boolean;
   /** The last verdict that an organizer's machine confirmed, and the false one that it replaced, if any. */
   confirmation?: { readonly attempt: number; readonly by: NodeId; readonly replaced: LedgerVerdict | undefined };
+  /** The attempt whose verdict was in force when the receipt was amended. */
+  misfiledAttempt?: number | undefined;
   /** Who signed what in its disputes, until an organizer's machine has decided who was right. */
   testimony?: readonly { readonly node: NodeId; readonly statement: Statement }[] | undefined;
   /** The last attempt that was heard again because its signers were excluded. */
@@ -202,7 +205,8 @@ function boardEntryOf(submission: LedgerSubmission): JudgedSubmission {
     return { id, submitter, problem, at, index, verdict: override.verdict, ...points, ...measured };
   }
   const known = boardEntries.get(verdict);
-  if (known?.id === id && known.at === at && known.index === index) return known;
+  const isSameReceipt = known?.id === id && known.submitter === submitter && known.problem === problem;
+  if (isSameReceipt && known.at === at && known.index === index) return known;
   const { verdict: outcome, scoreMicros, groupScoresMicros, testValues } = verdict.statement;
   const figures = { ...(testValues && { testValues }), ...measuredIn(verdict.statement, submission.measure) };
   const entry = { id, submitter, problem, at, index, verdict: outcome, scoreMicros, groupScoresMicros, ...figures };

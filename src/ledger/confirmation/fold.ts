@@ -27,6 +27,7 @@ import { isTrustedJudge, keepsSecrets } from "../secrecy/judges.ts";
 import { judgedRevision, problemOf } from "../secrecy/tests.ts";
 import { type Ledger, type LedgerChange, voided } from "../state.ts";
 import { type LedgerSubmission, type LedgerVerdict, rescore, verdictOf } from "../submission.ts";
+import { amend, mayAmend, restsOnFalseReceipt } from "./amendment.ts";
 import { awaitsConfirmation, wasRerun } from "./status.ts";
 
 /**
@@ -46,6 +47,8 @@ export function isEffective(ledger: Ledger, signer: NodeId, checked: CheckedVerd
   if (submission.verdict?.statement.attempt !== checked.attempt) return false;
   // A contestant can hold a sage's seat.
   if (teamOf(ledger.maps, signer) === submission.submitter) return false;
+  if (checked.amendment !== undefined)
+    return checked.correction === undefined && mayAmend(ledger, submission, checked.amendment);
   return checked.correction === undefined || isCorrectionOf(ledger, submission, checked.correction.statement);
 }
 
@@ -71,7 +74,13 @@ export function applyConfirmation(
   for (const checked of effectiveParts(ledger, message)) {
     if (submissions.has(checked.submission)) continue;
     const submission = ledger.submissions.get(checked.submission) as LedgerSubmission;
-    const { correction } = checked;
+    const { correction, amendment } = checked;
+    if (amendment !== undefined) {
+      // An earlier part may have taken the team's last try at that problem.
+      if (!mayAmend(ledger, submission, amendment)) continue;
+      amend(ledger, submission, amendment, block);
+      continue;
+    }
     const fault = correction && validateVerdict({ verifier, contest }, correction, [signer], submission.submitter);
     if (fault !== undefined) {
       changes.push(voided("confirmation", fault));
@@ -93,6 +102,7 @@ function settle(
 ): readonly LedgerChange[] {
   const { id, testimony = [] } = submission;
   const before = submission.verdict as LedgerVerdict;
+  const accomplices = restsOnFalseReceipt(submission) ? before.voters : [];
   const replacedEarlier = wasRerun(submission) ? submission.confirmation?.replaced : undefined;
   const after = correction === undefined ? before : correct(ledger, submission, correction, block);
   const replaced = correction === undefined ? replacedEarlier : before;
@@ -101,7 +111,7 @@ function settle(
 
   const signed = [...testimony, ...before.voters.map((node) => ({ node, statement: before.statement }))];
   const refuted = exact ? signed.filter(({ statement }) => refutes(ledger, submission, after, statement)) : [];
-  const liars = [...new Set(refuted.map(({ node }) => node))].sort();
+  const liars = [...new Set([...accomplices, ...refuted.map(({ node }) => node)])].sort();
   const changes = [
     ...closeCase(ledger, submission, { before, after, liars, confirmedBy: by, at: block.at as Instant }),
     ...convict(ledger, liars, block.index),

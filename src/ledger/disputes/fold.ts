@@ -14,6 +14,7 @@ import {
   supports,
   type LogHead,
 } from "../../model/index.ts";
+import { isOutOfAttempts } from "../attempts.ts";
 import { closingLeadMs, sessionAt, sessionStart } from "../clusters/session-clock.ts";
 import { beaconOf, mapOf } from "../clusters/history.ts";
 import { validateVerdict } from "../certificates/verdict.ts";
@@ -250,7 +251,8 @@ export function drawDisputePanels(ledger: Ledger, session: number, block: Block)
   for (const hearing of ledger.disputes.open.values()) {
     if (session < hearing.from || beacon === undefined) continue;
     hearing.jury = null;
-    if (hearing.heard >= HEARINGS_MAX || hearing.submission.rejudging !== null) {
+    const hasHadItsChances = hearing.heard >= HEARINGS_MAX || isOutOfAttempts(ledger, hearing.submission);
+    if (hasHadItsChances || hearing.submission.rejudging !== null) {
       changes.push(...close(ledger, hearing, null, at, index));
       continue;
     }

@@ -1,14 +1,29 @@
 /** An organizer's machine has run the peers' verdicts again (protocol.md §7, "Confirmation"). Since protocol 6. */
-import { boolean, decode, hash, integer, list, optional, type ShapeOf, struct } from "../codec.ts";
+import { boolean, decode, hash, integer, list, nodeId, oneOf, optional, type ShapeOf, struct, text } from "../codec.ts";
+import { hashOfText } from "../hashing.ts";
+import { SUBMISSION_LANGUAGES } from "../language-table.ts";
 import type { SignedMessage } from "../signing.ts";
 import { logHead } from "./election.ts";
 import { ATTEMPTS_MAX, RESULT_BYTES_MAX, type VerdictCertificate, verdictCertificate } from "./evaluation.ts";
 import type { LogEntry } from "./log.ts";
+import { SHORT_NAME } from "./manifest.ts";
 
 export const CONFIRMATION_KIND = "confirmation";
 /** Even if all of them are corrections, the message takes only a third of a block. */
 export const CONFIRMED_AT_ONCE_MAX = 64;
 export const CONFIRMATION_BYTES_MAX = CONFIRMED_AT_ONCE_MAX * (RESULT_BYTES_MAX + 512);
+
+/** The correction for a source that an honest council would have refused. */
+export const INVALID_SUBMISSION = {
+  verdict: "CE",
+  scoreMicros: 0,
+  tests: [],
+  compileLog: "The contest does not accept this submission. It was recorded under another problem or language.",
+  digest: hashOfText("dikast/6/invalid-submission"),
+} as const;
+
+const amendment = struct({ submitter: nodeId, problem: text(60, SHORT_NAME), language: oneOf(SUBMISSION_LANGUAGES) });
+export type Amendment = ShapeOf<typeof amendment>;
 
 const checkedVerdict = struct({
   submission: hash,
@@ -18,6 +33,8 @@ const checkedVerdict = struct({
   exact: boolean,
   /** Present if the result differs. It is the verdict of a new attempt, signed by this machine alone. */
   correction: optional(verdictCertificate),
+  /** What the source says, if the receipt says something else. It confirms nothing, and a correction follows later. */
+  amendment: optional(amendment),
 });
 export type CheckedVerdict = ShapeOf<typeof checkedVerdict>;
 

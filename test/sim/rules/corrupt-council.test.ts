@@ -2,6 +2,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { confirmationProgress } from "../../../sessions/index.ts";
+import { CorruptCouncil } from "../../../sim/byzantine/corrupt-council.ts";
+import { plainProblem } from "../../../sim/contest/plain-manifest.ts";
+import { claimOf } from "../../../sim/index.ts";
+import { forget } from "../../../src/contest/index.ts";
+import { FREE_ATTEMPTS_MAX } from "../../../src/ledger/attempts.ts";
+import { rescore } from "../../../src/ledger/submission.ts";
 import { decodeBody } from "../../../src/model/index.ts";
 import { ATTEMPTS_MAX } from "../../../src/model/messages/evaluation.ts";
 import { begin } from "../forks/script.ts";
@@ -27,16 +33,73 @@ function withholdSource(s, id) {
   for (const node of ALL) s.world.hosts[node].interceptors = [{ name: "withholding", inbound }];
 }
 
-for (const field of ["problem", "language", "submitter"])
-  test(`a receipt names another ${field} than its source: the verdict is not confirmed, and a person decides`, () => {
-    const s = begin(SMALL);
-    const id = s.submit(1, "AC", 2000);
-    wait(s, 1);
-    editLogged(s, id, [0], { [field]: { problem: "p1", language: "c", submitter: "a rival" }[field] });
-    s.until(110);
-    assert.deepEqual([verdictOf(s, id, 0), progress(s).confirmed, finalize(s)], ["AC", 0, "unconfirmed"]);
-    assert.match(progress(s).stuck[0].reason, /receipt/);
+/** The council attacks the next submission, with real blocks. Returns its id once the verdict is logged. */
+function attack(s, name, truth, wanted) {
+  const hosts = ALL.map((node) => s.world.hosts[node]);
+  const council = new CorruptCouncil(s.contest, hosts, {
+    wanted: () => (s.ledger(1).judged === 0 ? wanted : undefined),
+    attacks: [name],
   });
+  council.play();
+  const id = s.submit(authorIn(s), truth);
+  s.world.runWhile(() => s.ledger(1).judged === 0, s.world.now + 30e6, 1e4);
+  assert.deepEqual(council.tried, [name]);
+  return id;
+}
+
+const authorIn = (s) => ALL.find((node) => s.state(node).live.leading === null);
+const scored = (s) =>
+  [...s.ledger().standings.submissions.values()].flat().map(({ problem, verdict }) => `${problem} ${verdict}`);
+
+function assertFinalizes(s) {
+  s.until(110);
+  for (let tries = 0; tries < 20 && s.ledger().administration.finalized === null; tries += 1) {
+    finalize(s);
+    wait(s, 20);
+  }
+  assert.notEqual(s.ledger().administration.finalized, null);
+}
+
+for (const wanted of ["AC", "WA"])
+  test(`a solution is logged as ${wanted} for another problem: it counts for its own, and the signers are excluded`, () => {
+    const s = begin(SMALL);
+    attack(s, "other-problem", "AC", wanted);
+    wait(s, 0.2);
+    assert.deepEqual(scored(s), [`p1 ${wanted}`]);
+    assertFinalizes(s);
+    assert.deepEqual([scored(s), progress(s).corrected, s.ledger().excluded.size], [["p0 AC"], 1, 3]);
+  });
+
+test("a receipt names another team: the submission goes back to the team that signed it", () => {
+  const s = begin(SMALL);
+  const id = s.submit(1, "WA");
+  wait(s, 0.4);
+  for (const node of range(0, 4)) {
+    const submission = s.ledger(node).submissions.get(id);
+    forget(s.ledger(node).standings, submission);
+    rescore(s.ledger(node).standings, Object.assign(submission, { submitter: s.id(2) }));
+  }
+  wait(s, 8);
+  const triesOf = (node) => s.ledger().standings.submissions.get(s.id(node)).length;
+  assert.deepEqual([triesOf(1), triesOf(2)], [1, 0]);
+});
+
+test("a false receipt gets around the limit on submissions: the submission is rejected", () => {
+  const problems = [plainProblem("p0", { label: "A", submissionsMax: 1 }), plainProblem("p1", { label: "B" })];
+  const s = begin({ ...SMALL, manifest: { problems } });
+  attack(s, "other-problem", "AC", "AC");
+  s.submit(authorIn(s), "WA");
+  assertFinalizes(s);
+  assert.deepEqual(scored(s), ["p1 CE", "p0 WA"]);
+});
+
+test("a receipt names a language that the contest does not have: it is void", () => {
+  const s = begin({ ...SMALL, manifest: { languages: ["cpp"] } });
+  attack(s, "other-language", "WA", "AC");
+  assert.ok(s.notices.some(({ kind, code }) => kind === "receipt" && code === "language-not-allowed"));
+  assertFinalizes(s);
+  assert.deepEqual(scored(s), ["p0 WA"]);
+});
 
 test("a receipt names another problem than its source: no honest machine signs a verdict", () => {
   const s = begin(SMALL);
@@ -47,14 +110,74 @@ test("a receipt names another problem than its source: no honest machine signs a
   assert.equal(verdictOf(s, id), undefined);
 });
 
-test("the leader has used up the attempts that a correction needs: the sage keeps running, and a person decides", () => {
+test("the leader tries to use up the attempts: the fold keeps enough for the correction", () => {
   const s = begin(SMALL);
-  lie(s, ALL);
-  const id = s.submit(1, "WA");
-  wait(s, 0.4);
+  const id = attack(s, "no-attempt-left", "WA", "AC");
+  assert.deepEqual([verdictOf(s, id), s.ledger(1).submissions.get(id).assignments.length], ["AC", FREE_ATTEMPTS_MAX]);
+  assertFinalizes(s);
+  assert.deepEqual(scored(s), ["p0 WA"]);
+});
+
+function withoutAttempts(options) {
+  const s = begin({ clusterSize: 3, reruns: "none", ...options });
+  const id = s.submit(1, "AC");
+  wait(s, 1);
   const [first] = s.ledger().submissions.get(id).assignments;
-  editLogged(s, id, range(0, 4), { assignments: Array.from({ length: ATTEMPTS_MAX }, () => first) });
-  s.until(110);
+  editLogged(s, id, range(0, 9), { assignments: Array.from({ length: ATTEMPTS_MAX }, () => first) });
+  return { s, id };
+}
+
+for (const protocol of [5, 6])
+  test(`protocol ${protocol}: a spot check of a submission with no attempt left: it ends undecided`, () => {
+    const { s, id } = withoutAttempts({ protocol, sessionMs: 10_000, checksPercent: 100 });
+    s.world.runWhile(() => s.ledger().disputes.heard.length === 0, 200e6, 1e6);
+    assert.equal(s.ledger().disputes.heard[0].outcome, "undecided");
+    if (protocol === 6) assert.equal(s.ledger().submissions.get(id).assignments.length, ATTEMPTS_MAX);
+  });
+
+test("a rejudging of a submission with no attempt left: it ends without a new verdict", () => {
+  const { s, id } = withoutAttempts();
+  const selection = { submission: id, problem: null, language: null, verdict: null };
+  const rejudging = s.order({ type: "rejudge", selection, reason: "" });
+  wait(s, 5);
+  assert.equal(s.ledger().administration.rejudgings.get(rejudging).results.get(id), null);
+});
+
+const withoutConfirmations = (event) => (event.message?.kind === "confirmation" ? undefined : event);
+
+test("the liars ignore a correction: finalizing waits however long that takes", () => {
+  const timing = { heartbeatMs: 1000, suspectMs: 3000, deadMs: 4000, recoveryMs: 3_600_000 };
+  const s = begin({ ...SMALL, timing });
+  lie(s, ALL);
+  for (const node of ALL) s.world.hosts[node].interceptors = [{ name: "ignoring", inbound: withoutConfirmations }];
+  const id = s.submit(1, "WA");
+  // The sage fails so often that it would give this verdict up, and then gets a result after all.
+  const repair = lie(s, [0], (request) => claimOf(request, "JE", ""));
+  s.world.runWhile(() => progress(s).stuck.length === 0, 100e6, 1e6);
+  repair();
+  s.until(150);
+  assert.deepEqual([verdictOf(s, id), finalize(s)], ["AC", "confirming"]);
+});
+
+test("the last source is withheld, its keepers leave, and the sage restarts: finalizing stops", () => {
+  const s = begin(SMALL);
+  attack(s, "withheld-source", "WA", "AC");
+  wait(s, 5);
+  for (const node of range(0, 4)) s.world.crash(node);
+  wait(s, 400);
+  s.world.start(0);
+  wait(s, 400);
+  assert.equal(finalize(s), "unconfirmed");
+});
+
+test("a source is withheld while late submissions keep coming: finalizing does not wait forever", () => {
+  const s = begin(SMALL);
+  attack(s, "withheld-source", "WA", "AC");
+  for (const second of [120, 220]) {
+    s.until(second);
+    s.submit(1);
+  }
+  wait(s, 10);
   assert.equal(finalize(s), "unconfirmed");
 });
 

@@ -1,0 +1,31 @@
+/** What an organizer's machine reports about a verdict whose source does not match its receipt. */
+import { mayAmend } from "../../src/ledger/confirmation/amendment.ts";
+import { keepsSecrets } from "../../src/ledger/secrecy/judges.ts";
+import type { LedgerSubmission } from "../../src/ledger/submission.ts";
+import type { NodeId, Submission } from "../../src/model/index.ts";
+import { INVALID_SUBMISSION } from "../../src/model/messages/confirmation.ts";
+import { FALSE_RECEIPT } from "../evaluation/false-receipt.ts";
+import type { Live, Machine } from "../state.ts";
+import { findingOf } from "./comparing.ts";
+import type { Finding } from "./state.ts";
+
+/**
+ * Returns the reason if the jury has to decide.
+ * @param source undefined if what the submitter signed is not a submission at all
+ */
+export function findingOnFalseReceipt(
+  m: Machine,
+  live: Live,
+  logged: LedgerSubmission,
+  signer: NodeId,
+  source: Submission | undefined,
+): Finding | string {
+  if (!live.confirming.isTrusted || keepsSecrets(live.ledger) || logged.verdict === null) return FALSE_RECEIPT;
+  const rejection = findingOf(m, live, logged, { type: "judged", result: INVALID_SUBMISSION });
+  if (typeof rejection === "string") return FALSE_RECEIPT;
+  const amendment = source && { submitter: signer, problem: source.problem, language: source.language };
+  if (amendment !== undefined && mayAmend(live.ledger, logged, amendment))
+    return { ...rejection, agrees: false, amendment };
+  // A compilation error can cost a penalty, so it must not go to a team that never signed this source.
+  return signer === logged.submitter ? { ...rejection, agrees: false } : FALSE_RECEIPT;
+}
