@@ -87,7 +87,16 @@ export function onRegister(s: Sage, sent: Register, node: NodeId): void {
     return;
   }
   const { displayName, role, capabilities, region } = request;
-  admit(s, { node, at: s.now, displayName, role, capabilities, region });
+  admit(s, { node, at: admissionTime(s, known), displayName, role, capabilities, region });
+}
+
+/**
+ * A lost laptop admitted this node, which reaches the successor only now, perhaps after the end. It registered in time,
+ * so the new admission has the earliest date that the log accepts and that replaces the old one.
+ */
+function admissionTime(s: Sage, known: Admitted | undefined): number {
+  if (known === undefined || s.roster === null || !supports(s.manifest, "delayedAdmissions")) return s.now;
+  return Math.min(s.now, Math.max(s.roster.startsAt, known.admission.at + 1));
 }
 
 function admit(s: Sage, value: Admission): void {

@@ -40,7 +40,7 @@ import { takesPart } from "../../src/ledger/clusters/history.ts";
 import { backOff, forward, emit, notify, randomWait, send, setTimer, signed, store } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, reject, type Route, route, type Validity } from "../routing.ts";
-import { mayComeLate, showAdmission } from "./late-joiner.ts";
+import { admissionToRenew, mayComeLate, showAdmission } from "./late-joiner.ts";
 import { claimTeamSeat, teamProofOf } from "./team-seat.ts";
 import { newLive } from "./new-contest.ts";
 import { onReclaimed, scheduleAdmissionResend, renewMemberList, showAgain } from "./reclaim.ts";
@@ -109,11 +109,13 @@ export function continueJoining(m: Machine): void {
 function registerLate(m: Machine, live: Live): void {
   if (isSilent(m) || takesPart(live.ledger.maps, m.self)) return;
   const isAdmitted = showAdmission(m, live);
-  if (!isAdmitted && !mayComeLate(live, m.now)) return;
+  const expired = admissionToRenew(m, live);
+  if (!isAdmitted && expired === undefined && !mayComeLate(live, m.now)) return;
   m.joining.attempt += 1;
   if (!isAdmitted) {
     const sages = sagesOf(m);
     const sage = sages[m.joining.attempt % Math.max(1, sages.length)];
+    if (sage !== undefined && expired !== undefined) send(m, sage, "admissions", { messages: [expired] });
     if (sage !== undefined) sendRegistration(m, sage);
   }
   setTimer(m, JOIN_TIMER, Math.min(backOff(m, m.joining.attempt), MEMBER_LIST_POLL_MS));

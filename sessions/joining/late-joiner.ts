@@ -3,7 +3,7 @@
  * is logged.
  */
 import { isOver } from "../../src/contest/index.ts";
-import { type Admission, requestIdOf, type SignedMessage, type NodeId } from "../../src/model/index.ts";
+import { type Admission, requestIdOf, type SignedMessage, type NodeId, supports } from "../../src/model/index.ts";
 import { send } from "../effects.ts";
 import { enqueue } from "../council/leading.ts";
 import type { Live, Machine } from "../state.ts";
@@ -18,6 +18,20 @@ export function mayComeLate({ ledger, basis }: Live, now: number): boolean {
     ledger.administration.finalized === null &&
     !isOver(ledger.administration.timeline, now)
   );
+}
+
+/**
+ * This node's admission, if it came in time but the log cannot take it, because its sage was lost first. Another sage
+ * renews it, even after the end.
+ */
+export function admissionToRenew({ joining }: Machine, { ledger, basis }: Live): SignedMessage | undefined {
+  const { admission, rejectedBy } = joining;
+  if (admission === null || rejectedBy.size > 0) return undefined;
+  if (!basis.manifest.registration.late || !supports(basis.manifest, "delayedAdmissions")) return undefined;
+  const own = openAdmission(admission);
+  const { timeline, seats } = ledger.administration;
+  if (own === undefined || isOver(timeline, own.at)) return undefined;
+  return own.at < basis.startsAt || !seats.isHolder(admission.signer) ? admission : undefined;
 }
 
 /** Presents this node's signed admission. Returns false if it needs a new one first. */
