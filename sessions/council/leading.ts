@@ -93,7 +93,8 @@ export function startLeading(m: Machine, live: Live, certificate: LeaderCertific
   }
   const voters = certificate.votes.map((cast) => cast.voter).filter((voter) => voter !== m.self);
   requestBodies(m, voters, missing);
-  setTimer(m, PREPARE_TIMER, m.timing.suspectMs);
+  // If no voter has a source, the council must not take the wait for censorship, or it would depose every leader.
+  setTimer(m, PREPARE_TIMER, Math.min(m.timing.suspectMs, m.timing.censorshipMs / 2));
 }
 
 /** Whether it is in the background queue, which fetches its own sources. */
