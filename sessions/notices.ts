@@ -5,7 +5,7 @@ import type { MergeSummary } from "./administration/commands.ts";
 import type { ClockWarning } from "./clock/state.ts";
 import type { Choice } from "../src/ledger/submission.ts";
 import type { Doubt } from "../src/model/doubts.ts";
-import type { FailedCommand } from "./unlogged/state.ts";
+import type { FactType, FailedCommand } from "./unlogged/state.ts";
 
 export type Notice =
   /** A participant joined the running contest. */
@@ -217,6 +217,8 @@ export type Notice =
       readonly fault: string;
     }
   | ({ readonly type: "queued-command-failed" } & FailedCommand)
+  /** A quota of unlogged facts is full, so this node cannot deliver the fact, or the end of the branch. */
+  | { readonly type: "fact-refused"; readonly fact: FactType }
   /** Judged again; the old verdict stays until the rejudging is applied. */
   | { readonly type: "rejudged"; readonly submission: Hash; readonly before: Verdict; readonly after: Verdict }
   /**

@@ -53,6 +53,8 @@ import { collect } from "./administration/collecting.ts";
 import { onRequest } from "./administration/requests.ts";
 import { mayOrder } from "../src/ledger/administration/authority.ts";
 import { takesPart } from "../src/ledger/clusters/history.ts";
+import { onPartRequest } from "./log/branch-parts.ts";
+import { onDroppedPart } from "./log/review.ts";
 import { onLogRequest } from "./log/catch-up.ts";
 import { onCommitted, onLogRange } from "./log/following.ts";
 import type { Live, Machine } from "./state.ts";
@@ -245,9 +247,14 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
   }),
   "dropped-blocks": during("dropped-blocks", {
     // The sender may have been a member on the dropped branch only, and the only one to know its last block.
-    handle: (m, live, body, signer) =>
-      mayServe(m, live, signer) || mayExamine(m, live, signer) ? onDroppedBlocks(m, live, body) : ignore("too-soon"),
+    handle(m, live, body, signer) {
+      // Nothing proves that a branch continues, so each such claim could cost another review.
+      const isCheap = body.end === undefined && mayServe(m, live, signer);
+      return isCheap || mayExamine(m, live, signer) ? onDroppedBlocks(m, live, body, signer) : ignore("too-soon");
+    },
   }),
+  "dropped-request": during("dropped-request", { handle: onPartRequest }),
+  "dropped-part": during("dropped-part", { handle: onDroppedPart }),
   "dropped-log": during("dropped-log", { handle: onDroppedLog }),
   "rival-list": during("rival-list", { handle: onRivalList }),
   suspects: members("suspects", { handle: onSuspects }),

@@ -1,6 +1,7 @@
 /** The state of one node. Each field belongs to the module named beside it; others only read it. */
 import type {
   Admission,
+  Block,
   Committed,
   ContestId,
   Effect,
@@ -314,6 +315,8 @@ export interface Forks {
   review: Replay | null;
   toReview: Rival[];
   readonly reviewed: Set<Hash>;
+  /** log/branch-parts: by the peer that has the branch. */
+  readonly fetches: Map<NodeId, BranchFetch>;
   /** log/merging */
   expected: { readonly until: number; readonly submissions: ReadonlySet<Hash> } | null;
   /** evaluation/dropped-results */
@@ -339,6 +342,27 @@ export interface Rival {
   readonly common?: readonly Committed[];
   readonly groups: Committed[];
   bytes: number;
+  readonly rest?: BranchRest;
+}
+
+/** A dropped branch continues up to the block `end`, and `peer` has those blocks. */
+export interface BranchRest {
+  readonly peer: NodeId;
+  readonly end: Hash;
+}
+
+/** A losing branch's valid blocks from the fork at `index` on, and the state that they lead to. */
+export interface FoldedBranch {
+  readonly index: number;
+  readonly fresh: Live;
+  readonly blocks: Block[];
+}
+
+export interface BranchFetch extends FoldedBranch, BranchRest {
+  /** The part that is awaited. */
+  part: number;
+  bytes: number;
+  advancedAt: Instant;
 }
 
 export interface Replay {

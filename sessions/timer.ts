@@ -19,7 +19,6 @@ import { onGuardTimer } from "./administration/command.ts";
 import { askWitnesses } from "./guard/restored.ts";
 import { GUARD_TIMER } from "./guard/waiting.ts";
 import { HOSTING_TIMER, onHostingTimer } from "./guests/hosts.ts";
-import { mergeReturned, RETURNED_TIMER } from "./guests/taking-back.ts";
 import { continueJoining, JOIN_TIMER } from "./joining/joining.ts";
 import { HEARTBEAT_TIMER, onHeartbeatTimer, onDiscoveryTimer, DISCOVERY_TIMER } from "./liveness/heartbeats.ts";
 import { CATCH_UP_TIMER, onCatchUpTimer } from "./log/catch-up.ts";
@@ -81,7 +80,6 @@ const HANDLERS: Readonly<Record<string, TimerHandler>> = {
   [UPGRADE_TIMER]: onUpgradeTimer,
   [FORK_TIMER]: endProbe,
   [STATEMENTS_TIMER]: requestStatements,
-  [RETURNED_TIMER]: mergeReturned,
 };
 
 const PREFIXED: readonly (readonly [string, (m: Machine, live: Live, id: string) => void])[] = [

@@ -276,6 +276,7 @@ function keyOf(node: NodeProcess, notice: AnyNotice): string | undefined {
     case "progress":
     case "verdicts-confirmed":
     case "queued-command-failed":
+    case "fact-refused":
     case "block-committed":
     case "board-changed":
     case "refused":

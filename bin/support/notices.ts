@@ -202,6 +202,13 @@ export function noticeLine(notice: Notice | SageNotice | DiskNotice, names: Noti
       return `${name(notice.team)} pressed Start`;
     case "verdict-overridden":
       return styled("bold", `the jury changed the result of submission ${notice.submission.slice(0, 8)}`);
+    case "fact-refused":
+      return styled(
+        "yellow",
+        notice.fact === "branch"
+          ? "this machine cannot keep everything that was logged during the outage; ask the organizer to check for missing submissions and commands"
+          : `too many records (${notice.fact}) are waiting for the log, so this machine did not keep a new one; check its connection`,
+      );
     case "queued-command-failed":
       return styled(
         "yellow",

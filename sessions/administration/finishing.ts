@@ -9,6 +9,7 @@ import { finalTestsOrder } from "../secrecy/automatic-orders.ts";
 import { readableSubmission } from "../secrecy/readable.ts";
 import type { Live, Machine } from "../state.ts";
 import { awaitingReceipt, holdsEarlierTime } from "../submissions/attesting.ts";
+import { unloggedOf } from "../unlogged/set.ts";
 import type { AdminCommand } from "./commands.ts";
 
 /** An end cannot be moved into the past, so the command needs some time to reach the log. */
@@ -16,7 +17,7 @@ export const END_DELAY_MS = 5_000;
 
 export function isDelivering(m: Machine, live: Live): boolean {
   if (awaitingReceipt(m, live).length > 0 || holdsEarlierTime(m, live)) return true;
-  return nextMergePart(m) !== undefined || m.guests.returned.size > 0;
+  return nextMergePart(m) !== undefined || unloggedOf(m, "receipt").length > 0;
 }
 
 export function blockersAt(m: Machine, live: Live): readonly Blocker[] {

@@ -3,12 +3,14 @@ import { hashIn } from "../../src/ledger/forks.ts";
 import { type BodyOf, type LogHead, type NodeId, ORDER_KIND, supports } from "../../src/model/index.ts";
 import { send, sendAll } from "../effects.ts";
 import { greet } from "../liveness/greeting.ts";
+import { isFetchingBranch } from "../log/branch-parts.ts";
 import { awaitsMerge } from "../log/merging.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
 import { awaitingReceipt, holdsEarlierTime } from "../submissions/attesting.ts";
 import { holdsDroppedFacts } from "../unlogged/branches.ts";
 import { lastTakeover, openArrival, openGaps } from "./gaps.ts";
+import { unloggedOf } from "../unlogged/set.ts";
 
 type Report = BodyOf<"sync-report">;
 
@@ -36,12 +38,13 @@ function unloggedAt(m: Machine, live: Live): Report["unlogged"] {
   if (hasCommands || isMerging(m, live)) return "commands";
   // A sage has merged its own branch. A member may be the only one left with what a lost laptop logged.
   if (m.joining.seats?.isHolder(m.self) !== true && holdsDroppedFacts(m, live)) return "commands";
-  const hasSubmissions = awaitingReceipt(m, live).length > 0 || holdsEarlierTime(m, live) || m.guests.returned.size > 0;
+  const hasSubmissions =
+    awaitingReceipt(m, live).length > 0 || holdsEarlierTime(m, live) || unloggedOf(m, "receipt").length > 0;
   return hasSubmissions ? "submissions" : "nothing";
 }
 
 export function isMerging(m: Machine, live: Live): boolean {
-  return live.forks.replay !== null || live.forks.review !== null || awaitsMerge(m, live);
+  return live.forks.replay !== null || live.forks.review !== null || isFetchingBranch(m, live) || awaitsMerge(m, live);
 }
 
 function followsSince(m: Machine): Report["followsSince"] {

@@ -1,6 +1,5 @@
 /** A node's state about guests and their hosts. */
 import type { Hash, Instant, NodeId, SignedMessage } from "../../src/model/index.ts";
-import type { Fact } from "../../src/model/messages/merge.ts";
 import type { MerkleLog } from "../../src/model/merkle-log.ts";
 import type { Ledger } from "../../src/ledger/state.ts";
 
@@ -13,8 +12,6 @@ export interface Guests {
   readonly admissions: Map<NodeId, SignedMessage>;
   /** Commands that wait for a sage's answer, by guest. */
   readonly registering: Map<NodeId, string>;
-  /** At a sage: what browsers have given back, until it is merged. */
-  readonly returned: Map<string, Fact>;
   /** Sages are asked in turn. */
   attempt: number;
   checkpoints: Checkpoints | null;
@@ -44,7 +41,6 @@ export function newGuests(): Guests {
     hosts: new Map(),
     admissions: new Map(),
     registering: new Map(),
-    returned: new Map(),
     attempt: 0,
     checkpoints: null,
   };

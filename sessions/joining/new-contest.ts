@@ -55,6 +55,7 @@ export function newLive(
       replay: null,
       review: null,
       toReview: [],
+      fetches: new Map(),
       reviewed: new Set(),
       expected: null,
       results: new Map(),

@@ -67,7 +67,8 @@ export function onDroppedLog(m: Machine, live: Live, body: BodyOf<"dropped-log">
   if (!mayExamine(m, live, signer)) return ignore("too-soon");
   const rival = openRivalList(m, live, body.certificate);
   if (typeof rival === "string") return ignore(rival);
-  reviewOtherLog(m, live, newLive(m, live.basis.manifest, rival.certificate, rival.list, OWN_LEDGER), body.committed);
+  const other = newLive(m, live.basis.manifest, rival.certificate, rival.list, OWN_LEDGER);
+  reviewOtherLog(m, live, other, body.committed, body.end && { peer: signer, end: body.end });
   return ACCEPT;
 }
 

@@ -3,6 +3,7 @@ import { parseBlocks } from "../../src/ledger/linked-block.ts";
 import {
   type Committed,
   encodeBody,
+  type Hash,
   invariant,
   LOG_RANGE_BYTES_MAX,
   type LogEntry,
@@ -11,15 +12,17 @@ import {
 } from "../../src/model/index.ts";
 import { type Fact, FACTS_MAX } from "../../src/model/messages/merge.ts";
 import { encodeCertificate } from "../../src/ledger/certificates/member-list.ts";
-import { signed } from "../effects.ts";
+import { buggify, notify, signed } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 import { turnAt } from "../unlogged/branches.ts";
-import { keepFact } from "../unlogged/set.ts";
+import { keepFact, unloggedOf } from "../unlogged/set.ts";
 import type { DroppedBranch } from "../unlogged/state.ts";
 
 const GROUPS_MAX = 4096;
 /** Room for the fields beside the blocks. */
-const FRAME_BYTES = 64;
+const FRAME_BYTES = 256;
+/** All the dropped blocks that a node keeps, which it also has in memory. That is about 100,000 submissions. */
+export const DROPPED_BYTES_MAX = 256 * 1024 * 1024;
 
 export interface LeftBranch {
   /** The node's state at the end of the branch. */
@@ -33,14 +36,20 @@ export interface LeftBranch {
 
 /** Call this before the blocks are deleted. */
 export function keepDropped(m: Machine, left: LeftBranch): void {
-  const { old, fork, groups } = left;
-  const committed = firstGroups(groups, LOG_RANGE_BYTES_MAX);
+  const { old, fork } = left;
+  const { committed, rest, awaited } = divide(m, left, LOG_RANGE_BYTES_MAX);
   if (committed.length === 0) return;
   const openTerm = old.acknowledged?.term ?? 0;
   const hasOpenTerm = supports(old.basis.manifest, "droppedTerms") && openTerm > old.chain.committed.head.term;
   const isBystander = !hasOpenTerm && !tookPart(m, left);
-  const message = signed(m, "dropped-blocks", { committed, ...(hasOpenTerm && { openTerm }) });
-  keep(m, old, message, { fork, awaited: awaitedOf(left, committed), isBystander });
+  // The leader sees only the first part, which may end in an earlier term.
+  const namesTerm = hasOpenTerm || rest !== undefined;
+  const message = signed(m, "dropped-blocks", {
+    committed,
+    ...(namesTerm && { openTerm }),
+    ...(rest && { end: rest.end }),
+  });
+  keep(m, old, message, { fork, awaited, isBystander, rest });
 }
 
 /** The same for a log that began with another member list. Call this before replacing the list. */
@@ -51,11 +60,11 @@ export function keepDroppedLog(m: Machine, left: LeftBranch): void {
   // The new leader must begin a higher term, or this node could not vote.
   if (head !== null && head.index >= 0)
     keepFact(m, signed(m, "rival-list", { certificate, weight: 0, head, isAnswer: true, hasLeft: true }));
-  const committed = firstGroups(left.groups, LOG_RANGE_BYTES_MAX - encodeCertificate(certificate).length);
+  const { committed, rest, awaited } = divide(m, left, LOG_RANGE_BYTES_MAX - encodeCertificate(certificate).length);
   if (committed.length === 0) return;
   // The sage that signed the list merges its log, but it may be lost, or may have left before the last blocks.
-  const branch = { fork: 0, awaited: awaitedOf(left, committed), isBystander: true };
-  keep(m, left.old, signed(m, "dropped-log", { certificate, committed }), branch);
+  const message = signed(m, "dropped-log", { certificate, committed, ...(rest && { end: rest.end }) });
+  keep(m, left.old, message, { fork: 0, awaited, isBystander: true, rest });
 }
 
 function keep(m: Machine, old: Live, message: SignedMessage, branch: DroppedBranch): void {
@@ -63,15 +72,56 @@ function keep(m: Machine, old: Live, message: SignedMessage, branch: DroppedBran
   else if (branch.awaited.length > 0) keepFact(m, message, { branch, retryAt: turnAt(m, old) });
 }
 
-function firstGroups(groups: readonly Committed[], bytesMax: number): readonly Committed[] {
-  const taken: Committed[] = [];
-  let bytes = FRAME_BYTES;
-  for (const group of groups.slice(0, GROUPS_MAX)) {
-    bytes += encodeBody("committed", group).length;
-    if (bytes >= bytesMax) break;
-    taken.push(group);
+/** Splits a branch into the groups that fit into its message, and the parts that a receiver has to ask for. */
+function divide(
+  m: Machine,
+  left: LeftBranch,
+  bytesMax: number,
+): Pick<DroppedBranch, "rest" | "awaited"> & { readonly committed: readonly Committed[] } {
+  const hasParts = supports(left.old.basis.manifest, "longBranches");
+  const groupsMax = hasParts && buggify(m, "small-branch-parts") ? 3 : GROUPS_MAX;
+  const [committed = [], ...others] = inParts(withinQuota(m, left.groups), groupsMax, bytesMax);
+  const parts = hasParts ? others : [];
+  const kept = [committed, ...parts].flat();
+  if (kept.length < left.groups.length) notify(m, { type: "fact-refused", fact: "branch" });
+  const end = endOfGroups(parts.flat());
+  return { committed, rest: end && { end, parts }, awaited: awaitedOf(left, kept) };
+}
+
+function withinQuota(m: Machine, groups: readonly Committed[]): readonly Committed[] {
+  let bytes = 0;
+  for (const { message, branch } of unloggedOf(m, "branch"))
+    bytes += message.body.length + bytesOfGroups(branch?.rest?.parts.flat() ?? []);
+  for (const [index, group] of groups.entries()) {
+    bytes += bytesOfGroups([group]);
+    if (bytes > DROPPED_BYTES_MAX) return groups.slice(0, index);
   }
-  return taken;
+  return groups;
+}
+
+function inParts(groups: readonly Committed[], groupsMax: number, bytesMax: number): readonly Committed[][] {
+  const parts: Committed[][] = [[]];
+  let bytes = FRAME_BYTES;
+  for (const group of groups) {
+    const size = bytesOfGroups([group]);
+    if (FRAME_BYTES + size > bytesMax) break;
+    if (bytes + size > bytesMax || parts.at(-1)?.length === groupsMax) {
+      parts.push([]);
+      bytes = FRAME_BYTES;
+    }
+    parts.at(-1)?.push(group);
+    bytes += size;
+  }
+  return parts;
+}
+
+export function bytesOfGroups(groups: readonly Committed[]): number {
+  return groups.reduce((sum, group) => sum + encodeBody("committed", group).length, 0);
+}
+
+/** The hash of the last block. */
+export function endOfGroups(groups: readonly Committed[]): Hash | undefined {
+  return parseBlocks(groups.at(-1)?.blocks ?? [])?.at(-1)?.hash;
 }
 
 /** A merge keeps the order of the facts, so once the last ones have arrived, so have the others. */

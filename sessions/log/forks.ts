@@ -214,14 +214,22 @@ function decide(m: Machine, live: Live, rival: Rival, peer: NodeId): void {
 }
 
 /** A peer has switched to this node's branch and shows what it dropped. */
-export function onDroppedBlocks(m: Machine, live: Live, { committed, openTerm }: BodyOf<"dropped-blocks">): Validity {
+export function onDroppedBlocks(
+  m: Machine,
+  live: Live,
+  { committed, openTerm, end }: BodyOf<"dropped-blocks">,
+  peer: NodeId,
+): Validity {
   const found =
     !supports(live.basis.manifest, "forkRepair") || live.forks.replay !== null
       ? "invalid"
       : readRival(live, null, committed);
   if (typeof found === "string" || found.rival === null) return ignore("no-fork");
   report(m, live, found.rival, false);
-  emit(m, { type: "blocks-dropped", rival: found.rival, openTerm });
+  // The next part follows the message's last group, even if only the review can verify that one.
+  const groups = committed.slice(committed.indexOf(found.rival.groups[0] as Committed));
+  const rival = end === undefined ? found.rival : { ...found.rival, groups, rest: { peer, end } };
+  emit(m, { type: "blocks-dropped", rival, openTerm });
   return ACCEPT;
 }
 

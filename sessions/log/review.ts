@@ -7,11 +7,13 @@ import { applyBlock } from "../../src/ledger/fold.ts";
 import { forkWindowMs, isFresh, type LogHistory } from "../../src/ledger/forks.ts";
 import { genesisOf } from "../../src/ledger/genesis.ts";
 import { parseBlocks } from "../../src/ledger/linked-block.ts";
-import type { Block, Committed, Hash, StoredRecord } from "../../src/model/index.ts";
+import type { Block, BodyOf, Committed, Hash, NodeId, StoredRecord } from "../../src/model/index.ts";
 import { mayAdministerSoon, mayMerge } from "../administration/transfers.ts";
 import { accuseForkers } from "../evidence/forkers.ts";
-import type { Live, Machine, Replay, Rival } from "../state.ts";
-import { isAttestor } from "../submissions/attesting.ts";
+import { ACCEPT, ignore, type Validity } from "../routing.ts";
+import type { BranchRest, FoldedBranch, Live, Machine, Replay, Rival } from "../state.ts";
+import { acceptOffer, beginFetch, requestPart, reviewsBranches } from "./branch-parts.ts";
+import { bytesOfGroups, DROPPED_BYTES_MAX, endOfGroups } from "./dropped.ts";
 import { forkAt } from "./forks.ts";
 import { beginReplay, continueReplay } from "./replay.ts";
 import { salvage } from "./salvage.ts";
@@ -24,22 +26,30 @@ const WAITING_MAX = 4;
 
 export function reviewBranch(m: Machine, live: Live, rival: Rival): void {
   const { forks } = live;
-  const { hash } = rival.chain.committed.head;
-  if (forks.reviewed.has(hash) || !(isAttestor(live, m.self) || mayAdministerSoon(m, live, m.self))) return;
+  const hash = endOf(rival);
+  if (forks.reviewed.has(hash) || !reviewsBranches(m, live, m.self)) return;
   if (forks.review !== null) {
-    const others = forks.toReview.filter(({ chain }) => chain.committed.head.hash !== hash);
+    const others = forks.toReview.filter((other) => endOf(other) !== hash);
     forks.toReview = [...others, rival].sort((a, b) => b.bytes - a.bytes).slice(0, WAITING_MAX);
     return;
   }
-  markReviewed(live, rival.history, hash);
+  // A long branch counts as reviewed only when its last part has come.
+  if (rival.rest === undefined) markReviewed(live, rival.history, hash);
+  else if (!acceptOffer(m, live, rival.rest)) return;
   const first = parseBlocks(rival.groups[0]?.blocks ?? [])?.[0]?.block.index ?? rival.index;
   forks.review = beginReplay(m, live, "review", rival, first);
+}
+
+/** The last block that a review will see. A probe keeps only the beginning of a very long branch. */
+function endOf({ rest, groups, chain }: Rival): Hash {
+  return rest?.end ?? endOfGroups(groups) ?? chain.committed.head.hash;
 }
 
 /** Also covers the versions of the branch that lack its last blocks. */
 export function markReviewed({ forks: { reviewed } }: Live, { previous }: LogHistory, head: Hash): void {
   if (reviewed.size >= REVIEWED_MAX) reviewed.clear();
-  for (const hash of [...previous.slice(-REVIEWED_MAX / 10), head]) reviewed.add(hash);
+  const earlier = previous.includes(head) ? previous.slice(0, previous.indexOf(head)) : previous;
+  for (const hash of [...earlier.slice(-REVIEWED_MAX / 10), head]) reviewed.add(hash);
 }
 
 /** Returns whether the read was one of this module. */
@@ -57,15 +67,52 @@ export function onReviewRead(m: Machine, live: Live, read: string, records: read
 function finishReview(m: Machine, live: Live, review: Replay): void {
   const { rival, own, fresh } = review;
   accuseForkers(m, live, [own, rival.groups], []);
-  const blocks = foldRival(m, fresh, rival);
-  const isBelieved = believesTimes(m, live, review, blocks);
-  salvage(m, live, { index: rival.index, ledger: fresh.ledger, blocks, isBelieved, isOwn: false });
+  const branch = { index: rival.index, fresh, blocks: foldRival(m, fresh, rival) };
+  if (rival.rest === undefined) salvageFolded(m, live, branch);
+  else beginFetch(m, live, branch, rival.rest);
+}
+
+export function onDroppedPart(
+  m: Machine,
+  live: Live,
+  { part, committed }: BodyOf<"dropped-part">,
+  signer: NodeId,
+): Validity {
+  const { fetches, reviewed } = live.forks;
+  const fetch = fetches.get(signer);
+  if (fetch?.part !== part) return ignore("not-mine");
+  const { fresh, index } = fetch;
+  const blocks = foldRival(m, fresh, { index, groups: committed });
+  for (const block of blocks) fetch.blocks.push(block);
+  fetch.part += 1;
+  fetch.bytes += bytesOfGroups(committed);
+  fetch.advancedAt = m.now;
+  const { hash } = fresh.chain.committed.head;
+  const isValid = blocks.length > 0 && hash === endOfGroups(committed) && fetch.bytes <= DROPPED_BYTES_MAX;
+  if (isValid && hash !== fetch.end) {
+    requestPart(m, fetch);
+    return ACCEPT;
+  }
+  fetches.delete(signer);
+  if (reviewed.has(hash)) return ACCEPT;
+  markReviewed(live, fresh.ledger.history, hash);
+  for (const [peer, { end }] of fetches) if (reviewed.has(end)) fetches.delete(peer);
+  salvageFolded(m, live, fetch);
+  return ACCEPT;
+}
+
+function salvageFolded(m: Machine, live: Live, branch: FoldedBranch): void {
+  const { index, fresh, blocks } = branch;
+  salvage(m, live, { index, ledger: fresh.ledger, blocks, isBelieved: believesTimes(m, live, branch), isOwn: false });
 }
 
 /** A former council or sage could invent a branch that gives new submissions early times. */
-function believesTimes(m: Machine, live: Live, { rival, fresh }: Replay, blocks: readonly Block[]): boolean {
+function believesTimes(m: Machine, live: Live, { index, fresh, blocks }: FoldedBranch): boolean {
+  // Only the other member list's council vouches for the times, and the fork is as old as the contest.
+  if (fresh.basis.rosterHash !== live.basis.rosterHash)
+    return m.now - live.basis.startsAt <= forkWindowMs(live.basis.manifest);
   // The fork is so recent that a false time gains little.
-  if (isFresh(forkAt(m, live, rival.index), live.ledger.history, live.chain.committed.head, m.now)) return true;
+  if (isFresh(forkAt(m, live, index), live.ledger.history, live.chain.committed.head, m.now)) return true;
   const entries = blocks.flatMap((block) => block.entries);
   const recoveries = entries.flatMap((entry) => (entry.type === "recovery" ? [entry.recovery] : []));
   // Only a former council vouches for it.
@@ -82,16 +129,23 @@ function believesTimes(m: Machine, live: Live, { rival, fresh }: Replay, blocks:
 }
 
 /** Reviews a log that began with another member list. `other` is the state before its first block. */
-export function reviewOtherLog(m: Machine, live: Live, other: Live, groups: readonly Committed[]): void {
-  const last = parseBlocks(groups.at(-1)?.blocks ?? [])?.at(-1);
-  if (last === undefined || live.forks.reviewed.has(last.hash)) return;
-  const blocks = foldRival(m, other, { index: 0, groups });
+export function reviewOtherLog(
+  m: Machine,
+  live: Live,
+  other: Live,
+  groups: readonly Committed[],
+  rest?: BranchRest,
+): void {
+  const end = rest?.end ?? endOfGroups(groups);
+  if (end === undefined || live.forks.reviewed.has(end)) return;
+  if (rest !== undefined && !acceptOffer(m, live, rest)) return;
+  const branch = { index: 0, fresh: other, blocks: foldRival(m, other, { index: 0, groups }) };
+  if (branch.blocks.length === 0) return;
+  if (rest !== undefined) return beginFetch(m, live, branch, rest);
   const { hash } = other.chain.committed.head;
-  if (blocks.length === 0 || live.forks.reviewed.has(hash)) return;
+  if (live.forks.reviewed.has(hash)) return;
   markReviewed(live, other.ledger.history, hash);
-  // Only that list's council vouches for the times, and the fork is as old as the contest.
-  const isBelieved = m.now - live.basis.startsAt <= forkWindowMs(live.basis.manifest);
-  salvage(m, live, { index: 0, ledger: other.ledger, blocks, isBelieved, isOwn: false });
+  salvageFolded(m, live, branch);
 }
 
 /** Applies every rule that a follower of the branch would. Returns its blocks, up to the first invalid one. */
@@ -99,7 +153,7 @@ function foldRival(
   m: Machine,
   fresh: Live,
   rival: { readonly index: number; readonly groups: readonly Committed[] },
-): readonly Block[] {
+): Block[] {
   const { ledger, chain, basis } = fresh;
   const { rules } = genesisOf(basis, fresh.rules.verifier, () => m.joining.seats, ledger);
   const blocks: Block[] = [];

@@ -8,14 +8,16 @@ import type { Live, Machine } from "../state.ts";
 import { sweepWithin } from "../submissions/rush.ts";
 import { BRANCH_RULE } from "./branches.ts";
 import { concludeLogged, concludeWith } from "./outcomes.ts";
+import { RECEIPT_RULE } from "./receipts.ts";
 import { REQUEST_RULE } from "./requests.ts";
 import type { DeliveryRule, FactStatus } from "./rule.ts";
-import { type FactType, typeOf, UNLOGGED_TIMER } from "./set.ts";
-import type { UnloggedFact } from "./state.ts";
+import { typeOf, UNLOGGED_TIMER } from "./set.ts";
+import type { FactType, UnloggedFact } from "./state.ts";
 
 const RULES: Readonly<Record<FactType, DeliveryRule>> = {
   request: REQUEST_RULE,
   branch: BRANCH_RULE,
+  receipt: RECEIPT_RULE,
   admission: { statusOf: admissionStatus },
   transfers: { statusOf: transfersStatus },
   evidence: { statusOf: evidenceStatus },

@@ -1,8 +1,12 @@
 /** The signed facts that this node has, and the log does not (protocol.md §5, "Unlogged facts"). */
-import type { Action, Hash, Instant, SignedMessage } from "../../src/model/index.ts";
+import type { Action, Committed, Hash, Instant, SignedMessage } from "../../src/model/index.ts";
+import type { GuestReceipt } from "../../src/model/messages/guest-receipt.ts";
 import type { Fact } from "../../src/model/messages/merge.ts";
 import { Backlog } from "../submissions/backlog.ts";
 import type { Clearance } from "../guard/state.ts";
+
+/** A request is a command, merge, question, start or dispute. A receipt is one that a guest's browser has returned. */
+export type FactType = "request" | "admission" | "transfers" | "evidence" | "branch" | "receipt";
 
 export interface UnloggedFact {
   readonly message: SignedMessage;
@@ -16,6 +20,10 @@ export interface UnloggedFact {
   readonly branch?: DroppedBranch;
   /** For an irreversible step. Without it, the guard last let the step pass when it was signed. */
   clearance?: Clearance;
+  /** Version 0.5 stored this branch, in a record of its own. */
+  readonly isReleasedRecord?: boolean;
+  /** For a receipt. */
+  readonly returned?: ReturnedReceipt;
   retryAt: Instant;
   attempts: number;
 }
@@ -27,6 +35,14 @@ export interface DroppedBranch {
   readonly awaited: readonly Fact[];
   /** This node only followed the branch, so it steps in only if the nodes that wrote it do not. */
   readonly isBystander: boolean;
+  /** The blocks that do not fit into the message, in parts that do, and the hash of the last one. */
+  readonly rest?: { readonly end: Hash; readonly parts: readonly (readonly Committed[])[] } | undefined;
+}
+
+export interface ReturnedReceipt {
+  readonly receipt: GuestReceipt;
+  /** The guest's signature for the start that the receipt names. */
+  readonly start: SignedMessage | undefined;
 }
 
 export interface QueuedCommand {

@@ -300,4 +300,5 @@ const ORGANIZING: ReadonlySet<string> = new Set([
   "contest-changed",
   "order-void",
   "queued-command-failed",
+  "fact-refused",
 ]);

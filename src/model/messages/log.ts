@@ -218,4 +218,9 @@ export const droppedBlocks = struct({
   committed: list(committed, 4096, 1),
   /** A later term, in which the sender acknowledged a block that it did not see committed. */
   openTerm: optional(integer(0, TERM_MAX)),
+  /** The branch's last block, if that does not fit into this message. */
+  end: optional(hash),
 });
+
+export const droppedRequest = struct({ end: hash, part: integer(0, BLOCKS_MAX) });
+export const droppedPart = struct({ part: integer(0, BLOCKS_MAX), committed: list(committed, 4096, 1) });

@@ -1,11 +1,16 @@
 /** Two of the organizer's machines have each started the contest (protocol.md §2, "Two member lists"). */
-import { boolean, integer, list, struct } from "../codec.ts";
+import { boolean, hash, integer, list, optional, struct } from "../codec.ts";
 import { logHead } from "./election.ts";
 import { memberListCertificate } from "./member-list.ts";
 import { committed } from "./log.ts";
 
 /** The blocks that a node dropped with its member list. Only that list can verify them. */
-export const droppedLog = struct({ certificate: memberListCertificate, committed: list(committed, 4096, 1) });
+export const droppedLog = struct({
+  certificate: memberListCertificate,
+  committed: list(committed, 4096, 1),
+  /** The last block, if that does not fit into this message. */
+  end: optional(hash),
+});
 
 export const rivalList = struct({
   certificate: memberListCertificate,

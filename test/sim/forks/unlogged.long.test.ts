@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { administrationView, unloggedOf } from "../../../sessions/index.ts";
 import { withShortCuts } from "../../../sim/crypto/short-cuts.ts";
+import { STORED } from "../../../src/model/index.ts";
 import { begin } from "./script.ts";
 
 const STANDBY = { sages: 2, appointed: { 1: "standby" } };
@@ -43,23 +44,60 @@ simulate("one onlooker keeps a dead laptop's commands for half an hour, and thro
   assert.deepEqual(unloggedOf(s.state(witness), "branch"), []);
 });
 
-simulate("commands under a losing member list survive the sage that gave them", () => {
-  const s = begin({ sages: 2, participants: 8 }, (early) => {
-    early.cutUntil(120, [1, 3, 5, 7]);
-    early.until(5);
-    for (const sage of [0, 1]) early.command(sage, { type: "open-contest", inMs: 1000 + sage });
+simulate("a branch of several messages is merged to its end, although a part is lost", () => {
+  const s = begin({
+    sages: 2,
+    participants: 6,
+    councilSize: 3,
+    appointed: { 1: "successor" },
+    lateJoiners: { 1: 700_000 },
+    timing: SLOW,
   });
-  s.until(80);
-  assert.notEqual(s.ledger(0).basis.rosterHash, s.ledger(1).basis.rosterHash);
-  const [, , solution] = [s.submit(2, "WA"), s.submit(2), s.submit(3)];
-  s.order({ type: "freeze" }, 1);
-  s.until(90);
-  s.world.crash(1, "wipe");
-  // The two sides have no node in common, and meet when the next session begins.
-  s.until(720);
-  assert.equal(s.seconds(viewOf(s).frozenFrom), 80);
-  assert.equal(s.describe(solution), "AC at 80 s");
+  const witness = s.near.findLast((node) => node !== s.leader());
+  s.cutUntil(500, [0, witness]);
+  s.until(250);
+  s.submit(s.far[0]);
+  for (let count = 1; count <= 600; count += 1) {
+    s.command(0, { type: "order", wish: { type: "notice", problem: null, text: "語".repeat(4000) } });
+    s.until(251 + count / 10);
+  }
+  s.order({ type: "extend", byMs: 1_800_000 });
+  s.until(350);
+  const promised = s.end(witness);
+  s.world.crash(0, "wipe");
+  s.until(690);
+  restart(s, witness);
+  s.until(695);
+  assert.equal(unloggedOf(s.state(witness), "branch")[0].branch.rest.parts.length, 2);
+  s.world.runWhile(() => s.state(1)?.live?.forks.fetches.get(s.id(witness))?.part !== 1, 1500e6);
+  restart(s, witness);
+  s.until(1800);
+  assert.deepEqual([s.end(1), s.ledger(1).administration.notices.length], [promised, 600]);
+  assert.ok(!s.world.hosts[witness].disk.read().some(([key]) => key.startsWith(STORED.dropped)));
 });
+
+for (const isLong of [false, true])
+  simulate(
+    `commands under a losing member list survive the sage that gave them${isLong ? ", in several parts" : ""}`,
+    () => {
+      const s = begin({ sages: 2, participants: 8 }, (early) => {
+        early.cutUntil(120, [1, 3, 5, 7]);
+        early.until(5);
+        for (const sage of [0, 1]) early.command(sage, { type: "open-contest", inMs: 1000 + sage });
+      });
+      s.until(80);
+      assert.notEqual(s.ledger(0).basis.rosterHash, s.ledger(1).basis.rosterHash);
+      for (const node of [3, 5, 7]) s.state(node).config.buggify = (site) => isLong && site === "small-branch-parts";
+      const [, , solution] = [s.submit(2, "WA"), s.submit(2), s.submit(3)];
+      s.order({ type: "freeze" }, 1);
+      s.until(90);
+      s.world.crash(1, "wipe");
+      // The two sides have no node in common, and meet when the next session begins.
+      s.until(720);
+      assert.equal(s.seconds(viewOf(s).frozenFrom), 80);
+      assert.equal(s.describe(solution), "AC at 80 s");
+    },
+  );
 
 for (const [participants, online] of [
   [2, 2],

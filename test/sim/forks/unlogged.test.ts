@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { queuedCommandLines } from "../../../bin/support/queued-commands.ts";
 import { administrationView, unloggedOf } from "../../../sessions/index.ts";
-import { keepFact, QUOTAS } from "../../../sessions/unlogged/set.ts";
+import { dropFact, keepFact, QUOTAS } from "../../../sessions/unlogged/set.ts";
 import { codec, STORED } from "../../../src/model/index.ts";
 import { fact } from "../../../src/model/messages/merge.ts";
 import { signedMessage } from "../../../src/model/signing.ts";
@@ -26,6 +26,10 @@ test("unlogged facts: a full quota refuses its signer's next fact, and no one el
   const ids = Array.from({ length: QUOTAS.branch + 1 }, (_, index) => keepFact(m, branchMessage(s, 1, index)));
   const other = keepFact(m, branchMessage(s, 2, 0));
   assert.deepEqual([...m.requests.keys()], [...ids.slice(0, -1), other]);
+  assert.deepEqual(
+    m.effects.flatMap(({ notice }) => notice ?? []),
+    [{ type: "fact-refused", fact: "branch" }],
+  );
 });
 
 test("unlogged facts: queued commands are listed, and keep their order through a restart", () => {
@@ -60,6 +64,9 @@ test("unlogged facts: a branch that version 0.5 stored is delivered, and then de
   s.world.start(1);
   s.until(22);
   assert.equal(unloggedOf(s.state(1), "branch")[0].attempts, 1);
+  const m = { ...s.state(1), effects: [] };
+  dropFact(m, keepFact(m, branchMessage(s, 1, 1), { branch: { fork: 1, awaited: [], isBystander: false } }));
+  assert.ok(!m.effects.flatMap(({ writes = [] }) => writes).some(({ key }) => key === STORED.dropped));
   s.until(500);
   assert.ok(!disk.read().some(([key]) => key.startsWith(STORED.dropped)));
 });

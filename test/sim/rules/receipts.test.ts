@@ -6,7 +6,7 @@ import { codec, signMessage, submissionIdOf } from "../../../src/model/index.ts"
 import { GUEST_RECEIPT_KIND, guestReceipt } from "../../../src/model/messages/guest-receipt.ts";
 import { begin } from "../forks/script.ts";
 
-for (const protocol of [4, 5]) {
+for (const protocol of [4, 5, 6]) {
   test(`receipts: protocol ${protocol}: only a genuine one brings a submission back, and only once`, () => {
     const s = begin({ participants: 3, protocol });
     const { keys, contest } = s.contest;
@@ -40,8 +40,15 @@ for (const protocol of [4, 5]) {
     ];
     assert.deepEqual(wrong.filter(isTaken), []);
     assert.equal(s.ledger().maps.guests.size, 0);
-    assert.ok(isTaken({}) && isTaken({}));
-    s.until(70);
+    // The sage restarts before it has merged the receipt, and the browser has been closed.
+    s.command(0, { type: "return-receipt", guest, receipt: signedBy(0), submission });
+    s.until(s.world.now / 1e6 + 0.5);
+    s.world.crash(0);
+    s.world.start(0);
+    s.until(60);
+    assert.notEqual(s.describe(id, 2), "not in the log");
+    assert.ok(isTaken({}));
+    s.until(90);
     assert.equal(s.describe(id, 2), `WA at ${s.seconds(at)} s`);
     assert.deepEqual(
       s.merges().map(({ submissions, admissions }) => [submissions, admissions]),
