@@ -22,7 +22,7 @@ const RULES: Readonly<Record<string, FolderRule>> = {
   "src/yaml": { folders: [], packages: ["yaml"], pure: true },
   "src/statements": { folders: ["src/model"], packages: ["temml", "markdown-it*", "htmlparser2", "yaml"], pure: true },
   "src/packages": {
-    folders: ["src/model", "src/contest", "src/files", "src/platform", "src/yaml", "src/statements"],
+    folders: ["src/model", "src/contest", "src/files", "src/platform", "src/yaml", "src/statements", "src/syntax"],
     packages: "any",
     pure: false,
   },
@@ -30,9 +30,14 @@ const RULES: Readonly<Record<string, FolderRule>> = {
   "src/clics": { folders: ["src/model", "src/contest", "src/ledger"], packages: [], pure: true },
   sessions: { folders: ["src/model", "src/contest", "src/ledger"], packages: [], pure: true },
   sage: { folders: ["src/model", "src/contest", "src/ledger"], packages: ["@noble/*"], pure: true },
-  "src/similarity": { folders: ["src/model"], packages: ["@lezer/*"], pure: false },
+  "src/syntax": { folders: ["src/model"], packages: ["@lezer/*"], pure: false },
+  "src/similarity": { folders: ["src/model", "src/syntax"], packages: ["@lezer/*"], pure: false },
   "src/core": { folders: ["src/model", "src/ledger", "sessions", "sage"], packages: [], pure: true },
-  sandbox: { folders: ["src/model", "src/files", "src/http-client", "src/platform"], packages: "any", pure: false },
+  sandbox: {
+    folders: ["src/model", "src/syntax", "src/files", "src/http-client", "src/platform"],
+    packages: "any",
+    pure: false,
+  },
   // The data that operations return. The node, the page and the commands share these types.
   "src/api/views": { folders: ["src/model", "src/contest", "sessions"], packages: [], pure: true },
   "src/node": {

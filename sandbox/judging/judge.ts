@@ -98,7 +98,7 @@ async function judgeOrThrow(task: JudgeTask, engine: JudgeEngine, options: Judge
     const outcome = await runTest(
       {
         submission: compiled.program,
-        sources: task.sources,
+        code: task,
         limits,
         test,
         packageDirectory: task.packageDirectory,

@@ -1,10 +1,12 @@
 /**
- * Finds the prompts in a program's output, such as "Enter a number: ". A prompt is a text in the source that stands in
- * or just before a statement that reads, also through a function or a variable of the program's own.
- * This is a guess, so it only ever explains a verdict.
+ * Finds the prompts in a program's output, such as "Enter a number: ". A prompt is a text that the program uses before
+ * it reads. That is decided from its syntax, because buffers hide the order of reads and writes in a run.
+ * It only ever explains a verdict.
  */
 import type { SourceFile } from "../sandbox.ts";
-import { type OwnFunction, ownFunctionsIn } from "./own-functions.ts";
+import type { Language } from "../../src/model/language.ts";
+import { outlineOf } from "./outline.ts";
+import { textsBeforeReads } from "./reading-order.ts";
 import type { TestOutcome } from "./report.ts";
 import { describeCheckerMessage } from "../../src/model/checker-messages.ts";
 
@@ -13,77 +15,14 @@ type Prompt = readonly string[];
 
 /** The search is not metered. Beginners' programs and samples are far below these bounds. */
 const TEXT_BYTES_MAX = 16 * 1024;
+const STATEMENTS_MAX = 200;
 const PROMPTS_MAX = 20;
 const PIECES_MAX = 8;
 const VALUE_CHARACTERS_MAX = 20;
 const SHOWN_CHARACTERS_MAX = 80;
-/** A declaration, a flush or the head of a loop may stand between a prompt and its read. */
-const STATEMENTS_BETWEEN_MAX = 3;
 
-const TOKEN = /(["'`])((?:(?!\1)[^\\\n]|\\.){0,200})\1|[^"'`;\n]+|[;\n]/g;
-const READS =
-  /\b(?:cin|stdin)\b|\b(?:input|prompt|question|f?gets|getchar|getline|f?scan(?:f|ln|f_s)?|next\w{0,10}|read\w{0,10}) ?\(/i;
+const WORDING = /[\p{L}>?]/u;
 const VALUE = /\$?\{[^{}]*\}|\$\w+|%[-\d.]*l{0,2}[dfisuv]|\\[nrt]/;
-
-/** A function that reads may be called through this many others. */
-const CALLS_BETWEEN_MAX = 3;
-
-interface Statement {
-  texts: string[];
-  names: string[];
-  reads: boolean;
-  owner: OwnFunction | undefined;
-  /** The variable that it assigns, or the macro that it defines. */
-  readonly defines: string | undefined;
-}
-
-/** `readers` are the names of the program's functions that read. */
-function statementsOf(
-  source: string,
-  functions: readonly OwnFunction[],
-  readers: ReadonlySet<string>,
-): readonly Statement[] {
-  const statements: Statement[] = [];
-  let current: Statement | undefined;
-  let [isLoopHead, continues] = [false, false];
-  for (const { 0: token, 2: text, index } of source.matchAll(TOKEN)) {
-    if ((token === "\n" && !continues) || (token === ";" && !isLoopHead)) [current, isLoopHead] = [undefined, false];
-    else if (token.trim() !== "") {
-      const owner = functions.findLast(({ start, end }) => start < index + token.length && index < end);
-      const defines = /(?<=#define )\w+|\b\w+(?=(?:\[\d*\]|: ?&?\w+)? ?:?=(?!=))/.exec(token)?.[0];
-      if (current === undefined) statements.push((current = { texts: [], names: [], reads: false, owner, defines }));
-      const names = text === undefined ? (token.match(/\w+/g) ?? []).filter((name) => name !== owner?.name) : [];
-      current.names.push(...names);
-      if (text !== undefined) current.texts.push(text);
-      // In `print("Result:", input())`, the text is printed after the read.
-      else if (!current.reads && (READS.test(token) || names.some((name) => readers.has(name))))
-        Object.assign(current, { texts: [], reads: true });
-      isLoopHead = /\bfor\b/.test(token) || (isLoopHead && !token.includes(")"));
-      continues = /[(,]$/.test(token.trimEnd());
-    }
-  }
-  return statements;
-}
-
-function promptingStatements(source: string): readonly Statement[] {
-  const functions = ownFunctionsIn(source);
-  const readers = new Set<string>();
-  let statements: readonly Statement[] = [];
-  for (let round = 0; round <= CALLS_BETWEEN_MAX; round += 1) {
-    statements = statementsOf(source, functions, readers);
-    for (const { reads, owner } of statements) if (reads && owner !== undefined) readers.add(owner.name);
-  }
-  const near = statements.filter(({ owner }, at) =>
-    statements.slice(at, at + STATEMENTS_BETWEEN_MAX + 2).some((later) => later.reads && later.owner === owner),
-  );
-  const used = new Set(near.flatMap(({ names }) => names).filter((name) => !readers.has(name)));
-  return [
-    ...new Set([
-      ...near,
-      ...statements.filter(({ defines = "", owner }) => used.has(defines) || used.has(owner?.name ?? "")),
-    ]),
-  ];
-}
 
 function promptOf(texts: readonly string[]): Prompt {
   const pieces = texts.flatMap((text) => text.split(VALUE)).map((piece) => piece.replaceAll(/\\(.)/g, "$1"));
@@ -91,11 +30,12 @@ function promptOf(texts: readonly string[]): Prompt {
 }
 
 /** The longest come first, because one prompt may be part of another. */
-function promptsIn(source: string): readonly Prompt[] {
-  return promptingStatements(source)
-    .flatMap(({ texts }) => (texts.length > 1 ? [texts, ...texts.map((text) => [text])] : [texts]))
+async function promptsIn(source: string, language: Language, output: string): Promise<readonly Prompt[]> {
+  const used = textsBeforeReads(await outlineOf(source, language)).slice(0, STATEMENTS_MAX);
+  return [...new Map(used.map((texts) => [texts.join("\0"), texts])).values()]
+    .flatMap((texts) => (texts.length > 1 ? [texts, ...texts.map((text) => [text])] : [texts]))
     .map(promptOf)
-    .filter((prompt) => /[\p{L}>?]/u.test(prompt.join("")))
+    .filter((prompt) => WORDING.test(prompt.join("")) && output.includes(prompt[0] ?? ""))
     .sort((a, b) => b.join("").length - a.join("").length)
     .slice(0, PROMPTS_MAX);
 }
@@ -114,14 +54,21 @@ function find(text: string, [first = "", ...rest]: Prompt, from: number): readon
   return undefined;
 }
 
+export interface SubmittedCode {
+  readonly language: Language;
+  readonly sources: readonly SourceFile[];
+}
+
 /** The explanation of a rejected output, if `validate` accepts it without its prompts. */
 export async function blamePrompt(
-  sources: readonly SourceFile[],
+  { language, sources }: SubmittedCode,
   output: Uint8Array,
   answer: Uint8Array,
   validate: (output: Uint8Array) => Promise<Pick<TestOutcome, "verdict">>,
 ): Promise<Pick<TestOutcome, "remark" | "mismatch"> | undefined> {
-  const quiet = withoutPrompts(sources, output, answer);
+  if (output.length > TEXT_BYTES_MAX || !WORDING.test(textOf(output))) return undefined;
+  const prompts = await promptsIn(textOf(sources[0]?.bytes), language, textOf(output));
+  const quiet = withoutPrompts(prompts, output, answer);
   // A checker that fails on this made-up output must not change the verdict.
   const second = quiet && (await validate(quiet.output).catch(() => undefined));
   if (quiet === undefined || second?.verdict !== "AC") return undefined;
@@ -137,15 +84,14 @@ interface WithoutPrompts {
 
 /** Undefined if the output has no prompt. A text that the answer has too is not a prompt. */
 function withoutPrompts(
-  sources: readonly SourceFile[],
+  prompts: readonly Prompt[],
   output: Uint8Array,
   answer: Uint8Array,
 ): WithoutPrompts | undefined {
-  if (output.length > TEXT_BYTES_MAX) return undefined;
   const expected = textOf(answer);
   let text = textOf(output);
   let shown: string | undefined;
-  for (const prompt of promptsIn(textOf(sources[0]?.bytes))) {
+  for (const prompt of prompts) {
     if (find(expected, prompt, 0) !== undefined) continue;
     let [kept, from] = ["", 0];
     for (let found = find(text, prompt, 0); found !== undefined; found = find(text, prompt, from)) {

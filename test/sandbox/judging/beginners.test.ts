@@ -25,7 +25,7 @@ const PROMPTS = [
   ],
   ["Java", 'System.out.println("Enter n");\nint n = in.nextInt();', "Enter n\n8\n", "Enter n"],
   ["Kotlin", 'print("Zahl $i: ")\nval n = readln().toInt()', "Zahl 1: 8\n", "Zahl 1:"],
-  ["Go", 'fmt.Print("请输入：")\nvar n int\nfmt.Scan(&n)', "请输入：8\n", "请输入："],
+  ["Go", 'func main() {\nfmt.Print("请输入：")\nvar n int\nfmt.Scan(&n)\n}', "请输入：8\n", "请输入："],
   ["JavaScript", "rl.question(`> `, (n) => console.log(2 * n));", "> 8\n", ">"],
   ["TypeScript", 'console.log("n?");\nconst n: number = +fs.readFileSync(0, "utf8");', "n?\n8\n", "n?"],
   ["Rust", 'println!("n?");\nlet mut s = String::new();\nio::stdin().read_line(&mut s);', "n?\n8\n", "n?"],
@@ -53,15 +53,43 @@ const PROMPTS = [
     "Result: 8",
     undefined,
   ],
+  ["Python, long before", `print("n?")\n${"a = 0\n".repeat(9)}ask = input\nn = ask()`, "n?\n8", "n?"],
+  ["Python, from a list", 'for q in ["a: ", "b: "]:\n  n = input(q)', "a: b: 8", "a: b:"],
+  ["C, in macros", '#define Q "n: "\n#define GET(x) scanf("%d", &x)\nint main() { printf(Q); GET(n); }', "n: 8", "n:"],
+  [
+    "Java, through a method",
+    'class A { static void main() { a.ask(Q); } int ask(String q) { out.print(q); return in.nextInt(); } String Q = "n: "; }',
+    "n: 8",
+    "n:",
+  ],
+  [
+    "Kotlin, through a function",
+    'fun main() { ask("Größe: ") }\nfun ask(q: String) { print(q); readln() }',
+    "Größe: 8",
+    "Größe:",
+  ],
+  ["JavaScript, a label in a callback", 'rl.question("", (n) => console.log("Result:", n))', "Result: 8", undefined],
+  [
+    "C, a label before a namesake of a read",
+    'int nextOne() { return 8; }\nint main() { puts("Result:"); nextOne(); }',
+    "Result: 8",
+    undefined,
+  ],
+  ["a label before a comment", 'print("Result:", 8)\n# input()', "Result: 8", undefined],
+  ["a label in a constant", 'L = "Result:"\nn = input()\nprint(L, n)', "Result: 8", undefined],
+  ["a program that is nested deeply", `${"f(".repeat(4000)}"x"${")".repeat(4000)}`, "x 8", undefined],
   ["a wrong answer too", 'n = input("n: ")', "n: 9\n", undefined],
   ["a label", 'n = int(input())\nprint("Result:", 2 * n)', "Result: 8\n", undefined],
   ["a label around the read", 'print("Result:", 2 * int(input()))', "Result: 8\n", undefined],
 ];
 
+const languageOf = (id) =>
+  ({ "C++": "cpp", Python: "python3", a: "python3" })[id.split(/[ ,]/)[0]] ?? id.split(",")[0].toLowerCase();
+
 for (const [id, source, output, prompt] of PROMPTS) {
   test(`prompts: ${id}: ${prompt === undefined ? "no" : "the"} prompt is blamed`, async () => {
     const blamed = await blamePrompt(
-      [{ bytes: Buffer.from(source) }],
+      { language: languageOf(id), sources: [{ bytes: Buffer.from(source) }] },
       Buffer.from(output),
       Buffer.from("8\n"),
       validate,
