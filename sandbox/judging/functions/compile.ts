@@ -5,7 +5,9 @@ import { type Language, LANGUAGE_NAMES } from "../../../src/model/language-table
 import { nearestOf } from "../../../src/model/nearest.ts";
 import type { CompileOutcome } from "../../engine.ts";
 import type { SourceFile } from "../../sandbox.ts";
-import type { Binder } from "./binding.ts";
+import { explainMissingLibrary } from "../hints.ts";
+import { withoutAbsentLibraries } from "./absent-libraries.ts";
+import type { Binder, Bound, Submission } from "./binding.ts";
 import { bindC, bindCpp } from "./languages/c.ts";
 import { bindGo } from "./languages/go.ts";
 import { bindJavaScript } from "./languages/javascript.ts";
@@ -46,7 +48,13 @@ export async function compileFunction(
     return rejected(`The name ${GRADER_NAME} is reserved. Rename your file.`);
   const { signature } = task;
   const source = new Source(first, language);
-  const bound = await bind({ signature, code, source, others, compile: (files) => compile([...files, ...others]) });
+  const bound = await bindWithoutAbsent(bind, {
+    signature,
+    code,
+    source,
+    others,
+    compile: (files) => compile([...files, ...others]),
+  });
   const declareIt = CALL_SENTENCES.declare(code.declaration);
   switch (bound.type) {
     case "compiled":
@@ -62,6 +70,27 @@ export async function compileFunction(
         declareIt,
       );
   }
+}
+
+/** A C compiler stops at the first header that it cannot find. */
+const ROUNDS_MAX = 4;
+
+async function bindWithoutAbsent(bind: Binder, submission: Submission): Promise<Bound> {
+  const first = await bind(submission);
+  let [bound, source] = [first, submission.source];
+  const absent: string[] = [];
+  for (let round = 0; round < ROUNDS_MAX && bound.type === "rejected"; round += 1) {
+    const reduced = withoutAbsentLibraries(source, bound.log);
+    if (reduced === undefined) break;
+    source = reduced.source;
+    absent.push(...reduced.libraries.filter((name) => submission.code.modules?.[name] === undefined));
+    bound = await bind({ ...submission, source });
+  }
+  if (bound.type !== "rejected" || absent.length === 0) return bound;
+  // There is better advice for a library that the organizer can offer.
+  if (first.type === "rejected" && explainMissingLibrary(first.log) !== first.log) return first;
+  const hint = `hint: the judge does not have ${absent.join(", ")}. Use the standard library, or paste the code that you need into your source.`;
+  return { ...bound, log: `${hint}\n${bound.log}` };
 }
 
 function missingFunction(name: string, names: readonly string[]): string {

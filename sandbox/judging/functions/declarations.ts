@@ -8,6 +8,8 @@ export interface Scope {
   /** The modifiers before the keyword. */
   readonly head: readonly Token[];
   readonly members: readonly Token[];
+  /** What stands between the name and the body, where the base classes are named. */
+  readonly bases?: readonly Token[];
 }
 
 export interface Definition {
@@ -87,7 +89,12 @@ function scopeOf(
   // In `struct ListNode* f() {`, the keyword is only part of a type.
   const isFunction = has(rest, "(") && keyword !== "record";
   if (language !== "kotlin" && (body === undefined || isFunction)) return undefined;
-  return { keyword, name: isWord(rest[0]) ? rest[0].text : "", head, members: body?.inside ?? [] };
+  // As in `namespace a::b`.
+  const name = (keyword === "namespace" ? rest : rest.slice(0, 1))
+    .filter(isWord)
+    .map(({ text }) => text)
+    .join("::");
+  return { keyword, name, head, bases: rest.slice(1), members: body?.inside ?? [] };
 }
 
 type Found = Pick<Definition, "parameters" | "body"> | undefined;
@@ -126,6 +133,28 @@ export function placeRank({ scopes }: Definition): number {
   if (names.at(-1) === "Solution") return 0;
   if (names.length === 0) return 1;
   return names.join() === "Main" || has(scopes.at(-1)?.head ?? [], "public") ? 1 + names.length : 2 + names.length;
+}
+
+/** Whether the class of a method can have no instance of its own. */
+export function isInAbstractClass({ scopes }: Definition): boolean {
+  const scope = scopes.at(-1);
+  return scope !== undefined && (scope.keyword === "interface" || has(scope.head.slice(-2), "abstract"));
+}
+
+/** More than anyone writes. It also ends a cycle of base classes. */
+const HEIRS_MAX = 20;
+
+/** `named` are namesakes. Each is repeated for every class that inherits it, and may override its helpers. */
+export function withInherited(named: readonly Definition[], { classes }: Declarations): readonly Definition[] {
+  const all = [...named];
+  const overriding = new Set(named.map(({ scopes }) => scopes.at(-1)));
+  for (let index = 0; index < Math.min(all.length, HEIRS_MAX); index += 1) {
+    const definition = all[index]!;
+    const base = definition.scopes.at(-1)?.name ?? "";
+    const heirs = classes.filter((path) => has(path.at(-1)?.bases ?? [], base) && !overriding.has(path.at(-1)));
+    all.push(...heirs.slice(0, HEIRS_MAX).map((scopes) => ({ ...definition, scopes })));
+  }
+  return all;
 }
 
 export function classNamed({ classes }: Declarations, name: string): readonly Scope[] | undefined {

@@ -1,6 +1,7 @@
 /**
  * C: a list is a pointer and its size, as on LeetCode. The grader is appended to the submission. The judge declares
- * `dikast_type_0` and so on as the types of the function's parameters, without their stars.
+ * `dikast_type_0` and so on as the types of the function's parameters, without their stars, and
+ * `dikast_own_bool` if the result is an integer that the submission calls `bool`.
  */
 import { CALLEE, type FunctionCode, REPLY } from "../../model/functions/grader-contract.ts";
 import {
@@ -13,6 +14,7 @@ import {
   type Signature,
   type ValueType,
 } from "../../model/functions/signature.ts";
+import { C_HASH } from "./c-hash.ts";
 import { C_RUNTIME, nodeFunctions } from "./c-runtime.ts";
 import { forNodes, PLACEHOLDER, ZEROS } from "./types.ts";
 
@@ -75,7 +77,7 @@ ${forNodes(signature, NODES)}${inPlace ? "" : notes.filter(Boolean).join("")}${d
     // ${PLACEHOLDER}${inPlace ? "" : ending}
 }
 `;
-  return { declaration, starter, grader: graderOf(signature), nodes: NODES };
+  return { declaration, starter, grader: graderOf(signature), nodes: NODES, modules: { "uthash.h": C_HASH } };
 }
 
 function read(type: ValueType, target: string, [size, ...inner]: readonly string[]): string {
@@ -100,9 +102,9 @@ function read(type: ValueType, target: string, [size, ...inner]: readonly string
 function write(type: ValueType, value: string, [size, ...inner]: readonly string[]): string {
   const kind = kindOf(type);
   if (isNode(kind)) return `dikast_put_${kind}(${value});`;
-  // Comparisons and characters are ints in C.
-  if (kind === "bool") return `dikast_put_as(dikast_put_truth, ${value});`;
-  if (kind === "char") return `dikast_put_as(dikast_put_code, ${value});`;
+  if (kind === "bool") return `dikast_put_as(dikast_put_flag, ${value});`;
+  if (kind === "char")
+    return `dikast_put_as(__builtin_choose_expr(sizeof ${value} == 1, dikast_put_char, dikast_put_signed), ${value});`;
   if (kind !== "list") return `dikast_put_number(${value});`;
   const i = `dikast_i${type.depth}`;
   const each = write(
@@ -138,8 +140,8 @@ function graderOf(signature: Signature): string {
 #pragma GCC diagnostic error "-Wint-conversion"
 #pragma GCC diagnostic error "-Wincompatible-pointer-types"
 #pragma clang diagnostic ignored "-Wincompatible-pointer-types-discards-qualifiers"
-static void dikast_put_code(long long v) { if (v == (char)v) dikast_put_char(v); else dikast_put_signed(v); }
-#define dikast_put_as(integer, v) _Generic(v, _Bool: dikast_put_truth, float: dikast_put_double, double: dikast_put_double, \\
+static void dikast_put_flag(long long v) { if (dikast_own_bool) dikast_put_truth(v); else dikast_put_signed(v); }
+#define dikast_put_as(integer, v) _Generic(v, _Bool: dikast_put_truth, char: dikast_put_char, float: dikast_put_double, double: dikast_put_double, \\
   long double: dikast_put_extended, __int128: dikast_put_wide, __uint128_t: dikast_put_extended, char*: dikast_put_string, \\
   const char*: dikast_put_string, default: __builtin_choose_expr(sizeof(v) == 8 && \\
   _Generic(v, unsigned long long: 1, default: __builtin_types_compatible_p(__typeof__(v), __SIZE_TYPE__)), dikast_put_unsigned, integer))(v)

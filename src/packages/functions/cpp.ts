@@ -1,7 +1,7 @@
 /**
  * C++: lists are vectors. The grader is appended to the submission. The judge declares `dikast_parameters` with the
  * function's parameters, and `BINDING` is its scope. There are no partial specializations, which compile slowly, and no
- * concepts, because some submissions need C++17.
+ * concepts, because some submissions need C++17. `DIKAST_SIZES` is the number of parameters that are sizes of arrays.
  */
 import { BINDING, CALLEE, type FunctionCode, REPLY } from "../../model/functions/grader-contract.ts";
 import { contains, isNode, kindOf, type Signature, type ValueType } from "../../model/functions/signature.ts";
@@ -79,15 +79,42 @@ ${forNodes(signature, NODES)}${declaration} {
   return { declaration, starter, grader: graderOf(signature), nodes: NODES };
 }
 
-function graderOf({ parameters, result, inPlace }: Signature): string {
-  const reads = parameters.map(({ type }, index) => {
+/** The statements that read the arguments, call the function and describe its result. Sizes are passed as in C. */
+function callOf({ parameters, result, inPlace }: Signature, sizes: "none" | "of-parameters" | "of-result-too"): string {
+  const lines: string[] = [];
+  const passed: string[] = [];
+  const declare = (usual: string): string => {
+    const index = passed.length;
+    lines.push(
+      `using dikast_type_${index} = decltype(dikast_parameter<${index}, ${usual}&>(${BINDING}::dikast_parameters));`,
+      `auto& dikast_${index} = *new std::decay_t<dikast_type_${index}>();`,
+    );
+    passed.push(`static_cast<dikast_type_${index}>(dikast_${index})`);
+    return `dikast_${index}`;
+  };
+  const declareSizes = ({ depth }: ValueType): string[] => Array.from({ length: depth }, () => declare("int"));
+  for (const [index, { type }] of parameters.entries()) {
+    const reader = spell(type, READERS);
     // A node may be declared inside the class, where the grader could not name it.
-    const usual = contains(type, "ListNode") || contains(type, "TreeNode") ? "int" : spell(type, TYPES);
-    return `using dikast_type_${index} = decltype(dikast_parameter<${index}, ${usual}&>(${BINDING}::dikast_parameters));
-    auto& dikast_${index} = *new std::decay_t<dikast_type_${index}>();
-    ${spell(type, READERS)}::get(dikast_${index});`;
-  });
-  const call = `${CALLEE}(${parameters.map((_, index) => `static_cast<dikast_type_${index}>(dikast_${index})`).join(", ")})`;
+    const name = declare(contains(type, "ListNode") || contains(type, "TreeNode") ? "int" : spell(type, TYPES));
+    const isSized = sizes !== "none" && type.depth > 0;
+    const read = isSized
+      ? `dikast_sized<${reader}>(${[name, ...declareSizes(type)].join(", ")})`
+      : `(${reader}::get(${name}), ${name})`;
+    lines.push(`[[maybe_unused]] auto& dikast_argument_${index} = ${read};`);
+  }
+  const filled = sizes === "of-result-too" ? declareSizes(result).map((name) => `dikast_place(${name})`) : [];
+  lines.push(...filled.map((place) => `${place};`));
+  lines.push(`if (dikast_kind == ${REPLY.uncallable}) return;`, "setvbuf(stdout, 0, _IOLBF, 0);");
+  const call = `${CALLEE}(${passed.join(", ")})`;
+  if (inPlace) lines.push(`${call};`, `dikast_writer::changed<${result.depth}>(dikast_argument_0);`);
+  else if (filled.length === 0) lines.push(`dikast_writer::put(${call});`);
+  else lines.push(`auto dikast_result = ${call};`, `dikast_writer::put(${["dikast_result", ...filled].join(", ")});`);
+  return lines.join("\n    ");
+}
+
+function graderOf(signature: Signature): string {
+  const sizeCount = signature.parameters.reduce((sum, { type }) => sum + type.depth, 0);
   return `#include <array>
 #include <map>
 #include <optional>
@@ -96,16 +123,18 @@ function graderOf({ parameters, result, inPlace }: Signature): string {
 #include <type_traits>
 #include <vector>
 ${C_RUNTIME}
-constexpr bool dikast_wants_truth = ${result.scalar === "bool"};
 ${RUNTIME}
 struct dikast_grader {
   static void dikast_run() {
     (void)sizeof &${BINDING}::dikast_parameters;
     dikast_int();
-    ${reads.join("\n    ")}
-    if (dikast_kind == ${REPLY.uncallable}) return;
-    setvbuf(stdout, 0, _IOLBF, 0);
-    ${inPlace ? `${call}; dikast_writer::put(dikast_0)` : `dikast_writer::put(${call})`};
+#if DIKAST_SIZES == 0
+    ${callOf(signature, "none")}
+#elif DIKAST_SIZES == ${sizeCount}
+    ${callOf(signature, "of-parameters")}
+#else
+    ${callOf(signature, "of-result-too")}
+#endif
   }
 };
 int main() { dikast_grader::dikast_run(); return dikast_reply(); }
@@ -121,7 +150,6 @@ template <class T> void dikast_put_number(T v) {
   else if constexpr (std::is_same_v<T, __int128>) dikast_put_wide(v);
   else if constexpr (sizeof(T) > 8) dikast_put_extended(v);
   else if constexpr (std::is_floating_point_v<T>) dikast_put_double(v);
-  else if constexpr (dikast_wants_truth) dikast_put_truth(v);
   else if constexpr (std::is_unsigned_v<T>) dikast_put_unsigned(v);
   else dikast_put_signed(v);
 }
@@ -149,7 +177,31 @@ struct dikast_chars {
 };
 struct dikast_linked { template <class N> static void get(N*& a) { dikast_get_ListNode(&a); } };
 struct dikast_tree { template <class N> static void get(N*& a) { dikast_get_TreeNode(&a); } };
+template <class T> int& dikast_length(const T* array) { static std::map<const T*, int> all; return all[array]; }
+template <class N> void dikast_set_size(N& size, int n) { size = n; if (int(size) != n) dikast_refuse(); }
+template <class L, class T, class N> T*& dikast_sized(T*& a, N& size) { L::get(a); dikast_set_size(size, dikast_length(a)); return a; }
+template <class L, class T, class N> T*& dikast_sized(N& size, T*& a) { return dikast_sized<L>(a, size); }
+template <class L, class T, class N, class C> T*& dikast_sized(T*& a, N& rows, C& columns) {
+  int n = dikast_length(dikast_sized<L>(a, rows));
+  if constexpr (std::is_pointer_v<C>) {
+    auto* all = new std::decay_t<decltype(*columns)>[n];
+    for (int i = 0; i < n; i++) dikast_set_size(all[i], dikast_length(a[i]));
+    columns = all;
+  } else for (int i = 0; i < n; i++) {
+    dikast_set_size(columns, dikast_length(a[i]));
+    if (dikast_length(a[i]) != dikast_length(a[0])) dikast_refuse();
+  }
+  return a;
+}
+template <class N> N& dikast_place(N& size) { return size; }
+template <class N> N& dikast_place(N*& size) { return *(size ? size : size = new N()); }
 template <class E> struct dikast_list {
+  template <class T> static void get(T*& a) {
+    int n = dikast_int();
+    auto* all = new std::remove_const_t<T>[n + 1]();
+    for (int i = 0; i < n; i++) E::get(all[i]);
+    dikast_length(a = all) = n;
+  }
   template <class V, size_t N> static void get(std::array<V, N>& a) {
     std::vector<V> all;
     get(all);
@@ -193,6 +245,18 @@ struct dikast_writer {
     else if constexpr (std::is_convertible_v<T, const char*>) dikast_put_string(a);
     else if constexpr (std::is_convertible_v<T, std::string_view>) { std::string_view s = a; dikast_put_quoted(s.data(), s.size()); }
     else other(a, First());
+  }
+  template <class F> static void several(const void* a, int n, F put_one) {
+    if (n < 0 || (!a && n > 0)) return dikast_put("null");
+    dikast_put("[");
+    for (int i = 0; i < n; i++) { if (i > 0) dikast_put(", "); put_one(i); }
+    dikast_put("]");
+  }
+  template <class T> static void put(T* a, int n) { several(a, n, [&](int i) { put(a[i]); }); }
+  template <class T, class N> static void put(T* a, int n, N* columns) { several(a, n, [&](int i) { put(a[i], columns ? columns[i] : 0); }); }
+  template <int depth, class T> static void changed(const T& a) {
+    if constexpr (depth > 0 && std::is_pointer_v<T>) several(a, dikast_length(a), [&](int i) { changed<depth - 1>(a[i]); });
+    else put(a);
   }
   template <class T> static void all(const char* opening, const T& a) {
     dikast_put(opening);

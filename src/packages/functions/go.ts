@@ -243,6 +243,8 @@ func dikast_put_value(v dikast_reflect.Value, s *dikast_shape, depth int) {
   case v.CanFloat(): dikast_text = dikast_strconv.AppendFloat(dikast_text, v.Float(), 'g', -1, 64)
   case kind == dikast_reflect.Bool: dikast_put(dikast_strconv.FormatBool(v.Bool()))
   case kind == dikast_reflect.String: dikast_put_string(v.String())
+  case kind == dikast_reflect.Pointer && v.CanInterface() && v.Type().Elem().PkgPath() == "math/big" && v.Type().Elem().Name() == "Int":
+    dikast_put(v.Interface().(interface{ String() string }).String())
   case kind == dikast_reflect.Pointer: if !v.CanInterface() || !dikast_put_node(v.Interface()) { dikast_put_value(v.Elem(), s, depth+1) }
   case kind == dikast_reflect.Slice || kind == dikast_reflect.Array:
     dikast_put("[")

@@ -203,6 +203,7 @@ ${forNodes(signature, NODE_METHODS)}${BINDING}
       text.append('}');
     } else if (v instanceof java.util.Map.Entry<?, ?> pair) put(new Object[] {pair.getKey(), pair.getValue()}, depth);
     else if (v instanceof java.util.Optional<?> optional) put(optional.orElse(null), depth + 1);
+    ${["Int", "Long", "Double"].map((type) => `else if (v instanceof java.util.Optional${type} o) put(o.isPresent() ? o.getAs${type}() : null, depth);`).join("\n    ")}
     else text.append('<').append(v.getClass().getName()).append('>');
   }
   public static void main(String[] dikast_args) throws Throwable {

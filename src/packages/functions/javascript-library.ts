@@ -168,6 +168,10 @@ const _ = {
     };
   },
 };
+const absent = (name) => () => {
+  throw new Error("The judge has only a part of lodash, without _." + name + ". It has " + Object.keys(_).sort().join(", ") + ".");
+};
+Object.setPrototypeOf(_, new Proxy({}, { get: (plain, name) => (typeof name === "symbol" || name in plain ? plain[name] : absent(name)) }));
 return { PriorityQueue, MinPriorityQueue: orderedQueue(1), MaxPriorityQueue: orderedQueue(-1), Queue, Deque, Stack, _ };
 };
 `;

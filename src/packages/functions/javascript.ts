@@ -227,6 +227,7 @@ function reply(kind, text = "") {
 const failures = [];
 let isLoading = true, caught = 0;
 const offer = (globalThis.${OFFER} = (...offered) => { finders = offered; });
+offer.also = (finder) => finders.push(finder);
 offer.failed = (line, error) => { caught = 0; if (error !== EXITED) failures.push({ line, error }); };
 offer.guard = (line, standIn, compute) => { try { return compute(); } catch (error) { offer.failed(line, error); return standIn; } };
 offer.caught = () => { if (isLoading && ++caught > 1000) throw EXITED; };

@@ -126,6 +126,8 @@ def describe(value, depth=0):
         return json.dumps(value, ensure_ascii=False)
     if depth > ${DESCRIBED_DEPTH_MAX}:
         return "..."
+    if isinstance(value, complex) and value.imag == 0:
+        return describe(value.real)
     if isinstance(value, numbers.Rational) and value.denominator == 1:
         return describe(value.numerator)
     if isinstance(value, numbers.Rational):
@@ -164,6 +166,13 @@ FUTURE_ANNOTATIONS, HAS_VARARGS = 0x1000000, 4
 CODES = {"int": "i", "long": "q", "float": "d", "bool": "?"}
 # Of two modules with the same name in them, the first one counts.
 MODULES = "collections heapq bisect math itertools functools typing operator string copy random statistics re datetime io sys json".split()
+# These take time to load, so only the listed names bring them in.
+RARE_MODULES = {
+    "abc": "ABC abstractmethod", "calendar": "", "cmath": "", "dataclasses": "dataclass field",
+    "decimal": "Decimal getcontext ROUND_HALF_UP", "enum": "Enum IntEnum", "fractions": "Fraction",
+    "queue": "Queue LifoQueue PriorityQueue", "sortedcontainers": "SortedList SortedKeyList SortedDict SortedSet",
+    "textwrap": "", "unicodedata": "",
+}
 length_at = struct.Struct("<i").unpack_from
 data = memoryview(sys.stdin.buffer.read())
 sys.dont_write_bytecode = True
@@ -247,12 +256,12 @@ def supply(used):
         found["time"] = also_as(__import__("time"), found["time"])
     for name in lacking & {"ListNode", "TreeNode"}:
         found[name] = getattr(values_module(), name)
-    for name in lacking & {"sortedcontainers", "SortedList", "SortedKeyList", "SortedDict", "SortedSet"}:
-        try:
-            import sortedcontainers
-            found[name] = getattr(sortedcontainers, name, sortedcontainers)
-        except ImportError:
-            pass
+    for module, members in RARE_MODULES.items():
+        for name in lacking.intersection([module, *members.split()]):
+            try:
+                found[name] = __import__(module) if name == module else getattr(__import__(module), name)
+            except ImportError:
+                pass
     builtins.__dict__.update(found)
     return found
 
@@ -262,10 +271,28 @@ def is_main_guard(statement):
         return False
     return {getattr(each, "id", getattr(each, "value", None)) for each in [test.left, *test.comparators]} == {"__name__", "__main__"}
 
+def one_import_each(statements):
+    """A missing module must not take the others of its line with it."""
+    for statement in statements:
+        if isinstance(statement, (_ast.Import, _ast.ImportFrom)):
+            for name in statement.names:
+                yield type(statement)(**{**statement.__dict__, "names": [name]})
+        else:
+            yield statement
+
 def unwrapped(function):
     for _ in range(9):
         function = getattr(function, "__wrapped__", None) or getattr(function, "func", function)
     return function
+
+def awaited(result):
+    """An async function has nothing to wait for here, so it needs no event loop."""
+    try:
+        while type(result).__name__ == "coroutine":
+            result.send(None)
+    except StopIteration as end:
+        return end.value
+    return result
 
 def is_own(function):
     inner = unwrapped(function)
@@ -307,7 +334,7 @@ class Run:
         for outer in tree.body:
             if is_main_guard(outer):
                 guarded.update(outer.body)
-            for statement in outer.body + outer.orelse if is_main_guard(outer) else [outer]:
+            for statement in one_import_each(outer.body + outer.orelse if is_main_guard(outer) else [outer]):
                 code = self.codes[statement] = compile(_ast.Module([statement], []), PATH, "exec", flags)
                 flags |= code.co_flags & FUTURE_ANNOTATIONS
         used = {statement: names_in(code) for statement, code in self.codes.items()}
@@ -338,7 +365,7 @@ class Run:
             function, defined = names.get(NAME), getattr(statement, "name", None)
             if is_own(function) or defined == NAME and callable(function):
                 self.functions.insert(0, function)
-            for owner in names.get(defined), names.get("Solution"):
+            for owner in map(names.get, self.codes[statement].co_names):
                 if isinstance(owner, type) and is_own(getattr(owner, NAME, None)) and owner not in self.classes:
                     self.classes.insert(0, owner)
         self.is_loading = False
@@ -376,7 +403,7 @@ class Run:
             print(f"Line {statement.lineno}, outside the function, failed and was skipped: {type(error).__name__}: {error}", file=sys.stderr)
         arguments = read_arguments()
         try:
-            result = function(*arguments)
+            result = awaited(function(*arguments))
         except TypeError as error:
             if error.__traceback__.tb_next is not None or "argument" not in str(error):
                 raise

@@ -39,5 +39,5 @@ const C_LIBRARY = `abort abs assert atof atoi atol bsearch calloc cbrt ceil cos 
 export const LIBRARY_NAMES: Readonly<Partial<Record<keyof typeof KEYWORDS, ReadonlySet<string>>>> = {
   c: words(C_LIBRARY),
   cpp: words(C_LIBRARY),
-  go: words("append bool byte float64 init int int32 int64 len make string uint32 uint64"),
+  go: words("bool byte float64 init int int64 string"),
 };

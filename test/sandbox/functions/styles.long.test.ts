@@ -4,7 +4,7 @@ import { FUNCTION_LANGUAGES } from "../../../src/packages/functions/index.ts";
 import { STYLES } from "./styles.ts";
 import { useFunctions, withBody } from "./support.ts";
 
-const { problem, judge } = useFunctions();
+const { problem, judge, testStyles } = useFunctions();
 
 /** Each sets a link to the root if `loops`, and otherwise to another node. The nodes' classes are not declared. */
 const linking = (Node, link, other) => ({
@@ -67,15 +67,4 @@ describe("function structures", () => {
       });
 });
 
-describe("function styles", () => {
-  for (const { signature, tests, attempts, ...options } of STYLES)
-    for (const [what, language, source, expected, message = /^/] of attempts)
-      test(`${signature.split("(")[0]}: ${String(language)}, ${String(what)}: ${String(expected)}`, async () => {
-        const { verdict, said } = await judge(await problem(signature, tests, options), language, source, {
-          tests: "samples",
-        });
-        assert.equal(verdict, expected, said);
-        assert.match(said, message);
-        assert.doesNotMatch(said, /dikast|m4in|node:internal/i);
-      });
-});
+describe("function styles", () => testStyles(STYLES));

@@ -1,8 +1,9 @@
 /** Writes function problems, and judges submissions to them in the real sandbox. */
+import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { after, before } from "node:test";
+import { after, before, test } from "node:test";
 import { LANGUAGE_TABLE, PACK_LANGUAGES } from "../../../src/model/language-table.ts";
 import { readPackage } from "../../../src/packages/index.ts";
 import { sharedSandbox } from "../../support/sandbox.ts";
@@ -29,19 +30,19 @@ export function useFunctions() {
     await sandbox?.close();
     rmSync(root, { recursive: true });
   });
-  return {
+  const tools = {
     sandbox: () => sandbox,
     /** `tests` are pairs of arguments and a result. They share the points, and the first is the sample too. */
     problem: async (signature, tests, { args = [], files = {}, seconds = 1 } = {}) => {
       const directory = mkdtempSync(path.join(root, "p"));
-      const named = [["sample/1", tests[0]], ...tests.map((test, index) => [`secret/${1000 + index}`, test])];
+      const named = [["sample/1", tests[0]], ...tests.map((pair, index) => [`secret/${1000 + index}`, pair])];
       const all = {
         "problem.yaml": `problem_format_version: 2025-09\ntype: scoring\nfunction: "${signature}"\nlimits: {time_limit: ${seconds}}\n`,
         "data/test_group.yaml": `output_validator_args: ${JSON.stringify(args)}\n`,
         ...Object.fromEntries(
-          named.flatMap(([id, test]) => [
-            [`data/${id}.in`, test[0]],
-            [`data/${id}.ans`, test[1]],
+          named.flatMap(([id, pair]) => [
+            [`data/${id}.in`, pair[0]],
+            [`data/${id}.ans`, pair[1]],
           ]),
         ),
         ...files,
@@ -63,5 +64,18 @@ export function useFunctions() {
         .join("\n");
       return { ...result, reports, failed, said };
     },
+    /** Makes a test of each attempt. */
+    testStyles: (styles) => {
+      for (const { signature, tests, attempts, ...options } of styles)
+        for (const [what, language, source, expected, message = /^/] of attempts)
+          test(`${signature.split("(")[0]}: ${String(language)}, ${String(what)}: ${String(expected)}`, async () => {
+            const made = await tools.problem(signature, tests, options);
+            const { verdict, said } = await tools.judge(made, language, source, { tests: "samples" });
+            assert.equal(verdict, expected, said);
+            assert.match(said, message);
+            assert.doesNotMatch(said, /dikast|m4in|node:internal/i);
+          });
+    },
   };
+  return tools;
 }

@@ -4,7 +4,7 @@
  * without that declaration, so it never calls a library's function of the same name.
  */
 import { GRADER_NAME } from "../../../../src/model/functions/grader-contract.ts";
-import { isNode, NODE_TYPES } from "../../../../src/model/functions/signature.ts";
+import { isNode, NODE_TYPES, type Signature } from "../../../../src/model/functions/signature.ts";
 import type { CompileOutcome } from "../../../engine.ts";
 import {
   type Binder,
@@ -18,7 +18,7 @@ import {
   type Submission,
   withoutInsertions,
 } from "../binding.ts";
-import { declarationsOf, type Definition, placeRank, takes } from "../declarations.ts";
+import { declarationsOf, type Definition, placeRank, takes, withInherited } from "../declarations.ts";
 import { type Edit, edited, fileOf, has, inserting, isWord, Source, splitAtCommas, type Token } from "../source.ts";
 
 /** What the judge supplies around a submission. */
@@ -33,15 +33,17 @@ type Attempt = (surroundings: Surroundings) => Promise<CompileOutcome>;
 
 interface Dialect {
   readonly markerOf: (definition: Definition, source: Source) => string;
-  readonly graderOf: (definition: Definition, submission: Submission) => string;
+  readonly graderOf: (definition: Definition, submission: Submission, sizes: number) => string;
+  /** How many sizes of arrays a function may take in addition to the starter code's parameters. */
+  readonly sizeCounts: (signature: Signature) => readonly number[];
   /** Compiles with the standard names that the submission lacks. */
-  readonly supply: (source: Source, attempt: Attempt) => Promise<CompileOutcome>;
+  readonly supply: (submission: Submission, attempt: Attempt) => Promise<CompileOutcome>;
 }
 
 const TYPE_WORDS = new Set("void char short int long float double signed unsigned _Bool const".split(" "));
 /** clang's and GCC's words for a name that they do not know. */
 const UNKNOWN_TO_GCC = /was not declared|not been declared|does not name a|not a member of .{1,3}std|incomplete type/;
-const UNKNOWN_TO_CLANG = /undeclared|unknown type name|no template named|implicit declaration/;
+const UNKNOWN_TO_CLANG = /undeclared|unknown type name|no template named|implicit declaration|undefined symbol/;
 
 const isMember = ({ scopes }: Definition): boolean => ["class", "struct"].includes(scopes.at(-1)?.keyword ?? "");
 const isSettled = (outcome: CompileOutcome): boolean => outcome.type === "compiled" || blamesGrader(outcome.log);
@@ -51,12 +53,13 @@ function better(first: CompileOutcome, second: CompileOutcome): CompileOutcome {
   return isSettled(second) || errorsIn(second.log).length < errorsIn(first.log).length ? second : first;
 }
 
-async function bind(submission: Submission, { markerOf, graderOf, supply }: Dialect): Promise<Bound> {
+async function bind(submission: Submission, { markerOf, graderOf, sizeCounts, supply }: Dialect): Promise<Bound> {
   const { source, signature, code } = submission;
-  const { functions } = declarationsOf(source);
+  const declarations = declarationsOf(source);
+  const { functions } = declarations;
   // A missing brace would show up as errors in the grader.
   if (!source.isBalanced) {
-    const alone = await supply(source, attemptWith(submission, [], ""));
+    const alone = await supply(submission, attemptWith(submission, [], ""));
     if (errorsIn(alone.log).length > 0) return alone;
   }
   const defined = functions.filter((each) => each.body !== undefined || isMember(each));
@@ -67,15 +70,18 @@ async function bind(submission: Submission, { markerOf, graderOf, supply }: Dial
   const wanted = starter?.parameters?.map(typeKey) ?? [];
   const differences = ({ parameters = [] }: Definition): number =>
     parameters.filter((each, index) => typeKey(each) !== wanted[index]).length;
-  const candidates = named
-    .filter((each) => takes(each, wanted.length))
-    .sort((a, b) => placeRank(a) - placeRank(b) || differences(a) - differences(b));
+  const ranked = withInherited(named, declarations).toSorted(
+    (a, b) => placeRank(a) - placeRank(b) || differences(a) - differences(b),
+  );
+  const candidates = [...new Set(sizeCounts(signature))].flatMap((sizes) =>
+    ranked.filter((each) => takes(each, wanted.length + sizes)).map((found) => ({ found, sizes })),
+  );
   const mains = functions.filter(({ name, scopes }) => name === "main" && scopes.length === 0);
   // A menu may call `main` again, so it stays declared.
   const erased = mains.flatMap(({ tokens }) => [inserting(tokens[0]!.at, "signed main();"), ...source.erasing(tokens)]);
-  return await firstThatFits(candidates, async (found) => {
+  return await firstThatFits(candidates, async ({ found, sizes }) => {
     const marker = inserting(found.tokens.at(-1)!.end, markerOf(found, source));
-    return await supply(source, attemptWith(submission, [marker, ...erased], graderOf(found, submission)));
+    return await supply(submission, attemptWith(submission, [marker, ...erased], graderOf(found, submission, sizes)));
   });
 }
 
@@ -124,27 +130,63 @@ function globalNames({ topLevel }: Source): readonly string[] {
   return [...names].filter((name) => !TYPE_WORDS.has(name) && !["struct", "union", "enum", "main"].includes(name));
 }
 
-const C_HEADERS = "assert ctype float limits math stdbool stddef stdint stdio stdlib string time".split(" ");
+const C_HEADERS = "assert ctype float inttypes limits math stdbool stddef stdint stdio stdlib string time".split(" ");
+
+/** The headers' own `abs` or `remove` gets another name if the submission has one too. */
+function including(headers: readonly string[], source: Source): string[] {
+  const own = globalNames(source);
+  return [
+    ...own.map((name) => `#define ${name} dikast_library_${name}`),
+    ...headers.map((header) => `#include <${header}.h>`),
+    ...own.map((name) => `#undef ${name}`),
+  ];
+}
+
+/** What people have from LeetCode, `sys/param.h` or `conio.h`. A function has no keyboard and no screen. */
+const MACROS: Readonly<Record<string, string>> = {
+  MAX: "(a, b) ((a) > (b) ? (a) : (b))",
+  MIN: "(a, b) ((a) < (b) ? (a) : (b))",
+  ...Object.fromEntries(["getch", "_getch", "getche", "_getche"].map((name) => [name, "() getchar()"])),
+  clrscr: "() ((void)0)",
+};
+
+/** The definitions of those that the compiler missed. */
+function macrosFor({ log }: CompileOutcome, source: Source): string {
+  const own = globalNames(source);
+  const lowerCase = source.language === "c" && { max: MACROS["MAX"], min: MACROS["MIN"] };
+  return Object.entries({ ...MACROS, ...lowerCase })
+    .filter(([name]) => !own.includes(name) && new RegExp(`['‘]${name}['’]|symbol: ${name}\\b`).test(log))
+    .map(([name, definition]) => `#define ${name}${definition}\n`)
+    .join("");
+}
+
+async function withMacros(source: Source, attempt: Attempt, surroundings: Surroundings): Promise<CompileOutcome> {
+  const outcome = await attempt(surroundings);
+  const macros = outcome.type === "rejected" && lacksNames(outcome) ? macrosFor(outcome, source) : "";
+  if (macros === "") return outcome;
+  return better(outcome, await attempt({ ...surroundings, headers: (surroundings.headers ?? "") + macros }));
+}
+
+/** Before C99, people defined `bool` as an enum or an int. */
+const BOOL_NAMES = ["bool", "Bool", "BOOL", "boolean", "Boolean"];
 
 const C: Dialect = {
-  markerOf: ({ parameters = [] }) =>
-    ` enum { dikast_defined };${parameters.map((each, index) => ` typedef ${typeKey(each)} dikast_type_${index};`).join("")}`,
+  sizeCounts: () => [0],
+  markerOf: ({ head, parameters = [] }) =>
+    ` enum { dikast_defined, dikast_own_bool = ${Number(has(head, ...BOOL_NAMES))} };${parameters.map((each, index) => ` typedef ${typeKey(each)} dikast_type_${index};`).join("")}`,
   graderOf: ({ name }, { code, source }) => {
     // As in `typedef struct node { … } ListNode;`.
     const aliases = NODE_TYPES.filter((node) => source.mentions("}", node, ";"));
-    return aliases.reduce((grader, node) => grader.replaceAll(`struct ${node}`, node), graderWith(code, name));
+    const grader = [...including(["stdio"], source), graderWith(code, name)].join("\n");
+    return aliases.reduce((text, node) => text.replaceAll(`struct ${node}`, node), grader);
   },
-  supply: async (source, attempt) => {
+  supply: async ({ source, code }, attempt) => {
     const plain = await attempt({});
     if (!lacksNames(plain)) return plain;
-    // The headers' own `abs` or `index` gets another name if the submission has one too.
-    const own = globalNames(source);
-    const lines = [
-      ...own.map((name) => `#define ${name} dikast_library_${name}`),
-      ...C_HEADERS.map((header) => `#include <${header}.h>`),
-      ...own.map((name) => `#undef ${name}`),
-    ];
-    const supplied = await attempt({ headers: `${lines.join("\n")}\n` });
+    const lines = including(C_HEADERS, source);
+    if (source.mentions("UT_hash_handle") && plain.log.includes("UT_hash_handle"))
+      lines.push(code.modules?.["uthash.h"] ?? "");
+    const supplied = await withMacros(source, attempt, { headers: `${lines.join("\n")}\n` });
     return plain.type === "compiled" && supplied.type === "rejected" ? plain : better(plain, supplied);
   },
 };
@@ -164,6 +206,10 @@ function surroundingsOf(source: Source): readonly Surroundings[] {
 }
 
 const CPP: Dialect = {
+  sizeCounts: ({ parameters, result, inPlace }) => {
+    const count = parameters.reduce((sum, { type }) => sum + type.depth, 0);
+    return [0, count, inPlace ? count : count + result.depth];
+  },
   markerOf: (found, source) => {
     const { head, parameters = [] } = found;
     // A template gets the starter code's types.
@@ -172,18 +218,22 @@ const CPP: Dialect = {
     const marker = `void dikast_parameters(${required.map((each) => source.spell(each)).join(", ")});`;
     return isMember(found) ? ` friend struct dikast_grader; public: static ${marker}` : ` ${marker}`;
   },
-  graderOf: (found, { code }) => {
+  graderOf: (found, { code }, sizes) => {
     const path = found.scopes.map(({ name }) => (name === "" ? "" : `::${name}`)).join("");
     const isOnInstance = isMember(found) && !has(found.head, "static");
-    return graderWith(code, (isOnInstance ? `(new ${path}())->` : `${path}::`) + found.name, path);
+    const callee = (isOnInstance ? `(new ${path}())->` : `${path}::`) + found.name;
+    return `#define DIKAST_SIZES ${sizes}\n${graderWith(code, callee, path)}`;
   },
-  supply: async (source, attempt) => {
+  supply: async ({ source }, attempt) => {
     let best: CompileOutcome | undefined;
     for (const surroundings of surroundingsOf(source)) {
-      let outcome = await attempt(surroundings);
+      let outcome = await withMacros(source, attempt, surroundings);
       // The embedded compiler always has every header.
       if (outcome.type === "rejected" && UNKNOWN_TO_GCC.test(outcome.log))
-        outcome = better(outcome, await attempt({ ...surroundings, headers: "#include <bits/stdc++.h>\n" }));
+        outcome = better(
+          outcome,
+          await withMacros(source, attempt, { ...surroundings, headers: "#include <bits/stdc++.h>\n" }),
+        );
       best = best === undefined ? outcome : better(best, outcome);
       const mayImprove = surroundings === OWN_NAMES_FIRST || (!isSettled(outcome) && lacksNames(outcome));
       if (outcome.type === "compiled" || !mayImprove) break;

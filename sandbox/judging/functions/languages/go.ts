@@ -24,6 +24,12 @@ function functionsOf({ topLevel }: Source): readonly GoFunction[] {
   return topLevel.flatMap((keyword, at): GoFunction[] => {
     const following = topLevel.slice(at, at + HEAD_TOKENS_MAX);
     const [, name] = following;
+    if (keyword.text === "var" && name?.text === "(")
+      return name.inside
+        .filter(
+          (each, index, group) => isWord(each) && group[index + 1]?.text === "=" && group[index + 2]?.text === "func",
+        )
+        .map(({ text }) => ({ name: text, tokens: [], body: undefined }));
     if (!isWord(name)) return [];
     const holdsFunction = keyword.text === "var" && has(following.slice(2, 4), "func", "=");
     if (holdsFunction) return [{ name: name.text, tokens: [], body: undefined }];
@@ -58,6 +64,35 @@ function withoutImports(source: Source, paths: ReadonlySet<string>): Edit[] {
     .map((tokens) => ({ at: tokens[0]!.at, end: tokens.at(-1)!.end, text: ' _ "fmt"' }));
 }
 
+/** The built-in names that the grader uses. It is in the submission's package, whose own names hide them. */
+const GRADER_NEEDS = "append bool byte float64 int int32 int64 len make string uint32 uint64".split(" ");
+
+/** As in `var size, len int`. */
+const isInList = (tokens: readonly Token[], index: number): boolean =>
+  tokens[index - 1]?.text === "," && tokens[index + 1]?.text !== "(";
+
+/** New names for those that the submission declares. It cannot mean the built-in one anywhere, so all uses change. */
+function newNamesIn(source: Source): ReadonlyMap<string, string> {
+  const { topLevel, text } = source;
+  const declared = topLevel.flatMap((token, at) => {
+    const before = topLevel[at - 1]?.text ?? "";
+    const isDeclaration = ["var", "const", "type"].includes(before);
+    if (token.text !== "(") return isDeclaration || before === "func" || isInList(topLevel, at) ? [token] : [];
+    return (isDeclaration ? token.inside : []).filter((each, index, group) => {
+      // A call may continue the value from the line above.
+      if (group[index + 1]?.text === "(") return false;
+      const last = group[index - 1];
+      return (
+        last === undefined ||
+        last.text === ";" ||
+        text.slice(last.end, each.at).includes("\n") ||
+        isInList(group, index)
+      );
+    });
+  });
+  return new Map(GRADER_NEEDS.filter((name) => has(declared, name)).map((name) => [name, `${name}__`]));
+}
+
 export const bindGo: Binder = async (submission) => {
   const { source, signature, code, compile } = submission;
   const [keyword, packageName] = source.topLevel;
@@ -75,6 +110,11 @@ export const bindGo: Binder = async (submission) => {
   const erased = functions
     .filter((each) => each.name === "main" || isTest(each))
     .flatMap(({ tokens }) => source.erasing(tokens));
+  const newNames = newNamesIn(source);
+  const renamed = source.tokens.flatMap(({ text, at, end }) =>
+    newNames.has(text) ? [{ at, end, text: newNames.get(text)! }] : [],
+  );
+  const callee = newNames.get(signature.name) ?? signature.name;
   const lacking = new Set<string>();
   const unused = new Set([
     '"testing"',
@@ -87,21 +127,22 @@ export const bindGo: Binder = async (submission) => {
     const outcome = await compile([
       fileOf(
         source.name,
-        edited(source.text, [clauseWith(imports.join("")), ...erased, ...withoutImports(source, unused)]),
+        edited(source.text, [clauseWith(imports.join("")), ...erased, ...renamed, ...withoutImports(source, unused)]),
       ),
-      fileOf(`${GRADER_NAME}.go`, graderWith(code, signature.name, reader) + nodes.join("")),
+      fileOf(`${GRADER_NAME}.go`, graderWith(code, callee, reader) + nodes.join("")),
     ]);
     const known = lacking.size + unused.size;
     for (const [, name = ""] of outcome.log.matchAll(/: undefined: (\w+)/g))
       if (isNode(name) || PACKAGES.some((path) => lastPart(path) === name)) lacking.add(name);
     for (const [, path = ""] of outcome.log.matchAll(/: ("[\w/]+") imported (?:as \w+ )?and not used/g))
       unused.add(path);
-    return lacking.size + unused.size > known && round < ROUNDS_MAX ? await attempt(reader, round + 1) : outcome;
+    if (lacking.size + unused.size > known && round < ROUNDS_MAX) return await attempt(reader, round + 1);
+    return { ...outcome, log: [...newNames].reduce((log, [name, other]) => log.replaceAll(other, name), outcome.log) };
   };
   // The first two take the types from the declaration, and a generic function gets those of the starter code.
   const readers = [
-    ...(kindOf(signature.result) === "tuple" ? [`dikast_for_several(${signature.name})`] : []),
-    `dikast_for(${signature.name})`,
+    ...(kindOf(signature.result) === "tuple" ? [`dikast_for_several(${callee})`] : []),
+    `dikast_for(${callee})`,
     "dikast_usual()",
   ];
   return await firstThatFits(readers, attempt);

@@ -4,7 +4,7 @@
  */
 import type { SyntaxNode } from "@lezer/common";
 
-/** A top-level statement, or one variable of a declaration. */
+/** A statement at the top level or in a namespace, or one variable of a declaration. */
 export interface Step {
   readonly statement: SyntaxNode;
   /** What is declared or assigned, and its value. */
@@ -68,6 +68,8 @@ export function stepsOf(script: SyntaxNode, text: string): readonly Step[] {
     const exported =
       outer.name === "ExportDeclaration" && childrenOf(outer).find(({ name }) => name.endsWith("Declaration"));
     const statement = exported || outer;
+    const body = statement.name === "NamespaceDeclaration" ? statement.getChild("Block") : null;
+    if (body !== null) return stepsOf(body, text).filter((step) => !["{", "}"].includes(step.statement.name));
     const [first, ...rest] = childrenOf(statement);
     if (first?.name === "AssignmentExpression")
       return [stepOf(statement, [statement], childrenOf(first)[0], childrenOf(first).at(-1))];

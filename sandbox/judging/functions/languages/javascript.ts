@@ -5,6 +5,7 @@
 import type { SyntaxNode } from "@lezer/common";
 import { GRADER_NAME, OFFER, SUBMITTED_FILE } from "../../../../src/model/functions/grader-contract.ts";
 import { isNode, NODE_TYPES } from "../../../../src/model/functions/signature.ts";
+import { parserOf } from "../../../../src/syntax/index.ts";
 import type { CompileOutcome } from "../../../engine.ts";
 import type { SourceFile } from "../../../sandbox.ts";
 import { isLibraryFile } from "../../libraries.ts";
@@ -58,6 +59,28 @@ function ownerOf(step: Step, name: string, text: string): Owner | undefined {
   return member && { step, holder, definition: member };
 }
 
+const baseOf = ({ value, statement }: Step): SyntaxNode | undefined =>
+  (value ?? statement).getChild("extends")?.nextSibling ?? undefined;
+
+/** The steps that define the function, and the classes that inherit it. An heir comes before its base. */
+function ownersOf(steps: readonly Step[], name: string, text: string): readonly Owner[] {
+  const [owners, heirs]: [Owner[], Owner[]] = [[], []];
+  const definitions = new Map<string, SyntaxNode>();
+  for (const step of steps) {
+    const base = baseOf(step);
+    const inherited = base && definitions.get(text.slice(base.from, base.to));
+    const [holder] = step.declares;
+    const owner =
+      ownerOf(step, name, text) ?? (inherited && holder ? { step, holder, definition: inherited } : undefined);
+    if (owner === undefined) continue;
+    definitions.set(owner.holder, owner.definition);
+    (inherited ? heirs : owners).push(owner);
+  }
+  return [...heirs.reverse(), ...owners];
+}
+
+const isInNamespace = ({ step }: Owner): boolean => withExport(step).parent?.name === "Block";
+
 /** The type of each parameter, from TypeScript or from a documentation comment. */
 function declaredTypes({ step, definition }: Owner, text: string): readonly string[] {
   const before = definition.name === "MethodDeclaration" ? definition.prevSibling : withExport(step).prevSibling;
@@ -91,6 +114,10 @@ function skipping(step: Step, text: string): Edit[] {
 
 function guarding(step: Step, line: number): Edit[] {
   const { statement, value } = step;
+  const base = baseOf(step);
+  // The base class may come from a test library that is not installed.
+  if (base?.name === "VariableName" || base?.name === "MemberExpression")
+    return [inserting(base.from, `(${OFFER}.guard(${line},Object,()=>`), inserting(base.to, ")??Object)")];
   if (step.isDefinition) return [];
   if (isStatement(statement))
     return [
@@ -135,6 +162,17 @@ function enteringMainBlock({ statement }: Step, text: string): Edit[] {
   return condition !== null && isGuard ? replacing(condition, "(true)", text) : [];
 }
 
+/** A class or an object needs a name to be offered to the grader. */
+function namingDefaultExport(script: SyntaxNode): Edit[] {
+  return script.getChildren("ExportDeclaration").flatMap((node) => {
+    const [, keyword, value] = childrenOf(node);
+    if (keyword?.name !== "default") return [];
+    if (value?.name === "ObjectExpression") return [{ at: keyword.from, end: keyword.to, text: "const $default=" }];
+    const word = value?.getChild("class");
+    return word?.nextSibling?.type.isError ? [inserting(word.to, " $default")] : [];
+  });
+}
+
 /** The positions must be asked for in order. */
 function lineCounter(text: string): (position: number) => number {
   let [line, done] = [1, 0];
@@ -146,25 +184,31 @@ function lineCounter(text: string): (position: number) => number {
 
 export const bindJavaScript: Binder = async ({ signature: { name }, code, source, others, compile }) => {
   const original = fileOf(source.name, source.text);
-  const text = new TextDecoder().decode(original.bytes);
-  const { parser } = await import("@lezer/javascript");
-  const script = parser.configure({ dialect: source.language === "typescript" ? "ts" : "" }).parse(text).topNode;
-  const all = stepsOf(script, text);
+  const parser = (await parserOf(source.language))!;
+  const written = new TextDecoder().decode(original.bytes);
+  const tree = parser.parse(written);
+  const text = edited(written, namingDefaultExport(tree.topNode));
+  const script = (text === written ? tree : parser.parse(text)).topNode;
   // Code that is inserted before `#!` or "use strict" would disable them.
-  const steps = all.slice(
-    all.findIndex(({ statement }) => statement.name !== "Hashbang" && statement.firstChild?.name !== "String"),
-  );
+  const start =
+    childrenOf(script).find((each) => each.name !== "Hashbang" && each.firstChild?.name !== "String")?.from ?? 0;
+  const steps = stepsOf(script, text).filter(({ statement }) => statement.from >= start);
   const rankOf = ({ holder }: Owner): number => [name, "Solution"].indexOf(holder);
-  const owners = steps.flatMap((step) => ownerOf(step, name, text) ?? []).sort((a, b) => rankOf(b) - rankOf(a));
+  const owners = ownersOf(steps, name, text).toSorted((a, b) => rankOf(b) - rankOf(a));
   const isUnderstood = !hasErrors(script);
   if (owners.length === 0 && isUnderstood)
     return { type: "missing", names: steps.filter((step) => step.isDefinition).flatMap((step) => [...step.declares]) };
 
-  const holders = new Set([...owners.map(({ holder }) => holder), ...(isUnderstood ? [] : ["Solution", name])]);
-  const finders = [...NODE_TYPES, ...holders].map(
-    (holder) => `()=>(${holder === name ? `{${name},dikastIsPlain:true}` : holder})`,
-  );
-  const offer = inserting(steps[0] === undefined ? 0 : withExport(steps[0]).from, `;${OFFER}(${finders.join()});`);
+  const outer = owners.filter((owner) => !isInNamespace(owner));
+  const holders = new Set([...outer.map(({ holder }) => holder), ...(isUnderstood ? [] : ["Solution", name])]);
+  const finderOf = (holder: string): string =>
+    `()=>(${holder === name ? `{${name}:${name},dikastIsPlain:true}` : holder})`;
+  const offers = [
+    inserting(start, `;${OFFER}(${[...NODE_TYPES, ...holders].map(finderOf).join()});`),
+    ...owners
+      .filter(isInNamespace)
+      .map(({ step, holder }) => inserting(withExport(step).parent!.from + 1, `${OFFER}.also(${finderOf(holder)});`)),
+  ];
   const trial = trialSteps(
     steps,
     owners.map(({ step }) => step),
@@ -198,7 +242,7 @@ export const bindJavaScript: Binder = async ({ signature: { name }, code, source
     const named = { ...code, grader: code.grader.replace(SUBMITTED_FILE, () => JSON.stringify(source.name)) };
     return compile([
       utf8File(`${GRADER_NAME}.cjs`, graderWith(named, "", JSON.stringify(facts))),
-      utf8File(source.name, edited(text, [offer, ...changes])),
+      utf8File(source.name, edited(text, [...offers, ...changes])),
       ...Object.entries(code.modules ?? {}).map(([file, content]) => utf8File(file, content)),
     ]);
   };

@@ -20,16 +20,20 @@ import {
   type Declarations,
   declarationsOf,
   type Definition,
+  isInAbstractClass,
   placeRank,
   type Scope,
   takes,
+  withInherited,
 } from "../declarations.ts";
 import { type Edit, edited, fileOf, has, inserting, isWord, Source, type Token } from "../source.ts";
 import { ArgumentReaders, type Declared, declaredType } from "./jvm-readers.ts";
 
+const TIME_AND_TEXT = ["java.time", "java.time.format", "java.time.temporal", "java.text"];
 /** A submission's own classes and its imports of single names hide these. */
 const JAVA_PACKAGES = [
   "java.util",
+  "java.util.Map",
   "java.util.function",
   "java.util.stream",
   "java.util.regex",
@@ -37,8 +41,9 @@ const JAVA_PACKAGES = [
   "java.util.concurrent.atomic",
   "java.math",
   "java.io",
+  ...TIME_AND_TEXT,
 ];
-const KOTLIN_PACKAGES = ["java.util", "java.math", "kotlin.math"];
+const KOTLIN_PACKAGES = ["java.util", "java.math", "kotlin.math", ...TIME_AND_TEXT];
 /** More than anyone writes. */
 const OVERLOADS_MAX = 50;
 /** As long as `main`, so that columns stay right. */
@@ -75,7 +80,17 @@ function demandedLinks(node: string, { functions }: Declarations): string {
   return ", null".repeat(fewest - 1);
 }
 
-function calleeOf({ name, head, scopes }: Definition, source: Source): string {
+/** An abstract class or an interface may lack nothing, so that an empty subclass will do. */
+const needsSubclass = (definition: Definition): boolean =>
+  isInAbstractClass(definition) && !has(definition.head, "static");
+
+function calleeOf(definition: Definition, source: Source): string {
+  const { name, head, scopes } = definition;
+  if (needsSubclass(definition)) {
+    const base = constructorOf(scopes, source);
+    if (!isKotlin(source)) return `${base}() {}.${name}`;
+    return `(object : ${base}${scopes.at(-1)?.keyword === "class" ? "()" : ""} {}).${name}`;
+  }
   const needsInstance = isKotlin(source) ? scopes.at(-1)?.keyword === "class" : !has(head, "static");
   if (scopes.length === 0) return name;
   return `${needsInstance ? `${constructorOf(scopes, source)}()` : pathOf(scopes)}.${name}`;
@@ -192,6 +207,7 @@ async function compileWith(submission: Submission, grader: string, edits: readon
   return errorsIn(other.log).length < errorsIn(outcome.log).length ? other : outcome;
 }
 
+const isAbstract = ({ definition }: Candidate): number => Number(needsSubclass(definition));
 const isPrivate = ({ definition }: Candidate): number => Number(has(definition.head, "private"));
 
 async function bind(submission: Submission, declarations: Declarations, edits: readonly Edit[]): Promise<Bound> {
@@ -204,12 +220,15 @@ async function bind(submission: Submission, declarations: Declarations, edits: r
   const named = defined.filter(({ name }) => name === signature.name).slice(0, OVERLOADS_MAX);
   if (named.length === 0) return { type: "missing", names: defined.map(({ name }) => name) };
   if (onlyPrints(submission, named)) return { type: "only-prints" };
-  const candidates = named
+  const candidates = withInherited(named, declarations)
     .filter((each) => takes(each, signature.parameters.length))
     .flatMap((each) => candidateOf(each, declarations, submission) ?? [])
     .sort(
       (a, b) =>
-        placeRank(a.definition) - placeRank(b.definition) || isPrivate(a) - isPrivate(b) || a.distance - b.distance,
+        isAbstract(a) - isAbstract(b) ||
+        placeRank(a.definition) - placeRank(b.definition) ||
+        isPrivate(a) - isPrivate(b) ||
+        a.distance - b.distance,
     );
   return await firstThatFits(candidates, (found) =>
     compileWith(submission, found.grader, [...edits, ...opening(found, source)]),

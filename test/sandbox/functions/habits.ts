@@ -1,0 +1,195 @@
+/** Habits from other judges, compilers and languages, in the format of styles.ts. */
+const returning = (what, verdict, message, sources) =>
+  Object.entries(sources).map(([language, source]) => [what, language, source, verdict, message]);
+
+const HASH_TABLE = `typedef struct { int key; char name[8]; UT_hash_handle hh; } Item;
+int byLastDigit(Item* a, Item* b) { return a->key % 10 - b->key % 10; }
+int square(int n) {
+  Item *all = NULL, *named = NULL, *item, *other;
+  for (int i = 0; i < 1500; i++) {
+    item = malloc(sizeof *item);
+    item->key = i % 1000;
+    HASH_REPLACE_INT(all, key, item, other);
+    assert((other != NULL) == (i >= 1000));
+  }
+  HASH_ITER(hh, all, item, other) if (item->key >= n * n) {
+    HASH_DEL(all, item);
+    sprintf(item->name, "%d", item->key);
+    HASH_ADD_STR(named, name, item);
+  }
+  HASH_FIND_STR(named, "777", item);
+  HASH_FIND_INT(all, &item->key, other);
+  assert(item->key == 777 && !other);
+  HASH_SORT(all, byLastDigit);
+  int count = 1;
+  for (item = all; (other = item->hh.next); item = other, count++)
+    assert(other->hh.prev == item && (byLastDigit(item, other) < 0 || other->key == item->key + 10));
+  while (all) HASH_DEL(all, all);
+  return MAX(count, MIN(0, n)) + HASH_COUNT(all);
+}`;
+
+export const HABITS = [
+  {
+    signature: "yes(): bool",
+    tests: [["", "true"]],
+    attempts: [
+      ...returning("1", "WA", /returned 1.*\n.*type bool/, {
+        c: "int yes() { return 1; }",
+        cpp: "int yes() { return 1; }",
+        java: "int yes() { return 1; }",
+        python3: "def yes(): return 1",
+        javascript: "const yes = () => 1",
+        go: "func yes() int { return 1 }",
+        kotlin: "fun yes() = 1",
+      }),
+      ["its own bool", "c", "typedef int bool;\nbool yes() { return 1; }", "AC"],
+    ],
+  },
+  {
+    signature: "code(): int",
+    tests: [["", "97"]],
+    attempts: returning("a letter", "WA", /returned "a"/, {
+      c: "char code() { return 'a'; }",
+      cpp: "char code() { return 'a'; }",
+      java: "char code() { return 'a'; }",
+    }),
+  },
+  {
+    signature: "letter(): char",
+    tests: [["", '"a"']],
+    attempts: [
+      ...returning("a number", "WA", /returned 97/, {
+        c: "int letter() { return 97; }",
+        go: "func letter() int { return 97 }",
+      }),
+      ["a char", "c", "char letter() { return 'a'; }", "AC"],
+    ],
+  },
+  {
+    signature: "square(n: int): int",
+    tests: [["5", "25"]],
+    attempts: [
+      ["uthash", "c", `#include "uthash.h"\n${HASH_TABLE}`, "AC", /^$/],
+      ...["c", "cpp"].map((language) => [
+        "conio.h",
+        language,
+        "#include <stdio.h>\n#include <conio.h>\nvoid menu() { clrscr(); getch(); }\nint square(int n) { return MAX(n * n, 0); }\nint main() { menu(); }",
+        "AC",
+      ]),
+      [
+        "its own MAX",
+        "c",
+        "int MAX(int a, int b) { return a * b; }\nint square(int n) { return MIN(MAX(n, n), INT_MAX); }",
+        "AC",
+      ],
+      ...returning("needs an absent library", "CE", /^hint: the judge does not have \S*absent/, {
+        c: "#include <absent.h>\nint square(int n) { return power(n); }",
+        java: "import org.absent.Ints;\nint square(int n) { return Ints.power(n); }",
+        go: 'import "example.com/absent"\nfunc square(n int) int { return absent.Power(n) }',
+      }),
+      ...returning("trial code needs an absent library", "AC", /^/, {
+        java: "import org.absent.Out;\nclass A { int square(int n) { return n * n; } public static void main(String[] a) { Out.show(1); } }",
+        go: 'package main\nimport (\n"example.com/absent"\n)\nfunc square(n int) int { return n * n }\nfunc main() { absent.Show() }',
+        python3: "import numpy, fractions as f\ndef square(n): return f.Fraction(n) * Fraction(Decimal(n))",
+        javascript: 'const { Case } = require("absent")\nclass Mine extends Case {}\nconst square = (n) => n * n',
+      }),
+      [
+        "needs NumPy",
+        "python3",
+        "import math, numpy\ndef square(n): return numpy.square(n)",
+        "RE",
+        /ModuleNotFoundError.*numpy/,
+      ],
+      [
+        "needs more of lodash",
+        "javascript",
+        "const square = (n) => _.multiply(n, n)",
+        "RE",
+        /only a part of lodash, without _\.multiply/,
+      ],
+      ...returning("an abstract base", "AC", /^/, {
+        java: "abstract class A { abstract int k(); int square(int n) { return n * k(); } }\nabstract class B extends A {}\nclass C extends B { int k() { return LocalDate.of(2020, 1, 5).getDayOfMonth(); } }",
+        kotlin:
+          "import org.absent.Out\nabstract class A { abstract fun k(): Int\nfun square(n: Int) = n * k() }\nclass Solution : A() { override fun k() = LocalDate.of(2020, 1, 5).dayOfMonth }\nfun main() { Out.show() }",
+        cpp: "struct A { virtual int k() = 0; int square(int n) { return n * k(); } };\nclass Solution : public A { int k() { return 5; } };",
+        python3:
+          "class A(ABC):\n @abstractmethod\n def k(self): pass\n def square(self, n): return n * self.k()\nclass B(A):\n def k(self): return 5",
+        typescript:
+          "abstract class A<T> { abstract k(): number; square(n: number) { return n * this.k() } }\nclass B extends A<number> { k() { return 5 } }",
+      }),
+      [
+        "a name of stdio.h, and max",
+        "c",
+        "int remove(int a, int b) { return a * b; }\nint square(int n) { return max(0, remove(n, n)); }",
+        "AC",
+      ],
+      ["nested namespaces", "cpp", "namespace a::b { int square(int n) { return n * n; } }", "AC"],
+      [
+        "an Entry and an OptionalInt",
+        "java",
+        "OptionalInt square(int n) { Entry<Integer, Integer> e = Map.entry(n, n); return OptionalInt.of(e.getKey() * n); }",
+        "AC",
+      ],
+      [
+        "a big.Int from a group of variables",
+        "go",
+        "var (\nsquare = func(n int64) *big.Int { return big.NewInt(n * n) }\n)",
+        "AC",
+      ],
+      ["a class in a block", "python3", "if True:\n class A:\n  def square(self, n): return n * n", "AC"],
+      ["a default class", "javascript", "export default class { square(n) { return n * n } }", "AC"],
+      ["a default object", "typescript", "export default { square: (n: number) => n * n };", "AC"],
+      ["async and complex", "python3", "async def square(n): return cmath.sqrt(n ** 4)", "AC"],
+      ["an interface", "java", "interface Solution { default int square(int n) { return n * n; } }", "AC"],
+      [
+        "nested namespaces",
+        "typescript",
+        "export namespace A.B { export const P = 2\nexport namespace C { export const square = (n: number) => n ** P } }\nconsole.log(A.B.C.square(2))",
+        "AC",
+      ],
+      [
+        "a namespace with trial code",
+        "typescript",
+        "namespace A { function square(n: number) { return n * n }\nwhile (true) console.log(square(1)) }",
+        "AC",
+      ],
+    ],
+  },
+  {
+    signature: "len(a: int[]): int",
+    tests: [["[7, 7]", "2"]],
+    attempts: [
+      [
+        "built-in names",
+        "go",
+        "var (\n x int\n make = 1\n)\nfunc len(a []int) (n int) { for range a { n += make }; return }\nfunc main() { len(nil) }",
+        "AC",
+      ],
+      ["only the built-in", "go", "func size(a []int) int { return len(a) }", "CE", /no function named len/],
+      ["a pointer and a size", "cpp", "int len(const int a[], size_t n) { return n + a[1] - 7; }", "AC", /^$/],
+    ],
+  },
+  {
+    signature: "flip(a: int[]): void",
+    tests: [["[1, 2]", "[2, 1]"]],
+    attempts: [["the size first", "cpp", "void flip(int n, int* a) { reverse(a, a + n); }", "AC", /^$/]],
+  },
+  {
+    signature: "rows(a: int[][], k: int): int[][]",
+    tests: [["[[1, 2], [3, 4]], 1", "[[3, 4]]"]],
+    attempts: [
+      [
+        "as in C",
+        "cpp",
+        "int** rows(int** a, int n, int* m, int k, int& size, int** sizes) { size = n - k; *sizes = m + k; return a + k; }",
+        "AC",
+      ],
+      [
+        "a rectangle",
+        "cpp",
+        "auto rows(int** a, int n, int m, int k) { return vector<vector<int>>{{a[k], a[k] + m}}; }",
+        "AC",
+      ],
+    ],
+  },
+];
