@@ -38,6 +38,8 @@ export interface SageConfig {
   readonly leadMs: number;
   /** Keys of the sealed bundles, released at the start. */
   readonly problemKeys: readonly { readonly problem: string; readonly key: Uint8Array }[];
+  /** A secret that all machines of this seat share and never reveal. */
+  readonly seatSecret?: Uint8Array;
   /** This machine's own judge profile. After an upgrade, nodes with this profile are admitted as judges. */
   readonly judge?: { readonly sandbox: string; readonly hash: string };
   readonly timing?: Partial<SageTiming>;

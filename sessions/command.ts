@@ -8,6 +8,7 @@ import { onAdministrationCommand } from "./administration/command.ts";
 import { requestCheckpoint } from "./guests/checkpoints.ts";
 import { serveGuests } from "./guests/hosts.ts";
 import { presentForGuest } from "./guests/presenting.ts";
+import { beginHandOver } from "./stopping/hand-over.ts";
 import { registerGuest } from "./guests/registering.ts";
 import type { Machine } from "./state.ts";
 import { submit } from "./submissions/outbox.ts";
@@ -68,6 +69,9 @@ export function onCommand(m: Machine, request: string, command: ParticipantComma
           },
           true,
         );
+      return;
+    case "hand-over":
+      beginHandOver(m, request);
       return;
     case "request-checkpoint":
       requestCheckpoint(m);

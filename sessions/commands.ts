@@ -6,6 +6,7 @@ import type { ErrorDetails } from "../src/model/error-details.ts";
 import type { TeamProof } from "../src/model/messages/team-seats.ts";
 import type { Board } from "../src/contest/index.ts";
 import type { Hash, Language, NodeId, Rejection, SignedMessage, SourceFile } from "../src/model/index.ts";
+import type { HandOverOutcome } from "./stopping/state.ts";
 import type { DisputeCommand, DisputeFailure, DisputeReply } from "./disputes/commands.ts";
 import type { AdministrationCommand, AdministrationFailure, AdministrationReply } from "./administration/commands.ts";
 import type { PeerView, Status, SubmissionView } from "./views.ts";
@@ -62,6 +63,8 @@ export type ParticipantCommand =
       readonly submission?: SignedMessage | undefined;
       readonly start?: SignedMessage | undefined;
     }
+  /** Prepares a clean stop, which cannot be called off. Reply: `handed-over`, when the node may go. */
+  | { readonly type: "hand-over" }
   | AdministrationCommand
   | DisputeCommand
   /** Continues without the lost data that no reachable node has. Reply: `status`. */
@@ -95,6 +98,7 @@ export type ParticipantReply =
   | { readonly type: "taken-back"; readonly isTaken: boolean }
   | AdministrationReply
   | DisputeReply
+  | { readonly type: "handed-over"; readonly outcome: HandOverOutcome }
   | { readonly type: "withdrawn" }
   | { readonly type: "serving" }
   | { readonly type: "clock-noted" }

@@ -119,3 +119,4 @@ export { notStartedMessage } from "./submissions/outbox.ts";
 export { forgetDetail, restoreDetail } from "./submissions/details.ts";
 export { REPAIRING } from "./repair/repair.ts";
 export type { RepairView } from "./repair/state.ts";
+export { HAND_OVER_MS_MAX, type HandOverOutcome } from "./stopping/state.ts";

@@ -25,6 +25,7 @@ import { afterBlock } from "./administration/logged.ts";
 import { logTransfers, mayAdministerSoon, keepTransfers } from "./administration/transfers.ts";
 import type { InternalEvent, Live, Machine } from "./state.ts";
 import { resumeSigned, startWatching } from "./recovery/recovery.ts";
+import { resendVerdicts } from "./stopping/tasks.ts";
 import { followClock, onMapTimer } from "./session.ts";
 import { reportPresence } from "./liveness/attendance.ts";
 import { greet } from "./liveness/greeting.ts";
@@ -56,6 +57,8 @@ export function onInternalEvent(m: Machine, event: InternalEvent): void {
       if (!passBy(m, live, event.changes, event.block.block.index))
         for (const change of event.changes) onLedgerChange(m, live, change, event.block.block.index);
       afterBlock(m, live, event.changes);
+      // A sage that this block puts on the council may get no heartbeat before the leader resigns.
+      if (live.leader !== null && live.ledger.attendance.departed.has(live.leader.leader)) watchOrStand(m, live);
       followWork(m, live);
       return;
     case "cluster-led":
@@ -170,6 +173,7 @@ function onNewCentralLeader(m: Machine, live: Live, certificate: LeaderCertifica
     learnLoggedLeaders(live);
     startLeading(m, live, certificate);
   } else forwardToNextLeader(m, live);
+  resendVerdicts(m, live);
   reportLeadership(m, live, true);
   deliverAttested(m, live, true);
   reportPresence(m, live);

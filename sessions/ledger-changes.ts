@@ -24,6 +24,7 @@ import { type ChangeOf, notifyOfChange } from "./log/notifications.ts";
 import { greetNextCluster } from "./liveness/heartbeats.ts";
 import { collects } from "./administration/collecting.ts";
 import { onOrdered, onQuestionLogged, onTransferLogged } from "./administration/logged.ts";
+import { onDeparturesLogged } from "./stopping/departures.ts";
 import type { LedgerChange, LedgerSubmission, LedgerVerdict } from "../src/ledger/state.ts";
 import type { Live, Machine } from "./state.ts";
 import { followEnd, onMapLogged } from "./session.ts";
@@ -123,6 +124,8 @@ export function onLedgerChange(m: Machine, live: Live, change: LedgerChange, ind
       break;
     case "absent":
       if (change.nodes.includes(m.self)) reportPresence(m, live);
+      onDeparturesLogged(m, live, change.nodes);
+      if (collects(m) && live.ledger.secrecy.judges.size > 0) notify(m, { type: "judges-changed" });
       break;
     case "present":
       // A node that takes its team's seat may read the statements if the team has started.

@@ -97,6 +97,7 @@ export function* participantRestoring(config: ParticipantConfig): Restoring<Part
     fence: -1,
     fencesPassed: new Map(),
     guard: newGuard(),
+    stopping: null,
     guests: newGuests(),
     secrets: newSecrets(),
     upgrades: newUpgrades(),

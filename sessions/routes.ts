@@ -47,6 +47,8 @@ import { isSage, JOINING_ROUTES } from "./joining/joining.ts";
 import { onLateAdmission } from "./joining/late-joiner.ts";
 import { onSeatClaim, relayToTeammates } from "./joining/team-seat.ts";
 import { onClockReport, onTimeAnswer, onTimeRequest } from "./clock/checking.ts";
+import { onDeparture } from "./stopping/departures.ts";
+import { onDepartureRefused } from "./stopping/hand-over.ts";
 import { onStatusReply, onEcho, onHeartbeat, onHello } from "./liveness/heartbeats.ts";
 import { answerBodies } from "./administration/background.ts";
 import { collect } from "./administration/collecting.ts";
@@ -263,6 +265,12 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
   }),
   "team-seat": during("team-seat", {
     handle: (m, live, body, _signer, from, message) => onSeatClaim(m, live, body, message, from),
+  }),
+  departure: members("departure", {
+    handle: (m, live, _body, _signer, _from, message) => onDeparture(m, live, message),
+  }),
+  "departure-refused": members("departure-refused", {
+    handle: (m, live, _body, signer, from) => onDepartureRefused(m, live, signer, from),
   }),
   presence: members("presence", { handle: (m, live, _body, _signer, _from, message) => onPresence(m, live, message) }),
   attestation: members("attestation", {

@@ -38,6 +38,7 @@ import type { CoordinatedTask, Evaluator, StandbyTask } from "./evaluation/state
 import type { Chain } from "../src/ledger/chain.ts";
 import type { LogHistory } from "../src/ledger/forks.ts";
 import type { LinkedBlock, LogRules } from "../src/ledger/linked-block.ts";
+import type { Stopping } from "./stopping/state.ts";
 import type { Ledger, LedgerBasis, LedgerChange } from "../src/ledger/state.ts";
 import type { Guard } from "./guard/state.ts";
 import type { Guests } from "./guests/state.ts";
@@ -113,6 +114,8 @@ export interface Machine {
   readonly fencesPassed: Map<NodeId, number>;
   /** guard/ */
   readonly guard: Guard;
+  /** stopping/: set once this node has been asked to stop. */
+  stopping: Stopping | null;
   /** guests/ */
   readonly guests: Guests;
   /** secrecy/ */

@@ -20,6 +20,7 @@ import { askWitnesses } from "./guard/restored.ts";
 import { GUARD_TIMER } from "./guard/waiting.ts";
 import { HOSTING_TIMER, onHostingTimer } from "./guests/hosts.ts";
 import { continueJoining, JOIN_TIMER } from "./joining/joining.ts";
+import { continueHandOver, HAND_OVER_TIMER } from "./stopping/hand-over.ts";
 import { HEARTBEAT_TIMER, onHeartbeatTimer, onDiscoveryTimer, DISCOVERY_TIMER } from "./liveness/heartbeats.ts";
 import { CATCH_UP_TIMER, onCatchUpTimer } from "./log/catch-up.ts";
 import { BACKGROUND_TIMER, pumpBackground } from "./administration/background.ts";
@@ -107,6 +108,7 @@ export function onTimer(m: Machine, timer: string): void {
     onSecrecyTimer(m);
     return;
   }
+  if (timer === HAND_OVER_TIMER) return continueHandOver(m);
   if (timer === REPAIR_TIMER) return onRepairTimer(m);
   if (m.repair !== null && SUSPENDED_TIMERS.has(timer)) return;
   const { live } = m;

@@ -131,6 +131,8 @@ export function peersOf(m: Machine): readonly PeerView[] {
   const sages = sagesOf(m);
   const ids = new Set<NodeId>([...(live?.ledger.maps.members.keys() ?? []), ...sages, ...m.peers.keys()]);
   ids.delete(m.self);
+  for (const node of live?.ledger.secrecy.away ?? [])
+    if (m.peers.get(node)?.connected !== true && live?.ledger.maps.members.has(node) !== true) ids.delete(node);
   return [...ids].sort().map((peer) => peerView(m, live, peer, sages));
 }
 

@@ -21,7 +21,8 @@ export function registerJudges(program: Command): void {
   const judges = program.command("judges").description("list, add and remove trusted judges (organizers)");
   withSharedOptions(judges.command("list", { isDefault: true }))
     .description("list the trusted judges, and the judge-only machines that you could approve")
-    .action(async (options: SharedOptions) => {
+    .option("--all", "also list the judges that have left")
+    .action(async (options: SharedOptions & { readonly all?: true }) => {
       const { invite: _secret, ...view } = await judgesOf(options);
       if (options.json === true) return printJson(view);
       const header = ["name", "state", "slots", "id"].map((text) => styled("bold", text));
@@ -31,19 +32,20 @@ export function registerJudges(program: Command): void {
         slots === null ? "not reporting" : `${slots}`,
         node,
       ]);
-      print(table([header, ...rows]));
+      const left = view.left.map(({ name, node }) => [printable(name), STATES.trusted, "has left", node]);
+      print(table([header, ...rows, ...(options.all === true ? left : [])]));
       if (view.solvers.length > 0)
         print(`solvers: ${view.solvers.map(({ problem, count }) => `${problem} ${count}`).join(", ")}`);
     });
   withSharedOptions(judges.command("invite"))
     .description("print the invite that makes a machine a trusted judge")
-    .addHelpText("after", "\nAnyone who has this invite can read all hidden tests and sources.\n")
+    .addHelpText("after", "\nAnyone who has this invite can read all tests and sources, and decide verdicts.\n")
     .action(async (options: SharedOptions) => {
       const { invite } = await judgesOf(options);
       if (invite === null)
         throw new CommandError(
           "DIKAST_NO_SECRETS",
-          'this contest has no judges\' invite; it needs "evaluators: organizers" or "solvers" in contest.yaml',
+          "this contest has no judges' invite, because it keeps nothing secret and an earlier version of dikast created it",
         );
       if (options.json === true) return printJson({ type: "judge-invite", invite });
       print(`Keep this secret. On each judging machine, run:\n\n  ${commandLine(["dikast", "join", invite])}\n`);
@@ -64,7 +66,8 @@ async function judgesOf(options: SharedOptions) {
 }
 
 async function setTrust(options: SharedOptions, named: string, trusted: boolean): Promise<void> {
-  const { judges } = await judgesOf(options);
+  const view = await judgesOf(options);
+  const judges = [...view.judges, ...view.left];
   const machines = judges.map(({ node, name }) => ({ id: node, name }));
   // A machine can be trusted by its id before it has joined.
   const node = parseNodeId(named) ?? oneNamed(machines, named, "judge-only machine").id;

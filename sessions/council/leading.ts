@@ -83,6 +83,8 @@ export function startLeading(m: Machine, live: Live, certificate: LeaderCertific
     leadersQueued: new Map(),
     evidenceQueued: new Set(),
     roll: { lookedAt: m.now, invitedAt: 0 as Instant, greeted: new Map(), reports: new Map() },
+    departures: new Map(),
+    offlineJudges: new Map(),
     stillJudged: new Set(),
     backgroundQueued: new Map(),
     bodiesAsked: new Map(),

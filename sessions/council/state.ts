@@ -12,6 +12,7 @@ import type {
   VerdictCertificate,
 } from "../../src/model/index.ts";
 import type { LinkedBlock } from "../../src/ledger/linked-block.ts";
+import type { Departures } from "../stopping/state.ts";
 import type { Bucket } from "../submissions/rate.ts";
 
 /** The state that only the central leader has. */
@@ -66,6 +67,10 @@ export interface Leading {
     /** The latest `absence` report of each council member. */
     readonly reports: Map<NodeId, SignedMessage>;
   };
+  /** stopping/departures */
+  readonly departures: Departures;
+  /** secrecy/judge-roll: since when each trusted judge has not been at work. */
+  readonly offlineJudges: Map<NodeId, Instant>;
   /** Submissions whose cluster reports trouble but still has a member at work on them. */
   readonly stillJudged: Set<Hash>;
   /** When each background submission was queued (administration/background). */

@@ -26,10 +26,16 @@ import { hearsLeader } from "./timeouts.ts";
 export const CENTRAL_ELECTION_TIMER = "election/central";
 const PROMISE_KEY = STORED.promise;
 
+/** Whether this node is stopping and the log has it as absent. It still votes, but no longer stands. */
+export function hasRetired(m: Machine, { ledger }: Live): boolean {
+  return m.stopping !== null && ledger.attendance.absent.has(m.self);
+}
+
 /** The right to stand: a cluster leader's certificate, or null for a sage that needs none. Undefined: no right. */
 export function standingOf(m: Machine, live: Live): LeaderCertificate | null | undefined {
   const view = live.sessions[0];
   if (live.ledger.excluded.has(m.self)) return undefined;
+  if (hasRetired(m, live)) return undefined;
   if (view === undefined || view.session !== live.centralElection.session) return undefined;
   const certificate = view.cluster === null ? undefined : view.leaders.get(view.cluster);
   if (certificate?.leader === m.self) return certificate;

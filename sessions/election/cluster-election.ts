@@ -12,7 +12,7 @@ import { forward, emit, notify, publish, send, sendAll, setTimer, signed } from 
 import type { Election, Live, Machine, SessionView } from "../state.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import { accuse, accuseDoubleVoters } from "../evidence/accusation.ts";
-import { isAbandoned } from "./central-scope.ts";
+import { hasRetired, isAbandoned } from "./central-scope.ts";
 import { clusterTiming, isResting, standsFirst } from "./first-clusters.ts";
 import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
 import { validateClusterCertificate } from "../../src/ledger/certificates/leader.ts";
@@ -114,6 +114,7 @@ function nextRound(
 }
 
 function standForCluster(m: Machine, live: Live, election: Election, view: SessionView): void {
+  if (hasRetired(m, live)) return;
   if (!mayVote(m, election.session, election.round)) {
     // Its clock was set back to before its last vote, so it just follows the leader that the others elect.
     election.role = { type: "idle" };

@@ -177,12 +177,21 @@ function ask(m: Machine, held: CoordinatedTask, members: readonly NodeId[]): voi
   sendAll(m, members, "ask", { ...held.task, revision: held.revision, message: held.message });
 }
 
+/** A member that departed after the assignment may be at work on the task, and finishes it. */
+function departedBefore({ ledger }: Live, { submission, attempt }: Task, member: NodeId): boolean {
+  const departedAt = ledger.attendance.departed.get(member);
+  if (departedAt === undefined) return false;
+  const assigned = ledger.submissions.get(submission)?.assignments[attempt - 1];
+  return assigned === undefined || departedAt <= assigned.index;
+}
+
 function askMore(m: Machine, live: Live, held: CoordinatedTask, count: number, escalated: boolean): void {
   const electors = electorsIn(live, held);
   const able = held.order.filter(
     (member) => electors.includes(member) && canJudge(live, member, held.submission.language),
   );
-  const isLast = (member: NodeId): boolean => live.suspects.has(member) || live.ledger.excluded.has(member);
+  const isLast = (member: NodeId): boolean =>
+    live.suspects.has(member) || live.ledger.excluded.has(member) || departedBefore(live, held.task, member);
   const fresh = [...able.filter((member) => !isLast(member)), ...able.filter(isLast)]
     .filter((member) => !held.asked.has(member))
     .slice(0, count);

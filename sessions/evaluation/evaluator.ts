@@ -85,6 +85,8 @@ export function onAsked(m: Machine, live: Live, body: Assignment, signer: NodeId
   const id = taskId(task);
   const done = live.evaluator.done.get(id);
   if (done !== undefined) {
+    // If the clusters are drawn again, the result is revealed only to the leader that asked last.
+    live.evaluator.done.set(id, { ...done, leader: signer });
     sendResult(m, live, done, signer);
     return ACCEPT;
   }

@@ -1,11 +1,11 @@
 /** A machine that joined with the judges' invite asks the sages to trust it, and a sage logs the order for it. */
-import type { Action, BodyOf, Hash, NodeId } from "../../src/model/index.ts";
+import { type Action, type BodyOf, type Hash, type NodeId, supports } from "../../src/model/index.ts";
 import { isJudgeToken, judgeProofOf, judgeTokenOf } from "../../src/model/secrecy.ts";
 import { openOrder } from "../../src/ledger/administration/orders.ts";
 import { signAdminCommand, submitRequest } from "../administration/requests.ts";
 import { notify, send } from "../effects.ts";
 import { sagesOf } from "../joining/joining.ts";
-import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
+import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Machine } from "../state.ts";
 import { dropFact } from "../unlogged/set.ts";
 import { hasRoomForRequest } from "../unlogged/set.ts";
@@ -16,7 +16,10 @@ export type JudgeAction = Extract<Action, { readonly type: "judge" }>;
 export function judgeTokenFor(m: Machine): string | undefined {
   const root = m.secrets.rootKeys.get(m.manifest?.problems[0]?.id ?? "");
   const isLocked = m.manifest?.problems[0]?.rootKeyHash !== undefined;
-  return root === undefined || !isLocked ? undefined : judgeTokenOf(root);
+  const hasConfirmations = m.manifest !== null && supports(m.manifest, "confirmations");
+  if (!isLocked && !hasConfirmations) return undefined;
+  const secret = isLocked ? root : m.secrets.inviteSecret;
+  return secret && judgeTokenOf(secret);
 }
 
 /** Returns whether this node is still waiting for the order. */
@@ -32,7 +35,8 @@ export function requestApproval(m: Machine): boolean {
 export function onJudgeRequest(m: Machine, { name, proof }: BodyOf<"judge-request">, signer: NodeId): Validity {
   const token = judgeTokenFor(m);
   if (token === undefined || m.joining.seats?.isHolder(m.self) !== true) return ignore("not-a-sage");
-  if (proof !== judgeProofOf(token, signer)) return reject("wrong-token");
+  // In a contest without secrets, a partner's sage has another invite.
+  if (proof !== judgeProofOf(token, signer)) return ignore("wrong-token");
   const ledger = m.live?.ledger;
   if (ledger?.secrecy.judges.has(signer) === true || plannedJudges(m).has(signer)) return ignore("known");
   if (ledger?.maps.members.get(signer)?.role === "participant") return ignore("contestant");

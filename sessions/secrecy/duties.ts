@@ -51,13 +51,19 @@ export function reportStatus(m: Machine, live: Live): boolean {
   const { ledger, basis, evaluator, leader } = live;
   const { slots, languages } = m.config.capabilities;
   if (!isTrustedJudge(ledger, m.self) || slots === 0 || !hasUsableSandbox(m, live)) return false;
-  if (!keepsSecrets(ledger) && basis.manifest.fallback === false) return false;
+  // Any other judge still confirms verdicts, and would count as having left.
+  if (!keepsSecrets(ledger) && basis.manifest.fallback === false && !ledger.secrecy.judges.has(m.self)) return false;
   const tasks = [...evaluator.running.keys(), ...evaluator.queue.keys(), ...evaluator.unsigned.keys()]
     .slice(0, JUDGE_TASKS_MAX)
     .map((id) => id.split("/"))
     .map(([submission, attempt]) => ({ submission: submission as Hash, attempt: Number(attempt) }));
   const receivers = new Set([...(leader === null ? [] : [leader.leader]), ...ledger.administration.seats.holders()]);
-  sendAll(m, receivers, "judge-status", { slots, languages, locked: lockedProblems(m, live), tasks });
+  sendAll(m, receivers, "judge-status", {
+    slots,
+    languages: m.stopping === null ? languages : [],
+    locked: lockedProblems(m, live),
+    tasks,
+  });
   return true;
 }
 

@@ -43,6 +43,9 @@ function queueOf(m: Machine, { leading }: Live): JudgeQueue | null {
     // Judges get one `deadMs` to report to the new leader before submitters are warned.
     const warnedAt = (m.now + m.timing.deadMs - lookAgainMs(m)) as Instant;
     m.secrets.queue = { term: leading.term, tasks: new Map(), line: new WaitingLine(), warnedAt };
+    // Tasks that an earlier leader handed out would otherwise be judged twice, and hold up new ones.
+    for (const [judge, { tasks }] of m.secrets.judges)
+      for (const { submission, attempt } of tasks) hold(m.secrets.queue, `${submission}/${attempt}`, judge, m.now);
   }
   return m.secrets.queue;
 }
@@ -203,7 +206,7 @@ export function onJudgeStatus(
 ): Validity {
   if (!isTrustedJudge(live.ledger, signer)) return ignore("not-a-judge");
   if (!m.secrets.judges.has(signer)) reportJudges(m, live);
-  m.secrets.judges.set(signer, { ...report, at: m.now });
+  m.secrets.judges.set(signer, { ...report, tasks, at: m.now });
   const queue = queueOf(m, live);
   if (queue === null) return ACCEPT;
   const inHand = new Set(tasks.map(({ submission, attempt }) => `${submission}/${attempt}`));
@@ -211,6 +214,8 @@ export function onJudgeStatus(
   for (const [id, held] of queue.tasks) {
     if (inHand.has(id)) continue;
     if (held.judge === signer && m.now - held.askedAt > m.timing.deadMs) held.judge = null;
+    // A judge that is stopping offers no languages, and returns what it has not begun.
+    if (held.judge === signer && report.languages.length === 0) held.judge = null;
     held.overdue.delete(signer);
   }
   // An earlier leader handed these out.

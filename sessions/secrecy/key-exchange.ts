@@ -55,8 +55,9 @@ export function requestKeys(m: Machine, live: Live): boolean {
   const { ledger } = live;
   const turn = m.secrets.keyRequests;
   m.secrets.keyRequests += 1;
-  // Solvers stand in when no trusted judge is online. They are many, so one of each kind is asked.
-  for (const holders of [trustedJudges(ledger), turn === 0 ? [] : solversOf(ledger, first)]) {
+  // Judges that start together have no keys for each other, so a sage is always asked. Others stand in if it is offline.
+  const standIns = turn === 0 ? [] : [trustedJudges(ledger), solversOf(ledger, first)];
+  for (const holders of [ledger.administration.seats.holders(), ...standIns]) {
     const others = holders.filter((node) => node !== m.self);
     const holder = others[turn % Math.max(1, others.length)];
     if (holder !== undefined) send(m, holder, "key-request", { problems });

@@ -10,6 +10,8 @@ export interface Secrets {
   readonly rootKeys: Map<string, Uint8Array>;
   /** Keys that this node was sent as a trusted judge or a solver, by their hash. Bounded by what the log names. */
   readonly keys: Map<Hash, Uint8Array>;
+  /** At a sage: the secret behind the judges' invite, if the problems' keys become public at the start. */
+  inviteSecret: Uint8Array | undefined;
   /** Whether the timer of `duties.ts` is running. */
   isTicking: boolean;
   /** Counts requests for keys, so that each goes to another holder. */
@@ -43,7 +45,7 @@ export interface StandingsCopy {
   readonly lists: Standings["submissions"];
 }
 
-export interface JudgeReport extends Omit<BodyOf<"judge-status">, "tasks"> {
+export interface JudgeReport extends BodyOf<"judge-status"> {
   readonly at: Instant;
 }
 
@@ -72,6 +74,7 @@ export function newSecrets(): Secrets {
   return {
     rootKeys: new Map(),
     keys: new Map(),
+    inviteSecret: undefined,
     isTicking: false,
     keyRequests: 0,
     statementRequests: 0,

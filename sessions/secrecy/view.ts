@@ -43,7 +43,9 @@ export interface JudgeView {
 export interface JudgesView {
   readonly level: Manifest["evaluators"];
   readonly judges: readonly JudgeView[];
-  /** The token of the judges' invite, or null if the contest has no secrets or this node is not a sage. */
+  /** The last trusted judges that have left. They can come back until they are removed. */
+  readonly left: readonly JudgeView[];
+  /** The token of the judges' invite, or null if this node is not a sage, or an older contest has no secrets. */
   readonly token: string | null;
   /** At `evaluators: solvers`: how many contestants' machines may judge each problem. */
   readonly solvers: readonly { readonly problem: string; readonly count: number }[];
@@ -59,7 +61,8 @@ export function judgesView(
   const judges = new Map<NodeId, Pick<JudgeView, "name" | "state">>();
   for (const { node, displayName } of registered) judges.set(node, { name: displayName, state: "candidate" });
   for (const { id, role, displayName } of ledger?.maps.members.values() ?? [])
-    if (role === "juror") judges.set(id, { name: displayName, state: "candidate" });
+    if (role === "juror" && ledger?.attendance.departed.has(id) !== true)
+      judges.set(id, { name: displayName, state: "candidate" });
   for (const [node, { name, trusted }] of ledger?.secrecy.judges ?? [])
     judges.set(node, { name, state: trusted ? "trusted" : "removed" });
   for (const [node, { action }] of plannedJudges(m))
@@ -69,12 +72,21 @@ export function judgesView(
     judges.set(node, { name: name ?? "sage", state: "sage" });
   }
   const online = new Map(live === null ? [] : onlineJudges(m, live));
+  const left: JudgeView[] = [];
+  for (const node of ledger?.secrecy.away ?? []) {
+    const judge = judges.get(node);
+    // A dishonest leader must not be able to hide a judge that is at work.
+    if (judge?.state !== "trusted" || (online.get(node)?.languages.length ?? 0) > 0) continue;
+    judges.delete(node);
+    left.push({ node, ...judge, slots: null });
+  }
   const problems = ledger !== undefined && manifest?.evaluators === "solvers" ? manifest.problems : [];
   return {
     level: manifest?.evaluators ?? "all",
     judges: [...judges]
       .map(([node, judge]) => ({ node, ...judge, slots: online.get(node)?.slots ?? null }))
       .sort((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state)),
+    left: left.slice(-LEFT_SHOWN_MAX),
     token: judgeTokenFor(m) ?? null,
     solvers: problems.map(({ id }) => ({
       problem: id,
@@ -82,5 +94,8 @@ export function judgesView(
     })),
   };
 }
+
+/** Earlier ones can still be removed by their ids. */
+const LEFT_SHOWN_MAX = 1000;
 
 const ORDER: readonly JudgeView["state"][] = ["sage", "trusted", "planned", "candidate", "removed"];

@@ -127,10 +127,11 @@ export const centralLeader: CheckerMaker = ({ contest, isHonest }) => {
 };
 
 /** True if it leads its cluster but not the contest. */
-function mayStand({ self, live }: ParticipantState): boolean {
+function mayStand({ self, live, stopping }: ParticipantState): boolean {
   const view = live?.sessions[0];
   if (live === null || view === undefined || view.cluster === null || live.leading !== null) return false;
   if (live.ledger.excluded.has(self) || live.centralElection.session !== view.session) return false;
+  if (stopping !== null && live.ledger.attendance.absent.has(self)) return false;
   return view.leaders.get(view.cluster)?.leader === self;
 }
 

@@ -18,6 +18,7 @@ import { guestsApart } from "./guests-apart.ts";
 import { keptPromises } from "./kept-promises.ts";
 import { leastLoaded } from "./least-loaded.ts";
 import { liveness } from "./liveness.ts";
+import { cleanStops } from "./clean-stops.ts";
 import { lots } from "./lots.ts";
 import { nobodyFramed } from "./no-false-accusation.ts";
 import { oneLeader } from "./one-leader.ts";
@@ -57,6 +58,7 @@ export const CHECKERS: readonly CheckerMaker[] = [
   centralLeader,
   clustersLed,
   steadyLeader,
+  cleanStops,
   guestsApart,
   verdictProofs,
   secrecy,

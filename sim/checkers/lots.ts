@@ -119,6 +119,7 @@ export const lots: CheckerMaker = ({ contest, isHonest, model }) => {
           council = entry.council;
           councils.push({ index, session, council });
         } else if (entry.type === "absence") confirm(entry);
+        else if (entry.type === "departure") for (const { signer } of entry.messages) excusable.add(signer);
         else if (entry.type === "receipt") receipts.push(entry);
         else if (entry.type === "recovery") {
           const { living, byMembers, council: appointed } = entry.recovery.statement;
@@ -136,7 +137,7 @@ export const lots: CheckerMaker = ({ contest, isHonest, model }) => {
         }
       }
       for (const id of unsettled) if (model.submissions.get(id)?.settled === "verdict") unsettled.delete(id);
-      if (block.entries.some(({ type }) => type === "absence" || type === "presence" || type === "team-seat")) {
+      if (block.entries.some(({ type }) => ["absence", "departure", "presence", "team-seat"].includes(type))) {
         homes.clear();
         stays.clear();
       }

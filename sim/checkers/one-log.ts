@@ -41,7 +41,7 @@ export const oneLog: CheckerMaker = ({ contest, isHonest, fork }) => {
       if (ledger === undefined) return;
       // A node that crashes before its block is durable forgets that it was ever on the other branch.
       const mayBeForgotten =
-        contest.scenario.faults.some(({ type }) => type.startsWith("crash") || type === "churn") ||
+        contest.scenario.faults.some(({ type }) => type.startsWith("crash") || type === "churn" || type === "stop") ||
         contest.scenario.leftDown.length > 0;
       if (fork.index !== null && !isReported && !mayBeForgotten)
         throw new Violation(NAME, `no one was told of the fork at block ${fork.index}`);

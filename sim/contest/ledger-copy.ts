@@ -50,6 +50,7 @@ export function copyOfLedger(ledger: Ledger): LedgerCopy {
       ...attendance,
       absent: new Map(attendance.absent),
       returned: new Map(attendance.returned),
+      departed: new Map(attendance.departed),
       barred: new Set(attendance.barred),
       teamSeats: new Map(attendance.teamSeats),
     },

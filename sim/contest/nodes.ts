@@ -24,6 +24,7 @@ import {
 } from "../../src/model/index.ts";
 import { Randomness } from "../engine/random.ts";
 import type { Blueprint, Boot, Machine } from "../world/machine.ts";
+import { judgeTokenOf } from "../../src/model/secrecy.ts";
 import { beaconLinks, beaconSecret, capabilitiesOf } from "./manifest.ts";
 import type { SharedLedgers } from "./shared-ledgers.ts";
 import { isSage, nodesFrom, regionOf, type Scenario } from "./scenario.ts";
@@ -85,7 +86,9 @@ function configOf(parts: NodeParts, boot: Boot, role: NodeRole): ParticipantConf
     secretBytes: (length) => secrets.bytes(length),
     role,
     displayName: `node ${node}`,
-    token: null,
+    token: isInvitedJudge(scenario, node)
+      ? judgeTokenOf(rootKeysOf(scenario)[0]?.key ?? beaconSecret(scenario, 0))
+      : null,
     region: regionOf(scenario, node),
     addresses: [],
     capabilities: capabilitiesOf(scenario, node),
@@ -103,8 +106,12 @@ function configOf(parts: NodeParts, boot: Boot, role: NodeRole): ParticipantConf
   };
 }
 
+function isInvitedJudge({ invitesJudges, sages, participants }: Scenario, node: number): boolean {
+  return invitesJudges === true && node >= sages + participants;
+}
+
 function roleOf({ node, scenario }: NodeParts): NodeRole {
-  if (scenario.teamNodes?.[node] !== undefined) return "observer";
+  if (scenario.teamNodes?.[node] !== undefined || isInvitedJudge(scenario, node)) return "observer";
   return node < scenario.sages + scenario.participants ? "participant" : "juror";
 }
 
@@ -180,6 +187,7 @@ function sageConfig(parts: NodeParts, boot: Boot, chain: readonly Hash[]): SageC
     openAtRegistered: (parts.scenario.teamNodes ?? parts.scenario.mishap) === undefined ? parts.openAtRegistered : null,
     leadMs: LEAD_MS,
     problemKeys: rootKeysOf(parts.scenario),
+    seatSecret: beaconSecret(parts.scenario, 0),
   };
 }
 

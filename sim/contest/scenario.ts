@@ -168,6 +168,8 @@ export interface Scenario {
   readonly lateJoiners?: Readonly<Record<number, number>>;
   /** By the index of a participant, which then submits nothing in its own name. The organizer starts such a contest. */
   readonly teamNodes?: Readonly<Record<number, PlannedTeamNode>>;
+  /** The jurors join with the judges' invite, and so are no members. Each needs an entry in `lateJoiners`. */
+  readonly invitesJudges?: boolean;
   /** Whether contestants keep asking for keys that they are not entitled to. */
   readonly prying?: boolean;
   /**

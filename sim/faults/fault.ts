@@ -11,6 +11,16 @@ export type Fault =
   | (At & { readonly type: "wipe"; readonly node: number; readonly downMs: number })
   /** A participant leaves and comes back, as people do; drawn in numbers from a Weibull distribution. */
   | (At & { readonly type: "churn"; readonly node: number; readonly downMs: number })
+  /**
+   * SIGTERM: each node hands over, exits, and comes back after `downMs`. `isPrompt` declares that the others have the
+   * capacity to take over, so that no verdict may be late.
+   */
+  | (At & {
+      readonly type: "stop";
+      readonly nodes: readonly (number | "leader")[];
+      readonly downMs: number;
+      readonly isPrompt?: boolean;
+    })
   /** SIGKILL of every node at once; node i comes back after `downMs[i]`. */
   | (At & { readonly type: "crash-all"; readonly downMs: readonly number[] })
   /** The leader of that moment. `cluster` null: the central leader. */

@@ -30,6 +30,8 @@ export class FaultInjector {
   readonly #counts = new Map<FaultType, number>();
   /** The next sender of each of these messages crashes. */
   readonly #listening: { readonly fault: Extract<Fault, { type: "crash-speaker" }>; left: number }[] = [];
+  /** The incarnation in which each node was last asked to stop. */
+  readonly #stopping = new Map<Host, number>();
   /** Set when the liveness phase begins, which cancels the remaining faults. */
   #over = false;
 
@@ -77,6 +79,8 @@ export class FaultInjector {
       host.disk.slowdownMicros = 0;
       if (host === untouched) continue;
       if (host.status === "paused") this.#world.resume(host.index);
+      // A stop cannot be called off, so the node restarts.
+      if (this.#stopping.get(host) === host.incarnation) this.#world.crash(host.index);
       if (leftDown.includes(host.index)) this.#world.crash(host.index);
       else if (host.status === "down") this.#world.start(host.index);
     }
@@ -97,6 +101,10 @@ export class FaultInjector {
       case "crash":
       case "churn":
         return this.#crash(fault.node, fault.downMs);
+      case "stop": {
+        const nodes = fault.nodes.flatMap((node) => (node === "leader" ? (this.#leaderOf(null) ?? []) : node));
+        return [...new Set(nodes)].filter((node) => this.#stop(node, fault.downMs)).length > 0;
+      }
       case "wipe":
         return this.#crash(fault.node, fault.downMs, "wipe");
       case "crash-all":
@@ -185,6 +193,18 @@ export class FaultInjector {
       this.#down[node] = (this.#down[node] as number) - 1;
       if (this.#down[node] === 0) this.#world.start(node);
     });
+    return true;
+  }
+
+  #stop(node: number, downMs: number): boolean {
+    const host = this.#world.hosts[node];
+    if (host?.status !== "up") return false;
+    const { incarnation } = host;
+    const exit = (): void => {
+      if (host.incarnation === incarnation && host.status !== "down") this.#crash(node, downMs);
+    };
+    this.#stopping.set(host, incarnation);
+    this.#world.command(node, { type: "hand-over" }, () => this.#later(0, exit));
     return true;
   }
 

@@ -77,6 +77,16 @@ export function drawFault(type: FaultType, atMs: number, nodes: number, random: 
     case "wipe":
     case "churn":
       return { type, atMs, node, downMs: duration() };
+    case "stop": {
+      const stopped = random.pick<readonly (number | "leader")[]>([
+        [node],
+        ["leader"],
+        side(),
+        nodesFrom(1, nodes - 1),
+        nodesFrom(0, nodes),
+      ]);
+      return { type, atMs, nodes: stopped, downMs: duration() };
+    }
     case "crash-all":
       return { type, atMs, downMs: nodesFrom(0, nodes).map(() => random.between(1, 6000)) };
     case "crash-leader":

@@ -110,6 +110,7 @@ export function* nodeRestoring(config: ParticipantConfig, sageConfig: SageConfig
   let sage: SageState | null = null;
   const attachSage = (given: SageConfig, kept: readonly StoredRecord[]): void => {
     holdRootKeys(participant, given.problemKeys);
+    participant.secrets.inviteSecret = given.seatSecret;
     sage = restoreSage(given, [...inherited(participant, kept), ...kept.filter(isSages)]);
   };
   if (sageConfig !== null) attachSage(sageConfig, yield SAGE_RANGE);

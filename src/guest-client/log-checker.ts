@@ -40,6 +40,7 @@ const STRUCTURAL: ReadonlySet<string> = new Set([
   "evidence",
   "absence",
   "presence",
+  "departure",
 ]);
 /** Yields to the event loop after this time, so that the page stays responsive. */
 const AT_ONCE_MS = 12;

@@ -22,6 +22,7 @@ import { type Log, openLog, openSandbox, type RunningNode, startNode } from "../
 import { type Lock, lockSoon, type Store } from "../node/store/index.ts";
 import type { Guests, GuestServers } from "../servers/guests/index.ts";
 import type { Helpers } from "../servers/helpers/index.ts";
+import { handOver, isCleanStop } from "./hand-over.ts";
 import type { PageBackend } from "../servers/page/index.ts";
 import { type Follow, keepNotices } from "./follow.ts";
 import { keepAwake } from "./keep-awake.ts";
@@ -99,6 +100,8 @@ export interface Shared {
   readonly showPage: (run: ContestRun) => Promise<string | null>;
   /** True if a command in a terminal waits for the contest. */
   readonly isOfCommand: (run: ContestRun) => boolean;
+  /** Resolves when the owner no longer wants to wait for a hand-over. */
+  readonly hurried?: Promise<unknown> | undefined;
   /** Called for `dikast stop`. */
   readonly onStop: (run: ContestRun) => void;
 }
@@ -115,6 +118,7 @@ export class ContestRun {
   /** Resolves with the reason when everything is closed. Rejects with a failure. */
   readonly ended: Promise<unknown>;
   readonly #ending = Promise.withResolvers<unknown>();
+  readonly #handedOver = Promise.withResolvers<void>();
   readonly #parts: Parts;
   readonly #stopping = new AbortController();
 
@@ -135,6 +139,11 @@ export class ContestRun {
 
   get isEnding(): boolean {
     return this.stopped.aborted;
+  }
+
+  /** Resolves when the contest begins to close its node and servers. */
+  get handedOver(): Promise<void> {
+    return this.#handedOver.promise;
   }
 
   get stopped(): AbortSignal {
@@ -178,12 +187,17 @@ export class ContestRun {
       const reason = await Promise.race([starting.then(onStarted).then(async () => await ending), ending]);
       if (reason instanceof Error) throw reason;
       parts.log?.logger.info({ reason }, "the node is stopping");
+      if (parts.node !== undefined && isCleanStop(reason)) {
+        const outcome = await handOver(parts.node, shared.hurried, this.plan.onWarning);
+        parts.log?.logger.info({ outcome }, "the hand-over has ended");
+      }
       return reason;
     } catch (error) {
       parts.log?.logger.fatal({ err: error }, "the node is stopping");
       throw error;
     } finally {
       this.#stopping.abort();
+      this.#handedOver.resolve();
       await stop(parts);
       // The process lives on, so whatever the start still opens must be closed too.
       const stopRest = async (): Promise<void> => await stop(parts);

@@ -22,6 +22,8 @@ export interface HostOptions {
   readonly isKept: boolean;
   /** Plans a stored contest that is not over, as `dikast sage` or `dikast join` would resume it. */
   readonly resume: (contest: string, settings: Settings) => Promise<ContestPlan>;
+  /** Resolves at a second Ctrl-C. */
+  readonly hurried?: Promise<unknown>;
   readonly home: HomeFactory;
   /** Reports the failure of a contest that no command is waiting for. */
   readonly onFailure: (error: unknown) => void;
@@ -63,6 +65,7 @@ export class Host {
     };
     this.#shared = {
       root: options.root,
+      hurried: options.hurried,
       sandboxes: new SharedSandboxes(),
       guestServers: async () => await (this.#guestServers ??= this.#openGuestServers()),
       showPage: async (run) => {
@@ -169,12 +172,13 @@ export class Host {
 
   /** Stops every contest and server. Open pages show `failure` as the reason. */
   async close(failure?: unknown): Promise<void> {
+    this.end("closed");
+    await Promise.all(this.runs.map(({ handedOver }) => handedOver));
     const guard = setTimeout(() => {
       if (failure instanceof Error) process.stderr.write(`dikast: ${failure.message}\n`);
       this.#lock.releaseSync();
       process.exit(1);
     }, STOP_MS_MAX);
-    this.end("closed");
     await (await this.#pages?.catch(() => undefined))?.close(failure);
     await Promise.allSettled(this.runs.map(({ ended }) => ended));
     // A first start that led nowhere, as with a mistyped invite, leaves nothing behind.

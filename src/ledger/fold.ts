@@ -36,6 +36,8 @@ import { applySeatClaim } from "./clusters/team-seats.ts";
 import { closeInputs } from "./clusters/next-draw.ts";
 import { namesItsBlock, recordBlock } from "./forks.ts";
 import { runDeferred } from "./merge/commands.ts";
+import { applyDepartures } from "./clusters/departures.ts";
+import { applyJudgeRoll } from "./secrecy/judges.ts";
 import { applyMerge } from "./merge/fold.ts";
 import { applyReceipt } from "./receipts.ts";
 import { type Choice, type LedgerSubmission, rescore, verdictOf } from "./submission.ts";
@@ -117,6 +119,8 @@ const AFFECT_FITNESS: ReadonlySet<LedgerChange["type"]> = new Set(["excluded", "
 /** Entries that are void in contests of older versions. */
 const ENTRY_CAPABILITIES: Partial<Record<LogEntry["type"], Capability>> = {
   absence: "councilByLot",
+  departure: "departures",
+  "judge-roll": "judgeRoll",
   attested: "attestations",
   start: "overrides",
   "team-seat": "teamSeats",
@@ -174,6 +178,10 @@ function applyPlainEntry(
       return applyDeadLetter(ledger, entry, verifier);
     case "absence":
       return applyAbsence(ledger, entry, block, verifier);
+    case "departure":
+      return applyDepartures(ledger, entry, block, verifier);
+    case "judge-roll":
+      return applyJudgeRoll(ledger, entry);
     case "presence":
       return applyPresence(ledger, entry, block, verifier);
     case "attested":
@@ -260,7 +268,7 @@ function applyVerdict(ledger: Ledger, entry: EntryOf<"verdict">, block: Block, v
   if (!hasAllowedProfile(ledger, submission, statement)) return voided("verdict", "other-profile");
   if (!fitsProblem(problemOf(ledger, submission.problem), statement)) return voided("verdict", "wrong-figures");
   const isReserved = isReservedCluster(statement.cluster);
-  const cluster = isReserved ? signersOf(ledger, assignment) : judgesOf(ledger.maps, assignment);
+  const cluster = isReserved ? signersOf(ledger, assignment, entry.certificate) : judgesOf(ledger.maps, assignment);
   if (cluster === undefined) return voided("verdict", "unknown-cluster");
   const check = { verifier, contest: ledger.basis.contest };
   const electors = electorate(ledger, cluster, submission.submitter, assignment.index);

@@ -14,6 +14,7 @@ import { applyRollCall, presentCount } from "./clusters/attendance.ts";
 import { presentAfterReplacement } from "./clusters/electors.ts";
 import { mapOf, recordInputs, recordRefill, redraw } from "./clusters/history.ts";
 import { inputsNow, recordDraw } from "./clusters/next-draw.ts";
+import { isDeserted } from "./clusters/departures.ts";
 import { sessionStart } from "./clusters/session-clock.ts";
 import { nodesWithoutSeat } from "./clusters/team-seats.ts";
 import { drawDisputePanels } from "./disputes/fold.ts";
@@ -82,7 +83,9 @@ export function applyMap(ledger: Ledger, entry: EntryOf<"map">, block: Block): L
   if (entry.session === sessionOfTerm(block.term)) {
     // With several clusters, a leader could redraw until it likes the result.
     if (hasAttendance)
-      return ledger.scheduler.clusters.length > 1 ? voided("map", "session-begun") : drawAgain(ledger, block);
+      return ledger.scheduler.clusters.length > 1 && !isDeserted(ledger)
+        ? voided("map", "session-begun")
+        : drawAgain(ledger, block);
     if (basis.manifest.registration.fillsClusters === true) return applyRefill(ledger, entry);
   }
   if (entry.session <= sessionOfTerm(block.term)) return voided("map", "session-begun");

@@ -98,7 +98,9 @@ export interface Attendance {
   readonly absent: Map<NodeId, number>;
   /** The block that recorded each member's last return. */
   readonly returned: Map<NodeId, number>;
-  /** How many members were present when the current clusters were drawn. */
+  /** The absent nodes that stopped cleanly, each with the block that recorded it. */
+  readonly departed: Map<NodeId, number>;
+  /** How many members were present when the current clusters were drawn, less those that have departed since. */
   presentAtDraw: number;
   /** Nodes that are excluded only because they are disqualified. That can be undone; proof of a lie cannot. */
   readonly barred: Set<NodeId>;
@@ -225,6 +227,7 @@ export function newLedger(basis: LedgerBasis): Ledger {
     attendance: {
       absent: new Map(supports(basis.manifest, "councilByLot") ? basis.roster.absent.map((node) => [node, -1]) : []),
       returned: new Map(),
+      departed: new Map(),
       presentAtDraw: 0,
       barred: new Set(),
       teamSeats: seatsInMemberList(basis.roster),

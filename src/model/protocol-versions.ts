@@ -111,6 +111,10 @@ export const CAPABILITIES = {
   exams: 6,
   /** Rejudgings and final tests include late submissions, because those can count in a grade. */
   lateRejudging: 6,
+  /** A node that stops cleanly signs that it leaves, and is absent from then on. */
+  departures: 6,
+  /** The log says which trusted judges have left, and those take no place. */
+  judgeRoll: 6,
   /** An organizer can withdraw a problem. */
   withdrawals: 6,
   /** Before an irreversible step, the organizer's machines tell each other what they have not logged yet. */

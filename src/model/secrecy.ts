@@ -98,7 +98,7 @@ export function publicIdOf(secretKey: Uint8Array): NodeId {
 
 const JUDGE_TOKEN_PREFIX = "judge-";
 
-/** The token of the judges' invite. Every sage can compute it from the root key of the first problem. */
+/** The token of the judges' invite. A sage derives it from the first problem's root key, or from its seat's secret. */
 export function judgeTokenOf(root: Uint8Array): string {
   return JUDGE_TOKEN_PREFIX + toHex(deriveKey(root, "judge-invite").subarray(0, 16));
 }

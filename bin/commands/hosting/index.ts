@@ -26,6 +26,10 @@ import { BackupKeeper } from "../../../src/host/backup/keeper.ts";
 export const RETRY_MS = 100;
 const RETRIES_MAX = 300;
 const EXIT_MS_MAX = 300;
+/** npm passes on a Ctrl-C that this process has received too. A signal within this time is that copy. */
+const SAME_SIGNAL_MS = 200;
+
+const secondSignal = Promise.withResolvers<void>();
 
 /** Runs until a signal, `dikast stop`, or a fatal error. @throws whatever kept the contest from starting */
 export async function hostContest(first: ContestCommand): Promise<void> {
@@ -44,7 +48,7 @@ export async function hostContest(first: ContestCommand): Promise<void> {
       const sent = { ...command, invite, settings: portable(settings) };
       const isShown = isTerminal("stdout") && isTerminal("stderr");
       const request = { type: "run", version: version(), command: sent, isTerminal: isShown } as const;
-      const reply = await askProcess(rootOf(settings.dataDirectory), request, {
+      const asking = askProcess(rootOf(settings.dataDirectory), request, {
         stop: interrupted,
         onReply: (update) => {
           if (update.type === "output") return void process[update.stream].write(update.text);
@@ -53,6 +57,8 @@ export async function hostContest(first: ContestCommand): Promise<void> {
           [command, retries] = [resuming(update.contest, settings, options), 0];
         },
       });
+      // The other process completes the hand-over without this one.
+      const reply = await Promise.race([asking, secondSignal.promise]);
       if (reply !== undefined) return void resultOf(reply);
       if (isInterrupted) return;
       await delay(RETRY_MS);
@@ -83,6 +89,7 @@ export async function openHost(settings: Settings, options: DaemonOptions, isKep
     root: rootOf(settings.dataDirectory),
     settings,
     isKept,
+    hurried: secondSignal.promise,
     resume: async (contest, given) => {
       const command = resuming(contest, { ...given, name: "" }, output);
       const known = contestsIn(rootOf(settings.dataDirectory)).find((each) => each.contest === contest);
@@ -168,10 +175,13 @@ async function openInBrowser({ dataDirectory }: Settings, contest: string): Prom
 export async function interruption(withInput: boolean): Promise<string> {
   return await new Promise((resolve) => {
     let asked = 0;
+    let firstAt: number | undefined;
     for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
       process.on(signal, () => {
         asked += 1;
-        // A repeated signal stops the process without waiting.
+        firstAt ??= performance.now();
+        if (performance.now() - firstAt > SAME_SIGNAL_MS) secondSignal.resolve();
+        // The second signal skips the hand-over, and the third does not even close the store.
         if (asked > 2) process.exit(1);
         resolve(signal);
       });

@@ -19,7 +19,7 @@ import { majorityOf } from "../certificates/quorum.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
 import { CLUSTER_SIZE_MIN } from "./cluster-map.ts";
 import { lotOrder } from "./history.ts";
-import { hasLostSeat, mayBeMarkedSilent, missingSince, setSilent } from "./team-seats.ts";
+import { endDeparture, hasLostSeat, mayBeMarkedSilent, missingSince, setSilent } from "./team-seats.ts";
 
 /** Whether the organizer's machines order and judge when too few peers are left. */
 export function hasFallback(manifest: Manifest): boolean {
@@ -111,6 +111,7 @@ export function applyPresence(
   ledger.attendance.absent.delete(message.signer);
   setSilent(ledger, message.signer, undefined);
   ledger.attendance.returned.set(message.signer, block.index);
+  endDeparture(ledger, message.signer, block.index);
   return { type: "present", node: message.signer };
 }
 
@@ -121,5 +122,6 @@ export function applyRollCall(ledger: Ledger, living: readonly NodeId[], index: 
   attendance.absent.clear();
   for (const node of [...maps.members.keys(), ...administration.seats.holders()]) {
     if (!present.has(node) || hasLostSeat(ledger, node)) attendance.absent.set(node, index);
+    else endDeparture(ledger, node, index);
   }
 }

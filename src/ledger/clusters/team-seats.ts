@@ -52,6 +52,14 @@ export function missingSince(ledger: Ledger, node: NodeId): number | undefined {
   return ledger.attendance.absent.get(node) ?? seatOf(ledger, teamOf(ledger.maps, node)).silentSince;
 }
 
+/** Call when the node is present again. */
+export function endDeparture({ attendance, maps }: Ledger, node: NodeId, index: number): void {
+  if (!attendance.departed.delete(node)) return;
+  attendance.returned.set(node, index);
+  // Otherwise members could widen the council's allowance by leaving and returning.
+  if (maps.members.has(node)) attendance.presentAtDraw += 1;
+}
+
 /** A teammate that replaces a silent holder leaves as many members present as before, so this needs no allowance. */
 export function mayBeMarkedSilent(ledger: Ledger, node: NodeId): boolean {
   const { holder, silentSince } = seatOf(ledger, teamOf(ledger.maps, node));
@@ -123,6 +131,7 @@ export function applySeatClaim(
   attendance.teamSeats.set(team, { ...seat, holder: id, serial: seat.serial + 1, nodes, silentSince: undefined });
   if (seat.holder !== null && seat.silentSince !== undefined) attendance.absent.set(seat.holder, index);
   if (attendance.absent.delete(id)) attendance.returned.set(id, index);
+  endDeparture(ledger, id, index);
   const displayName = maps.guests.get(team)?.displayName ?? "";
   if (!isKnown) admitMember(maps, { id, displayName, role: "participant", capabilities, region, team }, ledger.blockAt);
   return { type: "present", node: id };

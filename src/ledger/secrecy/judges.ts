@@ -1,16 +1,25 @@
 /** Trusted judges are the sages and the machines that the organizer has approved. One signature certifies a verdict. */
 import { isSecretLevel } from "../../model/secrecy.ts";
-import type { NodeId } from "../../model/index.ts";
-import type { Ledger } from "../state.ts";
+import type { EntryOf, NodeId } from "../../model/index.ts";
+import type { Ledger, LedgerChange } from "../state.ts";
 
 export function isTrustedJudge({ administration, secrecy }: Ledger, node: NodeId): boolean {
   return administration.seats.isHolder(node) || secrecy.judges.get(node)?.trusted === true;
 }
 
-/** Sorted. They need not be members. */
+/** Sorted, and without those that have left. They need not be members. */
 export function trustedJudges({ administration, secrecy }: Ledger): readonly NodeId[] {
-  const approved = [...secrecy.judges].flatMap(([node, { trusted }]) => (trusted ? [node] : []));
+  const approved: NodeId[] = [];
+  for (const [node, { trusted }] of secrecy.judges) if (trusted && !secrecy.away.has(node)) approved.push(node);
   return [...new Set([...administration.seats.holders(), ...approved])].sort();
+}
+
+/** The leader's word is enough, because this entry gives and takes no right. */
+export function applyJudgeRoll({ secrecy }: Ledger, { left, back }: EntryOf<"judge-roll">): LedgerChange {
+  const nodes = left.filter((node) => secrecy.judges.get(node)?.trusted === true);
+  for (const node of nodes) secrecy.away.add(node);
+  for (const node of back) secrecy.away.delete(node);
+  return { type: "absent", nodes };
 }
 
 /** Whether the node is, or once was, a trusted judge. */

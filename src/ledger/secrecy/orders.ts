@@ -13,8 +13,10 @@ export type SecrecyAction = Extract<
   { readonly type: "judge" | "open-verdicts" | "final-tests" | "publish-keys" }
 >;
 
-/** Named judges, removed ones included. */
+/** Named judges, with the removed ones but without those that have left. */
 const JUDGES_MAX = 1000;
+/** With those that have left. Every node remembers them, because they have signed verdicts. */
+const JUDGES_EVER_MAX = 50_000;
 
 /** `hiddenFrom` is the start of the freeze, or null if there is none now. */
 export function validateSecrecyCommand(
@@ -51,7 +53,8 @@ function validateJudge(
   // Removing a machine that was never added bars it from using the judges' invite.
   if (secrecy.judges.get(node)?.trusted === trusted) return "unknown-judge";
   if (trusted && (maps.guests.has(node) || maps.members.get(node)?.role === "participant")) return "contestant";
-  return secrecy.judges.size >= JUDGES_MAX && !secrecy.judges.has(node) ? "too-many" : undefined;
+  const isFull = secrecy.judges.size - secrecy.away.size >= JUDGES_MAX || secrecy.judges.size >= JUDGES_EVER_MAX;
+  return isFull && !secrecy.judges.has(node) ? "too-many" : undefined;
 }
 
 function validatePublication(
@@ -89,6 +92,7 @@ export function applySecrecyCommand(ledger: Ledger, order: LoggedAdminCommand, a
     case "judge":
       if (ledger.secrecy.judges.get(action.node)?.trusted === true)
         for (const { id } of ledger.basis.manifest.problems) rotateSourceKey(ledger, id);
+      ledger.secrecy.away.delete(action.node);
       ledger.secrecy.judges.set(action.node, { name: action.name, trusted: action.trusted });
       return;
     case "open-verdicts":

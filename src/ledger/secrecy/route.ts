@@ -38,8 +38,13 @@ export function isDecidedAlone(ledger: Ledger, cluster: number): boolean {
 }
 
 /** The nodes that may sign the verdict. For trusted judges that is decided when the verdict is logged. */
-export function signersOf(ledger: Ledger, assigned: Assigned): readonly NodeId[] {
-  return assigned.jury ?? trustedJudges(ledger);
+export function signersOf(ledger: Ledger, assigned: Assigned, certificate?: VerdictCertificate): readonly NodeId[] {
+  if (assigned.jury !== null) return assigned.jury;
+  // A judge's last verdict can be logged after it has left, and its first one before it is back.
+  const away = (certificate?.votes ?? [])
+    .map(({ evaluator }) => evaluator)
+    .filter((node) => ledger.secrecy.away.has(node));
+  return [...trustedJudges(ledger), ...away];
 }
 
 export function validateReservedVerdict(
@@ -49,7 +54,7 @@ export function validateReservedVerdict(
   { submitter }: LedgerSubmission,
   assigned: Assigned,
 ): string | undefined {
-  const signers = signersOf(ledger, assigned);
+  const signers = signersOf(ledger, assigned, certificate);
   const rule =
     assigned.cluster === TRUSTED ? { quorum: 1 } : { electors: electorate(ledger, signers, submitter, assigned.index) };
   return validateVerdict(check, certificate, signers, submitter, rule);

@@ -18,6 +18,8 @@ export interface Solve {
 export interface SecrecyBook {
   /** Machines that orders have named. Sages are trusted judges without an order. */
   readonly judges: Map<NodeId, NamedJudge>;
+  /** Those of them that have left. They are still trusted, so they can come back while no sage is online. */
+  readonly away: Set<NodeId>;
   /** By problem and member, in the order of the log. */
   readonly solves: Map<string, Map<NodeId, Solve>>;
   /** The index of each problem's current source key, unless it is the first. */
@@ -35,6 +37,7 @@ export interface SecrecyBook {
 export function newSecrecyBook(): SecrecyBook {
   return {
     judges: new Map(),
+    away: new Set(),
     solves: new Map(),
     sourceKeys: new Map(),
     sealed: new Set(),
@@ -47,6 +50,7 @@ export function newSecrecyBook(): SecrecyBook {
 export function copyOfSecrecyBook(book: SecrecyBook): SecrecyBook {
   return {
     judges: new Map(book.judges),
+    away: new Set(book.away),
     solves: new Map([...book.solves].map(([problem, solves]) => [problem, new Map(solves)])),
     sourceKeys: new Map(book.sourceKeys),
     sealed: new Set(book.sealed),

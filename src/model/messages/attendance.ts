@@ -20,6 +20,12 @@ export const absence = struct({
 /** An absent member is back. `since` names the block that recorded the absence, so the message cannot be replayed. */
 export const presence = struct({ since: integer(-1, BLOCKS_MAX) });
 
+/** The signer is stopping. `index` is the end of its log, so the message is void once the signer has returned. */
+export const departure = struct({ index: integer(-1, BLOCKS_MAX) });
+
+/** Departures in one log entry. */
+export const DEPARTURES_MAX = 256;
+
 /** A sage or a council member had this submission at this time. */
 export const attestation = struct({ submission: hash, at: integer(0, INSTANT_MAX) });
 

@@ -16,9 +16,10 @@ import {
 } from "../codec.ts";
 import { SUBMISSION_LANGUAGES } from "../language-table.ts";
 import { SIGNATURE_BYTES, signedMessage } from "../signing.ts";
-import { ATTESTATIONS_MAX } from "./attendance.ts";
+import { ATTESTATIONS_MAX, DEPARTURES_MAX } from "./attendance.ts";
 import { BLOCKS_MAX, leaderCertificate, logHead, TERM_MAX } from "./election.ts";
 import { ATTEMPTS_MAX, SUBMITTED_BYTES_MAX, TRUSTED, verdictCertificate } from "./evaluation.ts";
+import { JUDGE_ROLL_MAX } from "./secrecy.ts";
 import { OFFENCES } from "./evidence.ts";
 import { INSTANT_MAX, SHORT_NAME } from "./manifest.ts";
 import { recovery } from "./recovery.ts";
@@ -119,6 +120,16 @@ const absenceEntry = struct({ type: literal("absence"), messages: list(signedMes
 /** An absent member is back (§8). */
 const presenceEntry = struct({ type: literal("presence"), message: signedMessage });
 
+/** Since protocol 6: the signers are stopping (§8). */
+const departureEntry = struct({ type: literal("departure"), messages: list(signedMessage, DEPARTURES_MAX, 1) });
+
+/** Since protocol 6: the trusted judges that no longer report to the leader, and those that do again (§11). */
+const judgeRollEntry = struct({
+  type: literal("judge-roll"),
+  left: list(nodeId, JUDGE_ROLL_MAX),
+  back: list(nodeId, JUDGE_ROLL_MAX),
+});
+
 /** Attestations of one submission. They move its time to when a sage or a council first had it (§6.2). */
 const attestedEntry = struct({ type: literal("attested"), messages: list(signedMessage, ATTESTATIONS_MAX, 1) });
 
@@ -158,6 +169,8 @@ export const logEntry = union(
   startEntry,
   mergeEntry,
   confirmationEntry,
+  departureEntry,
+  judgeRollEntry,
 );
 export type LogEntry = ShapeOf<typeof logEntry>;
 export type EntryOf<T extends LogEntry["type"]> = Extract<LogEntry, { readonly type: T }>;

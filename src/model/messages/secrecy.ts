@@ -23,6 +23,9 @@ export const secrecyActions = [
   struct({ type: literal("publish-keys"), keys: list(struct({ problem, key }), PROBLEMS_MAX, 1) }),
 ] as const;
 
+/** The most judges that one log entry names as having left, or as being back. */
+export const JUDGE_ROLL_MAX = 256;
+
 /** The most tasks that one trusted judge holds at a time. */
 export const JUDGE_TASKS_MAX = 256;
 

@@ -94,7 +94,7 @@ import {
   memberListVote,
 } from "./member-list.ts";
 import { MESSAGE_BYTES_MAX } from "../signing.ts";
-import { absence, attestation, presence, REPORT_BYTES_MAX, suspects } from "./attendance.ts";
+import { absence, attestation, departure, presence, REPORT_BYTES_MAX, suspects } from "./attendance.ts";
 import { judgeRequest, judgeStatus, keyDelivery, keyRequest } from "./secrecy.ts";
 import { start, START_BYTES_MAX, statementRequest } from "./jury.ts";
 import { merge, MERGE_BYTES_MAX } from "./merge.ts";
@@ -361,6 +361,8 @@ export const MESSAGES = {
     "central leader, council, sage, the seat's holder",
     "takes the team's seat, or asks its holder to pass on reports",
   ),
+  departure: row(departure, 64, "normal", "member, sage", "central leader, sage", "this node is stopping"),
+  "departure-refused": row(departure, 64, "normal", "central leader", "node that is stopping", "no one can take over"),
   presence: row(presence, 64, "normal", "absent member", "central leader, council, sage", "this member is back"),
   reminder: row(
     submissionRequest,

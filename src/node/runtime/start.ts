@@ -94,6 +94,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     openAtRegistered: options.openAtRegistered ?? null,
     leadMs: options.leadMs ?? 3_000,
     problemKeys: held.problemKeys,
+    seatSecret: held.secret,
     judge: { sandbox: sandbox.profile.sandbox, hash: sandbox.profile.hash },
   });
   const machine = await restored(

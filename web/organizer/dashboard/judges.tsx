@@ -1,4 +1,4 @@
-/** Lists the trusted judges, and adds or removes one. Shown only if the contest has secrets. */
+/** Lists the trusted judges, and adds or removes one. Shown only if the contest has secrets or such judges. */
 import type { JudgeView } from "../../../sessions/index.ts";
 import { CopyButton } from "../../parts/copy-button.tsx";
 import { resource } from "../../resource.ts";
@@ -12,7 +12,9 @@ const judges = resource("judges", {});
 export function TrustedJudges() {
   const words = secrecyTexts().judges;
   const reply = judges.value;
-  if (reply?.level !== "solvers" && reply?.level !== "organizers") return null;
+  if (!reply) return null;
+  const hasSecrets = reply.level === "solvers" || reply.level === "organizers";
+  if (!hasSecrets && !reply.judges.some(({ state }) => state === "trusted" || state === "planned")) return null;
   return (
     <div class="card padded dashboard-form">
       <h2>{words.title}</h2>

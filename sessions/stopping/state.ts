@@ -1,0 +1,29 @@
+/** The state of a clean stop (protocol.md §8, "Clean stops"). */
+import type { Instant, NodeId, SignedMessage } from "../../src/model/index.ts";
+
+/** With the time to close its store, a node stops within the 30 s that Kubernetes gives a pod. */
+export const HAND_OVER_MS_MAX = 20_000;
+
+export type HandOverOutcome = "done" | "no-successor" | "timed-out";
+
+/** At the node that stops. None of it is stored, so a restart ends it. */
+export interface Stopping {
+  readonly since: Instant;
+  /** The commands that wait for the outcome. */
+  readonly requests: string[];
+  /** When this node last turned to the leader. */
+  askedAt: number;
+  /** The leader has found no one to take this node's place. */
+  isRefused: boolean;
+  /** Since when this node has led only because no other could stand. */
+  waitsForCandidateSince: Instant | null;
+}
+
+/** At the central leader: a node's wish to leave. */
+export interface Departure {
+  readonly message: SignedMessage;
+  readonly since: Instant;
+  status: "waiting" | "queued" | "refused";
+}
+
+export type Departures = Map<NodeId, Departure>;

@@ -1,0 +1,127 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { isDueDeparture } from "../../../src/ledger/clusters/departures.ts";
+import { fleet, range, stoppable } from "./script.ts";
+
+const SEEDS = [1, 2, 3];
+const SECRET = { participants: 1, jurors: 3, evaluators: "organizers" };
+const STANDBY = { sages: 2, participants: 1, appointed: { 1: "standby" }, lateJoiners: { 1: 5000 } };
+const ROOMY = Object.fromEntries(range(0, 32).map((node) => [node, { slots: 4, speed: 1 }]));
+
+const CASES = {
+  "the central leader": [{}, (s) => [s.leader()]],
+  "the whole council": [{}, (s) => s.far],
+  "every cluster leader": [
+    {},
+    (s) => [...s.ledger().leaders.values()].map(({ leader }) => s.contest.nodeOf.get(leader)),
+  ],
+  "one of three members": [{ participants: 3 }, (s) => [s.leader()]],
+  "all contestants but one": [{}, () => range(2, 8)],
+  "20 of 25 jurors": [{ participants: 1, jurors: 25, clusterSize: 5, evaluators: "jurors" }, () => range(2, 20)],
+  "all jurors of a secret contest": [SECRET, () => [2, 3, 4]],
+  "three of four trusted judges": [fleet(4), () => [2, 3, 4]],
+  "a sage with a standby": [STANDBY, () => [0]],
+  "a standby": [STANDBY, () => [1]],
+};
+
+for (const [who, [options, choose]] of Object.entries(CASES)) {
+  test(`clean stop: ${who}: no verdict is five seconds late, and they can come back`, () => {
+    for (const seed of SEEDS) {
+      const s = stoppable({ seed, machines: ROOMY, ...options });
+      const leaving = choose(s);
+      const submitter = range(options.sages ?? 1, 9).find((node) => !leaving.includes(node));
+      const long = range(0, 3).map(() => s.timed(submitter, 10_000));
+      s.wait(7);
+      const exits = s.stop(leaving);
+      const short = range(0, 20).map(() => {
+        s.wait(0.3);
+        return s.timed(submitter);
+      });
+      s.wait(6);
+      const delays = [...long.map((took) => took() - 10), ...short.map((took) => took())];
+      assert.ok(Math.max(...delays) < 5, `seed ${seed}: ${delays}`);
+      assert.deepEqual(
+        exits.map(({ outcome }) => outcome),
+        leaving.map(() => "done"),
+        `seed ${seed}`,
+      );
+
+      for (const node of leaving) s.world.start(node);
+      s.wait(8);
+      const { attendance, secrecy, history } = s.ledger();
+      assert.deepEqual(
+        [attendance.absent.size, secrecy.away.size, history.recoveries.length],
+        [0, 0, 0],
+        `seed ${seed}`,
+      );
+      const next = s.timed(submitter);
+      s.wait(3);
+      assert.ok(next() < 3, `seed ${seed}`);
+    }
+  });
+}
+
+for (const [what, options] of Object.entries({ "nine members": {}, "a standby": STANDBY, judges: fleet(3) })) {
+  test(`clean stop: a whole network with ${what}: it is down within two seconds, and starts again as it was`, () => {
+    const s = stoppable(options);
+    const nodes = range(0, s.world.hosts.length);
+    const exits = s.stop(nodes);
+    s.wait(2);
+    assert.equal(exits.length, nodes.length, JSON.stringify(exits));
+    for (const node of nodes) s.world.start(node);
+    s.wait(5);
+    const took = s.timed(options.sages ?? 1);
+    s.wait(3);
+    assert.ok(took() < 3);
+  });
+}
+
+test("clean stop: three of five leave while the sage is offline: the other two keep the log going", () => {
+  const s = stoppable({ participants: 5 });
+  s.world.crash(0);
+  const exits = s.stop([3, 4, 5]);
+  s.wait(6);
+  assert.equal(exits.length, 3);
+  const id = s.submit(1);
+  s.wait(2);
+  assert.ok(s.ledger(1).submissions.has(id));
+});
+
+test("clean stop: a lone sage: it stops at once, even with a running task", () => {
+  const s = stoppable({ participants: 1 });
+  s.submit(1, "AC", 10_000);
+  s.wait(1);
+  const exits = s.stop([0]);
+  s.wait(0.01);
+  assert.equal(exits[0]?.outcome, "no-successor");
+});
+
+test("clean stop: a task outlasts the limit: the nodes stop after 20 s", () => {
+  const s = stoppable({ participants: 3 });
+  s.submit(1, "AC", 60_000);
+  s.wait(1);
+  const exits = s.stop([2]);
+  s.wait(20.1);
+  assert.equal(exits[0]?.outcome, "timed-out");
+});
+
+test("clean stop: a contest of protocol 5: the node stops at once, and the log gets no new kind of entry", () => {
+  const s = stoppable({ protocol: 5 });
+  const exits = s.stop([s.far[0]]);
+  s.wait(0.01);
+  assert.equal(exits.length, 1);
+  s.wait(2);
+  assert.equal(s.ledger().attendance.departed.size, 0);
+});
+
+test("clean stop: the node has returned: its old departure is void", () => {
+  const s = stoppable({});
+  const message = s.sign(1, "departure", { index: s.state().live.chain.committed.head.index });
+  assert.equal(isDueDeparture(s.ledger(), message), true);
+  s.stop([1]);
+  s.wait(3);
+  s.world.start(1);
+  s.wait(6);
+  assert.equal(s.ledger().attendance.absent.size, 0);
+  assert.equal(isDueDeparture(s.ledger(), message), false);
+});
