@@ -93,7 +93,9 @@ export function cutOffOf(m: Machine, withinMs = latelyMs(m)): AdministrationView
   const { councils } = chain.committed;
   // While the council answers, the log says who is present.
   const hasCouncil = majorityOfEach(councils, new Set(councils.flat().filter(isHeard)));
-  const members = [...maps.members.keys()].filter((node) => !excluded.has(node));
+  // A juror that has signed its departure is not cut off, and has no submissions.
+  const hasLeft = (node: NodeId): boolean => attendance.departed.has(node) && maps.members.get(node)?.role === "juror";
+  const members = [...maps.members.keys()].filter((node) => !excluded.has(node) && !hasLeft(node));
   const reachable = members.filter((node) => (hasCouncil ? !attendance.absent.has(node) : isHeard(node))).length;
   return 2 * reachable < members.length ? { reachable, members: members.length } : undefined;
 }

@@ -63,7 +63,7 @@ function advance(m: Machine, live: Live, stopping: Stopping): HandOverOutcome | 
 function hasNoSuccessor(m: Machine, live: Live, { isRefused, since }: Stopping): boolean {
   // A node that is catching up after a loss of data has signed for nothing since it started.
   if (isRefused || m.repair !== null) return true;
-  if (![...m.peers.values()].some(({ connected }) => connected)) return true;
+  if (m.now === since && ![...m.peers.values()].some(({ connected }) => connected)) return true;
   // A sage that is the whole council, and has no standby.
   const isOnlyVoter = votersOf(live).every((node) => node === m.self);
   if (isOnlyVoter && !holdsOffice(m, live)) return true;

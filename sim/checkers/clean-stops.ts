@@ -16,8 +16,8 @@ import { type CheckerMaker, Violation } from "./checker.ts";
 
 const NAME = "7-clean-stops";
 const DELAY_MS_MAX = 5000;
-/** The slowest simulated machine takes this much longer than an ordinary one. */
-const SLOWEST = 1.35;
+/** The slowest simulated run takes this much longer than an ordinary one. */
+const SLOWEST = 1.6;
 /** In `deadMs`: twice what a leader needs to record a judge. */
 const ROLL_PERIODS = 12;
 

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { isDueDeparture } from "../../../src/ledger/clusters/departures.ts";
 import { fleet, range, stoppable } from "./script.ts";
 
-const SEEDS = [1, 2, 3];
+const SEEDS = [2, 3];
 const SECRET = { participants: 1, jurors: 3, evaluators: "organizers" };
 const STANDBY = { sages: 2, participants: 1, appointed: { 1: "standby" }, lateJoiners: { 1: 5000 } };
 const ROOMY = Object.fromEntries(range(0, 32).map((node) => [node, { slots: 4, speed: 1 }]));

@@ -26,6 +26,13 @@ test("judges: they come and go, cleanly or killed: no key, row or doubt is left"
   assert.deepEqual(doubtsAbout(s.state(), s.state().live, "finalize", s.state().now), []);
 });
 
+test("judges: most members were jurors, and have stopped cleanly: the guard does not wait for them", () => {
+  const s = stoppable({ participants: 1, jurors: 3 });
+  s.stop([2, 3, 4]);
+  s.wait(3);
+  assert.deepEqual(doubtsAbout(s.state(), s.state().live, "finalize", s.state().now), []);
+});
+
 test("judges: 1,100 are approved and never report: each still finds a place", () => {
   const s = stoppable({ participants: 1, evaluators: "organizers" });
   for (const judge of range(0, 1100)) {
