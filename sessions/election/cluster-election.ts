@@ -114,7 +114,8 @@ function nextRound(
 }
 
 function standForCluster(m: Machine, live: Live, election: Election, view: SessionView): void {
-  if (hasRetired(m, live)) return;
+  // It looks again, because a recovery can make it present.
+  if (hasRetired(m, live)) return setTimer(m, CLUSTER_ELECTION_TIMER, m.timing.suspectMs);
   if (!mayVote(m, election.session, election.round)) {
     // Its clock was set back to before its last vote, so it just follows the leader that the others elect.
     election.role = { type: "idle" };
