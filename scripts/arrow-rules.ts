@@ -424,6 +424,8 @@ function relativeProblem(file: string, folder: string, rule: FolderRule, specifi
 
 function packageProblem(folder: string, rule: FolderRule, specifier: string): string | undefined {
   if (rule.packages === "any") return undefined;
+  // All code that may have promises uses the same lock.
+  if (specifier === "p-mutex" && !rule.pure) return undefined;
   const allowed = rule.packages.some((pattern) =>
     pattern.endsWith("*")
       ? specifier.startsWith(pattern.slice(0, -1))
