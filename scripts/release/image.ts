@@ -22,6 +22,8 @@ export const NODE_LIBRARIES: readonly string[] = [
 ];
 export const SOURCES_FILE = `dikast-${version()}-gpl-sources.tar`;
 const USER = 1000;
+/** Docker gives a new volume the owner of the folder that it is mounted on. */
+const WRITABLE = ["data", "secrets/judge", "secrets/standby"];
 const MEDIA = "application/vnd.oci.image";
 
 interface Descriptor {
@@ -56,18 +58,18 @@ export async function image({ folder, system, file, scratch, isQuick }: Packing)
   writeInto(app, "etc/passwd", `root:x:0:0::/root:/sbin/nologin\ndikast:x:${USER}:${USER}::/data:/sbin/nologin\n`);
   writeInto(app, "etc/group", `root:x:0:\ndikast:x:${USER}:\n`);
   await tool("chmod", ["-R", "go=u,go-w", app]);
-  mkdirSync(path.join(data, "data"), { recursive: true });
+  for (const name of WRITABLE) mkdirSync(path.join(data, name), { recursive: true });
 
   const sources = [
-    [libraries, ".", 0],
-    [app, ".", 0],
-    [data, "data", USER],
+    [libraries, ["."], 0],
+    [app, ["."], 0],
+    [data, ["data", "secrets"], USER],
   ] as const;
   const layers: Descriptor[] = [];
   const uncompressed: string[] = [];
-  for (const [cwd, member, owner] of sources) {
+  for (const [cwd, members, owner] of sources) {
     const tar = path.join(scratch, "layer.tar");
-    await tool("tar", [...tarOptions(owner), "--file", tar, member], { cwd });
+    await tool("tar", [...tarOptions(owner), "--file", tar, ...members], { cwd });
     const bytes = readFileSync(tar);
     uncompressed.push(digestOf(bytes));
     layers.push(blob("layer.v1.tar+gzip", gzipSync(bytes, { level: gzipLevel(isQuick) })));
