@@ -35,6 +35,10 @@ tests:
       - { series: 'dikast_leader_known{instance="leaderless", of="contest"}', values: "1 0x40" }
       - { series: 'dikast_contest_running{instance="alone"}', values: "1x40" }
       - { series: 'dikast_peers{instance="alone", state="connected"}', values: "0x40" }
+      - { series: 'dikast_peers_needed{instance="alone"}', values: "1x40" }
+      - { series: 'dikast_contest_running{instance="classroom"}', values: "1x40" }
+      - { series: 'dikast_peers{instance="classroom", state="connected"}', values: "0x40" }
+      - { series: 'dikast_peers_needed{instance="classroom"}', values: "0x40" }
       - { series: 'dikast_submissions_waiting_seconds{instance="stuck"}', values: "0+15x40" }
       - { series: 'dikast_contest_paused{instance="stuck"}', values: "0x40" }
       - { series: 'dikast_submissions_waiting_seconds{instance="paused"}', values: "0+15x40" }

@@ -41,7 +41,9 @@ groups:
           description: "`dikast dead-letters list` says why, `dikast dead-letters replay --all` tries again."
 
       - alert: Alone
-        expr: dikast_contest_running == 1 and on (instance) dikast_peers{state="connected"} == 0
+        expr: >-
+          dikast_contest_running == 1 and on (instance) dikast_peers{state="connected"} == 0
+          unless on (instance) dikast_peers_needed == 0
         for: 30s
         labels: { severity: page }
         annotations:

@@ -28,7 +28,7 @@ services:
       - data:/data
     stop_grace_period: 15s
     healthcheck:
-      test: ["CMD", "node", "-e", "fetch('http://127.0.0.1:9080/health').then(({ ok }) => process.exit(ok ? 0 : 1))"]
+      test: ["CMD", "node", "-e", "fetch('http://127.0.0.1:9080/readyz').then(({ ok }) => process.exit(ok ? 0 : 1))"]
       interval: 10s
       timeout: 5s
       start_period: 60s

@@ -24,6 +24,8 @@ export interface NodeReadings {
   readonly oldestWaitingMs: number;
   readonly deadLetters: number;
   readonly peers: { readonly connected: number; readonly known: number };
+  /** False if the contest works on this node alone. */
+  readonly needsPeers?: boolean;
   /** The number of problems in each state. */
   readonly problems: Readonly<Record<string, number>>;
   /** Null if the file system does not report it. */
@@ -49,6 +51,8 @@ export interface ToolsBackend {
   listen(listener: (notice: NodeNotice) => void): () => void;
   /** The node's current state, for metrics and health. */
   readings(): Promise<NodeReadings>;
+  /** A sentence, or null if the node is ready. */
+  whyNotReady?(): Promise<string | null>;
   /** The operations, with the rights of the node's owner. */
   readonly service: Pick<NodeService, "ask">;
 }

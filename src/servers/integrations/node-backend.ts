@@ -11,6 +11,7 @@ import { type Hash, type ProblemLimits, type ListedMember, type SourceFile } fro
 import type { Knowledge } from "../../clics/index.ts";
 import type { NodeNotice, RunningNode } from "../../node/runtime/index.ts";
 import type { ContestNow, NodeReadings, ToolsBackend } from "./backend.ts";
+import { needsPeers, type ProbedNode, whyStillStarting } from "./conditions.ts";
 
 export type ToolsNode = Pick<
   RunningNode,
@@ -32,6 +33,7 @@ export type ToolsNode = Pick<
   | "diskWarning"
   | "settings"
 > &
+  ProbedNode &
   Partial<Pick<RunningNode, "damage">>;
 
 export interface NodeBackendOptions {
@@ -55,6 +57,7 @@ export class NodeBackend implements ToolsBackend {
   #registered: readonly ListedMember[] = [];
   #appearance: Appearance | null = null;
   #appearanceAtMs = Number.NEGATIVE_INFINITY;
+  #hasStarted = false;
 
   constructor({ node, service, version }: NodeBackendOptions) {
     this.#node = node;
@@ -128,12 +131,22 @@ export class NodeBackend implements ToolsBackend {
       oldestWaitingMs: now === null || oldest === undefined ? 0 : Math.max(0, now.at - oldest.at),
       deadLetters: now?.ledger.administration.deadLetters.size ?? 0,
       peers: { connected: peers.filter(({ connected }) => connected).length, known: peers.length },
+      needsPeers: now === null || needsPeers(now.ledger, node.id, node.state.config.capabilities.slots),
       problems,
       diskFreeBytes: disk === null ? null : disk.bavail * disk.bsize,
       diskWarning: node.diskWarning(),
       isDamaged: node.damage?.view()?.isRepairing === true,
       counters: node.counters(),
     };
+  }
+
+  async whyNotReady(): Promise<string | null> {
+    if (this.#node.state.stopping !== null) return "this node is stopping";
+    // A later download, as of replaced tests, would take all nodes out of service at once.
+    if (this.#hasStarted) return null;
+    const reason = await whyStillStarting(this.#node);
+    if (reason === null) this.#hasStarted = true;
+    return reason;
   }
 
   #plan(): Ledger | null {

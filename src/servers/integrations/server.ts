@@ -15,7 +15,7 @@ import type { ToolsBackend } from "./backend.ts";
 import { authenticate, type Client, requireScope } from "./client.ts";
 import { ContestFeeds, type FeedsOptions } from "./contest-api/feeds.ts";
 import { ContestApi } from "./contest-api/requests.ts";
-import { sendHealth } from "./health.ts";
+import { sendHealth, sendReadiness } from "./health.ts";
 import { Metrics } from "./metrics/index.ts";
 import { sendData, sendFailure } from "./responses.ts";
 import { Rest } from "./rest/index.ts";
@@ -110,6 +110,9 @@ export class ToolsServer {
     const segments = pathname.split("/").filter((segment) => segment !== "");
     if (segments.length > SEGMENTS_MAX) throw notFound();
     const [first, ...rest] = segments.map(decoded);
+    // Probes have no rate limit, or a busy client at the same address could get the node restarted.
+    const isProbe = (first === "livez" || first === "readyz") && rest.length === 0;
+    if (isProbe) return await this.#answerProbe(first, base, request, response);
     const client = await this.#authenticate(request);
     const { backend, contestApi, metrics, rest: restApi } = this.#contestAt(base);
     const call = { query: url.searchParams, client, request, response };
@@ -129,6 +132,20 @@ export class ToolsServer {
     if (first !== "metrics" || rest.length > 0) throw notFound();
     if (!isLoopback) requireScope(client, "metrics");
     send(response, 200, metrics.contentType, await metrics.text(), DATA_HEADERS);
+  }
+
+  async #answerProbe(
+    probe: string,
+    base: string,
+    { method }: IncomingMessage,
+    response: ServerResponse,
+  ): Promise<void> {
+    if (method !== "GET" && method !== "HEAD") throw methodNotAllowed("GET, HEAD");
+    const contests = base === "" ? [...this.#contests.values()] : [this.#contestAt(base)];
+    // A fatal error ends the process, so a restart helps only a node that has stopped answering.
+    if (probe === "livez") return sendData(response, 200, { status: "ok" });
+    const backends = contests.map(({ backend }) => backend);
+    await sendReadiness(response, backends);
   }
 
   /** @throws ApiError */
@@ -165,6 +182,8 @@ export class ToolsServer {
       rest: `${url}rest/openapi.json`,
       metrics: `${url}metrics`,
       health: `${url}health`,
+      liveness: `${url}livez`,
+      readiness: `${url}readyz`,
     };
   }
 }

@@ -5,6 +5,8 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
 import type { Notice } from "../../../sessions/index.ts";
+import { needsPeers } from "../../../src/servers/integrations/conditions.ts";
+import { WaitingWork } from "../../../src/servers/integrations/metrics/waiting-work.ts";
 import { eventful } from "../../support/eventful-contest.ts";
 import { QUIET_STATUS } from "../../support/made-backend.ts";
 import { MONITORING, skipWithoutPrometheus } from "../../support/prometheus.ts";
@@ -86,6 +88,56 @@ test("health: 503 and a sentence while a node cannot do its part", async (t) => 
   backend.changed = { status: { ...QUIET_STATUS, central: null }, diskWarning: "the disk of /home/ada is full" };
   const faults = ["this node knows of no central leader", "disk space is low"];
   assert.deepEqual(await ask(), [503, "degraded", faults]);
+});
+
+test("health: being alone is a fault only if the contest needs others", async (t) => {
+  const { server, backend } = await served(t, eventful("icpc"), "public");
+  for (const needsPeers of [true, false]) {
+    backend.changed = { peers: { connected: 0, known: 0 }, needsPeers };
+    assert.equal((await fetch(`${server.url}health`)).status, needsPeers ? 503 : 200);
+    assert.equal((await figuresAt(server.url)).get("dikast_peers_needed"), Number(needsPeers));
+  }
+});
+
+test("health: a sage needs peers for its council, for judging, and for contestants who have nodes", () => {
+  const { ledger } = eventful("icpc").audit;
+  const [sage] = ledger.administration.seats.holders();
+  const [contestant] = ledger.maps.members.keys();
+  const basis = { ...ledger.basis, manifest: { ...ledger.basis.manifest, protocol: 5, fallback: true } };
+  const classroom = { ...ledger, basis, council: [sage], maps: { ...ledger.maps, members: new Map() } };
+  assert.equal(needsPeers(classroom, sage, 1), false);
+  assert.equal(needsPeers(classroom, sage, 0), true);
+  assert.equal(needsPeers({ ...classroom, council: [contestant] }, contestant, 1), true);
+  assert.equal(needsPeers({ ...classroom, council: [sage, contestant] }, sage, 1), true);
+  assert.equal(needsPeers({ ...classroom, maps: ledger.maps }, sage, 1), true);
+});
+
+test("probes: a contest's trouble fails neither, and a node that is not ready is still live", async (t) => {
+  const { server, backend } = await served(t, eventful("icpc"), "public");
+  const statuses = () =>
+    Promise.all(["livez", "readyz", "health"].map(async (route) => (await fetch(server.url + route)).status));
+  backend.changed = { status: { ...QUIET_STATUS, central: null }, peers: { connected: 0, known: 3 } };
+  assert.deepEqual(await statuses(), [200, 200, 503]);
+  backend.whyNotReady = async () => "this node is stopping";
+  assert.deepEqual(await statuses(), [200, 503, 503]);
+  assert.equal((await (await fetch(`${server.url}readyz`)).json()).reason, "this node is stopping");
+});
+
+test("metrics: the waiting work counts each submission once, by this node's runs if it has any", async (t) => {
+  const maker = eventful("icpc");
+  const { server } = await served(t, maker, "admin");
+  const { ledger } = maker.audit;
+  const [live] = ledger.submissions.values();
+  ledger.pending.clear();
+  ledger.administration.waiting.clear();
+  assert.equal((await figuresAt(server.url)).get("dikast_waiting_work_seconds"), 0);
+  ledger.pending.set(live.id, live);
+  ledger.administration.waiting.set(live.id, live).set("rejudged", { ...live });
+  const { expectedCostMs } = ledger.basis.manifest.problems.find(({ id }) => id === live.problem);
+  assert.equal((await figuresAt(server.url)).get("dikast_waiting_work_seconds"), (2 * expectedCostMs) / 1000);
+  const work = new WaitingWork();
+  for (const ms of [8000, 12_000]) work.recordRun(live.problem, ms);
+  assert.equal(work.seconds(ledger), 20);
 });
 
 test("monitoring: alerts and the dashboard ask for figures that there are", async (t) => {

@@ -7,6 +7,7 @@ import type { Notice } from "../../../../sessions/index.ts";
 import type { Hash } from "../../../model/index.ts";
 import type { ToolsBackend } from "../backend.ts";
 import { type Figure, FIGURES } from "./readings.ts";
+import { WaitingWork } from "./waiting-work.ts";
 
 const PREFIX = "dikast_";
 /** The buckets range from an immediate verdict to a contest that is far too slow. */
@@ -21,6 +22,8 @@ export class Metrics {
   readonly #stages: Histogram<"stage">;
   readonly #elections: Counter<"of" | "outcome">;
   readonly #evaluations: Counter<"outcome">;
+  readonly #work = new WaitingWork();
+  readonly #workSeconds: Gauge;
   readonly #begun = new Map<string, number>();
   readonly #unsubscribe: () => void;
 
@@ -36,6 +39,11 @@ export class Metrics {
       const labelNames = figure.label === undefined ? [] : [figure.label];
       const given = { name: PREFIX + figure.name, help: figure.help, labelNames, registers };
       return { figure, metric: figure.type === "gauge" ? new Gauge(given) : new Counter(given) };
+    });
+    this.#workSeconds = new Gauge({
+      name: `${PREFIX}waiting_work_seconds`,
+      help: "How long one slot would need to judge everything that waits in the whole contest (an estimate)",
+      registers,
     });
     this.#stages = new Histogram({
       name: `${PREFIX}verdict_seconds`,
@@ -77,6 +85,8 @@ export class Metrics {
       else if (typeof found === "number") metric.inc(found);
       else for (const [value, count] of Object.entries(found)) metric.inc({ [figure.label ?? ""]: value }, count);
     }
+    const ledger = this.#backend.contest()?.ledger;
+    this.#workSeconds.set(ledger === undefined ? 0 : this.#work.seconds(ledger));
     return await this.#registry.metrics();
   }
 
@@ -94,9 +104,15 @@ export class Metrics {
     } else if (notice.type === "evaluation-finished") {
       const beganMs = this.#begun.get(keyOf(notice));
       this.#begun.delete(keyOf(notice));
-      if (beganMs !== undefined) this.#observe("evaluate", performance.now() - beganMs);
+      if (beganMs !== undefined) this.#evaluated(notice, performance.now() - beganMs);
       this.#evaluations.inc({ outcome: notice.verdict === "abstained" ? "abstained" : "judged" });
     } else if (notice.type === "verdict-settled") this.#settled(notice.submission, notice.attempt);
+  }
+
+  #evaluated({ submission, verdict }: Extract<Notice, { type: "evaluation-finished" }>, ms: number): void {
+    this.#observe("evaluate", ms);
+    const problem = this.#backend.contest()?.ledger.submissions.get(submission)?.problem;
+    if (problem !== undefined && verdict !== "abstained") this.#work.recordRun(problem, ms);
   }
 
   #settled(id: Hash, attempt: number): void {

@@ -94,6 +94,12 @@ export const FIGURES: readonly Figure[] = [
     of: ({ peers }) => ({ ...peers }),
   },
   {
+    name: "peers_needed",
+    help: "0 if the contest works on this node alone, as on a sage whose contestants use browsers",
+    type: "gauge",
+    of: ({ needsPeers = true }) => flag(needsPeers),
+  },
+  {
     name: "log_blocks",
     help: "Blocks in this node's copy of the log",
     type: "gauge",
