@@ -1,7 +1,7 @@
 /** `dikast join`: takes part in a contest. */
 import process from "node:process";
 import { createInterface } from "node:readline";
-import type { Command } from "commander";
+import { type Command, Option } from "commander";
 import type { Membership } from "../../src/node/config/index.ts";
 import { inviteText } from "../support/invites.ts";
 import { RESET_OPTIONS, settingsOf, withDaemonOptions } from "../support/options.ts";
@@ -18,6 +18,13 @@ export function registerJoin(program: Command): void {
     )
     .option("--role <role>", "participant, juror (only judges) or observer (only watches)", "participant")
     .option("--contest <name>", "without an invite: the contest to resume, by name or id")
+    .addOption(
+      new Option(
+        "--from <addresses>",
+        "fetch the invite from one of these sages (HOST:PORT), and wait until one answers",
+      ).conflicts(["role", "contest"]),
+    )
+    .option("--secret-file <file>", "with --from: a copy of the sage's --judge-secret-file or --standby-secret-file")
     .option(...RESET_OPTIONS)
     .option("--verbose", "also print network events and other people's submissions")
     .option("--stop-with-input", "stop when standard input ends")
@@ -33,10 +40,17 @@ Examples:
   dikast join --data-dir ~/contest
   dikast join "$INVITE" --role juror --slots 4
   dikast join "$INVITE" --role observer --guests    # host contestants who only have a browser
+  dikast join --from sage:9000 --secret-file judge.secret
 `,
     )
     .action(async (text: string | undefined, options: JoinOptions & { readonly role: string }) => {
       const settings = await settingsOf(options);
+      if (options.from !== undefined || options.secretFile !== undefined) {
+        if (text !== undefined)
+          throw new CommandError("DIKAST_USAGE", "give either an invite, or --from and --secret-file", EXIT_USAGE);
+        const { enroll } = await import("./join/enroll.ts");
+        return await hostContest(await enroll(options, settings));
+      }
       const role = roleOf(options.role);
       const line = text === "-" ? firstLine() : undefined;
       line?.catch(() => undefined);

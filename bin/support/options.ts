@@ -46,6 +46,8 @@ export interface DaemonOptions extends SharedOptions {
   readonly juryUrl?: string;
   readonly tlsCert?: string;
   readonly tlsKey?: string;
+  readonly judgeSecretFile?: string;
+  readonly standbySecretFile?: string;
   readonly keepAwake?: string;
   readonly directoryUrl?: string;
   readonly resetOptions?: true;
@@ -107,6 +109,8 @@ export function withDaemonOptions(command: Command): Command {
     .option("--jury-url <url>", "the address in the jury's links, if it is a DNS name or a reverse proxy")
     .option("--tls-cert <file>", "serve guests over HTTPS with this certificate (PEM)")
     .option("--tls-key <file>", "the certificate's private key, if it is in a separate file")
+    .option("--judge-secret-file <file>", "let machines that have this secret join as trusted judges (organizers)")
+    .option("--standby-secret-file <file>", "let machines that have this secret join as standbys (organizers)")
     .option("--keep-awake <on|off>", "prevent this machine from sleeping until the contest is over (default: on)")
     .option("--no-open", "do not open the page in the browser")
     .option("--sandbox <kind>", "wasm (default), docker for more languages, or fake for network tests")
@@ -127,7 +131,8 @@ export async function settingsOf(options: DaemonOptions): Promise<Settings> {
   const network = { announce, internet, websocket, websocketUrl, relay, relayLimit, stun };
   const ingress = { trustedProxies, juryPort, juryUrl };
   const rest = { ...network, name, region, logLevel, slots, sandbox, evaluator, ...places, ...ingress };
-  const given = Object.entries({ ...rest, dataDirectory: dataDir, listen: listenOf(options) });
+  const secrets = { judgeSecretFile: options.judgeSecretFile, standbySecretFile: options.standbySecretFile };
+  const given = Object.entries({ ...rest, ...secrets, dataDirectory: dataDir, listen: listenOf(options) });
   const flags = Object.fromEntries(given.filter(([, value]) => value !== undefined)) as SettingsSources["flags"];
   return await loadSettings({ flags, environment: process.env, workingDirectory: process.cwd() });
 }

@@ -316,6 +316,10 @@ async function pageOf(helpers: Helpers, directory: string, sandbox: DaemonContex
 
 async function startIntegrations(parts: Parts, options: Omit<ToolsOptions, "at">, settings: Settings): Promise<void> {
   const { node, service, logger } = options;
+  if (settings.judgeSecretFile || settings.standbySecretFile) {
+    const { offerInvites } = await import("./enrollment.ts");
+    await offerInvites(node, service, logger);
+  }
   if (settings.api !== "off") parts.tools = await openTools({ ...options, at: settings.api });
   // OpenTelemetry's standard variables, such as OTEL_EXPORTER_OTLP_ENDPOINT.
   if (Object.keys(process.env).some((name) => name.startsWith("OTEL_EXPORTER_OTLP_"))) {

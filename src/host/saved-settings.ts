@@ -43,6 +43,8 @@ export function portable({ listen, relayLimit, ...rest }: Settings): Partial<Set
   const files = {
     tlsCert: rest.tlsCert && path.resolve(rest.tlsCert),
     tlsKey: rest.tlsKey && path.resolve(rest.tlsKey),
+    judgeSecretFile: rest.judgeSecretFile && path.resolve(rest.judgeSecretFile),
+    standbySecretFile: rest.standbySecretFile && path.resolve(rest.standbySecretFile),
   };
   return { ...rest, ...files, relayLimit: limit, ...(listen === SETTINGS.listen.fallback ? {} : { listen }) };
 }
@@ -106,5 +108,7 @@ export function besideOthers(settings: Settings): Settings {
   const anyPort = withFreePorts(settings.listen);
   const listen = isDeepStrictEqual(anyPort, SETTINGS.listen.fallback) ? SETTINGS.listen.fallback : anyPort;
   const free = { listen, announce: [], websocket: "off", websocketUrl: "" } as const;
-  return { ...settings, ...free, explicit: settings.explicit?.filter((key) => !(key in free)) ?? [] };
+  // The machines of one contest must not be able to enroll in another.
+  const secrets = { judgeSecretFile: "", standbySecretFile: "" };
+  return { ...settings, ...free, ...secrets, explicit: settings.explicit?.filter((key) => !(key in free)) ?? [] };
 }

@@ -20,6 +20,8 @@ import { isJudgeToken } from "../../../src/model/secrecy.ts";
 
 export interface JoinOptions extends DaemonOptions {
   readonly role?: Membership["role"];
+  readonly from?: string;
+  readonly secretFile?: string;
   readonly verbose?: true;
   readonly stopWithInput?: true;
 }

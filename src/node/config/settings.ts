@@ -40,6 +40,8 @@ export interface Settings {
   readonly guestsRun: "browser" | "host";
   readonly tlsCert: string;
   readonly tlsKey: string;
+  readonly judgeSecretFile: string;
+  readonly standbySecretFile: string;
   readonly keepAwake: "on" | "off";
   readonly directoryUrl: string;
   readonly editorPorts: readonly number[];
@@ -360,6 +362,20 @@ export const SETTINGS: Table = {
   tlsKey: {
     variable: "DIKAST_TLS_KEY",
     help: "the certificate's private key, if it is in a separate file",
+    read: (text) => expandHome(text),
+    expected: "a path",
+    fallback: "",
+  },
+  judgeSecretFile: {
+    variable: "DIKAST_JUDGE_SECRET_FILE",
+    help: "on a sage: a machine that has the secret in this file may join as a trusted judge; a missing file is created",
+    read: (text) => expandHome(text),
+    expected: "a path",
+    fallback: "",
+  },
+  standbySecretFile: {
+    variable: "DIKAST_STANDBY_SECRET_FILE",
+    help: "on a sage: a machine that has the secret in this file may join as a standby; a missing file is created",
     read: (text) => expandHome(text),
     expected: "a path",
     fallback: "",

@@ -39,6 +39,7 @@ import { StoredResults } from "./stored-results.ts";
 import { type StoredContest, storedContest } from "./stored-contest.ts";
 import { ProblemAccess, type TestsWanted, type TestsWork } from "./problem-access.ts";
 import type { Settings } from "../config/index.ts";
+import { type Enroller, serveEnrollment } from "../enrollment/index.ts";
 import type { Escrow } from "../escrow/index.ts";
 import type { Tracing } from "../tracing/index.ts";
 import { DamageReport } from "./damage.ts";
@@ -244,6 +245,10 @@ export class RunningNode {
       const own = moved ?? (id === this.id && told.length === 0 ? this.addresses() : told);
       return { id, addresses: inviteAddresses(own, id === this.id ? this.addresses() : []) };
     });
+  }
+
+  async serveEnrollment(enrollers: readonly Enroller[]): Promise<void> {
+    await serveEnrollment(this.#network.host, this.id, enrollers);
   }
 
   /** @see Authority */

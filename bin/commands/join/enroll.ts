@@ -1,0 +1,41 @@
+/** `dikast join --from`: fetches the invite from a sage, which may not have started yet. */
+import { hostname } from "node:os";
+import { fetchInvite } from "../../../src/host/enrollment.ts";
+import { contestsIn, rootOf, SETTINGS, type Settings } from "../../../src/node/config/index.ts";
+import { CommandError, EXIT_USAGE, printNote } from "../../support/output.ts";
+import { type ContestCommand, resuming } from "../hosting/plans.ts";
+import { contestToResume } from "../../support/contests.ts";
+import type { JoinOptions } from "./plan.ts";
+
+const ATTEMPT_MS = 5_000;
+const NAME_LENGTH_MAX = 60;
+
+/** The command that joins with the fetched invite, or that resumes the stored contest if no sage gives one. */
+export async function enroll(options: JoinOptions, given: Settings): Promise<ContestCommand> {
+  const { from, secretFile } = options;
+  if (from === undefined || secretFile === undefined)
+    throw new CommandError("DIKAST_USAGE", "--from and --secret-file must be used together", EXIT_USAGE);
+  const addresses = SETTINGS.announce.read(from) ?? [];
+  if (addresses.length === 0)
+    throw new CommandError("DIKAST_USAGE", `--from needs addresses such as sage:9000, not "${from}"`, EXIT_USAGE);
+  // In a container, the host name is the one that the engine lists.
+  const settings = { ...given, name: given.name || hostname().slice(-NAME_LENGTH_MAX) };
+  const reasons = {
+    unreachable: `no sage answers at ${from}`,
+    "no-invite": `the node at ${from} gives no invite (it needs --judge-secret-file or --standby-secret-file)`,
+  };
+  const stored = contestToResume(contestsIn(rootOf(settings.dataDirectory)));
+  let reported: string | undefined;
+  for (;;) {
+    const found = await fetchInvite({ addresses, secretFile, waitMs: ATTEMPT_MS });
+    if (typeof found === "object") return { name: "join", invite: found.invite, options, settings };
+    // A standby must be able to restart while the sage is lost.
+    if (stored !== undefined) {
+      printNote(`${reasons[found]}; resuming the stored contest\n`);
+      const resumed = resuming(stored.contest, settings, options);
+      return { ...resumed, options: { ...options, ...resumed.options } };
+    }
+    if (found !== reported) printNote(`${reasons[found]}; waiting …\n`);
+    reported = found;
+  }
+}

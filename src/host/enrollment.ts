@@ -1,0 +1,73 @@
+/** Both ends of an enrollment: a sage that hands out invites, and a machine that waits for one. */
+import { randomBytes } from "node:crypto";
+import { ApiError } from "../api/client/index.ts";
+import type { NodeService } from "../api/service/index.ts";
+import { publicIdOf } from "../model/secrecy.ts";
+import { SettingsError } from "../node/config/index.ts";
+import { createSecretIfMissing, type Enroller, readSecret, requestInvite } from "../node/enrollment/index.ts";
+import type { Logger, RunningNode } from "../node/runtime/index.ts";
+import { askAround } from "../node/sages/index.ts";
+
+/** @throws SettingsError */
+export async function offerInvites(node: RunningNode, service: NodeService, logger: Logger): Promise<void> {
+  const { judgeSecretFile, standbySecretFile } = node.settings;
+  if (node.organized === undefined)
+    throw new SettingsError("only a sage or a standby enrolls machines; to join with a secret, use --secret-file");
+  const kinds = [
+    { file: judgeSecretFile, operation: "judges" as const },
+    { file: standbySecretFile, operation: "standby-invite" as const },
+  ].filter(({ file }) => file !== "");
+  const secrets = new Set<string>();
+  for (const { file } of kinds) {
+    if (await createSecretIfMissing(file)) logger.info({ file }, "created an enrollment secret");
+    secrets.add(await readSecret(file));
+  }
+  if (secrets.size < kinds.length)
+    throw new SettingsError("judges and standbys need different secrets, because a standby has all of your rights");
+  const logged = (error: unknown): never => {
+    logger.warn({ err: error }, "a machine could not be enrolled");
+    throw error;
+  };
+  await node.serveEnrollment(
+    kinds.map(
+      ({ file, operation }): Enroller => ({
+        // The file is read for each request, so that a changed secret needs no restart.
+        secret: async () => await readSecret(file).catch(logged),
+        invite: async () => (await service.ask(operation, {}).catch(logged)).invite,
+      }),
+    ),
+  );
+}
+
+export interface Enrolling {
+  /** Multiaddrs, each of a different sage. */
+  readonly addresses: readonly string[];
+  readonly secretFile: string;
+  readonly waitMs: number;
+}
+
+/** Returns the first invite that a sage gives, or why none did. @throws ApiError or SettingsError */
+export async function fetchInvite({
+  addresses,
+  secretFile,
+  waitMs,
+}: Enrolling): Promise<{ readonly invite: string } | "unreachable" | "no-invite"> {
+  const secret = await readSecret(secretFile);
+  const secretKey = new Uint8Array(randomBytes(32));
+  const peers = addresses.map((address) => ({ addresses: [address] }));
+  const refusals = new Set<string>();
+  const found = await askAround({ secretKey, peers, signal: AbortSignal.timeout(waitMs) }, async (connection, sage) => {
+    const answer = await requestInvite(connection, secret, { client: publicIdOf(secretKey), sage });
+    if (typeof answer === "object") return answer;
+    // While a secret is being changed, another sage may still accept it.
+    refusals.add(answer);
+    return undefined;
+  });
+  if (found !== undefined) return found;
+  if (refusals.has("wrong-secret"))
+    throw new ApiError(
+      "DIKAST_REJECTED_WRONG_TOKEN",
+      `the sage does not accept ${secretFile}; it must be a copy of the sage's --judge-secret-file or --standby-secret-file`,
+    );
+  return refusals.size === 0 ? "unreachable" : "no-invite";
+}
