@@ -15,6 +15,7 @@ export const CORE: readonly string[] = [
   "test/released/upgrade.long.test.ts",
   "test/sandbox/hostile/wasm.long.test.ts",
   "test/sandbox/wasm/compliance.long.test.ts",
+  "test/systems/manifests.long.test.ts",
   "test/web/guests/guests.long.test.ts",
   "test/web/organizer/setup/classroom.long.test.ts",
 ];
@@ -31,6 +32,7 @@ export const BEFORE_RELEASE: readonly string[] = [
   "test/sim/proving/random-worlds.long.test.ts",
   "test/systems/classroom.long.test.ts",
   "test/systems/clone.long.test.ts",
+  "test/systems/fleet.long.test.ts",
   "test/systems/installer.long.test.ts",
   "test/systems/linux.long.test.ts",
   "test/systems/page.long.test.ts",
@@ -52,6 +54,7 @@ export const EXPECTED_SKIPS: readonly RegExp[] = [
   /^the Git history lacks /,
   /^the npm registry cannot be reached/,
   /^needs a Docker engine/,
+  /^needs a private cluster/,
   // Other people's problems and schemas are not part of the repository.
   ...(hasOutsideData ? [] : [/\.\.\/shared\b/]),
 ];

@@ -1,0 +1,13 @@
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+
+resources:
+  - namespace.yaml
+  - sage.yaml
+  - standby.yaml
+  - judge.yaml
+  - disruption-budgets.yaml
+
+patches:
+  - path: every-node.yaml
+    target: { kind: StatefulSet|Deployment }

@@ -1,0 +1,46 @@
+/** The manifests in examples/fleet/ agree with the program. manifests.long.test.ts checks them against the engines. */
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { parseAllDocuments } from "yaml";
+import { dashed, SETTINGS } from "../../src/node/config/index.ts";
+import { dikast } from "../support/in-process.ts";
+
+function documentsIn(file) {
+  const text = readFileSync(new URL(`../../examples/fleet/${file}`, import.meta.url), "utf8");
+  return parseAllDocuments(text.replaceAll(/\$\{\w+:-(\w+)\}/g, "$1"), { merge: true }).map((each) => each.toJS());
+}
+
+const containersIn = (file) => documentsIn(file).flatMap(({ spec }) => spec.template?.spec.containers ?? []);
+const [{ services }] = documentsIn("compose.yaml");
+const [shared] = containersIn("kubernetes/every-node.yaml");
+const nodes = ["sage", "standby", "judge"].flatMap((name) => {
+  const [{ args, volumeMounts = [] }] = containersIn(`kubernetes/${name}.yaml`);
+  return [
+    { name, args, mounts: [...shared.volumeMounts, ...volumeMounts].map(({ mountPath }) => mountPath) },
+    { name, args: services[name].command, mounts: services[name].volumes.map((each) => each.split(":")[1]) },
+  ];
+});
+
+test("manifests: every option and variable exists and has a valid value", async () => {
+  const settings = Object.entries(SETTINGS);
+  for (const { args } of nodes) {
+    const { stdout } = await dikast([args[0], "--help"]);
+    for (const [flag, value] of args.slice(1).map((each) => each.split("="))) {
+      assert.ok(stdout.includes(`  ${flag} `), flag);
+      const [, setting] = settings.find(([key]) => `--${dashed(key)}` === flag) ?? [];
+      if (setting !== undefined) assert.notEqual(setting.read(value), undefined, flag);
+    }
+  }
+  const ofPods = [shared, ...containersIn("ingress/addresses.yaml")].flatMap(({ env }) => env.map(Object.values));
+  for (const [name, value] of [...ofPods, ...Object.entries(services.judge.environment)])
+    assert.notEqual(settings.find(([, { variable }]) => variable === name)?.[1].read(value), undefined, name);
+});
+
+test("manifests: each node gets exactly the secrets that it uses, and a judge only its own", () => {
+  for (const { name, args, mounts } of nodes) {
+    const used = new Set(args.join(" ").match(/\/secrets\/\w+/g));
+    assert.deepEqual(new Set(mounts.filter((each) => each.startsWith("/secrets/"))), used, name);
+    if (name === "judge") assert.deepEqual([...used], ["/secrets/judge"]);
+  }
+});
