@@ -1,4 +1,5 @@
 /** `dikast stop`: shuts down the running node. */
+import { setTimeout as delay } from "node:timers/promises";
 import type { Command } from "commander";
 import { askProcess } from "../../src/host/control-client.ts";
 import { contestsIn } from "../../src/node/config/index.ts";
@@ -10,7 +11,7 @@ import { confirm } from "../support/confirm.ts";
 
 export function registerStop(program: Command): void {
   withSharedOptions(program.command("stop"))
-    .description("stop the running node; it resumes where it left off when you start it again")
+    .description("hand over the node's duties and stop it; it resumes where it left off when you start it again")
     .option("--all", "stop dikast with all of its contests")
     .option("-y, --yes", "do not ask, even if others depend on this node")
     .addHelpText("after", '\nExamples:\n  dikast stop\n  dikast stop --contest "Week 3"\n  dikast stop --all\n')
@@ -26,12 +27,27 @@ export function registerStop(program: Command): void {
       const mayAsk = options.json !== true && options.yes !== true;
       if (warnings.length > 0 && mayAsk && (await confirm("Stop it anyway?")) === false)
         return print("the node keeps running");
-      if ((options.all === true || isIdle) && (await askProcess(root, { type: "stop" })) !== undefined)
-        return options.json === true ? printJson({ type: "stopping" }) : print("dikast is stopping");
+      if ((options.all === true || isIdle) && (await askProcess(root, { type: "stop" })) !== undefined) {
+        if (options.json === true) printJson({ type: "stopping" });
+        else print("dikast is stopping");
+        return await untilRunning(root, 0);
+      }
       const reply = await ask(options, { type: "stop" });
       if (options.json === true) printJson(reply);
       else print("the node is stopping");
+      await untilRunning(root, Math.max(0, running.length - 1));
     });
+}
+
+/** A node has handed over and closed its store by then. */
+const STOP_MS_MAX = 25_000;
+const POLL_MS = 50;
+
+/** The next command of a script may switch the machine off, or need the data directory. */
+async function untilRunning(root: string, countMax: number): Promise<void> {
+  const deadline = performance.now() + STOP_MS_MAX;
+  const count = (): number => contestsIn(root).filter(({ isRunning }) => isRunning).length;
+  while (count() > countMax && performance.now() < deadline) await delay(POLL_MS);
 }
 
 /** A node that cannot answer, such as one that is still starting, must not be impossible to stop. */

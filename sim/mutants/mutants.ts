@@ -9,6 +9,7 @@ import { ONE_MACHINE_MUTANTS } from "./one-machine.ts";
 import { ORGANIZED_MUTANTS } from "./organized.ts";
 import { PROOF_MUTANTS } from "./proofs.ts";
 import { SCORE_MUTANTS } from "./scores.ts";
+import { STOPPING_MUTANTS } from "./stopping.ts";
 import { SECRECY_MUTANTS } from "./secrecy.ts";
 import { FEEDBACK_MUTANTS } from "./feedback.ts";
 import { GUARD_MUTANTS } from "./guard.ts";
@@ -40,6 +41,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...CONFIRMATION_MUTANTS.map((mutant) => one(...mutant)),
   ...ONE_MACHINE_MUTANTS.map((mutant) => one(...mutant)),
   ...GUARD_MUTANTS.map((mutant) => one(...mutant)),
+  ...STOPPING_MUTANTS.map((mutant) => one(...mutant)),
   one(
     "outbox-unordered",
     "a submission can overtake an older one",

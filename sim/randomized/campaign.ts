@@ -4,6 +4,7 @@ import { Randomness } from "../engine/random.ts";
 import { drawMishapScenario, drawTwoMishapsScenario } from "./generate-mishap.ts";
 import { drawContest, drawOrganizedScenario } from "./generate-organized.ts";
 import { drawScenario } from "./generate.ts";
+import { drawStopsScenario } from "./generate-stops.ts";
 import { withDrawnOfficialRules, withDrawnScoring } from "./generate-scoring.ts";
 import { drawOverloadScenario } from "./generate-overload.ts";
 import { drawLongOutageScenario } from "./generate-long-outage.ts";
@@ -18,6 +19,7 @@ import { drawUpgradeScenario } from "./generate-upgrade.ts";
  * - long-outage: organized contests with an outage of up to an hour.
  * - two-mishaps: one machine fails while something else is wrong.
  * - upgrade: the machines get a release with another sandbox.
+ * - stops: nodes are stopped cleanly during other faults.
  * - mixed: any world, and sometimes an older protocol.
  */
 export type WorldKind = "mixed" | "basic" | keyof typeof GENERATORS;
@@ -29,6 +31,7 @@ const GENERATORS = {
   overload: drawOverloadScenario,
   "long-outage": drawLongOutageScenario,
   "two-mishaps": drawTwoMishapsScenario,
+  stops: drawStopsScenario,
   upgrade: drawUpgradeScenario,
 };
 

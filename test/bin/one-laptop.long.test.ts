@@ -63,7 +63,7 @@ for (const [evaluators, helpers] of [
     };
     assert.deepEqual(await signersOfTwo(), [sage.node, sage.node]);
 
-    const invite = (await api.call("judges", {})).invite ?? sage.invite;
+    const invite = evaluators === "organizers" ? (await api.call("judges", {})).invite : sage.invite;
     for (let count = 0; count < helpers; count += 1) {
       const helper = await node(`helper ${count}`, "join", invite, "--role", "juror");
       assert.doesNotMatch(helper.guests[0], /judge-/, "the judges' token is not in the guests' link");

@@ -31,7 +31,7 @@ const DEFAULT_WORLDS: WorldKind = "mixed";
 function worldsOption(): Option {
   return new Option(
     "--worlds <kind>",
-    "faults: faults and liars; organized: admin commands and outages; one-machine: any one machine fails; overload: a rush; basic: these four; long-outage: up to an hour; two-mishaps; upgrade; mixed: all",
+    "faults: faults and liars; organized: admin commands and outages; one-machine: any one machine fails; overload: a rush; basic: these four; long-outage: up to an hour; two-mishaps; stops; upgrade; mixed: all",
   )
     .choices([
       "mixed",
@@ -42,6 +42,7 @@ function worldsOption(): Option {
       "basic",
       "long-outage",
       "two-mishaps",
+      "stops",
       "upgrade",
     ] satisfies WorldKind[])
     .default(DEFAULT_WORLDS);

@@ -116,9 +116,10 @@ const OF_WORLD = {
   },
   "lose the laptop, and continue on a standby or with the recovery keys": {
     when: ({ contests }) => contests.some(({ submissions }) => submissions.length > 0),
-    run: async (model, world, { flag }) => {
+    run: async (model, world, { flag, pick }) => {
       const standby = await addMachine(model, world);
-      await world.teacher.kill();
+      // A clean stop hands the contest over to the standby.
+      await world.teacher.kill(pick % 2 === 0 ? "SIGKILL" : "SIGTERM");
       const machine = flag ? await addMachine(model, world, standby) : standby;
       await standby.kill();
       await moveInto(machine, model, world);
@@ -234,6 +235,16 @@ const OF_CONTEST = {
       await submit(contest, world, user, drawn);
       if (drawn.flag) world.closeTabs();
       await world.startTeacher();
+    },
+  },
+  "submit, and stop the processes cleanly before the verdict": {
+    when: hasSubmitter,
+    run: async (contest, world, drawn) => {
+      await submit(contest, world, submitterIn(contest, drawn), drawn);
+      const stopsNode = contest.onNode !== null && drawn.flag;
+      await Promise.all([world.teacher.kill("SIGTERM"), stopsNode && world.node.kill("SIGTERM")]);
+      await world.startTeacher();
+      if (stopsNode) await world.startNode();
     },
   },
   "submit, and kill a process before the verdict": {

@@ -38,6 +38,14 @@ const scored = (rules, kind, rest) => () => ({
   safetyMs: 12_000,
   ...rest,
 });
+/** Node 1 keeps submitting while these nodes stop for good. */
+const stopping = (nodes, rest) => () => ({
+  ...ONE_SESSION,
+  workload: work(1, 12),
+  faults: [{ type: "stop", atMs: 6200, nodes, downMs: 100_000, isPrompt: true }],
+  safetyMs: 16_000,
+  ...rest,
+});
 const sageCutOff = () => ({
   participants: 7,
   ...ONE_SESSION,
@@ -159,6 +167,24 @@ const FAMILIES = {
     participants: 9,
     clusterSize: 3,
     councilSize: 3,
+  }),
+  "stop-without-departure": stopping(range(2, 8)),
+  "seat-not-handed-over": stopping(range(2, 8)),
+  "tasks-not-finished": stopping(range(2, 8), { workload: work(1, 1, 5000, 0, 5000) }),
+  "deserted-clusters-stay": stopping([0, ...range(6, 15)], { participants: 20, clusterSize: 10 }),
+  "departure-without-successor": stopping([0, 2], {
+    participants: 2,
+    jurors: 1,
+    evaluators: "organizers",
+    orders: [{ atMs: 2000, order: { type: "judge", node: 3, trusted: true } }],
+  }),
+  "judges-keep-places": () => ({
+    ...ONE_SESSION,
+    participants: 4,
+    jurors: 1,
+    orders: [{ atMs: 4000, order: { type: "judge", node: 5, trusted: true } }],
+    faults: [{ type: "crash", atMs: 8000, node: 5, downMs: 100_000 }],
+    safetyMs: 46_000,
   }),
   "log-not-stored": () => ({ workload: work(9, 3), faults: [{ type: "crash-all", atMs: 7000, downMs: [] }] }),
   "leader-untold": () => ({
