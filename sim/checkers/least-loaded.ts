@@ -11,6 +11,7 @@ const NAME = "10-least-loaded";
 /** After these a cluster may rightly be passed over, or may have work that the checker does not count. */
 const DISTURBING: ReadonlySet<LogEntry["type"]> = new Set([
   "absence",
+  "departure",
   "recovery",
   "merge",
   "dispute",

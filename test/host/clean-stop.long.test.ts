@@ -3,9 +3,11 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
-import { LOG_FILE } from "../../src/node/runtime/logging.ts";
+import { LOG_FILE } from "../../src/node/config/load-settings.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { command, contestFolder, Machine, programOf, until } from "./machine.ts";
+
+const startsOf = ({ processes }) => processes[0].stdout().split('"evaluation-started"').length;
 
 test("clean stop: a contest without secrets, with jurors and an invited judge", async (t) => {
   const machines = [];
@@ -31,7 +33,6 @@ test("clean stop: a contest without secrets, with jurors and an invited judge", 
         .findLast((line) => line.includes("the hand-over has ended")),
     ).outcome;
   const judgeRow = async () => (await sage.call(contest, "judges")).judges.find(({ name }) => name === "judge");
-  const startsOf = ({ processes }) => processes[0].stdout().split('"evaluation-started"').length;
   const occupyJudge = async (ms) => {
     const before = startsOf(judge);
     await team.call(contest, "submit", { ...programOf("AC"), source: btoa(`# @FAKE@ delay ${ms}\n# @FAKE@ sum\n`) });

@@ -65,8 +65,11 @@ async function joinOnNode(contest, world, user) {
   contest.signedIn.add(user);
 }
 
-async function restartNode(world) {
-  await world.node.kill();
+/** Half of the processes that end are stopped cleanly, and hand over first. */
+const signalOf = ({ pick }) => (pick % 2 === 0 ? "SIGKILL" : "SIGTERM");
+
+async function restartNode(world, signal = "SIGKILL") {
+  await world.node.kill(signal);
   await world.startNode();
 }
 
@@ -97,7 +100,7 @@ const OF_WORLD = {
   "kill the pupil's node": {
     weight: 3,
     when: ({ contests }) => contests.some(({ onNode }) => onNode !== null),
-    run: async (_model, world) => await restartNode(world),
+    run: async (_model, world, drawn) => await restartNode(world, signalOf(drawn)),
   },
   "reload the browsers": {
     when: ({ contests }) => contests.some(({ submissions }) => submissions.length > 0),
@@ -118,8 +121,7 @@ const OF_WORLD = {
     when: ({ contests }) => contests.some(({ submissions }) => submissions.length > 0),
     run: async (model, world, { flag, pick }) => {
       const standby = await addMachine(model, world);
-      // A clean stop hands the contest over to the standby.
-      await world.teacher.kill(pick % 2 === 0 ? "SIGKILL" : "SIGTERM");
+      await world.teacher.kill(signalOf({ pick }));
       const machine = flag ? await addMachine(model, world, standby) : standby;
       await standby.kill();
       await moveInto(machine, model, world);
@@ -237,24 +239,14 @@ const OF_CONTEST = {
       await world.startTeacher();
     },
   },
-  "submit, and stop the processes cleanly before the verdict": {
-    when: hasSubmitter,
-    run: async (contest, world, drawn) => {
-      await submit(contest, world, submitterIn(contest, drawn), drawn);
-      const stopsNode = contest.onNode !== null && drawn.flag;
-      await Promise.all([world.teacher.kill("SIGTERM"), stopsNode && world.node.kill("SIGTERM")]);
-      await world.startTeacher();
-      if (stopsNode) await world.startNode();
-    },
-  },
   "submit, and kill a process before the verdict": {
     when: hasSubmitter,
     run: async (contest, world, drawn) => {
       const user = submitterIn(contest, drawn);
       await submit(contest, world, user, drawn);
       await delay(drawn.pick);
-      if (contest.onNode === user && drawn.flag) return await restartNode(world);
-      await world.teacher.kill();
+      if (contest.onNode === user && drawn.flag) return await restartNode(world, signalOf(drawn));
+      await world.teacher.kill(signalOf(drawn));
       await world.startTeacher();
     },
   },
