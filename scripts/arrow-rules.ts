@@ -21,6 +21,7 @@ const RULES: Readonly<Record<string, FolderRule>> = {
   "src/http-client": { folders: [], packages: ["node:*"], pure: false },
   "src/yaml": { folders: [], packages: ["yaml"], pure: true },
   "src/statements": { folders: ["src/model"], packages: ["temml", "markdown-it*", "htmlparser2", "yaml"], pure: true },
+  "src/syntax": { folders: ["src/model"], packages: ["@lezer/*"], pure: false },
   "src/packages": {
     folders: ["src/model", "src/contest", "src/files", "src/platform", "src/yaml", "src/statements", "src/syntax"],
     packages: "any",
@@ -30,7 +31,6 @@ const RULES: Readonly<Record<string, FolderRule>> = {
   "src/clics": { folders: ["src/model", "src/contest", "src/ledger"], packages: [], pure: true },
   sessions: { folders: ["src/model", "src/contest", "src/ledger"], packages: [], pure: true },
   sage: { folders: ["src/model", "src/contest", "src/ledger"], packages: ["@noble/*"], pure: true },
-  "src/syntax": { folders: ["src/model"], packages: ["@lezer/*"], pure: false },
   "src/similarity": { folders: ["src/model", "src/syntax"], packages: ["@lezer/*"], pure: false },
   "src/core": { folders: ["src/model", "src/ledger", "sessions", "sage"], packages: [], pure: true },
   sandbox: {
