@@ -1,7 +1,6 @@
 /**
  * C: a list is a pointer and its size, as on LeetCode. The grader is appended to the submission. The judge declares
- * `dikast_type_0` and so on as the types of the function's parameters, without their stars, and
- * `dikast_own_bool` if the result is an integer that the submission calls `bool`.
+ * `dikast_type_0` and so on as the types of the function's parameters, without their stars.
  */
 import { CALLEE, type FunctionCode, REPLY } from "../../model/functions/grader-contract.ts";
 import {
@@ -102,7 +101,8 @@ function read(type: ValueType, target: string, [size, ...inner]: readonly string
 function write(type: ValueType, value: string, [size, ...inner]: readonly string[]): string {
   const kind = kindOf(type);
   if (isNode(kind)) return `dikast_put_${kind}(${value});`;
-  if (kind === "bool") return `dikast_put_as(dikast_put_flag, ${value});`;
+  // In C, comparisons have the type int, so 0 and 1 are its ordinary truth values.
+  if (kind === "bool") return `dikast_put_as(dikast_put_truth, ${value});`;
   if (kind === "char")
     return `dikast_put_as(__builtin_choose_expr(sizeof ${value} == 1, dikast_put_char, dikast_put_signed), ${value});`;
   if (kind !== "list") return `dikast_put_number(${value});`;
@@ -140,7 +140,6 @@ function graderOf(signature: Signature): string {
 #pragma GCC diagnostic error "-Wint-conversion"
 #pragma GCC diagnostic error "-Wincompatible-pointer-types"
 #pragma clang diagnostic ignored "-Wincompatible-pointer-types-discards-qualifiers"
-static void dikast_put_flag(long long v) { if (dikast_own_bool) dikast_put_truth(v); else dikast_put_signed(v); }
 #define dikast_put_as(integer, v) _Generic(v, _Bool: dikast_put_truth, char: dikast_put_char, float: dikast_put_double, double: dikast_put_double, \\
   long double: dikast_put_extended, __int128: dikast_put_wide, __uint128_t: dikast_put_extended, char*: dikast_put_string, \\
   const char*: dikast_put_string, default: __builtin_choose_expr(sizeof(v) == 8 && \\

@@ -349,9 +349,9 @@ export const EXERCISES = [
     ],
     attempts: [
       [
-        "0 for false, in Latin-1",
+        "an int for a bool",
         "c",
-        "// caf\xe9\n_Bool isPrime(int n) { for (int d = 2; d < n; d++) if (n % d == 0) return 0; return n > 1; }",
+        "// caf\xe9\nint isPrime(int n) { for (int d = 2; d < n; d++) if (n % d == 0) return 0; return n > 1; }",
         100,
       ],
       [

@@ -34,7 +34,6 @@ export const HABITS = [
     tests: [["", "true"]],
     attempts: [
       ...returning("1", "WA", /returned 1.*\n.*type bool/, {
-        c: "int yes() { return 1; }",
         cpp: "int yes() { return 1; }",
         java: "int yes() { return 1; }",
         python3: "def yes(): return 1",
@@ -42,6 +41,8 @@ export const HABITS = [
         go: "func yes() int { return 1 }",
         kotlin: "fun yes() = 1",
       }),
+      ["a comparison", "c", "int yes() { return 2 > 1; }", "AC"],
+      ["another number", "c", "int yes() { return 2; }", "WA"],
       ["its own bool", "c", "typedef int bool;\nbool yes() { return 1; }", "AC"],
     ],
   },

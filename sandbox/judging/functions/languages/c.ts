@@ -168,12 +168,10 @@ async function withMacros(source: Source, attempt: Attempt, surroundings: Surrou
 }
 
 /** Before C99, people defined `bool` as an enum or an int. */
-const BOOL_NAMES = ["bool", "Bool", "BOOL", "boolean", "Boolean"];
-
 const C: Dialect = {
   sizeCounts: () => [0],
-  markerOf: ({ head, parameters = [] }) =>
-    ` enum { dikast_defined, dikast_own_bool = ${Number(has(head, ...BOOL_NAMES))} };${parameters.map((each, index) => ` typedef ${typeKey(each)} dikast_type_${index};`).join("")}`,
+  markerOf: ({ parameters = [] }) =>
+    ` enum { dikast_defined };${parameters.map((each, index) => ` typedef ${typeKey(each)} dikast_type_${index};`).join("")}`,
   graderOf: ({ name }, { code, source }) => {
     // As in `typedef struct node { … } ListNode;`.
     const aliases = NODE_TYPES.filter((node) => source.mentions("}", node, ";"));
