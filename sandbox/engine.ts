@@ -56,6 +56,8 @@ export interface Toolchain {
 export interface RunLimits {
   /** Cost units; beyond it the run ends `cost-exceeded`. */
   readonly costMax: number;
+  /** `costMax` is below the real limit, so a run that exceeds it must end as `cost-exceeded` and nothing else. */
+  readonly isLowered?: true;
   readonly memoryBytesMax: number;
   readonly stdoutBytesMax: number;
   readonly stderrBytesMax: number;

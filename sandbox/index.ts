@@ -27,6 +27,7 @@ export {
   type StressTask,
   type TestReport,
   type Turn,
+  type TurnResult,
 } from "./sandbox.ts";
 export {
   connectEvaluator,

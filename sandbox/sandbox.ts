@@ -4,6 +4,7 @@
  */
 import type { CheckerMessage } from "../src/model/checker-messages.ts";
 import type { Explanation, StressFault } from "../src/model/explanation.ts";
+import type { JudgingPause, JudgingTurn } from "../src/model/judging-turn.ts";
 import type { Language } from "../src/model/language.ts";
 import type { LibraryFile, Problem } from "../src/model/problem.ts";
 import type { JudgeResult, Verdict } from "../src/model/verdict.ts";
@@ -51,6 +52,13 @@ export interface JudgeTask {
   readonly earlyStop?: EarlyStop | undefined;
   /** The contest is older than the compiler for Python, so a submission in Python is charged as it was then. */
   readonly plainPython?: boolean;
+  /** Lets the embedded sandbox pause a submission. The others ignore it. */
+  readonly turn?: JudgingTurn | undefined;
+}
+
+export interface TurnResult extends JudgeResult {
+  /** The task's turn has ended before its result was known. The verdict is then JE. */
+  readonly pause?: JudgingPause;
 }
 
 export interface JudgeProgress {
@@ -215,7 +223,7 @@ export interface Sandbox {
    * is this machine: a guard fired, memory ran out): it is never the contestant's verdict.
    * @throws the signal's reason when cancelled; `SandboxError` when the sandbox itself cannot work.
    */
-  judge(task: JudgeTask, options?: JudgeOptions): Promise<JudgeResult>;
+  judge(task: JudgeTask, options?: JudgeOptions): Promise<TurnResult>;
   run(task: RunTask, options?: JudgeOptions): Promise<RunResult>;
   /**
    * Compiles what a package judges with (its output validator or interactor), so that its first submission does not wait for it.
@@ -225,6 +233,8 @@ export interface Sandbox {
   prepare(problem: Problem, packageDirectory: string, options?: JudgeOptions): Promise<void>;
   /** Gets compilers and runtimes ready, so that the first submission is not slower than the others. */
   warm(languages: readonly Language[], options?: JudgeOptions): Promise<void>;
+  /** Changes how many programs run at a time, if this sandbox can. Further processes start when they are needed. */
+  resize?(workers: number): void;
   /** Ends every process and file of the sandbox; idempotent. */
   close(): Promise<void>;
 }

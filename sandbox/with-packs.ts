@@ -47,6 +47,7 @@ export function withPacks(sandbox: Sandbox, offered: readonly PackReference[]): 
     run: (task, options) => sandbox.run(task, { packs, ...options }),
     prepare: (problem, directory, options) => sandbox.prepare(problem, directory, { packs, ...options }),
     warm: (languages, options) => sandbox.warm(languages, { packs, ...options }),
+    resize: (workers) => sandbox.resize?.(workers),
     close: () => sandbox.close(),
   };
 }

@@ -1,4 +1,5 @@
 /** Dispatches the commands that a person or a tool sends to its own node. */
+import { setSlots } from "./evaluation/evaluator.ts";
 import { unreachable } from "../src/model/index.ts";
 import { continueJoining, withdraw } from "./joining/joining.ts";
 import type { ParticipantCommand } from "./commands.ts";
@@ -80,6 +81,10 @@ export function onCommand(m: Machine, request: string, command: ParticipantComma
     case "serve-guests":
       serveGuests(m, command.pages);
       reply(m, request, { type: "serving" }, true);
+      return;
+    case "set-slots":
+      setSlots(m, command.slots);
+      reply(m, request, { type: "slots-set" }, true);
       return;
     case "set-team":
       m.joining.teamProof = command.proof;

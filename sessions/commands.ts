@@ -41,6 +41,8 @@ export type ParticipantCommand =
   | { readonly type: "request-checkpoint" }
   /** The owner has signed in as a team, or out (null). The node then takes the team's seat. Reply: `team-set`. */
   | { readonly type: "set-team"; readonly proof: TeamProof | null }
+  /** Changes how many submissions this node judges at a time. Reply: `slots-set`. */
+  | { readonly type: "set-slots"; readonly slots: number }
   /**
    * Sends a guest's signed registration once. Answer: `guest-registered` or `guest-rejected`. After a timeout there is
    * no answer, and the caller retries.
@@ -103,6 +105,7 @@ export type ParticipantReply =
   | { readonly type: "serving" }
   | { readonly type: "clock-noted" }
   | { readonly type: "team-set" }
+  | { readonly type: "slots-set" }
   | { readonly type: "guest-registered"; readonly guest: NodeId; readonly name: string }
   | { readonly type: "guest-rejected"; readonly guest: NodeId; readonly code: Rejection; readonly reason: string }
   | { readonly type: "submitted"; readonly submission: Hash }

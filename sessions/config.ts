@@ -44,6 +44,8 @@ export interface ParticipantConfig {
   readonly capabilities: Capabilities;
   /** The kind of this node's sandbox. It decides whether the node can continue a contest of an earlier release. */
   readonly sandbox?: string;
+  /** Whether the sandbox can pause an evaluation, and has a quick lane. */
+  readonly takesTurns?: boolean;
   /** Without them, every language counts as changed when the judge profile has. */
   readonly languageProfiles?: LanguageProfiles;
   /** The invite's sages. They are used until the manifest, which names all sages, is known. */

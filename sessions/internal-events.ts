@@ -47,6 +47,7 @@ import { askWitnessesAgain } from "./guard/restored.ts";
 export function onInternalEvent(m: Machine, event: InternalEvent): void {
   const { live } = m;
   if (event.type === "seat-passed") onSeatsChanged(m);
+  if (event.type === "judge-room-changed") return;
   if (event.type === "manifest-known" || event.type === "panel-work-started" || live === null) return;
   switch (event.type) {
     case "roster-known":

@@ -32,7 +32,7 @@ import { onBodiesRead } from "./administration/background.ts";
 import { onRecordsRead } from "./log/catch-up.ts";
 import type { Machine, ParticipantEffect, ParticipantEvent } from "./state.ts";
 import { flushAssignments } from "./evaluation/dispatch.ts";
-import { onEvaluationFinished, onEvaluationProgressed } from "./evaluation/evaluator.ts";
+import { onEvaluationFinished, onEvaluationPaused, onEvaluationProgressed } from "./evaluation/evaluator.ts";
 import { onSalvageRead } from "./log/salvage.ts";
 import { onSwitchRead } from "./log/switching.ts";
 import { restoring } from "./restore.ts";
@@ -99,6 +99,7 @@ export function* participantRestoring(config: ParticipantConfig): Restoring<Part
     guard: newGuard(),
     stopping: null,
     guests: newGuests(),
+    slots: config.capabilities.slots,
     secrets: newSecrets(),
     upgrades: newUpgrades(),
     live: null,
@@ -165,8 +166,10 @@ function dispatch(m: Machine, event: OtherEvent): void {
       if (m.live !== null) onEvaluationProgressed(m, m.live, event);
       return;
     case "evaluation-finished":
-      if (m.live === null || onRerunFinished(m, m.live, event.task, event.outcome)) return;
-      onEvaluationFinished(m, m.live, event.task, event.outcome);
+      if (m.live === null) return;
+      if (event.outcome.type === "paused") onEvaluationPaused(m, m.live, event.task, event.outcome);
+      else if (!onRerunFinished(m, m.live, event.task, event.outcome))
+        onEvaluationFinished(m, m.live, event.task, event.outcome);
       return;
     case "records-read":
       if (m.live === null || onBodiesRead(m, m.live, event.read, event.records)) return;

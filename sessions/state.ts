@@ -118,6 +118,8 @@ export interface Machine {
   stopping: Stopping | null;
   /** guests/ */
   readonly guests: Guests;
+  /** evaluation/: the registered number of slots, unless the owner has changed it since. */
+  slots: number;
   /** secrecy/ */
   readonly secrets: Secrets;
   /** upgrades/ */
@@ -441,6 +443,8 @@ export type InternalEvent =
   /** This node has signed something that its store does not have. */
   | { readonly type: "own-signature-found" }
   | { readonly type: "panel-work-started" }
+  /** A trusted judge can take more tasks, or fewer. */
+  | { readonly type: "judge-room-changed" }
   /** The log has forked, and the other branch counts. */
   | { readonly type: "branch-lost"; readonly rival: Rival }
   /** These committed blocks are on a branch that does not count. */

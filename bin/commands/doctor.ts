@@ -13,7 +13,7 @@ import {
   sandboxCheck,
   transportsCheck,
 } from "../../src/node/readiness/index.ts";
-import { openSandbox } from "../../src/node/runtime/index.ts";
+import { openSandbox, slotsFor } from "../../src/node/runtime/index.ts";
 import { LANGUAGES } from "../../src/model/index.ts";
 import { ask } from "../support/api.ts";
 import { inviteText, openInvite } from "../support/invites.ts";
@@ -75,12 +75,13 @@ async function ofRunningNode(text: string | undefined, options: DaemonOptions): 
 async function ofMachine(text: string | undefined, settings: Settings): Promise<Readiness> {
   const given = text === undefined ? undefined : await inviteText(text);
   const invite = given === undefined ? undefined : openInvite(given);
-  const checks: Check[] = [runtimeCheck(settings.slots), await diskCheck(settings.dataDirectory, 0)];
+  const slots = slotsFor(settings, false);
+  const checks: Check[] = [runtimeCheck(slots), await diskCheck(settings.dataDirectory, 0)];
   if (invite !== undefined) {
     checks.push(...(await probeContest(invite, settings.listen)));
   }
   // The contest's judge profile is known only after joining.
-  const expectation = { profile: null, languages: LANGUAGES, slots: settings.slots };
+  const expectation = { profile: null, languages: LANGUAGES, slots };
   checks.push(await sandboxCheck(async () => await openSandbox(settings), expectation), await databaseCheck());
   return readinessOf(checks);
 }

@@ -85,7 +85,7 @@ export function withDaemonOptions(command: Command): Command {
     )
     .option("--stun <addresses>", "STUN servers (HOST:PORT) to use besides the contest's own nodes")
     .option("--region <hint>", "this machine's region, used to group nearby machines")
-    .option("--slots <n>", "how many submissions to judge at a time; 0 turns judging off (default: 1)")
+    .option("--slots <n>", "how many submissions to judge at a time; 0 turns judging off (default: auto)")
     .option("--evaluator <socket>", "use a shared evaluator that listens on this socket")
     .option("--web <port>", "the page's port on this machine, or off (default: a free port, reused on later starts)")
     .option(

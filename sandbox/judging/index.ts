@@ -14,7 +14,7 @@ export { readPackageFile } from "./files.ts";
 export { runFreely } from "./free-run.ts";
 export { FREE_RUN_COMPILE_LIMITS } from "./limits.ts";
 export { runStress } from "./stress.ts";
-export { cutLog, judge, prepare } from "./judge.ts";
+export { cutLog, isJudged, judge, prepare, type TestSchedule } from "./judge.ts";
 export type { TestOutcome } from "./report.ts";
 export { statusVerdict } from "./validation.ts";
 export { MEASURING_LIMIT_MS, measuringTask, slowestAcceptedMs, virtualMsMax } from "./slowest.ts";

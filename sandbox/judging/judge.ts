@@ -21,6 +21,7 @@ import { addedGroups, firstError, type GradedNode, scoresUnaccepted } from "./gr
 import { GroupWalk } from "./group-walk.ts";
 import { explainMissingLibrary, missedFileHint } from "./hints.ts";
 import { withIncludes } from "./includes.ts";
+import { interrupting } from "./interruption.ts";
 import { withLibrary } from "./libraries.ts";
 import { TestRecorder, type TestOutcome } from "./report.ts";
 import { prepareValidator, runTest } from "./validation.ts";
@@ -31,13 +32,25 @@ import { withQuietInput } from "./quiet-input.ts";
 import { calleeOf } from "./functions/call.ts";
 import { compileFunction } from "./functions/compile.ts";
 
+/** Supplies the outcome of the test that the rules need next, and may run any test for it. Tests count from 0. */
+export type TestSchedule = (needed: number, run: (test: number) => Promise<TestOutcome>) => Promise<TestOutcome>;
+
+export interface ScheduledOptions extends JudgeOptions {
+  /** It cannot be combined with `onTest`. */
+  readonly schedule?: TestSchedule | undefined;
+}
+
 /**
  * Judges `task` with the programs and runner of `engine`. Verdict JE stands for "this judge could not decide"; the
  * reason is in `compileLog`. Pass-fail problems stop at the first failed test; scoring problems run what their groups
  * need.
  * @throws the signal's reason when cancelled; nothing else.
  */
-export async function judge(task: JudgeTask, engine: JudgeEngine, options: JudgeOptions = {}): Promise<JudgeResult> {
+export async function judge(
+  task: JudgeTask,
+  engine: JudgeEngine,
+  options: ScheduledOptions = {},
+): Promise<JudgeResult> {
   options.signal?.throwIfAborted();
   try {
     return await judgeOrThrow(task, withChecksums(engine, task.checksums), options);
@@ -66,7 +79,7 @@ export async function prepare(
   }
 }
 
-async function judgeOrThrow(task: JudgeTask, engine: JudgeEngine, options: JudgeOptions): Promise<JudgeResult> {
+async function judgeOrThrow(task: JudgeTask, engine: JudgeEngine, options: ScheduledOptions): Promise<JudgeResult> {
   const { problem } = task;
   if (task.language === "text") return await judgeAnswers(task, engine, options);
   const compiled = await compileSubmission(task, engine, options.signal);
@@ -76,26 +89,20 @@ async function judgeOrThrow(task: JudgeTask, engine: JudgeEngine, options: Judge
   let { log } = compiled;
   const validator = await prepareValidator(problem, task.packageDirectory, engine, options.signal);
   const root = rootOf(task);
-  const total = testsOf(root).length;
+  const tests = testsOf(root);
+  const total = tests.length;
   // The waiting user sees that compilation has finished.
   if (options.onTest !== undefined) options.onProgress?.({ done: 0, total });
   const results: TestResult[] = [];
   const limits = runLimits(task, engine);
   const explain = (outcome: RunOutcome): Explanation | undefined =>
     explainOutcome(outcome, { ...task, lineMaps: compiled.lineMaps }, engine.costMaxFor(task.language, 1));
-  const runOne = async (test: TestCase): Promise<TestOutcome> => {
-    options.signal?.throwIfAborted();
-    if (
-      task.earlyStop !== undefined &&
-      problem.optimization === undefined &&
-      isCertain(task.earlyStop, results, walk.points)
-    )
-      throw new StoppedEarly();
-    const recorder =
-      options.onTest === undefined || (isJudged(task) && task.verifies !== true)
-        ? undefined
-        : new TestRecorder(explain);
-    const outcome = await runTest(
+  const numbers = new Map(tests.map((test, number) => [test, number]));
+  const quickMs = options.schedule && task.turn?.quickTestMs;
+  const costMax = quickMs === undefined ? limits.costMax : engine.costMaxFor(task.language, quickMs);
+  const testEngine = costMax < limits.costMax ? interrupting(engine, compiled.program, costMax) : engine;
+  const run = (test: TestCase, recorder?: TestRecorder): Promise<TestOutcome> =>
+    runTest(
       {
         submission: compiled.program,
         code: task,
@@ -112,8 +119,24 @@ async function judgeOrThrow(task: JudgeTask, engine: JudgeEngine, options: Judge
         makesAnswer: task.makesAnswer === true,
       },
       validator,
-      engine,
+      testEngine,
     );
+  const runOne = async (test: TestCase): Promise<TestOutcome> => {
+    options.signal?.throwIfAborted();
+    if (
+      task.earlyStop !== undefined &&
+      problem.optimization === undefined &&
+      isCertain(task.earlyStop, results, walk.points)
+    )
+      throw new StoppedEarly();
+    const recorder =
+      options.onTest === undefined || (isJudged(task) && task.verifies !== true)
+        ? undefined
+        : new TestRecorder(explain);
+    const outcome =
+      options.schedule === undefined
+        ? await run(test, recorder)
+        : await options.schedule(numbers.get(test) as number, (number) => run(tests[number] as TestCase));
     // Only the first test counts, so that the hint reveals as little as possible about the secret ones.
     if (outcome.missedFile === true && results.length === 0) log = `${missedFileHint(problem.fileIo)}\n${log}`;
     // A checker may be secret, so what it says stays out of the log.
@@ -139,7 +162,7 @@ async function judgeOrThrow(task: JudgeTask, engine: JudgeEngine, options: Judge
   const grader = customGrader(problem, task.packageDirectory, engine, options.signal);
   const walk: GroupWalk = new GroupWalk(problem, runOne, grader, task.verifies === true);
   if (problem.optimization !== undefined && isJudged(task))
-    return finished(engine, await gradeValues(problem.optimization, testsOf(root), runOne), results, log);
+    return finished(engine, await gradeValues(problem.optimization, tests, runOne), results, log);
   const graded = await walk.grade(root).catch((error: unknown) => {
     if (!(error instanceof StoppedEarly)) throw error;
   });
@@ -220,7 +243,7 @@ export async function compileSubmission(
 }
 
 /** Whether this is a contest submission, of which only the result leaves the judge. */
-function isJudged({ tests, ownInput }: JudgeTask): boolean {
+export function isJudged({ tests, ownInput }: JudgeTask): boolean {
   return tests === "all" && ownInput === undefined;
 }
 

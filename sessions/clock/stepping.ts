@@ -73,7 +73,7 @@ function leaveSession(m: Machine, live: Live): void {
   live.evaluator.workedAt.clear();
   for (const job of [...live.evaluator.queue.values(), ...live.evaluator.running.values()]) {
     job.progressAt = now;
-    if (job.run !== undefined) job.run = { ...job.run, startedAt: now, aliveAt: now };
+    if (job.run !== undefined) job.run = { ...job.run, turnAt: now, aliveAt: now };
   }
 }
 

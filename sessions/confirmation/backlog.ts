@@ -26,8 +26,8 @@ export function isDue(m: Machine, { ledger, confirming }: Live, submission: Ledg
 }
 
 export function canRerun(m: Machine, live: Live, { language, submitter }: LedgerSubmission): boolean {
-  const { slots, languages } = m.config.capabilities;
-  if (slots === 0 || !canJudgeIn(languages, language) || !hasUsableSandbox(m, live)) return false;
+  const { languages } = m.config.capabilities;
+  if (m.slots === 0 || !canJudgeIn(languages, language) || !hasUsableSandbox(m, live)) return false;
   return teamOf(live.ledger.maps, m.self) !== submitter;
 }
 

@@ -105,7 +105,7 @@ function isSuspicious(m: Machine, live: Live, submission: LedgerSubmission, late
 }
 
 function activeSlots(m: Machine, live: Live): number {
-  let slots = m.config.capabilities.slots;
+  let slots = m.slots;
   for (const node of activeMachines(m, live)) if (node !== m.self) slots += m.secrets.judges.get(node)?.slots ?? 1;
   return Math.max(1, slots);
 }

@@ -48,7 +48,7 @@ export function advanceReruns(m: Machine, live: Live): void {
       recordFailure(m, live, id, HUNG);
     }
   }
-  while (reruns.size < m.config.capabilities.slots + PREFETCHED && findings.size < FINDINGS_MAX) {
+  while (reruns.size < m.slots + PREFETCHED && findings.size < FINDINGS_MAX) {
     const next = takeNext(m, live);
     if (next === undefined) return;
     const { attempt } = (next.verdict as LedgerVerdict).statement;

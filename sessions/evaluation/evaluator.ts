@@ -51,13 +51,17 @@ import { contradictsDroppedResult } from "./dropped-results.ts";
 import { timeLeftMs } from "./hung-judges.ts";
 import { signResults } from "./signing.ts";
 import { statementOf } from "./statement.ts";
-import { addJob, fairest } from "./task-order.ts";
+import { addJob } from "./task-order.ts";
+import { nextTurn, quickLaneOpensInMs } from "./turns.ts";
+import type { JudgingPause } from "../../src/model/judging-turn.ts";
 import { changedLanguages, mustAbstain, OTHER_SANDBOX, profileField } from "../upgrades/own-sandbox.ts";
 import { PENDING_MAX } from "../submissions/admissible.ts";
-import { makeRoomForTask } from "./idle.ts";
+import { makeRoomForTask, stopIdleRun } from "./idle.ts";
 import { FALSE_RECEIPT, matchesReceipt } from "./false-receipt.ts";
 
 export const EVALUATION_TIMER_PREFIX = "evaluation/";
+/** Takes the place of a task's id in the name of a timer. */
+const QUICK_LANE = "quick-lane";
 /** The maximum queue length at one evaluator. Beyond it the evaluator abstains, and the leader asks others. */
 const QUEUE_MAX = 1024;
 /** Sources up to this size take so little memory that all pending submissions fit into the queue. */
@@ -166,11 +170,12 @@ function disputePanelIn(live: Live, { submission, attempt }: Task): readonly Nod
 
 function startNext(m: Machine, live: Live): void {
   const { queue, running } = live.evaluator;
-  const slots = Math.max(1, m.config.capabilities.slots);
-  while (running.size < slots) {
-    const next = fairest(live, m.now);
-    if (next === undefined) return;
-    const [id, job] = next;
+  if (m.slots === 0 && m.config.capabilities.slots > 0) {
+    for (const job of queue.values()) abstain(m, job, "this machine's owner has turned judging off", true);
+    queue.clear();
+  }
+  for (let next = nextTurn(m, live); next !== undefined; next = nextTurn(m, live)) {
+    const { id, job, turn } = next;
     live.evaluator.lastServed = job.submitter;
     queue.delete(id);
     const request = mustAbstain(m, live, job.task, [job.submission.language])
@@ -183,11 +188,39 @@ function startNext(m: Machine, live: Live): void {
     makeRoomForTask(m, live);
     running.set(id, job);
     if (job.task.cluster === PANEL && !m.secrets.isTicking) emit(m, { type: "panel-work-started" });
-    m.effects.push({ type: "evaluate", request });
-    job.run = { startedAt: m.now, restarts: 0, ...job.run, aliveAt: m.now };
+    m.effects.push({ type: "evaluate", request: turn === undefined ? request : { ...request, turn } });
+    const isQuick = turn?.quickTestMs !== undefined;
+    job.run = { spentMs: 0, restarts: 0, ...job.run, turnAt: m.now, aliveAt: m.now, isQuick };
     setTimer(m, EVALUATION_TIMER_PREFIX + id, timeLeftMs(m, live, job));
-    notify(m, { type: "evaluation-started", submission: job.task.submission, attempt: job.task.attempt });
+    if (job.pause === undefined)
+      notify(m, { type: "evaluation-started", submission: job.task.submission, attempt: job.task.attempt });
   }
+  const opensInMs = quickLaneOpensInMs(m, live) ?? 0;
+  if (opensInMs > 0) setTimer(m, EVALUATION_TIMER_PREFIX + QUICK_LANE, opensInMs);
+}
+
+/** Evaluations beyond the new number continue until the end of their turn. */
+export function setSlots(m: Machine, slots: number): void {
+  const { live } = m;
+  m.slots = slots;
+  if (live === null) return;
+  const { idle, running } = live.evaluator;
+  for (const task of [...idle.keys()].slice(Math.max(0, slots - running.size))) stopIdleRun(m, live, task);
+  startNext(m, live);
+  emit(m, { type: "judge-room-changed" });
+}
+
+export function onEvaluationPaused(m: Machine, live: Live, id: string, pause: JudgingPause): void {
+  const job = live.evaluator.running.get(id);
+  if (job?.run === undefined) return;
+  live.evaluator.running.delete(id);
+  clearTimer(m, EVALUATION_TIMER_PREFIX + id);
+  if (job.pause === undefined && isDecidedAlone(live.ledger, job.task.cluster)) emit(m, { type: "judge-room-changed" });
+  job.run.spentMs += Math.max(0, m.now - job.run.turnAt);
+  const interruptions = (job.pause?.interruptions ?? 0) + Number(pause.isInterrupted);
+  job.pause = { at: m.now, checkpoint: pause.checkpoint, usedMs: job.run.spentMs, interruptions };
+  addJob(live, id, job);
+  startNext(m, live);
 }
 
 export function onEvaluationProgressed(
@@ -209,7 +242,8 @@ export function onEvaluationProgressed(
 
 /** A panel member tells the leader that it is still at work, on a timer that is independent of the tests. */
 export function reportPanelWork(m: Machine, { evaluator }: Live): boolean {
-  const jobs = [...evaluator.running.values()].filter(({ task }) => task.cluster === PANEL);
+  const paused = [...evaluator.paused.keys()].flatMap((id) => evaluator.queue.get(id) ?? []);
+  const jobs = [...evaluator.running.values(), ...paused].filter(({ task }) => task.cluster === PANEL);
   for (const { leader, task } of jobs) send(m, leader, "progress", { ...task, done: 0, total: 0 });
   return jobs.length > 0;
 }
@@ -230,12 +264,14 @@ function finish(m: Machine, live: Live, id: string, job: EvaluationJob, outcome:
 }
 
 export function onEvaluationTimer(m: Machine, live: Live, id: string): void {
+  if (id === QUICK_LANE) return startNext(m, live);
   const job = live.evaluator.running.get(id);
   if (job?.run === undefined) return;
   const leftMs = timeLeftMs(m, live, job);
   if (leftMs > 0) return setTimer(m, EVALUATION_TIMER_PREFIX + id, leftMs);
   m.effects.push({ type: "cancel-evaluation", task: id });
-  if (m.now - job.run.startedAt >= m.timing.evaluationMaxMs)
+  job.run.spentMs += m.now - job.run.turnAt;
+  if (job.run.spentMs >= m.timing.evaluationMaxMs)
     return onEvaluationFinished(m, live, id, { type: "abstained", reason: "it took far too long", busy: true });
   job.run.restarts += 1;
   live.evaluator.running.delete(id);
@@ -425,6 +461,7 @@ export function onSettledAtEvaluator(
   const submission = logged.id;
   for (let attempt = 1; attempt <= logged.assignments.length; attempt += 1) {
     const id = `${submission}/${attempt}`;
+    live.evaluator.paused.delete(id);
     queue.delete(id);
     unsigned.delete(id);
     finished.delete(id);

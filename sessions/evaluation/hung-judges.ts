@@ -68,8 +68,8 @@ export function isStalled(m: Machine, live: Live, held: CoordinatedTask): boolea
  * run over. That throws work away, so it waits long enough for a first compilation, and twice as long each time.
  */
 export function timeLeftMs(m: Machine, live: Live, { run, task, submission }: EvaluationJob): number {
-  const { startedAt = m.now, aliveAt = m.now, restarts = 0 } = run ?? {};
-  const givenUpAt = startedAt + m.timing.evaluationMaxMs;
+  const { turnAt = m.now, spentMs = 0, aliveAt = m.now, restarts = 0 } = run ?? {};
+  const givenUpAt = turnAt + m.timing.evaluationMaxMs - spentMs;
   const silenceMs = (judgingTimeoutMs(m, live, submission) + m.timing.assignmentMs) * 2 ** restarts;
   return Math.max(
     0,

@@ -12,7 +12,7 @@ export function hasIdleSlot(m: Machine, { evaluator }: Live): boolean {
   const { queue, running, idle, taskStartedAt } = evaluator;
   // The clock may have been set back since.
   if (queue.size > 0 || Math.abs(m.now - taskStartedAt) < QUIET_MS) return false;
-  return running.size + idle.size < m.config.capabilities.slots;
+  return running.size + idle.size < m.slots;
 }
 
 export function startIdleRun(m: Machine, { evaluator }: Live, request: EvaluationRequest): void {
@@ -28,6 +28,6 @@ export function stopIdleRun(m: Machine, { evaluator }: Live, task: TaskId): void
 export function makeRoomForTask(m: Machine, live: Live): void {
   const { running, idle } = live.evaluator;
   live.evaluator.taskStartedAt = m.now;
-  if (idle.size === 0 || running.size + idle.size < m.config.capabilities.slots) return;
+  if (idle.size === 0 || running.size + idle.size < m.slots) return;
   stopIdleRun(m, live, [...idle.keys()].at(-1) as TaskId);
 }

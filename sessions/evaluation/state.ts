@@ -63,6 +63,8 @@ export interface Evaluator {
   /** The ids of waiting jobs by priority, and within that by participant, in the order of their turns. */
   readonly lanes: Map<NodeId, string[]>[];
   lastServed: NodeId | null;
+  /** turns.ts: the waiting or running jobs that have paused, in the order of their first pause. */
+  readonly paused: Map<string, EvaluationJob>;
   /** This node's signed results and the details for their submitters. Bounded; the oldest are dropped. */
   readonly done: Map<string, EvaluationDone>;
   /**
@@ -100,8 +102,22 @@ export interface EvaluationJob {
   /** The leader that asked most recently. */
   leader: NodeId;
   progressAt: Instant;
-  /** When the job first started, when the sandbox last showed life, and how often it was started over. */
-  run?: { readonly startedAt: Instant; aliveAt: Instant; restarts: number };
+  run?: {
+    /** The time that it has run in earlier turns, including those that were started over. */
+    spentMs: number;
+    readonly turnAt: Instant;
+    readonly isQuick: boolean;
+    /** When the sandbox last showed life. */
+    aliveAt: Instant;
+    restarts: number;
+  };
+  /** Its last pause, with the time and the interruptions of all turns before it. */
+  pause?: {
+    readonly at: Instant;
+    readonly checkpoint: unknown;
+    readonly usedMs: number;
+    readonly interruptions: number;
+  };
 }
 
 export interface EvaluationDone {

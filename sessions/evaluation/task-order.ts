@@ -1,4 +1,4 @@
-/** Which of the waiting tasks an evaluator starts next. */
+/** Which of the new tasks an evaluator starts next. `turns.ts` orders those that have paused. */
 import { type Instant, DISPUTE_PANEL, type NodeId } from "../../src/model/index.ts";
 import { isInDebt } from "../../src/ledger/scheduling/work.ts";
 import type { EvaluationJob, Live } from "../state.ts";
@@ -9,12 +9,13 @@ const LANE_WAIT_MAX_MS = 10_000;
 const DEBT_WAIT_MAX_MS = 60_000;
 
 type Lane = Map<NodeId, string[]>;
-type Waiting = readonly [string, EvaluationJob];
+export type Waiting = readonly [string, EvaluationJob];
 
 /** A job starts in the first lane, because the block that makes it a background task may still be on its way. */
 export function addJob({ evaluator }: Live, id: string, job: EvaluationJob): void {
   evaluator.queue.set(id, job);
-  join(evaluator.lanes, 0, [id, job]);
+  if (job.pause === undefined) join(evaluator.lanes, 0, [id, job]);
+  else evaluator.paused.set(id, job);
 }
 
 /**
@@ -40,7 +41,7 @@ function headOf(live: Live, index: number, now: Instant): Waiting | undefined {
   for (const [submitter, ids] of lane) {
     for (; ids[0] !== undefined; ids.shift()) {
       const job = queue.get(ids[0]);
-      if (job === undefined) continue;
+      if (job === undefined || job.pause !== undefined) continue;
       const wanted = laneOf(live, job, now);
       if (wanted === index) return [ids[0], job];
       join(lanes, wanted, [ids[0], job]);

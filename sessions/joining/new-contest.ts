@@ -95,6 +95,7 @@ export function newLive(
       queue: new Map(),
       running: new Map(),
       lanes: [],
+      paused: new Map(),
       lastServed: null,
       done: new Map(),
       unsigned: new Map(),

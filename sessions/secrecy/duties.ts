@@ -49,14 +49,19 @@ function duties(m: Machine, live: Live): readonly boolean[] {
 /** The leader needs the report to hand out tasks, and the sages show it to the organizer. */
 export function reportStatus(m: Machine, live: Live): boolean {
   const { ledger, basis, evaluator, leader } = live;
-  const { slots, languages } = m.config.capabilities;
+  const { slots } = m;
+  const { languages } = m.config.capabilities;
   if (!isTrustedJudge(ledger, m.self) || slots === 0 || !hasUsableSandbox(m, live)) return false;
   // Any other judge still confirms verdicts, and would count as having left.
   if (!keepsSecrets(ledger) && basis.manifest.fallback === false && !ledger.secrecy.judges.has(m.self)) return false;
   const tasks = [...evaluator.running.keys(), ...evaluator.queue.keys(), ...evaluator.unsigned.keys()]
     .slice(0, JUDGE_TASKS_MAX)
-    .map((id) => id.split("/"))
-    .map(([submission, attempt]) => ({ submission: submission as Hash, attempt: Number(attempt) }));
+    .map((id) => {
+      const [submission, attempt] = id.split("/");
+      const task = { submission: submission as Hash, attempt: Number(attempt) };
+      const isLong = evaluator.paused.has(id) && supports(basis.manifest, "longTasks");
+      return isLong ? { ...task, long: true as const } : task;
+    });
   const receivers = new Set([...(leader === null ? [] : [leader.leader]), ...ledger.administration.seats.holders()]);
   sendAll(m, receivers, "judge-status", {
     slots,
@@ -77,6 +82,7 @@ export function onSecrecyEvent(m: Machine, event: InternalEvent): void {
     event.type === "roster-known" ||
     event.type === "central-led" ||
     event.type === "term-opened" ||
+    event.type === "judge-room-changed" ||
     event.type === "panel-work-started"
   )
     onSecrecyTimer(m);

@@ -1,6 +1,7 @@
 /**
  * The central leader's queue for trusted judges. Judges report what they hold, and the leader gives each as many tasks
- * as it can run, plus one. A task for which no judge is online waits without using up an attempt.
+ * as it can run, plus one. Long tasks leave room for new ones, which the judge tries in its quick lane.
+ * A task for which no judge is online waits without using up an attempt.
  */
 import {
   type BodyOf,
@@ -109,6 +110,19 @@ function loadsOf(live: Live, queue: JudgeQueue, judges: readonly Judge[]): Map<N
   return loads;
 }
 
+function longTasksOf({ tasks }: JudgeQueue): Map<NodeId, number> {
+  const counts = new Map<NodeId, number>();
+  for (const { isLong, judge, overdue } of tasks.values()) {
+    if (!isLong) continue;
+    for (const node of [judge ?? [], ...overdue.keys()].flat()) counts.set(node, (counts.get(node) ?? 0) + 1);
+  }
+  return counts;
+}
+
+function isBackgroundTask({ ledger }: Live, { task }: Awaited): boolean {
+  return task.cluster === DISPUTE_PANEL || ledger.administration.inWork.has(task.submission);
+}
+
 /** Gives waiting tasks to judges that have room. */
 export function feedJudges(m: Machine, live: Live, skipsMax = SKIPS_MAX): void {
   const queue = queueOf(m, live);
@@ -117,14 +131,16 @@ export function feedJudges(m: Machine, live: Live, skipsMax = SKIPS_MAX): void {
   const loads = loadsOf(live, queue, judges);
   const { hung } = live.evaluator;
   const loadOf = ([node]: Judge): number => loads.get(node) ?? 0;
+  const longTasks = longTasksOf(queue);
+  const hasSlot = (judge: Judge): boolean => loadOf(judge) <= judge[1].slots;
   const withRoom = (): Judge[] =>
     judges
-      .filter((judge) => loadOf(judge) < Math.min(JUDGE_TASKS_MAX, judge[1].slots + 1))
+      .filter((judge) => loadOf(judge) < Math.min(JUDGE_TASKS_MAX, judge[1].slots + 1 + (longTasks.get(judge[0]) ?? 0)))
       .sort(
         (a, b) => Number(hung.has(a[0])) - Number(hung.has(b[0])) || loadOf(a) / a[1].slots - loadOf(b) / b[1].slots,
       );
   for (;;) {
-    const next = nextTask(live, queue, withRoom(), skipsMax);
+    const next = nextTask(live, queue, withRoom(), hasSlot, skipsMax);
     if (next === undefined) return;
     const { id, task, submission, judge, message } = next;
     hold(queue, id, judge[0], m.now);
@@ -140,6 +156,7 @@ function nextTask(
   live: Live,
   queue: JudgeQueue,
   free: readonly Judge[],
+  hasSlot: (judge: Judge) => boolean,
   skipsMax: number,
 ): (Awaited & { readonly judge: Judge; readonly message: SignedMessage }) | undefined {
   if (free.length === 0) return undefined;
@@ -152,7 +169,9 @@ function nextTask(
       continue;
     }
     const message = live.bodies.get(id);
-    const able = free.filter((judge) => isUntried(queue, judge, awaited));
+    // Otherwise every busy judge would end up with a copy of each long task, or with a whole rejudging.
+    const needsSlot = queue.tasks.get(awaited.id)?.isLong === true || isBackgroundTask(live, awaited);
+    const able = free.filter((judge) => isUntried(queue, judge, awaited) && (!needsSlot || hasSlot(judge)));
     // A dispute goes to another machine than the one that judged, if there is one.
     const judge = able.find(([node]) => submission?.verdict?.voters.includes(node) !== true) ?? able[0];
     if (message !== undefined && judge !== undefined) return { ...awaited, judge, message };
@@ -168,9 +187,8 @@ export function lineUp(live: Live, queue: JudgeQueue | null, submission: LedgerS
   if (queue === null || awaited === undefined) return;
   const held = queue.tasks.get(awaited.id);
   if (held?.judge != null) return;
-  const isBackground = awaited.task.cluster === DISPUTE_PANEL || live.ledger.administration.inWork.has(submission.id);
   const priority = (held?.overdue.size ?? 0) > 0 ? "overdue" : "live";
-  queue.line.add(submission.id, submission.submitter, isBackground ? "background" : priority);
+  queue.line.add(submission.id, submission.submitter, isBackgroundTask(live, awaited) ? "background" : priority);
 }
 
 function hold({ tasks }: JudgeQueue, id: string, judge: NodeId | null, askedAt: Instant): QueuedTask {
@@ -178,6 +196,7 @@ function hold({ tasks }: JudgeQueue, id: string, judge: NodeId | null, askedAt: 
     declined: new Set<NodeId>(),
     overdue: new Map<NodeId, Instant>(),
     isGivenUp: false,
+    isLong: false,
     ...tasks.get(id),
     judge,
     askedAt,
@@ -220,6 +239,10 @@ export function onJudgeStatus(
   }
   // An earlier leader handed these out.
   for (const id of inHand) if (!queue.tasks.has(id)) hold(queue, id, signer, m.now);
+  for (const { submission, attempt, long } of tasks) {
+    const held = queue.tasks.get(`${submission}/${attempt}`);
+    if (held !== undefined && long === true) held.isLong = true;
+  }
   feedJudges(m, live);
   return ACCEPT;
 }

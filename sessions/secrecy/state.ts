@@ -66,6 +66,8 @@ export interface QueuedTask {
   readonly declined: Set<NodeId>;
   /** Judges that still have it, but have taken too long, with the time when each was asked. */
   readonly overdue: Map<NodeId, Instant>;
+  /** Whether a judge has paused it. */
+  isLong: boolean;
   /** Whether its next attempt has been proposed. */
   isGivenUp: boolean;
 }

@@ -92,6 +92,7 @@ function configOf(parts: NodeParts, boot: Boot, role: NodeRole): ParticipantConf
     region: regionOf(scenario, node),
     addresses: [],
     capabilities: capabilitiesOf(scenario, node),
+    takesTurns: scenario.takesTurns === true,
     sages: parts.sageIds,
     ...(role === "sage" || parts.roster !== undefined ? { manifest: parts.manifest } : {}),
     ...(parts.roster === undefined ? {} : { roster: parts.roster }),

@@ -200,6 +200,8 @@ export interface Scenario {
   readonly clockDriftPpmMax: number;
   /** By node index; absent nodes are honest. */
   readonly evaluatorRoles: Readonly<Record<number, EvaluatorRole>>;
+  /** Sandboxes pause long evaluations and have a quick lane, as the embedded one does. */
+  readonly takesTurns?: boolean;
   /** By node index; absent nodes have one slot and about speed 1. */
   readonly machines?: Readonly<Record<number, { readonly slots: number; readonly speed: number }>>;
   /** Nodes whose unmodified machines are wrapped in a liar, by node index. */

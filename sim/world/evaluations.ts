@@ -1,5 +1,6 @@
 /** A virtual node's evaluations, limited to its evaluator's concurrency. */
 import type { EvaluationRequest, Event, TaskId } from "../../src/model/index.ts";
+import type { JudgingPause, JudgingTurn } from "../../src/model/judging-turn.ts";
 import type { RandomStream } from "../engine/random.ts";
 import type { EvaluatorModel } from "./evaluator.ts";
 
@@ -46,7 +47,8 @@ export class Evaluations {
   #runNext(): void {
     const { concurrency } = this.#judge.evaluator();
     for (const evaluation of this.#all.values()) {
-      if (this.#running >= concurrency) return;
+      // A machine that takes turns keeps to its slots, and has the quick lane besides.
+      if (this.#running >= concurrency && evaluation.request.turn === undefined) continue;
       if (evaluation.status === "waiting") this.#run(evaluation);
     }
   }
@@ -59,16 +61,18 @@ export class Evaluations {
     const evaluator = this.#judge.evaluator();
     const micros = Math.max(1, Math.round(evaluator.costMicros(request, this.#random)));
     const total = evaluator.progressSteps + 1;
-    for (let done = 1; done < total; done += 1) {
-      this.#judge.after(Math.ceil((micros * done) / total), () => {
+    const { from, to, extraMicros, pause } = planTurn(request.turn, micros / total, total);
+    const microsUntil = (done: number): number => Math.ceil((micros * (done - from)) / total);
+    for (let done = from + 1; done <= Math.min(to, total - 1); done += 1) {
+      this.#judge.after(microsUntil(done), () => {
         if (evaluation.status !== "running") return;
         this.#judge.hears((at) => ({ type: "evaluation-progressed", at, task, done, total }));
       });
     }
-    this.#judge.after(micros, () => {
+    this.#judge.after(microsUntil(to) + extraMicros + Number(pause !== undefined), () => {
       if (evaluation.status !== "running") return;
       this.#finish(evaluation);
-      const outcome = this.#judge.evaluator().outcome(request, this.#random);
+      const outcome = pause ?? this.#judge.evaluator().outcome(request, this.#random);
       this.#judge.hears((at) => ({ type: "evaluation-finished", at, task, outcome }));
     });
   }
@@ -80,4 +84,28 @@ export class Evaluations {
     this.#all.delete(evaluation.request.task);
     this.#runNext();
   }
+}
+
+/** A test of more than a day stands for a sandbox that hangs, and such a one interrupts nothing. */
+const HUNG_MICROS = 86_400e6;
+
+interface TurnPlan {
+  /** The numbers of finished tests before and after the turn. */
+  readonly from: number;
+  readonly to: number;
+  /** What an interrupted test wastes. */
+  readonly extraMicros: number;
+  readonly pause?: JudgingPause;
+}
+
+function planTurn(turn: JudgingTurn | undefined, testMicros: number, total: number): TurnPlan {
+  const from = Number(turn?.checkpoint ?? 0);
+  const whole = { from, to: total, extraMicros: 0 };
+  if (turn === undefined || testMicros > HUNG_MICROS) return whole;
+  const allowedMicros = (turn.quickTestMs ?? Number.POSITIVE_INFINITY) * 1000;
+  const isInterrupted = testMicros > allowedMicros;
+  const to = isInterrupted ? from : from + Math.ceil((turn.ms * 1000) / testMicros);
+  if (to >= total) return whole;
+  const pause = { type: "paused", checkpoint: to, isInterrupted } as const;
+  return { from, to, extraMicros: isInterrupted ? allowedMicros : 0, pause };
 }

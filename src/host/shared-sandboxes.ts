@@ -4,6 +4,8 @@ import type { Sandbox } from "../../sandbox/index.ts";
 interface Shared {
   readonly sandbox: Promise<Sandbox>;
   users: number;
+  /** The number of workers that each user has asked for. The sandbox has the largest. */
+  readonly sizes: Map<symbol, number>;
 }
 
 export class SharedSandboxes {
@@ -11,7 +13,7 @@ export class SharedSandboxes {
 
   /** Callers with the same key get the same sandbox, which closes when the last of them has closed it. */
   readonly share = async (key: string, create: () => Promise<Sandbox>): Promise<Sandbox> => {
-    const shared = this.#open.get(key) ?? { sandbox: create(), users: 0 };
+    const shared = this.#open.get(key) ?? { sandbox: create(), users: 0, sizes: new Map() };
     this.#open.set(key, shared);
     shared.users += 1;
     const sandbox = await shared.sandbox.catch((error: unknown) => {
@@ -19,16 +21,26 @@ export class SharedSandboxes {
       throw error;
     });
     let isClosed = false;
+    const user = Symbol(key);
+    const applySizes = (): void => {
+      if (shared.sizes.size > 0) sandbox.resize?.(Math.max(...shared.sizes.values()));
+    };
+    const resize = (workers: number): void => {
+      shared.sizes.set(user, workers);
+      applySizes();
+    };
     const close = async (): Promise<void> => {
       if (isClosed) return;
       isClosed = true;
       shared.users -= 1;
-      if (shared.users > 0) return;
+      shared.sizes.delete(user);
+      if (shared.users > 0) return applySizes();
       this.#open.delete(key);
       await sandbox.close();
     };
     return new Proxy(sandbox, {
       get: (target, name): unknown => {
+        if (name === "resize") return resize;
         const value: unknown = name === "close" ? close : Reflect.get(target, name);
         return typeof value === "function" ? value.bind(target) : value;
       },

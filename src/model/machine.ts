@@ -2,6 +2,7 @@
  * What the two worlds (the node and the simulator) and the machines of `sessions/` and `sage/` say to each other.
  * Machines are sans-IO: `step(event) → { effects, validity }`. The driver carries effects out in order.
  */
+import type { JudgingPause, JudgingTurn } from "./judging-turn.ts";
 import type { Hash, NodeId } from "./ids.ts";
 import type { SignedMessage } from "./signing.ts";
 import type { Instant } from "./time.ts";
@@ -67,7 +68,7 @@ export type Event<C extends Command["body"] = Command["body"]> =
       readonly type: "evaluation-finished";
       readonly at: Instant;
       readonly task: TaskId;
-      readonly outcome: EvaluationOutcome;
+      readonly outcome: EvaluationOutcome | JudgingPause;
     }
   /** The answer to a `read` effect: the records found, in key order. */
   | {
@@ -101,6 +102,8 @@ export interface EvaluationRequest {
   readonly language: string;
   /** The result may convict someone, so the sandbox must pass its self-test first. */
   readonly selfTest?: true;
+  /** Without it, the evaluation never pauses. */
+  readonly turn?: JudgingTurn;
   /** The main one first; names are distinct. */
   readonly files: readonly { readonly filename: string; readonly source: Uint8Array }[];
 }

@@ -109,6 +109,8 @@ export const CAPABILITIES = {
   longBranches: 6,
   /** The manifest can declare an exam, and a team can get extra time after the final tests if those are secret. */
   exams: 6,
+  /** A trusted judge says which of its tasks are long, and gets further ones for its quick lane. */
+  longTasks: 6,
   /** Rejudgings and final tests include late submissions, because those can count in a grade. */
   lateRejudging: 6,
   /** A node that stops cleanly signs that it leaves, and is absent from then on. */

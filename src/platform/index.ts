@@ -8,7 +8,7 @@ export { commandLine, quoted } from "./command-line.ts";
 export { type Confinement, confinedNodeArguments, confinement, type Visible } from "./confinement.ts";
 export { jsonable } from "./json.ts";
 export { listenLocally, type LocalConnection } from "./listener.ts";
-export { isMemoryShort } from "./memory.ts";
+export { isMemoryShort, type MemoryReading, readMemory } from "./memory.ts";
 export { NativeCodeError } from "./native-code.ts";
 export { isAlive } from "./processes.ts";
 export { expandHome, expandPatterns } from "./paths.ts";

@@ -12,7 +12,7 @@ export interface MemoryReading {
 }
 
 /** Both figures respect a container's limit. */
-function readMemory(): MemoryReading {
+export function readMemory(): MemoryReading {
   return {
     totalBytes: Math.min(totalmem(), process.constrainedMemory() || Infinity),
     availableBytes: process.availableMemory(),

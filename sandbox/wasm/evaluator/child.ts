@@ -11,8 +11,11 @@ import { confinedPaths, sandboxConfinement } from "./confined.ts";
 /** How much of a child's final error output is kept for the message about its death. */
 const STDERR_BYTES_KEPT = 4096;
 const STDERR_GRACE_MS = 500;
-/** Counts only seconds in which this process runs, because if the machine sleeps, so does the child. */
-const START_SECONDS_MAX = 60;
+/**
+ * Counts only seconds in which this process runs, because if the machine sleeps, so does the child. It is long, because
+ * at low priority on a busy machine a new process would be no faster.
+ */
+const START_SECONDS_MAX = 600;
 const BROKER_DESCRIPTOR = 4;
 /** Where bubblewrap reports the id of the process that it confines. */
 const INFO_DESCRIPTOR = 5;
@@ -92,7 +95,7 @@ export class Child<To extends object, From extends { readonly type: string }> {
     let seconds = 0;
     const timer = setInterval(() => {
       seconds += 1;
-      if (seconds === START_SECONDS_MAX) this.#onDeath("it does not answer");
+      if (seconds === START_SECONDS_MAX) this.#onDeath("it does not answer; this machine may be too busy");
     }, 1_000);
     try {
       await new Promise<void>((resolve, reject) => {

@@ -47,10 +47,18 @@ export class CompileService {
   /** An LRU cache. */
   readonly #cache = new Map<string, { readonly reply: CompileReply; readonly sizeBytes: number }>();
   #cacheBytes = 0;
+  #processes: number;
   #closed = false;
 
   constructor(options: CompileServiceOptions) {
     this.#options = options;
+    this.#processes = options.processes;
+  }
+
+  /** Further compilers start when compilations overlap. */
+  resize(processes: number): void {
+    this.#processes = processes;
+    if (this.#all.size > processes) this.release();
   }
 
   async compile(request: CompileRequest): Promise<CompileReply> {
@@ -153,7 +161,7 @@ export class CompileService {
   }
 
   async #next(): Promise<void> {
-    if (this.#idle.length === 0 && this.#all.size >= this.#options.processes) return;
+    if (this.#idle.length === 0 && this.#all.size >= this.#processes) return;
     // A user is waiting for this compilation.
     const urgent = this.#waiting.findIndex(({ message }) => message.type === "compile");
     const [waiting] = this.#waiting.splice(Math.max(0, urgent), 1);
@@ -172,7 +180,7 @@ export class CompileService {
       return;
     }
     const answer = await exchange(child, waiting.message, waiting.wallMs);
-    if (answer === undefined) {
+    if (answer === undefined || this.#all.size > this.#processes) {
       this.#all.delete(child);
       await child.kill();
     } else this.#idle.push(child);

@@ -1,4 +1,5 @@
 /** Creates an evaluator. */
+import { setTimeout as delay } from "node:timers/promises";
 import { openPack } from "../../packs/format.ts";
 import type { JudgeProfile, Sandbox } from "../../sandbox.ts";
 import { withPacks } from "../../with-packs.ts";
@@ -16,7 +17,10 @@ export async function createEvaluator(
   const evaluator = new Evaluator(resolved);
   try {
     if (options.preload !== undefined) evaluator.preload(options.preload);
-    if (options.lazy !== true) await evaluator.start();
+    if (options.lazy !== true) {
+      const timeout = options.startWaitMs === undefined ? [] : [delay(options.startWaitMs, undefined, { ref: false })];
+      await Promise.race([evaluator.start(), ...timeout]);
+    }
     return { evaluator, profile: judgeProfile(toolchainParts(resolved.cacheDirectory)) };
   } catch (error) {
     await evaluator.close();

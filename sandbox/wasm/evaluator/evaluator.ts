@@ -4,11 +4,15 @@ import { isMemoryShort } from "../../../src/platform/index.ts";
 import { isPackLanguage, type Language } from "../../../src/model/language-table.ts";
 import { SandboxError } from "../../sandbox.ts";
 import type { JudgeOptions, PackReference } from "../../sandbox.ts";
+import { testsOf } from "../../../src/model/problem.ts";
+import { isJudged } from "../../judging/index.ts";
 import { Child } from "./child.ts";
 import { CompileService } from "./compile-service.ts";
 import { filesOf } from "./confined.ts";
 import { FairQueue } from "./fair-queue.ts";
 import type { FromRunProcess, Job, JobResult, ToRunProcess } from "./messages.ts";
+import { GRACE_MS, Helpers } from "./helpers.ts";
+import { type Member, SharedTests } from "./shared-tests.ts";
 import { sampleOf } from "./toolchains.ts";
 import { COMPILE_PROCESS_FLAGS, RUN_PROCESS_FLAGS, SHORT_LIVED_COMPILE_PROCESS_FLAGS } from "./process-flags.ts";
 
@@ -21,6 +25,10 @@ const TEST_RUN_WAIT_MS_MAX = 1_500;
 const RECYCLE_BYTES = 768 * 1024 * 1024;
 /** How long the evaluator must be idle before it considers giving memory back, and how often it looks again. */
 const RELEASE_CHECK_MS = 2 * 60_000;
+/** A submission whose tests take less than this is not worth sharing. */
+const ALONE_MS = 100;
+/** A compiler takes 0.7 GB, so an evaluator that is resized gets one for this many workers. */
+const WORKERS_PER_COMPILER = 3;
 
 export interface EvaluatorOptions {
   readonly workers: number;
@@ -54,6 +62,11 @@ interface Waiting {
   stop: ((error: unknown) => void) | undefined;
   /** How many tests have been reported, so that a repeated job does not report them again. */
   reported: number;
+  /** Present if the job can pause or get help. */
+  readonly tests: SharedTests | undefined;
+  readonly isHelper: boolean;
+  /** It was told to stop, so its judge error is no fault. */
+  wasDismissed?: true;
 }
 
 type RunChild = Child<ToRunProcess, FromRunProcess>;
@@ -64,7 +77,17 @@ export class Evaluator {
   readonly #queue = new FairQueue<Waiting>(QUEUE_MAX);
   /** Test runs, which use only free processes and never one that an evaluation needs. */
   readonly #testRuns = new FairQueue<Waiting>(TEST_RUNS_WAITING_MAX);
-  readonly #testRunsMax: number;
+  /** Turns in the quick lane, of which one runs beside the workers. */
+  readonly #quickTurns = new FairQueue<Waiting>(QUEUE_MAX);
+  readonly #queues = [this.#queue, this.#quickTurns, this.#testRuns];
+  #isQuickLaneBusy = false;
+  #hasUsedQuickLane = false;
+  readonly #helpers = new Helpers({
+    idleCount: () => (this.#closed || !this.#queue.isEmpty ? 0 : this.#freeWorkers),
+    isJobBlocked: () => !this.#queue.isEmpty && this.#working + this.#helpers.count > this.#workers,
+    onHelperEnded: () => this.#next(),
+  });
+  #workers: number;
   #trying = 0;
   /** Since when a test run has been waiting without any being started. */
   #testRunWaitsFromMs: number | undefined;
@@ -80,7 +103,7 @@ export class Evaluator {
 
   constructor(options: EvaluatorOptions) {
     this.#options = options;
-    this.#testRunsMax = Math.max(1, Math.floor(options.workers / 2));
+    this.#workers = options.workers;
     this.#compiler = new CompileService({
       processes: options.compileWorkers,
       cacheDirectory: options.cacheDirectory,
@@ -92,13 +115,34 @@ export class Evaluator {
     this.#scheduleRelease();
   }
 
+  get #testRunsMax(): number {
+    return Math.max(1, Math.floor(this.#workers / 2));
+  }
+
+  /** Negative if helpers have to make room. */
+  get #freeWorkers(): number {
+    return this.#workers - this.#working - this.#trying - this.#helpers.count;
+  }
+
+  /** The processes that stay while nothing runs. */
+  get #keptWorkers(): number {
+    return Math.min(this.#options.workers, this.#workers);
+  }
+
+  resize(workers: number): void {
+    if (workers < this.#workers) for (const child of this.#idle.slice(workers)) void this.#discard(child);
+    this.#workers = workers;
+    this.#compiler.resize(Math.max(this.#options.compileWorkers, Math.floor(workers / WORKERS_PER_COMPILER)));
+    this.#dispatch();
+  }
+
   preload(language: Language, packs?: readonly PackReference[]): void {
     if (sampleOf(language) !== undefined) this.#compiler.preload(language, packs);
   }
 
   /** Starts the run processes that are missing. @throws SandboxError when they do not start. */
   async start(): Promise<void> {
-    await Promise.all(Array.from({ length: this.#options.workers - this.#children.size }, () => this.#addIdle()));
+    await Promise.all(Array.from({ length: this.#keptWorkers - this.#children.size }, () => this.#addIdle()));
   }
 
   /**
@@ -108,22 +152,60 @@ export class Evaluator {
   async carryOut(client: string, job: Job, options: JobOptions = {}, child?: RunChild): Promise<JobResult> {
     options.signal?.throwIfAborted();
     if (this.#closed) throw new SandboxError("DIKAST_SANDBOX_CLOSED", "the sandbox is closed");
+    const isTestRun = (options.isTestRun ?? options.isTrial) === true;
+    const tests = isTestRun ? undefined : this.#sharedTestsOf(job);
+    const queue = isTestRun ? this.#testRuns : tests?.isQuick ? this.#quickTurns : this.#queue;
     let onAbort: (() => void) | undefined;
     try {
       return await new Promise<JobResult>((resolve, reject) => {
-        const waiting: Waiting = { job, options, child, resolve, reject, stop: undefined, reported: 0 };
-        const isTestRun = (options.isTestRun ?? options.isTrial) === true;
-        if (!(isTestRun ? this.#testRuns : this.#queue).push(client, waiting)) {
+        const progress = { stop: undefined, reported: 0, tests, isHelper: false };
+        const waiting: Waiting = { job, options, child, resolve, reject, ...progress };
+        if (!queue.push(client, waiting)) {
           const message = `more than ${isTestRun ? TEST_RUNS_WAITING_MAX : QUEUE_MAX} submissions are already waiting`;
           throw new SandboxError("DIKAST_SANDBOX_BUSY", message);
         }
+        if (tests !== undefined && this.#mayShare) this.#helpers.offer(tests, (signal) => this.#help(waiting, signal));
         onAbort = () => this.#cancel(waiting, options.signal?.reason);
         options.signal?.addEventListener("abort", onAbort, { once: true });
         this.#dispatch();
       });
     } finally {
       if (onAbort !== undefined) options.signal?.removeEventListener("abort", onAbort);
+      tests?.end();
+      if (tests !== undefined) this.#helpers.withdraw(tests);
     }
+  }
+
+  /** In a short life, a further process would not earn back its start. */
+  get #mayShare(): boolean {
+    return this.#workers > 1 && this.#options.shortLived !== true;
+  }
+
+  #sharedTestsOf(job: Job): SharedTests | undefined {
+    if (job.type !== "judge" || job.reports || !isJudged(job.task)) return undefined;
+    const { problem, turn } = job.task;
+    return turn !== undefined || this.#mayShare ? new SharedTests(testsOf(problem.root).length, turn) : undefined;
+  }
+
+  /** Only the job's own process reports errors. Returns false if the helper has failed. */
+  async #help(owner: Waiting, signal: AbortSignal): Promise<boolean> {
+    const { promise, resolve, reject } = Promise.withResolvers<JobResult>();
+    const options = { packs: owner.options.packs, signal };
+    const helper: Waiting = { ...owner, options, resolve, reject, stop: undefined, isHelper: true };
+    signal.addEventListener("abort", () => helper.stop?.(signal.reason));
+    void this.#carryOut(helper);
+    const done = await promise.catch(() => undefined);
+    if (done === undefined) return false;
+    if (isUndecided(done)) return helper.wasDismissed === true;
+    if (done.type === "judge" && owner.job.type === "judge")
+      owner.options.onProgress?.({
+        done: done.result.tests.length,
+        total: testsOf(owner.job.task.problem.root).length,
+      });
+    owner.resolve(done);
+    // The job's own process may be in a test that the rules have skipped.
+    setTimeout(() => owner.stop?.(new JobLost("the result is already known")), GRACE_MS).unref();
+    return true;
   }
 
   async warm(client: string, languages: readonly Language[], options: JobOptions = {}): Promise<void> {
@@ -158,8 +240,9 @@ export class Evaluator {
 
   /** Most of a short life can go into waiting for clang's header, so that gets a core of its own. */
   get #workingMax(): number {
-    const { workers, shortLived } = this.#options;
-    if (!shortLived || this.#compilersWarming === 0) return workers;
+    // One job starts at once beside the helpers, and one of them leaves after its test.
+    const workers = this.#workers - Math.max(0, this.#helpers.count - 1);
+    if (!this.#options.shortLived || this.#compilersWarming === 0) return workers;
     return Math.max(1, Math.min(workers, availableParallelism() - 1));
   }
 
@@ -168,18 +251,33 @@ export class Evaluator {
     const closed = new SandboxError("DIKAST_SANDBOX_CLOSED", "the sandbox is closed");
     clearTimeout(this.#testRunTimer);
     clearTimeout(this.#releaseTimer);
-    for (const queue of [this.#queue, this.#testRuns])
-      for (const waiting of queue.remove(() => true)) waiting.reject(closed);
+    for (const queue of this.#queues) for (const waiting of queue.remove(() => true)) waiting.reject(closed);
     await Promise.all([this.#compiler.close(), ...[...this.#children].map((child) => this.#discard(child))]);
   }
 
   #cancel(waiting: Waiting, reason: unknown): void {
-    for (const queue of [this.#queue, this.#testRuns]) queue.remove((other) => other === waiting);
+    for (const queue of this.#queues) queue.remove((other) => other === waiting);
     if (waiting.stop === undefined) waiting.reject(reason);
     else waiting.stop(reason);
   }
 
   #dispatch(): void {
+    this.#startQuickTurn();
+    this.#startJobs();
+    this.#helpers.review();
+  }
+
+  #startQuickTurn(): void {
+    const waiting = this.#isQuickLaneBusy ? undefined : this.#quickTurns.shift();
+    if (waiting === undefined) return;
+    this.#isQuickLaneBusy = this.#hasUsedQuickLane = true;
+    void this.#carryOut(waiting).finally(() => {
+      this.#isQuickLaneBusy = false;
+      this.#next();
+    });
+  }
+
+  #startJobs(): void {
     while (this.#working < this.#workingMax) {
       // A process is already starting, and a job would otherwise start another.
       if (this.#idle.length === 0 && this.#starting > 0) return;
@@ -219,12 +317,12 @@ export class Evaluator {
     this.#releaseTimer = setTimeout(() => this.#release(), this.#options.releaseAfterMs ?? RELEASE_CHECK_MS).unref();
   }
 
-  /** Ends the extra processes of test runs and, if memory is needed, all the others too. */
+  /** Ends the extra processes and, if memory is needed, all the others too. */
   #release(): void {
     // The end of the job schedules the next check.
-    if (this.#working + this.#trying > 0) return;
+    if (this.#working + this.#trying > 0 || this.#isQuickLaneBusy) return;
     const releasesAll = this.#options.releaseAfterMs !== undefined || isMemoryShort();
-    for (const child of this.#idle.slice(releasesAll ? 0 : this.#options.workers)) void this.#discard(child);
+    for (const child of this.#idle.slice(releasesAll ? 0 : this.#keptWorkers)) void this.#discard(child);
     if (releasesAll) this.#compiler.release();
     else this.#scheduleRelease();
   }
@@ -232,7 +330,7 @@ export class Evaluator {
   /** True if a core is free, or if a test run has waited long enough to share one with the evaluations. */
   #mayTry(): boolean {
     if (this.#testRuns.isEmpty) return false;
-    if (this.#working + this.#trying < Math.max(this.#options.workers, availableParallelism())) return true;
+    if (this.#working + this.#trying < Math.max(this.#workers, availableParallelism())) return true;
     const nowMs = performance.now();
     this.#testRunWaitsFromMs ??= nowMs;
     const leftMs = this.#testRunWaitsFromMs + TEST_RUN_WAIT_MS_MAX - nowMs;
@@ -244,8 +342,7 @@ export class Evaluator {
 
   /** Replaces a stopped process in advance, so that the next job does not wait. */
   #refill(): void {
-    const { workers, lazy } = this.#options;
-    if (lazy || this.#children.size >= workers) return;
+    if (this.#options.lazy || this.#children.size >= this.#keptWorkers) return;
     // The next job will report the error.
     this.#addIdle().catch(() => undefined);
   }
@@ -269,13 +366,15 @@ export class Evaluator {
     try {
       child = this.#takeIdle(waiting.child) ?? (await this.#spawn());
       const { result, residentBytes } = await this.#converse(child, waiting);
-      const isOneTooMany = this.#children.size > this.#options.workers + this.#testRunsMax;
+      const isOneTooMany = this.#children.size > this.#workers + this.#testRunsMax + Number(this.#hasUsedQuickLane);
       if (residentBytes > RECYCLE_BYTES || isOneTooMany) void this.#discard(child);
       else this.#idle.push(child);
       child = undefined;
-      const mayLackStack =
-        this.#options.stackMibMax !== undefined && "result" in result && result.result.verdict === "JE";
-      waiting.resolve(mayLackStack ? await this.#repeatWithFullStack(waiting) : result);
+      // A helper has the result, and delivers it.
+      if (!waiting.isHelper && isUndecided(result) && waiting.tests?.hasEnded) return;
+      const hasFailed = isUndecided(result) && !waiting.isHelper && !waiting.wasDismissed && !waiting.tests?.isQuick;
+      const mayLackStack = hasFailed && this.#options.stackMibMax !== undefined;
+      waiting.resolve(withPause(mayLackStack ? await this.#repeatWithFullStack(waiting) : result, waiting.tests));
     } catch (error) {
       // A child whose job failed is in an unknown state.
       if (child !== undefined) void this.#discard(child);
@@ -315,6 +414,15 @@ export class Evaluator {
     } = waiting;
     child.mayRead = filesOf(job, packs);
     let tests = 0;
+    const shared = waiting.tests;
+    const member: Member = {
+      isHelper: waiting.isHelper,
+      mustLeave: () => this.#freeWorkers < 0 || !this.#queue.isEmpty,
+      reply: (reply) => {
+        if (reply.type === "stop") waiting.wasDismissed = true;
+        child.send({ type: "test-reply", reply });
+      },
+    };
     try {
       return await new Promise((resolve, reject) => {
         waiting.stop = reject;
@@ -322,7 +430,12 @@ export class Evaluator {
           (message) => {
             switch (message.type) {
               case "progress":
-                waiting.options.onProgress?.(message.progress);
+                if (shared?.isNewProgress(message.progress.done) !== false)
+                  waiting.options.onProgress?.(message.progress);
+                return;
+              case "test-request":
+                shared?.ask(member, message.request);
+                this.#helpers.review();
                 return;
               case "test":
                 if (++tests <= waiting.reported) return;
@@ -333,6 +446,7 @@ export class Evaluator {
                 void this.#compile(child, message, packs);
                 return;
               case "finished":
+                if (!isUndecided(message.result)) shared?.end();
                 return resolve(message);
               case "failed":
               case "guard":
@@ -343,9 +457,10 @@ export class Evaluator {
           },
           (reason) => reject(new JobLost(reason)),
         );
-        child.send({ type: "job", job, packs });
+        child.send({ type: "job", job: jobToSend(waiting), packs });
       });
     } finally {
+      shared?.leave(member);
       child.hold(false);
     }
   }
@@ -398,4 +513,19 @@ export class Evaluator {
     this.#forget(child);
     await child.kill();
   }
+}
+
+function isUndecided(done: JobResult): boolean {
+  return "result" in done && done.result.verdict === "JE";
+}
+
+function withPause(done: JobResult, tests: SharedTests | undefined): JobResult {
+  const pause = isUndecided(done) ? tests?.pause() : undefined;
+  return done.type === "judge" && pause !== undefined ? { ...done, result: { ...done.result, pause } } : done;
+}
+
+function jobToSend({ job, tests, isHelper }: Waiting): Job {
+  if (job.type !== "judge" || tests === undefined) return job;
+  const aloneMs = isHelper || tests.resumedAt > 0 ? 0 : Math.min(ALONE_MS, job.task.turn?.ms ?? ALONE_MS);
+  return { ...job, aloneMs };
 }

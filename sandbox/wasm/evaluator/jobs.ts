@@ -13,7 +13,16 @@ import {
 import type { JudgeProgress, TestReport } from "../../sandbox.ts";
 import { COST_PER_VIRTUAL_MS } from "../meter/index.ts";
 import type { WasmRunner } from "../runner/index.ts";
-import type { CompileReply, CompileRequest, FromRunProcess, Job, JobResult } from "./messages.ts";
+import type {
+  CompileReply,
+  CompileRequest,
+  FromRunProcess,
+  Job,
+  JobResult,
+  TestReply,
+  TestRequest,
+} from "./messages.ts";
+import { askingSchedule } from "./test-requests.ts";
 import { createInterpretedToolchains, sampleOf } from "./toolchains.ts";
 
 /** More frequent updates would not be visible, and each one wakes the parent processes. */
@@ -35,6 +44,7 @@ export class JobRunner {
   readonly #interpreted: ReadonlyMap<Language, Toolchain>;
   readonly #compiling = new Map<number, (reply: CompileReply) => void>();
   #nextCompile = 0;
+  #onTestReply: ((reply: TestReply) => void) | undefined;
 
   constructor(options: JobRunnerOptions) {
     this.#options = options;
@@ -64,6 +74,18 @@ export class JobRunner {
     this.#compiling.delete(id);
   }
 
+  onTestReply(reply: TestReply): void {
+    this.#onTestReply?.(reply);
+  }
+
+  #askForTest(request: TestRequest): Promise<TestReply> {
+    this.#options.onRun(0);
+    return new Promise((resolve) => {
+      this.#onTestReply = resolve;
+      this.#options.send({ type: "test-request", request });
+    });
+  }
+
   async #compile(request: CompileRequest): Promise<CompileOutcome> {
     const { send, onRun } = this.#options;
     const here = this.#interpreted.get(request.language);
@@ -91,7 +113,10 @@ export class JobRunner {
           send({ type: "progress", progress });
         };
         const onTest = (report: TestReport): void => send({ type: "test", report });
-        return { type: "judge", result: await judge(job.task, engine, { onProgress, ...(job.reports && { onTest }) }) };
+        const schedule =
+          job.aloneMs === undefined ? undefined : askingSchedule(job.aloneMs, (request) => this.#askForTest(request));
+        const options = { onProgress, schedule, ...(job.reports && { onTest }) };
+        return { type: "judge", result: await judge(job.task, engine, options) };
       }
       case "run":
         if (job.task.stress !== undefined)

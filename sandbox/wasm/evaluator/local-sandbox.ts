@@ -3,7 +3,7 @@ import type { Language } from "../../../src/model/language.ts";
 import type { Problem } from "../../../src/model/problem.ts";
 import type { JudgeResult } from "../../../src/model/verdict.ts";
 import { resultDigest } from "../../judging/index.ts";
-import type { JudgeOptions, JudgeProfile, JudgeTask, RunResult, RunTask, Sandbox } from "../../sandbox.ts";
+import type { JudgeOptions, JudgeProfile, JudgeTask, RunResult, RunTask, Sandbox, TurnResult } from "../../sandbox.ts";
 import { type Evaluator, JobLost } from "./evaluator.ts";
 
 export class LocalSandbox implements Sandbox {
@@ -20,7 +20,7 @@ export class LocalSandbox implements Sandbox {
     this.#onClose = onClose;
   }
 
-  async judge(task: JudgeTask, options: JudgeOptions = {}): Promise<JudgeResult> {
+  async judge(task: JudgeTask, options: JudgeOptions = {}): Promise<TurnResult> {
     try {
       const done = await this.#evaluator.carryOut(
         this.#client,
@@ -66,6 +66,10 @@ export class LocalSandbox implements Sandbox {
 
   async warm(languages: readonly Language[], options: JudgeOptions = {}): Promise<void> {
     await this.#evaluator.warm(this.#client, languages, options);
+  }
+
+  resize(workers: number): void {
+    this.#evaluator.resize(workers);
   }
 
   async close(): Promise<void> {

@@ -1,7 +1,7 @@
 /** Messages between the evaluator and its processes. They are plain data, sent by structured clone. */
 import type { Language } from "../../../src/model/language.ts";
 import type { Problem } from "../../../src/model/problem.ts";
-import type { JudgeResult } from "../../../src/model/verdict.ts";
+import type { TestOutcome } from "../../judging/index.ts";
 import type { CompileLimits, CompileOutcome } from "../../engine.ts";
 import type {
   JudgeProgress,
@@ -11,17 +11,24 @@ import type {
   RunTask,
   SourceFile,
   TestReport,
+  TurnResult,
 } from "../../sandbox.ts";
 
 /** What a run process can be asked to do, one at a time. */
 export type Job =
-  | { readonly type: "judge"; readonly task: JudgeTask; readonly reports: boolean }
+  | {
+      readonly type: "judge";
+      readonly task: JudgeTask;
+      readonly reports: boolean;
+      /** If present, the process asks for each test once its tests have taken this long. */
+      readonly aloneMs?: number;
+    }
   | { readonly type: "run"; readonly task: RunTask }
   | { readonly type: "prepare"; readonly problem: Problem; readonly packageDirectory: string }
   | { readonly type: "warm"; readonly languages: readonly Language[] };
 
 export type JobResult =
-  | { readonly type: "judge"; readonly result: JudgeResult }
+  | { readonly type: "judge"; readonly result: TurnResult }
   | { readonly type: "run"; readonly result: RunResult }
   | { readonly type: "prepare" }
   | { readonly type: "warm" };
@@ -38,7 +45,24 @@ export type CompileReply =
   /** The compiler itself failed. */
   | { readonly type: "failed"; readonly reason: string };
 
+export type FinishedTest = readonly [test: number, outcome: TestOutcome];
+
+export interface TestRequest {
+  /** The test that the rules need next. */
+  readonly needed: number;
+  /** The real time since this process began with the tests. */
+  readonly ranMs: number;
+  /** What it has run since its last request. */
+  readonly finished: readonly FinishedTest[];
+}
+
+export type TestReply =
+  | { readonly type: "run"; readonly test: number }
+  | { readonly type: "known"; readonly finished: readonly FinishedTest[] }
+  | { readonly type: "stop" };
+
 export type ToRunProcess =
+  | { readonly type: "test-reply"; readonly reply: TestReply }
   | { readonly type: "job"; readonly job: Job; readonly packs: readonly PackReference[] }
   | { readonly type: "compiled"; readonly id: number; readonly reply: CompileReply };
 
@@ -47,6 +71,7 @@ export type FromRunProcess =
   | { readonly type: "progress"; readonly progress: JudgeProgress }
   | { readonly type: "test"; readonly report: TestReport }
   | { readonly type: "compile"; readonly id: number; readonly request: CompileRequest }
+  | { readonly type: "test-request"; readonly request: TestRequest }
   | { readonly type: "finished"; readonly result: JobResult; readonly residentBytes: number }
   | { readonly type: "failed"; readonly reason: string }
   /** The process had to be killed, through no fault of its job. */

@@ -16,6 +16,8 @@ export interface WasmSandboxOptions {
   readonly residentMibMax?: number;
   /** Run processes start with the first job that needs them instead of at once. Default false. */
   readonly lazy?: boolean;
+  /** If the processes take longer than this to start, the sandbox is returned, and its first job waits for them. */
+  readonly startWaitMs?: number;
   /** Expects only a few dozen compilations, and skips the warming up that pays off after more. Default false. */
   readonly shortLived?: boolean;
   /** The files of language packs to judge with. */

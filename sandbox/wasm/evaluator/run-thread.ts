@@ -31,7 +31,8 @@ parentPort?.on("message", (message: ToRunProcess) => {
     runner.engines.usePacks(message.packs);
     expectFiles(testFilesOf(message.job));
     void jobs.carryOut(message.job);
-  } else jobs.onCompiled(message.id, message.reply);
+  } else if (message.type === "test-reply") jobs.onTestReply(message.reply);
+  else jobs.onCompiled(message.id, message.reply);
 });
 send({ type: "ready" });
 // Node would write its compile cache at exit, but this process is killed.

@@ -42,7 +42,7 @@ export class WasiEngine implements ProgramEngine<ProgramOf<"wasi">> {
     if (io !== undefined) return run(prepared.optimized(), limits.costMax);
     const outcome =
       prepared.runShort(run, limits.costMax, explained !== undefined) ?? run(prepared.optimized(), limits.costMax);
-    if (overdraft <= OVERDRAFT_MAX || explained !== undefined) return outcome;
+    if (overdraft <= OVERDRAFT_MAX || explained !== undefined || limits.isLowered) return outcome;
     const again = run(this.#modules.get(bytes, false).optimized(), limits.costMax);
     return again.status.type === "trapped" || again.status.type === "abstained" ? again : outcome;
   }

@@ -1,5 +1,18 @@
 /** Messages and orders that keep tests, sources and frozen verdicts secret (docs/guides/secrecy.md). */
-import { boolean, bytes, hash, integer, list, literal, nodeId, nullable, oneOf, struct, text } from "../codec.ts";
+import {
+  boolean,
+  bytes,
+  hash,
+  integer,
+  list,
+  literal,
+  nodeId,
+  nullable,
+  oneOf,
+  optional,
+  struct,
+  text,
+} from "../codec.ts";
 import { LANGUAGES } from "../language.ts";
 import { ATTEMPTS_MAX } from "./evaluation.ts";
 import { PROBLEMS_MAX, SHORT_NAME } from "./manifest.ts";
@@ -35,7 +48,11 @@ export const judgeStatus = struct({
   languages: list(oneOf(LANGUAGES), LANGUAGES.length),
   /** Problems for which the judge still lacks a key. */
   locked: list(problem, PROBLEMS_MAX),
-  tasks: list(struct({ submission: hash, attempt: integer(1, ATTEMPTS_MAX) }), JUDGE_TASKS_MAX),
+  /** A task is `long` once it has paused. */
+  tasks: list(
+    struct({ submission: hash, attempt: integer(1, ATTEMPTS_MAX), long: optional(literal(true)) }),
+    JUDGE_TASKS_MAX,
+  ),
 });
 
 /** A machine that holds the judges' invite asks a sage to trust it. The proof is bound to the sender's id. */

@@ -23,7 +23,7 @@ export interface Settings {
   readonly region: string;
   readonly logLevel: LogLevel;
   readonly cacheMib: number;
-  readonly slots: number;
+  readonly slots: number | "auto";
   /** The priority of the processes that compile and run submissions. */
   readonly priority: "low" | "normal";
   /** Idle minutes after which compilers are unloaded. `auto` unloads them after two, if memory is short. */
@@ -268,9 +268,11 @@ export const SETTINGS: Table = {
   slots: {
     variable: "DIKAST_SLOTS",
     help: "how many submissions to judge at a time; 0 turns judging off",
-    read: (text) => (/^\d{1,4}$/.test(text) && Number(text) <= 1024 ? Number(text) : undefined),
-    expected: "a number from 0 to 1024",
-    fallback: 1,
+    read: (text) =>
+      text === "auto" ? text : /^\d{1,4}$/.test(text) && Number(text) <= 1024 ? Number(text) : undefined,
+    expected: "a number from 0 to 1024, or auto",
+    fallback: "auto",
+    fallbackText: "1 for a contestant; otherwise all cores but one, as far as memory allows",
   },
   priority: {
     variable: "DIKAST_PRIORITY",

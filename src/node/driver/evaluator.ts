@@ -1,16 +1,17 @@
 /** Runs this node's evaluations with bounded concurrency, cancellation and throttled progress. */
 import type { EvaluationOutcome, EvaluationRequest, TaskId } from "../../model/index.ts";
+import type { JudgingPause } from "../../model/judging-turn.ts";
 
 export interface EvaluationHooks {
   readonly signal: AbortSignal;
   readonly onProgress: (done: number, total: number) => void;
 }
 /** Judges one submission in a sandbox. Returns `abstained` for any failure that is not the contestant's fault. */
-export type Judge = (request: EvaluationRequest, hooks: EvaluationHooks) => Promise<EvaluationOutcome>;
+export type Judge = (request: EvaluationRequest, hooks: EvaluationHooks) => Promise<EvaluationOutcome | JudgingPause>;
 
 export interface EvaluatorEvents {
   onProgress(task: TaskId, done: number, total: number): void;
-  onFinished(task: TaskId, outcome: EvaluationOutcome): void;
+  onFinished(task: TaskId, outcome: EvaluationOutcome | JudgingPause): void;
 }
 
 /** The machine has its own queue, so this only absorbs brief overlaps. */
@@ -82,7 +83,7 @@ export class Evaluator {
       lastMs = nowMs;
       this.#events.onProgress(request.task, done, total);
     };
-    let outcome: EvaluationOutcome;
+    let outcome: EvaluationOutcome | JudgingPause;
     try {
       outcome = await this.#judge(request, { signal: controller.signal, onProgress });
     } catch (error) {

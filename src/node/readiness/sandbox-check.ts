@@ -69,6 +69,8 @@ export async function sandboxCheck(
     const first = await sandbox.run(task, { signal });
     const second = await sandbox.run(task, { signal });
     const tookMs = Math.round(performance.now() - began);
+    const undecided = [first, second].find(({ verdict }) => verdict === "JE");
+    if (undecided !== undefined) throw new Error(undecided.compileLog);
     const { sandbox: kind } = sandbox.profile;
     if (kind !== "fake" && new TextDecoder().decode(first.stdout) !== EXPECTED)
       return result(
@@ -88,6 +90,12 @@ export async function sandboxCheck(
     const { state, text, fix } = await isolationCheck();
     return result(state, `${works}; ${text}`, fix);
   } catch (error) {
+    if (signal.aborted || (error as Error).message.includes("too busy"))
+      return result(
+        "wait",
+        "this machine is too busy to test its sandbox; the node takes part, and judges once it can",
+        "close other programs, or wait",
+      );
     return result(
       "fail",
       `the sandbox does not work: ${(error as Error).message}`,

@@ -109,6 +109,7 @@ export class ContestPacks {
       prepare: async (problem, directory, options) =>
         await own.prepare(problem, directory, await needing(programLanguagesOf(problem), options)),
       warm: async (languages, options) => await own.warm(languages, await needing(languages, options)),
+      resize: (workers) => own.resize?.(workers),
       close: () => own.close(),
     };
   };

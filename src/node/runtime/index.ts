@@ -22,6 +22,7 @@ export type { ProblemStatus } from "./problem-library.ts";
 export { type TestRunRequest, type TestRunHooks } from "../test-runs/index.ts";
 export type { AuthorityReply } from "./authority.ts";
 export { openSandbox } from "./sandboxes.ts";
+export { slotsFor } from "./slots.ts";
 export type { NetworkChanged } from "./network-watch.ts";
 export * from "../../compat/node-runtime.ts";
 export { DAMAGED_FOLDER, type Finding, FINDINGS_FILE, REPAIR_ADVICE } from "./damage.ts";

@@ -4,11 +4,11 @@ import {
   type EvaluationRequest,
   type Hash,
   isLanguage,
-  type JudgeResult,
   type Language,
   LANGUAGES,
 } from "../../model/index.ts";
-import type { Sandbox } from "../../../sandbox/index.ts";
+import type { JudgingPause } from "../../model/judging-turn.ts";
+import type { Sandbox, TurnResult } from "../../../sandbox/index.ts";
 import { programLanguagesOf } from "../../../sandbox/packs/using/index.ts";
 import type { Judge } from "../driver/index.ts";
 import type { ProblemLibrary } from "./problem-library.ts";
@@ -39,7 +39,7 @@ function selfTestOf(sandbox: () => Promise<Sandbox>): () => Promise<string | und
   return async () => {
     if (performance.now() - passedAt < SELF_TEST_VALID_MS) return undefined;
     const { state, text } = await sandboxCheck(sandbox, { profile: null, languages: LANGUAGES, slots: 1 });
-    if (state === "fail") return text;
+    if (state === "fail" || state === "wait") return text;
     passedAt = performance.now();
     return undefined;
   };
@@ -54,12 +54,12 @@ export function judgeWith(
   const attempt = async (
     request: EvaluationRequest,
     { signal, onProgress }: Parameters<Judge>[1],
-  ): Promise<EvaluationOutcome | "damaged"> => {
+  ): Promise<EvaluationOutcome | JudgingPause | "damaged"> => {
     if (request.language !== "text" && !isLanguage(request.language))
       return { type: "abstained", reason: `unknown language ${request.language}` };
     const name = request.bundle ? lockedName(request.bundle) : revisionName(request.problem, request.revision);
     const { problem, directory, checksums, verify, release } = await library.use(name, signal, PROBLEM_WAIT_MS);
-    let result: JudgeResult;
+    let result: TurnResult;
     try {
       const foreign = [request.language, ...programLanguagesOf(problem)].find((language) => !canJudge(language));
       if (foreign !== undefined)
@@ -76,9 +76,11 @@ export function judgeWith(
           packageDirectory: directory,
           checksums,
           tests: "all",
+          turn: request.turn,
         },
         { signal, onProgress: ({ done, total }) => onProgress(done, total) },
       );
+      if (result.pause !== undefined) return result.pause;
       if (result.verdict === "JE" && !(await verify())) return "damaged";
     } finally {
       release();

@@ -38,8 +38,9 @@ import { SuccessorSearch } from "./successor-search.ts";
 import { StoredResults } from "./stored-results.ts";
 import { type StoredContest, storedContest } from "./stored-contest.ts";
 import { ProblemAccess, type TestsWanted, type TestsWork } from "./problem-access.ts";
-import type { Settings } from "../config/index.ts";
 import { type Enroller, serveEnrollment } from "../enrollment/index.ts";
+import { type Settings, SettingsError } from "../config/index.ts";
+import { SLOTS_MAX } from "../../model/messages/registration.ts";
 import type { Escrow } from "../escrow/index.ts";
 import type { Tracing } from "../tracing/index.ts";
 import { DamageReport } from "./damage.ts";
@@ -139,8 +140,12 @@ export class RunningNode {
       machine: this.#results,
       store: section(options.store, "machine/"),
       network,
-      judge: async (request, hooks) => await alterOutcome(request, await judge(request, hooks)),
-      slots: Math.max(1, slots),
+      judge: async (request, hooks) => {
+        const outcome = await judge(request, hooks);
+        return outcome.type === "paused" ? outcome : await alterOutcome(request, outcome);
+      },
+      // The machine keeps to the slots, which can change. The quick lane is one more.
+      slots: SLOTS_MAX + 1,
       isReadOnly: this.isReadOnly,
       now: () => instant(Date.now()),
       laneOf,
@@ -267,6 +272,26 @@ export class RunningNode {
   /** @see Driver.command */
   command(body: { readonly type: string }, onReply: (body: unknown, final: boolean) => void): (() => void) | undefined {
     return this.#driver.command(body, (reply, final) => onReply(this.#networkWatch.explain(reply), final));
+  }
+
+  /** How many submissions it judges at a time. */
+  get slots(): number {
+    return this.state.slots;
+  }
+
+  /** Lasts until the node stops. Running tests finish first. @throws SettingsError */
+  async setSlots(slots: number): Promise<void> {
+    const atStart = this.state.config.capabilities.slots;
+    if (!Number.isInteger(slots) || slots < 0 || slots > SLOTS_MAX)
+      throw new SettingsError(`slots is ${slots}; expected a number from 0 to ${SLOTS_MAX}`);
+    // A node that started without slots has registered no languages, and a pool of containers cannot grow.
+    if (slots > atStart && (atStart === 0 || this.profile.sandbox === "docker"))
+      throw new SettingsError(`this node started with --slots ${atStart}; restart it with --slots ${slots}`);
+    (await this.#sandbox()).resize?.(Math.max(1, slots));
+    await new Promise((resolve, reject) => {
+      const command = { type: "set-slots", slots };
+      if (this.command(command, resolve) === undefined) reject(new SettingsError("the node is busy; try again"));
+    });
   }
 
   status(): ReturnType<NodeMachine["status"]> {

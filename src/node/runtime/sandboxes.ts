@@ -3,25 +3,32 @@ import type { Sandbox } from "../../../sandbox/index.ts";
 import { withInstalledPacks } from "../../../sandbox/packs/using/index.ts";
 import { setTimeout } from "node:timers/promises";
 import type { Settings } from "../config/index.ts";
+import { slotsFor } from "./slots.ts";
+
+/** A sandbox that cannot start at all fails sooner. On a slow machine, the node takes part while it waits. */
+const START_WAIT_MS = 5_000;
 
 export async function openSandbox(
   settings: Pick<Settings, "sandbox" | "evaluator" | "slots"> & Partial<Pick<Settings, "priority" | "unloadAfter">>,
   /** May return an existing sandbox of that key. Language packs are added afterwards, because they can change. */
   share: (key: string, create: () => Promise<Sandbox>) => Promise<Sandbox> = async (_key, create) => await create(),
 ): Promise<Sandbox> {
+  // A node raises this once it knows its role.
+  const workers = Math.max(1, slotsFor(settings, false));
   if (settings.sandbox === "fake") {
     const { FakeSandbox } = await import("../../../sandbox/fake/index.ts");
     return new FakeSandbox();
   }
   if (settings.sandbox === "docker") {
     const { createDockerSandbox } = await import("../../../sandbox/docker/index.ts");
-    return await createDockerSandbox({ workers: Math.max(1, settings.slots) });
+    return await createDockerSandbox({ workers });
   }
   // Imported lazily, so that a node with a shared evaluator starts faster.
   const { connectEvaluator, createWasmSandbox } = await import("../../../sandbox/wasm/index.ts");
   if (settings.evaluator !== "") return withInstalledPacks(await patiently(() => connectEvaluator(settings.evaluator)));
   const options = {
-    workers: Math.max(1, settings.slots),
+    workers,
+    startWaitMs: START_WAIT_MS,
     lowPriority: settings.priority === "low",
     releaseAfterMs: typeof settings.unloadAfter === "number" ? settings.unloadAfter * 60_000 : undefined,
   };

@@ -16,6 +16,7 @@ import { storeJudgeRecord } from "./judge-record.ts";
 import { laneOf } from "./message-priority.ts";
 import { nodeRestoring } from "../../core/index.ts";
 import { type NodeOptions, RunningNode } from "./node.ts";
+import { slotsFor } from "./slots.ts";
 import { restored } from "./restoring.ts";
 import { ProblemLibrary, type ProblemStatus } from "./problem-library.ts";
 import { recoveryKeyFor } from "../../model/recovery-key.ts";
@@ -51,7 +52,8 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
   const isJudge = isJudgeToken(options.token) && options.role !== "sage";
   const role = isJudge ? "observer" : options.role;
   // An observer is never asked to judge, until its owner signs in as a team.
-  const { slots } = settings;
+  const slots = slotsFor(settings, isJudge || role === "sage" || role === "juror");
+  if (options.isReadOnly !== true) sandbox.resize?.(Math.max(1, slots));
   // The packs of a contest come with it, so a language counts whether or not its pack is installed here.
   const judged = [...sandbox.profile.languages, ...packLanguagesOf(sandbox.profile)];
   const capabilities: Capabilities = {
@@ -76,6 +78,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     addresses: settings.announce.length > 0 ? settings.announce : [],
     capabilities,
     sandbox: sandbox.profile.sandbox,
+    takesTurns: sandbox.profile.sandbox === "wasm",
     languageProfiles: languageProfilesOf(sandbox.profile),
     sages: options.sages.map(({ id }) => id),
     ...(organized === undefined ? {} : { manifest: organized.manifest }),

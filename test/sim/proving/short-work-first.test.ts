@@ -1,0 +1,66 @@
+/** Short work goes first, and long work still finishes (protocol.md §6.2). */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { begin } from "../forks/script.ts";
+
+const LONE_HOST = { participants: 3, evaluators: "organizers", takesTurns: true };
+const SETUPS = {
+  "a lone host": LONE_HOST,
+  "two trusted judges": { ...LONE_HOST, sages: 2 },
+  "a cluster": { participants: 3, takesTurns: true },
+};
+
+function waitedMs(s, id) {
+  const { verdict, at } = s.ledger().submissions.get(id);
+  return (verdict?.at ?? Number.POSITIVE_INFINITY) - at;
+}
+
+function behindLoops(options, costMs) {
+  const s = begin(options);
+  const loops = Array.from({ length: 5 }, () => s.submit(2, "TLE", 15_000));
+  s.until(23);
+  const correct = s.submit(3, "AC", costMs);
+  s.until(35);
+  return { s, loops, waitMs: waitedMs(s, correct) };
+}
+
+for (const [name, options] of Object.entries(SETUPS)) {
+  test(`turns: ${name}: a correct program overtakes endless loops, which still get their verdicts`, () => {
+    const { s, loops, waitMs } = behindLoops(options, 50);
+    assert.ok(waitMs < 1_500, `${waitMs} ms`);
+    s.until(140);
+    for (const id of loops) assert.match(s.describe(id), /^TLE/);
+  });
+}
+
+test("turns: without them, the same program waits", () => {
+  assert.ok(behindLoops({ ...LONE_HOST, takesTurns: false }, 50).waitMs > 10_000);
+});
+
+test("turns: a program that is too heavy for the quick lane goes before a submitter that has used more time", () => {
+  assert.ok(behindLoops(LONE_HOST, 2_400).waitMs < 11_000);
+});
+
+test("turns: more new work than one slot can do: a long evaluation is not starved", () => {
+  const s = begin(LONE_HOST);
+  const long = s.submit(1, "TLE", 9_000);
+  for (let second = 21; second < 130; second += 3) {
+    s.submit(2 + (second % 2), "WA", 3_900);
+    s.until(second + 3);
+  }
+  assert.match(s.describe(long), /^TLE/);
+});
+
+test("turns: the owner changes the slots: the judge follows, and with none its work waits", () => {
+  const s = begin(LONE_HOST);
+  s.command(0, { type: "set-slots", slots: 3 });
+  const ids = [1, 2, 3].map((node) => s.submit(node, "WA", 12_000));
+  s.until(22);
+  assert.equal(s.state().live.evaluator.running.size, 3);
+  s.command(0, { type: "set-slots", slots: 0 });
+  s.until(50);
+  for (const id of ids) assert.match(s.describe(id), /^pending/);
+  s.command(0, { type: "set-slots", slots: 3 });
+  s.until(75);
+  for (const id of ids) assert.match(s.describe(id), /^WA/);
+});
