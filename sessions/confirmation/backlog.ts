@@ -14,8 +14,9 @@ import { needsCrossCheck } from "./cross-check.ts";
 const GRACE_MS = 6000;
 /** A machine that has confirmed nothing for this long loses its share to the others. */
 const ACTIVE_MS = 60_000;
-/** Planning sorts the whole backlog, so a plan is used for this long. */
+/** Planning sorts the whole backlog, so a plan is used for this long, and that of a large backlog for longer. */
 const PLAN_MS = 5000;
+const PLAN_MS_PER_VERDICT = 10;
 /** After this many failures a member gives up, and finalizing no longer waits for this machine. */
 export const FAILURES_MAX = 3;
 const RETRY_MIN_MS = 1000;
@@ -66,7 +67,9 @@ export function dueSubmissions(m: Machine, live: Live): readonly LedgerSubmissio
 
 export function renewPlan(m: Machine, live: Live): void {
   const { confirming } = live;
-  if (confirming.plan.length > 0 && m.now - confirming.plannedAt < PLAN_MS) return;
+  const isOutOfWork = confirming.plan.length === 0 && m.config.capabilities.slots > 0;
+  const lastsMs = Math.max(PLAN_MS, PLAN_MS_PER_VERDICT * confirming.backlog.size);
+  if (!isOutOfWork && m.now - confirming.plannedAt < lastsMs) return;
   const available = dueSubmissions(m, live).filter((submission) => isAvailable(m, live, submission));
   const ordered = confirming.isTrusted && available.length > 0 ? inOrderOfUrgency(m, live, available) : available;
   confirming.plan = ordered.map(({ id }) => id).reverse();
