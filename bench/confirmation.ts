@@ -8,7 +8,7 @@
 import { parseArgs } from "node:util";
 import { withShortCuts } from "../sim/index.ts";
 import { secondsToConfirm } from "./confirmation/backlog.ts";
-import { playWithCoalition, playWithoutSage } from "./confirmation/coalition.ts";
+import { type Damage, playWithCoalition, playWithoutSage } from "./confirmation/coalition.ts";
 import { playHonestly } from "./confirmation/cost.ts";
 import { BEFORE } from "./confirmation/world.ts";
 import { percentile } from "./support/statistics.ts";
@@ -37,6 +37,10 @@ function total<Key extends string>(results: readonly Record<Key, number>[], key:
   return results.reduce((sum, result) => sum + result[key], 0);
 }
 
+function isHarmless({ falseAtEnd, honestExcluded, isFinalized }: Damage): boolean {
+  return falseAtEnd === 0 && honestExcluded === 0 && isFinalized;
+}
+
 function coalition(): void {
   for (const nodes of sizes) {
     for (const role of ["conspiring", "sabotaging"] as const) {
@@ -44,10 +48,13 @@ function coalition(): void {
         const results = overSeeds((seed) => playWithCoalition({ seed, nodes, role, percent }));
         const [left, framed] = [total(results, "falseAtEnd"), total(results, "honestExcluded")];
         const finalized = results.filter(({ isFinalized }) => isFinalized).length;
+        const missed = results.flatMap((damage, index) => (isHarmless(damage) ? [] : [seeds[index]]));
         report(
           `${nodes} nodes, ${percent} % ${role}: ${total(results, "falseAtFirst")} false at first, ${left} at the end; ` +
-            `${framed} honest nodes excluded; ${finalized} of ${seeds.length} finalized`,
-          left + framed === 0 && finalized === seeds.length,
+            `${total(results, "attacks")} attacks of the council, ${total(results, "ruledOn")} left to the jury; ` +
+            `${framed} honest nodes excluded; ${finalized} of ${seeds.length} finalized` +
+            (missed.length === 0 ? "" : `; see seeds ${missed.join(", ")}`),
+          missed.length === 0,
         );
       }
     }

@@ -19,6 +19,9 @@ export function secondsToConfirm(verdicts: number, judges: number): number {
     checksPercent: 0,
     durationMs: trustedAtMs,
     workload,
+    // The first verdicts only fill the backlog, so they are made with as few messages as possible.
+    clusterSize: 3,
+    councilSize: 3,
     machines: Object.fromEntries([
       [0, { slots: 0, speed: 1 }],
       ...Array.from({ length: PARTICIPANTS }, (_, index) => [index + 1, { slots: 8, speed: 10 }]),

@@ -1,21 +1,23 @@
-/** A contest of one hour and six problems against the careful coalition. No person intervenes. */
-import type { Notice } from "../../sessions/index.ts";
+/** A contest of three sessions and two problems against the careful coalition. */
+import { confirmationProgress, type Notice, type ParticipantReply } from "../../sessions/index.ts";
 import {
   type ContestWorld,
+  type Host,
   playCoalition,
   type PlannedSubmission,
   Randomness,
   type Scenario,
 } from "../../sim/index.ts";
+import type { LedgerSubmission } from "../../src/ledger/submission.ts";
 import type { Hash } from "../../src/model/index.ts";
 import { CORRECT_SHARE, defaultContest, FROM_MS, ledgerAt } from "./world.ts";
 
-const HOUR_MS = 3_600_000;
+const DURATION_MS = 1_800_000;
 const MINUTE_MICROS = 60e6;
-const PROBLEMS = 6;
-const HONEST_SUBMISSIONS = 4;
+const PROBLEMS = 2;
+const HONEST_SUBMISSIONS = 2;
 /** A conspirator waits this long for a session in which it controls a cluster. */
-const WAIT_MS = HOUR_MS / 2;
+const WAIT_MS = DURATION_MS / 2;
 
 export interface Plot {
   readonly seed: number;
@@ -27,6 +29,9 @@ export interface Plot {
 export interface Damage {
   readonly falseAtFirst: number;
   readonly falseAtEnd: number;
+  /** The attacks of a dishonest council, and the submissions that finalizing left to the jury. */
+  readonly attacks: number;
+  readonly ruledOn: number;
   readonly honestExcluded: number;
   readonly isFinalized: boolean;
 }
@@ -35,13 +40,27 @@ export interface Damage {
 export function playWithCoalition(plot: Plot): Damage {
   const { contest, damage } = begin(plot, {});
   const { world } = contest;
-  world.runUntil(HOUR_MS * 1000);
+  world.runUntil(DURATION_MS * 1000);
   const finalize = { type: "order", wish: { type: "finalize" } };
   for (let minutes = 0; minutes < 120 && ledgerAt(contest).administration.finalized === null; minutes += 1) {
-    world.command(0, finalize);
+    world.command(0, finalize, (body) => {
+      const reply = body as ParticipantReply;
+      if (reply.type === "failed" && reply.code === "unconfirmed") world.after(1, () => rejectNamed(contest));
+    });
     world.runUntil(world.now + MINUTE_MICROS);
   }
   return damage(0);
+}
+
+/** The jury does not know the truth, and rejects what finalizing names as withheld. That is all it does. */
+function rejectNamed(contest: ContestWorld): void {
+  const sage = contest.stateOf(contest.world.hosts[0] as Host);
+  if (sage?.live == null) return;
+  for (const { submission, reason } of confirmationProgress(sage, sage.live).stuck) {
+    if (!sage.live.uncollected.has(submission)) continue;
+    const command = { type: "order", wish: { type: "override", submission, verdict: "WA", reason } };
+    contest.world.command(0, command);
+  }
 }
 
 /** The sage goes offline after the start. The others stay until every dispute has been heard. */
@@ -50,9 +69,9 @@ export function playWithoutSage(plot: Plot, rules: Partial<Scenario> = {}): Dama
   const { world } = contest;
   world.runUntil(FROM_MS * 1000);
   world.crash(0);
-  world.runUntil(HOUR_MS * 1000 + 5 * MINUTE_MICROS);
+  world.runUntil(DURATION_MS * 1000 + 5 * MINUTE_MICROS);
   // The last node is honest.
-  world.runWhile(() => ledgerAt(contest, plot.nodes).disputes.open.size > 0, 3 * HOUR_MS * 1000, MINUTE_MICROS);
+  world.runWhile(() => ledgerAt(contest, plot.nodes).disputes.open.size > 0, 6 * DURATION_MS * 1000, MINUTE_MICROS);
   return damage(plot.nodes);
 }
 
@@ -64,13 +83,18 @@ function begin(plot: Plot, rules: Partial<Scenario>): { contest: ContestWorld; d
     participants: nodes,
     // The coalition's slow programs go to one more problem.
     problems: PROBLEMS + 1,
-    durationMs: HOUR_MS,
+    durationMs: DURATION_MS,
     evaluatorRoles: Object.fromEntries(Array.from({ length: members }, (_, index) => [index + 1, role])),
     workload: workloadOf(plot, members),
     ...rules,
   });
-  playCoalition(contest, WAIT_MS);
+  const attacks = playCoalition(contest, WAIT_MS);
   const isFalse = (id: Hash, verdict?: string): boolean => (contest.plannedOf.get(id)?.verdict ?? verdict) !== verdict;
+  const countsFalsely = ({ id, problem, verdict, override }: LedgerSubmission): boolean => {
+    const planned = contest.plannedOf.get(id);
+    if (planned !== undefined && problem !== `p${planned.problem}`) return true;
+    return isFalse(id, override?.verdict ?? verdict?.statement.verdict);
+  };
   const falseAtFirst = new Set<Hash>();
   contest.world.observers.push({
     noticed(_host, given) {
@@ -85,7 +109,9 @@ function begin(plot: Plot, rules: Partial<Scenario>): { contest: ContestWorld; d
     const counted = [...submissions.values()].filter(({ practice }) => !practice);
     return {
       falseAtFirst: falseAtFirst.size,
-      falseAtEnd: counted.filter(({ id, verdict }) => isFalse(id, verdict?.statement.verdict)).length,
+      falseAtEnd: counted.filter(countsFalsely).length,
+      attacks: attacks.length,
+      ruledOn: counted.filter(({ override }) => override !== undefined).length,
       honestExcluded: [...excluded].filter((id) => (contest.nodeOf.get(id) ?? 0) > members).length,
       isFinalized: administration.finalized !== null,
     };
@@ -100,13 +126,13 @@ function workloadOf({ seed, nodes, role }: Plot, members: number): readonly Plan
   for (let node = 1; node <= nodes; node += 1) {
     if (node <= members && role === "conspiring") {
       for (let problem = 0; problem < PROBLEMS; problem += 1) {
-        const atMs = random.between(FROM_MS, HOUR_MS - WAIT_MS - FROM_MS);
+        const atMs = random.between(FROM_MS, DURATION_MS - WAIT_MS - FROM_MS);
         planned.push({ atMs, node, problem, verdict: "WA", costMs: 50 });
       }
       continue;
     }
     for (let count = 0; count < HONEST_SUBMISSIONS; count += 1) {
-      const atMs = random.between(FROM_MS, HOUR_MS - FROM_MS);
+      const atMs = random.between(FROM_MS, DURATION_MS - FROM_MS);
       const verdict = random.chance(CORRECT_SHARE) ? "AC" : "WA";
       planned.push({ atMs, node, problem: random.integer(PROBLEMS), verdict, costMs: 1000 });
     }

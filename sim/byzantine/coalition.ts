@@ -5,12 +5,13 @@
  * - hold a wrong program back until their cluster is next, and load the other clusters with slow programs;
  * - refuse its source to the honest members that want to check it;
  * - uphold a false verdict on a panel that they control, and abstain on any other;
- * - ignore corrections as leaders and council members.
+ * - ignore corrections as leaders and council members;
+ * - attack the confirmations whenever they hold the leader and the council (`corrupt-council.ts`).
  */
 import { askingOrder } from "../../sessions/index.ts";
 import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
 import { decodeBody, type Event, type Hash, type NodeId } from "../../src/model/index.ts";
-import { certificatesIn } from "../../src/model/messages/confirmation.ts";
+import { openConfirmation } from "../../src/model/messages/confirmation.ts";
 import type { ContestWorld } from "../contest/contest-world.ts";
 import { claimOf, sourceOf, wrongVerdict } from "../contest/judge.ts";
 import { problemId } from "../contest/manifest.ts";
@@ -18,6 +19,7 @@ import { clusterMatesOf, nextJudgesOf } from "../contest/next-judges.ts";
 import type { PlannedSubmission } from "../contest/scenario.ts";
 import type { Host } from "../world/host.ts";
 import type { Interceptor } from "../world/machine.ts";
+import { CorruptCouncil, type CouncilAttack } from "./corrupt-council.ts";
 
 const FILLER_MS = 5000;
 /** For one wrong program. More would run into the limit on submissions. */
@@ -25,13 +27,16 @@ const FILLERS_MAX = 12;
 /** These messages can make a cluster leader ask its members. */
 const MAY_ASSIGN: ReadonlySet<string> = new Set(["assign", "batch", "ack", "submission"]);
 
-/** @param waitMs how long a member holds a wrong program back at most */
-export function playCoalition(contest: ContestWorld, waitMs = 0): void {
+/**
+ * @param waitMs how long a member holds a wrong program back at most
+ * @returns the attacks of its council, in a list that grows during the run
+ */
+export function playCoalition(contest: ContestWorld, waitMs = 0): readonly CouncilAttack[] {
   const members = contest.world.hosts.filter(({ index }) => {
     const role = contest.scenario.evaluatorRoles[index];
     return role === "conspiring" || role === "sabotaging";
   });
-  if (members.length > 0) new Coalition(contest, members, waitMs).play();
+  return members.length === 0 ? [] : new Coalition(contest, members, waitMs).play();
 }
 
 class Coalition {
@@ -48,7 +53,7 @@ class Coalition {
     this.#sabotages = members.some(({ index }) => contest.scenario.evaluatorRoles[index] === "sabotaging");
   }
 
-  play(): void {
+  play(): readonly CouncilAttack[] {
     const { holdsBack } = this.#contest;
     this.#contest.holdsBack = (planned) => holdsBack?.(planned) === true || this.#holdsBack(planned);
     for (const host of this.#members.values()) {
@@ -59,6 +64,14 @@ class Coalition {
       };
       host.interceptors = [...host.interceptors, obstructing, this.#askingFriendsFirst(host)];
     }
+    const council = new CorruptCouncil(this.#contest, [...this.#members.values()], {
+      wanted: (id) => {
+        const planned = this.#contest.plannedOf.get(id);
+        return planned !== undefined && this.#isTarget(id) ? wrongVerdict(planned.verdict) : undefined;
+      },
+    });
+    council.play();
+    return council.tried;
   }
 
   #isOwnCheat({ node, verdict }: PlannedSubmission): boolean {
@@ -99,7 +112,9 @@ class Coalition {
     if (daring.length === 0) return true;
     const next = nextJudgesOf(ledger, host.id);
     if (daring.some(({ id }) => next.includes(id))) return false;
-    this.#submitFiller(planned);
+    // A slow program that the log has not taken yet changes no load.
+    const outbox = this.#contest.stateOf(host)?.outbox.keys() ?? [];
+    if ([...outbox].every((id) => ledger.submissions.has(id))) this.#submitFiller(planned);
     return true;
   }
 
@@ -141,9 +156,12 @@ class Coalition {
   #ignores(host: Host, event: Event): boolean {
     if (event.type !== "message-received") return false;
     const { message } = event;
-    if (message.kind === "confirmation") return certificatesIn({ type: "confirmation", message }).length > 0;
+    if (message.kind === "confirmation")
+      return (
+        openConfirmation(message)?.verdicts.some((each) => (each.correction ?? each.amendment) !== undefined) === true
+      );
     if (message.kind !== "submission-request") return false;
-    // Keeping a source from a sage would stop the finalization, and name the submission.
+    // A sage would get the source from an honest council member anyway.
     const ledger = this.#contest.stateOf(host)?.live?.ledger;
     if (ledger === undefined || ledger.administration.seats.isHolder(message.signer)) return false;
     const wanted = decodeBody("submission-request", message.body)?.submissions ?? [];

@@ -14,6 +14,7 @@ import {
   encodeBody,
   type Event,
   type Hash,
+  later,
   type MessageKind,
   type NodeId,
   type SignedMessage,
@@ -42,6 +43,8 @@ export interface CouncilPlot {
 
 /** It makes a leader cut its next block. */
 const BATCH_TIMER = "leading/batch";
+/** The council has not seen the receipt's block, and must hear that it is committed before it gets the next one. */
+const SPREAD_MS = 200;
 /** The false verdict is logged by then, or the attack has failed and the task is judged as usual. */
 const HIDDEN_MICROS = 10_000_000;
 
@@ -131,7 +134,7 @@ export class CorruptCouncil {
       const assignments = all.filter(({ submission }) => !this.#hiddenTasks.has(submission));
       return assignments.length === 0 ? [] : [{ ...effect, message: this.#sign(host.id, "assign", { assignments }) }];
     }
-    if (message.kind !== "submissions") return [effect];
+    if (message.kind !== "submissions" || this.#members.has(to)) return [effect];
     const all = decodeBody("submissions", message.body)?.messages ?? [];
     const messages = all.filter((each) => this.#attackOn.get(submissionIdOf(each)) !== "withheld-source");
     return messages.length === 0 ? [] : [{ ...effect, message: this.#sign(host.id, "submissions", { messages }) }];
@@ -148,6 +151,7 @@ export class CorruptCouncil {
     if (accomplice === undefined || live == null) return true;
     // Otherwise it would find its own signature in the log, and conclude that it has lost data.
     live.acknowledged = flight.end.view.head;
+    for (const body of decodeBody("append", append.body)?.bodies ?? []) live.bodies.set(submissionIdOf(body), body);
     this.#contest.world.send(accomplice, leader.id, this.#sign(member, "ack", ackOf(flight.end)));
     return true;
   }
@@ -182,7 +186,8 @@ export class CorruptCouncil {
       }));
       leading.queue.push({ type: "verdict", certificate: { statement, votes } });
     }
-    return leading.queue.length === queued ? [] : [{ type: "set-timer", timer: BATCH_TIMER, at }];
+    if (leading.queue.length === queued) return [];
+    return [{ type: "set-timer", timer: BATCH_TIMER, at: later(at, SPREAD_MS) }];
   }
 }
 
