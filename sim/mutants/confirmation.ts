@@ -37,4 +37,25 @@ export const CONFIRMATION_MUTANTS: readonly (readonly [string, string, string, s
     "ledger.excluded.delete(node);",
     "",
   ],
+  [
+    "correction-undone",
+    "finalizing brings back the verdicts that corrections replaced",
+    "src/ledger/administration/orders.ts",
+    "ledger.disputes.open.clear();",
+    "ledger.disputes.open.clear(); for (const s of ledger.submissions.values()) s.verdict = s.confirmation?.replaced ?? s.verdict;",
+  ],
+  [
+    "right-verdict-corrected",
+    "a sage replaces a right verdict with a false one, which invariant 15 takes for a correction",
+    "sessions/confirmation/comparing.ts",
+    "...statementOf(task, result, digest, deterministic),",
+    '...statementOf(task, result, digest, deterministic), verdict: "RE",',
+  ],
+  [
+    "rejudgers-on-panel",
+    "the signers of a rejudged verdict may sit on its panel",
+    "src/ledger/disputes/panel.ts",
+    "if (by !== null) involved.add(sideOf(by));",
+    "if (by !== null) involved.add(sideOf(by)); if (submission.validFrom > 0) for (const each of voters) involved.delete(each);",
+  ],
 ];

@@ -222,6 +222,30 @@ const FAMILIES = {
   "rejections-unconfirmed": outnumbered(),
   "backlog-forgotten": outnumbered({ faults: [{ type: "crash", atMs: 8000, node: 0, downMs: 1000 }] }),
   "finalized-unconfirmed": outnumbered({ agenda: { steps: [], requests: [], closesMs: 6000 } }),
+  "correction-undone": outnumbered({
+    agenda: { steps: [], requests: [], closesMs: 6000 },
+    machines: {},
+    timing: { recoveryMs: 6000 },
+    safetyMs: 60_000,
+  }),
+  "right-verdict-corrected": outnumbered({
+    agenda: { steps: [], requests: [], closesMs: 6000 },
+    machines: {},
+    evaluatorRoles: {},
+  }),
+  "rejudgers-on-panel": () => ({
+    ...allChecked(),
+    sessionMs: 20_000,
+    safetyMs: 45_000,
+    agenda: {
+      steps: [
+        { atMs: 6000, seat: 0, type: "rejudge" },
+        { atMs: 8000, seat: 0, type: "rejudge-apply" },
+      ],
+      requests: [],
+      closesMs: null,
+    },
+  }),
   "framed-stays-out": () => ({
     // The whole council may be excluded, and the sage then has to take over.
     timing: { recoveryMs: 6000 },
