@@ -105,6 +105,25 @@ test("archive: one contest, twice: the same bytes; everything in it holds", asyn
   assert.equal(log.board.rows.filter(({ solved }) => solved === 1).length, 8);
 });
 
+test("archive: a receipt differs from its source: the audit fails until the jury has ruled on it", async () => {
+  const made = new ContestLogBuilder({ participants: 11, submissions: 1, perBlock: 1, receiptLanguage: "cpp" });
+  const audited = async () => {
+    const own = new MemoryStore();
+    await own.write(made.writes);
+    return await audit(
+      await bytesOf(writeArchive(recordsOf({ store: own, files }, { sources: true, bundles: false }))),
+    );
+  };
+  assert.equal((await audited()).ok, false);
+  const [submission] = made.audit.ledger.submissions.keys();
+  made.order({
+    type: "override",
+    submission,
+    ruling: { type: "open", verdict: "WA", pointsMicros: null, reason: "x" },
+  });
+  assert.match((await audited()).audited.remarks.join(), /does not match its receipt/);
+});
+
 test("archive: the node ran with the contest's judge profile: its parts are recorded and checked", async () => {
   const { profile } = new FakeSandbox();
   const made = new ContestLogBuilder({

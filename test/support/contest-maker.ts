@@ -81,6 +81,7 @@ export interface MakeOptions {
   readonly startsAt?: number;
   /** A leader that lies: another cluster than the loads say; another time in the receipts. */
   readonly cluster?: (wanted: number) => number;
+  readonly receiptLanguage?: string;
   readonly receiptAt?: (at: number) => number;
   /** Another verdict than AC, by the number of the submission. */
   readonly verdict?: (index: number) => Verdict;
@@ -279,7 +280,7 @@ export class ContestLogBuilder {
         submission: id,
         submitter: message.signer,
         problem,
-        language,
+        language: (this.#options.receiptLanguage ?? language) as typeof language,
         at: this.#options.receiptAt?.(this.#at) ?? this.#at,
         sourceBytes: source.length,
       });
