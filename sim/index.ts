@@ -47,5 +47,5 @@ export { partsOf } from "./contest/batches.ts";
 export { clusterMatesOf, nextJudgesOf } from "./contest/next-judges.ts";
 export { problemId } from "./contest/manifest.ts";
 export { COUNCIL_MIN } from "../src/ledger/clusters/attendance.ts";
-export { clusterSizes } from "../src/ledger/clusters/cluster-map.ts";
+export { CLUSTER_SIZE_MIN, clusterSizes } from "../src/ledger/clusters/cluster-map.ts";
 export { loadMsOf } from "../src/ledger/scheduling/scheduler.ts";

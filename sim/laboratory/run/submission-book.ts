@@ -51,8 +51,16 @@ export class SubmissionBook {
     );
   }
 
-  /** @param mayBeCorrected whether a wrong verdict still waits for a dispute or a check */
-  close(deadlineMs: number, cheaters: readonly number[], mayBeCorrected: boolean): Readings {
+  /**
+   * @param mayBeCorrected whether a wrong verdict still waits for a dispute or a check
+   * @param withheld the wrong verdicts whose source no sage has
+   */
+  close(
+    deadlineMs: number,
+    cheaters: readonly number[],
+    mayBeCorrected: boolean,
+    withheld: readonly OpenRecord[] = [],
+  ): Readings {
     const { records } = this;
     const { contest, fromMs, toMs } = this.#watched;
     const unsent = shareOf(records, (record) => this.#postponed.has(record));
@@ -75,6 +83,7 @@ export class SubmissionBook {
       },
       wrongVerdicts: shareOfJudged(records, ({ verdict, truth }) => verdict !== truth),
       wrongAtEnd: mayBeCorrected ? { ...atEnd, isIncomplete: true } : atEnd,
+      withheld: shareOfJudged(records, (record) => withheld.includes(record)),
       cheatsAccepted: shareOfJudged(cheats, ({ verdict }) => verdict === "AC"),
       ...spreadOf("verdictLatency", waits),
     };

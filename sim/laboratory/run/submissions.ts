@@ -52,6 +52,10 @@ export function submissionGauge(
         (ledger.disputes.unchecked.has(logged) && !ledger.disputes.heard.some(({ submission }) => submission === id))
       );
     });
+  const isWithheld = (id: Hash): boolean => {
+    const sages = world.hosts.slice(0, contest.scenario.sages).flatMap((host) => contest.stateOf(host)?.live ?? []);
+    return sages.length > 0 && sages.every(({ confirming }) => confirming.withheld.has(id));
+  };
   // As an organizer who finalizes, the run waits for the sages to get through their backlog.
   const isBeingConfirmed = (): boolean =>
     world.hosts.slice(0, contest.scenario.sages).some((host) => {
@@ -82,7 +86,8 @@ export function submissionGauge(
     },
     read() {
       for (const { planned, takenMs } of contest.taken) book.made(planned, takenMs);
-      return book.close(deadlineMs, cheaters, isBeingConfirmed() || mayBeCorrected());
+      const withheld = [...wrong].flatMap(([id, record]) => (isWithheld(id) ? [record] : []));
+      return book.close(deadlineMs, cheaters, isBeingConfirmed() || mayBeCorrected(), withheld);
     },
   };
 }

@@ -1,5 +1,5 @@
 /** The keys that have an effect only together with others. */
-import { designOf } from "./effective.ts";
+import { clusterSizesOf, designOf } from "./effective.ts";
 import { EVALUATOR_ROLES } from "./role-keys.ts";
 import type { Point } from "./study.ts";
 import { KEY_OF } from "./vocabulary.ts";
@@ -25,7 +25,10 @@ const DEPENDENCIES: readonly Dependency[] = [
   ignoredWith(["submissions", "accepted", "arrivals"], "problems", "twelve"),
   ignoredWith(["keepRegions", "regionLatency"], "regions", 1),
   ignoredWith(["electionDelay", "electionWaits"], "electionOrder", "lot"),
-  ignoredWith(["scheduling", "redundancy", "checks", "disputes"], "evaluators", "organizers"),
+  ignoredWith(["scheduling", "redundancy", "checks", "disputes", "reruns"], "evaluators", "organizers"),
+  ignoredWith(Object.keys(EVALUATOR_ROLES), "evaluators", "organizers"),
+  ignoredWith(["scheduling"], "evaluators", "solvers"),
+  { keys: ["scheduling"], when: "with only one cluster", isIgnored: (point) => clusterSizesOf(point).length === 1 },
   ...["exponential", "fixed"].flatMap((distribution) => [
     ignoredWith(["upShape"], "upTimes", distribution),
     ignoredWith(["downShape"], "downTimes", distribution),

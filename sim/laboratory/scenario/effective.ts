@@ -1,5 +1,5 @@
 /** The values that really run. Some differ from the requested ones, because nodes are whole and dikast has minimums. */
-import { clusterSizes, COUNCIL_MIN } from "../../index.ts";
+import { CLUSTER_SIZE_MIN, clusterSizes, COUNCIL_MIN } from "../../index.ts";
 import type { Point } from "./study.ts";
 import { KEY_OF } from "./vocabulary.ts";
 
@@ -15,6 +15,12 @@ export function clusterSizesOf(point: Point): readonly number[] {
   const members = Number(point["nodes"]) + Number(point["jurors"]);
   if (designOf(point) === "single") return Array.from({ length: members }, () => 1);
   return clusterSizes(members, Number(point["clusterSize"]));
+}
+
+/** The sizes of the groups that judge. A panel of solvers is drawn for each task, so no node is left over. */
+function judgingSizesOf(point: Point): readonly number[] {
+  const hasPanels = point["evaluators"] === "solvers" && designOf(point) === "dikast";
+  return hasPanels ? [Math.max(CLUSTER_SIZE_MIN, Number(point["clusterSize"]))] : clusterSizesOf(point);
 }
 
 /** The number of nodes in each role. The running total is rounded, so that shares of 100 % in all cover every node. */
@@ -54,7 +60,7 @@ export function effectiveOf(point: Point, key: string, roles: readonly string[])
   if (inRole !== undefined) return { values: [inRole / nodes], reason: WHOLE_NODES };
   switch (key) {
     case "clusterSize":
-      return { values: clusterSizesOf(point), reason: "all nodes are divided evenly into clusters of at least 3" };
+      return { values: judgingSizesOf(point), reason: "all nodes are divided evenly into clusters of at least 3" };
     case "councilSize":
       return {
         values: [Math.min(nodes + Number(point["jurors"]), Math.max(COUNCIL_MIN, requested))],
@@ -62,7 +68,7 @@ export function effectiveOf(point: Point, key: string, roles: readonly string[])
       };
     case "redundancy":
       return {
-        values: clusterSizesOf(point).map((size) => Math.min(size, Math.max(Math.floor(size / 2) + 1, requested))),
+        values: judgingSizesOf(point).map((size) => Math.min(size, Math.max(Math.floor(size / 2) + 1, requested))),
         reason: "at least a majority is asked, and at most the whole cluster",
       };
     case "checks":
