@@ -1,86 +1,105 @@
 /**
- * The highest rate of submissions that a leader and its council sustain as real processes, with the fake sandbox.
+ * The highest rate of submissions that a host, a leader and its council sustain as real processes, with the fake
+ * sandbox. Guests submit through their real client. It needs Linux.
  *
- *     node bench/peak.ts [--nodes 5] [--from 50] [--seconds 15] [--steps 12]        on Linux
+ *     node bench/peak.ts [--nodes 5] [--guests 400] [--warm-up 30] [--seconds 15] [--steps 6]
  *
  *     --against FOLDER   also measures another checkout, and prints the ratios
  *     --etcd PROGRAM     also measures five members of etcd, with writes of a submission's size
- *     --stress           suspends each checkout's leader for three seconds at half of its rate, and offers this
- *                        checkout three times its rate for 30 seconds
+ *     --overload         offers this checkout three times its rate for 30 seconds, and waits for every verdict
+ *     --stress           does that to each checkout, after suspending its leader for three seconds at half of its rate
+ *     --quick            shortens the defaults, so that --against, --etcd and --overload together take five minutes
+ *     --from RATE        begins the steps at this rate, instead of the one that the warm-up has reached
  *     --sustained RATE   takes this as the rate of this checkout, instead of measuring it
- *     --minutes 15       stops after this time
+ *     --profile FOLDER   saves a processor profile of each node of this checkout
+ *     --minutes 20       stops after this time
  *
- * The rate grows by half with each step, and by a fifth once the machine is nearly full, until a receipt takes more
- * than two seconds or the verdicts fall two seconds behind. Each line shows how many cores each role used. A process at
- * 1.0 is the limit, and a total near the machine's cores means that the machine is.
+ * A rate is sustained unless a receipt takes more than two seconds, or the verdicts fall two seconds behind. Each line
+ * shows the processor time by role. A process at 1.0 cores is the limit, and a total near the machine's cores means that
+ * the machine is. One guest may submit only every two seconds, so use at least twice as many guests as the rate.
  */
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import path from "node:path";
 import { parseArgs } from "node:util";
 import { etcdWritesPerSecond } from "./peak/etcd.ts";
-import type { Climbed, Load, Plan } from "./peak/run.ts";
+import type { Climbed, Plan } from "./peak/run.ts";
 import { round3 } from "./support/statistics.ts";
 
+const isQuick = process.argv.includes("--quick");
 const { values } = parseArgs({
   options: {
     nodes: { type: "string", default: "5" },
-    from: { type: "string", default: "50" },
-    seconds: { type: "string", default: "15" },
-    steps: { type: "string", default: "12" },
+    guests: { type: "string", default: "400" },
+    "warm-up": { type: "string", default: isQuick ? "18" : "30" },
+    seconds: { type: "string", default: isQuick ? "8" : "15" },
+    steps: { type: "string", default: isQuick ? "4" : "6" },
     against: { type: "string" },
     etcd: { type: "string" },
+    overload: { type: "boolean", default: false },
     stress: { type: "boolean", default: false },
+    quick: { type: "boolean" },
+    from: { type: "string" },
     sustained: { type: "string" },
-    minutes: { type: "string", default: "15" },
+    profile: { type: "string" },
+    minutes: { type: "string", default: isQuick ? "4.9" : "20" },
   },
 });
 const HERE = path.dirname(import.meta.dirname);
 const OVERLOAD_SECONDS = 30;
+/** About the size of a guest's signed submission here. */
+const SUBMISSION_BYTES = 300;
 const endAt = Date.now() + Number(values.minutes) * 60_000;
 
 function print(line: object): void {
-  process.stdout.write(`${JSON.stringify(line)}\n`);
+  process.stdout.write(`${JSON.stringify({ second: Math.round(process.uptime()), ...line })}\n`);
 }
 
-/** Each load gets a new contest, because a failed step leaves a backlog. Returns its last line, unless it failed. */
-async function run(checkout: string, load: Load): Promise<object | undefined> {
-  const plan: Plan = { ...load, checkout: path.resolve(checkout), nodes: Number(values.nodes) };
+function planFor(checkout: string): Plan {
+  const isOwn = checkout === HERE;
+  return {
+    checkout: path.resolve(checkout),
+    nodes: Number(values.nodes),
+    guests: Number(values.guests),
+    profile: isOwn ? values.profile : undefined,
+    warmUpSeconds: Number(values["warm-up"]),
+    from: values.from === undefined ? undefined : Number(values.from),
+    seconds: Number(values.seconds),
+    steps: Number(values.steps),
+    sustained: isOwn && values.sustained !== undefined ? Number(values.sustained) : undefined,
+    hasStall: values.stress,
+    overloadSeconds: values.stress || (isOwn && values.overload) ? OVERLOAD_SECONDS : 0,
+    endAt: endAt - 3000,
+  };
+}
+
+async function measure(checkout: string): Promise<Climbed | undefined> {
   const script = path.join(import.meta.dirname, "peak", "run.ts");
-  const child = fork(script, [JSON.stringify(plan)], { timeout: Math.max(1, Math.round(endAt - Date.now())) });
+  const timeout = Math.max(1, Math.round(endAt - Date.now()));
+  const child = fork(script, [JSON.stringify(planFor(checkout))], { timeout });
   const name = checkout === HERE ? "this" : checkout;
-  let last: object | undefined;
+  let climbed: Climbed | undefined;
   child.on("message", (line: object) => {
-    last = line;
+    if ("sustainedPerSecond" in line) climbed = line as Climbed;
     print({ checkout: name, ...line });
   });
   await once(child, "close");
-  if (child.exitCode === 0) return last;
-  print({ checkout: name, failed: load.type, isOutOfTime: Date.now() >= endAt });
-  process.exitCode = 1;
-  return undefined;
+  if (child.exitCode !== 0) {
+    print({ checkout: name, hasFailed: true, isOutOfTime: Date.now() >= endAt });
+    process.exitCode = 1;
+  }
+  return climbed;
 }
 
-async function climb(checkout: string): Promise<Climbed | undefined> {
-  const [from, seconds, steps] = [Number(values.from), Number(values.seconds), Number(values.steps)];
-  return (await run(checkout, { type: "climb", from, seconds, steps })) as Climbed | undefined;
-}
-
-async function stress(checkout: string, sustained: number, overloadSeconds: number): Promise<void> {
-  if (sustained > 0) await run(checkout, { type: "stress", sustained, overloadSeconds, endAt: endAt - 3000 });
-}
-
-const own = values.sustained === undefined ? await climb(HERE) : undefined;
-const other = values.against === undefined ? undefined : await climb(values.against);
+const etcd = values.etcd === undefined ? undefined : await etcdWritesPerSecond(values.etcd, SUBMISSION_BYTES);
+if (etcd !== undefined) print({ etcd: { bytes: SUBMISSION_BYTES, writesPerSecond: etcd } });
+const other = values.against === undefined ? undefined : await measure(values.against);
+const own = await measure(HERE);
 if (own !== undefined && other !== undefined) {
-  const names = ["sustainedPerSecond", "leaderCpuMs", "idleVerdictMs"] as const;
+  const names = ["sustainedPerSecond", "leaderCpuMs", "nodesCpuMs", "idleVerdictMs"] as const;
   print({ ratios: Object.fromEntries(names.map((name) => [name, round3(own[name] / other[name])])) });
 }
-if (values.etcd !== undefined) {
-  const bytes = own?.submissionBytes ?? 300;
-  print({ etcd: { bytes, writesPerSecond: await etcdWritesPerSecond(values.etcd, bytes) } });
-}
-if (values.stress) {
-  await stress(HERE, own?.sustainedPerSecond ?? Number(values.sustained), OVERLOAD_SECONDS);
-  if (values.against !== undefined) await stress(values.against, other?.sustainedPerSecond ?? 0, 0);
+if (etcd !== undefined) {
+  const shareOf = (found: Climbed | undefined): number | undefined => found && round3(found.sustainedPerSecond / etcd);
+  print({ shareOfEtcd: { this: shareOf(own), other: shareOf(other) } });
 }

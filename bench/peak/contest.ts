@@ -1,151 +1,184 @@
 /**
- * A contest of real processes with the fake sandbox, run from any checkout. This process is the sage, and the host of
- * the guests who submit.
+ * A contest of real processes with the fake sandbox, run from any checkout. The sage is the guests' host. This process
+ * runs the guests with that checkout's client, and retries nothing itself.
  */
-import { spawn } from "node:child_process";
-import { randomBytes } from "node:crypto";
+import { type ChildProcess, spawn } from "node:child_process";
+import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { createInterface } from "node:readline";
-import type { Readable } from "node:stream";
 import { pathToFileURL } from "node:url";
-import type * as Children from "../../bin/demo/child.ts";
-import type * as Sandboxes from "../../sandbox/index.ts";
-import type { Notice } from "../../sessions/index.ts";
-import type * as Service from "../../src/api/service/index.ts";
-import type * as Model from "../../src/model/index.ts";
-import type * as Identity from "../../src/node/identity/index.ts";
+import type * as Api from "../../src/api/client/index.ts";
+import type * as GuestClient from "../../src/guest-client/index.ts";
 import { eventually } from "../../test/support/eventually.ts";
-import type * as Networks from "../../test/support/live-network.ts";
 import { PACKAGE, writeTree } from "../../test/support/trees.ts";
+import { useLightBrowser } from "./light-browser.ts";
 
-/** Enough that none of them meets the limit of one submission a second. */
-const GUESTS = 3000;
 const START_MS_MAX = 120_000;
+const RECONNECT_MS = 1000;
+const JOINING_AT_ONCE = 20;
 
-/** The times are those of `performance.now()`, and infinite until they have come. */
+export interface Setup {
+  readonly checkout: string;
+  readonly nodes: number;
+  readonly guests: number;
+  /** A folder for a processor profile of each node. */
+  readonly profile: string | undefined;
+}
+
+/** The times are those of `performance.now()` at the guest, and infinite until they have come. */
 export interface Sent {
-  readonly message: Model.SignedMessage;
   readonly sentAt: number;
   receiptAt: number;
   verdictAt: number;
+  /** The code of the error with which the client gave it up. */
+  lostWith?: string;
 }
 
 export interface Contest {
-  /** The host comes first. */
-  readonly pids: readonly number[];
-  readonly unjudged: ReadonlyMap<string, Sent>;
-  /** What the host had no room for. A browser would keep these and try again. */
-  readonly refused: Sent[];
-  readonly leaderPid: () => number | undefined;
+  /** The processes by role. */
+  readonly roles: () => Promise<Readonly<Record<"guests" | "host" | "leader" | "members", readonly number[]>>>;
+  readonly unjudged: ReadonlySet<Sent>;
   readonly submit: () => Sent;
-  readonly present: (sent: Sent) => void;
-  readonly submissionBytes: number;
+  /** Lets the nodes write their profiles. */
+  readonly stop: () => Promise<unknown>;
 }
 
-async function codeOf(checkout: string) {
-  const load = async <T>(file: string): Promise<T> =>
-    (await import(pathToFileURL(path.join(checkout, file)).href)) as T;
-  return {
-    ...(await load<typeof Children>("bin/demo/child.ts")),
-    ...(await load<typeof Sandboxes>("sandbox/index.ts")),
-    ...(await load<typeof Service>("src/api/service/index.ts")),
-    ...(await load<typeof Model>("src/model/index.ts")),
-    ...(await load<typeof Identity>("src/node/identity/index.ts")),
-    ...(await load<typeof Networks>("test/support/live-network.ts")),
-  };
+interface Ready {
+  readonly node: string;
+  readonly invite: string;
+  readonly guests: readonly string[];
 }
-type Code = Awaited<ReturnType<typeof codeOf>>;
 
-/** Waits for a node's `ready` line, and discards its output from then on. */
-async function idIn(output: Readable): Promise<unknown> {
-  const lines = createInterface({ input: output });
-  for await (const line of lines) {
-    if (!line.startsWith('{"type":"ready"')) continue;
-    lines.close();
-    setImmediate(() => output.resume());
-    return (JSON.parse(line) as { readonly node: string }).node;
-  }
-  throw new Error("a node exited before it was ready");
+function ignore(): void {}
+
+async function load<T>({ checkout }: Setup, file: string): Promise<T> {
+  return (await import(pathToFileURL(path.join(checkout, file)).href)) as T;
 }
 
 /** The nodes and their files last until this process exits. */
-async function startNodes(code: Code, count: number, onNotice: (notice: Notice) => void) {
+async function startNodes(setup: Setup) {
   const directory = mkdtempSync(path.join(tmpdir(), "dikast-peak-"));
-  const files = Object.fromEntries(Object.entries(PACKAGE).map(([name, content]) => [`hello/${name}`, content]));
-  const contest = await writeTree(path.join(directory, "contest"), {
-    ...files,
-    "contest.yaml": "name: Peak\nproblems: [hello]\nregistration: open\n",
-  });
-  let registered = 0;
-  const network = await code.LiveNetwork.start({
-    directory,
-    contest,
-    participants: 0,
-    clusterSize: 3,
-    sandbox: new code.FakeSandbox(),
-    isOpenedByHand: true,
-    onNotice(_, notice) {
-      if (notice.type === "admitted") registered += 1;
-      onNotice(notice as Notice);
-    },
-  });
-  const sage = network.node("sage");
-  const children = Array.from({ length: count }, (_, index) => {
-    const name = `n${index + 1}`;
-    const flags = ["--json", "--stop-with-input", "--web", "off", "--sandbox", "fake", "--slots", "16", "--name", name];
-    const places = ["--listen", "/ip4/127.0.0.1/tcp/0", "--data-dir", path.join(directory, name)];
-    const args = ["join", code.inviteOf(sage) ?? "", ...flags, ...places];
-    const env = { ...process.env, DIKAST_NEARBY: "off" };
-    return spawn(process.execPath, [code.entry("main"), ...args], { env, stdio: ["pipe", "pipe", "inherit"] });
-  });
+  const children: ChildProcess[] = [];
   process.on("exit", () => {
     for (const child of children) child.kill("SIGKILL");
     rmSync(directory, { recursive: true, force: true, maxRetries: 3 });
   });
-  const ids = await Promise.all(children.map(({ stdout }) => idIn(stdout)));
-  await eventually("the nodes are registered", () => registered >= count, START_MS_MAX);
-  const pids = children.map(({ pid }) => pid as number);
-  return { sage, pids: [process.pid, ...pids], leaderPid: () => pids[ids.indexOf(sage.status().central?.leader)] };
+  const start = async (name: string, command: readonly string[]): Promise<Ready & { readonly pid: number }> => {
+    const profile = setup.profile === undefined ? [] : ["--cpu-prof", `--cpu-prof-dir=${setup.profile}`];
+    const flags = ["--json", "--stop-with-input", "--web", "off", "--sandbox", "fake", "--slots", "16"];
+    const places = ["--listen", "/ip4/127.0.0.1/tcp/0", "--data-dir", path.join(directory, name)];
+    const args = [...profile, path.join(setup.checkout, "bin/main.ts"), ...command, ...flags, ...places];
+    const env = { ...process.env, DIKAST_NEARBY: "off" };
+    const child = spawn(process.execPath, args, { env, stdio: ["pipe", "pipe", "inherit"] });
+    children.push(child);
+    const lines = createInterface({ input: child.stdout });
+    for await (const line of lines) {
+      if (!line.startsWith('{"type":"ready"')) continue;
+      lines.close();
+      setImmediate(() => child.stdout.resume());
+      return { ...(JSON.parse(line) as Ready), pid: child.pid as number };
+    }
+    throw new Error(`${name} exited before it was ready`);
+  };
+  const contest = await writeTree(path.join(directory, "contest"), {
+    ...Object.fromEntries(Object.entries(PACKAGE).map(([name, content]) => [`hello/${name}`, content])),
+    "contest.yaml": "name: Peak\nproblems: [hello]\nregistration: open\ncluster_size: 3\nsession_length: 1h\n",
+  });
+  const sage = await start("sage", ["sage", "--contest", contest, "--guests", "127.0.0.1:0"]);
+  const names = Array.from({ length: setup.nodes }, (_, index) => `n${index + 1}`);
+  const nodes = await Promise.all(names.map((name) => start(name, ["join", sage.invite, "--name", name])));
+  const api = await (await load<typeof Api>(setup, "src/api/client/index.ts")).connectApi(path.join(directory, "sage"));
+  const stop = (): Promise<unknown> => Promise.all(children.map((child) => child.kill() && once(child, "exit")));
+  return { sage, nodes, api, stop };
 }
 
-export async function startContest(checkout: string, nodes: number): Promise<Contest> {
-  const code = await codeOf(checkout);
-  const unjudged = new Map<string, Sent>();
-  const refused: Sent[] = [];
-  const { sage, pids, leaderPid } = await startNodes(code, nodes, (notice) => {
-    if (notice.type !== "submission-accepted" && notice.type !== "verdict-settled") return;
-    const sent = unjudged.get(notice.submission);
-    if (sent !== undefined) sent[notice.type === "verdict-settled" ? "verdictAt" : "receiptAt"] = performance.now();
-    if (notice.type === "verdict-settled") unjudged.delete(notice.submission);
-  });
-  const guests = Array.from({ length: GUESTS }, () => code.fastSigner(randomBytes(32)));
-  const teams = guests.map(({ id }, index) => ({ id, displayName: `guest ${index}` }));
-  sage.command({ type: "enroll", teams } as never, () => undefined);
-  sage.command({ type: "open-contest", inMs: null } as never, () => undefined);
-  await eventually("a leader is elected", () => sage.status().blocks > 0, START_MS_MAX);
-
-  const present = (sent: Sent): void => {
-    const taken = sage.command({ type: "present", message: sent.message } as never, (reply) => {
-      if ((reply as { readonly type: string }).type === "failed") refused.push(sent);
-    });
-    if (taken === undefined) refused.push(sent);
+/** Returns the function that submits as this guest. */
+async function joinGuest(client: typeof GuestClient, address: string, name: string, unjudged: Set<Sent>) {
+  const stored = new Map<string, string>();
+  const storage = {
+    getItem: (key: string) => stored.get(key) ?? null,
+    setItem: (key: string, text: string) => void stored.set(key, text),
+    removeItem: (key: string) => void stored.delete(key),
   };
+  const guest = await client.openGuest({ address, storage, checks: false, isPaged: true });
+  await guest.register(name, null);
+  type View = GuestClient.Guest["unsent"]["value"][number];
+  const [own, views] = [new Map<string, Sent>(), new Map<string, View>()];
+  const note = (view: View): void => {
+    const sent = own.get(view.submission);
+    // An event can overtake the reply that names the submission.
+    if (sent === undefined) return void views.set(view.submission, view);
+    if (view.receivedAt !== null) sent.receiptAt = Math.min(sent.receiptAt, performance.now());
+    if (view.verdict !== null && unjudged.delete(sent)) sent.verdictAt = performance.now();
+  };
+  const listen = (): unknown =>
+    guest.listen(
+      (event) => {
+        if (event.type === "submission") note(event.submission);
+        // As the page does after it has reconnected.
+        if (event.type === "hello" && own.size > 0)
+          guest.ask("submissions", { of: guest.id }, ignore).then((reply) => reply.submissions.forEach(note), ignore);
+      },
+      () => setTimeout(listen, RECONNECT_MS),
+    );
+  listen();
+  return async (sent: Sent, source: string): Promise<void> => {
+    try {
+      const program = { problem: "hello", language: "python3", filename: "a.py", source: btoa(source) } as const;
+      const { submission } = await guest.ask("submit", program, ignore);
+      own.set(submission, sent);
+      const early = views.get(submission);
+      if (early !== undefined) note(early);
+    } catch (error) {
+      sent.lostWith = (error as { readonly code?: string }).code ?? String(error);
+      unjudged.delete(sent);
+    }
+  };
+}
+
+export async function startContest(setup: Setup, onStage: (stage: string) => unknown): Promise<Contest> {
+  useLightBrowser();
+  await load(setup, "src/node/identity/system-hash.ts");
+  const [client, { sage, nodes, api, stop }] = await Promise.all([
+    load<typeof GuestClient>(setup, "src/guest-client/index.ts"),
+    startNodes(setup),
+  ]);
+  const status = async () => (await api.request({ type: "status" })).status;
+  const areRegistered = async (): Promise<boolean> => (await api.call("machines", {})).machines.length >= setup.nodes;
+  await eventually("the nodes are registered", areRegistered, START_MS_MAX);
+  onStage("the nodes are up");
+  const unjudged = new Set<Sent>();
+  const { origin } = new URL(sage.guests[0] ?? "");
+  const guests: Awaited<ReturnType<typeof joinGuest>>[] = [];
+  while (guests.length < setup.guests) {
+    const length = Math.min(JOINING_AT_ONCE, setup.guests - guests.length);
+    const names = Array.from({ length }, (_, index) => `guest ${guests.length + index}`);
+    guests.push(...(await Promise.all(names.map((name) => joinGuest(client, origin, name, unjudged)))));
+  }
+  onStage("the guests have registered");
+  await api.call("open-contest", { inMs: 1000 });
+  await eventually("a leader is elected", async () => (await status()).blocks > 0, START_MS_MAX);
+
   let serial = 0;
   const submit = (): Sent => {
+    const sent = { sentAt: performance.now(), receiptAt: Infinity, verdictAt: Infinity };
+    unjudged.add(sent);
     serial += 1;
-    const source = new TextEncoder().encode(`# ${serial}\n# @FAKE@ print hello\n`);
-    const program = { problem: "hello", language: "python3", filename: "a.py", companions: [], source } as const;
-    const body = code.encodeBody("submission", { ...program, nonce: new Uint8Array(16), at: Date.now() });
-    const message = code.signMessage(guests[serial % GUESTS] as Model.Signer, sage.contest, "submission", body);
-    const sent = { message, sentAt: performance.now(), receiptAt: Infinity, verdictAt: Infinity };
-    unjudged.set(code.submissionIdOf(message), sent);
-    present(sent);
+    void guests[serial % guests.length]?.(sent, `# ${serial}\n# @FAKE@ print hello\n`);
     return sent;
   };
+  const roles: Contest["roles"] = async () => {
+    const { central } = await status();
+    const leader = nodes.filter(({ node }) => node === central?.leader).map(({ pid }) => pid);
+    const members = nodes.map(({ pid }) => pid).filter((pid) => !leader.includes(pid));
+    return { guests: [process.pid], host: [sage.pid], leader, members };
+  };
   // The first verdict waits for the problem to be downloaded and opened.
-  const submissionBytes = code.encodeMessage(submit().message).length;
+  const first = submit();
   await eventually("the first verdict", () => unjudged.size === 0, START_MS_MAX);
-  return { pids, unjudged, refused, leaderPid, submit, present, submissionBytes };
+  if (first.lostWith !== undefined) throw new Error(`the first submission was refused: ${first.lostWith}`);
+  onStage("the first verdict has come");
+  return { roles, unjudged, submit, stop };
 }

@@ -8,9 +8,11 @@ import type { Contest, Sent } from "./contest.ts";
 /** A rate is sustained if no receipt takes longer, and the last verdict comes this soon after the last submission. */
 const WAIT_MS_MAX = 2000;
 const TICK_MS = 10;
-/** A generator that has fallen behind must still let its own node work. */
-const BURST_MAX = 500;
-const IDLE_SAMPLES = 25;
+/** A generator that has fallen behind must still read its replies. */
+const BURST_MAX = 200;
+const IDLE_SAMPLES = 9;
+/** Enough unjudged submissions to keep every node busy. */
+const WARM_UP_BACKLOG = 150;
 const STALL_MS = 3000;
 const AFTER_STALL_SECONDS = 12;
 const WINDOW_SECONDS = 5;
@@ -37,16 +39,40 @@ async function offer(contest: Contest, perSecond: number, seconds: number): Prom
   return sent;
 }
 
-/** Waits for all verdicts, and presents refused submissions again while few others are waiting. */
-async function drain({ unjudged, refused, present }: Contest, limitMs: number): Promise<void> {
-  for (const end = performance.now() + limitMs; unjudged.size > 0 && performance.now() < end; await delay(TICK_MS))
-    if (unjudged.size - refused.length < 3000) for (const sent of refused.splice(0, 100)) present(sent);
+export async function drain({ unjudged }: Contest, limitMs: number): Promise<void> {
+  const end = performance.now() + limitMs;
+  while (unjudged.size > 0 && performance.now() < end) await delay(TICK_MS);
 }
 
-/** Lets V8 compile the hot code, as the minutes before a real peak do. */
-export async function warmUp(contest: Contest, perSecond: number): Promise<void> {
-  await offer(contest, perSecond, 3);
+function judgedPerSecond(sent: readonly Sent[], from: number, to: number): number {
+  return Math.round((1000 * sent.filter(({ verdictAt }) => verdictAt >= from && verdictAt < to).length) / (to - from));
+}
+
+/** Returns a function that gives each role's processor time since now, divided by `count`. */
+async function watchProcessors(contest: Contest) {
+  const roles = await contest.roles();
+  const before = new Map(Object.values(roles).flatMap((pids) => pids.map((pid) => [pid, cpuMsOf(pid)] as const)));
+  return (count: number) => {
+    const usedBy = (...pids: readonly number[]): number =>
+      round3(pids.reduce((sum, pid) => sum + cpuMsOf(pid) - (before.get(pid) ?? 0), 0) / count);
+    return {
+      host: usedBy(...roles.host),
+      leader: usedBy(...roles.leader),
+      members: usedBy(...roles.members),
+      nodes: usedBy(...roles.host, ...roles.leader, ...roles.members),
+      guests: usedBy(...roles.guests),
+    };
+  };
+}
+
+/** Lets V8 compile the hot code, as the minutes before a real peak do. Returns the rate of its last third. */
+export async function warmUp(contest: Contest, seconds: number): Promise<number> {
+  const sent: Sent[] = [];
+  const end = performance.now() + seconds * 1000;
+  for (; performance.now() < end; await delay(TICK_MS))
+    while (contest.unjudged.size < WARM_UP_BACKLOG) sent.push(contest.submit());
   await drain(contest, 10_000);
+  return judgedPerSecond(sent, end - (seconds * 1000) / 3, end);
 }
 
 export async function idleVerdictMs(contest: Contest): Promise<number> {
@@ -60,33 +86,31 @@ export async function idleVerdictMs(contest: Contest): Promise<number> {
 }
 
 export async function step(contest: Contest, perSecond: number, seconds: number) {
-  const { pids, unjudged } = contest;
-  const before = pids.map(cpuMsOf);
+  const { unjudged } = contest;
+  const usedPer = await watchProcessors(contest);
+  const began = performance.now();
   const sent = await offer(contest, perSecond, seconds);
+  const cores = { ...usedPer(performance.now() - began), machine: availableParallelism() };
   await drain(contest, WAIT_MS_MAX);
-  const used = pids.map((pid, index) => cpuMsOf(pid) - (before[index] ?? 0));
-  const usedPer = (count: number) => ({
-    leader: round3((used[pids.indexOf(contest.leaderPid() ?? 0)] ?? Number.NaN) / count),
-    host: round3((used[0] ?? 0) / count),
-    all: round3(used.reduce((sum, ms) => sum + ms) / count),
-  });
   const receiptMs = sent.map(({ sentAt, receiptAt }) => receiptAt - sentAt);
   const verdictMs = sent.map(({ sentAt, verdictAt }) => verdictAt - sentAt);
   return {
     perSecond,
+    // A short step can pass with a growing backlog, so this can be less than what was offered.
+    judgedPerSecond: judgedPerSecond(sent, began + WAIT_MS_MAX, began + seconds * 1000),
     isSustained: unjudged.size === 0 && percentile(receiptMs, 1) <= WAIT_MS_MAX && sent.length >= perSecond * seconds,
     unjudged: unjudged.size,
     receiptMs: { median: percentile(receiptMs, 0.5), max: percentile(receiptMs, 1) },
     verdictMs: { median: percentile(verdictMs, 0.5), max: percentile(verdictMs, 1) },
-    cpuMsPerSubmission: usedPer(sent.length),
-    cores: { ...usedPer(seconds * 1000), machine: availableParallelism() },
+    cpuMsPerVerdict: usedPer(verdictMs.filter(Number.isFinite).length),
+    cores,
   };
 }
 export type Step = Awaited<ReturnType<typeof step>>;
 
 /** Suspends the leader. The contest is normal again when the last verdict that took over two seconds has come. */
 export async function stall(contest: Contest, perSecond: number) {
-  const leader = contest.leaderPid();
+  const [leader] = (await contest.roles()).leader;
   if (leader === undefined) throw new Error("the contest has no leader");
   const offering = offer(contest, perSecond, 1 + STALL_MS / 1000 + AFTER_STALL_SECONDS);
   await delay(1000);
@@ -107,23 +131,27 @@ export async function stall(contest: Contest, perSecond: number) {
 
 /** Offers three times the sustained rate, and then waits for every verdict until the Unix time `endAt`. */
 export async function overload(contest: Contest, sustained: number, seconds: number, endAt: number) {
-  const mebibytesBefore = contest.pids.map(peakMebibytesOf);
+  const { host, leader, members } = await contest.roles();
+  const usedPer = await watchProcessors(contest);
+  const began = performance.now();
   const sent = await offer(contest, 3 * sustained, seconds);
-  const [endedAt, refusedAtFirst] = [performance.now(), contest.refused.length];
+  const endedAt = performance.now();
+  const cores = usedPer(endedAt - began);
   await drain(contest, endAt - Date.now());
-  const firstAt = sent.reduce((first, { verdictAt }) => Math.min(first, verdictAt), Infinity);
-  const windowOf = ({ verdictAt }: Sent): number => Math.floor((verdictAt - firstAt) / (WINDOW_SECONDS * 1000));
-  const judgedPerSecond = Array.from({ length: Math.floor(seconds / WINDOW_SECONDS) }, (_, index) =>
-    Math.round(sent.filter((each) => windowOf(each) === index).length / WINDOW_SECONDS),
+  const windows = Array.from({ length: Math.floor(seconds / WINDOW_SECONDS) }, (_, index) =>
+    judgedPerSecond(sent, began + index * WINDOW_SECONDS * 1000, began + (index + 1) * WINDOW_SECONDS * 1000),
   );
+  const errors = sent.flatMap(({ lostWith }) => lostWith ?? []);
   return {
-    offeredPerSecond: Math.round(sent.length / seconds),
-    firstVerdictMs: Math.round(firstAt - (sent[0]?.sentAt ?? 0)),
-    judgedPerSecond,
-    worstShareOfSustained: round3(Math.min(...judgedPerSecond) / sustained),
-    refusedAtFirst,
+    offeredPerSecond: Math.round((1000 * sent.length) / (endedAt - began)),
+    judgedPerSecond: windows,
+    worstShareAfterFirst: round3(Math.min(...windows.slice(1)) / sustained),
+    cores,
     drainSeconds: Math.round((performance.now() - endedAt) / 1000),
-    unjudged: contest.unjudged.size,
-    peakMebibytes: { before: mebibytesBefore, after: contest.pids.map(peakMebibytesOf) },
+    lost: errors.length,
+    errors: [...new Set(errors)],
+    unjudgedAtTimeLimit: contest.unjudged.size,
+    cpuMsPerVerdict: usedPer(sent.length - errors.length - contest.unjudged.size),
+    peakMebibytes: Math.max(...[...host, ...leader, ...members].map(peakMebibytesOf)),
   };
 }

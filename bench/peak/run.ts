@@ -1,49 +1,68 @@
 /** One contest of `bench/peak.ts`, in a process of its own. Its argument is a {@link Plan} in JSON. */
-import { startContest } from "./contest.ts";
-import { idleVerdictMs, overload, stall, type Step, step, warmUp } from "./measures.ts";
+import { type Setup, startContest } from "./contest.ts";
+import { drain, idleVerdictMs, overload, stall, type Step, step, warmUp } from "./measures.ts";
 
-export type Load =
-  | { readonly type: "climb"; readonly from: number; readonly seconds: number; readonly steps: number }
-  | { readonly type: "stress"; readonly sustained: number; readonly overloadSeconds: number; readonly endAt: number };
-export type Plan = Load & { readonly checkout: string; readonly nodes: number };
+export interface Plan extends Setup {
+  readonly warmUpSeconds: number;
+  /** Without it, the steps begin at the rate that the warm-up has reached. */
+  readonly from: number | undefined;
+  readonly seconds: number;
+  readonly steps: number;
+  /** Replaces the steps. */
+  readonly sustained: number | undefined;
+  readonly hasStall: boolean;
+  readonly overloadSeconds: number;
+  /** The Unix time by which the last line must be printed. */
+  readonly endAt: number;
+}
 
 export interface Climbed {
   readonly sustainedPerSecond: number;
+  /** For one verdict: of the leader, and of all nodes with the host. */
   readonly leaderCpuMs: number;
+  readonly nodesCpuMs: number;
   readonly idleVerdictMs: number;
-  readonly submissionBytes: number;
 }
+
+const GROWTH = 1.3;
 
 process.once("SIGINT", () => process.exit(130));
 process.once("SIGTERM", () => process.exit(143));
 process.once("disconnect", () => process.exit(1));
 const plan = JSON.parse(process.argv[2] ?? "") as Plan;
 const report = (line: object): Promise<unknown> => new Promise((resolve) => void process.send?.(line, resolve));
-const contest = await startContest(plan.checkout, plan.nodes);
+const contest = await startContest(plan, (stage) => report({ stage }));
 
-if (plan.type === "climb") {
-  const idleMs = await idleVerdictMs(contest);
-  await warmUp(contest, plan.from);
+/** Raises the rate until a step fails, and then halves the gap. */
+async function climb(from: number): Promise<Step | undefined> {
   let best: Step | undefined;
-  for (let index = 0, rate = plan.from; index < plan.steps; index += 1) {
-    const found = await step(contest, rate, plan.seconds);
+  let failedRate = Infinity;
+  for (let index = 0, rate = from; index < plan.steps; index += 1) {
+    const found = await step(contest, Math.round(rate), plan.seconds);
     await report(found);
-    if (!found.isSustained) break;
-    best = found;
-    rate = Math.round(rate * (found.cores.all < 0.7 * found.cores.machine && found.cores.leader < 0.7 ? 1.5 : 1.2));
+    await drain(contest, plan.endAt - Date.now());
+    if (found.isSustained) best = found;
+    else failedRate = rate;
+    rate = best === undefined ? rate / GROWTH : Math.min(GROWTH * best.perSecond, (best.perSecond + failedRate) / 2);
   }
-  await report({
-    sustainedPerSecond: best?.perSecond ?? 0,
-    leaderCpuMs: best?.cpuMsPerSubmission.leader ?? Number.NaN,
-    idleVerdictMs: idleMs,
-    submissionBytes: contest.submissionBytes,
-  } satisfies Climbed);
-} else {
-  const half = Math.round(plan.sustained / 2);
-  await warmUp(contest, half / 2);
-  await warmUp(contest, half);
-  await report({ stall: await stall(contest, half) });
-  if (plan.overloadSeconds > 0)
-    await report({ overload: await overload(contest, plan.sustained, plan.overloadSeconds, plan.endAt) });
+  return best;
+}
+
+const warmRate = await warmUp(contest, plan.warmUpSeconds);
+await report({ warmUpPerSecond: warmRate });
+const best = plan.sustained === undefined ? await climb(plan.from ?? warmRate) : undefined;
+const sustained = plan.sustained ?? Math.min(best?.perSecond ?? 0, best?.judgedPerSecond ?? 0);
+await report({
+  sustainedPerSecond: sustained,
+  leaderCpuMs: best?.cpuMsPerVerdict.leader ?? Number.NaN,
+  nodesCpuMs: best?.cpuMsPerVerdict.nodes ?? Number.NaN,
+  idleVerdictMs: await idleVerdictMs(contest),
+} satisfies Climbed);
+if (sustained > 0 && plan.hasStall) await report({ stall: await stall(contest, Math.round(sustained / 2)) });
+if (sustained > 0 && plan.overloadSeconds > 0)
+  await report({ overload: await overload(contest, sustained, plan.overloadSeconds, plan.endAt) });
+if (plan.profile !== undefined) {
+  await report({ profiled: await contest.roles() });
+  await contest.stop();
 }
 process.exit(0);

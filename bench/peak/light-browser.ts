@@ -1,0 +1,55 @@
+/**
+ * Guests bring their own processors, but here hundreds of them share the contest's. So their client runs unchanged on
+ * two cheaper libraries: libsecp256k1 instead of noble, and `node:http` instead of `fetch`. The host sees no difference.
+ */
+import { Agent, type IncomingMessage, request } from "node:http";
+import { registerHooks } from "node:module";
+
+/** The requests come from this many loopback addresses, because a host limits each one like a school. */
+const NETWORKS = 100;
+
+const nativeCurve = (nobleUrl: string): string => `
+  import { createRequire } from "node:module";
+  export * from "${nobleUrl}?original";
+  const native = createRequire(import.meta.url)("secp256k1/bindings.js");
+  export const getPublicKey = (secret) => native.publicKeyCreate(secret, true);
+  export const getSharedSecret = (secret, point) => native.publicKeyTweakMul(point, secret, true);
+  export const sign = (digest, secret) => native.ecdsaSign(digest, secret).signature;
+`;
+
+/** As much of a `Response` as the client reads. */
+function responseOf(incoming: IncomingMessage): object {
+  const json = (): Promise<unknown> =>
+    new Promise((resolve, reject) => {
+      let text = "";
+      incoming.on("data", (part: string) => (text += part)).on("error", reject);
+      incoming.on("end", () => resolve(JSON.parse(text)));
+    });
+  const getReader = (): object => {
+    const parts = incoming[Symbol.asyncIterator]();
+    return { read: () => parts.next() };
+  };
+  const { statusCode: status, headers } = incoming.setEncoding("utf8");
+  const body = { pipeThrough: () => ({ getReader }) };
+  return { status, ok: status === 200, headers: { get: (name: string) => headers[name] }, json, body };
+}
+
+/** Call this before the client is imported. */
+export function useLightBrowser(): void {
+  registerHooks({
+    load: (url, context, next) =>
+      url.endsWith("/@noble/secp256k1/index.js")
+        ? { format: "module", source: nativeCurve(url), shortCircuit: true }
+        : next(url, context),
+  });
+  const agents = Array.from({ length: NETWORKS }, () => new Agent({ keepAlive: true, timeout: 60_000 }));
+  let serial = 0;
+  const send = (url: string, { body, ...options }: { readonly body?: string }): Promise<object> =>
+    new Promise((resolve, reject) => {
+      const network = (serial += 1) % NETWORKS;
+      const from = { agent: agents[network], localAddress: `127.0.0.${network + 1}` };
+      const outgoing = request(url, { ...options, ...from }, (incoming) => resolve(responseOf(incoming)));
+      outgoing.on("error", reject).end(body);
+    });
+  globalThis.fetch = send as typeof fetch;
+}
