@@ -66,6 +66,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, Row>>>> = {
     doctor: ["check that this machine is ready", async () => (await import("./doctor.ts")).registerDoctor],
     languages: ["list languages, and add Java, Kotlin or Go", async () => (await import("./languages.ts")).registerLanguages],
     completion: ["print a tab completion script", async () => (await import("./completion.ts")).registerCompletion],
+    limit: ["show or lower what your node uses", async () => (await import("./limit.ts")).registerLimit],
     peers: ["list the other nodes", async () => (await import("./peers.ts")).registerPeers],
     trace: ["show a submission's timeline", async () => (await import("./trace.ts")).registerTrace],
     log: ["show the node's log", async () => (await import("./log.ts")).registerLog],

@@ -17,6 +17,7 @@ import { inChargeText, survivalText } from "../support/survival.ts";
 import { TEAM_SEAT_TEXTS } from "../support/team-seat.ts";
 import { keptBackupIn, keptBackupText, rootOf } from "../../src/node/config/index.ts";
 import { doubtLines, NO_DOUBTS } from "../support/doubts.ts";
+import { resourceRows } from "../support/resources.ts";
 import { queuedCommandLines } from "../support/queued-commands.ts";
 
 export function registerStatus(program: Command): void {
@@ -32,6 +33,7 @@ export function registerStatus(program: Command): void {
         const standbys = status.final ? undefined : await api.call("standbys", {}).catch(() => undefined);
         const guard = await api.call("doubts", {}).catch(() => NO_DOUBTS);
         const inCharge = await api.call("in-charge", {}).catch(() => undefined);
+        const resources = await api.call("resources", {}).catch(() => undefined);
         if (options.json === true)
           return printJson({
             type: "status",
@@ -42,12 +44,14 @@ export function registerStatus(program: Command): void {
             precautions: standbys?.precautions,
             inCharge: inCharge?.machines,
             doubts: guard.doubts,
+            resources: resources && { use: resources.use, limits: resources.limits },
           });
         // There is no answer before the start.
         const reply = await api.call("life", {}).catch(() => undefined);
         const pausedFor = reply?.type === "life" ? reply.life.pausedFor : "";
         const concealment = await concealmentAt(api, status.frozen);
         print(statusText(info, status, await peopleOf(api, status, pausedFor), network, concealment, inCharge));
+        if (resources !== undefined) print(`\n${table(resourceRows(resources.use, resources.limits))}`);
         if (reply !== undefined) for (const line of queuedCommandLines(reply.life)) print(line);
         if (standbys !== undefined) print(`\n${survivalText(standbys)}`);
         for (const line of doubtLines({ ...guard, doubts: guard.doubts.filter(({ type }) => type !== "members") }))

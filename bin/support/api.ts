@@ -7,6 +7,7 @@ import {
   type Failed,
   otherRelease,
 } from "../../src/api/client/index.ts";
+import { askProcess } from "../../src/host/control-client.ts";
 import { version } from "../../src/host/version.ts";
 import { contestsIn } from "../../src/node/config/index.ts";
 import { notRunningText } from "./contests.ts";
@@ -21,11 +22,21 @@ type Use<T> = (api: ApiClient) => Promise<T>;
 
 export async function withApi<T>(options: SharedOptions, use: Use<T>): Promise<T> {
   const directory = runningDirectory(options);
+  await wake(options, directory);
   return await withApiAt(directory, use).catch((error: unknown) => {
     const text =
       (error as { code?: string }).code === "DIKAST_NOT_RUNNING" ? whyNotRunning(options, directory) : undefined;
     throw text === undefined ? error : new CommandError("DIKAST_NOT_RUNNING", text);
   });
+}
+
+/** The process closes a finished contest that no one uses, and opens it again when it is asked to. */
+export async function wake(options: SharedOptions, directory: string): Promise<void> {
+  const root = rootDirectory(options);
+  const all = contestsIn(root);
+  const known = all.find((each) => each.directory === directory);
+  const isMeant = options.contest !== undefined || all.length === 1;
+  if (isMeant && known?.isRunning === false) await askProcess(root, { type: "wake", contest: known.contest });
 }
 
 /** Undefined if the data directory has no contests. */

@@ -38,7 +38,7 @@ export class ContestPage implements PageBackend {
   }
 
   async call(operation: string, request: unknown, hooks: CallHooks): Promise<unknown> {
-    return await this.#backend.call(operation, request, hooks);
+    return await this.#backend.call(operation, request, hooks).finally(this.#run?.activity.begin());
   }
 
   async file(problem: string, path: string): Promise<PageFile | undefined> {
@@ -67,7 +67,8 @@ export class ContestPage implements PageBackend {
     this.#listeners.get(listener)?.();
     const withBase: Listener = (event) =>
       listener(event.type === "hello" && this.base !== undefined ? { ...event, base: this.base } : event);
-    this.#listeners.set(listener, this.#backend.listen(withBase));
+    const stops = [this.#backend.listen(withBase), this.#run?.activity.begin()];
+    this.#listeners.set(listener, () => stops.forEach((stop) => stop?.()));
     if (this.#stopped !== undefined) listener({ type: "ended", ...this.#stopped });
   }
 }

@@ -3,7 +3,7 @@ import { flushCompileCache } from "node:module";
 import process from "node:process";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Sandbox } from "../../sandbox/index.ts";
-import type { NodeService, TeamLogin } from "../api/service/index.ts";
+import { Activity, type NodeService, type TeamLogin } from "../api/service/index.ts";
 import { type ApiServer, serveApi } from "../servers/socket/index.ts";
 import type { Signer } from "../model/index.ts";
 import {
@@ -31,6 +31,7 @@ import type { ServedTools, ToolsOptions } from "./tools.ts";
 import { StartupFiles } from "./startup-files.ts";
 import { keyOf } from "./key.ts";
 import { guardIfDeleted } from "./removal.ts";
+import type { ResourceMeter } from "./resource-meter.ts";
 import { isRestored, RESTORED } from "./restored.ts";
 import { saveSettings } from "./saved-settings.ts";
 import type { SharedSandboxes } from "./shared-sandboxes.ts";
@@ -95,6 +96,7 @@ export interface Shared {
   /** The data directory, which holds the key. */
   readonly root: string;
   readonly sandboxes: SharedSandboxes;
+  readonly meter?: ResourceMeter;
   readonly guestServers: () => Promise<GuestServers>;
   /** Returns the address of the contest's page with the browser's token, or null if no page is served. */
   readonly showPage: (run: ContestRun) => Promise<string | null>;
@@ -117,6 +119,7 @@ export class ContestRun {
   readonly ready: Promise<void>;
   /** Resolves with the reason when everything is closed. Rejects with a failure. */
   readonly ended: Promise<unknown>;
+  readonly activity = new Activity();
   readonly #ending = Promise.withResolvers<unknown>();
   readonly #handedOver = Promise.withResolvers<void>();
   readonly #parts: Parts;
@@ -160,6 +163,14 @@ export class ContestRun {
     return this.#parts.backend;
   }
 
+  get guestsPort(): number | undefined {
+    return this.#parts.guests?.port;
+  }
+
+  get servesToolsOrJury(): boolean {
+    return this.#parts.tools !== undefined || this.#parts.helpers?.isListening === true;
+  }
+
   get store(): Store | undefined {
     return this.#parts.store;
   }
@@ -181,7 +192,7 @@ export class ContestRun {
   async #run(shared: Shared, onStarted: () => void): Promise<unknown> {
     const parts = this.#parts;
     const ending = this.#ending.promise;
-    const starting = start(parts, this, shared);
+    const starting = this.activity.during(async () => await start(parts, this, shared));
     try {
       // A node that is stopped while it starts does not finish starting.
       const reason = await Promise.race([starting.then(onStarted).then(async () => await ending), ending]);
@@ -255,7 +266,7 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
   let page: string | null = null;
   const teamLogin = await openTeamLogin(node, directory);
   const onStop = (): void => shared.onStop(run);
-  const options = { node, dataDirectory: directory, version: version() };
+  const options = { node, dataDirectory: directory, version: version(), activity: run.activity, meter: shared.meter };
   parts.api = await serveApi({ ...options, teamLogin, pageAddress: () => page, helpers: () => parts.helpers, onStop });
   const { service } = parts.api;
   if (!isReadOnly) {

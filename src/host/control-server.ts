@@ -81,6 +81,10 @@ const ROUTES: Routes<ControlOptions & { host: Host; hangUp: () => void }> = impl
     if (contest !== undefined) return pages.address(contestPath(contest));
     return pages.address(isHome || host.runs.length > 1 ? HOME_PATH : "");
   },
+  wake: async ({ host: { opener } }, { contest }) => {
+    const known = opener.at(contestPath(contest));
+    if (known !== undefined && opener.closedAsUnused.has(known.directory)) await opener.open(known);
+  },
   backup: async ({ host }, request) => {
     const { writeBackup } = await import("./backup/write.ts");
     return await writeBackup(host.options.root, request, host);

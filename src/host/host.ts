@@ -9,8 +9,10 @@ import { type Lock, LockError, lockDirectory } from "../node/store/index.ts";
 import type { GuestServers } from "../servers/guests/index.ts";
 import { type ContestPlan, ContestRun, type Shared } from "./contest-run.ts";
 import { processFolder } from "./control-client.ts";
+import { closeIdleContests } from "./idle-contests.ts";
 import { Opener } from "./opener.ts";
 import type { HomeFactory, Pages } from "./pages.ts";
+import { ResourceMeter } from "./resource-meter.ts";
 import { SharedSandboxes } from "./shared-sandboxes.ts";
 import { StartupFiles } from "./startup-files.ts";
 
@@ -46,6 +48,7 @@ export class Host {
   readonly #owned = new WeakSet<ContestRun>();
   /** The contest whose code is running, so that a bug stops only that contest. */
   readonly #current = new AsyncLocalStorage<{ run?: ContestRun }>();
+  readonly #stopClosingIdle: () => void;
   #pages: Promise<Pages> | undefined;
   #guestServers: Promise<GuestServers> | undefined;
   #isEnding = false;
@@ -66,6 +69,7 @@ export class Host {
     this.#shared = {
       root: options.root,
       hurried: options.hurried,
+      meter: new ResourceMeter(options.root),
       sandboxes: new SharedSandboxes(),
       guestServers: async () => await (this.#guestServers ??= this.#openGuestServers()),
       showPage: async (run) => {
@@ -79,6 +83,7 @@ export class Host {
         (isProcessNeeded ? run : this).end("asked to stop");
       },
     };
+    this.#stopClosingIdle = closeIdleContests(this, this.#shared.isOfCommand);
     // An unhandled rejection in a library must not stop a contest. Our own bugs are `InvariantError`s, and do.
     process.on("unhandledRejection", (error) => {
       const run = this.#current.getStore()?.run;
@@ -149,6 +154,7 @@ export class Host {
     if (this.#isEnding) run.end("the process is stopping");
     if (this.#runs.has(run.directory)) return run;
     this.#runs.set(run.directory, run);
+    this.opener.closedAsUnused.delete(run.directory);
     const forget = (): void => {
       if (this.#runs.get(run.directory) !== run) return;
       this.#runs.delete(run.directory);
@@ -179,6 +185,8 @@ export class Host {
       this.#lock.releaseSync();
       process.exit(1);
     }, STOP_MS_MAX);
+    this.#stopClosingIdle();
+    this.#shared.meter?.close();
     await (await this.#pages?.catch(() => undefined))?.close(failure);
     await Promise.allSettled(this.runs.map(({ ended }) => ended));
     // A first start that led nowhere, as with a mistyped invite, leaves nothing behind.

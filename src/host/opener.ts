@@ -37,6 +37,8 @@ const ABANDONED_MS = 30 * DAY_MS;
 const NO_ACCESS = { guests: "off", guestsUrl: "", internet: "off", juryPort: 0, juryUrl: "" } as const;
 
 export class Opener {
+  /** The folders of the contests that no one has stopped on purpose, so that any request opens them again. */
+  readonly closedAsUnused = new Set<string>();
   readonly #host: OpeningHost;
   readonly #opening = new Map<string, Promise<ContestRun>>();
   readonly #summarizing = new Map<string, Promise<void>>();
@@ -83,7 +85,8 @@ export class Opener {
     const busy =
       this.#reading.get(directory) ?? this.#opening.get(directory) ?? (run?.isEnding ? run.ended : undefined);
     if (busy !== undefined) return await busy.catch(() => undefined).then(async () => await this.withNode(known, use));
-    if (run !== undefined) return await run.ready.then(async () => await use(run.node as RunningNode));
+    if (run !== undefined)
+      return await run.ready.then(async () => await use(run.node as RunningNode)).finally(run.activity.begin());
     const reading = whileReading(known, this.#host.options.settings, use).finally(() =>
       this.#reading.delete(directory),
     );
@@ -91,8 +94,14 @@ export class Opener {
     return await reading;
   }
 
+  closeUnused(run: ContestRun): void {
+    this.closedAsUnused.add(run.directory);
+    run.end("no one has used it for a while");
+  }
+
   /** Takes a contest offline, even while it starts. */
   async stop(directory: string): Promise<void> {
+    this.closedAsUnused.delete(directory);
     await this.#opening.get(directory)?.catch(() => undefined);
     const run = this.#host.runIn(directory);
     run?.end("asked to stop");
@@ -178,6 +187,7 @@ export class Opener {
     await this.#summarizing.get(known.directory)?.catch(() => undefined);
     await this.#reading.get(known.directory)?.catch(() => undefined);
     const running = this.#host.runIn(known.directory);
+    running?.activity.touch();
     if (running?.isEnding === false) return await running.ready.then(() => running);
     await running?.ended.catch(() => undefined);
     const { isKept, resume } = this.#host.options;

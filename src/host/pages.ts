@@ -91,8 +91,10 @@ export class Pages {
 
   async #serve(dataDirectory: string, port: number, front: () => ContestPage | undefined): Promise<PageServer> {
     const site: Site = {
-      backendAt: async (base, isNavigation) =>
-        base === "" ? (front() ?? (await this.#homeBackend())) : await this.#backendAt(base, isNavigation),
+      backendAt: async (base, isNavigation) => {
+        await this.#wake(base === "" ? front()?.base : base);
+        return base === "" ? (front() ?? (await this.#homeBackend())) : await this.#backendAt(base, isNavigation);
+      },
       frontBase: () => (front() === undefined ? HOME_PATH : front()?.base),
     };
     const onQuit = (): void => this.#host.end("asked to stop");
@@ -113,6 +115,17 @@ export class Pages {
 
   async #homeBackend(): Promise<HomeBackend> {
     return await (this.#home ??= this.#host.options.home(this.#host));
+  }
+
+  /** A contest that was closed only because no one used it also opens for a tab that has been asleep. */
+  async #wake(base: string | undefined): Promise<void> {
+    const { opener } = this.#host;
+    const [directory = "", page] = [...this.#pages].find(([, each]) => each.base === base) ?? [];
+    const known = opener.closedAsUnused.has(directory) ? opener.at(base ?? "") : undefined;
+    if (known === undefined) return;
+    const opening = opener.open(known);
+    page?.expect(opening);
+    await opening.catch(() => undefined);
   }
 
   /** Opens a contest that is not running. After a stop or a failure only a person does that, not an open tab. */

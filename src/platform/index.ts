@@ -24,3 +24,4 @@ export {
 } from "./threads.ts";
 export { otherDrives } from "./drives.ts";
 export { ADDRESS_RANGES_SYNTAX, AddressRanges } from "./address-ranges.ts";
+export { type ProcessTree, processTree } from "./process-tree.ts";

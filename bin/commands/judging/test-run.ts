@@ -7,6 +7,7 @@ import { type ApiClient, ApiError, connectApi } from "../../../src/api/client/in
 import type { ExplainRequest, TestRunProgress, TestRunResult } from "../../../src/api/views/index.ts";
 import type { Language } from "../../../src/model/index.ts";
 import type { TestRunRequest } from "../../../src/node/test-runs/index.ts";
+import { wake } from "../../support/api.ts";
 import { contestNamed, notRunningText } from "../../support/contests.ts";
 import { rootDirectory, runningDirectory, type SharedOptions } from "../../support/options.ts";
 import { CommandError } from "../../support/output.ts";
@@ -47,7 +48,9 @@ export function unlessRefused(error: unknown): undefined {
 /** Undefined if no node is running. */
 export async function runningNode(options: SharedOptions): Promise<ApiClient | undefined> {
   try {
-    return await connectApi(runningDirectory(options));
+    const directory = runningDirectory(options);
+    await wake(options, directory);
+    return await connectApi(directory);
   } catch (error) {
     if (error instanceof ApiError && error.code === "DIKAST_NOT_RUNNING") return undefined;
     throw error;

@@ -6,7 +6,8 @@ import { type Manifest, type NodeId, protocolOf } from "../../model/index.ts";
 import { formatInvite } from "../../node/config/index.ts";
 import type { RunningNode, TestRunHooks, TestRunRequest } from "../../node/runtime/index.ts";
 import { ApiError } from "../client/errors.ts";
-import type { NodeInfo } from "../views/index.ts";
+import type { NodeInfo, ResourceUse } from "../views/index.ts";
+import type { Activity } from "./activity.ts";
 import { countsLast } from "../../contest/index.ts";
 
 export type ServiceNode = Pick<
@@ -37,6 +38,8 @@ export type ServiceNode = Pick<
   readonly archived?: Omit<RunningNode["archived"], "appearance" | "rootKeys" | "open"> &
     Partial<RunningNode["archived"]>;
   readonly named?: RunningNode["named"];
+  readonly limits?: RunningNode["limits"];
+  readonly setLimits?: RunningNode["setLimits"];
   readonly damage?: RunningNode["damage"];
   readonly isReadOnly?: boolean;
   readonly testRun?: RunningNode["testRun"];
@@ -60,6 +63,8 @@ export interface ServiceOptions {
   readonly dataDirectory: string;
   readonly version: string;
   readonly teamLogin?: TeamLogin | undefined;
+  readonly activity?: Activity;
+  readonly meter?: { measure(): Promise<ResourceUse> } | undefined;
 }
 
 /** The guests' client of a team that the node's owner has signed in as. */

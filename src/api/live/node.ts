@@ -8,6 +8,8 @@ import type { NODE_OPERATIONS } from "../operations/node.ts";
 import type { Handlers } from "../operations/router.ts";
 import type { Context } from "./context.ts";
 
+const NO_LIMITS = "this node has no limits to show or change";
+
 export const NODE_HANDLERS: Handlers<typeof NODE_OPERATIONS, Context> = {
   node: (context) => {
     const info = nodeInfo(context);
@@ -19,6 +21,14 @@ export const NODE_HANDLERS: Handlers<typeof NODE_OPERATIONS, Context> = {
     return { ...shared, ...hidden, node: context.guest, role: "participant" };
   },
   connections: ({ node }) => ({ type: "connections", peers: node.peers(), network: node.connectivity?.() ?? null }),
+  resources: async ({ node, meter }) => {
+    if (node.limits === undefined) throw malformed(NO_LIMITS);
+    return { type: "resources", use: (await meter?.measure()) ?? null, limits: node.limits };
+  },
+  "limit-resources": async ({ node }, limits) => {
+    if (node.setLimits === undefined) throw malformed(NO_LIMITS);
+    await node.setLimits(limits);
+  },
   network: async ({ node, state }) => {
     const { networkOverview } = await import("../handlers/network.ts");
     return { type: "network", network: await networkOverview(node, state) };

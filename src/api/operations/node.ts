@@ -7,7 +7,13 @@ import type { Readiness } from "../../node/readiness/index.ts";
 import type { Written } from "../handlers/downloads.ts";
 import type { MachineReply } from "../handlers/machine.ts";
 import type { StoredEntry } from "../handlers/page-storage.ts";
-import { DOWNLOAD_KINDS, type NetworkOverview, type NodeInfo } from "../views/index.ts";
+import {
+  DOWNLOAD_KINDS,
+  type NetworkOverview,
+  type NodeInfo,
+  type ResourceLimits,
+  type ResourceUse,
+} from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { absolutePath, flag, integer, text } from "./schemas.ts";
 
@@ -26,6 +32,20 @@ export const NODE_OPERATIONS = {
     allow: ["owner", "socket"],
     when: "online",
     invalidatedBy: ["network-changed"],
+  },
+  resources: {
+    reply: typed<{ type: "resources"; use: ResourceUse | null; limits: ResourceLimits }>(),
+    allow: ["owner"],
+  },
+  /** Changes the given limits until the node stops. */
+  "limit-resources": {
+    request: v.object({
+      slots: v.optional(integer(0)),
+      cacheMib: v.optional(integer(1)),
+      relayLimit: v.nullish(v.pipe(v.number(), v.minValue(0))),
+    }),
+    allow: ["owner"],
+    when: "online",
   },
   /** It changes with every block, so the page that shows it polls. */
   network: {

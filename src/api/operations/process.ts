@@ -20,6 +20,8 @@ export const PROCESS_OPERATIONS = {
     reply: typed<string>(),
     allow: ["socket"],
   },
+  /** Opens a contest again if it was closed because no one used it. */
+  wake: { request: v.object({ contest: text(64) }), allow: ["socket"] },
   backup: {
     request: v.object({ file: absolutePath, passphrase: v.nullable(v.string()) }),
     reply: typed<{ file: string; contests: number; bytes: number; missing: readonly string[] }>(),

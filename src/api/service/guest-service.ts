@@ -153,6 +153,7 @@ export class GuestService {
   /** `name` and `request` are untrusted. @throws ApiError, or the signal's reason */
   async call(name: string, request: unknown, call: GuestCall): Promise<unknown> {
     this.#assertOpen();
+    this.#options.activity?.touch();
     const isPublic = routeNamed(ROUTES, name)?.allow.includes("visitor") === true;
     const guest = isPublic ? ANYONE : this.#guestOf(call.session);
     const origin = { device: this.#sessions.deviceOf(call.session), address: call.address ?? "" };
@@ -197,7 +198,9 @@ export class GuestService {
       },
     );
     const stop = this.#events.listen(guest, isPaged ? (event) => this.#paged.deliver(guest, send, event) : send);
+    const leave = this.#options.activity?.begin();
     return () => {
+      leave?.();
       stop();
       unwatch();
       this.#paged.remove(send);

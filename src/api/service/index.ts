@@ -13,3 +13,4 @@ export { previewOf, readUpload, type RosterUpload, rowsToImport } from "../handl
 export { askMachine } from "../handlers/machine.ts";
 export { nodeAddresses } from "../handlers/addresses.ts";
 export { precautionsOf } from "../live/standbys.ts";
+export { Activity } from "../handlers/activity.ts";

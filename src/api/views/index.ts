@@ -8,3 +8,4 @@ export type * from "./submissions.ts";
 export type * from "./roster.ts";
 export type * from "./classes.ts";
 export * from "./devices.ts";
+export type * from "./resources.ts";

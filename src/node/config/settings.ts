@@ -28,6 +28,8 @@ export interface Settings {
   readonly priority: "low" | "normal";
   /** Idle minutes after which compilers are unloaded. `auto` unloads them after two, if memory is short. */
   readonly unloadAfter: number | "auto";
+  /** Idle minutes after which a finished contest is closed. */
+  readonly closeAfter: number | "never";
   readonly sandbox: "wasm" | "docker" | "fake";
   readonly web: number | "off";
   readonly api: ToolsAddress | "off";
@@ -287,6 +289,13 @@ export const SETTINGS: Table = {
     read: (text) => (text === "auto" ? text : Number(text) > 0 && Number(text) <= 10_000 ? Number(text) : undefined),
     expected: "auto, or a number of minutes up to 10000",
     fallback: "auto",
+  },
+  closeAfter: {
+    variable: "DIKAST_CLOSE_AFTER",
+    help: "idle minutes after which a finished contest is closed, until someone asks for it again",
+    read: (text) => (text === "never" ? text : Number(text) > 0 && Number(text) <= 10_000 ? Number(text) : undefined),
+    expected: "never, or a number of minutes up to 10000",
+    fallback: 10,
   },
   sandbox: {
     variable: "DIKAST_SANDBOX",

@@ -210,6 +210,15 @@ export class Libp2pNetwork implements Network {
     return this.#traversal.connectivity();
   }
 
+  /** In Mbit/s. */
+  get relayLimit(): number {
+    return this.#traversal.relayLimit;
+  }
+
+  async limitRelaying(megabitsPerSecond: number): Promise<void> {
+    await this.#traversal.limitRelaying(megabitsPerSecond);
+  }
+
   /** From now on this node serves as a sage. */
   async serveOthers(): Promise<void> {
     this.host.services

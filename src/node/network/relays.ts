@@ -51,13 +51,22 @@ export class Relays {
 
   /** Relays for others from now on, unless the limit is 0. A later call changes the limit. */
   async serve(megabitsPerSecond: number, role: keyof typeof CIRCUITS_MAX): Promise<void> {
-    if (megabitsPerSecond === 0) return;
+    if (megabitsPerSecond === 0) return await this.#stopServing();
     this.#limiter = new RateLimiter(megabitsPerSecond);
     this.#circuitsMax = CIRCUITS_MAX[role];
     await this.#host.handle(RELAY_PROTOCOL, (stream, connection) => this.#onRequest(stream, connection), {
       ...STREAMS,
       force: true,
     });
+  }
+
+  /** The peers of the open circuits look for another relay. */
+  async #stopServing(): Promise<void> {
+    if (!this.#host.getProtocols().includes(RELAY_PROTOCOL)) return;
+    await this.#host.unhandle(RELAY_PROTOCOL);
+    for (const stream of this.#host.getConnections().flatMap(({ streams }) => streams))
+      if (stream.protocol === RELAY_PROTOCOL && stream.direction === "inbound")
+        stream.abort(new Error("this node no longer relays"));
   }
 
   /** The peers at both ends of the circuits that pass through this node. */

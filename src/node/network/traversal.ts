@@ -49,6 +49,8 @@ export class Traversal {
   readonly #punching: HolePunching;
   readonly #directPaths: DirectPaths;
   readonly #liveness: Liveness;
+  #role: "sage" | "other" = "other";
+  #changedRelayLimit: number | undefined;
 
   constructor(host: Host, self: NodeId, book: AddressBook, options: TraversalOptions, view: TraversalView) {
     this.#host = host;
@@ -89,7 +91,7 @@ export class Traversal {
       if (peer !== undefined) peer.canRelay = detail.protocols.includes(RELAY_PROTOCOL);
     });
     await answerReachability(this.#host);
-    await this.#relays.serve(this.#options.relayLimit ?? RELAY_MEGABITS_PER_SECOND, "other");
+    await this.#relays.serve(this.relayLimit, this.#role);
     if (this.#options.relay === "never") return;
     await this.#relays.accept();
     await this.#punching.start();
@@ -103,7 +105,18 @@ export class Traversal {
 
   async serveAsSage(): Promise<void> {
     this.#reach.serveAsSage();
-    await this.#relays.serve(this.#options.relayLimit ?? Number.POSITIVE_INFINITY, "sage");
+    this.#role = "sage";
+    await this.#relays.serve(this.relayLimit, this.#role);
+  }
+
+  get relayLimit(): number {
+    const usual = this.#role === "sage" ? Number.POSITIVE_INFINITY : RELAY_MEGABITS_PER_SECOND;
+    return this.#changedRelayLimit ?? this.#options.relayLimit ?? usual;
+  }
+
+  async limitRelaying(megabitsPerSecond: number): Promise<void> {
+    this.#changedRelayLimit = megabitsPerSecond;
+    await this.#relays.serve(megabitsPerSecond, this.#role);
   }
 
   async stop(): Promise<void> {

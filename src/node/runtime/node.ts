@@ -49,6 +49,8 @@ import { CopyWatch } from "./copy-watch.ts";
 
 export type { NodeCounters, NodeNotice, NodeOptions, NoticeListener };
 
+type LimitChanges = { readonly [Name in keyof RunningNode["limits"]]?: RunningNode["limits"][Name] | undefined };
+
 export class RunningNode {
   readonly id: NodeId;
   readonly contest: ContestId;
@@ -292,6 +294,21 @@ export class RunningNode {
       const command = { type: "set-slots", slots };
       if (this.command(command, resolve) === undefined) reject(new SettingsError("the node is busy; try again"));
     });
+  }
+
+  /** `relayLimit` is in Mbit/s, and null if there is none. */
+  get limits(): { readonly slots: number; readonly cacheMib: number; readonly relayLimit: number | null } {
+    const { relayLimit } = this.#network;
+    const cacheMib = this.library.cacheBytesMax / 2 ** 20;
+    return { slots: this.slots, cacheMib, relayLimit: relayLimit < Number.MAX_SAFE_INTEGER ? relayLimit : null };
+  }
+
+  /** Lasts until the node stops. @throws SettingsError, and then nothing has changed */
+  async setLimits({ slots, cacheMib, relayLimit }: LimitChanges): Promise<void> {
+    if (slots !== undefined) await this.setSlots(slots);
+    if (cacheMib !== undefined) await this.library.limitCache(cacheMib * 2 ** 20);
+    if (relayLimit !== undefined) await this.#network.limitRelaying(relayLimit ?? Number.POSITIVE_INFINITY);
+    this.#logger.info(this.limits, "the limits were changed");
   }
 
   status(): ReturnType<NodeMachine["status"]> {

@@ -105,7 +105,7 @@ interface Entry extends LibraryEntry {
 }
 
 export class ProblemLibrary {
-  readonly #options: ProblemLibraryOptions;
+  #options: ProblemLibraryOptions;
   readonly #entries = new Map<string, Entry>();
   readonly #keys = new Map<string, Uint8Array>();
   readonly #wakeups = new Set<() => void>();
@@ -397,8 +397,18 @@ export class ProblemLibrary {
     this.#options.onChanged?.(statusOf(entry));
   }
 
+  get cacheBytesMax(): number {
+    return this.#options.cacheBytesMax;
+  }
+
+  /** Problems that are in use stay until the next one is unpacked. */
+  async limitCache(cacheBytesMax: number): Promise<void> {
+    this.#options = { ...this.#options, cacheBytesMax };
+    await this.#makeRoom();
+  }
+
   /** Deletes the least recently used problems' folders until the rest fits. Their bundles are kept. */
-  async #makeRoom(kept: Entry): Promise<void> {
+  async #makeRoom(kept?: Entry): Promise<void> {
     const unpacked = [...this.#entries.values()].filter((entry) => entry.unpacked !== null);
     let bytes = unpacked.reduce((sum, entry) => sum + (entry.unpacked?.bytes ?? 0), 0);
     for (const entry of unpacked.toSorted((a, b) => a.usedAt - b.usedAt)) {

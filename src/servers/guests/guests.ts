@@ -89,6 +89,11 @@ export class Guests extends OrganizerBackend {
     return desk.addresses.map((each) => (token === null ? each : `${each}/#token=${encodeURIComponent(token)}`));
   }
 
+  /** Undefined while the server is off. */
+  get port(): number | undefined {
+    return this.#attachment?.port;
+  }
+
   /** Why browsers will not trust the address, or null. */
   get warning(): string | null {
     const tls = this.#tls;

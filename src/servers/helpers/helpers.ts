@@ -96,6 +96,10 @@ export class Helpers extends OrganizerBackend {
     return helpers;
   }
 
+  get isListening(): boolean {
+    return this.#server !== undefined;
+  }
+
   async close(): Promise<void> {
     clearInterval(this.#timer);
     await this.idle();

@@ -56,6 +56,7 @@ function serve(
   options: ApiServerOptions,
   service: NodeService,
 ): void {
+  if (options.activity !== undefined) socket.once("close", options.activity.begin());
   const send = (response: ApiResponse): void => {
     if (socket.writableLength > UNREAD_BYTES_MAX) socket.destroy();
     if (socket.writable) socket.write(`${JSON.stringify(response, jsonable)}\n`);

@@ -109,3 +109,11 @@ test("relay: a limit of 0: the node is not used as a relay", async (t) => {
   const [connection] = x.network.host.getConnections();
   await assert.rejects(connection!.newStream("/dikast/relay/1"), { name: "UnsupportedProtocolError" });
 });
+
+test("relay: the limit is lowered to 0 while it relays: the circuits close", async (t) => {
+  const { relay, x, y } = await relayedPair(t, 4);
+  const isRelayed = () => x.network.peers().some(({ id, path }) => id === y.network.id && path?.type === "relayed");
+  await eventually("they are connected", isRelayed, 45_000);
+  await relay.network.limitRelaying(0);
+  await eventually("the circuit is closed", () => !isRelayed());
+});

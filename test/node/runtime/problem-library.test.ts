@@ -107,6 +107,9 @@ test("problem library: a small cache: those used least lately make room, and are
   await access(path.join(one.directory, "data/secret/1.ans"));
   one.release();
   await eventually("one had to go", async () => (await readdir(directory)).length < 3);
+  await made.limitCache(1);
+  await eventually("a lower limit removes the rest", async () => (await readdir(directory)).length === 0);
+  (await made.use("one", soon())).release();
 });
 
 /** An empty library that records which bundles it searched for. */

@@ -1,0 +1,41 @@
+/** Closes the finished contests that no one uses. A page, a guest or a command opens them again. */
+import { isFinished } from "../node/config/index.ts";
+import type { ContestRun } from "./contest-run.ts";
+import { isStillOn, type Opener, type OpeningHost } from "./opener.ts";
+
+const CHECKS_PER_WAIT = 10;
+
+type Host = OpeningHost & { readonly opener: Opener };
+
+/** Returns a function that stops it. A contest that a command in a terminal waits for stays open. */
+export function closeIdleContests(host: Host, isOfCommand: (run: ContestRun) => boolean): () => void {
+  const { closeAfter } = host.options.settings;
+  if (closeAfter === "never") return () => {};
+  const waitMs = closeAfter * 60_000;
+  const timer = setInterval(() => {
+    for (const run of host.runs) {
+      if (isOfCommand(run) || run.isEnding || run.activity.idleMs < waitMs) continue;
+      try {
+        if (isNeeded(host, run)) run.activity.touch();
+        else host.opener.closeUnused(run);
+      } catch (error) {
+        run.logger?.warn({ err: error }, "it is not known whether the contest is finished, so it stays open");
+      }
+    }
+  }, waitMs / CHECKS_PER_WAIT).unref();
+  return () => clearInterval(timer);
+}
+
+function isNeeded({ runs, opener }: Host, run: ContestRun): boolean {
+  const { node, directory, guestsPort } = run;
+  if (node === undefined || run.backend === undefined || !isFinished(directory)) return true;
+  if (opener.contests().some((known) => known.directory === directory && isStillOn(known, Date.now()))) return true;
+  if (node.isReadOnly) return false;
+  if (node.status().pending > 0 || node.state.outbox.size > 0 || node.state.requests.size > 0) return true;
+  // Other nodes, tools and the jury's links have no way to open it again.
+  if (node.organizing.isOrganizer && node.peers().some(({ connected }) => connected)) return true;
+  if (run.servesToolsOrJury) return true;
+  // Guests can open it only at an address that some open contest serves.
+  const sharesAddress = runs.some((other) => other !== run && !other.isEnding && other.guestsPort === guestsPort);
+  return guestsPort !== undefined && !sharesAddress;
+}
