@@ -1,4 +1,5 @@
 /** How busy a node is, and so how long it collects work before it sends it (protocol.md §6.11). */
+import type { Ledger } from "../../src/ledger/state.ts";
 import type { NodeId, SignedMessage } from "../../src/model/index.ts";
 import type { Timing } from "../timing.ts";
 
@@ -7,6 +8,13 @@ export const ROUND_TIMER = "round";
 const WINDOW_MS = 500;
 /** Rounds reach their full length at this multiple of `busyLoad`. */
 const FULL_ROUND_FACTOR = 3;
+/** With this many tasks for each cluster, submissions wait anyway, and longer rounds leave more time for judging. */
+const BACKLOG_PER_CLUSTER = 32;
+const BACKLOG_ROUND_FACTOR = 2;
+/** A backlog of slow programs causes hardly any messages, so there is nothing to collect. */
+const BACKLOG_LOAD_MIN = 8;
+/** Long enough to cover a stall or an election, during which the log shows no arrivals. */
+export const RUSH_LASTS_MS = 15_000;
 
 export interface Batching {
   load: number;
@@ -21,6 +29,7 @@ interface Loaded {
   readonly batching: Batching;
   readonly timing: Timing;
   readonly now: number;
+  readonly live?: { readonly ledger: Ledger } | null;
 }
 
 export function newBatching(): Batching {
@@ -37,9 +46,17 @@ export function addLoad(m: Loaded): void {
   m.batching.loadAt = m.now;
 }
 
+function hasBacklog({ live, now }: Loaded): boolean {
+  const scheduler = live?.ledger.scheduler;
+  if (scheduler === undefined || now - scheduler.arrivals.rushAt >= RUSH_LASTS_MS) return false;
+  return scheduler.assigned.size >= BACKLOG_PER_CLUSTER * Math.max(1, scheduler.clusters.length);
+}
+
 /** Zero unless the node is busy. */
 export function roundMs(m: Loaded): number {
   const { busyLoad, roundMaxMs } = m.timing;
   const load = loadOf(m);
+  // A slow machine never reaches `busyLoad` while it signs each message separately, so its backlog counts too.
+  if (load >= BACKLOG_LOAD_MIN && hasBacklog(m)) return BACKLOG_ROUND_FACTOR * roundMaxMs;
   return load <= busyLoad ? 0 : Math.ceil(roundMaxMs * Math.min(1, load / (FULL_ROUND_FACTOR * busyLoad)));
 }

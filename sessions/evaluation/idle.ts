@@ -4,12 +4,14 @@
  */
 import type { EvaluationRequest, TaskId } from "../../src/model/index.ts";
 import type { Live, Machine } from "../state.ts";
+import { isHostInRush } from "../submissions/rush.ts";
 
 /** Stopping a run costs the sandbox a process, so none is started while tasks follow each other this closely. */
 const QUIET_MS = 500;
 
-export function hasIdleSlot(m: Machine, { evaluator }: Live): boolean {
-  const { queue, running, idle, taskStartedAt } = evaluator;
+export function hasIdleSlot(m: Machine, live: Live): boolean {
+  if (isHostInRush(m, live)) return false;
+  const { queue, running, idle, taskStartedAt } = live.evaluator;
   // The clock may have been set back since.
   if (queue.size > 0 || Math.abs(m.now - taskStartedAt) < QUIET_MS) return false;
   return running.size + idle.size < m.slots;

@@ -4,6 +4,7 @@
  */
 import { type Hash, supports } from "../../src/model/index.ts";
 import { SUBMISSIONS_ASKED_MAX } from "../../src/model/messages/evaluation.ts";
+import { RUSH_LASTS_MS } from "../batching/load.ts";
 import { backOff, send, setTimer } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 
@@ -11,8 +12,6 @@ import type { Live, Machine } from "../state.ts";
 const BACKLOG_MIN = 64;
 /** Full outboxes stop the arrivals, but the rush lasts while the clusters have this many tasks. */
 const TASKS_MIN = 256;
-/** Long enough to cover a stall or an election, during which the log shows no arrivals. */
-const RUSH_LASTS_MS = 15_000;
 /** In a rush, a node goes through what it holds at this interval, however many submissions arrive. */
 export const SWEEP_MS = 250;
 
@@ -23,6 +22,11 @@ export function logShowsRush({ now }: Machine, { ledger }: Live): boolean {
 
 export function isRush(m: Machine, live: Live): boolean {
   return m.outbox.size >= BACKLOG_MIN || live.attested.size >= BACKLOG_MIN || logShowsRush(m, live);
+}
+
+/** Such a node is not idle, even if its sandbox is. */
+export function isHostInRush(m: Machine, live: Live): boolean {
+  return m.outbox.size >= BACKLOG_MIN && logShowsRush(m, live);
 }
 
 /** Starts at about two seconds. */
