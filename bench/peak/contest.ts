@@ -66,7 +66,8 @@ async function startNodes(setup: Setup) {
     rmSync(directory, { recursive: true, force: true, maxRetries: 3 });
   });
   const start = async (name: string, command: readonly string[]): Promise<Ready & { readonly pid: number }> => {
-    const profile = setup.profile === undefined ? [] : ["--cpu-prof", `--cpu-prof-dir=${setup.profile}`];
+    const profile =
+      setup.profile === undefined ? [] : ["--cpu-prof", "--cpu-prof-interval=10000", `--cpu-prof-dir=${setup.profile}`];
     const flags = ["--json", "--stop-with-input", "--web", "off", "--sandbox", "fake", "--slots", "16"];
     const places = ["--listen", "/ip4/127.0.0.1/tcp/0", "--data-dir", path.join(directory, name)];
     const args = [...profile, path.join(setup.checkout, "bin/main.ts"), ...command, ...flags, ...places];

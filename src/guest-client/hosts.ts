@@ -94,10 +94,12 @@ export class Hosts {
   watch(connection: HostConnection, onClosed: (closed: string | null) => void): () => void {
     let timer: ReturnType<typeof setTimeout> | undefined;
     let isLeft = false;
+    let aloneMs = ALONE_WATCH_MS;
     let knownTransfers = connection.invitation.authorities.length;
     const poll = async (): Promise<void> => {
       const askedAt = Date.now();
-      const { host, others, closed, at, transfers = 0 } = await connection.ask("hosts", { clock: askedAt });
+      const { host, others, closed, at, transfers = 0, waitMs = 0 } = await connection.ask("hosts", { clock: askedAt });
+      aloneMs = Math.min(Math.max(ALONE_WATCH_MS, waitMs), WATCH_MS);
       connection.measureClock(askedAt, at);
       this.#store.saveHosts([host, ...others]);
       this.status.value = { ...this.status.peek(), host: this.#reached(host), others };
@@ -112,7 +114,7 @@ export class Hosts {
       // The jitter keeps a class from polling all at once.
       timer = setTimeout(() => void poll().then(next, next), inMs * (0.5 + Math.random()));
     };
-    const next = (): void => again(this.status.peek().others.length === 0 ? ALONE_WATCH_MS : WATCH_MS);
+    const next = (): void => again(this.status.peek().others.length === 0 ? aloneMs : WATCH_MS);
     again(FIRST_WATCH_MS);
     return () => {
       isLeft = true;

@@ -18,6 +18,8 @@ import type { Context, Hosting } from "./context.ts";
 import { verdictProofOf } from "../handlers/verdict-proof.ts";
 import { isExam } from "../handlers/devices.ts";
 
+/** All guests together ask for the hosts about twenty times a second. */
+const POLL_MS_PER_GUEST = 50;
 const LOGINS_ONLY = "this exam is only for the class list; sign in with your login";
 
 export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting> = {
@@ -46,6 +48,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
     return {
       type: "hosts",
       transfers: state.joining.seats?.chain.length ?? 0,
+      waitMs: POLL_MS_PER_GUEST * (state.live?.ledger.maps.guests.size ?? 0),
       at: state.now,
       host: hostOf(node, node.id, addresses),
       others: otherHosts(node),

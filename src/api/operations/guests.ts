@@ -54,8 +54,8 @@ export const GUEST_OPERATIONS = {
   /** Lists the hosts that a guest can fail over to. `clock` is the time on the browser's own clock. */
   hosts: {
     request: v.object({ clock: v.optional(integer(0)) }),
-    /** `transfers` is the length of the invitation's `authorities` now. */
-    reply: typed<{ type: "hosts"; transfers?: number } & Hosts>(),
+    /** `transfers` is the length of the invitation's `authorities` now. `waitMs` is the least time between polls. */
+    reply: typed<{ type: "hosts"; transfers?: number; waitMs?: number } & Hosts>(),
     allow: ["guest"],
     when: "online",
   },

@@ -34,6 +34,8 @@ export interface Audience {
 
 /** Phases, pauses and the freeze start by the clock, without a notice. */
 const POLL_INTERVAL_MS = 500;
+/** Each verdict moves the whole queue up, so a long one is updated less often: fifty places a second. */
+const PLACE_MS = 20;
 /** Test results and compiler output arrive from an evaluator shortly after the verdict, unless it has gone offline. */
 const DETAILS_POLL_INTERVAL_MS = 25;
 const DETAILS_TIMEOUT_MS = 5_000;
@@ -52,12 +54,15 @@ export class EventHub {
   readonly #listeners = new Map<NodeId, Set<Listener>>();
   /** Submissions whose standings entry changed since the last flush. */
   readonly #changed = new Set<Hash>();
+  /** Guests' submissions that had a notice since the last flush. One block brings several for each. */
+  readonly #noticed = new Set<Hash>();
   /** Judged submissions that still lack their details, each with its deadline. */
   readonly #awaited = new Map<Hash, number>();
   /** The place in the queue that each waiting submission was last shown with. */
   readonly #places = new Map<Hash, number>();
   /** Stale operations that have not been announced yet, by delay. */
   readonly #stale = new Map<number, Set<OperationName>>();
+  #placesAt = 0;
   #isFlushScheduled = false;
   #stop: (() => void) | undefined;
   /** The last status that was sent to all viewers, or to each of them. */
@@ -110,7 +115,10 @@ export class EventHub {
 
   #onNotice(notice: Notice): void {
     if ("submission" in notice) {
-      this.#emitSubmission(notice.submission);
+      // A page that gets the notice itself needs the submission first.
+      const mayWait = this.#audience.isStatusThrottled && this.#audience.recipientOf(notice) === undefined;
+      if (mayWait) this.#noticed.add(notice.submission);
+      else this.#emitSubmission(notice.submission);
       if (CHANGES_STANDINGS.has(notice.type)) this.#changed.add(notice.submission);
     }
     if (notice.type === "verdicts-confirmed") for (const id of notice.submissions) this.#emitSubmission(id);
@@ -164,6 +172,8 @@ export class EventHub {
 
   #flush(): void {
     this.#isFlushScheduled = false;
+    for (const id of this.#noticed) this.#emitSubmission(id);
+    this.#noticed.clear();
     if (this.#changed.size > 0) {
       if (this.#hasOwnTimes()) this.#emitOwnStandings();
       else this.#emitStandings();
@@ -208,6 +218,9 @@ export class EventHub {
   /** A place changes with other people's verdicts, so no notice names the submission. */
   #emitPlaces(): void {
     const { outbox, live } = this.#node.state;
+    const now = performance.now();
+    if (now - this.#placesAt < PLACE_MS * Math.min(outbox.size, live?.ledger.pending.size ?? 0)) return;
+    this.#placesAt = now;
     for (const [id, { message }] of outbox) {
       if (live?.ledger.pending.has(id) !== true || !this.#listeners.has(message.signer)) continue;
       const place = submissionOf(this.#audience.stateOf(message.signer), id)?.place;

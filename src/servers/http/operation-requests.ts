@@ -15,6 +15,9 @@ export type CallHooks = OperationHooks & {
   readonly roles?: readonly Role[];
 };
 
+/** Every request ends with this, and a stack trace for each would take a fortieth of a busy host's time. */
+const DISCONNECTED = new Error("the client disconnected");
+
 /** @throws whatever fails before the first progress update */
 export async function answerOperation(
   run: (body: unknown, hooks: CallHooks) => Promise<unknown>,
@@ -23,7 +26,7 @@ export async function answerOperation(
   bytesMax?: number,
 ): Promise<void> {
   const closed = new AbortController();
-  response.on("close", () => closed.abort(new Error("the client disconnected")));
+  response.on("close", () => closed.abort(DISCONNECTED));
   let write: Write | undefined;
   const writeLine = (value: unknown): void => (write ??= openStream(response, { format: "ndjson" }))(jsonLine(value));
   try {
