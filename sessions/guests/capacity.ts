@@ -4,10 +4,12 @@ import type { NodeId, SignedMessage } from "../../src/model/index.ts";
 import type { Machine } from "../state.ts";
 import { verdictsPerSecond } from "../submissions/window.ts";
 
-/** A host takes what will be judged within this time, at the measured rate. */
-const BACKLOG_SECONDS = 60;
-/** A rush begins before there is a rate to measure, and an outage has none. */
-const SUBMISSIONS_MIN = 4_000;
+/** From this rate on, accepting takes processor time from finishing, so the line for the window is kept short. */
+const BUSY_VERDICTS_PER_SECOND = 16;
+const WAITING_SECONDS = 4;
+const WAITING_MIN = 256;
+/** During an outage or behind slow programs, a host has time to accept submissions and have their times attested. */
+const STALLED_SUBMISSIONS_MAX = 4_000;
 /** These bound the host's memory. Half of each is kept for the last minute. */
 const SUBMISSIONS_MAX = 40_000;
 const BYTES_MAX = 256 * 1024 * 1024;
@@ -25,6 +27,8 @@ export function hasRoomFor(m: Machine, { signer, body }: SignedMessage): boolean
   const held = m.outbox.size - m.outbox.of(m.self).size;
   const bytes = m.outbox.bytes + body.length;
   if (isLastMinuteFor(m, signer)) return held < SUBMISSIONS_MAX && bytes <= BYTES_MAX;
-  const judgedSoon = Math.max(SUBMISSIONS_MIN, BACKLOG_SECONDS * verdictsPerSecond(m));
-  return held < Math.min(judgedSoon, SUBMISSIONS_MAX / 2) && bytes <= BYTES_MAX / 2;
+  if (held >= SUBMISSIONS_MAX / 2 || bytes > BYTES_MAX / 2) return false;
+  const rate = verdictsPerSecond(m);
+  if (rate < BUSY_VERDICTS_PER_SECOND) return held < STALLED_SUBMISSIONS_MAX;
+  return m.outbox.window.waiting.size < Math.max(WAITING_MIN, WAITING_SECONDS * rate);
 }

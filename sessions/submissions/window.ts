@@ -33,7 +33,9 @@ export function countVerdict({ outbox: { window }, now }: Machine): void {
   window.verdictAt = now;
 }
 
+/** Zero as soon as verdicts have stopped coming. */
 export function verdictsPerSecond({ outbox, now }: Machine): number {
+  if (now - outbox.window.verdictAt >= SLOW_VERDICT_MS) return 0;
   return (1000 * recentVerdicts(outbox.window, now)) / MEASURED_MS;
 }
 

@@ -42,7 +42,7 @@ const FINAL: ReadonlySet<string> = new Set([
 /** Refusals that only mean "not now". */
 const BUSY: ReadonlySet<string> = new Set(["DIKAST_HOST_BUSY", "DIKAST_GUEST_PACE", "DIKAST_API_BUSY"]);
 /** The longest wait is well below the contest's last minute, in which a host takes what it refused before. */
-const BUSY_RETRY_MS = 1_000;
+const BUSY_RETRY_MS = 2_000;
 const BUSY_RETRY_MS_MAX = 10_000;
 /** If there is no receipt after this time, the host may be withholding the message, so it also goes to another host. */
 const RESEND_MS = 15_000;
@@ -58,6 +58,8 @@ export class GuestOutbox {
   #isWatching = false;
   #resendMs = RESEND_MS;
   #isRetryDue = false;
+  /** The refusal of a full host, until the next attempt. New submissions wait for that, and leave the host alone. */
+  #fullHost: NodeError | undefined;
   #busyRetryMs = BUSY_RETRY_MS;
 
   constructor(hosts: Hosts, store: GuestStore) {
@@ -76,6 +78,7 @@ export class GuestOutbox {
     this.#store.keep({ id: submission, message: toBase64(encodeMessage(message)), view });
     this.#watch();
     try {
+      if (this.#fullHost !== undefined) throw this.#fullHost;
       await this.#hosts.ask(async (host) => {
         await this.#presentEarlier(host, view);
         await present(host, message);
@@ -88,7 +91,7 @@ export class GuestOutbox {
         this.#store.logged(submission);
         throw error;
       }
-      if (isBusy(error)) this.#onBusy(submission);
+      if (isBusy(error)) this.#onBusy(submission, error);
     }
     return { type: "submitted", submission };
   }
@@ -174,6 +177,7 @@ export class GuestOutbox {
   async #presentMissing(host: HostConnection): Promise<void> {
     const missing = this.#waiting().filter(({ id, view }) => view !== null && !this.#acceptedBy(host).has(id));
     await this.#presentInOrder(host, missing);
+    if (!this.#isRetryDue) this.#busyRetryMs = BUSY_RETRY_MS;
   }
 
   async #presentInOrder(host: HostConnection, messages: readonly Unlogged[]): Promise<void> {
@@ -211,10 +215,10 @@ export class GuestOutbox {
     try {
       if (!(await this.giveBack(host, id, sealed))) await host.ask("present", { sealed });
       this.#acceptedBy(host).add(id);
-      this.#busyRetryMs = BUSY_RETRY_MS;
+      this.#fullHost = undefined;
       this.#showBusy(id, false);
     } catch (error) {
-      if (isBusy(error) && view !== null) this.#onBusy(id);
+      if (isBusy(error) && view !== null) this.#onBusy(id, error);
       if (!isFinal(error)) throw error;
       // The guest was told that the submission is saved, so it stays in the list with the reason.
       if (view === null) this.#store.logged(id);
@@ -223,7 +227,8 @@ export class GuestOutbox {
     }
   }
 
-  #onBusy(id: string): void {
+  #onBusy(id: string, error: NodeError): void {
+    if (error.code === "DIKAST_HOST_BUSY") this.#fullHost = error;
     this.#showBusy(id, true);
     this.#watch();
     if (this.#isRetryDue) return;
@@ -231,6 +236,7 @@ export class GuestOutbox {
     // The jitter keeps a class from trying again all at once.
     inBackground(this.#busyRetryMs * (0.5 + Math.random()), () => {
       this.#isRetryDue = false;
+      this.#fullHost = undefined;
       void this.#hosts.known().then(async (host) => await this.#presentMissing(host));
     });
     this.#busyRetryMs = Math.min(2 * this.#busyRetryMs, BUSY_RETRY_MS_MAX);
@@ -289,7 +295,7 @@ function inBackground(afterMs: number, work: () => void): void {
   if (typeof timer !== "number") timer.unref?.();
 }
 
-function isBusy(error: unknown): boolean {
+function isBusy(error: unknown): error is NodeError {
   return error instanceof NodeError && BUSY.has(error.code);
 }
 

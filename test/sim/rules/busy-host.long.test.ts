@@ -55,11 +55,15 @@ for (const [who, host] of [
   });
 }
 
-test("busy host: quick verdicts: the window follows them", () => {
+test("busy host: quick verdicts: the window follows them, and so does what the host accepts", () => {
   const s = contestAt(0);
   s.burst(QUICK_MS);
   s.until(22.5);
   assert.equal(s.ledger().receipts, BURST);
+  s.until(24);
+  const replies = Array.from({ length: 4 * BURST }, () => s.present(QUICK_MS).replies);
+  s.until(24.1);
+  assert.deepEqual([replies[BURST][0].type, replies.at(-1)[0].code], ["submitted", "host-busy"]);
 });
 
 test("busy host: it dies for good: the sage delivers what was waiting, with its time", () => {
