@@ -56,8 +56,12 @@ const TEAMS_NAMED_MAX = 3;
 export function ordersOf(m: Machine): readonly AdminCommandView[] {
   const { live } = m;
   if (live === null) return [];
-  return live.ledger.administration.orders
-    .filter(({ action }) => action.type !== "open-verdicts")
+  const { administration, secrecy } = live.ledger;
+  const orders = administration.orders.filter(({ action }) => action.type !== "open-verdicts");
+  // The approvals of a fleet that comes and goes must not push people's commands off the list.
+  const isCrowded = orders.length > COMMANDS_SHOWN_MAX;
+  return orders
+    .filter(({ action }) => !(isCrowded && action.type === "judge" && action.trusted && secrecy.away.has(action.node)))
     .slice(-COMMANDS_SHOWN_MAX)
     .toReversed()
     .map((order) => readableView(m, live.ledger, order));

@@ -63,12 +63,13 @@ export function logDepartures(m: Machine, live: Live, { departures }: Leading): 
   const since = waiting[0]?.since;
   if (since === undefined || all.some(({ status }) => status === "queued")) return;
 
-  const stays = (node: NodeId): boolean => !departures.has(node) && !ledger.attendance.departed.has(node);
-  const isReady = (node: NodeId): boolean => stays(node) && isHeardWithin(m, node, m.now - since);
+  const stays = (node: NodeId): boolean => !departures.has(node) && !isLeaving(m, live, node);
+  // An earlier message may be the last word of a node that got the same signal.
+  const isReady = (node: NodeId): boolean => stays(node) && isHeardWithin(m, node, m.now - since - GATHER_MS);
   const council = councilWithout(live, waiting);
   const unheard = council.filter((node) => stays(node) && !isReady(node));
-  greet(m, live, unheard);
   if (m.now - since < GATHER_MS) return;
+  greet(m, live, unheard);
   if (isMajority(council, isReady)) return queue(m, live, waiting);
   if (isMajority(council, (node) => stays(node) && mayAnswer(m, node, since))) return;
 
@@ -81,6 +82,11 @@ export function logDepartures(m: Machine, live: Live, { departures }: Leading): 
   if ((isChanging || mayShrink) && m.now - since < m.timing.deadMs) return greet(m, live, smallest.filter(stays));
   for (const departure of waiting) departure.status = "refused";
   refuse(m, live, signersOf(waiting));
+}
+
+/** The only sage signs no departure, but its report as a trusted judge shows that it is stopping. */
+function isLeaving(m: Machine, { ledger }: Live, node: NodeId): boolean {
+  return ledger.attendance.departed.has(node) || m.secrets.judges.get(node)?.languages.length === 0;
 }
 
 function signersOf(departures: readonly Departure[]): readonly NodeId[] {

@@ -69,6 +69,7 @@ for (const [what, options] of Object.entries({ "nine members": {}, "a standby": 
     s.wait(2);
     assert.equal(exits.length, nodes.length, JSON.stringify(exits));
     for (const node of nodes) s.world.start(node);
+    assert.equal(s.ledger(1).attendance.departed.size, 0);
     s.wait(5);
     const took = s.timed(options.sages ?? 1);
     s.wait(3);

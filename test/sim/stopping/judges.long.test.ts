@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { doubtsAbout } from "../../../sessions/guard/doubts.ts";
+import { ordersOf } from "../../../sessions/organizing-view.ts";
 import { judgesView } from "../../../sessions/secrecy/view.ts";
 import { fleet, range, stoppable } from "./script.ts";
 
@@ -35,6 +36,7 @@ test("judges: most members were jurors, and have stopped cleanly: the guard does
 
 test("judges: 1,100 are approved and never report: each still finds a place", () => {
   const s = stoppable({ participants: 1, evaluators: "organizers" });
+  s.order({ type: "freeze" });
   for (const judge of range(0, 1100)) {
     const { id: node } = s.contest.keys.signer(100 + judge);
     s.command(0, { type: "order", wish: { type: "judge", node, trusted: true, name: `judge ${judge}` } });
@@ -42,6 +44,7 @@ test("judges: 1,100 are approved and never report: each still finds a place", ()
   }
   s.wait(12);
   assert.equal(s.ledger().secrecy.judges.size, 1100);
+  assert.equal(ordersOf(s.state()).at(-1).order, "freeze");
   assert.deepEqual(listed(s), [0]);
 });
 
