@@ -30,9 +30,9 @@ export function onCommitmentSet(m: Machine, live: Live, body: CommitmentSet, sig
     return ACCEPT;
   }
   const view = live.sessions.find((each) => each.session === body.session);
+  const members = live.ledger.submissions.get(submission)?.assignments[attempt - 1]?.members;
   if (view?.cluster !== cluster || view.leaders.get(cluster)?.leader !== signer) {
     // A late result counts even when its cluster is no more.
-    const members = live.ledger.submissions.get(submission)?.assignments[attempt - 1]?.members;
     if (members === undefined || live.evaluator.done.get(taskId(task))?.leader !== signer)
       return ignore("not-the-leader");
     reveal(m, live, body, majorityOf(members.length), [signer]);
@@ -40,7 +40,8 @@ export function onCommitmentSet(m: Machine, live: Live, body: CommitmentSet, sig
   }
   const standbys = standbysOf(view, task, signer);
   if (standbys.includes(m.self)) standBy(m, live, view, task, body);
-  reveal(m, live, body, majorityOf(view.members.length), [signer, ...standbys]);
+  // After a new draw, the same node may lead a larger cluster with the same number.
+  reveal(m, live, body, majorityOf((members ?? view.members).length), [signer, ...standbys]);
   return ACCEPT;
 }
 

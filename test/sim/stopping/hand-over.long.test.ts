@@ -3,7 +3,8 @@ import { test } from "node:test";
 import { isDueDeparture } from "../../../src/ledger/clusters/departures.ts";
 import { fleet, range, stoppable } from "./script.ts";
 
-const SEEDS = [2, 3];
+/** `STOP_SEEDS=20` tries more draws. */
+const SEEDS = range(2, Number(process.env["STOP_SEEDS"] ?? 2));
 const SECRET = { participants: 1, jurors: 3, evaluators: "organizers" };
 const STANDBY = { sages: 2, participants: 1, appointed: { 1: "standby" }, lateJoiners: { 1: 5000 } };
 const ROOMY = Object.fromEntries(range(0, 32).map((node) => [node, { slots: 4, speed: 1 }]));
