@@ -33,6 +33,11 @@ interface RivalList {
   readonly hash: Hash;
 }
 
+interface OwnList {
+  readonly weight: number;
+  readonly hash: Hash;
+}
+
 /** What a peer says about the weight of a rival list's log. */
 interface Report {
   readonly claimed: number;
@@ -51,7 +56,7 @@ export function onRivalList(m: Machine, live: Live, body: BodyOf<"rival-list">, 
     return ACCEPT;
   }
   const report = recordReport(m, live, rival, signer, body.weight);
-  if (mustGiveWay(live, rival, report)) {
+  if (mustGiveWay({ weight: weightOf(live), hash: live.basis.rosterHash }, rival.hash, report)) {
     switchLists(m, live, rival, report);
     return ACCEPT;
   }
@@ -113,15 +118,14 @@ function weightByMajority({ forks, basis }: Live, rival: RivalList): number {
 }
 
 /** A weight cannot be verified, so the more this node would lose, the more proof it needs. */
-function mustGiveWay(live: Live, rival: RivalList, report: Report): boolean {
-  const own = weightOf(live);
+export function mustGiveWay(own: OwnList, rivalHash: Hash, report: Report): boolean {
   // The hash breaks a tie in the same way on both sides.
-  const prevails = (weight: number): boolean => (weight === own ? rival.hash < live.basis.rosterHash : weight > own);
+  const prevails = (weight: number): boolean => (weight === own.weight ? rivalHash < own.hash : weight > own.weight);
   if (!prevails(report.claimed)) return false;
   // No one has submitted here, so a false report costs nothing.
-  if (own === 0) return true;
+  if (own.weight === 0) return true;
   // Otherwise a majority of the contestants could undo the final results.
-  if (own >= FINAL_WEIGHT) return report.isFromCurrentSage;
+  if (own.weight >= FINAL_WEIGHT) return report.isFromCurrentSage;
   // One member could invent a weight.
   return prevails(report.confirmed);
 }

@@ -71,6 +71,8 @@ for (const [what, defines, assertion] of [
     "promised",
   ],
   ["a restored backup that believes its log loses what came later", ["NO_MARK", "STORY=restoring"], "promised"],
+  ["a standby that vouches for a backup loses what came later", ["STANDBY_VOUCHES", "STORY=restoring"], "promised"],
+  ["a successor that always wins undoes final results", ["SUCCESSOR_WINS", "STORY=superseding"], "&16"],
   ["a node that gives up on dropped facts loses them", ["NO_KEEPING", "STORY=restoring"], "promised"],
   [
     "a removed machine whose branch can win finalizes the contest",
