@@ -1,4 +1,5 @@
 /** Warns that this machine may not know everything, and lets a person start the final tests that wait for that. */
+import type { Doubt } from "../../../src/model/doubts.ts";
 import { call } from "../../node.ts";
 import { usePolled } from "../../parts/polled.ts";
 import { resource } from "../../resource.ts";
@@ -9,17 +10,23 @@ import { HeldCommands } from "./held.tsx";
 
 export const doubtsReply = resource("doubts", {});
 
+/** Absent contestants have a warning of their own. */
+const isShown = ({ type }: Doubt): boolean => type !== "members";
+
+export function hasGuardWarning(): boolean {
+  const reply = doubtsReply.value;
+  return reply !== null && (reply.withholdsFinalTests || reply.doubts.some(isShown));
+}
+
 export function GuardWarning() {
   const words = mergeTexts();
   const { doubts = [], withholdsFinalTests = false } = usePolled(doubtsReply) ?? {};
-  // Absent contestants have a warning of their own.
-  const shown = doubts.filter(({ type }) => type !== "members");
-  if (shown.length === 0 && !withholdsFinalTests) return null;
+  if (!hasGuardWarning()) return null;
   return (
     <ul class="caveats">
       <li class="message tone-slow">
         <span>
-          {doubtsText(shown)} {withholdsFinalTests && words.finalTestsWait}
+          {doubtsText(doubts.filter(isShown))} {withholdsFinalTests && words.finalTestsWait}
         </span>
         {withholdsFinalTests && (
           <ActionButton

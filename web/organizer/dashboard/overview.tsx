@@ -33,7 +33,7 @@ import { UnheardResume } from "./unheard-resume.tsx";
 import { BackupState } from "../../parts/backup-state.tsx";
 import { usePolled } from "../../parts/polled.ts";
 import { resource } from "../../resource.ts";
-import { GuardWarning } from "./guard.tsx";
+import { GuardWarning, hasGuardWarning } from "./guard.tsx";
 import { confirmations } from "../end/confirmations.tsx";
 import { confirmationTexts } from "../../texts/en/organizer/confirmations.ts";
 import { FailedCommands } from "./failed-commands.tsx";
@@ -71,6 +71,7 @@ export function OverviewTab() {
         {warnings.value.length + decisions.value.length === 0 &&
           life.value?.unheardResume === undefined &&
           life.value?.failedCommands === undefined &&
+          !hasGuardWarning() &&
           backupReply.value?.kept?.fault == null && (
             <p class="message tone-good">
               <Icon name="check" />
