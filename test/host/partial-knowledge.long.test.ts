@@ -85,6 +85,68 @@ async function newAddress() {
 
 // They mostly wait.
 describe("partial knowledge", { concurrency: 3 }, () => {
+  test("page: the organizer starts waiting final tests, locks a standby out, rules on its commands and moves", {
+    skip: NO_BROWSER,
+  }, async (t) => {
+    const browser = await startBrowser();
+    t.after(async () => await browser.close());
+    const { laptop, spare, node, ...w } = await begin(t, FINAL_TESTS);
+    await w.addStandby();
+    await w.end(laptop);
+    await laptop.kill();
+    for (const text of ["Room 2 closes at six.", "Everyone has won."])
+      await w.order(spare, { type: "notice", problem: null, text });
+    await spare.kill();
+    await laptop.start(["sage"]);
+
+    const page = await newPage(browser);
+    page.setDefaultTimeout(LONG_MS);
+    const dialog = page.getByRole("dialog");
+    const press = async (name, within = page) => await within.getByRole("button", { name, exact: true }).click();
+    await page.goto(laptop.pageOf(w.contest));
+    await page.getByRole("link", { name: "Dashboard" }).click();
+    await press("Start the final tests");
+    await dialog.getByText(/“Spare” does not answer.*will end it early/).waitFor();
+    assert.equal(await page.getByText("No warnings.").count(), 0);
+    await checkView(page, "guard-final-tests");
+    await press("Continue anyway");
+    await page.getByText("The final tests are waiting").waitFor({ state: "hidden" });
+
+    await press("Replace the key");
+    await press("Replace the key", dialog);
+    const key = await page.locator(".recovery-key").innerText();
+    await checkView(page, "guard-new-key");
+    await page.keyboard.press("Escape");
+    await page.getByText("The removed machine “Spare” may have submissions").waitFor();
+
+    await spare.start(["sage"]);
+    const held = (text) => page.locator(".caveats li").filter({ hasText: text });
+    await held("Everyone has won.").scrollIntoViewIfNeeded();
+    await checkView(page, "guard-held");
+    await press("Confirm", held("Room 2"));
+    await press("Discard", held("Everyone has won."));
+    await held("removed machine").waitFor({ state: "hidden" });
+    const { notices } = await w.read(laptop, "clarifications");
+    assert.deepEqual(
+      notices.map(({ text }) => text),
+      ["Time is up.", "Room 2 closes at six."],
+    );
+    await spare.kill();
+
+    await page.goto((await node.start(["web", "--guests", (await newAddress()).address], "page")).address);
+    await page.getByText("Backup and recovery").click();
+    await page.getByText("Recover a contest").click();
+    await page.getByLabel("Recovery key").fill(key);
+    await page.getByLabel("Address of a machine").fill((await w.read(laptop, "node")).addresses[0]);
+    await press("Take over");
+    await page.getByText("is still running").scrollIntoViewIfNeeded();
+    await checkView(page, "guard-take-over");
+    assert.equal((await w.read(laptop, "in-charge")).former, null);
+    await press("Take over anyway");
+    await w.waitFor(laptop, "in-charge", ({ former }) => former === "may-reclaim");
+    await page.getByRole("link", { name: "Dashboard" }).waitFor();
+  });
+
   test("an unattended standby misses an extension: the contest runs on", async (t) => {
     const { laptop, spare, ...w } = await begin(t, FINAL_TESTS);
     await w.addStandby();

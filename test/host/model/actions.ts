@@ -11,7 +11,7 @@ import { within } from "../../support/eventually.ts";
 import { command, contestFolder, Machine, until, WAIT_MS } from "../machine.ts";
 import { check, checkCommands } from "./checks.ts";
 import { CONTESTS_MAX, counted, judge, maySubmit, newContest, PASSWORDS } from "./model.ts";
-import { addMachine, clockOffBy, continueBackup, damage, hang, moveInto } from "./mishaps.ts";
+import { addMachine, clockOffBy, continueBackup, damage, hang, lockOutStandby, moveInto } from "./mishaps.ts";
 import { KINDS } from "./kinds.ts";
 
 export const LEVELS = ["all", "solvers", "organizers"];
@@ -97,8 +97,12 @@ const OF_WORLD = {
       await world.startTeacher();
     },
   },
+  "lose a standby, and remove it or replace the recovery keys": {
+    when: ({ contests }) => contests.some(({ submissions }) => submissions.length > 0),
+    run: async (model, world, { flag }) => await lockOutStandby(model, world, flag),
+  },
   "kill the pupil's node": {
-    weight: 3,
+    weight: 2,
     when: ({ contests }) => contests.some(({ onNode }) => onNode !== null),
     run: async (_model, world, drawn) => await restartNode(world, signalOf(drawn)),
   },
@@ -120,6 +124,7 @@ const OF_WORLD = {
   "lose the laptop, and continue on a standby or with the recovery keys": {
     when: ({ contests }) => contests.some(({ submissions }) => submissions.length > 0),
     run: async (model, world, { flag, pick }) => {
+      for (const contest of model.contests) contest.folder = await folderOf(contest, world);
       const standby = await addMachine(model, world);
       await world.teacher.kill(signalOf({ pick }));
       const machine = flag ? await addMachine(model, world, standby) : standby;

@@ -1,4 +1,5 @@
 /** What can happen to one machine. None of it may change what the model expects. */
+import assert from "node:assert/strict";
 import { globSync, statSync } from "node:fs";
 import { readFile, rm, writeFile } from "node:fs/promises";
 import path from "node:path";
@@ -38,7 +39,6 @@ export async function addMachine({ contests }, world, survivor?) {
     const { id } = contest;
     if (survivor === undefined) {
       contest.recoveryKey = (await world.teacher.ask(id, "recovery-key")).key;
-      contest.folder ??= (await world.teacher.ask(id, "contest-folder")).folder;
       await machine.ask(null, "join", { text: (await world.teacher.ask(id, "standby-invite")).invite, name: "Spare" });
     } else {
       const [from] = (await survivor.call(id, "node")).addresses;
@@ -75,6 +75,29 @@ export async function moveInto(machine, { contests }, world) {
     );
   };
   await Promise.all(contests.map(takeOver));
+}
+
+/** A standby goes missing, and returns after the teacher has removed it or replaced the recovery keys. */
+export async function lockOutStandby(model, world, replacesKey) {
+  const { teacher } = world;
+  const standby = await addMachine(model, world);
+  await standby.kill();
+  for (const { id, recoveryKey } of model.contests) {
+    const [, { node }] = (await teacher.call(id, "in-charge")).machines;
+    if (replacesKey) assert.notEqual((await teacher.ask(id, "replace-recovery-key")).key, recoveryKey);
+    else await teacher.ask(id, "remove-standby", { node });
+  }
+  await standby.start(["web", "--guests", `127.0.0.1:${await freePort()}`], "page");
+  // A finalized contest is not opened again.
+  for (const { id, recoveryKey } of model.contests.filter(({ stage }) => stage !== "final")) {
+    await until("it learns of its removal", async () => (await standby.call(id, "in-charge")).former === "removed");
+    await assert.rejects(command(standby, "notice", "I am still here.", "--contest", id));
+    if (!replacesKey) continue;
+    const [from] = (await teacher.call(id, "node")).addresses;
+    const recovering = command(world.newMachine(), "recover", recoveryKey, "--from", from, "--dry-run");
+    await assert.rejects(recovering, { code: "DIKAST_RECOVERY_KEY" });
+  }
+  await standby.kill();
 }
 
 export async function continueBackup(file, model, world) {
