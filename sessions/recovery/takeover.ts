@@ -58,18 +58,21 @@ export function checkForTakeover(
 
   const cause = takeoverCauseOf(m, live);
   const { rollCall } = recovery;
-  if (cause === undefined) recovery.rollCall = null;
-  else if (
-    rollCall === null ||
-    (cause === "silent" && rollCall.head !== chain.committed.head.hash) ||
-    m.now - rollCall.at > m.timing.recoveryMs / 2
-  ) {
+  if (cause === undefined) {
+    recovery.rollCall = null;
+    return undefined;
+  }
+  // A council that has committed a block since the roll call was alive then.
+  const isDisproved = cause === "silent" && rollCall?.head !== chain.committed.head.hash;
+  if (rollCall === null || isDisproved || m.now - rollCall.at > m.timing.recoveryMs / 2) {
     recovery.rollCall = { at: m.now, head: chain.committed.head.hash };
     greet(m, live, sample(m, live, LIVING_MAX));
-  } else if (m.now - rollCall.at >= checkIntervalMs(m) * (0.5 + Math.min(2, rankAmongLiving(m, sages)))) {
-    return statementOf(m, live, sages, cause, m.now - rollCall.at);
+    return undefined;
   }
-  return undefined;
+  // The laptop and its standby notice together. They take turns, so that only one of them takes over.
+  const turnMs = checkIntervalMs(m) * (0.5 + Math.min(2, rankAmongLiving(m, sages)));
+  const waitedMs = m.now - rollCall.at;
+  return waitedMs >= turnMs ? statementOf(m, live, sages, cause, waitedMs) : undefined;
 }
 
 function rankAmongLiving(m: Machine, sages: readonly NodeId[]): number {
@@ -98,15 +101,20 @@ export function takeoverCauseOf(m: Machine, live: Live): TakeoverCause | undefin
   const isOverdue = (since: number): boolean => m.now - Math.max(since, recovery.watchedSince) >= m.timing.recoveryMs;
   const silentMs = m.now - Math.max(councilHeardAt(m, live), chain.committed.at, recovery.watchedSince);
   if (silentMs >= silenceLimitMs(m, councilsInForce(live).flat())) return isNeeded(m, live) ? "silent" : undefined;
+  // Members have replaced a council that this sage could hear, and no sage has overruled them yet.
   if ((recovery.falseReplacement ?? -1) > (ledger.history.recoveries.at(-1)?.index ?? -1)) return "failing";
+  // A council that was out of reach gets its full time again, and only a trusted clock can say that it is late.
   if (!isOverdue(recovery.unreachableAt) || !mayOverrule(m)) return undefined;
+  // A session has begun, and the council has elected no leader for it.
+  if (isOverdue(sessionStart(live.basis, Math.max(-1, sessionOfTerm(ledger.term)) + 1))) return "failing";
+  // The council stays in office although the lot has drawn another.
+  if (isOverdue(recovery.lotFollowedAt)) return "failing";
+  // Submissions wait, and the council does not replace its dead leader.
   const isLeaderless = leader === null || !isHeardWithin(m, leader.leader, m.timing.recoveryMs);
-  const isFailing =
-    isOverdue(sessionStart(live.basis, Math.max(-1, sessionOfTerm(ledger.term)) + 1)) ||
-    isOverdue(recovery.lotFollowedAt) ||
-    (isLeaderless && ledger.pending.size > 0 && isOverdue(chain.committed.at)) ||
-    [...live.watched.values(), ...awaitingReceipt(m, live)].some(({ since }) => isOverdue(since));
-  return isFailing ? "failing" : undefined;
+  if (isLeaderless && ledger.pending.size > 0 && isOverdue(chain.committed.at)) return "failing";
+  // It keeps a command or a submission out of the log.
+  const unlogged = [...live.watched.values(), ...awaitingReceipt(m, live)];
+  return unlogged.some(({ since }) => isOverdue(since)) ? "failing" : undefined;
 }
 
 /** A sage that is all alone and has nothing to log is most likely offline, and leaves the contest as it is. */

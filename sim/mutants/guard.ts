@@ -66,6 +66,13 @@ export const GUARD_MUTANTS: readonly (readonly [string, string, string, string, 
     "undefined",
   ],
   [
+    "fence-unpassed",
+    "a repaired member cannot vote until the next session",
+    "sessions/repair/passing.ts",
+    "passTerm(m, live, term);",
+    "",
+  ],
+  [
     "emptier-final-wins",
     "two finalized branches are not compared by their submissions",
     "src/ledger/fork-choice.ts",

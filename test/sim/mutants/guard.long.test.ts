@@ -14,6 +14,7 @@ for (const [mutant, file, pattern] of [
   ["backup-undoes-final", "takeovers", "offline"],
   ["queued-step-unguarded", "queued-steps", "restart"],
   ["copies-of-steps-kept", "queued-steps", "copy"],
+  ["fence-unpassed", "../lost-data", "leader of three"],
   ["emptier-final-wins", "guard", "both rooms"],
   ["removed-branch-wins", "removal", "finalizes"],
   ["removed-commands-merged", "removal", "confirms"],
