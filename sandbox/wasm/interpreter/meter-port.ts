@@ -23,8 +23,8 @@ export interface Gauge {
   unwind(): void;
   /** What is left; below zero once it ran out. */
   remaining(): number;
-  /** Subtracts fuel. If it becomes negative, the instance traps at its next check. */
-  charge(fuel: number): void;
+  /** Subtracts fuel, and returns what is left. If that is negative, the instance traps at its next check. */
+  charge(fuel: number): number;
   /** Why the instance trapped, as far as the meter caused it. */
   cause(): "fuel" | "stack" | "memory" | "host-memory" | undefined;
 }
@@ -44,6 +44,7 @@ export const UNMETERED: MeterPort = {
       remaining: () => fuel,
       charge: (spent) => {
         fuel -= spent;
+        return fuel;
       },
       cause: () => (fuel < 0 ? "fuel" : undefined),
     };

@@ -59,7 +59,10 @@ function gaugeOf({ exports }: WebAssembly.Instance, stackBytes: bigint): Gauge {
     },
     remaining: () => Number(fuel.value),
     charge: (spent) => {
-      fuel.value -= BigInt(spent);
+      // Each access to a global is a slow call into the engine.
+      const left = (fuel.value as bigint) - BigInt(spent);
+      fuel.value = left;
+      return Number(left);
     },
     cause: () => {
       if (fuel.value < 0n) return "fuel";

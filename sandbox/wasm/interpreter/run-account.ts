@@ -50,8 +50,7 @@ export class RunAccount {
   /** @throws RunEnded when the run cannot pay. */
   charge(fuel: number): void {
     if (this.#ended !== undefined) throw new RunEnded();
-    this.#gauge.charge(fuel);
-    if (this.#gauge.remaining() < 0) this.end({ type: "cost-exceeded" });
+    if (this.#gauge.charge(fuel) < 0) this.end({ type: "cost-exceeded" });
   }
 
   /** The host is about to call the instance again, with none of its frames on the call stack. */

@@ -58,10 +58,11 @@ export function systemCalls(host: Host): { readonly env: Imports; readonly wasi:
 
   const buffers = (vectors: number, count: number): readonly (readonly [number, number])[] => {
     if (count >>> 0 > IOVECS_MAX) throw new SystemCallError(ERRNO.INVAL);
-    return Array.from({ length: count }, (_, index) => [
-      memory.u32(vectors + index * 8),
-      memory.u32(vectors + index * 8 + 4),
-    ]);
+    // `Array.from` with a length would take a tenth of the time of a program that reads in a loop.
+    const found: (readonly [number, number])[] = [];
+    for (let index = 0; index < count; index++)
+      found.push([memory.u32(vectors + index * 8), memory.u32(vectors + index * 8 + 4)]);
+    return found;
   };
 
   const readInto = (file: OpenFile, target: Uint8Array, position: number): number => {
