@@ -74,6 +74,7 @@ function leaveSession(m: Machine, live: Live): void {
   for (const job of [...live.evaluator.queue.values(), ...live.evaluator.running.values()]) {
     job.progressAt = now;
     if (job.run !== undefined) job.run = { ...job.run, turnAt: now, aliveAt: now };
+    if (job.pause !== undefined) job.pause = { ...job.pause, at: now };
   }
 }
 

@@ -14,7 +14,7 @@ const TURN_MS = 2_000;
 const LONG_MS = 1_000;
 const QUICK_TURN_MS = 1_000;
 /** The virtual time that the quick lane gives a test, by the number of the job's interruptions so far. */
-const QUICK_TEST_MS = [50, 400];
+const QUICK_TEST_MS = [20, 100, 500];
 /** A job that has used this much time needs a slot, even if each of its tests is short. */
 const QUICK_USED_MS_MAX = 16_000;
 /** Ranks end at 4 s, 16 s, 64 s and so on. With finer ones, equal jobs would alternate and all finish late. */
@@ -70,7 +70,9 @@ function turnInSlot(m: Machine, live: Live, inSlots: readonly EvaluationJob[]): 
 }
 
 function quickTurn(m: Machine, live: Live): NextTurn | undefined {
-  const next = firstNew(live, m.now) ?? firstPaused(live, m.now, (job) => quickTestMsOf(job) !== undefined);
+  let next = firstNew(live, m.now);
+  // Every job gets its shorter try before any gets a longer one.
+  for (const ms of QUICK_TEST_MS) next ??= firstPaused(live, m.now, (job) => quickTestMsOf(job) === ms);
   const quickTestMs = next && quickTestMsOf(next[1]);
   if (next === undefined || quickTestMs === undefined) return undefined;
   const [id, job] = next;
