@@ -49,7 +49,7 @@ export function registerJudges(program: Command): void {
         );
       if (options.json === true) return printJson({ type: "judge-invite", invite });
       print(`Keep this secret. On each judging machine, run:\n\n  ${commandLine(["dikast", "join", invite])}\n`);
-      print("Add --slots N to judge N submissions at a time.");
+      print("It uses all cores but one. Add --slots N to judge N submissions at a time.");
     });
   withSharedOptions(judges.command("add"))
     .description("trust a judge-only machine; it receives all hidden tests and sources")
