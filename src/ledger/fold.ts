@@ -17,6 +17,7 @@ import {
   type Verifier,
   supports,
 } from "../model/index.ts";
+import { acquitAtFinalization } from "./disputes/convictions.ts";
 import { applyDispute, applyDisputeVerdict, reopenAfter } from "./disputes/fold.ts";
 import { applyTrial, suspendVotes, electorate } from "./disputes/quarantine.ts";
 import { evidenceHolds } from "./certificates/evidence.ts";
@@ -95,6 +96,7 @@ export function applyBlock(ledger: Ledger, block: Block, verifier: Verifier): re
   changes.push(...runDeferred(ledger));
   if (favours.length > 0) changes.push(...excludeLeader(ledger, block));
   changes.push(...reopenAfter(ledger, changes, block));
+  changes.push(...acquitAtFinalization(ledger, block.index));
   if (changes.some(({ type }) => AFFECT_FITNESS.has(type))) refit(ledger);
   recordSolves(ledger, changes, block);
   recordElectors(ledger, block, changes);

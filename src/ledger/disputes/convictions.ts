@@ -3,6 +3,7 @@
  * are provisional: the log remembers who signed what, until an organizer's machine has run the submission too.
  */
 import type { Hash, NodeId, Statement } from "../../model/index.ts";
+import { isRuledOn } from "../administration/settling.ts";
 import { hasFallback } from "../clusters/attendance.ts";
 import { teamOf } from "../clusters/history.ts";
 import { hasConfirmations } from "../confirmation/status.ts";
@@ -71,6 +72,23 @@ export function acquit(ledger: Ledger, node: NodeId, submission: Hash, index: nu
   ledger.excluded.delete(node);
   ledger.quarantine.suspended.delete(node);
   return [{ type: "released", node, index, acquitted: true }];
+}
+
+/**
+ * Liars can show a source to honest members of a panel, outvote them, and keep it from the organizer's machines. No
+ * confirmation clears those members then, so finalizing does, if the jury has set that panel's verdict aside.
+ */
+export function acquitAtFinalization(ledger: Ledger, index: number): readonly LedgerChange[] {
+  if (ledger.administration.finalized === null) return [];
+  const changes: LedgerChange[] = [];
+  for (const [node, cases] of ledger.disputes.provisional) {
+    for (const id of cases) {
+      const submission = ledger.submissions.get(id) as LedgerSubmission;
+      const juryAgrees = submission.override?.verdict === submission.verdict?.statement.verdict;
+      if (isRuledOn(ledger, submission) && !juryAgrees) changes.push(...acquit(ledger, node, id, index));
+    }
+  }
+  return changes;
 }
 
 function mayExclude(ledger: Ledger, node: NodeId): boolean {

@@ -7,6 +7,7 @@ import { plainProblem } from "../../../sim/contest/plain-manifest.ts";
 import { claimOf } from "../../../sim/index.ts";
 import { forget } from "../../../src/contest/index.ts";
 import { FREE_ATTEMPTS_MAX } from "../../../src/ledger/attempts.ts";
+import { convictByPanel } from "../../../src/ledger/disputes/convictions.ts";
 import { rescore } from "../../../src/ledger/submission.ts";
 import { decodeBody } from "../../../src/model/index.ts";
 import { ATTEMPTS_MAX } from "../../../src/model/messages/evaluation.ts";
@@ -158,6 +159,21 @@ test("the liars ignore a correction: finalizing waits however long that takes", 
   s.until(150);
   assert.deepEqual([verdictOf(s, id), finalize(s)], ["AC", "confirming"]);
 });
+
+for (const [verdict, excluded] of [
+  ["WA", 0],
+  ["AC", 1],
+])
+  test(`a panel excluded a node over a withheld AC, and the jury rules ${verdict}: ${excluded} stay excluded`, () => {
+    const s = begin(SMALL);
+    const id = attack(s, "withheld-source", "WA", "AC");
+    wait(s, 1);
+    for (const node of range(0, 4)) convictByPanel(s.ledger(node), [s.id(authorIn(s))], id, 2);
+    s.order({ type: "override", submission: id, verdict, reason: "The source was withheld." });
+    assert.equal(s.ledger().excluded.size, 1);
+    assertFinalizes(s);
+    assert.equal(s.ledger().excluded.size, excluded);
+  });
 
 test("the last source is withheld, its keepers leave, and the sage restarts: finalizing stops", () => {
   const s = begin(SMALL);
