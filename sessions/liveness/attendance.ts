@@ -109,7 +109,9 @@ export function reportPresence(m: Machine, live: Live): void {
   const { attendance, ledger, leader } = live;
   const since = hasLostSeat(ledger, m.self) ? undefined : missingSince(ledger, m.self);
   attendance.presenceTries = since === undefined ? 0 : attendance.presenceTries + 1;
-  if (since === undefined || m.stopping !== null) return;
+  if (since === undefined) return;
+  // It has asked to be absent.
+  if (m.stopping !== null) return;
   // After a fork this node can neither acknowledge nor vote until the log has passed what it signed on the other
   // branch. A council with a majority of such members would stop the log for good.
   if (hasDropped(m, live) && justificationOf(live) === undefined) {

@@ -37,7 +37,7 @@ const GENERATORS = {
 
 /** The share of protocol 4 in a mixed campaign, and that of protocol 5. */
 const RELEASED_PROTOCOL_SHARE = 0.1;
-/** The share of each of the three worlds that are not basic. */
+/** The share of each of the worlds that are not basic. */
 const SPECIAL_SHARE = 0.05;
 
 /** Few, because each has ten times the usual number of submissions. */
@@ -72,7 +72,9 @@ function drawMixedWorld(seed: number): Scenario {
   const protocol = [4, 5][Math.floor(random.fraction() / RELEASED_PROTOCOL_SHARE)];
   // Protocol 4 has no standbys, and a member that is upgraded after the sage can be quarantined in it.
   if (protocol === 4) return { ...random.pick([drawScenario, drawContest])(seed), protocol };
-  const special = (["long-outage", "two-mishaps", "upgrade"] as const)[Math.floor(random.fraction() / SPECIAL_SHARE)];
+  const special = (["long-outage", "two-mishaps", "upgrade", "stops"] as const)[
+    Math.floor(random.fraction() / SPECIAL_SHARE)
+  ];
   const world = drawWorld(seed, special ?? "basic");
   return protocol === undefined ? withDrawnWithdrawals(world) : { ...world, protocol };
 }
