@@ -28,7 +28,7 @@ export interface Confirming {
   report: { readonly message: SignedMessage; tries: number; retryAt: number } | null;
   /** When each of the organizer's machines last had a confirmation logged. */
   readonly activeAt: Map<NodeId, Instant>;
-  /** At a sage: the sources that it has asked for in vain (`withheld.ts`). */
+  /** At a sage: the sources that it has asked for without success (`withheld.ts`). */
   readonly withheld: Set<Hash>;
   /** When work last arrived or was confirmed. */
   changedAt: number;

@@ -1,5 +1,5 @@
 /**
- * A sage remembers the sources that it asked for in vain while their keepers were online. After a restart it could
+ * A sage remembers the sources that it could not get while their keepers were online. After a restart it could
  * not tell those from sources that went home with their owners while it was offline.
  */
 import { hasConfirmations } from "../../src/ledger/confirmation/status.ts";

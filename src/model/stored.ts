@@ -26,7 +26,7 @@ export const STORED = {
   void: "session/void/",
   /** Submissions with their sources. */
   body: "session/body/",
-  /** By submission: a sage has asked for its source in vain, while the nodes that keep it were online. */
+  /** By submission: a sage could not get its source while the nodes that keep it were online. */
   withheld: "session/withheld/",
   /** This node's submissions, and the other signed facts that it holds, until they are in the log. */
   outbox: "session/outbox/",

@@ -1,4 +1,4 @@
-/** Corrections of every kind of verdict: panels of solvers, encrypted ones, final tests, subtasks and other profiles. */
+/** Corrections of solver panels, encrypted verdicts, final tests, subtasks and other profiles. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { submissionOf } from "../../../sessions/index.ts";
