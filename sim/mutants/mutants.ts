@@ -311,7 +311,7 @@ export const MUTANTS: readonly Mutant[] = [
     "submission-not-retried",
     "a submission is sent once, whatever becomes of it",
     "sessions/submissions/outbox.ts",
-    "if (item.retryAt <= m.now) {",
+    "if (maySend && item.retryAt <= m.now) {",
     "if (item.attempts === 0) {",
   ),
   {
