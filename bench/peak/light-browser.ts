@@ -6,7 +6,9 @@ import { Agent, type IncomingMessage, request } from "node:http";
 import { registerHooks } from "node:module";
 
 /** The requests come from this many loopback addresses, because a host limits each one like a school. */
-const NETWORKS = 100;
+const NETWORKS = 40;
+/** Browsers also limit their connections, and do not open one for each waiting request. */
+const CONNECTIONS_PER_NETWORK = 6;
 
 const nativeCurve = (nobleUrl: string): string => `
   import { createRequire } from "node:module";
@@ -19,12 +21,13 @@ const nativeCurve = (nobleUrl: string): string => `
 
 /** As much of a `Response` as the client reads. */
 function responseOf(incoming: IncomingMessage): object {
-  const json = (): Promise<unknown> =>
+  const read = (): Promise<string> =>
     new Promise((resolve, reject) => {
       let text = "";
       incoming.on("data", (part: string) => (text += part)).on("error", reject);
-      incoming.on("end", () => resolve(JSON.parse(text)));
+      incoming.on("end", () => resolve(text));
     });
+  const json = async (): Promise<unknown> => JSON.parse(await read());
   const getReader = (): object => {
     const parts = incoming[Symbol.asyncIterator]();
     return { read: () => parts.next() };
@@ -42,12 +45,14 @@ export function useLightBrowser(): void {
         ? { format: "module", source: nativeCurve(url), shortCircuit: true }
         : next(url, context),
   });
-  const agents = Array.from({ length: NETWORKS }, () => new Agent({ keepAlive: true, timeout: 60_000 }));
+  const pool = { keepAlive: true, timeout: 60_000, maxSockets: CONNECTIONS_PER_NETWORK, scheduling: "fifo" } as const;
+  const agents = Array.from({ length: NETWORKS }, () => new Agent(pool));
   let serial = 0;
   const send = (url: string, { body, ...options }: { readonly body?: string }): Promise<object> =>
     new Promise((resolve, reject) => {
       const network = (serial += 1) % NETWORKS;
-      const from = { agent: agents[network], localAddress: `127.0.0.${network + 1}` };
+      // An event stream has a connection of its own.
+      const from = { agent: body === undefined ? false : agents[network], localAddress: `127.0.0.${network + 1}` };
       const outgoing = request(url, { ...options, ...from }, (incoming) => resolve(responseOf(incoming)));
       outgoing.on("error", reject).end(body);
     });

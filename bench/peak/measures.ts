@@ -9,7 +9,7 @@ import type { Contest, Sent } from "./contest.ts";
 const WAIT_MS_MAX = 2000;
 const TICK_MS = 10;
 /** A generator that has fallen behind must still read its replies. */
-const BURST_MAX = 200;
+const BURST_MAX = 500;
 const IDLE_SAMPLES = 9;
 /** Enough unjudged submissions to keep every node busy. */
 const WARM_UP_BACKLOG = 150;
@@ -65,14 +65,14 @@ async function watchProcessors(contest: Contest) {
   };
 }
 
-/** Lets V8 compile the hot code, as the minutes before a real peak do. Returns the rate of its last third. */
+/** Lets V8 compile the hot code, as the minutes before a real peak do. Returns the rate of its second half. */
 export async function warmUp(contest: Contest, seconds: number): Promise<number> {
   const sent: Sent[] = [];
   const end = performance.now() + seconds * 1000;
   for (; performance.now() < end; await delay(TICK_MS))
     while (contest.unjudged.size < WARM_UP_BACKLOG) sent.push(contest.submit());
   await drain(contest, 10_000);
-  return judgedPerSecond(sent, end - (seconds * 1000) / 3, end);
+  return judgedPerSecond(sent, end - (seconds * 1000) / 2, end);
 }
 
 export async function idleVerdictMs(contest: Contest): Promise<number> {
