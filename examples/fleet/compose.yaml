@@ -22,6 +22,7 @@ x-node: &node
     DIKAST_API: 0.0.0.0:9080
     DIKAST_WEB: "off"
     DIKAST_KEEP_AWAKE: "off"
+    DIKAST_WARM_UP: "on"
     DIKAST_SLOTS: "1"
   healthcheck:
     test: [CMD, node, -e, "fetch('http://127.0.0.1:9080/readyz').then(({ ok }) => process.exit(ok ? 0 : 1))"]
@@ -36,7 +37,7 @@ services:
       - sage
       - --name=sage
       - --contest=/input/contest
-      - --announce=sage:9000,${DIKAST_HOST:-localhost}:9000
+      - --announce=${DIKAST_HOST:-localhost}:9000,sage:9000
       - --guests=8080
       - --guests-url=http://${DIKAST_HOST:-localhost}:8080
       - --jury-port=8090
@@ -58,7 +59,7 @@ services:
       - --name=standby
       - --from=sage:9000
       - --secret-file=/secrets/standby/secret
-      - --announce=standby:9000,${DIKAST_HOST:-localhost}:9001
+      - --announce=${DIKAST_HOST:-localhost}:9001,standby:9000
       - --guests=8080
       - --guests-url=http://${DIKAST_HOST:-localhost}:8081
       - --jury-port=8090

@@ -11,7 +11,12 @@ import { writeTree } from "../support/trees.ts";
 import { CONTEST } from "../systems/fleet/contest.ts";
 
 const LONG_MS = 120_000;
-const ENVIRONMENT = { DIKAST_SANDBOX: "fake", DIKAST_WEB: "off", DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0" };
+const ENVIRONMENT = {
+  DIKAST_SANDBOX: "fake",
+  DIKAST_WEB: "off",
+  DIKAST_WARM_UP: "on",
+  DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0",
+};
 
 async function freePort() {
   const server = createServer().listen(0, "127.0.0.1");

@@ -28,6 +28,7 @@ spec:
             - { name: DIKAST_API, value: "0.0.0.0:9080" }
             - { name: DIKAST_WEB, value: "off" }
             - { name: DIKAST_KEEP_AWAKE, value: "off" }
+            - { name: DIKAST_WARM_UP, value: "on" }
           ports:
             - { name: nodes, containerPort: 9000 }
             - { name: api, containerPort: 9080 }

@@ -30,6 +30,7 @@ export interface Settings {
   readonly unloadAfter: number | "auto";
   /** Idle minutes after which a finished contest is closed. */
   readonly closeAfter: number | "never";
+  readonly warmUp: "on" | "off";
   readonly sandbox: "wasm" | "docker" | "fake";
   readonly web: number | "off";
   readonly api: ToolsAddress | "off";
@@ -296,6 +297,13 @@ export const SETTINGS: Table = {
     read: (text) => (text === "never" ? text : Number(text) > 0 && Number(text) <= 10_000 ? Number(text) : undefined),
     expected: "never, or a number of minutes up to 10000",
     fallback: 10,
+  },
+  warmUp: {
+    variable: "DIKAST_WARM_UP",
+    help: "whether to load the contest's compilers and tests before taking submissions, for at most five minutes",
+    read: oneOf(["on", "off"]),
+    expected: "on or off",
+    fallback: "off",
   },
   sandbox: {
     variable: "DIKAST_SANDBOX",

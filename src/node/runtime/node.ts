@@ -45,6 +45,7 @@ import type { Escrow } from "../escrow/index.ts";
 import type { Tracing } from "../tracing/index.ts";
 import { DamageReport } from "./damage.ts";
 import { storedProfile } from "./judge-record.ts";
+import { warmUp } from "./warm-up.ts";
 import { CopyWatch } from "./copy-watch.ts";
 
 export type { NodeCounters, NodeNotice, NodeOptions, NoticeListener };
@@ -84,6 +85,7 @@ export class RunningNode {
   readonly #logger: Logger;
   readonly #onArrival: NodeOptions["onMessage"];
   #rejection: string | null = null;
+  #warmUp: AbortController | undefined;
 
   /** Use `startNode`. */
   constructor(
@@ -190,6 +192,7 @@ export class RunningNode {
     await this.escrow.start();
     await this.#copies.start();
     this.#driver.start();
+    if (this.settings.warmUp === "on") void this.#startWarmUp();
     this.#disk.start();
     this.#networkWatch.start((notice) => this.emit(notice));
     await this.#network.start({
@@ -220,6 +223,22 @@ export class RunningNode {
     if (this.organized?.authorities !== undefined) await this.organizing.introduce();
     await this.practice.submissions.load();
     await this.organizing.resume();
+  }
+
+  get isWarmingUp(): boolean {
+    return this.#warmUp !== undefined;
+  }
+
+  async #startWarmUp(): Promise<void> {
+    this.#warmUp = new AbortController();
+    const { signal } = this.#warmUp;
+    try {
+      await warmUp(this, this.#sandbox, signal);
+      this.#logger.info("the warm-up has finished");
+    } catch (error) {
+      if (!signal.aborted) this.#logger.warn({ err: error }, "the warm-up did not finish");
+    }
+    this.#warmUp = undefined;
   }
 
   async #startReading(): Promise<void> {
@@ -463,6 +482,7 @@ export class RunningNode {
   }
 
   async stop(): Promise<void> {
+    this.#warmUp?.abort();
     await this.practice.submissions.stop();
     await this.#problems.stop();
     this.#authority.stop();

@@ -17,7 +17,7 @@ export function needsPeers(ledger: Ledger, self: NodeId, slots: number): boolean
   return presentCount(ledger) > 0 || [...maps.members.values()].some(competes);
 }
 
-export type ProbedNode = Pick<RunningNode, "id" | "state" | "status" | "library" | "sageSource">;
+export type ProbedNode = Pick<RunningNode, "id" | "state" | "status" | "library" | "sageSource" | "isWarmingUp">;
 
 /**
  * Why this node cannot replace another one or take traffic yet, or null if it can. A missing leader or peer is no
@@ -31,6 +31,7 @@ export async function whyStillStarting(node: ProbedNode): Promise<string | null>
   if (phase === "running" && secrecy?.judge === "requested") return "no sage has approved this judge yet";
   const hasProblems = node.library.status().every(({ state }) => state === "sealed" || state === "open");
   if (!hasProblems) return "this node is downloading the problems";
+  if (node.isWarmingUp) return "this node is loading its compilers";
   const isStandby = node.state.joining.seats?.standbys().includes(node.id) === true;
   if (isStandby && !(await node.sageSource.status()).serves) return "this standby is catching up";
   return null;

@@ -131,7 +131,7 @@ export class NodeBackend implements ToolsBackend {
       oldestWaitingMs: now === null || oldest === undefined ? 0 : Math.max(0, now.at - oldest.at),
       deadLetters: now?.ledger.administration.deadLetters.size ?? 0,
       peers: { connected: peers.filter(({ connected }) => connected).length, known: peers.length },
-      needsPeers: now === null || needsPeers(now.ledger, node.id, node.state.config.capabilities.slots),
+      needsPeers: now === null || needsPeers(now.ledger, node.id, node.state.slots),
       problems,
       diskFreeBytes: disk === null ? null : disk.bavail * disk.bsize,
       diskWarning: node.diskWarning(),

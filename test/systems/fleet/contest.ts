@@ -73,13 +73,14 @@ export class Guests {
   async slowestDuringEach(steps) {
     const slowest = {};
     for (const [name, action] of Object.entries(steps)) {
-      slowest[name] = await this.#slowestDuring(action);
-      console.log(`${name}: the slowest verdict took ${slowest[name]} ms`);
+      const { id, waitedMs } = await this.#slowestDuring(action);
+      slowest[name] = Math.round(waitedMs);
+      console.log(`${name}: the slowest verdict took ${slowest[name]} ms (submission ${id.slice(0, 8)})`);
     }
     return slowest;
   }
 
-  /** Returns the longest wait for a verdict among the submissions during the action and just after it. */
+  /** Returns the submission that waited longest for its verdict, of those during the action and just after it. */
   async #slowestDuring(action) {
     await this.untilJudged();
     const first = this.submissions.length;
@@ -87,7 +88,7 @@ export class Guests {
     const last = this.submissions.length + 2 * BATCH;
     await eventually("more submissions follow", () => this.submissions.length >= last, LONG_MS);
     await this.untilJudged();
-    return Math.round(Math.max(...this.submissions.slice(first, last).map(({ waitedMs }) => waitedMs)));
+    return this.submissions.slice(first, last).sort((a, b) => b.waitedMs - a.waitedMs)[0];
   }
 
   async finish() {
