@@ -56,13 +56,16 @@ export function onRivalList(m: Machine, live: Live, body: BodyOf<"rival-list">, 
     return ACCEPT;
   }
   const report = recordReport(m, live, rival, signer, body.weight);
-  if (mustGiveWay({ weight: weightOf(live), hash: live.basis.rosterHash }, rival.hash, report)) {
+  if (losesTo(m, live, rival, report)) {
     switchLists(m, live, rival, report);
     return ACCEPT;
   }
   // This side stays, so the sender must get the chance to give way, and then to vote.
   if (!body.isAnswer) showOwnList(m, live, signer, true);
   if (isTrusted(m, signer)) passTerm(m, live, body.head.term);
+  // Only the organizer's remaining machines can say which side they are on.
+  if (followsRemovedMachine(m, live) && !report.isFromCurrentSage)
+    for (const sage of m.joining.seats?.holders() ?? []) showOwnList(m, live, sage, false);
   return ACCEPT;
 }
 
@@ -89,8 +92,20 @@ function openRivalList(
   if (!supports(manifest, "standbys") || hash === rosterHash) return "known";
   if (live.forks.replay !== null) return "busy";
   const list = openMemberList(m.config.verifier, m.contest, manifest, seats, certificate);
-  if (list?.epoch !== 0 || !certificate.votes.some(({ sage }) => isTrusted(m, sage))) return "bad-roster";
+  if (list?.epoch !== 0) return "bad-roster";
+  // A removed machine's list must stay readable, so that its members can come over with their submissions.
+  if (!hasTrustedSigner(m, certificate) && !supports(manifest, "removals")) return "bad-roster";
   return { certificate, list, hash };
+}
+
+function hasTrustedSigner(m: Machine, { votes }: MemberListCertificate): boolean {
+  return votes.some(({ sage }) => isTrusted(m, sage));
+}
+
+/** Whether a machine that has lost its authority since started this side. A sage speaks for its side itself. */
+function followsRemovedMachine(m: Machine, { basis }: Live): boolean {
+  if (!supports(basis.manifest, "removals") || m.joining.seats?.isHolder(m.self) === true) return false;
+  return m.rosterCertificate !== null && !hasTrustedSigner(m, m.rosterCertificate);
 }
 
 /** A contestant that once held a seat, or a laptop that is locked out, must not be able to start the contest afresh. */
@@ -115,6 +130,14 @@ function weightByMajority({ forks, basis }: Live, rival: RivalList): number {
   const reports = [...(forks.reportedWeights?.values() ?? [])].filter(({ list }) => list === rival.hash);
   const half = Math.floor(Math.max(rival.list.members.length, basis.roster.members.length) / 2);
   return reports.map(({ weight }) => weight).toSorted((a, b) => b - a)[half] ?? 0;
+}
+
+function losesTo(m: Machine, live: Live, rival: RivalList, report: Report): boolean {
+  // A removed machine's list never prevails, unless the organizer is following it.
+  if (!hasTrustedSigner(m, rival.certificate) && !report.isFromCurrentSage) return false;
+  // A standby started the contest in its room, and was removed before the rooms met.
+  if (followsRemovedMachine(m, live) && report.isFromCurrentSage) return true;
+  return mustGiveWay({ weight: weightOf(live), hash: live.basis.rosterHash }, rival.hash, report);
 }
 
 /** A weight cannot be verified, so the more this node would lose, the more proof it needs. */

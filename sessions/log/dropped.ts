@@ -61,10 +61,10 @@ export function keepDroppedLog(m: Machine, left: LeftBranch): void {
   if (head !== null && head.index >= 0)
     keepFact(m, signed(m, "rival-list", { certificate, weight: 0, head, isAnswer: true, hasLeft: true }));
   const { committed, rest, awaited } = divide(m, left, LOG_RANGE_BYTES_MAX - encodeCertificate(certificate).length);
-  if (committed.length === 0) return;
+  if (committed.length === 0 || awaited.length === 0) return;
   // The sage that signed the list merges its log, but it may be lost, or may have left before the last blocks.
   const message = signed(m, "dropped-log", { certificate, committed, ...(rest && { end: rest.end }) });
-  keep(m, left.old, message, { fork: 0, awaited, isBystander: true, rest });
+  keep(m, left.old, message, { fork: 0, awaited, isBystander: !tookPart(m, left), rest });
 }
 
 function keep(m: Machine, old: Live, message: SignedMessage, branch: DroppedBranch): void {

@@ -64,7 +64,8 @@ function offer(m: Machine, live: Live, { message, branch, attempts }: UnloggedFa
   const sages = [...ledger.administration.seats.holders(), ...(m.joining.seats?.holders() ?? [])];
   const members: NodeId[] = [];
   // While no sage is online, the council attests the receipts' times.
-  if (branch?.isBystander !== true && attempts < FREQUENT_OFFERS) members.push(...ledger.council);
+  const isForCouncil = branch?.isBystander !== true && message.kind !== "dropped-log";
+  if (isForCouncil && attempts < FREQUENT_OFFERS) members.push(...ledger.council);
   // Only the leader, which need not be on the council, can begin the higher term in which this node may vote again.
   if (leader !== null && isKeptOut(live)) members.push(leader.leader);
   for (const node of new Set([...sages, ...members.filter((member) => member !== m.self)])) forward(m, node, message);

@@ -17,7 +17,7 @@ import {
   AUTHORITY_KIND,
 } from "../../model/index.ts";
 import { START_KIND } from "../../model/messages/jury.ts";
-import { MERGE_KIND, type ReceiptFact, type SignedFact } from "../../model/messages/merge.ts";
+import { type Decision, MERGE_KIND, type ReceiptFact, type SignedFact } from "../../model/messages/merge.ts";
 import { keepsVouching, mayOrder } from "../administration/authority.ts";
 import { admit, openAdmission } from "../administration/late-admission.ts";
 import { hiddenFrom } from "../administration/orders.ts";
@@ -58,7 +58,7 @@ export function applyMerge(
     const at = Math.min(fact.at, block.at);
     if (fact.type === "receipt") return mergeReceipt(ledger, draft, { ...fact, at }, block);
     if (!verifyMessage(verifier, basis.contest, fact.message)) return [voided("merge", "forged")];
-    if (decision !== undefined) return decideCommand(ledger, draft, fact, decision);
+    if (decision !== undefined) return decide(ledger, draft, fact, decision);
     return mergeSigned(ledger, draft, { ...fact, at }, verifier);
   });
   const isFinal = administration.finalized !== null;
@@ -69,6 +69,24 @@ export function applyMerge(
   mergeFreeze(ledger, [frozenBefore, isFinal ? null : body.frozenFrom], block.at);
   administration.merges = [...administration.merges.filter(({ fork }) => fork !== body.fork), draft];
   return [...changes, { type: "merged", request: id, merge: draft }];
+}
+
+function decide(ledger: Ledger, draft: MergeDraft, fact: SignedFact, decision: Decision): readonly LedgerChange[] {
+  const id = requestIdOf(fact.message);
+  const start = draft.held.find(({ order, isDiscarded }) => order.id === id && !isDiscarded)?.start;
+  const changes = decideCommand(ledger, draft, fact, decision);
+  return decision === "confirm" && start !== undefined ? [...changes, ...mergeStart(ledger, draft, start)] : changes;
+}
+
+/** Keeps a start with the held restart that allowed it. Returns false if there is none. */
+function holdStart({ held }: MergeDraft, start: SignedFact): boolean {
+  const place = held.findLastIndex(
+    ({ order: { action, at } }) =>
+      action.type === "restart-window" && action.node === start.message.signer && at < start.at,
+  );
+  const restart = held[place];
+  if (restart !== undefined) held[place] = { start, ...restart };
+  return restart !== undefined;
 }
 
 function draftOf(
@@ -128,6 +146,7 @@ function judgeAsBefore(ledger: Ledger, submission: LedgerSubmission, fact: Recei
 function mergeSigned(ledger: Ledger, draft: MergeDraft, fact: SignedFact, verifier: Verifier): readonly LedgerChange[] {
   const { message } = fact;
   if (message.kind === ORDER_KIND) return mergeCommand(ledger, draft, fact);
+  if (message.kind === START_KIND && holdStart(draft, fact)) return [];
   if (message.kind === START_KIND) return mergeStart(ledger, draft, fact);
   if (message.kind === QUESTION_KIND) return mergeQuestion(ledger, draft, fact);
   if (message.kind === AUTHORITY_KIND) {

@@ -31,6 +31,8 @@ export interface HeldCommand {
   readonly fact: SignedFact;
   /** A discarded one is remembered, because other nodes may show the same branch again. */
   readonly isDiscarded: boolean;
+  /** For `restart-window`: the start that followed it. Without it, the team would get yet another window. */
+  readonly start?: SignedFact;
 }
 
 export function undecidedIn({ held }: Merge): readonly HeldCommand[] {
