@@ -14,10 +14,11 @@ import {
   type Statement,
   TRUSTED,
 } from "../../src/model/index.ts";
+import { hashIn } from "../../src/ledger/forks.ts";
 import type { ContestWorld } from "../contest/contest-world.ts";
 import { nodeCount } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
-import type { ModelSubmission } from "./log-model.ts";
+import type { CommittedBlock, ModelSubmission } from "./log-model.ts";
 import type { SeenMaps } from "./seen-maps.ts";
 import { isSecretLevel } from "../../src/model/secrecy.ts";
 import { verifyResult } from "../../src/model/signing.ts";
@@ -52,12 +53,30 @@ export function validateCertificate(
 }
 
 /**
+ * A freeze that a merge brings voids a readable verdict that was still on its way. The nodes on the block's branch say
+ * only whether the submission is frozen, and not whether they took the verdict.
+ */
+export function isReadableThoughFrozen(
+  contest: ContestWorld,
+  { certificate }: EntryOf<"verdict">,
+  { index, hash }: CommittedBlock,
+): boolean {
+  const { submission, sealed } = certificate.statement;
+  if (sealed !== undefined) return false;
+  return contest.world.hosts.some((host) => {
+    const live = contest.stateOf(host)?.live;
+    if (live?.ledger.submissions.get(submission)?.sealed !== true) return false;
+    return hashIn(live.ledger.history, index, live.chain.committed.head) === hash;
+  });
+}
+
+/**
  * One trusted judge, or the majority of a panel. Whether a judge is still trusted depends on the order of the log, so
  * with `mustBeLogged` a node's ledger is asked too; the secrecy checker verifies that order.
  */
 function isReservedVerdict(
   contest: ContestWorld,
-  { submission, attempt, cluster, sealed }: Statement,
+  { submission, attempt, cluster }: Statement,
   signers: ReadonlySet<NodeId>,
   mustBeLogged: boolean,
 ): boolean {
@@ -75,11 +94,7 @@ function isReservedVerdict(
   const isTrusted = (node: NodeId): boolean =>
     named.includes(nodeOf.get(node) ?? -1) || ledgers.some(({ administration }) => administration.seats.wasSage(node));
   if (![...signers].some(isTrusted)) return false;
-  // A freeze that a merge brings voids a readable verdict that was still on its way.
-  const mayBeFrozen =
-    sealed === undefined &&
-    ledgers.some((ledger) => ledger.administration.merges.length > 0 && ledger.submissions.get(submission)?.sealed);
-  if (!mustBeLogged || (named.length === 0 && !mayBeFrozen)) return true;
+  if (!mustBeLogged || named.length === 0) return true;
   return ledgers.some(({ submissions, disputes }) =>
     [submissions.get(submission)?.verdict, ...disputes.heard.flatMap(({ before, after }) => [before, after])].some(
       (verdict) =>
@@ -119,6 +134,10 @@ export const certifiedVerdict: CheckerMaker = ({ contest, isHonest, maps, model 
   noticed(host, notice) {
     // The log decides which verdicts count. A node that reports another one has accepted it without proof.
     if (notice.type !== "verdict-settled" || !isHonest(host.index)) return;
+    const ledger = contest.stateOf(host)?.live?.ledger;
+    const shown = ledger?.submissions.get(notice.submission)?.verdict?.statement;
+    if (shown !== undefined && shown.sealed === undefined && ledger?.secrecy.sealed.has(notice.submission) === true)
+      throw new Violation(NAME, `node ${host.index} accepts a readable verdict for a frozen submission`);
     const logged = model.submissions.get(notice.submission);
     const isOther = logged?.verdict?.attempt !== notice.attempt && logged?.first?.attempt !== notice.attempt;
     if (logged?.settled === "verdict" && isOther) {

@@ -27,6 +27,7 @@ import { oneSeat } from "./one-seat.ts";
 import { oneSpeaker } from "./one-speaker.ts";
 import { quarantine } from "./quarantine.ts";
 import { quorums } from "./quorums.ts";
+import { removalEndsAuthority } from "./removal.ts";
 import { rightVerdict } from "./right-verdict.ts";
 import { settledOnce } from "./settled-once.ts";
 import { sourcesHeld } from "./sources-held.ts";
@@ -71,6 +72,7 @@ export const CHECKERS: readonly CheckerMaker[] = [
   oneSeat,
   staysCommitted,
   guardedSteps,
+  removalEndsAuthority,
   oneLog,
   scores,
   submissionOrder,

@@ -57,12 +57,19 @@ export type ModelChange =
   | { readonly type: "heard"; readonly submission: ModelSubmission; readonly overturned: boolean }
   | { readonly type: "void"; readonly entry: string };
 
+type Proves = (
+  entry: EntryOf<"verdict">,
+  submission: ModelSubmission,
+  wasRefilled: boolean,
+  where: CommittedBlock,
+) => boolean;
+
 export class LogModel {
   readonly submissions = new Map<Hash, ModelSubmission>();
   readonly #heard = new Set<ModelSubmission>();
   readonly #void = new WeakSet<EntryOf<"verdict">>();
   /** Whether a certificate proves its statement. The caller supplies this check. */
-  readonly #proves: (entry: EntryOf<"verdict">, submission: ModelSubmission, wasRefilled: boolean) => boolean;
+  readonly #proves: Proves;
   /** Sessions whose clusters got further members while they ran. */
   readonly #refilled = new Set<number>();
   /** A ban voids the votes of verdicts that are logged after it. */
@@ -75,7 +82,7 @@ export class LogModel {
   readonly #doubtful = new WeakSet<object>();
 
   constructor(
-    proves: (entry: EntryOf<"verdict">, submission: ModelSubmission, wasRefilled: boolean) => boolean,
+    proves: Proves,
     favours: (leader: NodeId) => boolean = () => false,
     isTaken: (statement: Statement, block: Block) => boolean = () => false,
   ) {
@@ -84,7 +91,8 @@ export class LogModel {
     this.#isTaken = isTaken;
   }
 
-  apply({ block, message }: CommittedBlock): readonly ModelChange[] {
+  apply(committed: CommittedBlock): readonly ModelChange[] {
+    const { block, message } = committed;
     const changes: ModelChange[] = [];
     for (const entry of block.entries) {
       this.#hasBan ||= commandsIn(entry, block.at).some(({ action }) => action.type === "disqualify");
@@ -92,7 +100,7 @@ export class LogModel {
         changes.push(this.#receive({ ...fact, at: Math.min(fact.at, block.at) }));
       if (entry.type === "receipt") changes.push(this.#receive(entry));
       else if (entry.type === "assignment") this.#assign(entry, message.signer);
-      else if (entry.type === "verdict") changes.push(this.#settle(entry, block));
+      else if (entry.type === "verdict") changes.push(this.#settle(entry, committed));
       else if (entry.type === "confirmation") changes.push(...this.#confirm(entry, block));
       else if (entry.type === "dispute") this.#contradict(entry);
       else if (entry.type === "map" && entry.session === sessionOfTerm(block.term)) this.#refilled.add(entry.session);
@@ -135,10 +143,10 @@ export class LogModel {
     if (this.#favours(leader)) this.#doubtful.add(entry);
   }
 
-  #settle(entry: EntryOf<"verdict">, block: Block): ModelChange {
+  #settle(entry: EntryOf<"verdict">, committed: CommittedBlock): ModelChange {
     const { statement } = entry.certificate;
     const submission = this.submissions.get(statement.submission);
-    if (statement.cluster === DISPUTE_PANEL) return this.#recordPanelVerdict(entry, submission, block);
+    if (statement.cluster === DISPUTE_PANEL) return this.#recordPanelVerdict(entry, submission, committed);
     const signers = entry.certificate.votes.map((vote) => vote.evaluator);
     const isRejudged = submission?.settled === "verdict" && statement.attempt > submission.attempts.length;
     if (isRejudged && !submission.rejudgedBy.has(statement.attempt))
@@ -151,7 +159,7 @@ export class LogModel {
       submission !== undefined &&
       submission.settled === "no" &&
       attempt.some((each) => each.session === session && each.cluster === cluster) &&
-      this.#proves(entry, submission, cluster === TRUSTED || this.#hasBan || this.#refilled.has(session));
+      this.#proves(entry, submission, cluster === TRUSTED || this.#hasBan || this.#refilled.has(session), committed);
     if (!counts) return { type: "void", entry: "verdict" };
     submission.settled = "verdict";
     submission.verdict = statement;
@@ -162,11 +170,15 @@ export class LogModel {
   }
 
   /** A panel's first certificate decides, unless the verdict has been confirmed or is reopened later. */
-  #recordPanelVerdict(entry: EntryOf<"verdict">, submission: ModelSubmission | undefined, block: Block): ModelChange {
+  #recordPanelVerdict(
+    entry: EntryOf<"verdict">,
+    submission: ModelSubmission | undefined,
+    committed: CommittedBlock,
+  ): ModelChange {
     if (
       submission?.verdict === undefined ||
-      (this.#heard.has(submission) && !this.#isTaken(entry.certificate.statement, block)) ||
-      !this.#proves(entry, submission, true)
+      (this.#heard.has(submission) && !this.#isTaken(entry.certificate.statement, committed.block)) ||
+      !this.#proves(entry, submission, true, committed)
     ) {
       this.#void.add(entry);
       return { type: "void", entry: "verdict" };

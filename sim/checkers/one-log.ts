@@ -6,6 +6,7 @@ import type { ParticipantState } from "../../sessions/index.ts";
 import type { Hash } from "../../src/model/index.ts";
 import type { ContestWorld } from "../contest/contest-world.ts";
 import { hasLots } from "../contest/scenario.ts";
+import { losesData } from "../faults/mishap.ts";
 import type { Host } from "../world/host.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 
@@ -18,12 +19,18 @@ export const oneLog: CheckerMaker = ({ contest, isHonest, fork }) => {
   /** The earliest time that any honest node was promised for each submission. */
   const promised = new Map<Hash, number>();
   let isReported = false;
+  const survivorsBlocks = new Map<number, string>();
+  let haveSurvivorsForked = false;
   return {
     name: NAME,
     survivesForks: true,
     noticed(host, notice) {
       if (!isHonest(host.index)) return;
       isReported ||= notice.type === "fork";
+      if (notice.type === "block-committed" && host.index !== contest.scenario.mishap?.victim) {
+        haveSurvivorsForked ||= (survivorsBlocks.get(notice.index) ?? notice.hash) !== notice.hash;
+        survivorsBlocks.set(notice.index, notice.hash);
+      }
       if (
         notice.type !== "submission-accepted" &&
         notice.type !== "submission-attested" &&
@@ -43,7 +50,9 @@ export const oneLog: CheckerMaker = ({ contest, isHonest, fork }) => {
       const mayBeForgotten =
         contest.scenario.faults.some(({ type }) => type.startsWith("crash") || type === "churn" || type === "stop") ||
         contest.scenario.leftDown.length > 0;
-      if (fork.index !== null && !isReported && !mayBeForgotten)
+      // A machine that was alone on its branch can take that branch with it.
+      const mayBeLost = losesData(contest.scenario.mishap) && !haveSurvivorsForked;
+      if (fork.index !== null && !isReported && !mayBeForgotten && !mayBeLost)
         throw new Violation(NAME, `no one was told of the fork at block ${fork.index}`);
       // In an organized contest a command can void an attested submission. Invariant 15 covers those with receipts.
       if (contest.scenario.agenda !== undefined) return;

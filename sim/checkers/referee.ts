@@ -7,7 +7,7 @@ import { type Effect, type Event, type SignedMessage, supports, verifyMessage } 
 import type { ContestWorld } from "../contest/contest-world.ts";
 import { hasLots, isHonest, nodeCount, nodesFrom } from "../contest/scenario.ts";
 import type { Host } from "../world/host.ts";
-import { validateCertificate } from "./certified-verdict.ts";
+import { isReadableThoughFrozen, validateCertificate } from "./certified-verdict.ts";
 import { type Checker, type CheckerContext, type CheckerMaker, Violation } from "./checker.ts";
 import { CommittedLog } from "./committed-log.ts";
 import { unsettled } from "./liveness.ts";
@@ -184,9 +184,11 @@ export class Referee {
 
   #newModel(contest: ContestWorld, maps: SeenMaps): LogModel {
     return new LogModel(
-      (entry, submission, wasRefilled) => {
+      (entry, submission, wasRefilled, where) => {
         const holds =
-          this.#proofs.get(entry) ?? validateCertificate(contest, maps, entry, submission, wasRefilled) === undefined;
+          this.#proofs.get(entry) ??
+          (!isReadableThoughFrozen(contest, entry, where) &&
+            validateCertificate(contest, maps, entry, submission, wasRefilled) === undefined);
         this.#proofs.set(entry, holds);
         return holds;
       },

@@ -3,7 +3,7 @@
  * All nodes must agree on it, and a submission that its own node accepted is never lost, even if all nodes are killed
  * at once.
  */
-import { decodeBody, type Hash } from "../../src/model/index.ts";
+import { decodeBody, type Hash, type Statement } from "../../src/model/index.ts";
 import { hasLots } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 import { commandsIn, mergedReceiptsIn } from "./logged-facts.ts";
@@ -22,6 +22,7 @@ export const settledOnce: CheckerMaker = ({ contest, isHonest, model }) => {
   const attested = new Set<Hash>();
   /** A command can void a receipt that was on its way, and the submission then gets another one. */
   const loggedTimes = new Set<string>();
+  const certified = new Map<Hash, readonly Statement[]>();
   const buried = new Set<Hash>();
   const dismissed = new Set<Hash>();
   const isOrganized = contest.scenario.agenda !== undefined;
@@ -38,6 +39,23 @@ export const settledOnce: CheckerMaker = ({ contest, isHonest, model }) => {
     if (reported.has(submission)) throw new Violation(NAME, `node ${incarnation} settled a submission twice`);
     reported.add(submission);
   };
+  /**
+   * The model does not know which entries a command voids, so in an organized contest any logged outcome may be the one
+   * that counts. A receipt counts if an honest node has reported it.
+   */
+  const checkOrganized = (): void => {
+    for (const submission of model.submissions.values()) {
+      const { id } = submission;
+      const statements = (certified.get(id) ?? []).map((each) => openedStatement(contest, submission, each));
+      const logged = statements.map((each) => `${each.verdict} of attempt ${each.attempt}`);
+      if (buried.has(id) || dismissed.has(id)) logged.push("a dead letter");
+      if (receipts.has(id) && logged.length === 0)
+        throw new Violation(NAME, "a submission with a receipt was never settled");
+      const reported = outcomes.get(id);
+      if (reported !== undefined && !logged.includes(reported))
+        throw new Violation(NAME, `reported ${reported}, but the log says ${logged.join(" and ")}`);
+    }
+  };
   return {
     name: NAME,
     committed({ block }) {
@@ -51,6 +69,10 @@ export const settledOnce: CheckerMaker = ({ contest, isHonest, model }) => {
           if (action.type === "dismiss") dismissed.add(action.submission);
         }
         if (entry.type === "receipt") loggedTimes.add(`${entry.submission}/${entry.at}`);
+        if (entry.type === "verdict") {
+          const { statement } = entry.certificate;
+          certified.set(statement.submission, [...(certified.get(statement.submission) ?? []), statement]);
+        }
         // The organizer has had a dead letter judged again.
         if (entry.type === "dead-letter") buried.add(entry.submission);
         if (entry.type === "assignment" && isOrganized && buried.has(entry.submission)) retried.add(entry.submission);
@@ -78,8 +100,7 @@ export const settledOnce: CheckerMaker = ({ contest, isHonest, model }) => {
         const isLogged = isOrganized ? loggedTimes.has(`${id}/${at}`) : model.submissions.get(id)?.at === at;
         if (!isLogged && !attested.has(id)) throw new Violation(NAME, "a receipt was reported that is not in the log");
       }
-      // The model does not know which entries a command voids. Invariants 7 and 15 check that everything is judged.
-      if (isOrganized) return;
+      if (isOrganized) return checkOrganized();
       for (const submission of model.submissions.values()) {
         const verdict = submission.first && openedStatement(contest, submission, submission.first);
         if (submission.settled === "no") throw new Violation(NAME, "a submission with a receipt was never settled");

@@ -14,6 +14,9 @@ import { takesPart } from "../../src/ledger/clusters/history.ts";
 import type { Ledger } from "../../src/ledger/state.ts";
 import { isSealed } from "../../src/ledger/submission.ts";
 import { type Action, decodeBody, unreachable } from "../../src/model/index.ts";
+import type { ContestWorld } from "../contest/contest-world.ts";
+import { losesData } from "../faults/mishap.ts";
+import type { Host } from "../world/host.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 import type { CommittedBlock } from "./log-model.ts";
 import { commandsIn } from "./logged-facts.ts";
@@ -51,7 +54,7 @@ export const staysCommitted: CheckerMaker = ({ contest, isHonest, log, fork }) =
       const live = notice.type === "block-committed" && isHonest(host.index) ? contest.stateOf(host)?.live : null;
       // The notice has waited for the disk. A later block that the ledger already has may still be lost in a crash.
       if (live == null || notice.type !== "block-committed" || live.chain.committed.head.hash !== notice.hash) return;
-      if (heads.has(notice.hash)) return;
+      if (heads.has(notice.hash) || mayHaveOnlyCopy(contest, host, live.ledger)) return;
       heads.add(notice.hash);
       seen.add(live.ledger);
       const leak = leakedVerdict(seen, live.ledger);
@@ -64,6 +67,16 @@ export const staysCommitted: CheckerMaker = ({ contest, isHonest, log, fork }) =
     },
   };
 };
+
+/**
+ * A sage that has taken over alone, and is about to lose its disk. Nothing can save its blocks unless another node gets
+ * them, so they are promised only when that node shows them.
+ */
+function mayHaveOnlyCopy({ scenario, mishap }: ContestWorld, host: Host, { council }: Ledger): boolean {
+  const planned = scenario.mishap;
+  if (planned?.victim !== host.index || mishap.victim !== undefined || scenario.faults.length === 0) return false;
+  return losesData(planned) && council.every((member) => member === host.id);
+}
 
 /** A leak cannot be repaired later, so this is checked after every block. */
 function leakedVerdict(seen: Sightings, { submissions, administration }: Ledger): string | undefined {

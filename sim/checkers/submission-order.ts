@@ -49,7 +49,9 @@ export const submissionOrder: CheckerMaker = ({ contest, isHonest }) => {
       for (const { action } of ledger.administration.orders)
         if (action.type === "accept-time") exempt.add(action.submission);
       // A member's attestations lapse when it gives a seat back, or it could backdate submissions for ever.
-      if (ledger.administration.seats.formerHolders().some((node) => ledger.maps.members.has(node)))
+      // Before protocol 5, a sage's do too.
+      const doAllLapse = !supports(ledger.basis.manifest, "standbys");
+      if (ledger.administration.seats.formerHolders().some((node) => doAllLapse || ledger.maps.members.has(node)))
         for (const id of attested.keys()) exempt.add(id);
       const last = new Map<string, LedgerSubmission>();
       for (const { submission, planned } of contest.taken) {

@@ -16,11 +16,13 @@ import type { NodeId, Signer, TeamEntry } from "../../src/model/index.ts";
 import { isSecretLevel } from "../../src/model/secrecy.ts";
 import type { IdealKeys } from "../crypto/ideal.ts";
 import type { RandomStream } from "../engine/random.ts";
+import { signRemoval } from "../faults/removal.ts";
 import type { Host } from "../world/host.ts";
 import type { World } from "../world/world.ts";
 import type { GuestCrowd } from "./guests.ts";
 import { COMMANDS } from "./organizer-commands.ts";
 import { GUEST_KEYS_FROM, nodesFrom, type OrganizerStep, type PlannedStep, type Scenario } from "./scenario.ts";
+import { recoveryKeyOf } from "./standbys.ts";
 import { problemsWithPretests } from "../../src/ledger/secrecy/final-tests.ts";
 
 interface OrganizedWorld {
@@ -105,6 +107,8 @@ export class Organizer {
   /** The node that holds a seat, as far as the seat's own sage knows. */
   #deskOf(seat: number): Desk | undefined {
     const { world, keys, nodeOf, scenario } = this.#at;
+    const { removal } = scenario;
+    if (removal !== undefined) return this.#deskAt(seat === 0 ? removal.by : removal.removed);
     if (scenario.mishap !== undefined) return this.#deskAt(this.#workingSage(seat));
     const sage = scenario.appointed?.[seat] === undefined ? world.hosts[seat] : undefined;
     const holder = sage && this.#at.stateOf(sage)?.joining.seats?.holderOf(keys.signer(seat).id);
@@ -205,6 +209,7 @@ export class Organizer {
     this.#at.world.after(LOOK_MICROS, () => this.#look(random));
     const desk = this.#deskOf(0);
     const { scenario, world } = this.#at;
+    if (desk !== undefined) this.#removeIfDue(desk);
     const opener = this.#workingSage(0);
     // These contests cannot wait for every node to register.
     const isOpenedByHand = scenario.teamNodes !== undefined || scenario.mishap !== undefined;
@@ -232,6 +237,13 @@ export class Organizer {
     const type = this.#dueStep(desk);
     const command = type && this.#choose(desk, { seat: 0, type }, random);
     if (command !== undefined) this.#issue(desk, command);
+  }
+
+  #removeIfDue({ node, state }: Desk): void {
+    const { scenario, world, keys } = this.#at;
+    const { removal } = scenario;
+    if (removal === undefined || world.now < removal.atMs * 1000) return;
+    signRemoval(removal, world.hosts[node] as Host, state, keys, recoveryKeyOf(scenario, keys.signer) as Signer);
   }
 
   /** The teams that an edit has given an older login. A real machine finds them with `TeamStore.restoreResets`. */

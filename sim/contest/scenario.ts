@@ -6,6 +6,7 @@ import type { LiarRole } from "../byzantine/liar.ts";
 import type { Fault } from "../faults/fault.ts";
 import type { Mishap } from "../faults/mishap.ts";
 import type { LatencyModel } from "../world/latency.ts";
+import type { PlannedRemoval } from "../faults/removal.ts";
 import type { PlannedUpgrade } from "../faults/upgrade.ts";
 
 /** How an evaluator behaves. */
@@ -222,6 +223,8 @@ export interface Scenario {
   readonly faults: readonly Fault[];
   /** It needs an agenda that closes the contest. */
   readonly mishap?: Mishap;
+  /** It needs an agenda and a standby. */
+  readonly removal?: PlannedRemoval;
   /** Faults stop here; the network heals and everything must settle within `livenessMs`. */
   readonly safetyMs: number;
   readonly livenessMs: number;

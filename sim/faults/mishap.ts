@@ -24,6 +24,12 @@ export type Mishap = {
   | { readonly type: "wrong-clock"; readonly byMs: number; readonly downMs: number | null }
 );
 
+/** Whether something that only the victim has stored can be lost for good. */
+export function losesData(mishap: Mishap | undefined): boolean {
+  if (mishap?.type === "hung") return mishap.forMs === null;
+  return mishap !== undefined && mishap.type !== "sandbox-hung" && mishap.type !== "wrong-clock";
+}
+
 const FOREVER_MICROS = 1e15;
 
 export class MishapInjector {

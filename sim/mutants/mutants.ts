@@ -12,6 +12,7 @@ import { SCORE_MUTANTS } from "./scores.ts";
 import { STOPPING_MUTANTS } from "./stopping.ts";
 import { SECRECY_MUTANTS } from "./secrecy.ts";
 import { FEEDBACK_MUTANTS } from "./feedback.ts";
+import { UNLOGGED_MUTANTS } from "./unlogged.ts";
 import { GUARD_MUTANTS } from "./guard.ts";
 
 export interface Edit {
@@ -49,6 +50,19 @@ export const MUTANTS: readonly Mutant[] = [
     " || held.has(item)",
     "",
   ),
+  ...UNLOGGED_MUTANTS.map((mutant) => one(...mutant)),
+  {
+    name: "late-freeze-readable",
+    what: "a merged freeze does not void the readable verdicts that are on their way",
+    edits: [
+      {
+        file: "src/ledger/secrecy/freeze.ts",
+        find: 'if (submission.phase !== "assigned") return;',
+        replace: "return;",
+      },
+      { file: "src/ledger/secrecy/freeze.ts", find: "? isConcealed(statement) && ", replace: "? " },
+    ],
+  },
   ...ORGANIZED_MUTANTS.map((mutant) => one(...mutant)),
   one(
     "council-not-drawn",

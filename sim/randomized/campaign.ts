@@ -8,7 +8,8 @@ import { drawStopsScenario } from "./generate-stops.ts";
 import { withDrawnOfficialRules, withDrawnScoring } from "./generate-scoring.ts";
 import { drawOverloadScenario } from "./generate-overload.ts";
 import { drawLongOutageScenario } from "./generate-long-outage.ts";
-import { drawUpgradeScenario } from "./generate-upgrade.ts";
+import { drawRemovalScenario } from "./generate-removal.ts";
+import { drawOlderUpgradeScenario, drawUpgradeScenario } from "./generate-upgrade.ts";
 
 /**
  * - faults: short contests with many faults and liars.
@@ -20,6 +21,7 @@ import { drawUpgradeScenario } from "./generate-upgrade.ts";
  * - two-mishaps: one machine fails while something else is wrong.
  * - upgrade: the machines get a release with another sandbox.
  * - stops: nodes are stopped cleanly during other faults.
+ * - removal: the organizer removes a standby, or replaces the recovery key.
  * - mixed: any world, and sometimes an older protocol.
  */
 export type WorldKind = "mixed" | "basic" | keyof typeof GENERATORS;
@@ -33,12 +35,16 @@ const GENERATORS = {
   "two-mishaps": drawTwoMishapsScenario,
   stops: drawStopsScenario,
   upgrade: drawUpgradeScenario,
+  removal: drawRemovalScenario,
 };
 
 /** The share of protocol 4 in a mixed campaign, and that of protocol 5. */
 const RELEASED_PROTOCOL_SHARE = 0.1;
 /** The share of each of the worlds that are not basic. */
 const SPECIAL_SHARE = 0.05;
+const SPECIAL_WORLDS = ["long-outage", "two-mishaps", "upgrade", "stops", "removal"] as const;
+/** The share of the organized contests that take rare paths, such as a dropped branch in many parts. */
+const RARE_PATHS_SHARE = 0.15;
 
 /** Few, because each has ten times the usual number of submissions. */
 const OVERLOAD_SHARE = 0.04;
@@ -70,13 +76,13 @@ function drawWorld(seed: number, worlds: WorldKind): Scenario {
 function drawMixedWorld(seed: number): Scenario {
   const random = new Randomness(seed).stream(-1, "draw/mix");
   const protocol = [4, 5][Math.floor(random.fraction() / RELEASED_PROTOCOL_SHARE)];
-  // Protocol 4 has no standbys, and a member that is upgraded after the sage can be quarantined in it.
-  if (protocol === 4) return { ...random.pick([drawScenario, drawContest])(seed), protocol };
-  const special = (["long-outage", "two-mishaps", "upgrade", "stops"] as const)[
-    Math.floor(random.fraction() / SPECIAL_SHARE)
-  ];
-  const world = drawWorld(seed, special ?? "basic");
-  return protocol === undefined ? withDrawnWithdrawals(world) : { ...world, protocol };
+  // Protocol 4 has no standbys.
+  if (protocol === 4) return { ...random.pick([drawScenario, drawOlderUpgradeScenario, drawContest])(seed), protocol };
+  const kind = SPECIAL_WORLDS[Math.floor(random.fraction() / SPECIAL_SHARE)] ?? "basic";
+  // Before protocol 6, a removal does not end authority.
+  if (protocol !== undefined) return { ...drawWorld(seed, kind === "removal" ? "basic" : kind), protocol };
+  const world = withDrawnWithdrawals(drawWorld(seed, kind));
+  return world.agenda !== undefined && random.chance(RARE_PATHS_SHARE) ? { ...world, maybe: 0.3 } : world;
 }
 
 const WITHDRAWAL_SHARE = 0.2;

@@ -3,7 +3,7 @@ import type { Notice } from "../../sessions/index.ts";
 import type { SageNotice } from "../../sage/index.ts";
 import { InvariantError, type NodeId } from "../../src/model/index.ts";
 import { CHECKERS } from "../checkers/index.ts";
-import { Violation } from "../checkers/checker.ts";
+import { type CheckerMaker, Violation } from "../checkers/checker.ts";
 import { Referee } from "../checkers/referee.ts";
 import { ContestWorld } from "../contest/contest-world.ts";
 import { hasLots, nodeCount, type Scenario } from "../contest/scenario.ts";
@@ -30,6 +30,8 @@ export interface RunResult {
 
 export interface RunOptions {
   readonly narrator?: Narrator;
+  /** Instead of all of them, to show what one checker catches alone. */
+  readonly checkers?: readonly CheckerMaker[];
   /** Instead of ideal signatures. */
   readonly keys?: IdealKeys;
   /** Every message is encoded, hashed and read as between real nodes; slower, and nothing else changes. */
@@ -60,7 +62,7 @@ function run(drawn: Scenario, options: RunOptions): RunResult {
   const contest = new ContestWorld(scenario, keys, !sharesLedgers);
   const { world } = contest;
   playCoalition(contest);
-  const referee = new Referee(contest, CHECKERS);
+  const referee = new Referee(contest, options.checkers ?? CHECKERS);
   const { context, sometimes } = referee;
   const leaders = new Leaders();
   const admitted = new Set<number | undefined>();
@@ -119,7 +121,11 @@ function run(drawn: Scenario, options: RunOptions): RunResult {
     virtualMs: world.now / 1000,
     events: world.counters.events,
     steps: world.counters.steps,
-    faults: { ...injector.counts, ...(scenario.mishap && { [scenario.mishap.type]: 1 }) },
+    faults: {
+      ...injector.counts,
+      ...(scenario.mishap && { [scenario.mishap.type]: 1 }),
+      ...(scenario.removal && { [scenario.removal.type]: 1 }),
+    },
     sometimes: sometimes.counts,
   };
 }

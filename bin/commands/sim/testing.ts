@@ -31,7 +31,7 @@ const DEFAULT_WORLDS: WorldKind = "mixed";
 function worldsOption(): Option {
   return new Option(
     "--worlds <kind>",
-    "faults: faults and liars; organized: admin commands and outages; one-machine: any one machine fails; overload: a rush; basic: these four; long-outage: up to an hour; two-mishaps; stops; upgrade; mixed: all",
+    "faults: faults and liars; organized: admin commands and outages; one-machine: any one machine fails; overload: a rush; basic: these four; long-outage: up to an hour; two-mishaps; stops; upgrade; removal; mixed: all",
   )
     .choices([
       "mixed",
@@ -44,6 +44,7 @@ function worldsOption(): Option {
       "two-mishaps",
       "stops",
       "upgrade",
+      "removal",
     ] satisfies WorldKind[])
     .default(DEFAULT_WORLDS);
 }

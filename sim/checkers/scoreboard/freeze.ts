@@ -1,5 +1,6 @@
 /** What the freeze must hide and may hide, according to the schedule and the admin commands (protocol.md §10). */
 import type { Ledger } from "../../../src/ledger/state.ts";
+import { supports } from "../../../src/model/index.ts";
 import { commandsOf } from "./attempts.ts";
 import { ContestClock } from "./clock.ts";
 
@@ -18,16 +19,22 @@ export function* wrongFreeze(ledger: Ledger, from: number | null, now: number): 
   const switches = commands.filter(({ action }) => action.type === "freeze" || action.type === "unfreeze");
   const last = switches.at(-1);
   if (last?.action.type === "freeze" && (from === null || from > last.at)) yield "a freeze hides too little";
-  const wasRevealed = switches.some(({ action, at }) => action.type === "unfreeze" && leftMs(at) <= 0);
+  // Before protocol 5, any unfreeze cancels the schedule, and an earlier end moves the freeze into the past.
+  const isOlder = !supports(manifest, "scheduledFreeze");
+  const wasRevealed = switches.some(({ action, at }) => action.type === "unfreeze" && (isOlder || leftMs(at) <= 0));
   // A node whose clock is behind the log's may already have an extension from its future.
   if (from === null && !wasRevealed && now >= ledger.blockAt && isScheduled(now))
     yield "the scheduled freeze is missing";
   // The other side of a fork may have reached the scheduled freeze by its own timeline.
   if (from === null || (freezeMs !== null && ledger.administration.merges.length > 0)) return;
+  // A removed machine's freeze stays although its command is held, because that room's verdicts were hidden.
+  const held = ledger.administration.merges.flatMap((merge) => merge.held);
+  if (held.some(({ order }) => order.action.type === "freeze" && order.at === from)) return;
   // An earlier end may move the scheduled freeze into the past only if a manual freeze has hidden that time.
   const isCovered = freezeMs !== null && new ContestClock(manifest, startsAt, commands).leftMs(from) <= freezeMs;
   const movedAt = commands.findLast(({ action }) => action.type === "extend")?.at ?? 0;
   const inForce = switches.findLast(({ at }) => at <= movedAt);
+  if (isCovered && isOlder) return;
   if (isCovered && inForce?.action.type === "freeze" && inForce.at <= from) return;
   // One command can bring the freeze on, and the next one in the same block extend the contest again.
   const isReachedAfter = (count: number): boolean =>

@@ -8,6 +8,7 @@ import { describe, it } from "node:test";
 import { promisify } from "node:util";
 import { runScenario } from "../../../sim/index.ts";
 import { MUTANTS } from "../../../sim/mutants/mutants.ts";
+import { UNLOGGED_MUTANTS } from "../../../sim/mutants/unlogged.ts";
 import { worldFor } from "./hunting-grounds.ts";
 
 const HUNT = path.join(import.meta.dirname, "hunt.ts");
@@ -15,11 +16,13 @@ const HUNT = path.join(import.meta.dirname, "hunt.ts");
 const OTHER_TESTS = ["secrecy", "guard"]
   .map((name) => readFileSync(path.join(import.meta.dirname, `${name}.long.test.ts`), "utf8"))
   .join();
+/** See organized-cases.ts. */
+const ONLY_ORGANIZED = new Set([...UNLOGGED_MUTANTS.map(([name]) => name), "late-freeze-readable"]);
 const WORLDS_MAX = 100;
 
 describe("simulator: mutants", { concurrency: Math.min(4, availableParallelism()) }, () => {
   for (const { name, what } of MUTANTS) {
-    if (OTHER_TESTS.includes(`"${name}"`)) continue;
+    if (OTHER_TESTS.includes(`"${name}"`) || ONLY_ORGANIZED.has(name)) continue;
     it(`${name} (${what}) is caught`, async (t) => {
       const { stdout } = await promisify(execFile)(process.execPath, [HUNT, name, `${WORLDS_MAX}`]);
       assert.notEqual(stdout, "", `none of ${WORLDS_MAX} worlds catches it`);

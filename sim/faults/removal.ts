@@ -1,0 +1,50 @@
+/** The organizer takes the authority from one of two machines, which keeps running (protocol.md §2, "Removal"). */
+import { signKeyReplacement, signStandby } from "../../sage/index.ts";
+import type { ParticipantState } from "../../sessions/index.ts";
+import { encodeBody, type Signer, signMessage } from "../../src/model/index.ts";
+import type { IdealKeys } from "../crypto/ideal.ts";
+import type { Host } from "../world/host.ts";
+
+export interface PlannedRemoval {
+  readonly atMs: number;
+  /** Either machine can replace the recovery key, and the laptop can also remove its standby. */
+  readonly type: "remove-standby" | "replace-key";
+  readonly by: number;
+  readonly removed: number;
+}
+
+/** Just below the first recovery key. */
+const NEW_RECOVERY_KEY = 999_998;
+
+/** Does nothing unless the machine has the log, and knows that both are the organizer's. */
+export function signRemoval(
+  { type, removed }: PlannedRemoval,
+  host: Host,
+  state: ParticipantState,
+  keys: IdealKeys,
+  key: Signer,
+): void {
+  const {
+    contest,
+    now,
+    live,
+    joining: { seats },
+  } = state;
+  const other = keys.signer(removed).id;
+  if (live === null || seats === null || !seats.isHolder(other) || !seats.isHolder(host.id)) return;
+  const appointment = {
+    key,
+    contest,
+    seats,
+    seat: keys.signer(0).id,
+    addresses: [],
+    now,
+    head: live.chain.committed.head,
+  };
+  const message =
+    type === "remove-standby"
+      ? signStandby({ ...appointment, to: other }, false)
+      : signKeyReplacement({ ...appointment, to: host.id }, keys.signer(NEW_RECOVERY_KEY).id);
+  const body = encodeBody("authorities", { messages: [message] });
+  host.receive(host.id, "direct", signMessage(keys.signer(host.index), contest, "authorities", body));
+}

@@ -1,0 +1,103 @@
+/**
+ * Several checkers allow more in organized contests. Each case is a mutant that one of them must still catch there, with
+ * no other checker running. `node THIS MUTANT` prints the first world that catches it.
+ */
+import { applyMutant } from "../../../bin/commands/sim/worker.ts";
+
+if (import.meta.main) await applyMutant(process.argv[2]);
+const { campaignScenario, plainScenario, runScenario } = await import("../../../sim/index.ts");
+const { CHECKERS } = await import("../../../sim/checkers/index.ts");
+const { worldFor } = await import("./hunting-grounds.ts");
+
+const WORLDS_MAX = 16;
+const agendaOf = (...steps) => ({
+  steps: steps.map(([type, atMs, seat = 0]) => ({ type, atMs, seat })),
+  requests: [],
+  closesMs: null,
+});
+const RULINGS = agendaOf(["override", 6000], ["rejudge", 7000], ["rejudge-apply", 9000]);
+const submission = (node, atMs, costMs = 20) => ({ node, atMs, problem: 0, verdict: "WA", costMs });
+
+/** The mutant's usual world, with an organizer at work. */
+const usual = (n, mutant) => ({ ...worldFor(mutant, n), agenda: RULINGS });
+const organized = (n) => campaignScenario(n, "organized");
+
+/** The laptop and node 2 are cut off from second 5 to 30, and the laptop takes over. */
+const outage = (rest) => (seed) =>
+  plainScenario({
+    seed,
+    sages: 2,
+    participants: 6,
+    councilSize: 3,
+    sessionMs: 600_000,
+    timing: { heartbeatMs: 600, suspectMs: 1800, deadMs: 3600, recoveryMs: 6000 },
+    faults: [{ type: "partition", atMs: 5000, side: [0, 2], oneWay: false, forMs: 25_000 }],
+    safetyMs: 32_000,
+    livenessMs: 120_000,
+    ...rest,
+  });
+const LOST_LAPTOP = {
+  mishap: { type: "destroyed", victim: 0, atMs: 28_000 },
+  workload: [submission(3, 25_000)],
+  agenda: agendaOf(...[22, 23, 24, 25, 26].map((second) => ["notice", second * 1000])),
+};
+
+export const CASES = {
+  "unlogged-verdict-reported": ["settledOnce", organized],
+  "unlogged-time-reported": ["settledOnce", organized],
+  "late-freeze-readable": [
+    "certifiedVerdict",
+    outage({
+      evaluators: "organizers",
+      agenda: agendaOf(["freeze", 22_000]),
+      latency: { type: "log-normal", medianMicros: 40_000, sigma: 0.3 },
+      workload: Array.from({ length: 30 }, (_, index) => submission(3 + (index % 5), 28_500 + 100 * index)),
+    }),
+  ],
+  "overturned-stands": ["disputes", usual],
+  "jury-of-its-own-case": ["disputes", usual],
+  "barred-counts": ["quarantine", usual],
+  "ban-ignored": ["quarantine", usual],
+  "loads-ignored": ["leastLoaded", usual],
+  "keys-for-all": ["secrecy", outage({ evaluators: "organizers", agenda: RULINGS, prying: true })],
+  "council-not-drawn": ["lots", usual],
+  "nonce-picks-cluster": ["lots", usual],
+  "fork-unreported": ["oneLog", outage(LOST_LAPTOP)],
+  "branch-forgotten": ["staysCommitted", outage(LOST_LAPTOP)],
+  "branch-cut-short": ["staysCommitted", outage({ ...LOST_LAPTOP, maybe: 0.7 })],
+  "merge-drops-freeze": [
+    "scores",
+    outage({
+      protocol: 4,
+      sages: 1,
+      agenda: agendaOf(["freeze", 22_000]),
+      workload: [submission(3, 25_000)],
+    }),
+  ],
+  "admission-redated": [
+    "anyOneMachine",
+    outage({
+      appointed: { 1: "successor" },
+      lateJoiners: { 1: 3000 },
+      durationMs: 5000,
+      mishap: { type: "replaced", victim: 0, by: 1, atMs: 400, copiedMs: null },
+      faults: [{ type: "partition", atMs: 400, side: [2], oneWay: false, forMs: 30_000 }],
+      agenda: { ...agendaOf(), closesMs: 20_000 },
+    }),
+  ],
+  "outbox-unordered": ["submissionOrder", (n, mutant) => ({ ...usual(n, mutant), protocol: 4 })],
+  "removed-commands-merged": ["removalEndsAuthority", (n) => campaignScenario(n, "removal")],
+};
+
+export function failureOf(mutant, n) {
+  const [checker, world] = CASES[mutant];
+  return runScenario(world(n, mutant), { checkers: CHECKERS.filter(({ name }) => name === checker) }).failure;
+}
+
+for (let world = 1; import.meta.main && world <= WORLDS_MAX; world += 1) {
+  const failure = failureOf(process.argv[2], world);
+  // An invariant with a number is a checker's, and not an assertion of the machine.
+  if (!/^\d/.test(failure?.invariant)) continue;
+  console.log(JSON.stringify({ world, what: failure.what }));
+  break;
+}
