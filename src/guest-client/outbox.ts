@@ -55,6 +55,9 @@ export class GuestOutbox {
   readonly #sourceKeys = new Map<string, number>();
   /** The messages that each host has stored. */
   readonly #accepted = new WeakMap<HostConnection, Set<string>>();
+  /** Whether a stored message has failed for another reason than a busy host, such as a pause. */
+  #hasFailed = false;
+  #endsAt: number | null | undefined;
   #isWatching = false;
   #resendMs = RESEND_MS;
   #isRetryDue = false;
@@ -92,6 +95,7 @@ export class GuestOutbox {
         throw error;
       }
       if (isBusy(error)) this.#onBusy(submission, error);
+      else this.#hasFailed = true;
     }
     return { type: "submitted", submission };
   }
@@ -164,6 +168,7 @@ export class GuestOutbox {
     } catch (error) {
       // After an abort or a lost connection, the message stays stored for the next host.
       if (stop?.aborted !== true && !isUnreachable(error)) this.#store.logged(id);
+      else this.#hasFailed = true;
       throw error;
     }
   }
@@ -219,6 +224,7 @@ export class GuestOutbox {
       this.#showBusy(id, false);
     } catch (error) {
       if (isBusy(error) && view !== null) this.#onBusy(id, error);
+      else this.#hasFailed ||= !isFinal(error);
       if (!isFinal(error)) throw error;
       // The guest was told that the submission is saved, so it stays in the list with the reason.
       if (view === null) this.#store.logged(id);
@@ -284,8 +290,15 @@ export class GuestOutbox {
 
   /** Resends when the contest starts or resumes, because refused messages may be accepted now. */
   handle(event: PageEvent, host: HostConnection): void {
-    const isAgain = event.type === "changed" && event.what.includes("life");
-    if (isAgain && this.#store.unlogged().length > 0) void this.presentAgain(host);
+    if (event.type === "status") {
+      // An earlier end may come before the next retry.
+      if (this.#isRetryDue && event.status.endsAt !== this.#endsAt) void this.#presentMissing(host);
+      this.#endsAt = event.status.endsAt;
+    }
+    // This event also comes when someone else's submission gets its attested time, which is often in a rush.
+    if (event.type !== "changed" || !event.what.includes("life") || !this.#hasFailed) return;
+    this.#hasFailed = false;
+    void this.presentAgain(host);
   }
 }
 

@@ -53,13 +53,15 @@ export function ownerAudience({ node, version }: ServiceOptions): Audience {
   };
 }
 
-/** These happen all the time while a class is joining, and every page would read after each one. */
+/** These happen all the time while a class is joining or in a rush, and every page would read after each one. */
 const THROTTLED: ReadonlySet<string> = new Set<Trigger>([
   "latecomer",
   "died",
   "returned",
   "leader-elected",
   "session-started",
+  "submission-retimed",
+  "submission-delayed",
 ]);
 
 export function guestAudience({ node, version }: ServiceOptions): Audience {

@@ -36,6 +36,7 @@ import { EntryCodes } from "./entry-code.ts";
 import { GUEST_LIMITS, type GuestLimits, RATE_MESSAGES } from "./limits.ts";
 import { PublicUrl } from "./public-url.ts";
 import { Toolchains } from "./toolchains.ts";
+import { Turns } from "./turns.ts";
 
 export interface GuestServerOptions extends Pick<HttpServerOptions, "port" | "tls"> {
   /** An IP address. Undefined listens on all of them. */
@@ -93,6 +94,7 @@ export class GuestServer {
   readonly #streams = new Map<ServerResponse, { readonly session: string | null; readonly desk: Desk }>();
   readonly #streamsOfAddress = new Counts();
   readonly #learning = setInterval(() => this.#learnOrigins(), LEARN_ORIGINS_MS).unref();
+  readonly #turns = new Turns();
   #bodyBytes = 0;
 
   /** Use `serveGuests`. */
@@ -188,19 +190,22 @@ export class GuestServer {
     if (operation === "register") this.#limit("registrationsOfAddress", address);
     if (operation === "login") this.#limit("loginsOfAddress", address);
     const isMessage = operation === "present" || operation === "deliver";
+    // No guest may be late because of the others.
+    const isUrgent = isMessage && desk.isLastMinute?.(session) === true;
     if (isMessage) {
-      // No guest may be late because of the others in its school.
-      if (desk.isLastMinute?.(session) !== true) this.#limit("messagesOfAddress", address);
+      if (!isUrgent) this.#limit("messagesOfAddress", address);
       this.#limit("messagesOfGuest", session ?? address);
     }
     const largeMax = isMessage && desk.takesAnswers === true ? ANSWERS_REQUEST_BYTES_MAX : REQUEST_BYTES_MAX;
     const bytesMax = isLargeOperation(operation) ? largeMax : SMALL_BYTES_MAX;
     this.#reserve(Math.min(Number(request.headers["content-length"] ?? bytesMax) || 0, bytesMax), response);
     await answerOperation(
-      async (body, hooks) =>
-        operation === "entry-code"
+      async (body, hooks) => {
+        if (!isUrgent) await this.#turns.wait();
+        return operation === "entry-code"
           ? codes.redeem(body, address, Date.now())
-          : await desk.call(operation, body, { session, address: this.#addressOf(request), ...hooks }),
+          : await desk.call(operation, body, { session, address: this.#addressOf(request), ...hooks });
+      },
       request,
       response,
       bytesMax,

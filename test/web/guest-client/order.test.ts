@@ -28,3 +28,21 @@ test("guest order: neither a retry nor a new submission overtakes one whose requ
   assert.deepEqual(received, made);
   for (const id of made) store.logged(id);
 });
+
+test("guest resends: the contest changes: a failed submission is sent again, and an accepted one is not", async () => {
+  const contest = { id: "c".repeat(64), manifest: { problems: [{ id: "sum" }] } };
+  let requests = 0;
+  const ask = async () => {
+    if ((requests += 1) === 1) throw new NodeError(UNREACHABLE, "the request was lost");
+  };
+  const host = { contest, offsetMs: 0, sealed: (plain) => plain, ask };
+  const store = new GuestStore(null, contest.id);
+  const outbox = new GuestOutbox({ known: async () => host, ask: async (work) => await work(host) }, store);
+  const { submission } = await outbox.submit({ problem: "sum", language: "python3", filename: "a.py", source: "" });
+  for (let change = 0; change < 3; change += 1) {
+    outbox.handle({ type: "changed", what: ["life"] }, host);
+    await new Promise(setImmediate);
+  }
+  assert.equal(requests, 2);
+  store.logged(submission);
+});

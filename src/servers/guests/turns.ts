@@ -1,0 +1,27 @@
+/**
+ * Lets only a few requests run in each turn of the event loop. A node handles one slice of messages and one write to its
+ * disk in a turn, so hundreds of requests at once would keep it from finishing what it has accepted.
+ */
+
+/** Together they take about as long as the node's own slice. */
+export const REQUESTS_PER_TURN = 8;
+
+export class Turns {
+  /** The limits on connections and requests bound this. */
+  readonly #waiting: (() => void)[] = [];
+  #started = 0;
+
+  /** Requests run in the order in which they came. */
+  async wait(): Promise<void> {
+    if (this.#started === REQUESTS_PER_TURN) return await new Promise((resolve) => void this.#waiting.push(resolve));
+    if (this.#started === 0) setImmediate(() => this.#nextTurn());
+    this.#started += 1;
+  }
+
+  #nextTurn(): void {
+    const next = this.#waiting.splice(0, REQUESTS_PER_TURN);
+    this.#started = next.length;
+    if (next.length > 0) setImmediate(() => this.#nextTurn());
+    for (const start of next) start();
+  }
+}
