@@ -33,7 +33,7 @@ const { values } = parseArgs({
     guests: { type: "string", default: "400" },
     "warm-up": { type: "string", default: isQuick ? "18" : "30" },
     seconds: { type: "string", default: isQuick ? "8" : "15" },
-    steps: { type: "string", default: isQuick ? "4" : "6" },
+    steps: { type: "string", default: isQuick ? "3" : "6" },
     against: { type: "string" },
     etcd: { type: "string" },
     overload: { type: "boolean", default: false },
