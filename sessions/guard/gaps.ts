@@ -1,5 +1,5 @@
 /**
- * When the organizer's machines change without a hand-over, the log may have a gap: what only the others knew. A machine
+ * When the organizer's machines change without a hand-over, the log may have a gap: what only others knew. A machine
  * assumes so at every start, until it has stored that witnesses have closed the gap (`restored.ts`).
  */
 import type { Seats } from "../../src/model/index.ts";

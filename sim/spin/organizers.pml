@@ -13,7 +13,7 @@
  * Broken variants: -DNO_GUARD (a machine acts on its own log), -DNO_MARK (a restored machine believes its log),
  * -DNO_REMOVAL (a removed machine's branch counts like any other), -DNO_FULLER (of two final branches either can win)
  * and -DNO_KEEPING (a node may give up on the facts that it dropped). -DWATCHED=FACT checks the promise for one fact.
- * With -DSTANDBY_VOUCHES a standby confirms a backup, and with -DSUCCESSOR_WINS a replaced laptop's branch always loses.
+ * With -DSTANDBY_VOUCHES a standby confirms a backup, and with -DSUCCESSOR_WINS a replaced laptop's branch loses.
  */
 #define LAPTOP 0
 #define STANDBY 1
