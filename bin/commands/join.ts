@@ -21,10 +21,13 @@ export function registerJoin(program: Command): void {
     .addOption(
       new Option(
         "--from <addresses>",
-        "fetch the invite from one of these sages (HOST:PORT), and wait until one answers",
+        "fetch the invite from the organizer's nodes (HOST:PORT,…), and wait until one answers",
       ).conflicts(["role", "contest"]),
     )
-    .option("--secret-file <file>", "with --from: a copy of the sage's --judge-secret-file or --standby-secret-file")
+    .option(
+      "--secret-file <file>",
+      "with --from: a copy of the organizer's --judge-secret-file or --standby-secret-file",
+    )
     .option(...RESET_OPTIONS)
     .option("--verbose", "also print network events and other people's submissions")
     .option("--stop-with-input", "stop when standard input ends")
@@ -40,7 +43,7 @@ Examples:
   dikast join --data-dir ~/contest
   dikast join "$INVITE" --role juror --slots 4
   dikast join "$INVITE" --role observer --guests    # host contestants who only have a browser
-  dikast join --from sage:9000 --secret-file judge.secret
+  dikast join --from contest.example.org:9000 --secret-file judge.secret
 `,
     )
     .action(async (text: string | undefined, options: JoinOptions & { readonly role: string }) => {

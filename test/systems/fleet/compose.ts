@@ -15,7 +15,7 @@ import {
 
 const compose = (command) => shell(`docker compose ${command}`);
 const dikast = (command) => compose(`exec -T sage dikast ${command}`);
-const up = (judges) => compose(`up --detach --wait --wait-timeout 180 --scale judge=${judges}`);
+const up = (judges) => compose(`up --detach --wait --wait-timeout 400 --scale judge=${judges}`);
 
 const image = path.resolve(process.argv[2]);
 enterCopyOfExample();

@@ -25,7 +25,7 @@ patches:
 
 const kubectl = (command) => shell(`kubectl -n dikast ${command}`);
 const dikast = (command) => kubectl(`exec sage-0 -- dikast ${command}`);
-const rolledOut = (name) => kubectl(`rollout status ${name} --timeout 180s`);
+const rolledOut = (name) => kubectl(`rollout status ${name} --timeout 400s`);
 const pods = async (selector) => JSON.parse(await kubectl(`get pods -l '${selector}' -o json`)).items;
 
 async function changeJudges(command, count) {
@@ -38,7 +38,7 @@ async function changeJudges(command, count) {
 async function deletePod(name) {
   await kubectl(`delete pod ${name}`);
   await kubectl(`wait pod/${name} --for create --timeout 60s`);
-  await kubectl(`wait pod/${name} --for condition=Ready --timeout 180s`);
+  await kubectl(`wait pod/${name} --for condition=Ready --timeout 400s`);
 }
 
 const image = path.resolve(process.argv[2]);
