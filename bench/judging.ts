@@ -27,6 +27,8 @@ const { values } = parseArgs({
   },
 });
 if (values.base === undefined) throw new Error("name the checkout to compare with: --base CHECKOUT");
+// Exiting ends the nodes too.
+process.once("SIGTERM", () => process.exit(1));
 const checkouts = { base: path.resolve(values.base), ours: path.resolve(import.meta.dirname, "..") };
 for (const name of values.rows.split(",")) {
   const row = ROWS[name];

@@ -74,5 +74,10 @@ export async function sharedTestsRow({ checkouts, isSmall }: Comparison): Promis
   const rooms = await Promise.all([openClassroom(checkouts.base, shape), openClassroom(checkouts.ours, shape)]);
   await using base = rooms[0];
   await using ours = rooms[1];
-  await compareWaits("heavy tests on two slots", { base, ours }, heavy(30_000_000), isSmall ? 1 : 2);
+  await compareWaits(
+    "heavy tests on two slots",
+    { base, ours },
+    heavy(isSmall ? 10_000_000 : 30_000_000),
+    isSmall ? 1 : 2,
+  );
 }

@@ -137,7 +137,7 @@ export class SharedTests {
   }
 
   #isRunning(test: number): boolean {
-    return this.#members.values().some(({ running }) => running === test);
+    return [...this.#members.values()].some(({ running }) => running === test);
   }
 
   *#spareTests(): Generator<number> {
