@@ -9,9 +9,23 @@ const STOPS_MAX = 4;
 
 export function drawStopsScenario(seed: number): Scenario {
   const random = new Randomness(seed).stream(-1, "draw/stops");
-  const scenario = random.pick([drawScenario, drawOrganizedScenario])(seed);
+  const scenario = withStoppedJudge(random.pick([drawScenario, drawOrganizedScenario])(seed));
   const stops = Array.from({ length: random.between(1, STOPS_MAX) }, () =>
     drawFault("stop", random.between(WARM_UP_MS, scenario.safetyMs), nodeCount(scenario), random),
   );
   return { ...scenario, faults: [...scenario.faults, ...stops].sort((a, b) => a.atMs - b.atMs) };
+}
+
+/** The organizer trusts the last juror, which stops halfway through the faults. */
+function withStoppedJudge(scenario: Scenario): Scenario {
+  const { agenda, jurors, faults, safetyMs } = scenario;
+  if (agenda === undefined || jurors === 0) return scenario;
+  const steps = [{ atMs: WARM_UP_MS, seat: 0, type: "judge" } as const, ...agenda.steps];
+  const stop = {
+    type: "stop",
+    atMs: Math.round(safetyMs / 2),
+    nodes: [nodeCount(scenario) - 1],
+    downMs: safetyMs,
+  } as const;
+  return { ...scenario, agenda: { ...agenda, steps }, faults: [...faults, stop] };
 }
