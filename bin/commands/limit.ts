@@ -17,19 +17,21 @@ export function registerLimit(program: Command): void {
     .option("--relay-limit <mbit>", "network: the most to relay for others in Mbit/s, or none; 0 turns relaying off")
     .addHelpText("after", "\nExample:\n  dikast limit --slots 1 --relay-limit 2\n")
     .action(async (options: Options) => {
+      const slots = numberIn(options, "slots");
+      const cacheMib = numberIn(options, "cacheMib");
       const relayLimit = numberIn(options, "relayLimit");
       const wanted = {
-        slots: numberIn(options, "slots"),
-        cacheMib: numberIn(options, "cacheMib"),
-        relayLimit: relayLimit === Number.POSITIVE_INFINITY ? null : relayLimit,
+        ...(slots !== undefined && { slots }),
+        ...(cacheMib !== undefined && { cacheMib }),
+        ...(relayLimit !== undefined && { relayLimit: Number.isFinite(relayLimit) ? relayLimit : null }),
       };
       const reply = await withApi(options, async (api) => {
-        if (Object.values(wanted).some((value) => value !== undefined)) await api.call("limit-resources", wanted);
+        if (Object.keys(wanted).length > 0) await api.call("limit-resources", wanted);
         return await api.call("resources", {});
       });
       if (options.json === true) return printJson(reply);
       print(table(resourceRows(reply.use, reply.limits)));
-      if (wanted.slots === 0) printNote("This node no longer judges. If no other machine does, submissions wait.\n");
+      if (slots === 0) printNote("This node no longer judges. If no other machine does, submissions wait.\n");
     });
 }
 
