@@ -131,8 +131,11 @@ export function peersOf(m: Machine): readonly PeerView[] {
   const sages = sagesOf(m);
   const ids = new Set<NodeId>([...(live?.ledger.maps.members.keys() ?? []), ...sages, ...m.peers.keys()]);
   ids.delete(m.self);
-  for (const node of live?.ledger.secrecy.away ?? [])
-    if (m.peers.get(node)?.connected !== true && live?.ledger.maps.members.has(node) !== true) ids.delete(node);
+  // Judges and observers come and go, so they are listed only while they are connected.
+  for (const [node, { connected }] of m.peers) {
+    const belongs = live === null || live.ledger.maps.members.has(node) || m.joining.seats?.wasSage(node) === true;
+    if (!connected && !belongs) ids.delete(node);
+  }
   return [...ids].sort().map((peer) => peerView(m, live, peer, sages));
 }
 

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { doubtsAbout } from "../../../sessions/guard/doubts.ts";
 import { ordersOf } from "../../../sessions/organizing-view.ts";
+import { peersOf } from "../../../sessions/view.ts";
 import { judgesView } from "../../../sessions/secrecy/view.ts";
 import { fleet, range, stoppable } from "./script.ts";
 
@@ -20,6 +21,7 @@ test("judges: they come and go, cleanly or killed: no key, row or doubt is left"
     for (const node of judges.slice(0, 3)) s.world.crash(node, "wipe");
     s.wait(2);
     assert.deepEqual(listed(s), [0, ...judges.slice(0, 3)]);
+    assert.equal(peersOf(s.state()).length, 1);
     s.wait(14);
     assert.deepEqual(listed(s), [0]);
   }
