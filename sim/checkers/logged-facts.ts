@@ -4,6 +4,7 @@ import type { Fact, ReceiptFact } from "../../src/model/messages/merge.ts";
 
 export interface LoggedCommand {
   readonly id: Hash;
+  readonly by: NodeId;
   /** The time of its first block, on whichever branch. */
   readonly at: number;
   readonly action: Action;
@@ -26,6 +27,16 @@ export function newHoldersIn(entry: LogEntry): readonly NodeId[] {
   return bodiesIn(entry, "authority").flatMap((body) => decodeBody("authority", body)?.to ?? []);
 }
 
+export function removesMachine(entry: LogEntry): boolean {
+  const changes = bodiesIn(entry, "authority").flatMap((body) => decodeBody("authority", body) ?? []);
+  return changes.some(({ standby, recoveryKey }) => standby === false || recoveryKey !== undefined);
+}
+
+/** Whether the organizer confirms a removed machine's commands with this entry. */
+export function isConfirmation(entry: LogEntry): boolean {
+  return entry.type === "merge" && decodeBody("merge", entry.message.body)?.decision === "confirm";
+}
+
 /** The teams that an entry admits or imports. */
 export function newcomersIn(entry: LogEntry): readonly NodeId[] {
   const admitted = bodiesIn(entry, "admission").flatMap((body) => decodeBody("admission", body)?.node ?? []);
@@ -40,6 +51,8 @@ export function commandsIn(entry: LogEntry, blockAt: number): readonly LoggedCom
       : factsIn(entry).filter((fact) => fact.type === "signed");
   return signed.flatMap(({ message, at }) => {
     const action = message.kind === "order" ? decodeBody("order", message.body)?.action : undefined;
-    return action === undefined ? [] : [{ id: requestIdOf(message), at: Math.min(at, blockAt), action }];
+    return action === undefined
+      ? []
+      : [{ id: requestIdOf(message), by: message.signer, at: Math.min(at, blockAt), action }];
   });
 }

@@ -2,10 +2,10 @@
  * Invariant 20: removal ends authority. Every node learns of it, and a command that the machine signs after the removal
  * was committed, on whichever branch, takes effect only if the organizer confirms it.
  */
-import { decodeBody, type Hash } from "../../src/model/index.ts";
+import type { Hash } from "../../src/model/index.ts";
 import { clockSpreadMs } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
-import { commandsIn } from "./logged-facts.ts";
+import { commandsIn, isConfirmation, removesMachine } from "./logged-facts.ts";
 
 const NAME = "20-removal";
 
@@ -35,13 +35,8 @@ export const removalEndsAuthority: CheckerMaker = ({ contest }) => {
     survivesForks: true,
     committed({ block }) {
       for (const entry of block.entries) {
-        if (entry.type === "authority") {
-          const authority = decodeBody("authority", entry.message.body);
-          if (authority?.standby === false || authority?.recoveryKey !== undefined)
-            removedAt = Math.min(removedAt, block.at);
-        }
-        if (entry.type === "merge" && decodeBody("merge", entry.message.body)?.decision === "confirm")
-          for (const { id } of commandsIn(entry, block.at)) confirmed.add(id);
+        if (removesMachine(entry)) removedAt = Math.min(removedAt, block.at);
+        if (isConfirmation(entry)) for (const { id } of commandsIn(entry, block.at)) confirmed.add(id);
       }
     },
     awaited: () => broken().next().value,

@@ -21,7 +21,14 @@ import { GUEST_KEYS_FROM, nodesFrom } from "../contest/scenario.ts";
 import { keysIn, openedStatement, rootKeysOf, secretsOfProblem } from "../contest/secrets.ts";
 import type { Host } from "../world/host.ts";
 import { type Checker, type CheckerMaker, Violation } from "./checker.ts";
-import { commandsIn, type LoggedCommand, mergedReceiptsIn, newHoldersIn } from "./logged-facts.ts";
+import {
+  commandsIn,
+  isConfirmation,
+  removesMachine,
+  type LoggedCommand,
+  mergedReceiptsIn,
+  newHoldersIn,
+} from "./logged-facts.ts";
 import { kindOf, objectiveOf } from "../contest/kinds.ts";
 import { certificatesIn } from "../../src/model/messages/confirmation.ts";
 
@@ -66,6 +73,7 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
   const replacesTests = scenario.agenda?.steps.some(({ type }) => type === "replace") === true;
   /** The organizer has published the keys on this branch. */
   let isPublic = false;
+  let removedMachine: NodeId | undefined;
   let blocks = 0;
   let accesses: Access[] = [];
   const blocksAt = (host: Host): number => (contest.stateOf(host)?.live?.chain.committed.head.index ?? -1) + 1;
@@ -187,7 +195,10 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
           removed.delete(holder);
           if (!entitled.has(`${holder}/*`)) entitled.set(`${holder}/*`, index);
         }
-        for (const command of commandsIn(entry, block.at)) onOrder(command, index);
+        for (const command of commandsIn(entry, block.at))
+          if (command.by !== removedMachine || isConfirmation(entry)) onOrder(command, index);
+        if (removesMachine(entry))
+          removedMachine = scenario.removal && contest.keys.signer(scenario.removal.removed).id;
         for (const { submission, sealed } of mergedReceiptsIn(entry)) if (sealed === true) frozen.add(submission);
         if (entry.type === "receipt" && freezeFrom !== null && entry.at >= freezeFrom) frozen.add(entry.submission);
         for (const certificate of certificatesIn(entry)) onVerdict(certificate, index);

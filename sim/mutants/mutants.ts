@@ -60,7 +60,7 @@ export const MUTANTS: readonly Mutant[] = [
         find: 'if (submission.phase !== "assigned") return;',
         replace: "return;",
       },
-      { file: "src/ledger/secrecy/freeze.ts", find: "? isConcealed(statement) && ", replace: "? " },
+      { file: "src/ledger/fold.ts", find: "!isSealedAsRequired(submission, statement)", replace: "false" },
     ],
   },
   ...ORGANIZED_MUTANTS.map((mutant) => one(...mutant)),

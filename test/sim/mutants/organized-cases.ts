@@ -48,10 +48,13 @@ export const CASES = {
   "late-freeze-readable": [
     "certifiedVerdict",
     outage({
+      // Unlike a sage, a trusted judge does not know that a merge is coming.
+      sages: 1,
+      jurors: 1,
       evaluators: "organizers",
-      agenda: agendaOf(["freeze", 22_000]),
+      agenda: agendaOf(["judge", 2500], ["freeze", 22_000]),
       latency: { type: "log-normal", medianMicros: 40_000, sigma: 0.3 },
-      workload: Array.from({ length: 30 }, (_, index) => submission(3 + (index % 5), 28_500 + 100 * index)),
+      workload: Array.from({ length: 30 }, (_, index) => submission(3 + (index % 4), 28_500 + 100 * index)),
     }),
   ],
   "overturned-stands": ["disputes", usual],
