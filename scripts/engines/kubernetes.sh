@@ -18,7 +18,8 @@ END
   daemon etcd --data-dir /run/etcd
   daemon kube-apiserver --etcd-servers http://127.0.0.1:2379 --cert-dir /run/certs --token-auth-file /run/tokens.csv \
     --advertise-address "$NODE_ADDRESS" --service-cluster-ip-range "$SERVICE_RANGE" \
-    --service-account-{,signing-}key-file=/run/accounts.key --service-account-issuer test
+    --service-account-{,signing-}key-file=/run/accounts.key --service-account-issuer test \
+    --kubelet-preferred-address-types InternalIP
   wait_until kubectl get --raw /readyz
 }
 
