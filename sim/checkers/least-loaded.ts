@@ -3,6 +3,7 @@
  * §6.3). It counts tasks itself, and does not depend on how the scheduler estimates costs and capacities.
  */
 import { DISPUTE_PANEL, type Hash, type LogEntry, sessionOfTerm } from "../../src/model/index.ts";
+import { certificatesIn } from "../../src/model/messages/confirmation.ts";
 import { assignsByLoad } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 
@@ -46,6 +47,8 @@ export const leastLoaded: CheckerMaker = ({ contest, isHonest, maps, model }) =>
         block.entries.some(
           (entry) => DISTURBING.has(entry.type) || (entry.type === "map" && entry.session === session),
         );
+      // A correction excludes the false verdict's signers.
+      isDisturbed ||= block.entries.some((entry) => entry.type === "confirmation" && certificatesIn(entry).length > 0);
       if (isDisturbed) return;
       for (const entry of block.entries) {
         if (entry.type !== "assignment") continue;

@@ -7,6 +7,7 @@ import {
   type ParticipantCommand,
   type ParticipantReply,
   type ParticipantState,
+  statusOf,
   unloggedOf,
 } from "../../sessions/index.ts";
 import { isPaused } from "../../src/contest/index.ts";
@@ -210,6 +211,7 @@ export class Organizer {
     const desk = this.#deskOf(0);
     const { scenario, world } = this.#at;
     if (desk !== undefined) this.#removeIfDue(desk);
+    this.#acceptLoss();
     const opener = this.#workingSage(0);
     // These contests cannot wait for every node to register.
     const isOpenedByHand = scenario.teamNodes !== undefined || scenario.mishap !== undefined;
@@ -237,6 +239,18 @@ export class Organizer {
     const type = this.#dueStep(desk);
     const command = type && this.#choose(desk, { seat: 0, type }, random);
     if (command !== undefined) this.#issue(desk, command);
+  }
+
+  /** After two mishaps, a damaged machine may have had the only copy of some blocks. It then asks its owner. */
+  #acceptLoss(): void {
+    const { mishap, faults, safetyMs } = this.#at.scenario;
+    const { world } = this.#at;
+    if (mishap === undefined || faults.length === 0 || world.now < (safetyMs + REUNION_MS) * 1000) return;
+    for (const host of world.hosts) {
+      const state = host.status === "up" ? this.#at.stateOf(host) : undefined;
+      if (state?.repair != null && statusOf(state).repair?.isIncomplete === true)
+        world.command(host.index, { type: "accept-loss" });
+    }
   }
 
   #removeIfDue({ node, state }: Desk): void {
