@@ -69,7 +69,7 @@ function withDrawnReruns(scenario: Scenario): Scenario {
 }
 
 function drawWorld(seed: number, worlds: WorldKind): Scenario {
-  if (worlds === "mixed") return drawMixedWorld(seed);
+  if (worlds === "mixed") return withDrawnTurns(drawMixedWorld(seed));
   return worlds === "basic" ? drawBasicWorld(seed) : GENERATORS[worlds](seed);
 }
 
@@ -83,6 +83,19 @@ function drawMixedWorld(seed: number): Scenario {
   if (protocol !== undefined) return { ...drawWorld(seed, kind === "removal" ? "basic" : kind), protocol };
   const world = withDrawnWithdrawals(drawWorld(seed, kind));
   return world.agenda !== undefined && random.chance(RARE_PATHS_SHARE) ? { ...world, maybe: 0.3 } : world;
+}
+
+const TURNS_SHARE = 0.5;
+const LONG_SUBMISSIONS = 3;
+/** Long enough to pause, and to open the quick lane. */
+const LONG_COST_MS = 4_000;
+
+function withDrawnTurns(scenario: Scenario): Scenario {
+  const random = new Randomness(scenario.seed).stream(-1, "draw/turns");
+  if (!random.chance(TURNS_SHARE)) return scenario;
+  const share = Math.min(0.5, LONG_SUBMISSIONS / scenario.workload.length);
+  const workload = scenario.workload.map((each) => (random.chance(share) ? { ...each, costMs: LONG_COST_MS } : each));
+  return { ...scenario, takesTurns: true, workload };
 }
 
 const WITHDRAWAL_SHARE = 0.2;
