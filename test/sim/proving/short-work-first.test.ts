@@ -43,10 +43,10 @@ test("turns: a program that is too heavy for the quick lane goes before a submit
 
 test("turns: more new work than one slot can do: a long evaluation is not starved", () => {
   const s = begin(LONE_HOST);
-  const long = s.submit(1, "TLE", 9_000);
-  for (let second = 21; second < 130; second += 3) {
-    s.submit(2 + (second % 2), "WA", 3_900);
-    s.until(second + 3);
+  const long = s.submit(1, "TLE", 4_500);
+  for (let second = 21; second < 40; second += 1) {
+    for (const node of [2, 2, 3, 3]) s.submit(node, "WA", 500);
+    s.until(second + 1);
   }
   assert.match(s.describe(long), /^TLE/);
 });
