@@ -1,13 +1,12 @@
 /** The test runner. `npm test -- --help` lists its options, and docs/internals/testing.md explains the tiers. */
-import { tmpdir } from "node:os";
-import path from "node:path";
+import { spawnSync } from "node:child_process";
 import { BEFORE_RELEASE, EXPECTED_SKIPS } from "../.ci/tiers.ts";
 import { COST_TABLE, readCosts, recordCosts, ROOT } from "./testing/costs.ts";
-import { reportCoverage, startCoverage } from "./testing/coverage.ts";
 import { Report } from "./testing/report.ts";
 import { FILES_AT_ONCE, isLong } from "./testing/schedule.ts";
 import { parseOptions, select, USAGE } from "./testing/selection.ts";
-import { TestProcess } from "./testing/test-process.ts";
+import { QUICK_FLAGS, TEST_ENVIRONMENT, TestProcess } from "./testing/test-process.ts";
+import { toolPath } from "./testing/tools.ts";
 
 /** A test file that takes longer than this is assumed to hang. */
 const FILE_TIMEOUT_MS = 10 * 60_000;
@@ -18,8 +17,6 @@ const CI_FILE_TIMEOUT_MS = 18 * 60_000;
 const AGAIN_MAX = 4;
 /** Quick tests wait less than long ones, and each of their processes has to load the product. */
 const QUICK_FILES_AT_ONCE = 3;
-/** Simulations make much short-lived garbage, which is cheaper to collect in a large young generation. */
-const QUICK_FLAGS = ["--min-semi-space-size=64", "--max-semi-space-size=64"];
 
 process.chdir(ROOT);
 // The reader has gone, as in `npm test | head`.
@@ -32,6 +29,7 @@ const report = new Report({
 });
 if (options.help) console.log(USAGE);
 else if (options.list) console.log([...notes, ...files].join("\n"));
+else if (options.coverage && process.env["NODE_V8_COVERAGE"] === undefined) await runUnderC8();
 else await runTests();
 
 function orExit<T>(read: () => T): T {
@@ -43,20 +41,19 @@ function orExit<T>(read: () => T): T {
   }
 }
 
+async function runUnderC8(): Promise<void> {
+  const c8 = [await toolPath("c8/bin/c8.js"), "--config=scripts/test-tools/c8.json"];
+  // V8 does not count the blocks of a function that comes from the cache.
+  const env = { ...process.env, NODE_DISABLE_COMPILE_CACHE: "1" };
+  const runner = [process.execPath, import.meta.filename, ...process.argv.slice(2)];
+  process.exitCode = spawnSync(process.execPath, [...c8, ...runner], { env, stdio: "inherit" }).status ?? 1;
+  console.log("Open results/coverage/index.html to see each file.");
+}
+
 async function runTests(): Promise<void> {
   for (const event of ["SIGINT", "SIGTERM", "disconnect"]) process.on(event, () => process.exit(130));
   process.channel?.unref();
-  // Tests must not announce their contests on this machine's networks.
-  Object.assign(process.env, {
-    DIKAST_NEARBY: "off",
-    DIKAST_KEEP_WARM: "off",
-    DIKAST_GUESTS_RUN: "host",
-    DIKAST_KEEP_AWAKE: "off",
-    DIKAST_PRIORITY: "normal",
-    // Packs that the developer has installed would add languages to the tests' contests.
-    DIKAST_PACKS_DIRECTORY: path.join(tmpdir(), `dikast-no-packs-${process.pid}`),
-  });
-  if (options.coverage) startCoverage();
+  Object.assign(process.env, TEST_ENVIRONMENT);
   console.log([...notes, `Running ${files.length} test ${files.length === 1 ? "file" : "files"}.`].join("\n"));
 
   const jobs = options.jobs ?? (files.some(isLong) ? FILES_AT_ONCE : QUICK_FILES_AT_ONCE);
@@ -72,7 +69,6 @@ async function runTests(): Promise<void> {
   if (!options.coverage) recordCosts(report.costs);
 
   if (options.again) await retry(report.failedFiles.filter(isLong));
-  if (options.coverage) reportCoverage();
   report.printSummary();
   process.exitCode = report.failedFiles.length > 0 ? 1 : 0;
 }

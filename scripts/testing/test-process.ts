@@ -1,5 +1,6 @@
 /** A process that runs test files, one after another. */
 import { type ChildProcessWithoutNullStreams, spawn } from "node:child_process";
+import { tmpdir } from "node:os";
 import path from "node:path";
 import { createInterface } from "node:readline";
 import type { Cost } from "./costs.ts";
@@ -7,6 +8,20 @@ import { ProcessorMeter } from "./processor-time.ts";
 import { MARK, type Message } from "./reporter.ts";
 
 export type Listener = (file: string, message: Message) => void;
+
+/** Simulations make much short-lived garbage, which is cheaper to collect in a large young generation. */
+export const QUICK_FLAGS = ["--min-semi-space-size=64", "--max-semi-space-size=64"];
+
+export const TEST_ENVIRONMENT = {
+  // Tests must not announce their contests on this machine's networks.
+  DIKAST_NEARBY: "off",
+  DIKAST_KEEP_WARM: "off",
+  DIKAST_GUESTS_RUN: "host",
+  DIKAST_KEEP_AWAKE: "off",
+  DIKAST_PRIORITY: "normal",
+  // Packs that the developer has installed would add languages to the tests' contests.
+  DIKAST_PACKS_DIRECTORY: path.join(tmpdir(), `dikast-no-packs-${process.pid}`),
+};
 
 const REPORTER = `--test-reporter=${new URL("reporter.ts", import.meta.url).href}`;
 const WORKER = path.join(import.meta.dirname, "worker.ts");
@@ -66,10 +81,14 @@ export class TestProcess {
     await this.#wait(EXIT_MS, "The process did not exit after its last test.");
   }
 
+  kill(): void {
+    this.#child.kill("SIGKILL");
+  }
+
   async #wait(timeoutMs: number, reason: string): Promise<void> {
     const timer = setTimeout(() => {
       this.#killedBecause = reason;
-      this.#child.kill("SIGKILL");
+      this.kill();
     }, timeoutMs);
     await new Promise<void>((resolve) => (this.#onEnd = resolve));
     clearTimeout(timer);

@@ -1,0 +1,88 @@
+/** Measures the quick tests by mutation. docs/internals/testing.md explains how to read the result. */
+import { randomInt } from "node:crypto";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { Command, InvalidArgumentError } from "commander";
+import { AREAS } from "./mutation/areas.ts";
+import { FOLDER } from "./mutation/files.ts";
+import { allMutants, draw, type Mutant } from "./mutation/mutants.ts";
+import { traceTests, tryMutant } from "./mutation/runs.ts";
+import { ROOT } from "./testing/costs.ts";
+import { select } from "./testing/selection.ts";
+import { TEST_ENVIRONMENT } from "./testing/test-process.ts";
+
+interface Options {
+  readonly count: number;
+  readonly seed: string;
+  readonly skip: number;
+  readonly seconds: number;
+  readonly tests?: readonly string[];
+  readonly reuse?: true;
+}
+
+const EXCERPT_LENGTH = 110;
+
+const command = new Command("npm run mutate --")
+  .description("Plants random faults, one at a time, and reports those that the quick tests do not catch.")
+  .argument("[target...]", `a part of a source's path, a mutant's name, or one of ${Object.keys(AREAS).join(", ")}`)
+  .option("--count <n>", "how many mutants to draw", wholeNumber, 100)
+  .option("--seed <text>", "repeat an earlier draw", String(randomInt(1_000_000)))
+  .option("--skip <n>", "continue a draw after its first n mutants", wholeNumber, 0)
+  .option("--seconds <n>", "start no further test file for a mutant after this time", wholeNumber, 30)
+  .option("--tests <part...>", "use only the test files whose path contains a part")
+  .option("--reuse", "trace only new and edited test files; edited source lines then look unreached to the others")
+  .parse();
+
+process.chdir(ROOT);
+for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(130));
+await measure(command.args, command.opts<Options>());
+
+async function measure(targets: readonly string[], options: Options): Promise<void> {
+  const { files } = select({ parts: options.tests ?? [], not: [] }, new Map());
+  const all = await allMutants();
+  for (const target of targets)
+    if (!all.some((mutant) => matches(mutant, target))) command.error(`No mutant matches ${target}.`);
+  const mutants = all.filter((mutant) => targets.length === 0 || targets.some((target) => matches(mutant, target)));
+
+  prepareEnvironment();
+  console.log(`Finding which of ${mutants.length} mutants each of ${files.length} test files reaches.`);
+  const tests = await traceTests(files, options.reuse ?? false);
+  for (const [area, group] of Map.groupBy(mutants, (mutant) => mutant.area)) {
+    const reached = group.filter(({ name }) => tests.some(({ reaches }) => reaches.has(name)));
+    console.log(`  ${area}: ${reached.length} of ${group.length} are reached`);
+  }
+
+  const sample = draw(mutants, options.seed, options.count).slice(options.skip);
+  console.log(`Trying ${sample.length} mutants, drawn with --seed=${options.seed}.`);
+  let caught = 0;
+  for (const [index, mutant] of sample.entries()) {
+    const { isCaught, reason } = await tryMutant(mutant, tests, options.seconds);
+    const place = `${mutant.name} ${mutant.file}:${mutant.line}`;
+    console.log(`${options.skip + index + 1}. ${isCaught ? "caught" : "SURVIVED"} ${place} (${reason})`);
+    if (isCaught) caught += 1;
+    else console.log(`    - ${excerpt(mutant.original)}\n    + ${excerpt(mutant.replacement)}`);
+  }
+  console.log(`The tests caught ${caught} of ${sample.length} mutants.`);
+}
+
+function matches({ area, name, file }: Mutant, target: string): boolean {
+  return Object.hasOwn(AREAS, target) ? area === target : name === target || file.includes(target);
+}
+
+function prepareEnvironment(): void {
+  // A process that is killed at its first failure cannot remove its temporary files.
+  const scratch = mkdtempSync(path.join(tmpdir(), "m"));
+  process.on("exit", () => rmSync(scratch, { recursive: true, force: true, maxRetries: 3 }));
+  const cache = path.join(FOLDER, "compile-cache");
+  Object.assign(process.env, TEST_ENVIRONMENT, { TMPDIR: scratch, TEMP: scratch, NODE_COMPILE_CACHE: cache });
+}
+
+function wholeNumber(text: string): number {
+  if (!/^\d+$/.test(text)) throw new InvalidArgumentError("It must be a whole number.");
+  return Number(text);
+}
+
+function excerpt(code: string): string {
+  return code.replace(/\s+/g, " ").slice(0, EXCERPT_LENGTH);
+}

@@ -1,0 +1,24 @@
+/** The files that the command shares with its test processes. */
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import { ROOT } from "../testing/costs.ts";
+
+export const FOLDER = path.join(ROOT, "results", "mutation");
+
+export function instrumentedPath(source: string): string {
+  return path.join(FOLDER, "instrumented", `${source}.txt`);
+}
+
+export function writeText(file: string, text: string): void {
+  mkdirSync(path.dirname(file), { recursive: true });
+  writeFileSync(file, text);
+}
+
+export function save(name: string, value: unknown): void {
+  writeText(path.join(FOLDER, `${name}.json`), JSON.stringify(value));
+}
+
+export function load<T>(name: string): T | undefined {
+  const file = path.join(FOLDER, `${name}.json`);
+  return existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as T) : undefined;
+}

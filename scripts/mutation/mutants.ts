@@ -1,0 +1,90 @@
+/** Lets Stryker rewrite the sources, so that each has all of its mutants behind switches. */
+import { hash } from "node:crypto";
+import { globSync, readFileSync, rmSync } from "node:fs";
+import path from "node:path";
+import { pathToFileURL } from "node:url";
+import { toolPath } from "../testing/tools.ts";
+import { AREAS } from "./areas.ts";
+import { FOLDER, instrumentedPath, load, save, writeText } from "./files.ts";
+
+export interface Mutant {
+  /** Stryker's switch, which is also the mutant's index. */
+  readonly id: string;
+  /** Unlike the id, it stays the same when other lines are edited. */
+  readonly name: string;
+  readonly area: string;
+  readonly file: string;
+  readonly line: number;
+  readonly original: string;
+  readonly replacement: string;
+}
+
+interface Source {
+  readonly name: string;
+  readonly area: string;
+  readonly content: string;
+}
+
+interface StrykerMutant {
+  readonly id: string;
+  readonly fileName: string;
+  readonly replacement: string;
+  readonly location: Readonly<Record<"start" | "end", { readonly line: number; readonly column: number }>>;
+}
+
+interface Instrumented {
+  readonly files: readonly Pick<Source, "name" | "content">[];
+  readonly mutants: readonly StrykerMutant[];
+}
+
+export async function allMutants(): Promise<readonly Mutant[]> {
+  const sources = Object.entries(AREAS).flatMap(([area, { sources: patterns }]) =>
+    globSync([...patterns])
+      .sort()
+      .map((file) => ({ name: file.replaceAll(path.sep, "/"), area, content: readFileSync(file, "utf8") })),
+  );
+  const digest = hash("sha256", JSON.stringify(sources));
+  const saved = load<readonly Mutant[]>("mutants");
+  if (saved !== undefined && load("digest") === digest) return saved;
+
+  const instrumented = await instrument(sources);
+  rmSync(path.join(FOLDER, "instrumented"), { recursive: true, force: true });
+  for (const { name, content } of instrumented.files) writeText(instrumentedPath(name), content);
+  const byFile = Map.groupBy(instrumented.mutants, ({ fileName }) => fileName);
+  const mutants = sources.flatMap((source) => describe(source, byFile.get(source.name) ?? []));
+  save("mutants", mutants);
+  save("digest", digest);
+  return mutants;
+}
+
+async function instrument(sources: readonly Source[]): Promise<Instrumented> {
+  const entry = await toolPath("@stryker-mutator/instrumenter/dist/src/index.js");
+  const { Instrumenter } = await import(pathToFileURL(entry).href);
+  const logger = { debug: () => undefined, info: () => undefined, warn: console.warn, isDebugEnabled: () => false };
+  return await new Instrumenter(logger).instrument(
+    sources.map((source) => ({ ...source, mutate: true })),
+    { plugins: null, excludedMutations: [], ignorers: [] },
+  );
+}
+
+function describe({ name: file, area, content }: Source, found: readonly StrykerMutant[]): readonly Mutant[] {
+  const lines = content.split(/(?<=\n)/);
+  const names = new Set<string>();
+  return found.map(({ id, replacement, location: { start, end } }) => {
+    const toEnd = lines.slice(start.line, end.line).join("") + lines[end.line]?.slice(0, end.column);
+    let name = JSON.stringify([file, lines[start.line], start.column, replacement]);
+    do name = hash("sha256", name).slice(0, 10);
+    while (names.has(name));
+    names.add(name);
+    return { id, name, area, file, line: start.line + 1, original: toEnd.slice(start.column), replacement };
+  });
+}
+
+/** Every mutant is equally likely, and a larger sample with the same seed begins with the smaller one. */
+export function draw(mutants: readonly Mutant[], seed: string, count: number): readonly Mutant[] {
+  return mutants
+    .map((mutant) => ({ mutant, lot: hash("sha256", `${seed}/${mutant.name}`) }))
+    .sort((a, b) => (a.lot < b.lot ? -1 : 1))
+    .slice(0, count)
+    .map(({ mutant }) => mutant);
+}
