@@ -45,6 +45,10 @@ interface Dispatch<Target> extends OperationHooks {
   readonly around?: (run: () => Promise<unknown>, contract: Contract, request: unknown) => Promise<unknown>;
 }
 
+function unknownOperation(name: string): ApiError {
+  return malformed(`there is no operation ${JSON.stringify(name.slice(0, 100))}`);
+}
+
 /** Checks the caller's rights, validates the request, and runs the handler. @throws ApiError, or the signal's reason */
 export async function route<Target>(
   routes: Routes<Target>,
@@ -53,10 +57,12 @@ export async function route<Target>(
   { roles, target, around, signal = new AbortController().signal, ...hooks }: Dispatch<NoInfer<Target>>,
 ): Promise<unknown> {
   const found = routeNamed(routes, name);
-  if (found?.allow.some((role) => roles.includes(role)) !== true) {
-    if (roles.includes("owner") && found?.allow.includes("organizer") === true)
+  if (found === undefined) throw unknownOperation(name);
+  if (!found.allow.some((role) => roles.includes(role))) {
+    // Only the machine's owner is told why. Anyone else could use the difference to list the operations.
+    if (roles.includes("owner") && found.allow.includes("organizer"))
       throw new ApiError("DIKAST_NOT_AN_ORGANIZER", "only organizers can do this");
-    throw malformed(`there is no operation ${JSON.stringify(name.slice(0, 100))}`);
+    throw unknownOperation(name);
   }
   const parsed = parseRequest(found.request ?? nothing, request);
   const context = { ...target, signal, emit: (progress: unknown) => (hooks.onProgress ?? hooks.onNews)?.(progress) };

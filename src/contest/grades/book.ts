@@ -4,7 +4,7 @@ import { withListColumns } from "./grades.ts";
 import { mergedBy, percentOf, sumOfMaxima } from "./marks.ts";
 import { type ListedTeam, pointsFrom, type Sheet } from "./sheet.ts";
 import type { ContestGrades, EntrantGrade } from "./summary.ts";
-import { isDue, weightedMaximum, weightedTotal } from "./total.ts";
+import { isDue, weightedMaximum, type WeightedTotal, weightedTotal } from "./total.ts";
 
 export interface BookPerson {
   readonly id: string;
@@ -95,13 +95,7 @@ export function gradeBookOf(
     const cells = results.map((each): BookCell | null => {
       if (each === null) return null;
       const { grade, total } = each;
-      const flags: BookCell["flags"][number][] = [];
-      if (grade.isDisqualified === true) flags.push("disqualified");
-      else if (total.isExcused) flags.push("excused");
-      else if (total.open !== undefined) flags.push(total.open);
-      else if (total.isLate) flags.push("late");
-      else if (grade.submissions === 0 && total.micros === 0 && total.possibleMicros !== 0 && isDue(grade, now))
-        flags.push("missing");
+      const flags = flagsOf(grade, total, now);
       if (dropped.has(each)) flags.push("dropped");
       return {
         points: pointsFrom(total.micros),
@@ -128,6 +122,17 @@ export function gradeBookOf(
     weight,
   }));
   return { isRanked, hasPoints, contests, rows: isRanked ? ranked(rows) : rows };
+}
+
+function flagsOf(grade: EntrantGrade, total: WeightedTotal, now: number | undefined): BookCell["flags"][number][] {
+  if (grade.isDisqualified === true) return ["disqualified"];
+  if (total.isExcused) return ["excused"];
+  if (total.open !== undefined) return [total.open];
+  if (total.isLate) return ["late"];
+  // A teacher can give points for work on paper.
+  const hasWork = grade.submissions > 0 || total.micros !== 0;
+  const wasExpected = total.possibleMicros !== 0 && isDue(grade, now);
+  return wasExpected && !hasWork ? ["missing"] : [];
 }
 
 function pointsOrNull(micros: number | null): number | null {

@@ -57,8 +57,12 @@ export function teamGradesOf(results: ContestResults): readonly TeamGrade[] {
     const gradeOf = (cell: BoardCell, index: number): ProblemGrade => {
       const decision = marks?.decisions[decisionKey(team, cell.problem)];
       const made = ownLate.filter(({ problem }) => problem === cell.problem);
-      const [onTime, withLate, last] = [microsOf(cell), microsOf(lateRows.get(team)?.cells[index]), made.at(-1)];
-      const isLate = last !== undefined && (withLate > onTime || cell.attempts + cell.pending === 0);
+      const onTime = microsOf(cell);
+      const withLate = microsOf(lateRows.get(team)?.cells[index]);
+      const last = made.at(-1);
+      const hasPunctualWork = cell.attempts + cell.pending > 0;
+      // Practice after the end must not make punctual work look late, unless it is better.
+      const isLate = last !== undefined && (withLate > onTime || !hasPunctualWork);
       const facts = {
         ...(isLate && { late: { micros: withLate, submission: last.id, at: last.at } }),
         ...(decision && { decision }),
@@ -107,10 +111,7 @@ function boardWithLateWork({ rules, board, submissions, late = [] }: ContestResu
 export function mergedGrade<Grade extends TeamGrade>(first: Grade, second: TeamGrade): Grade {
   const cells = first.cells.map((cell, index) => {
     const other = second.cells[index] ?? cell;
-    const better =
-      (isFixed(other) - isFixed(cell) || other.micros - cell.micros || isTried(other) - isTried(cell)) > 0
-        ? other
-        : cell;
+    const better = betterOf(cell, other);
     const late = better.late ?? cell.late ?? other.late;
     return late === undefined || late.micros < better.micros ? better : { ...better, late };
   });
@@ -168,10 +169,14 @@ function awardOf({ awardedMicros, verdict }: JudgedSubmission): number {
   return awardedMicros ?? Number(verdict === "AC") * MICROS;
 }
 
-function isFixed({ source }: ProblemGrade): number {
-  return Number(source === "mark" || source === "excused");
+function betterOf(first: ProblemGrade, second: ProblemGrade): ProblemGrade {
+  // Otherwise a second login would undo a mark that lowers the points.
+  if (isTeachers(first) !== isTeachers(second)) return isTeachers(first) ? first : second;
+  if (first.micros !== second.micros) return first.micros > second.micros ? first : second;
+  // An attempt without points must not look like missing work.
+  return first.awaits === "work" && second.awaits !== "work" ? second : first;
 }
 
-function isTried({ awaits }: ProblemGrade): number {
-  return Number(awaits !== "work");
+function isTeachers({ source }: ProblemGrade): boolean {
+  return source === "mark" || source === "excused";
 }

@@ -167,12 +167,21 @@ export function withIdsOf(listed: ListedRows | undefined, other: ListedRows | un
     const cell = other.rows[0]?.[index] ?? "";
     if (kind !== "id" || cellKey(cell) === "") continue;
     const at = columnsOf(listed).findIndex((column) => column.key === key);
-    const own = cellKey(cells[at] ?? "");
-    const hasLostZeros = own === cellKey(cell) && cell.startsWith("0");
-    if (at >= 0 && (own === "" || hasLostZeros || isRoundedFrom(own, cellKey(cell)))) cells[at] = cell;
-    else if (at < 0 && !cells.includes(cell)) cells[headings.push(heading) - 1] = cell;
+    if (at >= 0) {
+      if (isDamagedCopy(cells[at] ?? "", cell)) cells[at] = cell;
+    } else if (!cells.includes(cell)) {
+      cells[headings.length] = cell;
+      headings.push(heading);
+    }
   }
   return { headings, rows: [cells] };
+}
+
+/** Any other difference is a correction, which the older list must not undo. */
+function isDamagedCopy(cell: string, original: string): boolean {
+  const key = cellKey(cell);
+  const hasLostZeros = key === cellKey(original) && original.startsWith("0");
+  return key === "" || hasLostZeros || isRoundedFrom(key, cellKey(original));
 }
 
 /** Such as "Student ID 0042". */

@@ -94,8 +94,12 @@ const HINTS: readonly (Omit<Rule, "by"> & { readonly isLikely: (pair: Pair) => b
   },
   {
     same: ({ ids }) => [...ids.values()],
-    when: (pair) =>
-      pair.ids === "different" ? pair.known.name === pair.row.name : pair.standing !== "elsewhere" || shareAWord(pair),
+    when: (pair) => {
+      // One ID agrees and another differs, which is worth a question only if the name agrees too.
+      if (pair.ids === "different") return pair.known.name === pair.row.name;
+      // Two classes may both count their pupils from 1.
+      return pair.standing !== "elsewhere" || shareAWord(pair);
+    },
     isLikely: (pair) => pair.ids === "same" && isAlike(pair.known, pair.row),
   },
   {
@@ -206,6 +210,20 @@ class Matching {
 
 const strongestClue = ({ ids, addresses }: Facts): Rule["by"] => (ids.size + addresses.length > 0 ? "id" : "name");
 
+/** All namesakes are left out together. Otherwise the last one would seem unambiguous, and get another's marks. */
+function withoutDoubtfulNames(matching: Matching, pairs: readonly Pair[]): readonly Pair[] {
+  const byId = matching.pairs({ same: longIds, when: ({ ids }) => ids === "same" });
+  const contested = new Set(byId.flatMap(({ known, row }) => [known, row]));
+  const isDoubtful = ({ known, row }: Pair): boolean => {
+    // An ID points to someone else.
+    if (contested.has(known) || contested.has(row)) return true;
+    // They differ in a column that may hold IDs.
+    return haveDifferentCodes(known.clues.listed, row.clues.listed);
+  };
+  const byName = Map.groupBy(pairs, ({ row }) => row.name);
+  return [...byName.values()].filter((namesakes) => !namesakes.some(isDoubtful)).flat();
+}
+
 /** Returns an identity for each row, and never matches a person twice. */
 export function identify<Known extends Clues, Row extends Clues>(
   people: readonly Known[],
@@ -219,20 +237,8 @@ export function identify<Known extends Clues, Row extends Clues>(
   matching.settle("key", matching.pairs({ same: ({ clues }) => clues.keys }));
   matching.settleUnchanged();
   for (const rule of RULES) {
-    // A name does not decide while an ID points to someone else.
-    const contested = rule.by === "name" ? matching.pairs({ same: longIds, when: ({ ids }) => ids === "same" }) : [];
-    const undecided = new Set(contested.flatMap(({ known, row }) => [known, row]));
     const pairs = matching.pairs(rule).filter(({ ids }) => ids !== "different");
-    const blocked = new Set(
-      pairs.flatMap(({ known, row }) => (undecided.has(known) || undecided.has(row) ? row.name : [])),
-    );
-    // Nor does it decide against a column that may hold IDs.
-    for (const { known, row } of rule.by === "name" ? pairs : [])
-      if (!blocked.has(row.name) && haveDifferentCodes(known.clues.listed, row.clues.listed)) blocked.add(row.name);
-    matching.settle(
-      rule.by,
-      pairs.filter(({ row }) => !blocked.has(row.name)),
-    );
+    matching.settle(rule.by, rule.by === "name" ? withoutDoubtfulNames(matching, pairs) : pairs);
   }
   // If a person's ID is on someone else's row, the column may have slipped, and their name is the better clue.
   const listedIds = new Set(rowFacts.flatMap(({ ids }) => [...ids.values()]));

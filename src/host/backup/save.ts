@@ -42,7 +42,9 @@ export async function saveGeneration(root: string, target: Target, options: Save
   const state = backupStateIn(root);
   const isDue = options.verifies ?? Math.abs(nowMs - state.verifiedAt) > VERIFY_MS;
   const sources = await sourcesOf(root, running, [target.folder]);
-  const found = await openLatest(target, isDue || state.intactFile !== (await stampOfFile(latest)));
+  // A chunk is never written twice, so a damaged one that went unnoticed would spoil every later generation.
+  const mayBeDamaged = state.intactFile !== (await stampOfFile(latest));
+  const found = await openLatest(target, isDue || mayBeDamaged);
   await using file = found?.file ?? (await ChunkFile.create(path.join(target.folder, INCOMING), target.passphrase));
   const generations = new Generations(file);
   let entries = found?.entries ?? [];
@@ -52,7 +54,9 @@ export async function saveGeneration(root: string, target: Target, options: Save
   if (taken.id !== last?.snapshot) {
     if (last !== undefined) {
       const lastCopyOf = lacking((await generations.snapshotOf(last))?.about.items ?? [], taken.intact);
-      older.unshift({ ...last, lastCopyOf, isFound: !isKnown && last.snapshot !== state.nextSnapshot });
+      // Another copy of the data directory may have had more, so its save must not expire like one of ours.
+      const isOwnInterruptedSave = last.snapshot === state.nextSnapshot;
+      older.unshift({ ...last, lastCopyOf, isFound: !isKnown && !isOwnInterruptedSave });
     }
     const number = (last?.number ?? 0) + 1;
     entries = retained([{ number, savedAt: nowMs, snapshot: taken.id, lastCopyOf: [], isFound: false }, ...older]);

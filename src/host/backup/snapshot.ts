@@ -75,10 +75,12 @@ async function saveGroup(
     const { name, stamp } = part;
     const key = `${group.id}/${name}`;
     const copy = good.find((each) => each.name === name);
-    // The files beside a damaged store, such as its grades, were computed from what is left of it.
-    if (copy !== undefined && (known[key] === stamp || (isOlder && name === "files"))) {
+    const isUnchanged = known[key] === stamp;
+    // The grades beside a damaged store were computed from what is left of it, and would replace the right ones.
+    const isTainted = isOlder && name === "files";
+    if (copy !== undefined && (isUnchanged || isTainted)) {
       parts.set(name, copy);
-      if (known[key] === stamp) stamps[key] = stamp;
+      if (isUnchanged) stamps[key] = stamp;
       continue;
     }
     const read = await part.read();

@@ -13,25 +13,38 @@ export async function checkBundles(checkup: Checkup): Promise<void> {
   const names = await readdir(folder).catch(ifMissing<string[]>([]));
   const awaited = checkup.findings.flatMap(({ bundle, outcome }) => (outcome === "fetching" ? (bundle ?? []) : []));
   for (const id of new Set([...awaited, ...names.flatMap((name) => parseHash(path.parse(name).name) ?? [])])) {
-    const [data, index] = [files.pathOf(id), path.join(folder, `${id}.index`)];
     const isDownloading = names.includes(`${id}.bundle.partial`) && !names.includes(`${id}.bundle`);
-    if ((isDownloading && !awaited.includes(id)) || (await files.verify(id).catch(ifUnreadable(false)))) continue;
-    const file = (await files.index(id)) === undefined ? index : data;
-    const problem = names.includes(path.basename(file)) ? "is damaged" : "is missing";
-    if (file === index) await checkup.keep(index);
-    // The index can be computed from intact data.
-    if (file === index && names.includes(`${id}.bundle`) && (await addFrom(files, data, id))) {
-      // A process that ends while it adds a bundle leaves no index either.
-      if (problem !== "is missing") await checkup.report({ file, problem, outcome: "repaired", bundle: id });
-      continue;
-    }
-    const [kept, saved] = [await checkup.keep(data), await checkup.inBackup(data)];
-    const isRestored = saved !== undefined && (await addFrom(files, saved, id));
-    if (isRestored) await rm(`${data}.partial`, { force: true });
-    else if (kept === undefined) await appendFile(`${data}.partial`, "");
-    else await copyFile(kept, `${data}.partial`).catch(ifUnreadable(undefined));
-    await checkup.report({ file, problem, outcome: isRestored ? "from-backup" : "fetching", bundle: id });
+    // An unfinished download is not damage. If it replaces a damaged bundle, though, the backup may be back by now.
+    if (isDownloading && !awaited.includes(id)) continue;
+    const isIntact = await files.verify(id).catch(ifUnreadable(false));
+    if (!isIntact) await repairBundle(checkup, files, id, names);
   }
+}
+
+async function repairBundle(checkup: Checkup, files: BundleFiles, id: Hash, names: readonly string[]): Promise<void> {
+  const data = files.pathOf(id);
+  const hasIndex = (await files.index(id)) !== undefined;
+  const file = hasIndex ? data : path.join(path.dirname(data), `${id}.index`);
+  const problem = names.includes(path.basename(file)) ? "is damaged" : "is missing";
+  if (!hasIndex) {
+    await checkup.keep(file);
+    // The index can be computed from intact data.
+    if (names.includes(`${id}.bundle`) && (await addFrom(files, data, id))) {
+      // A missing index is no sign of a bad disk: a process that ends while it adds a bundle leaves none either.
+      if (problem === "is damaged") await checkup.report({ file, problem, outcome: "repaired", bundle: id });
+      return;
+    }
+  }
+  const kept = await checkup.keep(data);
+  const saved = await checkup.inBackup(data);
+  if (saved !== undefined && (await addFrom(files, saved, id))) {
+    await rm(`${data}.partial`, { force: true });
+    return await checkup.report({ file, problem, outcome: "from-backup", bundle: id });
+  }
+  // The node resumes a partial download, so it fetches only the damaged pieces.
+  if (kept === undefined) await appendFile(`${data}.partial`, "");
+  else await copyFile(kept, `${data}.partial`).catch(ifUnreadable(undefined));
+  await checkup.report({ file, problem, outcome: "fetching", bundle: id });
 }
 
 async function addFrom(files: BundleFiles, file: string, id: Hash): Promise<boolean> {

@@ -35,9 +35,9 @@ export class Checkup {
   /** `found.file` is a path. It replaces an earlier finding about the same file or bundle. */
   async report(found: Finding): Promise<void> {
     const file = this.#nameOf(found.file);
-    const others = this.findings.filter(
-      (each) => (each.bundle ?? each.file) !== (found.bundle ?? file) || each.outcome === "records-lost",
-    );
+    const isAboutSame = (each: Finding): boolean => (each.bundle ?? each.file) === (found.bundle ?? file);
+    // A later repair of the same file does not bring lost records back, so that warning has to stay.
+    const others = this.findings.filter((each) => !isAboutSame(each) || each.outcome === "records-lost");
     await FINDINGS_FILE.write(this.directory, [...others, { ...found, file }].slice(-FINDINGS_MAX));
   }
 
@@ -88,10 +88,15 @@ export class Checkup {
     const { unpackBackup } = await import("../backup/restore.ts");
     await rm(this.#unpacked, { recursive: true, force: true });
     await unpackBackup(file, this.#unpacked, passphrase, { contest: membershipIn(this.directory)?.contest });
-    // Another machine's backup has that machine's votes and keys.
+    // With another machine's votes in place of its own, this node could vote twice.
     if (String(await loadKey(this.#unpacked)) !== String(await loadKey(this.root))) return undefined;
     const folder = path.join(this.#unpacked, this.#nameOf(this.directory));
-    const [own, theirs] = [membershipIn(this.directory), membershipIn(folder)];
-    return theirs !== undefined && theirs.contest === (own ?? theirs).contest ? folder : undefined;
+    const saved = membershipIn(folder);
+    if (saved === undefined) return undefined;
+    const own = membershipIn(this.directory);
+    // The membership is one of the things to restore, so only the folder's name can identify the contest.
+    if (own === undefined) return folder;
+    // A deleted contest may have had a folder of the same name.
+    return saved.contest === own.contest ? folder : undefined;
   }
 }

@@ -1,5 +1,5 @@
 /** Repairs the key and the state files from their spare copies, or from the backup. */
-import { readdir, readFile } from "node:fs/promises";
+import { readdir } from "node:fs/promises";
 import path from "node:path";
 import { decodeState, encodeState, ifMissing, readStateText, SPARE, writeAtomic } from "../../files/index.ts";
 import { toHex } from "../../model/index.ts";
@@ -8,7 +8,6 @@ import type { Checkup } from "./checkup.ts";
 
 /** The files that earlier releases wrote without a checksum or a spare copy. They get both here. */
 const RELEASED = /^(membership|contest|resume|guests|helpers|login|classroom|appearance|initial-roster)\.json$/;
-/** Deleting one of these takes access away, and an old copy could give back access that was revoked. */
 const GRANTS_ACCESS = /^(tokens|helpers|login)\.json$/;
 /** These belong to the data directory, and not to its first contest. */
 const OF_ROOT = /^(tokens|preferences|made|sage-card|deleted|classes|backup-folder)\.json$/;
@@ -31,30 +30,56 @@ export async function checkStateFiles(checkup: Checkup): Promise<void> {
     const entries = await readdir(folder).catch(ifMissing<string[]>([]));
     const withSpare = entries.flatMap((name) => (name.endsWith(`.json${SPARE}`) ? path.basename(name, SPARE) : []));
     const released = entries.includes("store") ? entries.filter((name) => RELEASED.test(name)) : [];
+    // The root's first contest may be running, and writing its own files.
+    const isShared = folder === root && root !== directory;
     for (const name of new Set([...withSpare, ...released]))
-      if (folder !== root || root === directory || OF_ROOT.test(name))
-        await checkFile(checkup, path.join(folder, name));
+      if (!isShared || OF_ROOT.test(name)) await checkFile(checkup, path.join(folder, name));
   }
 }
 
 async function checkFile(checkup: Checkup, file: string): Promise<void> {
-  const [text, spareText] = [readStateText(file), readStateText(file + SPARE)];
-  let value = decodeState(text ?? "", file);
-  if (value === undefined) {
-    const grantsAccess = GRANTS_ACCESS.test(path.basename(file));
-    value = grantsAccess && text === undefined ? undefined : decodeState(spareText ?? "", file);
-    const saved = value === undefined && !grantsAccess ? await checkup.inBackup(file) : undefined;
-    if (saved !== undefined) value = decodeState(await readFile(saved, "utf8"), file);
-    // Without the problems' keys a sage must not start, and reading this file says so.
-    if (value === undefined && text !== undefined && path.basename(file) === "contest.json") return;
-    const outcome = value === undefined ? "lost" : saved === undefined ? "repaired" : "from-backup";
-    await checkup.keep(file);
-    if (outcome !== "repaired") await checkup.keep(file + SPARE);
-    else await writeAtomic(file, encodeState(value), { mode: 0o600 });
-    await checkup.report({ file, problem: problemWith(text), outcome });
-    if (outcome !== "from-backup") return;
+  const own = valueIn(file);
+  if (own !== undefined) return await writeBothCopies(file, own);
+  const text = readStateText(file);
+  const isMissing = text === undefined;
+  const { outcome, value } = await replacementFor(checkup, file, isMissing);
+  // If this file were moved away, the sage would start without the problems' keys. Left here, it stops the start.
+  if (outcome === "lost" && !isMissing && path.basename(file) === "contest.json") return;
+  await checkup.keep(file);
+  if (outcome !== "repaired") await checkup.keep(file + SPARE);
+  if (outcome !== "lost") await writeBothCopies(file, value);
+  await checkup.report({ file, problem: problemWith(text), outcome });
+}
+
+interface Replacement {
+  readonly outcome: "repaired" | "from-backup" | "lost";
+  readonly value?: unknown;
+}
+
+async function replacementFor(checkup: Checkup, file: string, isMissing: boolean): Promise<Replacement> {
+  const grantsAccess = GRANTS_ACCESS.test(path.basename(file));
+  // Its owner may have deleted it to lock someone out.
+  if (grantsAccess && isMissing) return { outcome: "lost" };
+  const spare = valueIn(file + SPARE);
+  if (spare !== undefined) return { outcome: "repaired", value: spare };
+  // The backup could give back access that has been revoked since.
+  if (grantsAccess) return { outcome: "lost" };
+  // A backup counts as good if either copy is intact.
+  for (const copy of [file, file + SPARE]) {
+    const saved = await checkup.inBackup(copy);
+    const value = saved && valueIn(saved);
+    if (value !== undefined) return { outcome: "from-backup", value };
   }
-  const right = encodeState(value);
-  if (text !== right) await writeAtomic(file, right, { mode: 0o600 });
-  if (spareText !== right) await writeAtomic(file + SPARE, right, { mode: 0o600 });
+  return { outcome: "lost" };
+}
+
+/** Undefined if the file is missing or damaged. */
+function valueIn(file: string): unknown {
+  return decodeState(readStateText(file) ?? "", file);
+}
+
+async function writeBothCopies(file: string, value: unknown): Promise<void> {
+  const text = encodeState(value);
+  for (const copy of [file, file + SPARE])
+    if (readStateText(copy) !== text) await writeAtomic(copy, text, { mode: 0o600 });
 }

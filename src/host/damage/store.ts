@@ -44,8 +44,9 @@ export async function openRepairedStore(checkup: Checkup): Promise<Store> {
   const folder = path.join(checkup.directory, "store");
   // The last start may have ended between putting the damaged store away and moving the new one in.
   if (!(await exists(folder)) && (await exists(`${folder}.rebuilt`))) await replaceFile(`${folder}.rebuilt`, folder);
-  if (!(await exists(path.join(folder, "CURRENT"))) && membershipIn(checkup.directory)?.name != null)
-    await rebuild(checkup, folder);
+  // A contest gets its name once it has run. Opening its missing store would create an empty one, and hide the loss.
+  const hasRun = membershipIn(checkup.directory)?.name != null;
+  if (hasRun && !(await exists(path.join(folder, "CURRENT")))) await rebuild(checkup, folder);
   return await openStore(folder).catch(async (error: unknown) => {
     if (!(error instanceof StoreError) || error.code !== "DIKAST_STORE_DAMAGED") throw error;
     await rebuild(checkup, folder);
@@ -66,7 +67,8 @@ async function rebuild(checkup: Checkup, folder: string): Promise<void> {
     const blocks = counts.every((count) => count !== null) ? Math.max(...counts) : null;
     records.set(MARK_KEY, forgottenMark({ blocks }).value);
   }
-  // A table can lose the record that says that a block has void entries. With that record, a block is verified again.
+  // A table may have lost the record that a block has void entries, which would then count. Giving every block such a
+  // record makes the node verify them all again.
   if (faults.some(({ file, isLossy }) => isLossy && file.endsWith(".ldb")))
     for (const key of records.keys())
       if (key.startsWith(LOG_KEYS))
@@ -85,7 +87,7 @@ async function rebuild(checkup: Checkup, folder: string): Promise<void> {
   await replaceFile(`${folder}.partial`, `${folder}.rebuilt`);
   for (const { file, problem, isLossy } of faults)
     await checkup.report({ file: path.join(folder, file), problem, outcome: isLossy ? "records-lost" : "repaired" });
-  // The node writes this copy again from the store, which may have lost logins that are still in it.
+  // The node would overwrite this file from the store, and so destroy the last copy of any login that the store lost.
   if (records.has(MARK_KEY)) await checkup.keep(path.join(checkup.directory, ROSTER_FILE));
   await checkup.keep(folder);
   await replaceFile(`${folder}.rebuilt`, folder);
@@ -102,23 +104,29 @@ async function writeInOrder(store: Store, writes: readonly StoreWrite[]): Promis
  * drive may be plugged in later.
  */
 export async function fillFromBackup(checkup: Checkup, store: Store, isRequested: boolean): Promise<void> {
-  const mark = await markIn(store);
-  if (mark?.isAccepted !== false && mark?.isCopy !== true && !isRequested) return;
+  const forgotten = await markIn(store);
+  const hasLostRecords = forgotten?.isAccepted === false;
+  const isCopy = forgotten?.isCopy === true;
+  // Unpacking a backup is too slow for every start.
+  if (!hasLostRecords && !isCopy && !isRequested) return;
   const saved = await checkup.inBackup(path.join(checkup.directory, "store"));
   if (saved === undefined) return;
   const { records } = await salvageStore(saved);
   const own = new Set((await store.read({ from: "", to: KEY_END, keysOnly: true })).map(({ key }) => key));
-  const isNewer = blocksIn(records.keys()) > blocksIn(own);
-  const isOldCopy = mark?.isCopy === true && isNewer;
-  if (isOldCopy) await setMark(store, { ...mark, isCopy: false });
-  const isIncomplete = isOldCopy || mark?.isAccepted === false;
-  records.delete(ORIGIN_KEY);
-  // Once the node has continued, its log may differ from the backup's. Sources fit any log, but an erased
-  // one must not return.
-  const isWanted = (key: string): boolean =>
-    (isIncomplete || key.startsWith(MACHINE + STORED.body)) &&
-    ((isNewer && !key.startsWith(MACHINE + STORED.body)) || !own.has(key)) &&
-    !TEMPORARY.some((prefix) => key.startsWith(prefix));
+  const isBackupNewer = blocksIn(records.keys()) > blocksIn(own);
+  const isOldCopy = isCopy && isBackupNewer;
+  if (isOldCopy) await setMark(store, { ...forgotten, isCopy: false });
+  const isWanted = (key: string): boolean => {
+    // With another store's origin, this one would look like a copy at its next start.
+    if (key === ORIGIN_KEY) return false;
+    if (TEMPORARY.some((prefix) => key.startsWith(prefix))) return false;
+    // A source is named by its hash, so adding one is always safe. Replacing one would undo a person's erasure.
+    if (key.startsWith(MACHINE + STORED.body)) return !own.has(key);
+    // This node has continued on its own, and the backup's blocks and votes may belong to another branch.
+    if (!hasLostRecords && !isOldCopy) return false;
+    // An older vote or promise must not replace a newer one, or the node could vote twice.
+    return isBackupNewer || !own.has(key);
+  };
   await writeInOrder(
     store,
     [...records].flatMap(([key, value]) => (isWanted(key) ? { key, value } : [])),
@@ -136,7 +144,9 @@ export async function markIfCopied(directory: string, store: Store): Promise<voi
   const stamp = Buffer.from(String((await stat(file, { bigint: true })).ctimeNs));
   const known = await valueOf(store, ORIGIN_KEY);
   if (known !== undefined && stamp.equals(known)) return;
-  if (!isNew && known !== undefined && (await markIn(store)) === undefined)
-    await setMark(store, { isCopy: true, isAccepted: true });
+  // A store that was rebuilt or restored has no such file, and one from an earlier release has no record of it.
+  const wasCopied = !isNew && known !== undefined;
+  // Overwriting the record of a loss would let the node continue without the lost data.
+  if (wasCopied && (await markIn(store)) === undefined) await setMark(store, { isCopy: true, isAccepted: true });
   await store.write([{ key: ORIGIN_KEY, value: stamp }]);
 }

@@ -125,8 +125,11 @@ export async function findRecoverable(
   try {
     found = await askAround({ ...machine, peers, signal }, async (connection, peer) => {
       const escrow = await escrowAt(connection, peer, secret);
-      if (connection.direction === "outbound") misses += 1;
-      return escrow ?? (misses > 0 && misses === from.length ? "refused" : undefined);
+      if (escrow !== undefined) return escrow;
+      // Any stranger can connect, so only the nodes that the user named can show that the key is wrong.
+      if (connection.direction !== "outbound") return undefined;
+      misses += 1;
+      return misses === from.length ? "refused" : undefined;
     });
   } finally {
     await mapper?.stop();
@@ -195,8 +198,11 @@ async function setUp(role: Succession["role"], found: Found, machine: NewMachine
   const seatKey = await keyOf(root);
   const seats = seatsIn(manifest, chain);
   const before = await loadOrganized(directory).catch(() => undefined);
-  if (before !== undefined && !isRestored(directory) && seats.isHolder(publicIdOf(before.nodeKeys?.[0] ?? seatKey)))
-    return;
+  if (before !== undefined && !isRestored(directory)) {
+    // Otherwise every restart with the same command line would use up another place for a standby.
+    const isStillSage = seats.isHolder(publicIdOf(before.nodeKeys?.[0] ?? seatKey));
+    if (isStillSage) return;
+  }
   const { appearance, ...medals } = JSON.parse(contents.looks) as { appearance: Appearance | null; medals?: Medals };
   const { keys: problemKeys, beaconSecret: secret, token } = contents;
   const organized = {

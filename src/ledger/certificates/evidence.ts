@@ -84,8 +84,13 @@ function isFork(one: SignedMessage, two: SignedMessage): boolean {
 function hidesBlock(one: SignedMessage, two: SignedMessage): boolean {
   const held = opened(ACK_KIND, ack, one, ELECTION_BYTES_MAX);
   const cast = opened(VOTE_KIND, vote, two, ELECTION_BYTES_MAX);
-  if (held === undefined || cast?.cluster !== null || cast.head === null || cast.dropped === true) return false;
+  if (held === undefined || cast === undefined) return false;
+  // Only a vote for the central leader reports the voter's log.
+  if (cast.cluster !== null || cast.head === null) return false;
+  // The voter says openly that it has dropped a block, and the new leader has to justify that.
+  if (cast.dropped === true) return false;
   const isBelow = (cast.head.term - held.term || cast.head.index - held.index) < 0;
+  // A vote in the block's own term or an earlier one may have been cast before the block arrived.
   return isBelow && termOf(cast.session, cast.round) > held.term;
 }
 

@@ -66,22 +66,27 @@ export function parseMemberList(bytes: Uint8Array): MemberList | undefined {
   return value;
 }
 
-/** Checks that it is sorted, has no duplicates, and that its reveals match their commitments. */
-function isWellFormed(manifest: Manifest, value: MemberList): boolean {
-  const sorted = value.members.every(
-    (member, index) => index === 0 || (value.members[index - 1]?.id ?? "") < member.id,
-  );
-  const { guests = [] } = value;
-  const guestsSorted = guests.every(({ id }, index) => index === 0 || (guests[index - 1]?.id ?? "") < id);
-  const ids = new Set<string>(guests.length === 0 ? [] : value.members.map(({ id }) => id));
-  const guestsApart = guests.every(({ id }) => !ids.has(id)) && (guests.length === 0 || supports(manifest, "guests"));
-  const absentSorted = value.absent.every((id, index) => index === 0 || (value.absent[index - 1] ?? "") < id);
-  const revealsFit = value.reveals.every((shown, index) => {
-    const tip = manifest.beacon.find((commitment) => commitment.sage === shown.sage)?.tip;
-    const ordered = index === 0 || (value.reveals[index - 1]?.sage ?? "") < shown.sage;
-    return ordered && tip !== undefined && shown.session === 0 && revealFits(tip, 0, shown.preimage);
+function isWellFormed(manifest: Manifest, { members, guests = [], absent, reveals }: MemberList): boolean {
+  const memberIds = members.map(({ id }) => id);
+  const guestIds = guests.map(({ id }) => id);
+  // A repeated node would count twice, and another order would give the same list another hash.
+  if (![memberIds, guestIds, absent, reveals.map(({ sage }) => sage)].every(isAscending)) return false;
+  if (guests.length > 0) {
+    if (!supports(manifest, "guests")) return false;
+    // A guest has no node, so a cluster that drew one would never get its result.
+    if (new Set([...memberIds, ...guestIds]).size < members.length + guests.length) return false;
+  }
+  const teams = members.flatMap(({ team }) => team ?? []);
+  if (teams.length > 0 && !supports(manifest, "teamSeats")) return false;
+  // A team with several nodes could outvote the others.
+  if (new Set(teams).size < teams.length) return false;
+  // A sage that could reveal any number could choose the first clusters.
+  return reveals.every(({ sage, session, preimage }) => {
+    const tip = manifest.beacon.find((commitment) => commitment.sage === sage)?.tip;
+    return tip !== undefined && session === 0 && revealFits(tip, 0, preimage);
   });
-  const teams = value.members.flatMap(({ team }) => team ?? []);
-  const oneSeatEach = new Set(teams).size === teams.length && (teams.length === 0 || supports(manifest, "teamSeats"));
-  return sorted && guestsSorted && guestsApart && oneSeatEach && absentSorted && revealsFit;
+}
+
+function isAscending(ids: readonly string[]): boolean {
+  return ids.every((id, index) => (ids[index - 1] ?? "") < id);
 }

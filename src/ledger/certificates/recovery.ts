@@ -47,8 +47,13 @@ function mayReplace(
   voters: ReadonlySet<NodeId>,
 ): boolean {
   const { attempt, council, living, overrules } = statement;
-  if (electors === undefined || living !== undefined || overrules === true || attempt > MEMBER_ATTEMPTS_MAX)
-    return false;
+  if (electors === undefined) return false;
+  // With a roll call, a majority could declare the other members absent.
+  if (living !== undefined) return false;
+  // Overruling discards committed blocks, which only the organizer may decide.
+  if (overrules === true) return false;
+  // The higher attempts are reserved, so that a sage can always outrank the members.
+  if (attempt > MEMBER_ATTEMPTS_MAX) return false;
   return [...voters, ...council].every((node) => electors.order.includes(node)) && isElectorMajority(electors, voters);
 }
 

@@ -26,7 +26,7 @@ export interface EscrowOptions {
 }
 
 /** A changed login reaches the other machines this soon. */
-const ROUND_MS = 500;
+const DELIVERY_INTERVAL_MS = 500;
 const RETRY_MS_MAX = 60_000;
 /** The organizer's uplink also carries the contest. */
 const DELIVERIES_MAX = 8;
@@ -70,7 +70,7 @@ export class Escrow implements EscrowSource {
     await serveEscrow(network.host, this);
     if (this.#secret === undefined) return;
     await this.#seal();
-    this.#timer = setInterval(() => void this.#round().catch(onError), ROUND_MS).unref();
+    this.#timer = setInterval(() => void this.#deliverToAll().catch(onError), DELIVERY_INTERVAL_MS).unref();
   }
 
   stop(): void {
@@ -90,8 +90,12 @@ export class Escrow implements EscrowSource {
 
   secretFor(proof: string): Uint8Array | null {
     const secret = this.#secret;
-    if (secret === undefined || !this.#isHolder(this.#options.network.id)) return null;
-    return Date.now() < (expiryOf(toHex(recoveryKeyFor(secret, "invite")), proof) ?? 0) ? secret : null;
+    if (secret === undefined) return null;
+    // A machine that was removed still has the key, and must not pass it on.
+    if (!this.#isHolder(this.#options.network.id)) return null;
+    const expiry = expiryOf(toHex(recoveryKeyFor(secret, "invite")), proof) ?? 0;
+    // An old invite that turns up in a mailbox must not give the contest away.
+    return Date.now() < expiry ? secret : null;
   }
 
   digest(): Hash | null {
@@ -173,7 +177,7 @@ export class Escrow implements EscrowSource {
     return true;
   }
 
-  async #round(): Promise<void> {
+  async #deliverToAll(): Promise<void> {
     const { network, onError } = this.#options;
     await this.#seal();
     if (!this.#isHolder(network.id)) return;
@@ -183,7 +187,9 @@ export class Escrow implements EscrowSource {
       const delivery = this.#deliveries.get(peer) ?? { digest: null, failures: 0, notBeforeMs: 0, isUnreliable: false };
       this.#deliveries.set(peer, delivery);
       const hasRoom = this.#underWay < DELIVERIES_MAX || this.#isHolder(peer);
-      if (!hasRoom || delivery.digest === this.digest() || performance.now() < delivery.notBeforeMs) continue;
+      const isCurrent = delivery.digest === this.digest();
+      const isWaiting = performance.now() < delivery.notBeforeMs;
+      if (!hasRoom || isCurrent || isWaiting) continue;
       const connection = bestConnection(network.host, peer);
       if (connection !== undefined) void this.#deliver(connection, delivery).catch(onError);
     }
@@ -197,7 +203,8 @@ export class Escrow implements EscrowSource {
     } finally {
       this.#underWay -= 1;
       delivery.failures = delivery.digest === this.digest() ? 0 : delivery.failures + 1;
-      delivery.notBeforeMs = performance.now() + Math.min(RETRY_MS_MAX, ROUND_MS * (2 ** delivery.failures - 1));
+      delivery.notBeforeMs =
+        performance.now() + Math.min(RETRY_MS_MAX, DELIVERY_INTERVAL_MS * (2 ** delivery.failures - 1));
     }
   }
 
