@@ -6,3 +6,4 @@ export function isNewEnough(version: string, platform?: string): boolean;
 export function unsupported(platform?: string, arch?: string): string | undefined;
 export function cacheDirectory(environment?: Environment): string;
 export function sharedNodeDirectory(environment?: Environment): string;
+export function npm(args: readonly string[], cwd: string): Promise<void>;

@@ -1,0 +1,201 @@
+/** When a sage gives the council up, and what it then proposes. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { peerOf } from "../../sessions/effects.ts";
+import {
+  checkForTakeover,
+  checkIntervalMs,
+  councilHeardAt,
+  silenceLimitMs,
+  takeoverCauseOf,
+} from "../../sessions/recovery/takeover.ts";
+import { idsOf, sign } from "../support/signers.ts";
+import { loneNode, MEMBERS, SAGES } from "./support/lone-node.ts";
+
+const LIMIT = 120_000;
+const sages = idsOf(SAGES);
+const members = idsOf(MEMBERS);
+const council = members.slice(0, 3);
+
+/** A sage that last heard its council and saw a block `LIMIT` ago. */
+function watching(rank = 0, manifest = {}) {
+  const node = loneNode(SAGES[rank], manifest);
+  const { m, live } = node;
+  const then = m.now;
+  const hear = (nodes, agoMs = 0) => nodes.forEach((id) => (peerOf(m, id).heardAt = m.now - agoMs));
+  hear(council);
+  m.now += LIMIT;
+  live.chain.committed = { ...live.chain.committed, councils: [council], at: then };
+  live.ledger.term = 0;
+  Object.assign(live.recovery, { lotFollowedAt: m.now, lookedAt: m.now });
+  const look = (laterMs) => {
+    m.now += laterMs;
+    return checkForTakeover(m, live, sages);
+  };
+  return { ...node, ...live, past: then, hear, look };
+}
+
+/** Each of these changes one thing about that sage. */
+const FACTS = {
+  "a submission waits": ({ ledger }) => ledger.pending.set("a", {}),
+  "a guest waits": ({ m }) => m.guests.admissions.set("a", {}),
+  "a command waits": ({ m }) =>
+    (m.requests = new Map([
+      [
+        "a",
+        {
+          message: sign(SAGES[0], "order", {
+            nonce: new Uint8Array(16),
+            at: 0,
+            action: { type: "finalize", board: m.contest },
+          }),
+        },
+      ],
+    ])),
+  "it was greeted": ({ recovery, past }) => (recovery.greetedAt = past + 1),
+  "it was greeted long ago": ({ recovery, past }) => (recovery.greetedAt = past),
+  "it slept": ({ recovery, past }) => (recovery.watchedSince = past + 1),
+  "a block came": ({ chain }) => (chain.committed.at += 1),
+  "its clock is in doubt": ({ m }) => (m.clock.check = { isWaiting: true }),
+  "the log does not name it": ({ m }) => (m.self = "successor"),
+  "it was appointed": ({ m }) => (m.config.authorities = []),
+  "confirmations are awaited": ({ confirming }) => (confirming.isAwaited = true),
+  "it has a report": ({ confirming }) => (confirming.report = {}),
+  "a removal is unlogged": ({ m }) =>
+    (m.joining.seats.departureOf = (id) => (id === sages[1] ? { head: {} } : undefined)),
+  "a hand-over is unlogged": ({ m }) => (m.joining.seats.departureOf = () => ({ at: 0 })),
+  "a sage is the council": ({ chain }) => (chain.committed.councils = [[sages[1]]]),
+  "a peer is connected": ({ m }) => (peerOf(m, members[5]).connected = true),
+  "the council answers": ({ hear }) => hear(council),
+  "it was out of reach": ({ recovery, past }) => (recovery.unreachableAt = past + 1),
+  "members replaced it": ({ recovery }) => (recovery.falseReplacement = 0),
+  "they were overruled": ({ ledger }) => ledger.history.recoveries.push({ index: 0 }),
+  "no term began": ({ ledger }) => (ledger.term = -1),
+  "the lot is ignored": ({ recovery, past }) => (recovery.lotFollowedAt = past),
+  "the leader answers": ({ live }) => (live.leader = { leader: council[0] }),
+  "the leader is dead": ({ live }) => (live.leader = { leader: members[5] }),
+  "an old request is unlogged": ({ watched, past }) => watched.set("old", { since: past }),
+  "a new request is unlogged": ({ watched, past }) => watched.set("new", { since: past + 1 }),
+};
+
+const CAUSES = {
+  silent: [
+    "a submission waits",
+    "a guest waits",
+    "a command waits",
+    "it was greeted",
+    "a removal is unlogged",
+    "the log does not name it, it was appointed",
+    "confirmations are awaited, it has a report",
+    "a sage is the council, a peer is connected",
+  ],
+  failing: [
+    "the council answers, members replaced it",
+    "the council answers, no term began",
+    "the council answers, the lot is ignored",
+    "the council answers, a submission waits",
+    "the council answers, a submission waits, the leader is dead",
+    "the council answers, an old request is unlogged, a new request is unlogged",
+  ],
+  none: [
+    "it was greeted long ago, it was appointed, it has a report, a hand-over is unlogged, a peer is connected",
+    "the log does not name it, confirmations are awaited",
+    "a sage is the council",
+    "a submission waits, it slept",
+    "a submission waits, a block came",
+    "a submission waits, its clock is in doubt",
+    "the council answers, a new request is unlogged",
+    "the council answers, members replaced it, they were overruled",
+    "the council answers, no term began, it was out of reach",
+    "the council answers, a submission waits, the leader answers",
+  ],
+};
+
+for (const [cause, situations] of Object.entries(CAUSES))
+  for (const situation of situations)
+    test(`takeover: ${situation}: the cause is ${cause}`, () => {
+      const sage = watching();
+      for (const fact of situation.split(", ")) FACTS[fact](sage);
+      assert.equal(takeoverCauseOf(sage.m, sage.live) ?? "none", cause);
+    });
+
+test("takeover: silence is measured by the majority of each council, and sages are replaced sooner", () => {
+  const { m, live, chain, hear } = watching();
+  [10, 30, 20].forEach((agoMs, index) => hear([council[index]], agoMs));
+  chain.committed.councils = [[m.self], council];
+  assert.equal(councilHeardAt(m, live), m.now - 20);
+  assert.deepEqual([silenceLimitMs(m, sages), silenceLimitMs(m, [...sages, ...council])], [15_000, LIMIT]);
+  assert.equal(silenceLimitMs(watching(0, { sageMajority: true }).m, sages), LIMIT);
+  assert.equal(silenceLimitMs({ ...m, timing: { recoveryMs: LIMIT, deadMs: 10_000 } }, sages), 20_000);
+  assert.deepEqual(
+    [8000, 60_000, 240_000].map((recoveryMs) => checkIntervalMs({ timing: { recoveryMs } })),
+    [1000, 5000, 10_000],
+  );
+});
+
+test("takeover: a look greets those in office and a few members, and notes sleep and outages", () => {
+  const { m, live, ledger, recovery, hear, look, sent } = watching();
+  live.leader = { leader: "leader" };
+  hear(council);
+  recovery.rollCall = { at: 0 };
+  ledger.council = loneNode(SAGES[0]).live.chain.committed.councils[0];
+  look(15_000);
+  assert.partialDeepStrictEqual(recovery, { watchedSince: 0, unreachableAt: 0, lotFollowedAt: m.now, rollCall: null });
+  const greeted = new Set(sent().map(({ to }) => to));
+  for (const id of [...council, "leader", ...sages.slice(1)]) assert.ok(greeted.delete(id));
+  assert.ok(greeted.size > 0 && greeted.size <= 4 && greeted.isSubsetOf(new Set(members)));
+  ledger.council = [];
+  look(15_001);
+  assert.partialDeepStrictEqual(recovery, { watchedSince: m.now, unreachableAt: m.now, lotFollowedAt: m.now - 15_001 });
+});
+
+function afterRollCall(rank, answering, manifest = {}) {
+  const sage = watching(rank, manifest);
+  FACTS["a submission waits"](sage);
+  assert.equal(sage.look(0), undefined);
+  assert.deepEqual(new Set(sage.sent().map(({ to }) => to)).add(sage.m.self), new Set([...members, ...sages]));
+  sage.hear(answering);
+  return sage;
+}
+
+test("takeover: the living sages take turns after a roll call, and name those who answered", () => {
+  for (const [rank, living, turnMs] of [
+    [0, sages, 2500],
+    [1, sages, 7500],
+    [3, sages, 12_500],
+    [3, [sages[3]], 2500],
+  ]) {
+    const { look } = afterRollCall(rank, [...living, ...members.slice(3)]);
+    assert.deepEqual(
+      [look(turnMs - 1), look(1)],
+      [undefined, { council: living, living: [...living, ...members.slice(3)].sort() }],
+    );
+  }
+});
+
+test("takeover: an old roll call is repeated, and a new block disproves silence but not failure", () => {
+  for (const [change, proposes] of [
+    [({ at }) => ({ at: at - 57_500 }), true],
+    [({ at }) => ({ at: at - 57_501 }), false],
+    [() => ({ head: "earlier" }), false],
+  ]) {
+    const { recovery, look } = afterRollCall(0, []);
+    Object.assign(recovery.rollCall, change(recovery.rollCall));
+    assert.equal(look(2500) !== undefined, proposes);
+  }
+  const sage = afterRollCall(0, council);
+  FACTS["members replaced it"](sage);
+  sage.recovery.rollCall.head = "earlier";
+  assert.equal(sage.look(2500).overrules, true);
+});
+
+test("takeover: it needs enough sages, and without a fallback three members or the contest's end", () => {
+  for (const [manifest, answering, proposes] of [
+    [{ sageMajority: true }, sages.slice(0, 2), false],
+    [{ sageMajority: true }, sages.slice(0, 3), true],
+    [{ fallback: false }, members.slice(-2), false],
+    [{ fallback: false }, members.slice(-3), true],
+    [{ fallback: false, durationMs: 1000 }, [], true],
+  ])
+    assert.equal(afterRollCall(0, answering, manifest).look(2500) !== undefined, proposes);
+});
