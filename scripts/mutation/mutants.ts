@@ -8,7 +8,7 @@ import { AREAS } from "./areas.ts";
 import { FOLDER, instrumentedPath, load, save, writeText } from "./files.ts";
 
 export interface Mutant {
-  /** Stryker's switch, which is also the mutant's index. */
+  /** The number of Stryker's switch. */
   readonly id: string;
   /** Unlike the id, it stays the same when other lines are edited. */
   readonly name: string;

@@ -193,8 +193,7 @@ function nodeWithWeight(weight, manifest = {}, signer = self) {
   return { ...node, report };
 }
 
-test("two member lists: only one that a trusted sage signed for the start is considered", () => {
-  const { m, report } = nodeWithWeight(0);
+function lendSeatToLeader(m) {
   for (const [serial, from, to] of [
     [1, SAGES[0], leader],
     [2, leader, SAGES[1]],
@@ -204,6 +203,28 @@ test("two member lists: only one that a trusted sage signed for the start is con
       verifier,
       contest,
     );
+}
+
+test("two member lists: members cannot make a former sage's list win, and come over to a sage's", () => {
+  for (const [signer, protocol, givesWay] of [
+    [self, 6, true],
+    [SAGES[1], 6, false],
+    [self, 5, false],
+  ]) {
+    const { m, live, report } = nodeWithWeight(5, { protocol }, signer);
+    lendSeatToLeader(m);
+    for (const member of MEMBERS) report(member, { certificate: certificateOf(rivalList, [leader]) });
+    report(SAGES[2], { weight: 1 });
+    assert.ok(live.forks.replay === null);
+    m.rosterCertificate = certificateOf(live.roster, [leader]);
+    report(SAGES[2], { weight: 1 });
+    assert.equal(live.forks.replay !== null, givesWay);
+  }
+});
+
+test("two member lists: only one that a trusted sage signed for the start is considered", () => {
+  const { m, report } = nodeWithWeight(0, { protocol: 5 });
+  lendSeatToLeader(m);
   for (const certificate of [
     certificateOf(rivalList, [leader]),
     certificateOf({ ...rivalList, epoch: 1 }),
@@ -230,7 +251,7 @@ test("two member lists: a side gives way to a majority of the larger list, and f
   report(MEMBERS[3], { hasLeft: true });
   report(MEMBERS[7], { certificate: certificateOf(memberListOf(MEMBERS.slice(1))) });
   for (const index of [4, 5, 8, 6]) report(MEMBERS[index]);
-  assert.equal(live.forks.replay, null);
+  assert.ok(live.forks.replay === null);
   report(MEMBERS[3], { weight: 5 });
   const {
     purpose,
@@ -244,7 +265,7 @@ test("two member lists: a side gives way to a majority of the larger list, and f
   const final = nodeWithWeight(FINAL_WEIGHT);
   final.report(SAGES[0], { hasLeft: true });
   for (const member of MEMBERS) final.report(member);
-  assert.equal(final.live.forks.replay, null);
+  assert.ok(final.live.forks.replay === null);
   final.report(SAGES[0]);
   assert.equal(final.live.forks.replay.fresh.forks.listWeight, FINAL_WEIGHT + 1);
 });
