@@ -6,7 +6,6 @@ import { Report } from "./testing/report.ts";
 import { FILES_AT_ONCE, isLong } from "./testing/schedule.ts";
 import { parseOptions, select, USAGE } from "./testing/selection.ts";
 import { QUICK_FLAGS, TEST_ENVIRONMENT, TestProcess } from "./testing/test-process.ts";
-import { toolPath } from "./testing/tools.ts";
 
 /** A test file that takes longer than this is assumed to hang. */
 const FILE_TIMEOUT_MS = 10 * 60_000;
@@ -42,6 +41,7 @@ function orExit<T>(read: () => T): T {
 }
 
 async function runUnderC8(): Promise<void> {
+  const { toolPath } = await import("./testing/tools.ts");
   const c8 = [await toolPath("c8/bin/c8.js"), "--config=scripts/test-tools/c8.json"];
   // V8 does not count the blocks of a function that comes from the cache.
   const env = { ...process.env, NODE_DISABLE_COMPILE_CACHE: "1" };

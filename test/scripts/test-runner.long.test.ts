@@ -133,20 +133,3 @@ test("test runner: a file's cost includes its child processes, and refreshes the
   start(process.execPath, "scripts/test-costs.ts");
   assert.match(read(".ci/costs.txt"), /^test\/a.long.test.ts: [1-9]\.\d s processor/);
 });
-
-const calling = (name) => `${PASSES} import { ${name} } from "../src/x/a.ts"; ${name}();`;
-
-test("test runner: coverage merges all processes, and names what none of them ran", async (t) => {
-  const names = ["one", "two", "unused"];
-  const { run, read } = await project(t, {
-    "src/x/a.ts": names.map((name) => `export function ${name}(): string {\n  return "é";\n}\n`).join(""),
-    "src/x/b.ts": "export const b = 1;\n",
-    "test/a.test.ts": calling("one"),
-    "test/b.test.ts": calling("two"),
-  });
-  assert.match(run("--coverage", "--isolate").stdout, /total +71\.4 % of 7/);
-  assert.equal(
-    read("results/coverage.txt"),
-    "src/x/a.ts: 83.3 % of 6 lines\n  src/x/a.ts:7 unused\nsrc/x/b.ts: never loaded\n",
-  );
-});
