@@ -10,7 +10,7 @@ export const AREAS: Readonly<Record<string, Area>> = {
   certificates: { sources: ["src/ledger/certificates/*.ts"], nearestTests: /^test\/ledger\// },
   forks: {
     sources: ["src/ledger/{fork-choice,forks}.ts", "sessions/log/forks.ts", "sessions/joining/rival-list.ts"],
-    nearestTests: /fork|rival/,
+    nearestTests: /fork|branch|rival/,
   },
   rights: {
     sources: ["src/api/operations/{router,table}.ts", "src/servers/helpers/{scoped,sealed}-backend.ts"],

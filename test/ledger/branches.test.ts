@@ -208,3 +208,18 @@ test("history: it keeps no repeated council and no needless return, and a result
       expected,
     );
 });
+
+test("branch: merged submissions count too, and other merged facts do not", () => {
+  const receipt = {
+    ...RECEIPT,
+    submission: contest,
+    submitter: laptop.id,
+    problem: "a",
+    language: "cpp",
+    at: 0,
+    council: [],
+  };
+  const facts = [receipt, receipt, { type: "signed", at: 0, message: back(laptop).message }];
+  const message = sign(laptop, "merge", { fork: 0, at: 0, part: 0, frozenFrom: null, facts });
+  assert.equal(side([[10, { type: "merge", message }]]).receipts, 2);
+});

@@ -71,7 +71,7 @@ function nodeWithLog(length, manifest = {}) {
   };
 }
 
-test("fork probe: only a conflicting head starts one, for one peer at a time, and then that peer has to wait", () => {
+test("fork probe: only a conflicting block starts one, for one peer at a time, and then that peer has to wait", () => {
   const { m, live, own, sent, take } = nodeWithLog(12);
   const other = { index: 10, hash: contest };
   assert.deepEqual(
@@ -278,4 +278,21 @@ test("two member lists: only a sage examines a dropped log, and not twice in a r
     [offer(sage, peer), offer(sage, peer), offer(sage, leader.id, { ...rival, ballot: 1 })],
     [ACCEPT, ignore("too-soon"), ignore("bad-roster")],
   );
+});
+
+test("two member lists: a leader passes the other side's term for a sage, or for a member that has come over", () => {
+  for (const [sender, hasLeft, term, stepsDown] of [
+    [SAGES[0], false, 9, true],
+    [SAGES[0], true, 9, true],
+    [leader, true, 8, true],
+    [leader, true, 9, false],
+    [leader, false, 8, false],
+  ]) {
+    const { m, live, report } = nodeWithWeight(1);
+    m.now += 60_000;
+    live.centralElection.session = 0;
+    live.leading = { term: 0, queue: [], unannounced: [] };
+    report(sender, { weight: 0, hasLeft, head: { term } });
+    assert.equal(live.leading === null, stepsDown);
+  }
 });

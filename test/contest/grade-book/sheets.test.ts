@@ -21,7 +21,7 @@ const linesOf = (sheet) => sheet.map((line) => line.join("|"));
 const listed = (cells, position = 0) => ({ position, headings: Object.keys(cells), rows: [Object.values(cells)] });
 const EXCUSED = { type: "excused" };
 
-/** In a team's work, "A80" is 80 points in problem A, "A?" is not judged yet, and "a80" is late. Its id is "Ann A80". */
+/** "A80" is 80 points in problem A, "A?" is not judged yet, and "a80" is late. Its id is "Ann A80". */
 function contest(name, work, { rules: changes = {}, details = {}, decisions = {}, marks = {}, ...more } = {}) {
   const problems = ["A", "B"].map((id) => ({ id, label: id, name: "Task", pointsMicros: 1e8, fullScoreMicros: 1e8 }));
   const rules = {

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
+import { ownBackup } from "../../../src/host/backup/folder.ts";
 import { BACKUP_HANDLERS, backupNamed } from "../../../src/host/backup/operations.ts";
 import { writeBackup } from "../../../src/host/backup/write.ts";
 import { deleteContest } from "../../../src/host/removal.ts";
@@ -95,6 +96,7 @@ test("backup page: a generation comes back as a folder, or a deleted contest alo
 
   await BACKUP_FOLDER_FILE.write(root, { ...kept, passphrase: "later" });
   assert.deepEqual((await call("backup-folder")).unencrypted, [path.join(kept.folder, "latest.dikast-backup")]);
+  assert.equal(await (await ownBackup(root)).passphrase(), "later");
   await BACKUP_FOLDER_FILE.write(root, { ...kept, folder: at("unplugged"), passphrase: null });
   await assert.rejects(call("backup-generations"), { code: "DIKAST_NOT_FOUND", message: /plug its drive in/ });
   await call("keep-backup", { folder: null });

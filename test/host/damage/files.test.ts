@@ -163,11 +163,11 @@ test("damage: only this machine's backup of this contest is accepted", async (t)
   assert.equal(read(file("membership.json")), membership);
 });
 
-test("damage: the automatic backup is used without being named, even behind a ruined one", async (t) => {
+test("damage: the encrypted automatic backup is used without being named, even behind a ruined one", async (t) => {
   const { root, stick, file, start } = await contestFolder(t);
   const { directory, bundle } = await addContest(root, "two");
   setCopies(file("preferences.json"), OLD, OLD);
-  await chooseBackupFolder(root, stick, null);
+  await chooseBackupFolder(root, stick, "pear lamp");
   writeFileSync(path.join(await backupAt(stick), "../z.dikast-backup"), '{"format":"dikast-backup","version":1}\njunk');
   writeFileSync(bundle, "junk");
   setCopies(file("preferences.json"), "junk", "junk");

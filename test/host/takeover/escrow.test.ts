@@ -34,6 +34,7 @@ test("escrow: only a current sage gives the key out, and only for an invite that
   const laptop = await start("laptop", { own: organized });
   const partner = await start("partner");
   const connection = await partner.dial(laptop);
+  assert.ok(laptop.host.getProtocols().includes("/dikast/escrow/1"), "released nodes ask under this name");
   const proofFor = (ms) => standbyProofIn(laptop.escrow.inviteToken(Date.now() + ms));
   assert.deepEqual([...(await requestRecoverySecret(connection, proofFor(60_000)))], [...SECRET]);
   for (const proof of [proofFor(-2000), `1${proofFor(60_000)}`, ""])
