@@ -184,13 +184,13 @@ function ownMemberList(s: Sage, proposing: Proposing): MemberList {
     if (role === "guest") guests.push({ id, displayName });
     else members.push({ id, displayName, role, capabilities, region });
   }
-  // Two sages may each have admitted a node of one team. The earlier one gets the seat.
-  const unseated = new Map(guests.map(({ id, displayName }) => [id, displayName]));
+  // Two sages may each have admitted a node of one team. The earlier one gets the mandate.
+  const withoutMandate = new Map(guests.map(({ id, displayName }) => [id, displayName]));
   for (const { admission } of present) {
     const { node: id, capabilities, region, team } = admission;
-    const displayName = team && unseated.get(team);
+    const displayName = team && withoutMandate.get(team);
     if (team === undefined || displayName === undefined) continue;
-    unseated.delete(team);
+    withoutMandate.delete(team);
     members.push({ id, displayName, role: "participant", capabilities, region, team });
   }
   members.sort((a, b) => (a.id < b.id ? -1 : 1));

@@ -30,7 +30,7 @@ import {
   withoutJoiners,
 } from "../src/model/index.ts";
 import { mayContinue } from "../src/model/judge-profile.ts";
-import { isValidTeamProof, type TeamProof } from "../src/model/messages/team-seats.ts";
+import { isValidTeamProof, type TeamProof } from "../src/model/messages/mandates.ts";
 import { expiryOf } from "./expiring-token.ts";
 import {
   type Admitted,
@@ -108,8 +108,9 @@ function admit(s: Sage, value: Admission): void {
 }
 
 /**
- * The first node of a team gets its seat on the member list, whatever the registration policy. Other nodes, and those
- * that come after registration has closed, get no answer: they follow the contest and claim the seat in the log.
+ * The first node of a team gets its mandate on the member list, whatever the registration policy. Other nodes, and
+ * those that come after registration has closed, get no answer: they follow the contest and claim the mandate in the
+ * log.
  */
 function registerForTeam(s: Sage, { capabilities, region }: Register, proof: TeamProof, node: NodeId): void {
   const { team } = proof;
@@ -119,7 +120,7 @@ function registerForTeam(s: Sage, { capabilities, region }: Register, proof: Tea
   if (enrolled?.role !== "guest" || enrolled.region !== ENROLLED || s.removed.has(team) || s.removed.has(node)) return;
   // A reset before the start gives the team a new key, and its node signs in again.
   const isFree = known === undefined || (known.admission.team !== undefined && s.removed.has(known.admission.team));
-  if (!isFree || s.teamNodes.has(team) || s.seats.wasSage(node) || !supports(s.manifest, "teamSeats")) return;
+  if (!isFree || s.teamNodes.has(team) || s.seats.wasSage(node) || !supports(s.manifest, "mandates")) return;
   if (s.closed || s.admitted.size >= MEMBERS_MAX || s.space.isFull) return;
   if (!isValidTeamProof(s.config.verifier, s.contest, node, proof)) return;
   admit(s, { node, at: s.now, displayName: enrolled.displayName, role: "participant", capabilities, region, team });

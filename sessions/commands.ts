@@ -3,7 +3,7 @@
  * for bytes).
  */
 import type { ErrorDetails } from "../src/model/error-details.ts";
-import type { TeamProof } from "../src/model/messages/team-seats.ts";
+import type { TeamProof } from "../src/model/messages/mandates.ts";
 import type { Board } from "../src/contest/index.ts";
 import type { Hash, Language, NodeId, Rejection, SignedMessage, SourceFile } from "../src/model/index.ts";
 import type { HandOverOutcome } from "./stopping/state.ts";
@@ -39,7 +39,7 @@ export type ParticipantCommand =
   | { readonly type: "serve-guests"; readonly pages: readonly string[] }
   /** Asks the sages to sign the verdicts so far. The reply does not wait for them. */
   | { readonly type: "request-checkpoint" }
-  /** The owner has signed in as a team, or out (null). The node then takes the team's seat. Reply: `team-set`. */
+  /** The owner has signed in as a team, or out (null). The node then takes the team's mandate. Reply: `team-set`. */
   | { readonly type: "set-team"; readonly proof: TeamProof | null }
   /** Changes how many submissions this node judges at a time. Reply: `slots-set`. */
   | { readonly type: "set-slots"; readonly slots: number }

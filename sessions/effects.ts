@@ -17,7 +17,7 @@ import type { Notice } from "./notices.ts";
 import { isStillOnItsWay } from "./large-messages.ts";
 import { isOverFor } from "../src/contest/index.ts";
 import { COVERED, mayBeBatched, mayBeCovered, PART_BYTES_MAX } from "../src/model/messages/batch.ts";
-import { addLoad, ROUND_TIMER, roundMs } from "./batching/load.ts";
+import { addLoad, CYCLE_TIMER, cycleMs } from "./batching/load.ts";
 
 /** Signs a message with this node's key. */
 export function signed<Kind extends MessageKind>(m: Machine, kind: Kind, body: BodyOf<Kind>): SignedMessage {
@@ -52,18 +52,18 @@ export function hasBatches({ manifest }: Machine): boolean {
 /** Whether the message needs no signature of its own. A team's node passes reports on, so those always have one. */
 function isLeftToBatch(m: Machine, to: readonly NodeId[], kind: MessageKind, body: Uint8Array): boolean {
   if (!mayBeCovered(kind) || !isBusy(m) || !hasBatches(m) || body.length > PART_BYTES_MAX) return false;
-  return !to.some((node) => m.live?.ledger.attendance.teamSeats.has(node) === true);
+  return !to.some((node) => m.live?.ledger.attendance.mandates.has(node) === true);
 }
 
-/** Whether work waits for the end of a round. Once some does, the rest waits too, so that it stays in order. */
+/** Whether work waits for the end of a cycle. Once some does, the rest waits too, so that it stays in order. */
 export function isBusy(m: Machine): boolean {
-  return m.batching.isRoundOpen || roundMs(m) > 0;
+  return m.batching.isCycleOpen || cycleMs(m) > 0;
 }
 
-export function openRound(m: Machine): void {
-  if (m.batching.isRoundOpen) return;
-  m.batching.isRoundOpen = true;
-  setTimer(m, ROUND_TIMER, roundMs(m));
+export function openCycle(m: Machine): void {
+  if (m.batching.isCycleOpen) return;
+  m.batching.isCycleOpen = true;
+  setTimer(m, CYCLE_TIMER, cycleMs(m));
 }
 
 /** Sends a message that is signed already. */
@@ -82,13 +82,13 @@ function transmit(m: Machine, to: NodeId, message: SignedMessage): void {
   const held = m.batching.held.get(to);
   if (held === undefined) m.batching.held.set(to, [message]);
   else held.push(message);
-  openRound(m);
+  openCycle(m);
 }
 
-/** A round, with ample time for the way to the leader. */
+/** A cycle, with ample time for the way to the leader. */
 const DEADLINE_MARGIN_MS = 1000;
 
-/** Waiting for a round must not make a submission late. */
+/** Waiting for a cycle must not make a submission late. */
 function isNearDeadline({ live, now }: Machine, { kind, signer }: SignedMessage): boolean {
   if (kind !== "submission" || live === null) return false;
   const { timeline } = live.ledger.administration;
@@ -101,7 +101,7 @@ function dispatch(m: Machine, to: NodeId, message: SignedMessage): void {
   if (to === m.self) m.local.push(message);
   else if (m.live?.ledger.maps.guests.has(to) === true) {
     // A team's own node is its host when no other answers.
-    const own = m.live.ledger.attendance.teamSeats.get(to)?.holder ?? null;
+    const own = m.live.ledger.attendance.mandates.get(to)?.holder ?? null;
     // After a restart, a verdict can be faster than the guests' server.
     const wasHost = message.kind === "detail" && m.detailUsage.guests.count > 0;
     if (m.guests.pages.length > 0 || own === m.self || wasHost) m.local.push(message);

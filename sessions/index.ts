@@ -12,7 +12,7 @@
  * sage's node runs this machine in the role `sage` beside the machine of `sage/`: messages of a kind in `SAGE_KINDS` go
  * to the sage machine, all others here, and what the sage machine publishes is handed here as received from oneself.
  */
-export { type TeamSeatStatus, teamSeatStatus } from "./joining/team-seat.ts";
+export { type MandateStatus, mandateStatus } from "./joining/mandate.ts";
 export {
   type AuditedContest,
   type AuditedSubmission,
@@ -24,7 +24,7 @@ export {
   type ReadAccessError,
   validateReadAccess,
 } from "../src/ledger/audit.ts";
-export { hasJumped, WITNESSES_MAX } from "./clock/checking.ts";
+export { hasJumped, TIME_SOURCES_MAX } from "./clock/checking.ts";
 export { startDoubtMs } from "./clock/doubt.ts";
 export { CLOCK_TIMER, type ClockWarning } from "./clock/state.ts";
 export { readClock } from "./liveness/clock.ts";
@@ -50,7 +50,7 @@ export {
   seenBy,
 } from "./guests/view.ts";
 export { isRegistered } from "./joining/joining.ts";
-export { compareCopies, wantedSources, type HeldCopy, type IssuedReceipt } from "./guests/receipts.ts";
+export { compareCopies, wantedSources, type HeldCopy, type IssuedVoucher } from "./guests/vouchers.ts";
 export { blockerText } from "./administration/blocker-text.ts";
 export { type ConfirmationProgress, confirmationProgress, isConfirming } from "./confirmation/progress.ts";
 export { askingOrder } from "./evaluation/task.ts";

@@ -128,7 +128,7 @@ export function onLedgerChange(m: Machine, live: Live, change: LedgerChange, ind
       if (collects(m) && live.ledger.secrecy.judges.size > 0) notify(m, { type: "judges-changed" });
       break;
     case "present":
-      // A node that takes its team's seat may read the statements if the team has started.
+      // A node that takes its team's mandate may read the statements if the team has started.
       if (change.node === m.self) requestStatements(m, live);
       break;
     case "retimed":

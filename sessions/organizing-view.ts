@@ -2,7 +2,7 @@
 import type { Action, Hash, Instant, NodeId, RegisteredRole } from "../src/model/index.ts";
 import type { LoggedAdminCommand } from "../src/ledger/administration/state.ts";
 import { displayNameOf } from "../src/ledger/clusters/history.ts";
-import { nodeOf } from "../src/ledger/clusters/team-seats.ts";
+import { nodeOf } from "../src/ledger/clusters/mandates.ts";
 import { workOf } from "../src/ledger/scheduling/work.ts";
 import type { Ledger } from "../src/ledger/state.ts";
 import type { QuestionView } from "./administration/commands.ts";
@@ -40,7 +40,7 @@ export interface MemberView {
   readonly role: RegisteredRole;
   /** True if its sandbox matches the contest's judge profile, so that it may judge others. */
   readonly judges: boolean;
-  /** The node that holds this team's seat. It is not listed separately. */
+  /** The node that holds this team's mandate. It is not listed separately. */
   readonly machine?: NodeId;
   /** The reason for the disqualification, or null. */
   readonly disqualified: string | null;

@@ -24,7 +24,7 @@ import { mayRerun } from "./confirmation/sources.ts";
 import { onAck, onAppendRefused } from "./council/leading.ts";
 import { mayRead, onBodies } from "./council/bodies.ts";
 import { onDistrust } from "./council/distrust.ts";
-import { onAppend } from "./council/seat.ts";
+import { onAppend } from "./council/member.ts";
 import { onChallenge } from "./disputes/challenge.ts";
 import { onTrial } from "./disputes/trial.ts";
 import { learnCentralLeader, onCentralVote, onVoteRefused } from "./election/central-election.ts";
@@ -37,7 +37,7 @@ import { onStalled, onVerdict } from "./evaluation/dispatch.ts";
 import { onAsked } from "./evaluation/evaluator.ts";
 import { onCommitmentSet } from "./evaluation/revealing.ts";
 import { onShortage } from "./evaluation/shortage.ts";
-import { onStandbyResult } from "./evaluation/standby.ts";
+import { onDeputyResult } from "./evaluation/deputy.ts";
 import { onNoVerdictReason } from "./evaluation/no-verdict-reason.ts";
 import { onEvidence } from "./evidence/accusation.ts";
 import { onCheckpoint, onCheckpointRequest } from "./guests/checkpoints.ts";
@@ -45,7 +45,7 @@ import { onHosting } from "./guests/hosts.ts";
 import { onGuestAdmitted, onGuestRejected } from "./guests/registering.ts";
 import { isSage, JOINING_ROUTES } from "./joining/joining.ts";
 import { onLateAdmission } from "./joining/late-joiner.ts";
-import { onSeatClaim, relayToTeammates } from "./joining/team-seat.ts";
+import { onMandateClaim, relayToTeammates } from "./joining/mandate.ts";
 import { onClockReport, onTimeAnswer, onTimeRequest } from "./clock/checking.ts";
 import { onDeparture } from "./stopping/departures.ts";
 import { onDepartureRefused } from "./stopping/hand-over.ts";
@@ -264,7 +264,7 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
     handle: (m, live, body, _signer, _from, message) => onAbsence(m, live, body, message),
   }),
   "team-seat": during("team-seat", {
-    handle: (m, live, body, _signer, from, message) => onSeatClaim(m, live, body, message, from),
+    handle: (m, live, body, _signer, from, message) => onMandateClaim(m, live, body, message, from),
   }),
   departure: members("departure", {
     handle: (m, live, _body, _signer, _from, message) => onDeparture(m, live, message),
@@ -348,7 +348,7 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
     isQuoted: true,
     handle(m, live, body, _signer, _from, message) {
       const validity = onResult(m, live, body, message);
-      if (onStandbyResult(m, live, body, message)) return ACCEPT;
+      if (onDeputyResult(m, live, body, message)) return ACCEPT;
       // The task is settled, and its leader learns that this result differs from the verdict (§7).
       const isLate = validity.code === "unknown-task" && live.ledger.submissions.get(body.submission)?.verdict;
       return isLate ? onChallenge(m, live, message) : validity;

@@ -25,7 +25,7 @@ import type {
   StoredRecord,
   Vote,
 } from "../src/model/index.ts";
-import type { TeamProof } from "../src/model/messages/team-seats.ts";
+import type { TeamProof } from "../src/model/messages/mandates.ts";
 import type { SessionMap } from "../src/ledger/clusters/history.ts";
 import type { ParticipantCommand, ParticipantReply } from "./commands.ts";
 import type { Batching } from "./batching/load.ts";
@@ -34,7 +34,7 @@ import type { ParticipantConfig } from "./config.ts";
 import type { Confirming } from "./confirmation/state.ts";
 import type { Leading } from "./council/state.ts";
 import type { Election } from "./election/state.ts";
-import type { CoordinatedTask, Evaluator, StandbyTask } from "./evaluation/state.ts";
+import type { CoordinatedTask, Evaluator, DeputyTask } from "./evaluation/state.ts";
 import type { Chain } from "../src/ledger/chain.ts";
 import type { LogHistory } from "../src/ledger/forks.ts";
 import type { LinkedBlock, LogRules } from "../src/ledger/linked-block.ts";
@@ -57,7 +57,7 @@ export type {
   EvaluationJob,
   Evaluator,
   SignedStatement,
-  StandbyTask,
+  DeputyTask,
 } from "./evaluation/state.ts";
 import type { Outbox, SubmissionDetail, DetailUsage, Attested } from "./submissions/state.ts";
 import type { Backlog } from "./submissions/backlog.ts";
@@ -144,7 +144,7 @@ export interface Joining {
   isNameRefused?: boolean;
   /** Set while the owner is signed in as a team. The driver sets it again after a restart. */
   teamProof?: TeamProof | null;
-  /** The team's other nodes that have reported to this one as the seat's holder, the latest first. */
+  /** The team's other nodes that have reported to this one as the mandate's holder, the latest first. */
   teammates?: readonly { readonly node: NodeId; readonly proof: TeamProof }[];
 }
 
@@ -213,8 +213,8 @@ export interface Live {
   readonly bodies: Map<Hash, SignedMessage>;
   /** evaluation/coordinator: tasks this node leads. */
   readonly tasks: Map<string, CoordinatedTask>;
-  /** evaluation/standby: tasks this node stands by for. */
-  readonly standby: Map<string, StandbyTask>;
+  /** evaluation/deputy: the tasks for which this node is a deputy. */
+  readonly deputyTasks: Map<string, DeputyTask>;
   readonly evaluator: Evaluator;
   /** confirmation/ */
   confirming: Confirming;
@@ -288,9 +288,9 @@ export interface RecoveryState {
   /** At a sage, its latest statement and the sages that agree. */
   signed: { readonly statement: RecoveryStatement; readonly at: Instant } | null;
   readonly votes: Map<NodeId, Uint8Array>;
-  /** recovery/by-members: each elector's last vote, and for how many rounds the council has not answered. */
+  /** recovery/by-members: each elector's last vote, and for how many polls the council has not answered. */
   readonly memberVotes: Map<NodeId, { readonly statement: RecoveryStatement; readonly signature: Uint8Array }>;
-  silentRounds: number;
+  silentPolls: number;
   /** At a sage: the blocks of the last members' recovery that it has checked, and of the last one without cause. */
   checkedReplacement?: number;
   falseReplacement?: number;

@@ -1,7 +1,7 @@
 /** Dispatches each timer to its module. */
 import type { Hash } from "../src/model/index.ts";
-import { ROUND_TIMER } from "./batching/load.ts";
-import { endRound } from "./batching/round.ts";
+import { CYCLE_TIMER } from "./batching/load.ts";
+import { endCycle } from "./batching/cycle.ts";
 import { onClockTimer } from "./clock/checking.ts";
 import { CLOCK_TIMER } from "./clock/state.ts";
 import { CONFIRMATION_TIMER, onConfirmationTimer } from "./confirmation/duties.ts";
@@ -27,11 +27,11 @@ import { BACKGROUND_TIMER, pumpBackground } from "./administration/background.ts
 import { COLLECT_TIMER, onCollectTimer } from "./administration/collecting.ts";
 import { IGNORED_TIMER, onIgnoredTimer } from "./council/ignored.ts";
 import { onShortageTimer, SHORTAGE_TIMER } from "./evaluation/shortage.ts";
-import { onStandbyTimer, STANDBY_TIMER_PREFIX } from "./evaluation/standby.ts";
+import { onDeputyTimer, DEPUTY_TIMER_PREFIX } from "./evaluation/deputy.ts";
 import { onRollTimer, PRESENCE_TIMER, reportPresence, ROLL_TIMER } from "./liveness/attendance.ts";
 import { endProbe, FORK_TIMER } from "./log/forks.ts";
 import type { Live, Machine } from "./state.ts";
-import { MEMBER_RECOVERY_TIMER, onMemberRound } from "./recovery/by-members.ts";
+import { MEMBER_RECOVERY_TIMER, onMemberPoll } from "./recovery/by-members.ts";
 import { onRecoveryTimer, RECOVERY_TIMER } from "./recovery/recovery.ts";
 import { END_TIMER, followClock, MAP_TIMER, onMapTimer, SESSION_TIMER } from "./session.ts";
 import { deliver, OUTBOX_TIMER } from "./submissions/outbox.ts";
@@ -64,7 +64,7 @@ const HANDLERS: Readonly<Record<string, TimerHandler>> = {
     onRecoveryTimer(m, live);
     askWitnesses(m, live);
   },
-  [MEMBER_RECOVERY_TIMER]: onMemberRound,
+  [MEMBER_RECOVERY_TIMER]: onMemberPoll,
   [CENSORSHIP_TIMER]: onCensorshipTimer,
   [UNLOGGED_TIMER]: deliverFacts,
   [BACKGROUND_TIMER]: pumpBackground,
@@ -85,13 +85,13 @@ const HANDLERS: Readonly<Record<string, TimerHandler>> = {
 
 const PREFIXED: readonly (readonly [string, (m: Machine, live: Live, id: string) => void])[] = [
   [TASK_TIMER_PREFIX, onTaskTimer],
-  [STANDBY_TIMER_PREFIX, onStandbyTimer],
+  [DEPUTY_TIMER_PREFIX, onDeputyTimer],
   [ASSIGNMENT_TIMER_PREFIX, (m, live, id) => onAssignmentTimer(m, live, id as Hash)],
   [EVALUATION_TIMER_PREFIX, onEvaluationTimer],
 ];
 
 export function onTimer(m: Machine, timer: string): void {
-  if (timer === ROUND_TIMER) return endRound(m);
+  if (timer === CYCLE_TIMER) return endCycle(m);
   if (timer === JOIN_TIMER) {
     continueJoining(m);
     return;

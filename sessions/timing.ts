@@ -45,11 +45,11 @@ export interface Timing {
   readonly retryMaxMs: number;
   /** A block without a majority of acknowledgements is sent again. */
   readonly appendRetryMs: number;
-  /** The least time between two blocks. An idle leader cuts a block at once, and a busy one once per round. */
+  /** The least time between two blocks. An idle leader cuts a block at once, and a busy one once per cycle. */
   readonly blockBatchMs: number;
-  /** A node works in rounds when it has more messages and log entries than this in half a second (§6.11). */
+  /** A node works in cycles when it has more messages and log entries than this in half a second (§6.11). */
   readonly busyLoad: number;
-  /** The length of a round under heavy load. With 0, nothing waits. */
+  /** The length of a cycle under heavy load. With 0, nothing waits. */
   readonly roundMaxMs: number;
   /**
    * How long the leader batches committed blocks for each thousand members before it announces them. At most one
@@ -62,7 +62,7 @@ export interface Timing {
   readonly evaluationSilentMs: number;
   /** The longest a cluster may hold a task, on top of the work that was waiting before it (§6.3). */
   readonly assignmentMs: number;
-  /** A standby that holds a verdict's reveals publishes them itself after this time (§6.6). */
+  /** A deputy that holds a verdict's reveals publishes them itself after this time (§6.6). */
   readonly standbyMs: number;
   /** An evaluation that runs longer is abandoned by its evaluator. */
   readonly evaluationMaxMs: number;

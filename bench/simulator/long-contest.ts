@@ -201,7 +201,7 @@ function waiting(contest: ContestWorld, up: readonly Host[]): Record<string, num
       watches: state.watches.size,
       bodies: live.bodies.size,
       tasks: live.tasks.size,
-      standby: live.standby.size,
+      deputyTasks: live.deputyTasks.size,
       jobs: live.evaluator.queue.size + live.evaluator.running.size,
       done: live.evaluator.done.size,
       forNextLeader: live.forNextLeader.length,

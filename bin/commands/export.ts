@@ -241,8 +241,8 @@ async function withStored<T>(directory: string, work: (source: ArchiveSource) =>
   try {
     const store = await openStore(path.join(directory, "store"));
     try {
-      const { markIn } = await import("../../src/host/damage/index.ts");
-      if ((await markIn(store))?.isAccepted === false)
+      const { forgottenIn } = await import("../../src/host/damage/index.ts");
+      if ((await forgottenIn(store))?.isAccepted === false)
         throw new CommandError(
           "DIKAST_DAMAGED",
           "this node has lost data; start it so that it can catch up, or run `dikast repair`",

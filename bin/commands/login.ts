@@ -5,7 +5,7 @@ import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { CommandError, EXIT_USAGE, print, printable, printJson } from "../support/output.ts";
 import { noteIfSlow } from "../support/slow.ts";
 import { readSecret } from "../support/secret.ts";
-import { TEAM_SEAT_TEXTS } from "../support/team-seat.ts";
+import { MANDATE_TEXTS } from "../support/mandate.ts";
 
 export function registerLogout(program: Command): void {
   withSharedOptions(program.command("logout"))
@@ -51,7 +51,7 @@ Example:
       if (options.json === true) printJson(reply);
       else
         print(
-          `signed in as ${printable(reply.name)}${reply.teamSeat == null ? "" : `\n${TEAM_SEAT_TEXTS[reply.teamSeat]}`}`,
+          `signed in as ${printable(reply.name)}${reply.teamSeat == null ? "" : `\n${MANDATE_TEXTS[reply.teamSeat]}`}`,
         );
     });
 }

@@ -14,7 +14,7 @@ import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { counted, print, printable, printJson, shortId, styled, table, widthOf } from "../support/output.ts";
 import { shortAddress } from "../../src/model/short-address.ts";
 import { inChargeText, survivalText } from "../support/survival.ts";
-import { TEAM_SEAT_TEXTS } from "../support/team-seat.ts";
+import { MANDATE_TEXTS } from "../support/mandate.ts";
 import { keptBackupIn, keptBackupText, rootOf } from "../../src/node/config/index.ts";
 import { doubtLines, NO_DOUBTS } from "../support/doubts.ts";
 import { resourceRows } from "../support/resources.ts";
@@ -167,7 +167,7 @@ function statusText(
   ];
   if (inCharge !== undefined) rows.push(["in charge", inChargeText(inCharge)]);
   rows.push(["judge profile", profileText(info, status)], ["clock", clockText(status)]);
-  if (info.teamSeat !== undefined) rows.push(["team", TEAM_SEAT_TEXTS[info.teamSeat]]);
+  if (info.teamSeat !== undefined) rows.push(["team", MANDATE_TEXTS[info.teamSeat]]);
   if (status.secrecy !== undefined) rows.push(["secrecy", secrecyText(status.secrecy)]);
   const direct = info.addresses.filter((each) => shortAddress(each) !== each);
   if (direct.length > 0) rows.push(["address", direct.map(shortAddress).join(", ")]);

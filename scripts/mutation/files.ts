@@ -18,6 +18,7 @@ export function save(name: string, value: unknown): void {
   writeText(path.join(FOLDER, `${name}.json`), JSON.stringify(value));
 }
 
+// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the caller knows what it has saved
 export function load<T>(name: string): T | undefined {
   const file = path.join(FOLDER, `${name}.json`);
   return existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as T) : undefined;

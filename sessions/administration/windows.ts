@@ -4,7 +4,7 @@
  */
 import { currentStart, endOf, ownTimeline, type Timeline, withOvertime } from "../../src/contest/index.ts";
 import { isClosedTo, isContestant, validateStart } from "../../src/ledger/administration/windows.ts";
-import { nodeOf } from "../../src/ledger/clusters/team-seats.ts";
+import { nodeOf } from "../../src/ledger/clusters/mandates.ts";
 import { isTrustedJudge, trustedJudges } from "../../src/ledger/secrecy/judges.ts";
 import type { LedgerChange } from "../../src/ledger/state.ts";
 import type { Instant, NodeId } from "../../src/model/index.ts";

@@ -3,14 +3,14 @@ import type { Ledger } from "../../src/ledger/state.ts";
 import type { NodeId, SignedMessage } from "../../src/model/index.ts";
 import type { Timing } from "../timing.ts";
 
-export const ROUND_TIMER = "round";
+export const CYCLE_TIMER = "cycle";
 /** The load is roughly the number of items in this much time. */
 const WINDOW_MS = 500;
-/** Rounds reach their full length at this multiple of `busyLoad`. */
-const FULL_ROUND_FACTOR = 3;
-/** With this many tasks for each cluster, submissions wait anyway, and longer rounds leave more time for judging. */
+/** Cycles reach their full length at this multiple of `busyLoad`. */
+const FULL_CYCLE_FACTOR = 3;
+/** With this many tasks for each cluster, submissions wait anyway, and longer cycles leave more time for judging. */
 const BACKLOG_PER_CLUSTER = 32;
-const BACKLOG_ROUND_FACTOR = 2;
+const BACKLOG_CYCLE_FACTOR = 2;
 /** A backlog of slow programs causes hardly any messages, so there is nothing to collect. */
 const BACKLOG_LOAD_MIN = 8;
 /** Long enough to cover a stall or an election, during which the log shows no arrivals. */
@@ -19,9 +19,9 @@ export const RUSH_LASTS_MS = 15_000;
 export interface Batching {
   load: number;
   loadAt: number;
-  /** Whether the timer that ends the round is set. */
-  isRoundOpen: boolean;
-  /** The messages of this round by receiver, in order. */
+  /** Whether the timer that ends the cycle is set. */
+  isCycleOpen: boolean;
+  /** The messages of this cycle by receiver, in order. */
   readonly held: Map<NodeId, SignedMessage[]>;
 }
 
@@ -33,7 +33,7 @@ interface Loaded {
 }
 
 export function newBatching(): Batching {
-  return { load: 0, loadAt: 0, isRoundOpen: false, held: new Map() };
+  return { load: 0, loadAt: 0, isCycleOpen: false, held: new Map() };
 }
 
 function loadOf({ batching, now }: Loaded): number {
@@ -53,10 +53,10 @@ function hasBacklog({ live, now }: Loaded): boolean {
 }
 
 /** Zero unless the node is busy. */
-export function roundMs(m: Loaded): number {
+export function cycleMs(m: Loaded): number {
   const { busyLoad, roundMaxMs } = m.timing;
   const load = loadOf(m);
   // A slow machine never reaches `busyLoad` while it signs each message separately, so its backlog counts too.
-  if (load >= BACKLOG_LOAD_MIN && hasBacklog(m)) return BACKLOG_ROUND_FACTOR * roundMaxMs;
-  return load <= busyLoad ? 0 : Math.ceil(roundMaxMs * Math.min(1, load / (FULL_ROUND_FACTOR * busyLoad)));
+  if (load >= BACKLOG_LOAD_MIN && hasBacklog(m)) return BACKLOG_CYCLE_FACTOR * roundMaxMs;
+  return load <= busyLoad ? 0 : Math.ceil(roundMaxMs * Math.min(1, load / (FULL_CYCLE_FACTOR * busyLoad)));
 }

@@ -12,7 +12,7 @@ import { agree, CLOCK_TIMER, type ClockCheck, keepSample, STEP_MS } from "./stat
 import { setOffset } from "./stepping.ts";
 
 /** As many as the largest council. */
-export const WITNESSES_MAX = 15;
+export const TIME_SOURCES_MAX = 15;
 /** A node waits for answers for this many `deadMs`, and a sage looks at its clock at the same interval. */
 const WAIT = 2;
 /** Requests are repeated this often during the wait, because the connections are still being made. */
@@ -96,23 +96,23 @@ function beginCheck(m: Machine, known: Pick<ClockCheck, "earliestMs" | "confirme
   for (const samples of [clock.samples, clock.reports, clock.guests]) samples.clear();
   clock.agreed = 0;
   clock.isVouchedFor = false;
-  const witnesses = witnessesOf(m);
-  const hasCompany = live === null ? witnesses.length > 0 : expectsOthers(m, witnesses);
+  const timeSources = timeSourcesOf(m);
+  const hasCompany = live === null ? timeSources.length > 0 : expectsOthers(m, timeSources);
   clock.check = {
     ...known,
     sinceMs: clock.localMs,
     // Any other member can do no harm alone.
     isWaiting: clock.isSage ? hasCompany : (live?.leading ?? null) !== null,
     isOutvoted: false,
-    witnesses,
-    expectsOthers: expectsOthers(m, witnesses),
+    timeSources,
+    expectsOthers: expectsOthers(m, timeSources),
     hasMemberList: live !== null,
   };
   if (asksNow) compareClocks(m);
 }
 
 /** The council comes first, then the members that are present, in the order of the lot. */
-function witnessesOf(m: Machine): readonly NodeId[] {
+function timeSourcesOf(m: Machine): readonly NodeId[] {
   const { live, clock } = m;
   if (live === null) return clock.registered;
   if (!clock.isSage) return sourcesOf(m, live);
@@ -121,11 +121,11 @@ function witnessesOf(m: Machine): readonly NodeId[] {
   const ranked = new Set([...council, ...drawn.filter((node) => !attendance.absent.has(node)), ...drawn]);
   return [...ranked]
     .filter((node) => node !== m.self && maps.members.has(node) && !excluded.has(node))
-    .slice(0, WITNESSES_MAX);
+    .slice(0, TIME_SOURCES_MAX);
 }
 
-function expectsOthers(m: Machine, witnesses: readonly NodeId[]): boolean {
-  return [...witnesses, ...otherSages(m)].some((node) => m.live?.ledger.attendance.absent.has(node) !== true);
+function expectsOthers(m: Machine, timeSources: readonly NodeId[]): boolean {
+  return [...timeSources, ...otherSages(m)].some((node) => m.live?.ledger.attendance.absent.has(node) !== true);
 }
 
 /** The sages that sign the member list set the start by their clocks, which makes those clocks the contest's. */
@@ -151,7 +151,7 @@ function compareClocks(m: Machine): void {
   const { clock } = m;
   settle(m);
   const { check } = clock;
-  if (check !== null) askTime(m, new Set([...otherSages(m), ...(check.isOutvoted ? [] : check.witnesses)]));
+  if (check !== null) askTime(m, new Set([...otherSages(m), ...(check.isOutvoted ? [] : check.timeSources)]));
   const isWaiting = check?.isWaiting === true;
   const inMs = (WAIT * m.timing.deadMs) / (isWaiting ? TRIES : 1);
   clock.dueAtMs = clock.isSage || isWaiting ? clock.localMs + inMs : Number.POSITIVE_INFINITY;
@@ -160,7 +160,8 @@ function compareClocks(m: Machine): void {
 
 export function askTimeOnConnection(m: Machine, peer: NodeId): void {
   const { check, isSage } = m.clock;
-  if (isSage && check !== null && (check.witnesses.includes(peer) || otherSages(m).includes(peer))) askTime(m, [peer]);
+  if (isSage && check !== null && (check.timeSources.includes(peer) || otherSages(m).includes(peer)))
+    askTime(m, [peer]);
 }
 
 /** Draws the conclusions from the answers so far. */

@@ -28,7 +28,7 @@ export function decideTime(m: Machine, check: ClockCheck, isOverdue: boolean): C
   if (confirmed !== undefined) return { offsetMs: confirmed[1].offsetMs, basis: "confirmed" };
   if (check.isOutvoted) return agree(clock.targetMs, 0) ? { offsetMs: 0, basis: "confirmed" } : undefined;
 
-  const voters = new Set([...check.witnesses, ...otherSages(m)]);
+  const voters = new Set([...check.timeSources, ...otherSages(m)]);
   const readings = readingsOf(clock).filter(([node]) => voters.has(node));
   const isComplete = isOverdue || readings.length === voters.size;
   const majority = majorityOf(voters.size + 1);

@@ -38,7 +38,7 @@ export interface ClockState {
   steps: number;
   /** The last warning that was announced. */
   warning: ClockWarning | null;
-  /** Nodes that the sage on this machine had admitted. They are its witnesses until there is a member list. */
+  /** Nodes that the sage on this machine had admitted. They are its time sources until there is a member list. */
   registered: readonly NodeId[];
 }
 
@@ -63,7 +63,7 @@ export interface ClockCheck {
   /** The members have outvoted this sage. They can do so only once in a check. */
   isOutvoted: boolean;
   /** The members that have a say. They are chosen in advance, so that answering first gains nothing. */
-  witnesses: readonly NodeId[];
+  timeSources: readonly NodeId[];
   /** Whether other machines were taking part when this one last knew the time. */
   expectsOthers: boolean;
   hasMemberList: boolean;

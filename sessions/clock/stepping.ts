@@ -49,7 +49,7 @@ const OBSERVED = [
   "centralElection",
   "leader",
   "tasks",
-  "standby",
+  "deputyTasks",
   "catchUp",
   "watched",
   "attendance",

@@ -26,7 +26,7 @@ import {
   termOfCertificate,
   supports,
 } from "../../src/model/index.ts";
-import { addLoad, roundMs } from "../batching/load.ts";
+import { addLoad, cycleMs } from "../batching/load.ts";
 import { buggify, clearTimer, emit, forward, notify, setTimer, signed } from "../effects.ts";
 import { justificationFor } from "../evidence/justification.ts";
 import { deadNodes } from "../liveness/dead-nodes.ts";
@@ -45,7 +45,7 @@ import { composeCouncil } from "./composition.ts";
 import { buildBlock } from "./build-block.ts";
 import { BODY_KEY_PREFIX, receiptsIn, requestBodies, sendBodies } from "./bodies.ts";
 import { CLOCK_SKEW_MAX_MS } from "./validate-block.ts";
-import { acknowledge } from "./seat.ts";
+import { acknowledge } from "./member.ts";
 import { hasRecovery } from "../../src/ledger/forks.ts";
 import { dropExpiredSteps } from "../guard/expiry.ts";
 
@@ -203,7 +203,7 @@ export function pump(m: Machine, live: Live): void {
 
 /** If blocks are announced in batches anyway, many small blocks only add work. */
 function batchMs(m: Machine, live: Live): number {
-  return Math.max(m.timing.blockBatchMs, roundMs(m), announceMs(m, live) / BLOCKS_REPORTED_TOGETHER);
+  return Math.max(m.timing.blockBatchMs, cycleMs(m), announceMs(m, live) / BLOCKS_REPORTED_TOGETHER);
 }
 
 const BLOCKS_REPORTED_TOGETHER = 8;

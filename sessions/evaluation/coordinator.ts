@@ -41,7 +41,7 @@ import { largestAgreement } from "./agreement.ts";
 import { openAssignment } from "./evaluator.ts";
 import { isStalled, markHungMembers, noteWork } from "./hung-judges.ts";
 import { failureReason } from "./no-verdict-reason.ts";
-import { dropStandby, standbysOf } from "./standby.ts";
+import { dropDeputyTask, deputiesOf } from "./deputy.ts";
 import { askingOrder, canJudge, taskId } from "./task.ts";
 import { logShowsRush, slowBackOff } from "../submissions/rush.ts";
 
@@ -328,8 +328,8 @@ function freeze(m: Machine, live: Live, held: CoordinatedTask): void {
     if (asked !== undefined) asked.heardAt = m.now;
   }
   const view = live.sessions.find((each) => each.session === held.task.session);
-  const standbys = view === undefined ? [] : standbysOf(view, held.task, m.self);
-  sendSet(m, live, held, new Set([...held.commitments.keys(), ...standbys]));
+  const deputies = view === undefined ? [] : deputiesOf(view, held.task, m.self);
+  sendSet(m, live, held, new Set([...held.commitments.keys(), ...deputies]));
 }
 
 function sendSet(m: Machine, _live: Live, held: CoordinatedTask, to: Iterable<NodeId>): void {
@@ -442,7 +442,7 @@ export function onMemberDied(m: Machine, live: Live, member: NodeId): void {
 
 /** Called when the verdict is in the log. Dissenting evaluators' signed results are kept as evidence. */
 export function dropTask(m: Machine, live: Live, submission: LedgerSubmission): void {
-  if (live.tasks.size + live.standby.size === 0) return;
+  if (live.tasks.size + live.deputyTasks.size === 0) return;
   for (let attempt = 1; attempt <= submission.assignments.length; attempt += 1) {
     const id = `${submission.id}/${attempt}`;
     const held = live.tasks.get(id);
@@ -456,6 +456,6 @@ export function dropTask(m: Machine, live: Live, submission: LedgerSubmission): 
       if (held !== undefined) reportTrial(m, live, frozenSet(held), message);
     }
     if (live.tasks.delete(id)) clearTimer(m, TASK_TIMER_PREFIX + id);
-    dropStandby(m, live, id);
+    dropDeputyTask(m, live, id);
   }
 }

@@ -31,7 +31,7 @@ import { challengeVerdict } from "../disputes/challenge.ts";
 import { sameFinding } from "../../src/ledger/disputes/finding.ts";
 import type { LedgerSubmission, LedgerVerdict } from "../../src/ledger/submission.ts";
 import { taskId } from "./task.ts";
-import { clearTimer, emit, hasBatches, isBusy, notify, openRound, send, sendAll, setTimer } from "../effects.ts";
+import { clearTimer, emit, hasBatches, isBusy, notify, openCycle, send, sendAll, setTimer } from "../effects.ts";
 import type { EvaluationDone, EvaluationJob, Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, reject, cachingVerifierOf, type Validity } from "../routing.ts";
 import { isDecidedAlone, isReservedCluster } from "../../src/ledger/secrecy/route.ts";
@@ -283,7 +283,7 @@ export function onEvaluationTimer(m: Machine, live: Live, id: string): void {
 function conclude(m: Machine, live: Live, id: string, judged: UnsignedResult): void {
   live.evaluator.finished.set(id, judged);
   // A trusted judge gets its next task only after this verdict.
-  if (hasBatches(m) && isBusy(m) && !isDecidedAlone(live.ledger, judged.job.task.cluster)) openRound(m);
+  if (hasBatches(m) && isBusy(m) && !isDecidedAlone(live.ledger, judged.job.task.cluster)) openCycle(m);
   else signFinished(m, live);
 }
 

@@ -8,7 +8,7 @@ import {
   type Task,
 } from "../../src/model/index.ts";
 import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
-import { standBy, standbysOf } from "./standby.ts";
+import { actAsDeputy, deputiesOf } from "./deputy.ts";
 import { taskId } from "./task.ts";
 import { forward } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
@@ -17,7 +17,7 @@ import { mayAskPanelMember } from "./evaluator.ts";
 
 /**
  * After the leader freezes the commitments, an evaluator that is in the set reveals its result to the leader and the
- * standbys.
+ * deputies.
  */
 export function onCommitmentSet(m: Machine, live: Live, body: CommitmentSet, signer: NodeId): Validity {
   const { submission, attempt, session, cluster } = body;
@@ -38,10 +38,10 @@ export function onCommitmentSet(m: Machine, live: Live, body: CommitmentSet, sig
     reveal(m, live, body, majorityOf(members.length), [signer]);
     return ACCEPT;
   }
-  const standbys = standbysOf(view, task, signer);
-  if (standbys.includes(m.self)) standBy(m, live, view, task, body);
+  const deputies = deputiesOf(view, task, signer);
+  if (deputies.includes(m.self)) actAsDeputy(m, live, view, task, body);
   // After a new draw, the same node may lead a larger cluster with the same number.
-  reveal(m, live, body, majorityOf((members ?? view.members).length), [signer, ...standbys]);
+  reveal(m, live, body, majorityOf((members ?? view.members).length), [signer, ...deputies]);
   return ACCEPT;
 }
 

@@ -1,4 +1,4 @@
-/** The state of a task at its cluster leader, its standbys and its evaluators (protocol.md §6). */
+/** The state of a task at its cluster leader, its deputies and its evaluators (protocol.md §6). */
 import type {
   assignment,
   codec,
@@ -47,7 +47,7 @@ export interface SignedStatement {
 }
 
 /** At a member that publishes the verdict if the cluster's leader does not (§6.6). */
-export interface StandbyTask {
+export interface DeputyTask {
   /** Null until the leader's set is there; results may come first. */
   set: ReadonlyMap<NodeId, Hash> | null;
   readonly task: Task;
@@ -74,7 +74,7 @@ export interface Evaluator {
   readonly summons: Map<string, { readonly signer: NodeId; readonly body: codec.ShapeOf<typeof assignment> }>;
   /** Results that are waiting for their assignment to appear in the log. The oldest are dropped when it is full. */
   readonly unsigned: Map<string, UnsignedResult>;
-  /** Results that are signed together at the end of the round. */
+  /** Results that are signed together at the end of the cycle. */
   readonly finished: Map<string, UnsignedResult>;
   /** At a leader (hung-judges.ts): when each member last showed work, and those that are overdue. */
   readonly workedAt: Map<NodeId, Instant>;

@@ -20,13 +20,13 @@ export function statementOf(task: Task, result: JudgeResult, digest: Hash, deter
     memoryBytesMax: counted.reduce((most, test) => Math.max(most, test.memoryBytes), 0),
     testsDone: result.tests.length,
     digest,
-    witness: task.cluster === DISPUTE_PANEL ? witnessOf(task, result) : null,
+    witness: task.cluster === DISPUTE_PANEL ? proofOfRun(task, result) : null,
     ...(result.testValues === undefined ? {} : { testValues: result.testValues }),
   };
 }
 
 /** Proof of execution: the hash of all test results (§7). */
-function witnessOf({ submission, attempt }: Task, { tests }: JudgeResult): Hash {
+function proofOfRun({ submission, attempt }: Task, { tests }: JudgeResult): Hash {
   const results = tests.map(({ id, verdict, cost, memoryBytes }) => [id, verdict, cost, memoryBytes]);
   return hashOf(new TextEncoder().encode(JSON.stringify([submission, attempt, results])));
 }

@@ -15,7 +15,7 @@ import {
   verifyMessage,
 } from "../../src/model/index.ts";
 import { validateQuestion } from "../../src/ledger/administration/questions.ts";
-import { nodeOf } from "../../src/ledger/clusters/team-seats.ts";
+import { nodeOf } from "../../src/ledger/clusters/mandates.ts";
 import { validateChallenge, openChallenge } from "../../src/ledger/disputes/challenges.ts";
 import { faulty } from "../administration/faults.ts";
 import { submitRequest } from "../administration/requests.ts";

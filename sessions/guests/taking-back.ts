@@ -1,4 +1,4 @@
-/** A sage whose log went back takes what guests' browsers return with a receipt (`receipts.ts`). */
+/** A sage whose log went back takes what guests' browsers return with a voucher (`vouchers.ts`). */
 import {
   codec,
   decodeBody,
@@ -10,27 +10,22 @@ import {
   submissionIdOf,
   verifyMessage,
 } from "../../src/model/index.ts";
-import {
-  GUEST_RECEIPT_BYTES_MAX,
-  GUEST_RECEIPT_KIND,
-  type GuestReceipt,
-  guestReceipt,
-} from "../../src/model/messages/guest-receipt.ts";
+import { VOUCHER_BYTES_MAX, VOUCHER_KIND, type Voucher, voucherShape } from "../../src/model/messages/voucher.ts";
 import { START_KIND } from "../../src/model/messages/jury.ts";
 import { collect, lacksSource } from "../administration/collecting.ts";
 import type { ParticipantCommand, ParticipantReply } from "../commands.ts";
 import { onBodies } from "../council/bodies.ts";
 import { store } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
-import { GATHER_MS } from "../unlogged/receipts.ts";
+import { GATHER_MS } from "../unlogged/vouchers.ts";
 import { keepFact, QUOTAS, unloggedOf } from "../unlogged/set.ts";
-import { lacks, takesReceipts } from "./receipts.ts";
+import { lacks, takesReceipts } from "./vouchers.ts";
 
 type Returned = Extract<ParticipantCommand, { readonly type: "return-receipt" }>;
 
 export function takeBack(m: Machine, command: Returned): ParticipantReply {
   const { live } = m;
-  const receipt = live !== null && takesReceipts(m, live) ? openReceipt(m, live, command) : undefined;
+  const receipt = live !== null && takesReceipts(m, live) ? openVoucher(m, live, command) : undefined;
   if (live === null || receipt === undefined) return { type: "taken-back", isTaken: false };
   const waiting = unloggedOf(m, "receipt", command.receipt.signer);
   if (waiting.some(({ returned }) => returned !== undefined && saysTheSame(returned.receipt, receipt)))
@@ -48,8 +43,8 @@ export function takeBack(m: Machine, command: Returned): ParticipantReply {
   return { type: "taken-back", isTaken: true };
 }
 
-/** A guest can ask for any number of receipts for one submission, and must not fill the quota with them. */
-function saysTheSame(one: GuestReceipt, other: GuestReceipt): boolean {
+/** A guest can ask for any number of vouchers for one submission, and must not fill the quota with them. */
+function saysTheSame(one: Voucher, other: Voucher): boolean {
   if (one.guest !== other.guest || one.startedAt !== other.startedAt) return false;
   return one.submission?.submission === other.submission?.submission && one.submission?.at === other.submission?.at;
 }
@@ -65,13 +60,13 @@ export function takeSourceBack(m: Machine, message: SignedMessage): void {
 }
 
 /** Undefined unless a sage signed it for this guest, and the guest signed the messages that it describes. */
-function openReceipt(
+function openVoucher(
   m: Machine,
   { ledger }: Live,
   { guest, receipt, submission, start }: Returned,
-): GuestReceipt | undefined {
-  const isOfSage = receipt.kind === GUEST_RECEIPT_KIND && ledger.administration.seats.wasSage(receipt.signer);
-  const body = isOfSage ? codec.decode(guestReceipt, receipt.body, GUEST_RECEIPT_BYTES_MAX) : undefined;
+): Voucher | undefined {
+  const isOfSage = receipt.kind === VOUCHER_KIND && ledger.administration.seats.wasSage(receipt.signer);
+  const body = isOfSage ? codec.decode(voucherShape, receipt.body, VOUCHER_BYTES_MAX) : undefined;
   if (body?.guest !== guest || body.submission?.submission !== (submission && submissionIdOf(submission)))
     return undefined;
   if ((start === undefined ? null : decodeBody(START_KIND, start.body)?.at) !== body.startedAt) return undefined;

@@ -41,7 +41,7 @@ import { backOff, forward, emit, notify, randomWait, send, setTimer, signed, sto
 import type { Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, reject, type Route, route, type Validity } from "../routing.ts";
 import { admissionToRenew, mayComeLate, showAdmission } from "./late-joiner.ts";
-import { claimTeamSeat, teamProofOf } from "./team-seat.ts";
+import { claimMandate, teamProofOf } from "./mandate.ts";
 import { newLive } from "./new-contest.ts";
 import { onReclaimed, scheduleAdmissionResend, renewMemberList, showAgain } from "./reclaim.ts";
 import { announceRevisions, notifyKeys } from "./keys.ts";
@@ -72,8 +72,8 @@ export function continueJoining(m: Machine): void {
   const proof = teamProofOf(m);
   if (m.live !== null) {
     if (proof === null) return registerLate(m, m.live);
-    claimTeamSeat(m, m.live, proof);
-    // The seat can become free, or be lost, at any time.
+    claimMandate(m, m.live, proof);
+    // The mandate can become free, or be lost, at any time.
     setTimer(m, JOIN_TIMER, Math.min(MEMBER_LIST_POLL_MS, m.timing.deadMs));
     return;
   }

@@ -71,7 +71,7 @@ export function newLive(
       signed: null,
       votes: new Map(),
       memberVotes: new Map(),
-      silentRounds: 0,
+      silentPolls: 0,
       watchedSince: 0 as Instant,
       councilHeardAt: 0 as Instant,
       lookedAt: 0 as Instant,
@@ -90,7 +90,7 @@ export function newLive(
     forNextLeader: [],
     bodies: new Map(),
     tasks: new Map(),
-    standby: new Map(),
+    deputyTasks: new Map(),
     evaluator: {
       queue: new Map(),
       running: new Map(),

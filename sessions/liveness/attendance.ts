@@ -3,7 +3,7 @@
  * council members contact it themselves, so its answer never passes through the leader.
  */
 import { absenceAllowance, confirmedAbsent, councilByLot, endsAbsence } from "../../src/ledger/clusters/attendance.ts";
-import { hasLostSeat, mayBeMarkedSilent, missingSince } from "../../src/ledger/clusters/team-seats.ts";
+import { hasLostMandate, mayBeMarkedSilent, missingSince } from "../../src/ledger/clusters/mandates.ts";
 import {
   type BodyOf,
   type Instant,
@@ -107,7 +107,7 @@ export function onAbsence(m: Machine, live: Live, { term }: BodyOf<"absence">, m
 /** If the log has this node as absent, it objects until the log has that too. */
 export function reportPresence(m: Machine, live: Live): void {
   const { attendance, ledger, leader } = live;
-  const since = hasLostSeat(ledger, m.self) ? undefined : missingSince(ledger, m.self);
+  const since = hasLostMandate(ledger, m.self) ? undefined : missingSince(ledger, m.self);
   attendance.presenceTries = since === undefined ? 0 : attendance.presenceTries + 1;
   if (since === undefined) return;
   // It has asked to be absent.
@@ -119,9 +119,9 @@ export function reportPresence(m: Machine, live: Live): void {
     return;
   }
   const message = signed(m, "presence", { since });
-  const witnesses =
+  const recipients =
     attendance.presenceTries > TRIES_ALONE ? [...ledger.council, ...ledger.administration.seats.holders()] : [];
-  for (const node of new Set([...(leader === null ? [] : [leader.leader]), ...witnesses])) forward(m, node, message);
+  for (const node of new Set([...(leader === null ? [] : [leader.leader]), ...recipients])) forward(m, node, message);
   setTimer(m, PRESENCE_TIMER, backOff(m, attendance.presenceTries));
 }
 

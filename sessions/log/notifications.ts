@@ -111,14 +111,14 @@ function hasPartIn(m: Machine, live: Live, { submissions, submitters }: Outline)
   const { running, done, unsigned, summons } = live.evaluator;
   if (submitters.has(m.self)) return true;
   // A single sum lets the processor load all these sizes in parallel.
-  const kept = m.outbox.size + m.watches.size + live.bodies.size + live.tasks.size + live.standby.size;
+  const kept = m.outbox.size + m.watches.size + live.bodies.size + live.tasks.size + live.deputyTasks.size;
   if (kept + running.size + done.size + unsigned.size + summons.size === 0) return false;
   return (
     hasOneOf(m.outbox, submissions) ||
     hasOneOf(m.watches, submissions) ||
     hasOneOf(live.bodies, submissions) ||
     hasTaskOf(live.tasks, submissions) ||
-    hasTaskOf(live.standby, submissions) ||
+    hasTaskOf(live.deputyTasks, submissions) ||
     hasTaskOf(running, submissions) ||
     hasTaskOf(done, submissions) ||
     hasTaskOf(unsigned, submissions) ||

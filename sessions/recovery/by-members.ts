@@ -1,6 +1,6 @@
 /**
  * The members replace a dead council when no sage does (protocol.md §5, "Recovery"). No one proposes a council, because
- * a proposer would pick its friends. In each round, every elector votes for the first members of the lot that answer
+ * a proposer would pick its friends. In each poll, every elector votes for the first members of the lot that answer
  * it.
  */
 import { isElectorMajority } from "../../src/ledger/certificates/recovery.ts";
@@ -24,48 +24,48 @@ import { councilsInForce, sameStatement } from "./councils.ts";
 import { councilHeardAt } from "./takeover.ts";
 
 export const MEMBER_RECOVERY_TIMER = "recovery/members";
-const ROUNDS_PER_TIMEOUT = 4;
-/** One round more than a sage waits, so that a sage that is online acts first. */
-const SILENT_ROUNDS = ROUNDS_PER_TIMEOUT + 1;
-/** A node that was greeted in the last round has answered within this many rounds. */
-const ANSWER_ROUNDS = 1.5;
-/** Each round greets this many more candidates, for as long as too few of them answer. */
-const CANDIDATES_PER_ROUND = 16;
+const POLLS_PER_TIMEOUT = 4;
+/** One poll more than a sage waits, so that a sage that is online acts first. */
+const SILENT_POLLS = POLLS_PER_TIMEOUT + 1;
+/** A node that was greeted in the last poll has answered within this many polls. */
+const ANSWER_POLLS = 1.5;
+/** Each poll greets this many more candidates, for as long as too few of them answer. */
+const CANDIDATES_PER_POLL = 16;
 
-function roundMs({ timing }: Machine): number {
-  return Math.max(timing.recoveryMs / ROUNDS_PER_TIMEOUT, timing.deadMs);
+function pollMs({ timing }: Machine): number {
+  return Math.max(timing.recoveryMs / POLLS_PER_TIMEOUT, timing.deadMs);
 }
 
-/** Rounds follow the contest's clock, so that all electors number them alike. */
-function nearestRound(m: Machine, live: Live): number {
-  return Math.max(0, Math.round((m.now - live.basis.startsAt) / roundMs(m)));
+/** Polls follow the contest's clock, so that all electors number them alike. */
+function nearestPoll(m: Machine, live: Live): number {
+  return Math.max(0, Math.round((m.now - live.basis.startsAt) / pollMs(m)));
 }
 
-export function scheduleMemberRound(m: Machine, live: Live): void {
+export function scheduleMemberPoll(m: Machine, live: Live): void {
   if (supports(live.basis.manifest, "memberRecovery"))
-    setTimerAt(m, MEMBER_RECOVERY_TIMER, later(live.basis.startsAt, (nearestRound(m, live) + 1) * roundMs(m)));
+    setTimerAt(m, MEMBER_RECOVERY_TIMER, later(live.basis.startsAt, (nearestPoll(m, live) + 1) * pollMs(m)));
 }
 
-export function onMemberRound(m: Machine, live: Live): void {
-  scheduleMemberRound(m, live);
+export function onMemberPoll(m: Machine, live: Live): void {
+  scheduleMemberPoll(m, live);
   const { recovery, chain, ledger, basis } = live;
   const base = chain.committed.head;
   const order = electorsAfter(ledger, base.index)?.order ?? [];
   if (m.repair !== null || !order.includes(m.self)) return;
-  const answerMs = ANSWER_ROUNDS * roundMs(m);
+  const answerMs = ANSWER_POLLS * pollMs(m);
   const quietMs = m.now - Math.max(councilHeardAt(m, live), chain.committed.at, recovery.watchedSince);
-  recovery.silentRounds = quietMs < answerMs ? 0 : recovery.silentRounds + 1;
-  if (quietMs < roundMs(m) / 2) return;
+  recovery.silentPolls = quietMs < answerMs ? 0 : recovery.silentPolls + 1;
+  if (quietMs < pollMs(m) / 2) return;
 
   const size = Math.max(COUNCIL_MIN, basis.manifest.councilSize);
   const council = order.filter((member) => isHeardWithin(m, member, answerMs)).slice(0, size);
   const reach = council.length < size ? order.length : order.indexOf(council.at(-1) as NodeId) + size;
-  const candidates = order.slice(0, Math.min(reach, recovery.silentRounds * CANDIDATES_PER_ROUND));
+  const candidates = order.slice(0, Math.min(reach, recovery.silentPolls * CANDIDATES_PER_POLL));
   // The answers also bring any block that this node has missed, so that all votes name the same base.
   greet(m, live, new Set([...councilsInForce(live).flat(), ...candidates]));
-  const attempt = nearestRound(m, live);
-  if (recovery.silentRounds < SILENT_ROUNDS || council.length < COUNCIL_MIN || attempt > MEMBER_ATTEMPTS_MAX) return;
-  // The vote is not stored: after a restart, several rounds pass before the next one.
+  const attempt = nearestPoll(m, live);
+  if (recovery.silentPolls < SILENT_POLLS || council.length < COUNCIL_MIN || attempt > MEMBER_ATTEMPTS_MAX) return;
+  // The vote is not stored: after a restart, several polls pass before the next one.
   sendAll(m, council, RECOVERY_VOTE_KIND, { attempt, base, council: council.toSorted(), byMembers: true });
 }
 
@@ -89,9 +89,9 @@ export function countMemberVote(
   return { statement, votes: matching.map(([sage, vote]) => ({ sage, signature: vote.signature })) };
 }
 
-/** Whether a majority of the logged council has answered this node since the last round. */
+/** Whether a majority of the logged council has answered this node since the last poll. */
 export function hearsCouncil(m: Machine, { chain }: Live): boolean {
-  return chain.committed.councils.every((council) => isMajorityHeard(m, council, ANSWER_ROUNDS * roundMs(m)));
+  return chain.committed.councils.every((council) => isMajorityHeard(m, council, ANSWER_POLLS * pollMs(m)));
 }
 
 function isMajorityHeard(m: Machine, council: readonly NodeId[], withinMs: number): boolean {
@@ -110,8 +110,8 @@ export function checkReplacement(m: Machine, live: Live): void {
   const hasWatched = m.now - Math.max(recovery.watchedSince, recovery.unreachableAt) >= m.timing.recoveryMs;
   const replaced = ledger.history.councils.findLast(({ index }) => index < last.index)?.council ?? [];
   // An older replacement is that of a room which was cut off from both this sage and the council.
-  const isRecent = m.now - last.at < roundMs(m);
-  if (!hasWatched || !isRecent || !isMajorityHeard(m, replaced, roundMs(m))) return;
+  const isRecent = m.now - last.at < pollMs(m);
+  if (!hasWatched || !isRecent || !isMajorityHeard(m, replaced, pollMs(m))) return;
   recovery.falseReplacement = last.index;
   notify(m, { type: "false-recovery", voters: last.voters });
 }

@@ -32,7 +32,7 @@ import type { Live, Machine } from "../state.ts";
 import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
 import { isByFormerSages } from "../../src/ledger/certificates/recovery.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
-import { checkReplacement, countMemberVote, hearsCouncil, scheduleMemberRound } from "./by-members.ts";
+import { checkReplacement, countMemberVote, hearsCouncil, scheduleMemberPoll } from "./by-members.ts";
 import { councilsInForce, isInForce, isNewRecovery, RECOVERY_KEY, sameStatement, SIGNED_KEY } from "./councils.ts";
 import { checkForTakeover, checkIntervalMs, takeoverCauseOf } from "./takeover.ts";
 
@@ -47,7 +47,7 @@ const SIGN_AGAIN = 4;
 const COUNCIL_MIN = 3;
 
 export function startWatching(m: Machine, live: Live): void {
-  scheduleMemberRound(m, live);
+  scheduleMemberPoll(m, live);
   if (!isSage(m, m.self)) return;
   live.recovery.watchedSince = m.now;
   setTimer(m, RECOVERY_TIMER, intervalMs(m, live));

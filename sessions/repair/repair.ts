@@ -5,7 +5,7 @@
 import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
 import { sessionAt } from "../../src/ledger/clusters/session-clock.ts";
 import { hashIn } from "../../src/ledger/forks.ts";
-import { forgottenMark, readForgotten } from "../../src/model/forgotten.ts";
+import { forgottenRecord, readForgotten } from "../../src/model/forgotten.ts";
 import { decodeBody, nextInteger, type NodeId, type SignedMessage, STORED, termOf } from "../../src/model/index.ts";
 import { standDown } from "../council/leading.ts";
 import { notify, sendAll, setTimer, store } from "../effects.ts";
@@ -56,18 +56,22 @@ const CHECKS_MIN = 3;
 /** The number of nodes, besides the council and the sages, that each check asks. */
 const ASKED_MAX = 16;
 
-/** Call this after the log is restored. A gap in it is proof of damage, with or without a mark. */
+/** Call this after the log is restored. A gap in it is proof of damage, with or without such a record. */
 export function restoreRepair(m: Machine, stored: Uint8Array | undefined, strays: readonly string[]): void {
   const last = strays.at(-1);
   if (stored === undefined && last === undefined) return;
-  const mark = readForgotten(stored ?? forgottenMark().value);
-  const isDamagedCopy = mark.isCopy && last !== undefined;
-  m.repair = newRepair(isDamagedCopy ? { ...mark, isCopy: false, isAccepted: false } : mark, blocksOf(m), strays);
+  const forgotten = readForgotten(stored ?? forgottenRecord().value);
+  const isDamagedCopy = forgotten.isCopy && last !== undefined;
+  m.repair = newRepair(
+    isDamagedCopy ? { ...forgotten, isCopy: false, isAccepted: false } : forgotten,
+    blocksOf(m),
+    strays,
+  );
 }
 
 export function startRepair(m: Machine): void {
   if (m.repair === null) return;
-  store(m, forgottenMark(m.repair.mark));
+  store(m, forgottenRecord(m.repair.forgotten));
   storeContestAgain(m);
   onRepairTimer(m);
 }
@@ -75,7 +79,7 @@ export function startRepair(m: Machine): void {
 /** The node that showed the signature has the newer log, so there is nothing for the owner to decide. */
 export function onOwnSignatureFound(m: Machine, live: Live): void {
   if (m.repair !== null) {
-    m.repair.mark = { ...m.repair.mark, isCopy: false };
+    m.repair.forgotten = { ...m.repair.forgotten, isCopy: false };
     return;
   }
   m.repair = newRepair({ isAccepted: true, isCopy: false, blocks: null }, blocksOf(m));
@@ -87,7 +91,7 @@ export function onOwnSignatureFound(m: Machine, live: Live): void {
 
 export function acceptLoss(m: Machine): void {
   if (m.repair === null) return;
-  m.repair.mark = { ...m.repair.mark, isAccepted: true };
+  m.repair.forgotten = { ...m.repair.forgotten, isAccepted: true };
   startRepair(m);
 }
 
@@ -123,20 +127,20 @@ function some(m: Machine, nodes: readonly NodeId[]): readonly NodeId[] {
 }
 
 /** Without the member list, the question is whether there is one. A second one would be another contest. */
-function mayAwaitStart(m: Machine, { mark, idleChecks, isStartAwaited }: Repair): boolean {
-  if (!isSage(m, m.self)) return mark.blocks === -1;
+function mayAwaitStart(m: Machine, { forgotten, idleChecks, isStartAwaited }: Repair): boolean {
+  if (!isSage(m, m.self)) return forgotten.blocks === -1;
   // Meanwhile, the registered nodes show their admissions again.
   if (idleChecks < LISTENING_CHECKS) return false;
-  return mark.isAccepted || mark.blocks === -1 || (mark.blocks === null && isStartAwaited);
+  return forgotten.isAccepted || forgotten.blocks === -1 || (forgotten.blocks === null && isStartAwaited);
 }
 
-function hasCaughtUp(m: Machine, live: Live, { mark, heads, checks, idleChecks }: Repair): boolean {
+function hasCaughtUp(m: Machine, live: Live, { forgotten, heads, checks, idleChecks }: Repair): boolean {
   const others = new Set([...live.ledger.maps.members.keys(), ...sagesOf(m)].filter((node) => node !== m.self));
-  const isComplete = mark.blocks !== null && blocksOf(m) >= mark.blocks;
+  const isComplete = forgotten.blocks !== null && blocksOf(m) >= forgotten.blocks;
   // An old copy does not know of late joiners and new sages, but a complete log does.
   if (others.size === 0 && isComplete) return true;
   if (checks <= CHECKS_MIN || live.forks.replay !== null) return false;
-  if (m.now < live.basis.startsAt && (mark.blocks ?? 0) <= 0 && !isSage(m, m.self)) return true;
+  if (m.now < live.basis.startsAt && (forgotten.blocks ?? 0) <= 0 && !isSage(m, m.self)) return true;
   const isCovered = (node: NodeId): boolean => {
     const head = heads.get(node);
     if (head === undefined) return false;
@@ -152,15 +156,15 @@ function hasCaughtUp(m: Machine, live: Live, { mark, heads, checks, idleChecks }
   const covered = [...others].filter(isCovered).length;
   const haveAllAnswered = covered > 0 && covered === others.size;
   if (!haveAllAnswered && idleChecks < LISTENING_CHECKS) return false;
-  if (isComplete || mark.isAccepted) return true;
-  return mark.blocks === null && (2 * covered > others.size || sagesOf(m).some(isCovered));
+  if (isComplete || forgotten.isAccepted) return true;
+  return forgotten.blocks === null && (2 * covered > others.size || sagesOf(m).some(isCovered));
 }
 
-function finish(m: Machine, { mark, strays, blocksAtFirst }: Repair): void {
+function finish(m: Machine, { forgotten, strays, blocksAtFirst }: Repair): void {
   const { live } = m;
   const session = live === null ? undefined : sessionAt(live.basis, m.now);
   // If all machines were moved at once, fences would leave no one to vote.
-  const isCurrentCopy = mark.isCopy && blocksOf(m) === blocksAtFirst;
+  const isCurrentCopy = forgotten.isCopy && blocksOf(m) === blocksAtFirst;
   if (live !== null && session !== undefined && !isCurrentCopy) {
     // No voter accepts a round above this bound, which grows with time.
     const bound = termOf(session, Math.min(FENCE_ROUND_MAX, roundBound(m, live, session)));

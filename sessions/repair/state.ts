@@ -3,7 +3,7 @@ import type { LogHead, NodeId } from "../../src/model/index.ts";
 
 /** A node that may have forgotten what it signed, until it has caught up. */
 export interface Repair {
-  mark: Forgotten;
+  forgotten: Forgotten;
   /** The number of blocks when the repair began, and at the last check. */
   readonly blocksAtFirst: number;
   blocksAtCheck: number;
@@ -30,9 +30,9 @@ export interface RepairView {
   readonly isStuck: boolean;
 }
 
-export function newRepair(mark: Forgotten, blocks: number, strays: readonly string[] = []): Repair {
+export function newRepair(forgotten: Forgotten, blocks: number, strays: readonly string[] = []): Repair {
   return {
-    mark,
+    forgotten,
     blocksAtFirst: blocks,
     blocksAtCheck: blocks,
     checks: 0,

@@ -10,9 +10,11 @@ export function blocksOf({ live }: Machine): number {
 }
 
 /** A sage would have sent the member list if there were one, so this member lacks nothing that its owner could see. */
-function awaitsStart({ live, config, peers }: Machine, { mark }: Repair): boolean {
+function awaitsStart({ live, config, peers }: Machine, { forgotten }: Repair): boolean {
   if (live !== null || config.role === "sage") return false;
-  return mark.isCopy || (mark.blocks === null && config.sages.some((sage) => peers.get(sage)?.connected === true));
+  return (
+    forgotten.isCopy || (forgotten.blocks === null && config.sages.some((sage) => peers.get(sage)?.connected === true))
+  );
 }
 
 export function repairView(m: Machine): { readonly repair?: RepairView } {
@@ -22,9 +24,9 @@ export function repairView(m: Machine): { readonly repair?: RepairView } {
   return {
     repair: {
       blocks,
-      blocksBefore: repair.mark.blocks === null ? null : Math.max(0, repair.mark.blocks),
+      blocksBefore: repair.forgotten.blocks === null ? null : Math.max(0, repair.forgotten.blocks),
       completeUntil: live === null || blocks === 0 ? null : live.chain.committed.at,
-      isIncomplete: !repair.mark.isAccepted && blocksOf(m) < (repair.mark.blocks ?? Number.POSITIVE_INFINITY),
+      isIncomplete: !repair.forgotten.isAccepted && blocksOf(m) < (repair.forgotten.blocks ?? Number.POSITIVE_INFINITY),
       isStuck: repair.idleChecks >= LISTENING_CHECKS,
     },
   };

@@ -1,7 +1,7 @@
 /** One timer drives all that secrecy asks of a node. It runs only at nodes that have something to do. */
 import { type Hash, supports } from "../../src/model/index.ts";
 import { JUDGE_TASKS_MAX } from "../../src/model/messages/secrecy.ts";
-import { nodeOf } from "../../src/ledger/clusters/team-seats.ts";
+import { nodeOf } from "../../src/ledger/clusters/mandates.ts";
 import { isTrustedJudge, keepsSecrets } from "../../src/ledger/secrecy/judges.ts";
 import { isReservedCluster } from "../../src/ledger/secrecy/route.ts";
 import type { LedgerChange } from "../../src/ledger/state.ts";
@@ -96,7 +96,7 @@ function onBlock(m: Machine, live: Live, changes: readonly LedgerChange[]): void
     if (change.type === "ordered" || change.type === "authority" || change.type === "merged") isDue = true;
     if (change.type === "settled" || change.type === "heard")
       isDue ||= nodeOf(live.ledger, change.submission.submitter) === m.self;
-    // A node that takes its team's seat inherits the team's solves.
+    // A node that takes its team's mandate inherits the team's solves.
     if (change.type === "present") isDue ||= change.node === m.self;
     if (change.type === "jury") lineUp(live, m.secrets.queue, change.hearing.submission);
     if (change.type !== "assigned" || !isReservedCluster(change.submission.assignments.at(-1)?.cluster)) continue;

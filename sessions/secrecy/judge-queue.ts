@@ -71,8 +71,8 @@ function awaitedTasks(live: Live): readonly Awaited[] {
 }
 
 function canTake(judge: Judge, { submission, task }: Awaited): boolean {
-  const isSeated = submission.assignments[task.attempt - 1]?.jury?.includes(judge[0]) ?? true;
-  return isSeated && canJudge(judge, submission);
+  const isOnPanel = submission.assignments[task.attempt - 1]?.jury?.includes(judge[0]) ?? true;
+  return isOnPanel && canJudge(judge, submission);
 }
 
 function isUntried({ tasks }: JudgeQueue, judge: Judge, awaited: Awaited): boolean {

@@ -62,8 +62,8 @@ export function mayAskDirectly(m: Machine, live: Live, task: Task, signer: NodeI
   if (!keepsSecrets(ledger)) return undefined;
   const assigned = ledger.submissions.get(task.submission)?.assignments[task.attempt - 1];
   if (assigned === undefined) return ignore("not-logged-yet");
-  const isSeated = assigned.jury?.includes(m.self) ?? isTrustedJudge(ledger, m.self);
-  if (assigned.session !== task.session || assigned.cluster !== task.cluster || !isSeated)
+  const isOnPanel = assigned.jury?.includes(m.self) ?? isTrustedJudge(ledger, m.self);
+  if (assigned.session !== task.session || assigned.cluster !== task.cluster || !isOnPanel)
     return ignore("not-assigned");
   return ledger.pending.has(task.submission) && !awaitsMerge(m, live) ? undefined : ignore("not-pending");
 }

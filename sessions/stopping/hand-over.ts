@@ -1,6 +1,7 @@
 /**
- * A node that is asked to stop hands over its council seat, its leadership and its tasks, and then tells the driver
- * (protocol.md §8, "Clean stops"). It does all of its work until then, so being killed halfway is an ordinary crash.
+ * A node that is asked to stop hands over its place on the council, its leadership and its tasks, and then tells the
+ * driver (protocol.md §8, "Clean stops"). It does all of its work until then, so being killed halfway is an ordinary
+ * crash.
  */
 import { councilByLot } from "../../src/ledger/clusters/attendance.ts";
 import { mayDepart } from "../../src/ledger/clusters/departures.ts";

@@ -7,7 +7,7 @@ import {
   type Submission,
   submissionIdOf,
 } from "../../src/model/index.ts";
-import { nodeOf } from "../../src/ledger/clusters/team-seats.ts";
+import { nodeOf } from "../../src/ledger/clusters/mandates.ts";
 import { forward, send, store } from "../effects.ts";
 import { keepBodies } from "../council/bodies.ts";
 import { watchPresented } from "../council/censorship.ts";
@@ -81,7 +81,7 @@ export function onSubmission(
   return ACCEPT;
 }
 
-/** Messages to a team reach the hosts and the node that has its seat, but not its other nodes or a former host. */
+/** Messages to a team reach the hosts and the node that has its mandate, but not its other nodes or a former host. */
 function missesReplies(m: Machine, { ledger }: Live, submitter: NodeId, node: NodeId): boolean {
   const isHost = node === m.self ? m.guests.pages.length > 0 : m.guests.hosts.has(node);
   return ledger.maps.guests.has(submitter) && !isHost && node !== nodeOf(ledger, submitter);

@@ -8,7 +8,7 @@ import type { Live, Machine } from "../state.ts";
 import { sweepWithin } from "../submissions/rush.ts";
 import { BRANCH_RULE } from "./branches.ts";
 import { concludeLogged, concludeWith } from "./outcomes.ts";
-import { RECEIPT_RULE } from "./receipts.ts";
+import { VOUCHER_RULE } from "./vouchers.ts";
 import { REQUEST_RULE } from "./requests.ts";
 import type { DeliveryRule, FactStatus } from "./rule.ts";
 import { typeOf, UNLOGGED_TIMER } from "./set.ts";
@@ -17,7 +17,7 @@ import type { FactType, UnloggedFact } from "./state.ts";
 const RULES: Readonly<Record<FactType, DeliveryRule>> = {
   request: REQUEST_RULE,
   branch: BRANCH_RULE,
-  receipt: RECEIPT_RULE,
+  receipt: VOUCHER_RULE,
   admission: { statusOf: admissionStatus },
   transfers: { statusOf: transfersStatus },
   evidence: { statusOf: evidenceStatus },

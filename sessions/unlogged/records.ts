@@ -15,7 +15,7 @@ import {
   type StoredRecord,
 } from "../../src/model/index.ts";
 import { BLOCKS_MAX } from "../../src/model/messages/election.ts";
-import { GUEST_RECEIPT_BYTES_MAX, GUEST_RECEIPT_KIND, guestReceipt } from "../../src/model/messages/guest-receipt.ts";
+import { VOUCHER_BYTES_MAX, VOUCHER_KIND, voucherShape } from "../../src/model/messages/voucher.ts";
 import { fact, FACTS_MAX } from "../../src/model/messages/merge.ts";
 import { signedMessage } from "../../src/model/signing.ts";
 import type { DroppedBranch, UnloggedFact } from "./state.ts";
@@ -77,8 +77,8 @@ export function factsIn(records: readonly StoredRecord[]): readonly StoredFact[]
 function withDetails(message: SignedMessage, values: Values): StoredFact {
   const id = requestIdOf(message);
   const detail = values.get(detailKey(id));
-  if (message.kind === GUEST_RECEIPT_KIND) {
-    const receipt = codec.decode(guestReceipt, message.body, GUEST_RECEIPT_BYTES_MAX);
+  if (message.kind === VOUCHER_KIND) {
+    const receipt = codec.decode(voucherShape, message.body, VOUCHER_BYTES_MAX);
     const start = detail && decodeMessage(detail, MESSAGE_BYTES_MAX);
     return { message, ...(receipt && { returned: { receipt, start } }) };
   }

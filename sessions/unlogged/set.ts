@@ -10,7 +10,7 @@ import {
   type SignedMessage,
   type StoredRecord,
 } from "../../src/model/index.ts";
-import { GUEST_RECEIPT_KIND } from "../../src/model/messages/guest-receipt.ts";
+import { VOUCHER_KIND } from "../../src/model/messages/voucher.ts";
 import { notify, store } from "../effects.ts";
 import type { Machine } from "../state.ts";
 import { sweepWithin } from "../submissions/rush.ts";
@@ -26,7 +26,7 @@ const TYPES: ReadonlyMap<string, FactType> = new Map([
   ["dropped-blocks", "branch"],
   ["dropped-log", "branch"],
   ["rival-list", "branch"],
-  [GUEST_RECEIPT_KIND, "receipt"],
+  [VOUCHER_KIND, "receipt"],
 ]);
 
 /** How many facts one signer may have waiting. */

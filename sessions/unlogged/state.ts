@@ -1,11 +1,11 @@
 /** The signed facts that this node has, and the log does not (protocol.md §5, "Unlogged facts"). */
 import type { Action, Committed, Hash, Instant, SignedMessage } from "../../src/model/index.ts";
-import type { GuestReceipt } from "../../src/model/messages/guest-receipt.ts";
+import type { Voucher } from "../../src/model/messages/voucher.ts";
 import type { Fact } from "../../src/model/messages/merge.ts";
 import { Backlog } from "../submissions/backlog.ts";
 import type { Clearance } from "../guard/state.ts";
 
-/** A request is a command, merge, question, start or dispute. A receipt is one that a guest's browser has returned. */
+/** A request is a command, merge, question, start or dispute. A voucher is one that a guest's browser has returned. */
 export type FactType = "request" | "admission" | "transfers" | "evidence" | "branch" | "receipt";
 
 export interface UnloggedFact {
@@ -22,8 +22,8 @@ export interface UnloggedFact {
   clearance?: Clearance;
   /** Version 0.5 stored this branch, in a record of its own. */
   readonly isReleasedRecord?: boolean;
-  /** For a receipt. */
-  readonly returned?: ReturnedReceipt;
+  /** For a voucher. */
+  readonly returned?: ReturnedVoucher;
   retryAt: Instant;
   attempts: number;
 }
@@ -39,9 +39,9 @@ export interface DroppedBranch {
   readonly rest?: { readonly end: Hash; readonly parts: readonly (readonly Committed[])[] } | undefined;
 }
 
-export interface ReturnedReceipt {
-  readonly receipt: GuestReceipt;
-  /** The guest's signature for the start that the receipt names. */
+export interface ReturnedVoucher {
+  readonly receipt: Voucher;
+  /** The guest's signature for the start that the voucher names. */
   readonly start: SignedMessage | undefined;
 }
 

@@ -1,6 +1,7 @@
 /**
- * A clean stop is not a crash (protocol.md §8). A node that reports its hand-over as done has no seat, leadership or
- * running task. A trusted judge that is gone frees its place. If nothing else goes wrong, no verdict is late.
+ * A clean stop is not a crash (protocol.md §8). A node that reports its hand-over as done has no council duty,
+ * leadership or running task. A trusted judge that is gone frees its place. If nothing else goes wrong, no verdict is
+ * late.
  */
 import {
   DEFAULT_TIMING,
@@ -35,7 +36,7 @@ function dutyOf({ self, live }: ParticipantState): string | undefined {
   // The last sages stay the council, whether they are there or not.
   if (ledger.administration.seats.holders().every((sage) => ledger.attendance.absent.has(sage))) return undefined;
   if (leading !== null) return "the leadership";
-  return live.recovery.known === null && ledger.council.includes(self) ? "its council seat" : undefined;
+  return live.recovery.known === null && ledger.council.includes(self) ? "its place on the council" : undefined;
 }
 
 export const cleanStops: CheckerMaker = ({ contest, isHonest }) => {

@@ -23,7 +23,7 @@ import { lots } from "./lots.ts";
 import { nobodyFramed } from "./no-false-accusation.ts";
 import { oneLeader } from "./one-leader.ts";
 import { oneLog } from "./one-log.ts";
-import { oneSeat } from "./one-seat.ts";
+import { oneMandate } from "./one-mandate.ts";
 import { oneSpeaker } from "./one-speaker.ts";
 import { quarantine } from "./quarantine.ts";
 import { quorums } from "./quorums.ts";
@@ -69,7 +69,7 @@ export const CHECKERS: readonly CheckerMaker[] = [
   lots,
   draws,
   quorums,
-  oneSeat,
+  oneMandate,
   staysCommitted,
   guardedSteps,
   removalEndsAuthority,

@@ -29,7 +29,7 @@ export const lots: CheckerMaker = ({ contest, isHonest, model }) => {
   /** Every node that may be left out of a draw, now or earlier: confirmed absent, excluded or banned. */
   const excusable = new Set<NodeId>();
   const banned = new Bans(contest);
-  // The team's seat decides whether these take part, and they share a place in the lot (invariant 16).
+  // The team's mandate decides whether these take part, and they share a place in the lot (invariant 16).
   const teamNodes = Object.keys(contest.scenario.teamNodes ?? {}).map((node) => contest.keys.signer(Number(node)).id);
   for (const node of teamNodes) excusable.add(node);
 

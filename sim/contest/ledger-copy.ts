@@ -52,7 +52,7 @@ export function copyOfLedger(ledger: Ledger): LedgerCopy {
       returned: new Map(attendance.returned),
       departed: new Map(attendance.departed),
       barred: new Set(attendance.barred),
-      teamSeats: new Map(attendance.teamSeats),
+      mandates: new Map(attendance.mandates),
     },
     work: new Map(ledger.work),
     history: {

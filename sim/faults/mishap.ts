@@ -1,5 +1,5 @@
 /** The failure of one machine, which a contest must survive. Unlike a fault, it does not end with the safety phase. */
-import { forgottenMark } from "../../src/model/forgotten.ts";
+import { forgottenRecord } from "../../src/model/forgotten.ts";
 import { STORED, type StoredRecord, unreachable } from "../../src/model/index.ts";
 import type { Host } from "../world/host.ts";
 import type { World } from "../world/world.ts";
@@ -67,12 +67,12 @@ export class MishapInjector {
         this.#restart(host, mishap.downMs);
         const random = world.randomness.stream(host.index, "damage");
         const records = recordsOf(host);
-        const mark = forgottenMark({ blocks: mishap.knowsLength ? blocksIn(records) : null });
-        return fill(host, [...records.filter(() => !random.chance(mishap.lostShare)), mark]);
+        const forgotten = forgottenRecord({ blocks: mishap.knowsLength ? blocksIn(records) : null });
+        return fill(host, [...records.filter(() => !random.chance(mishap.lostShare)), forgotten]);
       }
       case "rolled-back":
         this.#restart(host, mishap.downMs);
-        return fill(host, [...copy, forgottenMark({ isCopy: true, isAccepted: true })]);
+        return fill(host, [...copy, forgottenRecord({ isCopy: true, isAccepted: true })]);
       case "replaced":
         world.crash(host.index, "wipe");
         return fill(world.hosts[mishap.by] as Host, copy);

@@ -253,7 +253,7 @@ export const MUTANTS: readonly Mutant[] = [
   one(
     "promise-not-kept",
     "blocks of a lower term than promised are acknowledged",
-    "sessions/council/seat.ts",
+    "sessions/council/member.ts",
     "if (body.term < live.promised) {",
     "if (body.term < 0) {",
   ),

@@ -1,6 +1,6 @@
 /** Mutants that only organized contests expose: the merge after a fork, and teams' seats. */
 const MERGE = "src/ledger/merge/fold.ts";
-const SEATS = "src/ledger/clusters/team-seats.ts";
+const MANDATES = "src/ledger/clusters/mandates.ts";
 
 export const ORGANIZED_MUTANTS: readonly (readonly [
   name: string,
@@ -69,16 +69,16 @@ export const ORGANIZED_MUTANTS: readonly (readonly [
   ],
   [
     "seat-for-every-node",
-    "a team's second node takes the seat while the first is present",
-    SEATS,
-    "(seat.holder === node || missingSince(ledger, seat.holder) === undefined)",
+    "a team's second node takes the mandate while the first is present",
+    MANDATES,
+    "(mandate.holder === node || missingSince(ledger, mandate.holder) === undefined)",
     "(isKnown && !ledger.attendance.absent.has(node))",
   ],
   [
     "reset-keeps-seat",
-    "a node with an old login keeps the seat",
+    "a node with an old login keeps the mandate",
     "src/ledger/administration/teams.ts",
-    "?.login) vacateSeat(ledger, id);",
+    "?.login) endMandate(ledger, id);",
     "?.login) {}",
   ],
 ];

@@ -38,8 +38,8 @@ const SHARE_OF_TIME_LIMIT = 0.2;
 const TEST_OVERHEAD_MS = 5;
 /** Contestants' solutions are slower than the jury's. */
 const SLOWDOWN = 2;
-/** A pool has three solvers for each seat of a panel, and a solve takes about three submissions. */
-const SUBMISSIONS_PER_SEAT = 9;
+/** A pool has three solvers for each member of a panel, and a solve takes about three submissions. */
+const SUBMISSIONS_PER_PANEL_MEMBER = 9;
 
 /** The cores that trusted judges need together so that no queue builds up at the peak. Zero if everyone judges. */
 export function coresNeeded({ level, teams, durationMs, sessionMs, clusterSize, problems }: JudgingLoad): number {
@@ -51,7 +51,7 @@ export function coresNeeded({ level, teams, durationMs, sessionMs, clusterSize, 
   });
   const perMs = (submissions: (index: number) => number): number =>
     costs.reduce((sum, cost, index) => sum + cost * submissions(index), 0) / durationMs;
-  const early = Math.min(teams, SUBMISSIONS_PER_SEAT * clusterSize + (teams * sessionMs) / durationMs);
+  const early = Math.min(teams, SUBMISSIONS_PER_PANEL_MEMBER * clusterSize + (teams * sessionMs) / durationMs);
   const isShared = (index: number): boolean => level === "solvers" && problems[index]?.hasPanels === true;
   const peak = PEAK_FACTOR * perMs((index) => (isShared(index) ? early : teams));
   // There are no panels in the first session.

@@ -6,7 +6,7 @@ import {
   type ParticipantState,
   readClock,
   startDoubtMs,
-  WITNESSES_MAX,
+  TIME_SOURCES_MAX,
 } from "../../sessions/index.ts";
 import { type Effect, type Event, type Instant, later, type NodeId, type StepResult } from "../model/index.ts";
 
@@ -91,7 +91,7 @@ export function withClockGuard(participant: ParticipantState, sageOf: () => Sage
 /** Spread over all registrations, so that those who registered first do not decide. */
 function registeredAt({ admitted, guests, removed, self }: SageState): readonly NodeId[] {
   const nodes = [...admitted.keys()].filter((node) => node !== self && !guests.has(node) && !removed.has(node));
-  const stride = Math.ceil(nodes.length / WITNESSES_MAX);
+  const stride = Math.ceil(nodes.length / TIME_SOURCES_MAX);
   return nodes.filter((_, index) => index % stride === 0);
 }
 

@@ -1,4 +1,4 @@
-/** A browser's copies of its logged submissions, with their receipts, for a host that has lost its log. */
+/** A browser's copies of its logged submissions, with their vouchers, for a host that has lost its log. */
 import type { HeldCopy } from "../../sessions/index.ts";
 import type { GuestMemory } from "./memory.ts";
 import { COPIES_MAX } from "../model/messages/guests.ts";

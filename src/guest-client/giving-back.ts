@@ -1,4 +1,4 @@
-/** Fetches the receipts for a browser's copies, and gives back what the host's log has lost. */
+/** Fetches the vouchers for a browser's copies, and gives back what the host's log has lost. */
 import { fromBase64 } from "../model/base64.ts";
 import type { Copies } from "./copies.ts";
 import type { HostConnection } from "./host.ts";

@@ -4,7 +4,7 @@ import path from "node:path";
 import type { ContestLosses } from "../api/operations/home.ts";
 import { ROSTER_FILE } from "../contest/roster/index.ts";
 import { exists, ifMissing } from "../files/index.ts";
-import { forgottenMark } from "../model/forgotten.ts";
+import { forgottenRecord } from "../model/forgotten.ts";
 import { deletedIn, isFinished, type KnownContest, markLeft, noteDeleted, rootOf } from "../node/config/index.ts";
 import { lockSoon, section, type Store } from "../node/store/index.ts";
 import { historyIn } from "./summary.ts";
@@ -65,7 +65,7 @@ export async function deleteContest(known: KnownContest, stop: () => Promise<voi
 
 /** A node that rejoins a deleted contest must catch up first, or it could contradict its own signatures. */
 export async function guardIfDeleted(root: string, contest: string, newStore: Store): Promise<void> {
-  if (deletedIn(root).includes(contest)) await section(newStore, "machine/").write([forgottenMark()]);
+  if (deletedIn(root).includes(contest)) await section(newStore, "machine/").write([forgottenRecord()]);
 }
 
 async function filesOfFirst({ directory, role, source }: KnownContest): Promise<readonly string[]> {

@@ -17,7 +17,7 @@ export function isRestored(directory: string): boolean {
   return existsSync(path.join(directory, READ_ONLY_FILE));
 }
 
-/** A contest that was read-only when it was saved is as old as it was then, so its mark stays. */
+/** A contest that was read-only when it was saved is as old as it was then, so its file stays. */
 export async function markRestored(directory: string, savedAt: number | undefined): Promise<void> {
   if (isRestored(directory)) return;
   const time = savedAt === undefined ? "" : ` of ${new Date(savedAt).toISOString()}`;

@@ -1,5 +1,5 @@
 /**
- * Signs a node's owner in as a team of the roster, and lets the node take the team's seat. The keys stay in the data
+ * Signs a node's owner in as a team of the roster, and lets the node take the team's mandate. The keys stay in the data
  * directory, for the next start.
  */
 import { getDefaultAutoSelectFamilyAttemptTimeout, setDefaultAutoSelectFamilyAttemptTimeout } from "node:net";
@@ -11,7 +11,7 @@ import { askMachine, type ServiceNode, type TeamClient, type TeamLogin } from ".
 import type { Guest } from "../guest-client/index.ts";
 import { stateFile } from "../files/index.ts";
 import type { NodeId } from "../model/index.ts";
-import { proveTeamNode, type TeamProof } from "../model/messages/team-seats.ts";
+import { proveTeamNode, type TeamProof } from "../model/messages/mandates.ts";
 import type { OwnHost } from "./own-host.ts";
 import { version } from "./version.ts";
 
@@ -172,7 +172,7 @@ class StoredLogin implements TeamLogin {
     const { knownKey } = await import("../guest-client/index.ts");
     const { signer, login } = knownKey(guest.exportKey());
     const proof = proveTeamNode(this.#node.contest, this.#node.id, signer, login);
-    // A contest that is only being read takes no commands, and needs no seat.
+    // A contest that is only being read takes no commands, and needs no mandate.
     await this.#setTeam(proof).catch(() => undefined);
     this.#saved = saved;
     clearInterval(this.#returnTimer);

@@ -33,7 +33,7 @@ import { applyStart } from "./administration/windows.ts";
 import { isOutOfAttempts, mayAssignAgain } from "./attempts.ts";
 import { applyAttested } from "./attestation.ts";
 import { applyAbsence, applyPresence, councilByLot } from "./clusters/attendance.ts";
-import { applySeatClaim } from "./clusters/team-seats.ts";
+import { applyMandateClaim } from "./clusters/mandates.ts";
 import { closeInputs } from "./clusters/next-draw.ts";
 import { namesItsBlock, recordBlock } from "./forks.ts";
 import { runDeferred } from "./merge/commands.ts";
@@ -125,7 +125,7 @@ const ENTRY_CAPABILITIES: Partial<Record<LogEntry["type"], Capability>> = {
   "judge-roll": "judgeRoll",
   attested: "attestations",
   start: "overrides",
-  "team-seat": "teamSeats",
+  "team-seat": "mandates",
   merge: "merge",
   confirmation: "confirmations",
 };
@@ -199,7 +199,7 @@ function applyPlainEntry(
     case "authority":
       return applyAuthority(ledger, entry, verifier);
     case "team-seat":
-      return applySeatClaim(ledger, entry, block.index, verifier);
+      return applyMandateClaim(ledger, entry, block.index, verifier);
     case "admission":
       return applyAdmission(ledger, entry, block, verifier);
   }

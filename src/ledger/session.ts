@@ -16,7 +16,7 @@ import { mapOf, recordInputs, recordRefill, redraw } from "./clusters/history.ts
 import { inputsNow, recordDraw } from "./clusters/next-draw.ts";
 import { isDeserted } from "./clusters/departures.ts";
 import { sessionStart } from "./clusters/session-clock.ts";
-import { nodesWithoutSeat } from "./clusters/team-seats.ts";
+import { nodesWithoutMandate } from "./clusters/mandates.ts";
 import { drawDisputePanels } from "./disputes/fold.ts";
 import { sharesOf } from "./scheduling/placement.ts";
 import { markFit, markLed, refillClusters, resetClusters, setShares } from "./scheduling/scheduler.ts";
@@ -115,7 +115,7 @@ function drawAgain(ledger: Ledger, block: Block): LedgerChange {
     ledger.maps,
     session,
     [...ledger.attendance.absent.keys()],
-    new Set([...ledger.excluded, ...nodesWithoutSeat(ledger)]),
+    new Set([...ledger.excluded, ...nodesWithoutMandate(ledger)]),
   );
   ledger.nextDraw = { ...ledger.nextDraw, ...inputsNow(ledger) };
   beginClusters(ledger, session, block);

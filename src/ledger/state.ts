@@ -105,10 +105,10 @@ export interface Attendance {
   /** Nodes that are excluded only because they are disqualified. That can be undone; proof of a lie cannot. */
   readonly barred: Set<NodeId>;
   /** By team. See `clusters/team-seats.ts`. */
-  readonly teamSeats: Map<NodeId, TeamSeat>;
+  readonly mandates: Map<NodeId, Mandate>;
 }
 
-export interface TeamSeat {
+export interface Mandate {
   /** Null from a reset until a node signs in with the new login. */
   readonly holder: NodeId | null;
   readonly serial: number;
@@ -124,8 +124,8 @@ export interface TeamSeat {
 export interface NextDraw {
   readonly session: number;
   readonly absent: readonly NodeId[];
-  /** Absent nodes whose team's seat has moved on. Unlike the others, they are not drawn again if the log stalls. */
-  readonly unseated?: readonly NodeId[];
+  /** Absent nodes whose team's mandate has moved on. Unlike the others, they are not drawn again if the log stalls. */
+  readonly withoutMandate?: readonly NodeId[];
   readonly latecomers: readonly ListedMember[];
   readonly work: ReadonlyMap<NodeId, Work>;
   /** The reveals logged so far, sorted by sage. Null until a map is logged. */
@@ -230,7 +230,7 @@ export function newLedger(basis: LedgerBasis): Ledger {
       departed: new Map(),
       presentAtDraw: 0,
       barred: new Set(),
-      teamSeats: seatsInMemberList(basis.roster),
+      mandates: mandatesInMemberList(basis.roster),
     },
     work: new Map(),
     history: newLogHistory(),
@@ -238,11 +238,11 @@ export function newLedger(basis: LedgerBasis): Ledger {
   };
 }
 
-function seatsInMemberList({ members }: MemberList): Map<NodeId, TeamSeat> {
-  const seats = new Map<NodeId, TeamSeat>();
+function mandatesInMemberList({ members }: MemberList): Map<NodeId, Mandate> {
+  const mandates = new Map<NodeId, Mandate>();
   for (const { id, team } of members)
-    if (team !== undefined) seats.set(team, { holder: id, serial: 0, nodes: [id], formerNodes: 0 });
-  return seats;
+    if (team !== undefined) mandates.set(team, { holder: id, serial: 0, nodes: [id], formerNodes: 0 });
+  return mandates;
 }
 
 /** Shared by all machines of a process that hold the same member list. */

@@ -19,7 +19,7 @@ const shape = codec.struct({
 const NOTHING_KNOWN: Forgotten = { isAccepted: false, isCopy: false, blocks: null };
 
 /** Add this record to a machine's store before the machine is restored. The machine removes it. */
-export function forgottenMark(known: Partial<Forgotten> = {}): { readonly key: string; readonly value: Uint8Array } {
+export function forgottenRecord(known: Partial<Forgotten> = {}): { readonly key: string; readonly value: Uint8Array } {
   return { key: STORED.forgotten, value: codec.encode(shape, { ...NOTHING_KNOWN, ...known }) };
 }
 

@@ -3,7 +3,7 @@
  *
  * - An organizer's machine checks the password and counts wrong guesses. This works for every password.
  * - For a generated password, the log also has a **vault**, so that any host can sign the team in. A generated password
- *   has 59 random bits and each guess costs 10,000 rounds of PBKDF2. Passwords that people chose never get a vault,
+ *   has 59 random bits and each guess costs 10,000 iterations of PBKDF2. Passwords that people chose never get a vault,
  *   because every node has the log and could guess without a limit.
  */
 import { pbkdf2 } from "@noble/hashes/pbkdf2.js";
@@ -16,7 +16,7 @@ import type { SecretBytes } from "./sealed-box.ts";
 /** Without the characters that are easily confused on paper. */
 const ALPHABET = "abcdefghjkmnpqrstuvwxyz23456789";
 const GENERATED = /^[a-hjkmnp-z2-9]{12}$/;
-export const VAULT_ROUNDS = 10_000;
+export const VAULT_ITERATIONS = 10_000;
 export const LOGIN_BYTES_MAX = 4 * 1024;
 
 /** For example `k7mp-x2qa-9dne`. */
@@ -43,10 +43,10 @@ export function usernameKey(username: string): string {
   return username.normalize("NFKC").trim().toLowerCase();
 }
 
-/** PBKDF2-HMAC-SHA256 with {@link VAULT_ROUNDS} rounds and 32 bytes of output. */
+/** PBKDF2-HMAC-SHA256 with {@link VAULT_ITERATIONS} iterations and 32 bytes of output. */
 export type Stretch = (password: string, salt: string) => Uint8Array;
 
-const nobleStretch: Stretch = (password, salt) => pbkdf2(sha256, password, salt, { c: VAULT_ROUNDS, dkLen: 32 });
+const nobleStretch: Stretch = (password, salt) => pbkdf2(sha256, password, salt, { c: VAULT_ITERATIONS, dkLen: 32 });
 
 /** The locator finds the vault in the log and the key opens it. `password` is from {@link asGeneratedPassword}. */
 export function vaultKeysOf(

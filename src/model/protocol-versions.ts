@@ -47,8 +47,8 @@ export const CAPABILITIES = {
   resultsNameBlock: 4,
   /** A problem gets its next source key when a solve is overridden or overturned. */
   revokedSolves: 4,
-  /** A team of the roster that signs in on its own node is a member, with one seat. */
-  teamSeats: 4,
+  /** A team of the roster that signs in on its own node is a member, with one mandate. */
+  mandates: 4,
   /** An organizer can let a team open its individual window again. */
   restarts: 4,
   /** The manifest can turn off checked runs and profiles. */
@@ -61,8 +61,8 @@ export const CAPABILITIES = {
   compiledPython: 4,
   /** An early unfreeze returns to the scheduled freeze, and an earlier end never starts a freeze in the past. */
   scheduledFreeze: 5,
-  /** A team's seat can move from a silent node, even if the contest is too small to record that node as absent. */
-  silentSeats: 5,
+  /** A team's mandate can move from a silent node, even if the contest is too small to record that node as absent. */
+  silentMandates: 5,
   /** A busy node sends its messages in batches, and signs many results at once. */
   batches: 5,
   /** The organizer can settle disputes, unjudged submissions and failed final tests, in order to finalize. */

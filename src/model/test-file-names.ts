@@ -30,7 +30,7 @@ const ROLE = new RegExp(
   ].join("|"),
   "g",
 );
-/** What an input without a mark may be called, where its answer is `answer1.txt`. */
+/** What an input without a marker may be called, where its answer is `answer1.txt`. */
 const UNMARKED_INPUT = /(?<=^|\/)(?:test-?case|test|case|question)-?(?=\d[^/]*$)/;
 const NOT_A_TEST =
   /\.(?:c|cc|cpp|h|py|js|ts|java|kt|go|rs|pas|sh|md|tex|pdf|html?|ya?ml|json|xml|png|jpe?g|svg|zip|exe)$/i;
@@ -48,13 +48,16 @@ export function testFileOf(path: string): { readonly name: string; readonly role
     .normalize("NFC")
     .toLowerCase()
     .replace(/\.txt$/, "");
-  const mark = [...plain.matchAll(ROLE)].at(-1);
+  const marker = [...plain.matchAll(ROLE)].at(-1);
   const name = plain
     .replaceAll(ROLE, "-")
     .replaceAll(/[-_. ]+/g, "-")
     .replaceAll(/-?\/[-/]*/g, "/")
     .replaceAll(/^[-/]+|-$/g, "");
-  return { name, role: mark && ((mark[1] ?? mark[2] ?? mark[3] ?? mark[4]) === undefined ? "answer" : "input") };
+  return {
+    name,
+    role: marker && ((marker[1] ?? marker[2] ?? marker[3] ?? marker[4]) === undefined ? "answer" : "input"),
+  };
 }
 
 export function pairFiles(paths: readonly string[]): Pairing {
@@ -71,7 +74,7 @@ export function pairFiles(paths: readonly string[]): Pairing {
   const renamed = new Map([...unmarked].map(([name, path]) => [name.replace(UNMARKED_INPUT, ""), path]));
   const pairs: Pair[] = [];
   for (const [name, answer] of answers) {
-    // Polygon's inputs have no mark: `01` and `01.a`.
+    // Polygon's inputs have no marker: `01` and `01.a`.
     const input = inputs.get(name) ?? unmarked.get(name) ?? renamed.get(name);
     if (input !== undefined) pairs.push({ name, input, answer });
     else if (/\d/.test(answer)) unpaired.push(answer);

@@ -7,7 +7,7 @@ import { openCall, sealCall } from "../../src/model/sealed-call.ts";
 import { ScopedBackend } from "../../src/servers/helpers/scoped-backend.ts";
 import { SealedBackend } from "../../src/servers/helpers/sealed-backend.ts";
 
-const routes = implement({ ban: { allow: ["organizer", "socket"] } }, { ban: ({ emit, name }) => void emit(name) });
+const routes = implement({ ban: { allow: ["organizer", "socket"] } }, { ban: ({ emit, name }) => emit(name) });
 const call = (name, roles, more = {}) => route(routes, name, {}, { roles, target: { name: "Ann" }, ...more });
 
 const around = () => assert.fail("it was not allowed");

@@ -46,7 +46,7 @@ test("teams that sign in on their own nodes judge each other while the organizer
 
   const { invite } = await startNode("sage", "sage", "--contest", at("contest"), "--guests", "127.0.0.1:0");
   await Promise.all([...TEAMS, "laptop"].map((name) => startNode(name, "join", invite, "--role", "observer")));
-  // Two teams get their seats in the roster, and the third in the log.
+  // Two teams get their mandates in the roster, and the third in the log.
   for (const said of await Promise.all([signIn("ada"), signIn("bo")]))
     assert.match(said, /^signed in as Team \w+\nthis node will judge and vote for your team/);
   await command("sage", ["open"]);

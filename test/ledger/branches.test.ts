@@ -28,7 +28,7 @@ const command = (signer, at, head = null) => ({
 const forgery = (entry) => ({ ...entry, message: forged(entry.message) });
 
 /** Two common blocks and then `blocks`, each a time with its entries. `departure` is the laptop's. */
-function side(blocks, { common = [], departure = undefined, protocol = 6 } = {}) {
+function side(blocks, { common = [], departure, protocol = 6 } = {}) {
   const historyOf = (all, from = 0) => {
     const history = newLogHistory();
     for (const [offset, [at, ...entries]] of all.entries())

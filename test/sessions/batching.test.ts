@@ -1,4 +1,4 @@
-/** A busy node works in rounds, and an idle one does not wait (protocol.md §6.11). */
+/** A busy node works in cycles, and an idle one does not wait (protocol.md §6.11). */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ContestWorld, idealKeys, plainScenario, runScenario } from "../../sim/index.ts";
@@ -54,7 +54,7 @@ test("batching: a rush: a third of the messages, and most verdicts share their s
   assert.ok(busy.verdicts.filter(hasBatchSignature).length > busy.verdicts.length / 2);
 });
 
-test("batching: five submissions a second: no verdict comes later than without rounds", () => {
+test("batching: five submissions a second: no verdict comes later than without cycles", () => {
   assert.deepEqual(play(rush(15, 200)).settledAt, play(rush(15, 200, { timing: { roundMaxMs: 0 } })).settledAt);
 });
 

@@ -291,7 +291,7 @@ test("two member lists: a leader passes the other side's term for a sage, or for
     const { m, live, report } = nodeWithWeight(1);
     m.now += 60_000;
     live.centralElection.session = 0;
-    live.leading = { term: 0, queue: [], unannounced: [] };
+    live.leading = { term: 0, queue: [] };
     report(sender, { weight: 0, hasLeft, head: { term } });
     assert.equal(live.leading === null, stepsDown);
   }

@@ -42,7 +42,7 @@ function waiting(tasks: readonly string[], served: readonly NodeId[]): Live {
   const work = new Map([["cy", { givenMs: 0, usedMs: 1 }]]);
   const live = {
     evaluator,
-    ledger: { work, administration: { inWork: new Set(behind) }, attendance: { teamSeats: new Map() } },
+    ledger: { work, administration: { inWork: new Set(behind) }, attendance: { mandates: new Map() } },
   } as unknown as Live;
   for (const [id, job] of queue) addJob(live, id, job as never);
   return live;

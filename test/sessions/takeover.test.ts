@@ -168,7 +168,7 @@ test("takeover: the living sages take turns after a roll call, and name those wh
     const { look } = afterRollCall(rank, [...living, ...members.slice(3)]);
     assert.deepEqual(
       [look(turnMs - 1), look(1)],
-      [undefined, { council: living, living: [...living, ...members.slice(3)].sort() }],
+      [undefined, { council: living, living: [...living, ...members.slice(3)].map(String).sort() }],
     );
   }
 });

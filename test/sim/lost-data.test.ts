@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { statusOf } from "../../sessions/index.ts";
-import { forgottenMark } from "../../src/model/forgotten.ts";
+import { forgottenRecord } from "../../src/model/forgotten.ts";
 import { decodeBody, STORED, termOf } from "../../src/model/index.ts";
 import { begin } from "./forks/script.ts";
 
@@ -47,7 +47,7 @@ for (const protocol of [2, 4, 5])
     const first = s.submit(1);
     s.until(25);
     const { term } = s.ledger();
-    restartWith(s, node, [forgottenMark()]);
+    restartWith(s, node, [forgottenRecord()]);
     const decisions = decisionsOf(s, node);
     s.until(40);
     assert.equal(repairOf(s, node), undefined);
@@ -72,7 +72,7 @@ test("lost data: a member forgets a block that only the leader has too: it does 
   s.until(22);
   assert.ok(s.ledger(leader).submissions.has(id));
   s.world.crash(leader);
-  restartWith(s, node, [...old, forgottenMark({ isAccepted: true })]);
+  restartWith(s, node, [...old, forgottenRecord({ isAccepted: true })]);
   for (const each of [0, other]) s.world.start(each);
   s.until(45);
   s.world.start(leader);
@@ -83,7 +83,7 @@ test("lost data: a member forgets a block that only the leader has too: it does 
 test("lost data: the leader of three fails after a member's repair: the other two elect a new one", () => {
   const s = begin({ participants: 3 });
   const node = s.far.find((each) => each !== s.leader());
-  restartWith(s, node, [...copyOf(s, node), forgottenMark()]);
+  restartWith(s, node, [...copyOf(s, node), forgottenRecord()]);
   s.until(50);
   assert.ok(s.state(node).fence >= 0);
   const leader = s.leader();
@@ -117,9 +117,12 @@ function smallContest() {
 }
 
 for (const [name, left] of Object.entries({
-  "its last blocks": ({ old, blocks }) => [...old, forgottenMark({ blocks })],
-  "all but the sage's own records": ({ old }) => [...old.filter(({ key }) => key.startsWith("sage/")), forgottenMark()],
-  everything: () => [forgottenMark()],
+  "its last blocks": ({ old, blocks }) => [...old, forgottenRecord({ blocks })],
+  "all but the sage's own records": ({ old }) => [
+    ...old.filter(({ key }) => key.startsWith("sage/")),
+    forgottenRecord(),
+  ],
+  everything: () => [forgottenRecord()],
   "its first block, and is not told": ({ s }) => copyOf(s, 0).filter(({ key }) => key !== `${STORED.log}0000000000`),
 }))
   test(`lost data: the only sage loses ${name}: it waits for a node that has the log`, () => {
@@ -164,7 +167,7 @@ test("lost data: the organizer accepts a gap: the sage continues alone, also aft
 
 test("lost data: the only sage starts from a copy: it catches up before it leads", () => {
   const { s, old, id } = smallContest();
-  restartWith(s, 0, [...old, forgottenMark({ isCopy: true, isAccepted: true })]);
+  restartWith(s, 0, [...old, forgottenRecord({ isCopy: true, isAccepted: true })]);
   const next = s.submit(1);
   s.until(60);
   assertHealthy(s, [id, next]);
@@ -173,7 +176,7 @@ test("lost data: the only sage starts from a copy: it catches up before it leads
 test("lost data: every machine is moved to a current copy: the contest continues", () => {
   const s = begin({ participants: 3 });
   for (const node of [0, 1, 2, 3])
-    restartWith(s, node, [...copyOf(s, node), forgottenMark({ isCopy: true, isAccepted: true })]);
+    restartWith(s, node, [...copyOf(s, node), forgottenRecord({ isCopy: true, isAccepted: true })]);
   s.until(25);
   const id = s.submit(1);
   s.until(45);
@@ -196,7 +199,7 @@ test("lost data: a member starts from an old copy and is not told: it notices it
 test("lost data: a node returns with blocks that the organizer had given up: they are merged", () => {
   const { s, old, id, blocks } = smallContest();
   s.world.crash(1);
-  restartWith(s, 0, [...old, forgottenMark({ blocks, isAccepted: true })]);
+  restartWith(s, 0, [...old, forgottenRecord({ blocks, isAccepted: true })]);
   s.until(60);
   s.order({ type: "extend", byMs: 60_000 });
   s.world.start(1);

@@ -1,4 +1,4 @@
-/** The marks with which tables and plots qualify an estimate, and the sentences that explain them. */
+/** The markers with which tables and plots qualify an estimate, and the sentences that explain them. */
 import { pointCount, runCount } from "../scenario/index.ts";
 import type { Estimate } from "../statistics/index.ts";
 import type { Inputs } from "./inputs.ts";
@@ -8,31 +8,31 @@ import { type Caveats, isFormula, type Summary } from "./summary.ts";
 type Qualified = Caveats & { readonly estimate: Estimate };
 
 /** Each note fits into one line under a plot. */
-const KINDS: readonly { readonly mark: (found: Qualified) => string | false; readonly note: string }[] = [
+const KINDS: readonly { readonly marker: (found: Qualified) => string | false; readonly note: string }[] = [
   {
-    mark: ({ cutOff }) => cutOff > 0 && "≥",
+    marker: ({ cutOff }) => cutOff > 0 && "≥",
     note: '≥ is a lower bound: some runs ended while something was waiting. Raise "patience".',
   },
   {
-    mark: ({ incomplete }) => incomplete > 0 && "†",
+    marker: ({ incomplete }) => incomplete > 0 && "†",
     note: '† lacks verdicts or disputes that were open when a run ended. Raise "patience".',
   },
   {
-    mark: ({ estimate }) => estimate.hasFewSeeds === true && "*",
+    marker: ({ estimate }) => estimate.hasFewSeeds === true && "*",
     note: '* has too few seeds for a reliable 95 % interval. Raise "seeds".',
   },
   {
-    mark: ({ missing, estimate: { seeds } }) => missing > 0 && `${seeds}/${seeds + missing}`,
+    marker: ({ missing, estimate: { seeds } }) => missing > 0 && `${seeds}/${seeds + missing}`,
     note: "n/m uses only n of m seeds. The other runs are missing, or had nothing to measure.",
   },
 ];
 
 export function marksOf(found: Qualified): string {
-  return KINDS.flatMap(({ mark }) => mark(found) || []).join(" ");
+  return KINDS.flatMap(({ marker }) => marker(found) || []).join(" ");
 }
 
 export function notesOf(shown: readonly Qualified[]): readonly string[] {
-  return KINDS.filter(({ mark }) => shown.some((found) => mark(found) !== false)).map(({ note }) => note);
+  return KINDS.filter(({ marker }) => shown.some((found) => marker(found) !== false)).map(({ note }) => note);
 }
 
 /** Everything that a reader must know before quoting the table of results. */

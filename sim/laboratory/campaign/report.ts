@@ -18,7 +18,7 @@ export interface Written {
   readonly summary: Summary;
   /** The estimates as text, with a line of headings first. */
   readonly table: readonly (readonly string[])[];
-  /** Explains the marks in the table, and names what the estimates lack. */
+  /** Explains the markers in the table, and names what the estimates lack. */
   readonly warnings: readonly string[];
   /** In the folder of the results. */
   readonly files: readonly string[];

@@ -153,7 +153,7 @@ function seriesSvg(
   const places = points.map((point) => ({ point, left: x.place(point.x) + shift, top: clipped(point.y) }));
   const line = places.map((place, at_) => `${at_ === 0 ? "M" : "L"}${at(place.left)} ${at(place.top)}`).join("");
   const dash = isDashed === true ? ' stroke-dasharray="6 4"' : "";
-  const marks = places.map(({ point, left, top: center }) => {
+  const markers = places.map(({ point, left, top: center }) => {
     const { y: mean, low, high } = point;
     const label = `${name === "" ? "" : `${name}: `}${point.isLowerBound === true ? "≥ " : ""}${data.writeY(mean)} [${bound(data, low)}, ${bound(data, high)}]`;
     const dots = point.isUnseen === true ? ' stroke-dasharray="1 5"' : "";
@@ -163,9 +163,9 @@ function seriesSvg(
     const beside = point.label
       ? text(left + (fitsRight ? 6 : -6), center - 6, point.label, fitsRight ? "start" : "end", "n")
       : "";
-    return `<g>${bar}${barAcross(point, center, x)}${mark(shape, left, center, isDashed === true)}${beside}<title>${escaped(label)}</title></g>`;
+    return `<g>${bar}${barAcross(point, center, x)}${marker(shape, left, center, isDashed === true)}${beside}<title>${escaped(label)}</title></g>`;
   });
-  return `<g stroke="${color}" fill="${color}" stroke-width="1.8"><path d="${line}" fill="none"${dash}/>${marks.join("")}</g>`;
+  return `<g stroke="${color}" fill="${color}" stroke-width="1.8"><path d="${line}" fill="none"${dash}/>${markers.join("")}</g>`;
 }
 
 function barAcross({ across }: PlotPoint, top: number, x: Scale): string {
@@ -181,7 +181,7 @@ function bound(data: PlotData, value: number): string {
 }
 
 /** Marker shapes distinguish the series in print too. */
-function mark(index: number, left: number, top: number, isSmall: boolean): string {
+function marker(index: number, left: number, top: number, isSmall: boolean): string {
   const size = isSmall ? 1.5 : 4;
   if (index % 3 === 0) return `<circle cx="${at(left)}" cy="${at(top)}" r="${size}"/>`;
   if (index % 3 === 1)
@@ -199,7 +199,7 @@ function legendSvg({ name, isDashed, color: own }: Series, index: number, column
   const shape = own ?? index;
   const color = COLORS[shape % COLORS.length] ?? "";
   const dash = isDashed === true ? ' stroke-dasharray="6 4"' : "";
-  return `<g stroke="${color}" fill="${color}" stroke-width="1.8"><path d="M${at(left)} ${top}h24"${dash}/>${mark(shape, left + 12, top, isDashed === true)}</g>${text(left + 32, top + 4, name)}`;
+  return `<g stroke="${color}" fill="${color}" stroke-width="1.8"><path d="M${at(left)} ${top}h24"${dash}/>${marker(shape, left + 12, top, isDashed === true)}</g>${text(left + 32, top + 4, name)}`;
 }
 
 function text(left: number, top: number, content: string, anchor = "start", style = ""): string {

@@ -75,7 +75,7 @@ export function placeKeyOf(team: NodeId): string {
   return `place/${team}`;
 }
 
-/** The team's seat in the hall, or an empty string. */
+/** The team's location in the hall, or an empty string. */
 export function placeOf(node: Pick<ServiceNode, "organizing">, team: NodeId): string {
   return node.organizing.desk.get(placeKeyOf(team))?.value ?? "";
 }

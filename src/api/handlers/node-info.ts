@@ -1,5 +1,5 @@
 /** Describes a node, and defines what handlers need from it. */
-import { teamSeatStatus } from "../../../sessions/index.ts";
+import { mandateStatus } from "../../../sessions/index.ts";
 import { expiringToken } from "../../../sage/index.ts";
 import { hasFallback } from "../../ledger/clusters/attendance.ts";
 import { type Manifest, type NodeId, protocolOf } from "../../model/index.ts";
@@ -90,7 +90,7 @@ export const testRunAt = (node: ServiceNode, request: TestRunRequest, { signal, 
   node.testRun?.(request, { signal, onProgress }) ?? node.tryProgram(request, { signal, onNews: onProgress });
 
 export function nodeInfo({ node, dataDirectory, version }: ServiceOptions): NodeInfo {
-  const teamSeat = teamSeatStatus(node.state);
+  const teamSeat = mandateStatus(node.state);
   const manifest = node.manifest();
   const isFallback =
     node.organized !== undefined && manifest !== null && hasFallback(manifest) && node.settings?.slots !== 0;

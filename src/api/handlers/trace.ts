@@ -1,7 +1,7 @@
 /** Builds a submission's timeline from the log and from what the nodes involved remember. */
 import { logOf } from "../../../sessions/index.ts";
 import { displayNameOf } from "../../ledger/clusters/history.ts";
-import { nodeOf } from "../../ledger/clusters/team-seats.ts";
+import { nodeOf } from "../../ledger/clusters/mandates.ts";
 import type { Hash, NodeId } from "../../model/index.ts";
 import type { Step } from "../../node/tracing/index.ts";
 import type { ServiceNode } from "./node-info.ts";

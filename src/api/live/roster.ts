@@ -1,5 +1,5 @@
 /** Handlers for the roster of teams. */
-import { teamSeatStatus } from "../../../sessions/index.ts";
+import { mandateStatus } from "../../../sessions/index.ts";
 import { ApiError } from "../client/errors.ts";
 import { editorOf, previewOf, readUpload, rosterOf, rowsToImport, teamView, teamViews } from "../handlers/roster.ts";
 import type { ROSTER_OPERATIONS } from "../operations/roster.ts";
@@ -45,7 +45,7 @@ export const ROSTER_HANDLERS: Handlers<typeof ROSTER_OPERATIONS, Context> = {
     if (teamLogin === undefined || node.organizing.isOrganizer)
       throw new ApiError("DIKAST_NOT_A_PARTICIPANT", "this node cannot act as a team; sign in at the guests' address");
     const name = await teamLogin.signIn(request.username, request.password);
-    return { type: "signed-in", name, teamSeat: teamSeatStatus(node.state) };
+    return { type: "signed-in", name, teamSeat: mandateStatus(node.state) };
   },
   "team-sign-out": ({ teamLogin }) => teamLogin?.signOut(),
   "roster-remove": async ({ node }, { team }) => await (await editorOf(node)).remove(team),

@@ -12,7 +12,7 @@ import type { MachineReply, Sent } from "../handlers/machine.ts";
 import type { GuestHost, LoginRefusal, OwnGrade, TestRunProgress, TestRunResult } from "../views/index.ts";
 import { type Contracts, typed, type TypesOf } from "./operation.ts";
 import { base64, hash, integer, ofSubmission, problem, text } from "./schemas.ts";
-import type { IssuedReceipt } from "../../../sessions/index.ts";
+import type { IssuedVoucher } from "../../../sessions/index.ts";
 import { COPIES_MAX } from "../../model/messages/guests.ts";
 import type { VerdictProofReply } from "../handlers/verdict-proof.ts";
 
@@ -132,7 +132,7 @@ export const GUEST_OPERATIONS = {
       type: "copies";
       name: string | null;
       missing: readonly (Hash | null)[];
-      receipts: readonly IssuedReceipt<string>[];
+      receipts: readonly IssuedVoucher<string>[];
       /** These are in the log, but the host lacks their source. */
       sources: readonly Hash[];
     }>(),

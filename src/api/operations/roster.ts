@@ -1,6 +1,6 @@
 /** Operations on the roster: teams, their logins, categories and organizations (docs/guides/rosters.md). */
 import * as v from "valibot";
-import type { TeamSeatStatus } from "../../../sessions/index.ts";
+import type { MandateStatus } from "../../../sessions/index.ts";
 import {
   PASSWORD_CHARACTERS_MAX,
   ROSTER_COLUMNS,
@@ -117,7 +117,7 @@ export const ROSTER_OPERATIONS = {
   /** From now on, this node's owner acts as a team of the roster. */
   "team-sign-in": {
     request: v.object({ username: text(USERNAME_CHARACTERS_MAX), password: text(PASSWORD_CHARACTERS_MAX) }),
-    reply: typed<{ type: "signed-in"; name: string; teamSeat: TeamSeatStatus | null }>(),
+    reply: typed<{ type: "signed-in"; name: string; teamSeat: MandateStatus | null }>(),
     allow: ["owner"],
     when: "online",
   },

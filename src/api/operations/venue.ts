@@ -1,4 +1,4 @@
-/** Operations for an on-site contest: seats, devices, balloons and printing. */
+/** Operations for an on-site contest: locations, devices, balloons and printing. */
 import * as v from "valibot";
 import { BALLOON_COLOUR, LOGIN_ADDRESSES_CHARACTERS_MAX } from "../../model/messages/manifest.ts";
 import type { BalloonView, DevicesView, PrintView } from "../views/index.ts";

@@ -1,5 +1,5 @@
 import type { NodeId } from "../../model/index.ts";
-import type { TeamSeatStatus } from "../../../sessions/index.ts";
+import type { MandateStatus } from "../../../sessions/index.ts";
 
 /** Describes a node and its judge. */
 export interface NodeInfo {
@@ -9,7 +9,7 @@ export interface NodeInfo {
   /** The name that this node registers with. */
   readonly displayName?: string;
   /** Whether this node judges and votes for the team that has signed in on it. Absent if none has. */
-  readonly teamSeat?: TeamSeatStatus;
+  readonly teamSeat?: MandateStatus;
   readonly contest: string;
   readonly pid: number;
   readonly version: string;

@@ -45,8 +45,8 @@ export async function readStore(
 }
 
 function fromRecords(name: string, records: ReadonlyMap<string, Uint8Array>): ReadStore {
-  const mark = records.get(MACHINE + STORED.forgotten);
-  const isRepairing = mark !== undefined && !readForgotten(mark).isAccepted;
+  const forgotten = records.get(MACHINE + STORED.forgotten);
+  const isRepairing = forgotten !== undefined && !readForgotten(forgotten).isAccepted;
   return { damage: isRepairing ? "its repair is not finished" : undefined, frames: framesOfRecords(name, records) };
 }
 

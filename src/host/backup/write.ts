@@ -63,19 +63,19 @@ export async function writeBackup(
       `${file} is an automatic backup, and is never replaced; did you mean \`dikast restore\`?`,
     );
   // They are marked first, so that a crash never leaves two copies that may sign.
-  const marks = isMove
+  const readOnlyFiles = isMove
     ? folders.filter((each) => !isRestored(each)).map((each) => path.join(each, READ_ONLY_FILE))
     : [];
   const partial = `${file}.${randomBytes(4).toString("hex")}.partial`;
   try {
-    for (const mark of marks) await writeAtomic(mark, `This contest was moved away with ${file}.\n`);
+    for (const each of readOnlyFiles) await writeAtomic(each, `This contest was moved away with ${file}.\n`);
     for (const run of isMove ? running.runs : []) {
       run.end("moved");
       await run.ended.catch(() => undefined);
     }
     for (const folder of isMove ? folders : []) await (await lockDirectory(folder)).release();
     const savedAt = Date.now();
-    const { groups, names: outside, missing } = await sourcesOf(root, running, [file, partial, ...marks]);
+    const { groups, names: outside, missing } = await sourcesOf(root, running, [file, partial, ...readOnlyFiles]);
     const { intact, damage } = await verified(groups);
     const header: Header = {
       format: FORMAT,
@@ -106,7 +106,7 @@ export async function writeBackup(
     await Promise.allSettled([BACKUP_TIME_FILE.write(root, { savedAt })]);
     return { file, contests: folders.length, bytes, missing, damage, kept };
   } catch (error) {
-    for (const each of [partial, ...marks]) await rm(each, { force: true });
+    for (const each of [partial, ...readOnlyFiles]) await rm(each, { force: true });
     throw error;
   }
 }

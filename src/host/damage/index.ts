@@ -6,9 +6,9 @@ import type { Follow } from "../follow.ts";
 import { checkBundles } from "./bundles.ts";
 import { type BackupSource, Checkup } from "./checkup.ts";
 import { checkKey, checkStateFiles } from "./state-files.ts";
-import { fillFromBackup, markIfCopied, markIn, openRepairedStore, setMark } from "./store.ts";
+import { fillFromBackup, markIfCopied, forgottenIn, openRepairedStore, setForgotten } from "./store.ts";
 
-export { markIn } from "./store.ts";
+export { forgottenIn } from "./store.ts";
 
 interface CheckOptions {
   /** A contest that is only read signs and judges nothing, so it is spared the slow check of its bundles. */
@@ -51,8 +51,8 @@ export async function repairStopped(
   const store = await openCheckedStore(root, directory, { isReadOnly: false, backup });
   held.defer(async () => await store.close());
   if (!acceptsLoss) return;
-  const mark = await markIn(store);
-  if (mark !== undefined) await setMark(store, { ...mark, isAccepted: true });
+  const forgotten = await forgottenIn(store);
+  if (forgotten !== undefined) await setForgotten(store, { ...forgotten, isAccepted: true });
   FINDINGS_FILE.remove(directory);
 }
 
@@ -75,7 +75,7 @@ const COPY_WAIT_MS = 15_000;
 
 /** A sage refuses commands while it listens for newer data. Scripts expect it to take them once it is ready. */
 export async function untilCopyIsChecked(node: RunningNode): Promise<void> {
-  if (node.isReadOnly || node.organized === undefined || node.state.repair?.mark.isAccepted !== true) return;
+  if (node.isReadOnly || node.organized === undefined || node.state.repair?.forgotten.isAccepted !== true) return;
   const { promise, resolve } = Promise.withResolvers<void>();
   const timer = setTimeout(resolve, COPY_WAIT_MS).unref();
   const unsubscribe = node.subscribe(() => node.state.repair === null && resolve());

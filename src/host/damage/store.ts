@@ -3,7 +3,7 @@ import { rm, stat, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { ROSTER_FILE } from "../../contest/roster/index.ts";
 import { exists, replaceFile } from "../../files/index.ts";
-import { type Forgotten, forgottenMark, readForgotten } from "../../model/forgotten.ts";
+import { type Forgotten, forgottenRecord, readForgotten } from "../../model/forgotten.ts";
 import { STORED, type StoreWrite } from "../../model/index.ts";
 import { membershipIn } from "../../node/config/index.ts";
 import {
@@ -19,7 +19,7 @@ import {
 } from "../../node/store/index.ts";
 import type { Checkup } from "./checkup.ts";
 
-const MARK_KEY = MACHINE + STORED.forgotten;
+const FORGOTTEN_KEY = MACHINE + STORED.forgotten;
 const ORIGIN_KEY = "origin";
 /** The node deletes these when it is done with them, so a backup must not bring them back. */
 const TEMPORARY = [STORED.tail, STORED.letter, STORED.dropped, STORED.forgotten].map((key) => MACHINE + key);
@@ -31,13 +31,13 @@ async function valueOf(store: Store, key: string): Promise<Uint8Array | undefine
 }
 
 /** Undefined unless the node still has to catch up after a loss. */
-export async function markIn(store: Store): Promise<Forgotten | undefined> {
-  const value = await valueOf(store, MARK_KEY);
+export async function forgottenIn(store: Store): Promise<Forgotten | undefined> {
+  const value = await valueOf(store, FORGOTTEN_KEY);
   return value && readForgotten(value);
 }
 
-export async function setMark(store: Store, mark: Partial<Forgotten>): Promise<void> {
-  await store.write([{ key: MARK_KEY, value: forgottenMark(mark).value }]);
+export async function setForgotten(store: Store, forgotten: Partial<Forgotten>): Promise<void> {
+  await store.write([{ key: FORGOTTEN_KEY, value: forgottenRecord(forgotten).value }]);
 }
 
 export async function openRepairedStore(checkup: Checkup): Promise<Store> {
@@ -58,14 +58,14 @@ async function rebuild(checkup: Checkup, folder: string): Promise<void> {
   const { records, faults: found } = await salvageStore(folder);
   const faults = found.length > 0 ? found : [{ file: "", problem: "is missing", isLossy: true }];
   if (faults.some(({ isLossy }) => isLossy)) {
-    const earlier = records.get(MARK_KEY);
+    const earlier = records.get(FORGOTTEN_KEY);
     const counts = [
       PROGRESS_FILE.read(folder)?.blocks ?? null,
       earlier ? readForgotten(earlier).blocks : -1,
       blocksIn(records.keys()),
     ];
     const blocks = counts.every((count) => count !== null) ? Math.max(...counts) : null;
-    records.set(MARK_KEY, forgottenMark({ blocks }).value);
+    records.set(FORGOTTEN_KEY, forgottenRecord({ blocks }).value);
   }
   // A table may have lost the record that a block has void entries, which would then count. Giving every block such a
   // record makes the node verify them all again.
@@ -88,7 +88,7 @@ async function rebuild(checkup: Checkup, folder: string): Promise<void> {
   for (const { file, problem, isLossy } of faults)
     await checkup.report({ file: path.join(folder, file), problem, outcome: isLossy ? "records-lost" : "repaired" });
   // The node would overwrite this file from the store, and so destroy the last copy of any login that the store lost.
-  if (records.has(MARK_KEY)) await checkup.keep(path.join(checkup.directory, ROSTER_FILE));
+  if (records.has(FORGOTTEN_KEY)) await checkup.keep(path.join(checkup.directory, ROSTER_FILE));
   await checkup.keep(folder);
   await replaceFile(`${folder}.rebuilt`, folder);
 }
@@ -104,7 +104,7 @@ async function writeInOrder(store: Store, writes: readonly StoreWrite[]): Promis
  * drive may be plugged in later.
  */
 export async function fillFromBackup(checkup: Checkup, store: Store, isRequested: boolean): Promise<void> {
-  const forgotten = await markIn(store);
+  const forgotten = await forgottenIn(store);
   const hasLostRecords = forgotten?.isAccepted === false;
   const isCopy = forgotten?.isCopy === true;
   // Unpacking a backup is too slow for every start.
@@ -115,7 +115,7 @@ export async function fillFromBackup(checkup: Checkup, store: Store, isRequested
   const own = new Set((await store.read({ from: "", to: KEY_END, keysOnly: true })).map(({ key }) => key));
   const isBackupNewer = blocksIn(records.keys()) > blocksIn(own);
   const isOldCopy = isCopy && isBackupNewer;
-  if (isOldCopy) await setMark(store, { ...forgotten, isCopy: false });
+  if (isOldCopy) await setForgotten(store, { ...forgotten, isCopy: false });
   const isWanted = (key: string): boolean => {
     // With another store's origin, this one would look like a copy at its next start.
     if (key === ORIGIN_KEY) return false;
@@ -147,6 +147,7 @@ export async function markIfCopied(directory: string, store: Store): Promise<voi
   // A store that was rebuilt or restored has no such file, and one from an earlier release has no record of it.
   const wasCopied = !isNew && known !== undefined;
   // Overwriting the record of a loss would let the node continue without the lost data.
-  if (wasCopied && (await markIn(store)) === undefined) await setMark(store, { isCopy: true, isAccepted: true });
+  if (wasCopied && (await forgottenIn(store)) === undefined)
+    await setForgotten(store, { isCopy: true, isAccepted: true });
   await store.write([{ key: ORIGIN_KEY, value: stamp }]);
 }

@@ -2,7 +2,7 @@
 import { rm } from "node:fs/promises";
 import { createServer } from "node:net";
 import path from "node:path";
-import { forgottenMark } from "../../model/forgotten.ts";
+import { forgottenRecord } from "../../model/forgotten.ts";
 import { decodeBody, hashOf, type SignedMessage, STORED } from "../../model/index.ts";
 import { publicIdOf } from "../../model/secrecy.ts";
 import { isFinished, type KnownContest, rootOf, SETTINGS } from "../../node/config/index.ts";
@@ -26,7 +26,7 @@ export async function continueRestored({ directory, role }: KnownContest): Promi
   const organized = role === "sage" ? await loadOrganized(directory) : undefined;
   await withStore(directory, async (store) => {
     // A member's place belongs to its key, so it keeps that key and finds out what it has signed since.
-    if (organized === undefined) await section(store, "machine/").write([forgottenMark({ isAccepted: true })]);
+    if (organized === undefined) await section(store, "machine/").write([forgottenRecord({ isAccepted: true })]);
     else await succeed(directory, organized, store);
   });
   await rm(path.join(directory, READ_ONLY_FILE));

@@ -41,7 +41,7 @@ export function validateAdmission(
   const { basis, administration, maps } = ledger;
   const { late, closesAt } = basis.manifest.registration;
   if (role === "guest" && !supports(basis.manifest, "guests")) return "malformed";
-  // During the contest, a team's node takes its seat with a `team-seat` entry.
+  // During the contest, a team's node takes its mandate with a `team-seat` entry.
   if (team !== undefined) return "closed";
   if (takesPart(maps, node)) return "known";
   // A node that was admitted before the start and is not on the member list was removed from it, or withdrew.

@@ -33,7 +33,7 @@ import { retime, validateTime } from "../attestation.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
 import type { LedgerSubmission } from "../submission.ts";
 import { takesPart } from "../clusters/history.ts";
-import { seatOf } from "../clusters/team-seats.ts";
+import { mandateOf } from "../clusters/mandates.ts";
 import { suspendVotes } from "../disputes/quarantine.ts";
 import { mayOrder } from "./authority.ts";
 import { answerable } from "./comments.ts";
@@ -339,7 +339,7 @@ export function carryOut(ledger: Ledger, order: LoggedAdminCommand): void {
       if (action.out) administration.disqualified.set(action.node, action.reason);
       else administration.disqualified.delete(action.node);
       if (supports(ledger.basis.manifest, "bans"))
-        for (const node of [action.node, ...seatOf(ledger, action.node).nodes]) setBarred(ledger, node, action.out);
+        for (const node of [action.node, ...mandateOf(ledger, action.node).nodes]) setBarred(ledger, node, action.out);
       setTeams(ledger.standings, teamsOf(ledger));
       return;
     case "finalize": {

@@ -21,7 +21,7 @@ import {
   supports,
 } from "../../model/index.ts";
 import { rankedOf, takesPart } from "../clusters/history.ts";
-import { vacateSeat } from "../clusters/team-seats.ts";
+import { endMandate } from "../clusters/mandates.ts";
 import type { Ledger } from "../state.ts";
 
 export type TeamsError = "no-rosters" | "unknown-node" | "too-many";
@@ -56,7 +56,7 @@ export function applyTeams(ledger: Ledger, teams: readonly TeamEntry[]): void {
     const member = members.get(id);
     if (member === undefined) guests.set(id, { id, displayName });
     else members.set(id, { ...member, displayName });
-    if (team.login !== administration.teams.get(id)?.login) vacateSeat(ledger, id);
+    if (team.login !== administration.teams.get(id)?.login) endMandate(ledger, id);
     administration.teams.set(id, team);
   }
   maps.members = members;
@@ -86,7 +86,7 @@ export function applyLogins(ledger: Ledger, teams: readonly TeamEntry[]): void {
     const known = ledger.administration.teams.get(id);
     if (known === undefined || login === undefined || revision <= known.revision) continue;
     const { vault: _replaced, ...details } = known;
-    vacateSeat(ledger, id);
+    endMandate(ledger, id);
     ledger.administration.teams.set(id, { ...details, revision, login, ...(vault && { vault }) });
   }
 }

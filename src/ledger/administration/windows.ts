@@ -24,7 +24,7 @@ import {
 } from "../../model/index.ts";
 import { START_KIND } from "../../model/messages/jury.ts";
 import { competes } from "../clusters/history.ts";
-import { contestantOf } from "../clusters/team-seats.ts";
+import { contestantOf } from "../clusters/mandates.ts";
 import { isTrustedJudge } from "../secrecy/judges.ts";
 import { type Ledger, type LedgerChange, voided } from "../state.ts";
 import { mayOrder } from "./authority.ts";

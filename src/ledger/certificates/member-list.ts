@@ -77,7 +77,7 @@ function isWellFormed(manifest: Manifest, { members, guests = [], absent, reveal
     if (new Set([...memberIds, ...guestIds]).size < members.length + guests.length) return false;
   }
   const teams = members.flatMap(({ team }) => team ?? []);
-  if (teams.length > 0 && !supports(manifest, "teamSeats")) return false;
+  if (teams.length > 0 && !supports(manifest, "mandates")) return false;
   // A team with several nodes could outvote the others.
   if (new Set(teams).size < teams.length) return false;
   // A sage that could reveal any number could choose the first clusters.

@@ -19,7 +19,7 @@ import { majorityOf } from "../certificates/quorum.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
 import { CLUSTER_SIZE_MIN } from "./cluster-map.ts";
 import { lotOrder } from "./history.ts";
-import { endDeparture, hasLostSeat, mayBeMarkedSilent, missingSince, setSilent } from "./team-seats.ts";
+import { endDeparture, hasLostMandate, mayBeMarkedSilent, missingSince, setSilent } from "./mandates.ts";
 
 /** Whether the organizer's machines order and judge when too few peers are left. */
 export function hasFallback(manifest: Manifest): boolean {
@@ -62,18 +62,18 @@ export function absenceAllowance(ledger: Ledger): number {
  */
 export function confirmedAbsent(ledger: Ledger, term: number, messages: readonly SignedMessage[]): readonly NodeId[] {
   const { absent, returned } = ledger.attendance;
-  const witnesses = new Map<NodeId, Set<NodeId>>();
+  const reporters = new Map<NodeId, Set<NodeId>>();
   for (const { kind, signer, body } of messages) {
     const report = kind === "absence" && ledger.council.includes(signer) ? decodeBody("absence", body) : undefined;
     if (report?.term !== term) continue;
     for (const node of report.nodes) {
       // A report from before the member's return says nothing about it now.
       if (!ledger.maps.members.has(node) || absent.has(node) || (returned.get(node) ?? -1) > report.index) continue;
-      witnesses.set(node, (witnesses.get(node) ?? new Set<NodeId>()).add(signer));
+      reporters.set(node, (reporters.get(node) ?? new Set<NodeId>()).add(signer));
     }
   }
   const needed = majorityOf(ledger.council.length);
-  const confirmed = [...witnesses].flatMap(([node, signers]) => (signers.size >= needed ? [node] : []));
+  const confirmed = [...reporters].flatMap(([node, signers]) => (signers.size >= needed ? [node] : []));
   const allowance = absenceAllowance(ledger);
   return confirmed.sort().filter((node, place) => place < allowance || mayBeMarkedSilent(ledger, node));
 }
@@ -96,7 +96,7 @@ export function applyAbsence(
 /** Whether this message would end its signer's absence. The caller checks the signature. */
 export function endsAbsence(ledger: Ledger, { kind, signer, body }: SignedMessage): boolean {
   const since = kind === "presence" ? decodeBody("presence", body)?.since : undefined;
-  return since !== undefined && missingSince(ledger, signer) === since && !hasLostSeat(ledger, signer);
+  return since !== undefined && missingSince(ledger, signer) === since && !hasLostMandate(ledger, signer);
 }
 
 export function applyPresence(
@@ -121,7 +121,7 @@ export function applyRollCall(ledger: Ledger, living: readonly NodeId[], index: 
   const present = new Set(living);
   attendance.absent.clear();
   for (const node of [...maps.members.keys(), ...administration.seats.holders()]) {
-    if (!present.has(node) || hasLostSeat(ledger, node)) attendance.absent.set(node, index);
+    if (!present.has(node) || hasLostMandate(ledger, node)) attendance.absent.set(node, index);
     else endDeparture(ledger, node, index);
   }
 }

@@ -4,14 +4,14 @@ import { ELECTORS_MAX } from "../../model/messages/recovery.ts";
 import type { Electors } from "../certificates/recovery.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
 import { lotOrder } from "./history.ts";
-import { hasLostSeat } from "./team-seats.ts";
+import { hasLostMandate } from "./mandates.ts";
 
 function currentElectors(ledger: Ledger, index: number): Electors {
   const present: NodeId[] = [];
   const absent: NodeId[] = [];
   for (const member of lotOrder(ledger.maps, Math.max(0, sessionOfTerm(ledger.term)))) {
     if (present.length + absent.length === ELECTORS_MAX) break;
-    if (ledger.excluded.has(member) || hasLostSeat(ledger, member)) continue;
+    if (ledger.excluded.has(member) || hasLostMandate(ledger, member)) continue;
     (ledger.attendance.absent.has(member) ? absent : present).push(member);
   }
   return { index, order: [...present, ...absent], present: present.length };

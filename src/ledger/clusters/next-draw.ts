@@ -7,7 +7,7 @@ import type { EntryOf, Instant, Reveal } from "../../model/index.ts";
 import type { Ledger, NextDraw } from "../state.ts";
 import { recordInputs } from "./history.ts";
 import { closingLeadMs, sessionAt } from "./session-clock.ts";
-import { nodesWithoutSeat } from "./team-seats.ts";
+import { nodesWithoutMandate } from "./mandates.ts";
 
 /** Call before the entries of a block are applied. */
 export function closeInputs(ledger: Ledger, blockAt: number): void {
@@ -20,7 +20,7 @@ export function inputsNow(ledger: Ledger): Omit<NextDraw, "session" | "reveals">
   const { attendance, maps, work } = ledger;
   return {
     absent: [...attendance.absent.keys()],
-    unseated: nodesWithoutSeat(ledger),
+    withoutMandate: nodesWithoutMandate(ledger),
     latecomers: maps.latecomers,
     work: new Map(work),
   };
@@ -33,7 +33,7 @@ export function isRevealLogged({ nextDraw }: Ledger, { session, sage }: Reveal):
 /** A further map for the same session can only add reveals. Returns the code of what is wrong with the entry. */
 export function recordDraw(ledger: Ledger, entry: EntryOf<"map">): string | undefined {
   const { nextDraw, maps, council } = ledger;
-  const excluded = new Set([...ledger.excluded, ...(nextDraw.unseated ?? [])]);
+  const excluded = new Set([...ledger.excluded, ...(nextDraw.withoutMandate ?? [])]);
   if (entry.session !== nextDraw.session) return "too-early";
   const added = entry.reveals.filter((reveal) => !isRevealLogged(ledger, reveal));
   if (nextDraw.reveals !== null && added.length === 0) return "not-newer";

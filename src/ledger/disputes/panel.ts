@@ -5,7 +5,7 @@
 import { EVALUATORS_MAX, type Hash, hashOfText, type NodeId, supports } from "../../model/index.ts";
 import { judgesOf, mapOf, teamOf } from "../clusters/history.ts";
 import { compareText } from "../clusters/cluster-map.ts";
-import { hasLostSeat } from "../clusters/team-seats.ts";
+import { hasLostMandate } from "../clusters/mandates.ts";
 import type { Ledger } from "../state.ts";
 import type { Hearing } from "./state.ts";
 import { keepsSecrets, trustedJudges } from "../secrecy/judges.ts";
@@ -30,7 +30,7 @@ export function mayHaveDisputePanel(ledger: Ledger, challenge: Challenge, among:
     : ledger.basis.roster.members;
   const able = members.filter(
     ({ id, role, capabilities }) =>
-      !hasLostSeat(ledger, id) &&
+      !hasLostMandate(ledger, id) &&
       capabilities.judgeProfile === judgeProfile &&
       (evaluators !== "jurors" || role === "juror"),
   );

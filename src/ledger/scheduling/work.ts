@@ -1,6 +1,6 @@
 /** How much judging each member has given and used, and how fast its machine is (protocol.md §6.3). */
 import type { NodeId } from "../../model/index.ts";
-import { nodeOf } from "../clusters/team-seats.ts";
+import { nodeOf } from "../clusters/mandates.ts";
 import type { Ledger, Work } from "../state.ts";
 
 const NO_WORK: Work = { givenMs: 0, usedMs: 0, speedPercent: 100 };

@@ -1,7 +1,7 @@
 /**
  * `evaluators: solvers`. A member becomes a solver of a problem when a trusted judge has signed its full score. Only
  * then does it get the problem's keys, because a key cannot be taken back. Panels are drawn from the solvers. A team's
- * solve makes a solver of whichever node holds its seat.
+ * solve makes a solver of whichever node holds its mandate.
  */
 import {
   type Block,
@@ -15,7 +15,7 @@ import {
 import { CLUSTER_SIZE_MIN } from "../clusters/cluster-map.ts";
 import { absentIn, beaconOf, mapOf } from "../clusters/history.ts";
 import { sessionStart } from "../clusters/session-clock.ts";
-import { contestantOf, nodeOf } from "../clusters/team-seats.ts";
+import { contestantOf, nodeOf } from "../clusters/mandates.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
 import type { LedgerSubmission, LedgerVerdict } from "../submission.ts";
 import { currentRevision, judgedRevision, problemOf, testsAt } from "./tests.ts";
@@ -24,14 +24,14 @@ import { measureOf } from "../../model/messages/manifest.ts";
 import { canJudgeIn } from "../../model/language-table.ts";
 
 /** Three friends who solve first hold the majority of 2 % of the panels of five from a pool of 15. */
-const POOL_PER_SEAT = 3;
+const POOL_PER_PANEL_MEMBER = 3;
 /** Beyond a tenth of the members, or this many, more solvers are not worth a trusted judge's second run. */
 const POOL_WANTED_MAX = 1000;
 /** Sages reveal the next beacon a few seconds early. Solves logged later than this wait for another session. */
 const BEACON_LEAD_MS = 30_000;
 
 function poolMin({ basis }: Ledger): number {
-  return POOL_PER_SEAT * basis.manifest.clusterSize;
+  return POOL_PER_PANEL_MEMBER * basis.manifest.clusterSize;
 }
 
 /**
@@ -57,7 +57,7 @@ function mayMakeSolver(ledger: Ledger, submission: LedgerSubmission): boolean {
   // A team may sign in on a node later.
   const mayJudge =
     ledger.maps.members.has(submitter) ||
-    (supports(ledger.basis.manifest, "teamSeats") && ledger.administration.teams.get(submitter)?.enrolled === true);
+    (supports(ledger.basis.manifest, "mandates") && ledger.administration.teams.get(submitter)?.enrolled === true);
   return !practice && sealed !== true && mayJudge && hasPanels(ledger, problem);
 }
 
@@ -156,7 +156,7 @@ export function drawPanel(
   for (const [contestant, { at }] of solves) {
     const node = nodeOf(ledger, contestant);
     if (at > until || contestant === submitter || absent.has(node) || ledger.quarantine.suspended.has(node)) continue;
-    // A node that took its team's seat after the draw could have been chosen for the beacon.
+    // A node that took its team's mandate after the draw could have been chosen for the beacon.
     if (node !== contestant && mapOf(ledger.maps, session)?.map.clusterOf.has(node) !== true) continue;
     if (canJudge(ledger, node, submission) && isSolver(ledger, node, problem)) pool.push(node);
   }

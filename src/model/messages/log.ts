@@ -136,8 +136,8 @@ const attestedEntry = struct({ type: literal("attested"), messages: list(signedM
 /** A contestant opens its individual window. */
 const startEntry = struct({ type: literal("start"), message: signedMessage });
 
-/** Since protocol 4: a node takes its team's seat. */
-const teamSeatEntry = struct({ type: literal("team-seat"), message: signedMessage });
+/** Since protocol 4: a node takes its team's mandate. */
+const mandateEntry = struct({ type: literal("team-seat"), message: signedMessage });
 
 /** Since protocol 4: facts from the losing branch of a fork (§5). */
 const mergeEntry = struct({ type: literal("merge"), message: signedMessage });
@@ -162,7 +162,7 @@ export const logEntry = union(
   recoveryEntry,
   authorityEntry,
   admissionEntry,
-  teamSeatEntry,
+  mandateEntry,
   absenceEntry,
   presenceEntry,
   attestedEntry,

@@ -80,7 +80,7 @@ export const problemKeys = struct({
 
 /** This many ids leave room for a member list in the same message. */
 export const HEARD_MAX = 10_000;
-export const MARK_BYTES = 8;
+export const ID_PREFIX_BYTES = 8;
 
 /**
  * sage → sages: proposes this epoch's member list in this ballot, and asks them to close registration and report their
@@ -105,7 +105,7 @@ export const memberListPromise = struct({
    */
   heard: list(nodeId, DEAD_MAX),
   /** The concatenated {@link markOf} values of those nodes. */
-  marks: optional(bytes(MEMBERS_MAX * MARK_BYTES)),
+  marks: optional(bytes(MEMBERS_MAX * ID_PREFIX_BYTES)),
 });
 /** proposer → sages: accept this (Paxos, phase 2). The answer is a signed {@link rosterVote}. */
 export const memberListProposal = struct({

@@ -20,7 +20,7 @@ import { INSTANT_MAX, SAGES_MAX } from "./manifest.ts";
 import { capabilities, DISPLAY_NAME, DISPLAY_NAME_CHARACTERS_MAX, ROLES } from "./registration.ts";
 import {
   EPOCHS_MAX,
-  MARK_BYTES,
+  ID_PREFIX_BYTES,
   reveal,
   MEMBER_LIST_BYTES_MAX,
   MEMBERS_MAX,
@@ -139,20 +139,21 @@ function unpack({
 
 /** Eight bytes of the member's key, which are enough to distinguish a contest's members. */
 export function markOf(id: NodeId): string {
-  return String.fromCharCode(...publicKeyOf(id).subarray(1, 1 + MARK_BYTES));
+  return String.fromCharCode(...publicKeyOf(id).subarray(1, 1 + ID_PREFIX_BYTES));
 }
 
 /** Packs the marks of many ids into one byte string, and unpacks them. */
 export const heardMarks = {
   encode(ids: readonly NodeId[]): Uint8Array {
-    const marks = new Uint8Array(ids.length * MARK_BYTES);
-    for (const [index, id] of ids.entries()) marks.set(publicKeyOf(id).subarray(1, 1 + MARK_BYTES), index * MARK_BYTES);
+    const marks = new Uint8Array(ids.length * ID_PREFIX_BYTES);
+    for (const [index, id] of ids.entries())
+      marks.set(publicKeyOf(id).subarray(1, 1 + ID_PREFIX_BYTES), index * ID_PREFIX_BYTES);
     return marks;
   },
   decode(marks: Uint8Array): ReadonlySet<string> {
     const found = new Set<string>();
-    for (let from = 0; from < marks.length; from += MARK_BYTES) {
-      found.add(String.fromCharCode(...marks.subarray(from, from + MARK_BYTES)));
+    for (let from = 0; from < marks.length; from += ID_PREFIX_BYTES) {
+      found.add(String.fromCharCode(...marks.subarray(from, from + ID_PREFIX_BYTES)));
     }
     return found;
   },

@@ -3,7 +3,7 @@ import { bytes, hash, integer, list, nodeId, nullable, oneOf, optional, type Sha
 import { LANGUAGES } from "../language.ts";
 import { signedMessage } from "../signing.ts";
 import { INSTANT_MAX, MULTIADDR_CHARACTERS_MAX } from "./manifest.ts";
-import { seatSerial, teamProof } from "./team-seats.ts";
+import { mandateSerial, teamProof } from "./mandates.ts";
 
 export const REGISTER_BYTES_MAX = 8 * 1024;
 export const DISPLAY_NAME_CHARACTERS_MAX = 60;
@@ -76,13 +76,13 @@ export const admission = struct({
   role: oneOf(REGISTERED_ROLES),
   capabilities,
   region: text(32),
-  /** The team whose seat the node gets on the member list. */
+  /** The team whose mandate the node gets on the member list. */
   team: optional(nodeId),
 });
 export type Admission = ShapeOf<typeof admission>;
 
-/** node → central leader, and a log entry: during the contest, a team's node takes the team's seat. */
-export const seatClaim = struct({ proof: teamProof, serial: seatSerial, capabilities, region: text(32) });
+/** node → central leader, and a log entry: during the contest, a team's node takes the team's mandate. */
+export const mandateClaim = struct({ proof: teamProof, serial: mandateSerial, capabilities, region: text(32) });
 
 /** A node's withdrawal (signed by that node) or ban (signed by a sage). It overrides every admission. */
 export const removal = struct({ node: nodeId, at: integer(0, INSTANT_MAX), reason: text(200) });

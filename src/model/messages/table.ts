@@ -78,9 +78,9 @@ import {
   rejected,
   removal,
   welcome,
-  seatClaim,
+  mandateClaim,
 } from "./registration.ts";
-import { TEAM_SEAT_BYTES_MAX } from "./team-seats.ts";
+import { MANDATE_BYTES_MAX } from "./mandates.ts";
 import { checkpoint, CHECKPOINT_BYTES_MAX, checkpointRequest } from "./checkpoint.ts";
 import { HOSTING_BYTES_MAX, hosting } from "./guests.ts";
 import {
@@ -354,12 +354,12 @@ export const MESSAGES = {
     "confirms that they do not answer",
   ),
   "team-seat": row(
-    seatClaim,
-    TEAM_SEAT_BYTES_MAX,
+    mandateClaim,
+    MANDATE_BYTES_MAX,
     "normal",
     "node of a team",
-    "central leader, council, sage, the seat's holder",
-    "takes the team's seat, or asks its holder to pass on reports",
+    "central leader, council, sage, the mandate's holder",
+    "takes the team's mandate, or asks its holder to pass on reports",
   ),
   departure: row(departure, 64, "normal", "member, sage", "central leader, sage", "this node is stopping"),
   "departure-refused": row(departure, 64, "normal", "central leader", "node that is stopping", "no one can take over"),
@@ -431,7 +431,7 @@ export const MESSAGES = {
     "council member, sage",
     "answers with them",
   ),
-  batch: row(batch, BATCH_BYTES_MAX, "normal", "busy node", "any node", "a round's submissions, tasks and results"),
+  batch: row(batch, BATCH_BYTES_MAX, "normal", "busy node", "any node", "a cycle's submissions, tasks and results"),
   assign: row(assignments, ASSIGNMENTS_BYTES_MAX, "normal", "central leader", "cluster leader", "tasks for a cluster"),
   ask: row(assignment, ASSIGNMENT_BYTES_MAX, "normal", "cluster leader", "evaluator", "a task for one evaluator"),
   commitment: row(

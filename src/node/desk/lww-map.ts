@@ -1,6 +1,6 @@
 /**
  * A last-writer-wins map that the organizers' machines share beside the log: delivered balloons, their colours,
- * seats, and the roster with its logins. Machines converge after a partition. What affects results counts only once
+ * locations, and the roster with its logins. Machines converge after a partition. What affects results counts only once
  * it is in the log.
  */
 import { codec, type Hash, hashOf } from "../../model/index.ts";

@@ -55,11 +55,11 @@ export class LwwMapSync {
   #schedule(inMs = this.#watchers > 0 ? WATCHED_INTERVAL_MS : IDLE_INTERVAL_MS): void {
     clearTimeout(this.#timer);
     if (this.#isStopped) return;
-    this.#timer = setTimeout(() => void this.#round(), inMs);
+    this.#timer = setTimeout(() => void this.#syncWithPeers(), inMs);
     this.#timer.unref();
   }
 
-  async #round(): Promise<void> {
+  async #syncWithPeers(): Promise<void> {
     const nowMs = performance.now();
     const asked = this.#options.others().filter((id) => (this.#silent.get(id) ?? 0) <= nowMs);
     // One unreachable machine does not stop the others from being asked.

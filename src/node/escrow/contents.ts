@@ -8,7 +8,7 @@ const LOOKS_CHARACTERS_MAX = 4 * 1024 * 1024;
 export const ESCROW_BYTES_MAX = LWW_BYTES_MAX + 2 * LOOKS_CHARACTERS_MAX;
 /** Padding to a multiple of this hides the length of a password that has just been changed. */
 const BLOCK_BYTES = 4096;
-const END_MARK = 0x80;
+const END_BYTE = 0x80;
 
 const contents = codec.struct({
   /** It proves which manifest the key belongs to, because anyone can name a public key in a manifest of their own. */
@@ -30,12 +30,12 @@ export function sealEscrow(secret: Uint8Array, value: EscrowContents): Uint8Arra
   const encoded = codec.encode(contents, value);
   const padded = new Uint8Array(Math.ceil((encoded.length + 1) / BLOCK_BYTES) * BLOCK_BYTES);
   padded.set(encoded);
-  padded[encoded.length] = END_MARK;
+  padded[encoded.length] = END_BYTE;
   return encryptDeterministic(recoveryKeyFor(secret, "escrow"), padded);
 }
 
 /** Undefined if the key is another contest's, or the bytes were changed. */
 export function openEscrow(secret: Uint8Array, box: Uint8Array): EscrowContents | undefined {
   const padded = decryptDeterministic(recoveryKeyFor(secret, "escrow"), box);
-  return padded && codec.decode(contents, padded.subarray(0, padded.lastIndexOf(END_MARK)), ESCROW_BYTES_MAX);
+  return padded && codec.decode(contents, padded.subarray(0, padded.lastIndexOf(END_BYTE)), ESCROW_BYTES_MAX);
 }

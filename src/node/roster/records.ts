@@ -11,7 +11,13 @@ import {
   type TeamEntry,
   toHex,
 } from "../../model/index.ts";
-import { asGeneratedPassword, generatePassword, type Stretch, VAULT_ROUNDS, vaultKeysOf } from "../../model/login.ts";
+import {
+  asGeneratedPassword,
+  generatePassword,
+  type Stretch,
+  VAULT_ITERATIONS,
+  vaultKeysOf,
+} from "../../model/login.ts";
 import { encryptDeterministic } from "../../model/secrecy.ts";
 import { fastSigner } from "../identity/index.ts";
 
@@ -113,7 +119,7 @@ export function entryOf(record: TeamRecord, revision: number): TeamEntry {
   };
 }
 
-const nativeStretch: Stretch = (password, salt) => pbkdf2Sync(password, salt, VAULT_ROUNDS, 32, "sha256");
+const nativeStretch: Stretch = (password, salt) => pbkdf2Sync(password, salt, VAULT_ITERATIONS, 32, "sha256");
 
 export function vaultOf(contest: ContestId, login: Login | null): Pick<TeamEntry, "vault"> {
   const password = login?.isGenerated === true ? asGeneratedPassword(login.password) : undefined;

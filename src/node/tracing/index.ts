@@ -8,7 +8,7 @@
  */
 import { type Notice, submissionOf } from "../../../sessions/index.ts";
 import type { NodeMachine } from "../../core/index.ts";
-import { contestantOf } from "../../ledger/clusters/team-seats.ts";
+import { contestantOf } from "../../ledger/clusters/mandates.ts";
 import type { ContestId, Hash, NodeId } from "../../model/index.ts";
 import type { Host } from "../network/host.ts";
 import { askForSteps, serveSteps } from "./exchange.ts";

@@ -10,7 +10,7 @@ import { generationsIn } from "../../../src/host/backup/read.ts";
 import { writeBackup } from "../../../src/host/backup/write.ts";
 import { restoreBackup } from "../../../src/host/backup/restore.ts";
 import { keyOf } from "../../../src/host/key.ts";
-import { forgottenMark } from "../../../src/model/forgotten.ts";
+import { forgottenRecord } from "../../../src/model/forgotten.ts";
 import { keptBackupIn, saveMembership } from "../../../src/node/config/index.ts";
 import { MACHINE, openStore, section } from "../../../src/node/store/index.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
@@ -121,7 +121,7 @@ test("backup folder: a contest that has lost data is reported until the loss is 
   await saveMembership(root, { contest: "c".repeat(64), role: "sage", sages: [], name: "Homework" });
   const refreshWith = async (mark) => {
     const store = await openStore(path.join(root, "store"));
-    await section(store, MACHINE).write([forgottenMark(mark)]);
+    await section(store, MACHINE).write([forgottenRecord(mark)]);
     await store.close();
     return await refreshBackup(root);
   };

@@ -47,26 +47,32 @@ test("keeper: it saves after a change, every ten minutes and at the end, and war
   const { directory } = await addContest(root, "one").then(() => addContest(root, "two"));
   let now = Date.now();
   t.mock.method(Date, "now", () => now);
+  let elapsedMs = 1000;
+  t.mock.method(performance, "now", () => elapsedMs);
+  const rests = [];
   // The keeper sets its next timer when a check has ended, which is the only sign of that.
   let timer = Promise.withResolvers();
   const { setTimeout: realTimeout } = globalThis;
   t.mock.method(globalThis, "setTimeout", (fire, ms) => {
     if (ms < 5000) return realTimeout(fire, ms);
+    rests.push(ms);
     timer.resolve(fire);
     return { unref: () => {} };
   });
   const running = { runs: [] };
   const warnings = [];
   const keeper = new BackupKeeper(root, running, (text) => warnings.push(text));
-  const saves = async (laterMs = 5000) => {
+  const saves = async (laterMs = 5000, takesMs = 0) => {
     const fire = await timer.promise;
     timer = Promise.withResolvers();
     now += laterMs;
     fire();
+    elapsedMs += takesMs;
     await timer.promise;
     return backupStateIn(root).savedAt === now;
   };
-  assert.deepEqual([await saves(), await saves(599_999), await saves(1)], [true, false, true]);
+  assert.deepEqual([await saves(), await saves(599_999, 1000), await saves(1, 60_000)], [true, false, true]);
+  assert.deepEqual(rests, [5000, 5000, 20_000, 600_000], "a slow backup is followed by a longer rest");
   for (const name of ["log", "process", "downloads", "a.partial", "contests/two/store/other"]) edit(name);
   assert.equal(await saves(), false);
   for (const name of ["catalog", "logins", "contests/two/notes"]) {

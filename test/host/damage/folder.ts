@@ -2,7 +2,7 @@
 import { globSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { writeBackup } from "../../../src/host/backup/write.ts";
-import { markIn, openCheckedStore } from "../../../src/host/damage/index.ts";
+import { forgottenIn, openCheckedStore } from "../../../src/host/damage/index.ts";
 import { FINDINGS_FILE } from "../../../src/node/runtime/index.ts";
 import { KEY_END, openStore } from "../../../src/node/store/index.ts";
 import { addContest, laptop } from "../backup/laptop.ts";
@@ -20,7 +20,7 @@ export async function contestFolder(t) {
       globSync(`damaged/*/${name}`, { cwd: root }).map((file) => readFileSync(path.join(root, file), "utf8")),
     backUp: async () => ({ file: (await writeBackup(root, { file: at("backup"), passphrase: null })).file }),
     /** Null deletes a record. */
-    async put(records) {
+    put: async (records) => {
       const store = await openStore(path.join(root, "store"));
       await store.write(
         Object.entries(records).map(([key, value]) => ({
@@ -30,10 +30,10 @@ export async function contestFolder(t) {
       );
       await store.close();
     },
-    async start(options = {}, directory = root) {
+    start: async (options = {}, directory = root) => {
       const store = await openCheckedStore(root, directory, { isReadOnly: false, ...options });
       const all = await store.read({ from: "", to: KEY_END });
-      const forgotten = await markIn(store);
+      const forgotten = await forgottenIn(store);
       await store.close();
       return {
         forgotten,

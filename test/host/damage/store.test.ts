@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { setImmediate as settled } from "node:timers/promises";
 import { chooseBackupFolder } from "../../../src/host/backup/folder.ts";
 import { repairStopped, untilCopyIsChecked, warnOfDamage } from "../../../src/host/damage/index.ts";
-import { forgottenMark } from "../../../src/model/forgotten.ts";
+import { forgottenRecord } from "../../../src/model/forgotten.ts";
 import { STORED } from "../../../src/model/index.ts";
 import { holderOf, MACHINE } from "../../../src/node/store/index.ts";
 import { contestFolder } from "./folder.ts";
@@ -55,9 +55,9 @@ test("damage: a rebuild that loses nothing stops nothing, even if it was interru
 
 for (const [extension, earlier, blocks, voids] of [
   [".log", null, 2, []],
-  [".log", forgottenMark({ blocks: 7 }).value, 7, []],
+  [".log", forgottenRecord({ blocks: 7 }).value, 7, []],
   [".ldb", null, 2, [key("void", 1)]],
-]) {
+] as const) {
   test(`damage: the ${extension} files are lost: the node waits for ${blocks} blocks`, async (t) => {
     const { file, put, start } = await contestFolder(t);
     // Opening a store moves its earlier writes from the log into a table.
@@ -84,7 +84,7 @@ test("damage: a copied store is noticed, but that never hides a loss", async (t)
   await put({ origin: "another time" });
   assert.equal((await start({ isReadOnly: true })).forgotten, undefined);
   assert.deepEqual((await start()).forgotten, COPY);
-  await put({ origin: "another time", [key("forgotten")]: forgottenMark(loss(3)).value });
+  await put({ origin: "another time", [key("forgotten")]: forgottenRecord(loss(3)).value });
   assert.deepEqual((await start()).forgotten, loss(3));
 });
 
@@ -114,7 +114,7 @@ test("damage: the backup fills gaps, and brings back no older promise, erased so
       ...all([...absent, "origin"], null),
       ...all([promise, erased], "own"),
       [block]: isBehind ? null : "own",
-      [key("forgotten")]: state ? forgottenMark(state).value : null,
+      [key("forgotten")]: state ? forgottenRecord(state).value : null,
     });
     const { records, forgotten } = await start(options);
     assert.deepEqual(
@@ -149,12 +149,12 @@ test("damage: only a sage's copy delays its readiness, until it is checked or 15
   t.mock.timers.enable({ apis: ["setTimeout"] });
   const listeners = new Set();
   const subscribe = (listener) => listeners.add(listener) && (() => listeners.delete(listener));
-  const node = { isReadOnly: false, organized: {}, state: { repair: { mark: COPY } }, subscribe };
+  const node = { isReadOnly: false, organized: {}, state: { repair: { forgotten: COPY } }, subscribe };
   for (const change of [
     { isReadOnly: true },
     { organized: undefined },
     { state: { repair: null } },
-    { state: { repair: { mark: loss(1) } } },
+    { state: { repair: { forgotten: loss(1) } } },
   ]) {
     const waiting = untilCopyIsChecked({ ...node, ...change });
     assert.equal(listeners.size, 0);

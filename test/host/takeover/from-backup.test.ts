@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { test } from "node:test";
-import { markIn } from "../../../src/host/damage/index.ts";
+import { forgottenIn } from "../../../src/host/damage/index.ts";
 import { isRestored, markRestored } from "../../../src/host/restored.ts";
 import { appoint, newMachine, withStore } from "../../../src/host/takeover/appoint.ts";
 import { continueRestored } from "../../../src/host/takeover/from-backup.ts";
@@ -140,5 +140,5 @@ test("continuing: the page stops and continues only restored contests, and a mem
     );
   }
   assert.deepEqual(steps, ["summarize", "continued", "resume", "summarize", "resume"]);
-  assert.equal((await withStore(contests[0].directory, markIn)).isAccepted, true);
+  assert.equal((await withStore(contests[0].directory, forgottenIn)).isAccepted, true);
 });

@@ -63,7 +63,7 @@ export async function hall(t) {
   }
 
   /** `own` is what the machine knows as one of the organizer's. */
-  async function start(name, { own = undefined, store = new MemoryStore() } = {}) {
+  async function start(name, { own, store = new MemoryStore() } = {}) {
     const addresses = [await withFixedPort(LOOPBACK)];
     const host = await createHost({
       privateKey: libp2pPrivateKey(secretKeyFor(name)),

@@ -1,14 +1,14 @@
-/** Teams of the roster that sign in on their own nodes (protocol.md §2 "Team seats"). */
+/** Teams of the roster that sign in on their own nodes (protocol.md §2 "Mandates"). */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { boardOf, teamSeatStatus } from "../../../sessions/index.ts";
+import { boardOf, mandateStatus } from "../../../sessions/index.ts";
 import { GUEST_KEYS_FROM } from "../../../sim/contest/scenario.ts";
 import { FaultInjector } from "../../../sim/faults/injector.ts";
 import { ContestWorld, idealKeys, plainScenario } from "../../../sim/index.ts";
-import { applySeatClaim } from "../../../src/ledger/clusters/team-seats.ts";
+import { applyMandateClaim } from "../../../src/ledger/clusters/mandates.ts";
 import { isSolver } from "../../../src/ledger/secrecy/solvers.ts";
 import { encodeBody, PANEL, signMessage, submissionIdOf } from "../../../src/model/index.ts";
-import { proveTeamNode } from "../../../src/model/messages/team-seats.ts";
+import { proveTeamNode } from "../../../src/model/messages/mandates.ts";
 
 /** `nodes` lists the team of each node after the sage. `submissions` has the times of each team's correct solutions. */
 function begin({ nodes, signsInMs = () => 500, submissions = {}, steps = [], faults = [], lockedOut = [], ...rest }) {
@@ -42,7 +42,7 @@ function begin({ nodes, signsInMs = () => 500, submissions = {}, steps = [], fau
     state,
     until: (second) => world.runUntil(second * 1e6),
     ledger: (node = 0) => state(node).live.ledger,
-    status: (...asked) => asked.map((node) => teamSeatStatus(state(node))),
+    status: (...asked) => asked.map((node) => mandateStatus(state(node))),
     id: (node) => keys.signer(node).id,
     team: (index) => keys.signer(GUEST_KEYS_FROM + index),
     order: (wish) => world.command(0, { type: "order", wish }),
@@ -50,7 +50,7 @@ function begin({ nodes, signsInMs = () => 500, submissions = {}, steps = [], fau
   };
 }
 
-describe("simulator: team seats", () => {
+describe("simulator: team mandates", () => {
   for (const [when, atMs] of [
     ["before", 500],
     ["after", 5000],
@@ -108,7 +108,7 @@ describe("simulator: team seats", () => {
     assert.equal(s.state(4).outbox.get(refused).refusal, "disqualified");
   });
 
-  it("the login is reset: a node with the old one loses the seat although it stays online", () => {
+  it("the login is reset: a node with the old one loses the mandate although it stays online", () => {
     const s = begin({ nodes: [0, 1, 2, 0], signsInMs: (node) => (node === 4 ? 5000 : 500), lockedOut: [1] });
     s.until(8);
     const login = s.contest.keys.signer(900);
@@ -162,7 +162,7 @@ describe("simulator: team seats", () => {
     const outcome = (node, proof, serial = 0) => {
       const body = encodeBody("team-seat", { proof, serial, capabilities: s.state(1).config.capabilities, region: "" });
       const message = signMessage(keys.signer(node), contest, "team-seat", body);
-      const change = applySeatClaim(s.ledger(), { type: "team-seat", message }, 99, keys.verifier);
+      const change = applyMandateClaim(s.ledger(), { type: "team-seat", message }, 99, keys.verifier);
       return change.fault ?? change.type;
     };
     const proof = (node, team) => proveTeamNode(contest, s.id(node), s.team(team));

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { GUEST_KEYS_FROM as GUEST } from "../../../sim/contest/scenario.ts";
 import { codec, signMessage, submissionIdOf } from "../../../src/model/index.ts";
-import { GUEST_RECEIPT_KIND, guestReceipt } from "../../../src/model/messages/guest-receipt.ts";
+import { VOUCHER_KIND, voucherShape } from "../../../src/model/messages/voucher.ts";
 import { begin } from "../forks/script.ts";
 
 for (const protocol of [4, 5, 6]) {
@@ -23,8 +23,8 @@ for (const protocol of [4, 5, 6]) {
     );
     const id = submissionIdOf(submission);
     const fact = { ...program, type: "receipt", submission: id, submitter: guest, council: [] };
-    const body = codec.encode(guestReceipt, { guest, displayName: "Bea", at, startedAt: null, submission: fact });
-    const signedBy = (node) => signMessage(keys.signer(node), contest, GUEST_RECEIPT_KIND, body);
+    const body = codec.encode(voucherShape, { guest, displayName: "Bea", at, startedAt: null, submission: fact });
+    const signedBy = (node) => signMessage(keys.signer(node), contest, VOUCHER_KIND, body);
     const isTaken = (changes) => {
       const replies = s.command(0, { type: "return-receipt", guest, receipt: signedBy(0), submission, ...changes });
       s.until(s.world.now / 1e6 + 3);

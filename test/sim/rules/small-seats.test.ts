@@ -1,11 +1,11 @@
 /** Seats in a contest that is too small to record any member as absent. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { teamSeatStatus } from "../../../sessions/index.ts";
+import { mandateStatus } from "../../../sessions/index.ts";
 import { presentCount } from "../../../src/ledger/clusters/attendance.ts";
 import { begin } from "../forks/script.ts";
 
-/** Node 1 has the first team's seat, and the last node is that team's spare. */
+/** Node 1 has the first team's mandate, and the last node is that team's spare. */
 function contest(teams: number, signsInMs: number) {
   const all = Array.from({ length: teams }, (_, guest) => guest);
   const holders = Object.fromEntries(all.map((guest) => [guest + 1, { guest, signsInMs: 500 }]));
@@ -16,7 +16,7 @@ function contest(teams: number, signsInMs: number) {
     agenda: { steps: [], requests: [], closesMs: null },
     safetyMs: 600_000,
   });
-  return { ...s, seats: () => [1, teams + 1].map((node) => teamSeatStatus(s.state(node))) };
+  return { ...s, seats: () => [1, teams + 1].map((node) => mandateStatus(s.state(node))) };
 }
 
 for (const teams of [2, 3]) {

@@ -121,7 +121,7 @@ function Row({ machine }: { readonly machine: MachineView }) {
               <a href={teamPath(machine.node)}>{displayName}</a>
             )}
           </strong>
-          {machine.removed === null && machine.role !== "juror" && <Seat machine={machine} />}
+          {machine.removed === null && machine.role !== "juror" && <TeamLocation machine={machine} />}
         </span>
       </td>
       <td>
@@ -153,8 +153,8 @@ function Row({ machine }: { readonly machine: MachineView }) {
   );
 }
 
-/** The team's seat, which is shown on balloons and printouts. */
-function Seat({ machine: { node, displayName, place } }: { readonly machine: MachineView }) {
+/** The team's location, which is shown on balloons and printouts. */
+function TeamLocation({ machine: { node, displayName, place } }: { readonly machine: MachineView }) {
   const words = dashboardTexts().teams;
   const keep = async (text: string): Promise<void> => {
     try {
@@ -165,7 +165,7 @@ function Seat({ machine: { node, displayName, place } }: { readonly machine: Mac
   };
   return (
     <input
-      class="input dashboard-seat"
+      class="input dashboard-location"
       maxLength={60}
       placeholder={words.place}
       aria-label={words.placeOf(displayName)}

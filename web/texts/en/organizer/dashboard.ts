@@ -154,8 +154,8 @@ export const dashboardTexts = translated("organizer/dashboard", {
   teams: {
     caption: "Registered teams and machines",
     actions: "Actions",
-    place: "Seat",
-    placeOf: (team: string) => `Seat of ${team}`,
+    place: "Location",
+    placeOf: (team: string) => `Location of ${team}`,
     team: "Team",
     machine: "Machine",
     problems: "Problems",

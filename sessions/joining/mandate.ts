@@ -1,17 +1,17 @@
 /**
- * A node whose owner has signed in as a team takes the team's seat whenever the log shows that it is free (protocol.md
- * §2 "Team seats"). The claim is never stored: after a restart or a fork, the node just looks again.
+ * A node whose owner has signed in as a team takes the team's mandate whenever the log shows that it is free
+ * (protocol.md §2 "Mandates"). The claim is never stored: after a restart or a fork, the node just looks again.
  */
 import {
   NODES_PER_LOGIN_MAX,
-  openSeatClaim,
-  type SeatClaim,
-  type SeatClaimError,
-  seatOf,
-  validateSeatClaim,
-} from "../../src/ledger/clusters/team-seats.ts";
+  openMandateClaim,
+  type MandateClaim,
+  type MandateClaimError,
+  mandateOf,
+  validateMandateClaim,
+} from "../../src/ledger/clusters/mandates.ts";
 import { type Hash, type LogEntry, type NodeId, type SignedMessage, supports } from "../../src/model/index.ts";
-import { isValidTeamProof, TEAM_SEAT_KIND, type TeamProof } from "../../src/model/messages/team-seats.ts";
+import { isValidTeamProof, MANDATE_KIND, type TeamProof } from "../../src/model/messages/mandates.ts";
 import { watchRequest } from "../council/ignored.ts";
 import { enqueue } from "../council/leading.ts";
 import { forward, send, signed } from "../effects.ts";
@@ -23,52 +23,58 @@ const TRIES_ALONE = 2;
 
 /**
  * - holder: this node judges and votes for the team.
- * - pending: it has asked for the seat, or will when the contest starts.
+ * - pending: it has asked for the mandate, or will when the contest starts.
  * - no-seats: the contest's protocol has none.
- * - Otherwise, why it cannot take the seat now.
+ * - Otherwise, why it cannot take the mandate now.
  */
-export type TeamSeatStatus = "holder" | "pending" | "no-seats" | Exclude<SeatClaimError, "stale" | "unknown-team">;
+export type MandateStatus = "holder" | "pending" | "no-seats" | Exclude<MandateClaimError, "stale" | "unknown-team">;
 
 /** The proof that this node registers and claims with, or null if it does neither. */
 export function teamProofOf({ joining, manifest, admission }: Machine): TeamProof | null {
-  if (manifest === null || !supports(manifest, "teamSeats")) return null;
+  if (manifest === null || !supports(manifest, "mandates")) return null;
   return admission === null || admission.team !== undefined ? (joining.teamProof ?? null) : null;
 }
 
 /** Null unless the owner has signed in. */
-export function teamSeatStatus(m: Machine): TeamSeatStatus | null {
+export function mandateStatus(m: Machine): MandateStatus | null {
   const { teamProof: proof = null } = m.joining;
   if (proof === null) return null;
-  if (m.manifest !== null && !supports(m.manifest, "teamSeats")) return "no-seats";
+  if (m.manifest !== null && !supports(m.manifest, "mandates")) return "no-seats";
   if (m.admission !== null && m.admission.team !== proof.team) return "other-role";
   if (m.live === null) return "pending";
-  const { holder, serial } = seatOf(m.live.ledger, proof.team);
+  const { holder, serial } = mandateOf(m.live.ledger, proof.team);
   if (holder === m.self) return m.live.ledger.excluded.has(holder) ? "excluded" : "holder";
-  const fault = validateSeatClaim(m.live.ledger, m.self, { proof, serial });
+  const fault = validateMandateClaim(m.live.ledger, m.self, { proof, serial });
   return fault === undefined || fault === "stale" || fault === "unknown-team" ? "pending" : fault;
 }
 
-export function claimTeamSeat(m: Machine, { ledger, leader }: Live, proof: TeamProof): void {
+export function claimMandate(m: Machine, { ledger, leader }: Live, proof: TeamProof): void {
   const { capabilities, region } = m.config;
-  const { holder, serial } = seatOf(ledger, proof.team);
+  const { holder, serial } = mandateOf(ledger, proof.team);
   const claim = { proof, serial, capabilities, region };
-  const fault = validateSeatClaim(ledger, m.self, claim);
+  const fault = validateMandateClaim(ledger, m.self, claim);
   m.joining.attempt = fault === undefined ? m.joining.attempt + 1 : 0;
-  if (fault === "taken" && holder !== null && holder !== m.self) send(m, holder, TEAM_SEAT_KIND, claim);
+  if (fault === "taken" && holder !== null && holder !== m.self) send(m, holder, MANDATE_KIND, claim);
   if (fault !== undefined) return;
-  const message = signed(m, TEAM_SEAT_KIND, claim);
-  const witnesses =
+  const message = signed(m, MANDATE_KIND, claim);
+  const recipients =
     m.joining.attempt > TRIES_ALONE ? [...ledger.council, ...ledger.administration.seats.holders()] : [];
-  for (const node of new Set([...(leader === null ? [] : [leader.leader]), ...witnesses])) forward(m, node, message);
+  for (const node of new Set([...(leader === null ? [] : [leader.leader]), ...recipients])) forward(m, node, message);
 }
 
-/** The leader logs the claim, and the seat's holder remembers its teammate. Other nodes reply with who leads. */
-export function onSeatClaim(m: Machine, live: Live, claim: SeatClaim, message: SignedMessage, from: NodeId): Validity {
+/** The leader logs the claim, and the mandate's holder remembers its teammate. Other nodes reply with who leads. */
+export function onMandateClaim(
+  m: Machine,
+  live: Live,
+  claim: MandateClaim,
+  message: SignedMessage,
+  from: NodeId,
+): Validity {
   const { leading, ledger } = live;
-  const fault = supports(live.basis.manifest, "teamSeats")
-    ? validateSeatClaim(ledger, message.signer, claim)
+  const fault = supports(live.basis.manifest, "mandates")
+    ? validateMandateClaim(ledger, message.signer, claim)
     : "old-protocol";
-  const isTeammate = fault === "taken" && seatOf(ledger, claim.proof.team).holder === m.self;
+  const isTeammate = fault === "taken" && mandateOf(ledger, claim.proof.team).holder === m.self;
   if (fault !== undefined && !isTeammate) return ignore(fault);
   if (!isValidTeamProof(m.config.verifier, m.contest, message.signer, claim.proof)) return reject("forged");
   if (isTeammate) {
@@ -87,7 +93,7 @@ export function onSeatClaim(m: Machine, live: Live, claim: SeatClaim, message: S
   return ACCEPT;
 }
 
-/** Evaluators send their reports to the node that has the team's seat, which passes them on to the team's others. */
+/** Evaluators send their reports to the node that has the team's mandate, which passes them on to the team's others. */
 export function relayToTeammates(m: Machine, { ledger }: Live, id: Hash, from: NodeId, message: SignedMessage): void {
   if (from !== message.signer && from !== m.self) return;
   const team = ledger.submissions.get(id)?.submitter;
@@ -97,5 +103,5 @@ export function relayToTeammates(m: Machine, { ledger }: Live, id: Hash, from: N
 }
 
 function claimsFor(entry: LogEntry, team: NodeId): boolean {
-  return entry.type === "team-seat" && openSeatClaim(entry.message)?.proof.team === team;
+  return entry.type === "team-seat" && openMandateClaim(entry.message)?.proof.team === team;
 }

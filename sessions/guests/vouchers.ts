@@ -1,12 +1,12 @@
 /**
- * A sage gives each guest signed receipts. If a backup takes the log back, the browsers return them with their
+ * A sage gives each guest signed vouchers. If a backup takes the log back, the browsers return them with their
  * submissions, and the sage merges those as it would the losing branch of a fork (protocol.md §2 "Guests").
  */
 import { mayOrder } from "../../src/ledger/administration/authority.ts";
 import { receiptOf } from "../../src/ledger/merge/facts.ts";
 import type { Ledger } from "../../src/ledger/state.ts";
 import { codec, type Hash, type NodeId, type SignedMessage, signMessage, supports } from "../../src/model/index.ts";
-import { GUEST_RECEIPT_KIND, guestReceipt } from "../../src/model/messages/guest-receipt.ts";
+import { VOUCHER_KIND, voucherShape } from "../../src/model/messages/voucher.ts";
 import { lacksSource } from "../administration/collecting.ts";
 import { mayAdministerSoon } from "../administration/transfers.ts";
 import type { Live, Machine } from "../state.ts";
@@ -18,16 +18,16 @@ const SIGNED_MAX = 16;
 export interface HeldCopy {
   /** Null for the registration. */
   readonly submission: Hash | null;
-  /** The time on its receipt, or null if the browser has none. */
+  /** The time on its voucher, or null if the browser has none. */
   readonly at: number | null;
 }
 
-export interface IssuedReceipt<Signed = SignedMessage> extends HeldCopy {
+export interface IssuedVoucher<Signed = SignedMessage> extends HeldCopy {
   readonly startedAt: number | null;
   readonly receipt: Signed;
 }
 
-/** Whether this node can put a submission back at the time of its receipt. */
+/** Whether this node can put a submission back at the time of its voucher. */
 export function takesReceipts(m: Machine, live: Live): boolean {
   return supports(live.basis.manifest, "merge") && mayAdministerSoon(m, live, m.self);
 }
@@ -45,12 +45,12 @@ export function wantedSources(m: Machine, copies: readonly HeldCopy[]): readonly
   return copies.flatMap(({ submission }) => submission ?? []).filter((id) => live !== null && lacksSource(m, live, id));
 }
 
-/** Compares a browser's copies with the log. Returns those that it must give back, and the receipts that it lacks. */
+/** Compares a browser's copies with the log. Returns those that it must give back, and the vouchers that it lacks. */
 export function compareCopies(
   m: Machine,
   guest: NodeId,
   copies: readonly HeldCopy[],
-): { readonly missing: readonly (Hash | null)[]; readonly receipts: readonly IssuedReceipt[] } {
+): { readonly missing: readonly (Hash | null)[]; readonly receipts: readonly IssuedVoucher[] } {
   const { live } = m;
   if (live === null) return { missing: copies.flatMap(({ submission }) => submission ?? []), receipts: [] };
   const { ledger } = live;
@@ -62,15 +62,15 @@ export function compareCopies(
   });
   if (displayName === undefined || !isSage || !mayOrder(ledger, m.self)) return { missing, receipts: [] };
   const startedAt = ledger.administration.timeline.starts?.[guest] ?? null;
-  const receipts: IssuedReceipt[] = [];
+  const receipts: IssuedVoucher[] = [];
   for (const { submission, at } of copies) {
     const logged = submission === null ? undefined : ledger.submissions.get(submission);
     if (submission !== null && logged?.submitter !== guest) continue;
     // An attestation or the organizer may have moved the submission to an earlier time since.
     if (at !== null && at <= (logged?.at ?? at)) continue;
     const fact = logged === undefined ? null : { ...receiptOf(logged, undefined), council: [] };
-    const body = codec.encode(guestReceipt, { guest, displayName, at: m.now, startedAt, submission: fact });
-    const receipt = signMessage(m.config.signer, m.contest, GUEST_RECEIPT_KIND, body);
+    const body = codec.encode(voucherShape, { guest, displayName, at: m.now, startedAt, submission: fact });
+    const receipt = signMessage(m.config.signer, m.contest, VOUCHER_KIND, body);
     if (receipts.push({ submission, at: logged?.at ?? m.now, startedAt, receipt }) === SIGNED_MAX) break;
   }
   return { missing, receipts };

@@ -1,21 +1,21 @@
-/** A sage merges the receipts that guests' browsers have returned (protocol.md §5, "Unlogged facts"). */
+/** A sage merges the vouchers that guests' browsers have returned (protocol.md §5, "Unlogged facts"). */
 import { missingFacts } from "../../src/ledger/merge/facts.ts";
 import { ADMISSION_KIND, later, requestIdOf } from "../../src/model/index.ts";
 import type { Fact } from "../../src/model/messages/merge.ts";
 import { signed } from "../effects.ts";
-import { lacks } from "../guests/receipts.ts";
+import { lacks } from "../guests/vouchers.ts";
 import { nextMergePart, signMerge } from "../log/merging.ts";
 import type { Live, Machine } from "../state.ts";
 import type { DeliveryRule } from "./rule.ts";
 import { dropFact, keepFact, unloggedOf } from "./set.ts";
-import type { ReturnedReceipt } from "./state.ts";
+import type { ReturnedVoucher } from "./state.ts";
 
 /** A whole class reconnects at once, and what it returns within this time shares one merge. */
 export const GATHER_MS = 1000;
 
-export const RECEIPT_RULE: DeliveryRule = { statusOf: () => "due", offer: mergeAll, waitMs: () => GATHER_MS };
+export const VOUCHER_RULE: DeliveryRule = { statusOf: () => "due", offer: mergeAll, waitMs: () => GATHER_MS };
 
-/** The merge is an unlogged fact too, and is stored before the receipts are deleted. */
+/** The merge is an unlogged fact too, and is stored before the vouchers are deleted. */
 function mergeAll(m: Machine, live: Live): void {
   const { ledger, catchUp, chain } = live;
   const waiting = unloggedOf(m, "receipt");
@@ -38,12 +38,12 @@ function mergeAll(m: Machine, live: Live): void {
   for (const { message } of waiting) dropFact(m, requestIdOf(message));
 }
 
-function timeOf({ receipt }: ReturnedReceipt): number {
+function timeOf({ receipt }: ReturnedVoucher): number {
   return receipt.submission?.at ?? receipt.at;
 }
 
 /** Each guest's admission and start come before its submissions, and those are in their original order. */
-function lackedFacts(m: Machine, { ledger, basis }: Live, all: readonly ReturnedReceipt[]): readonly Fact[] {
+function lackedFacts(m: Machine, { ledger, basis }: Live, all: readonly ReturnedVoucher[]): readonly Fact[] {
   // With a backup from before the start, the contest has started a second time.
   const inContest = (at: number): number => Math.max(at, basis.startsAt);
   const capabilities = { languages: [], judgeProfile: basis.manifest.judgeProfile, slots: 0 };

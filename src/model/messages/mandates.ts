@@ -1,13 +1,13 @@
-/** How a team of the roster names one of its nodes, and how that node takes the team's seat (protocol.md §2). */
+/** How a team of the roster names one of its nodes, and how that node takes the team's mandate (protocol.md §2). */
 import { bytes, integer, nodeId, type ShapeOf, struct } from "../codec.ts";
 import type { ContestId, NodeId } from "../ids.ts";
 import { SIGNATURE_BYTES, type Signer, signingDigest, type Verifier } from "../signing.ts";
 import { countersignature } from "./countersignature.ts";
 
-export const TEAM_SEAT_KIND = "team-seat";
-export const TEAM_SEAT_BYTES_MAX = 2048;
-/** A seat moves at most once per absence or reset, so no contest comes near this. */
-export const SEAT_MOVES_MAX = 1_000_000;
+export const MANDATE_KIND = "team-seat";
+export const MANDATE_BYTES_MAX = 2048;
+/** A mandate moves at most once per absence or reset, so no contest comes near this. */
+export const MANDATE_MOVES_MAX = 1_000_000;
 
 /** The team's key, and after a reset its login key too, sign the id of a node. */
 export const teamProof = struct({
@@ -17,8 +17,8 @@ export const teamProof = struct({
 });
 export type TeamProof = ShapeOf<typeof teamProof>;
 
-/** How often the seat has changed hands. A claim names it, so that an old claim cannot be replayed. */
-export const seatSerial = integer(0, SEAT_MOVES_MAX);
+/** How often the mandate has changed hands. A claim names it, so that an old claim cannot be replayed. */
+export const mandateSerial = integer(0, MANDATE_MOVES_MAX);
 
 function digestOf(contest: ContestId, team: NodeId, node: NodeId): Uint8Array {
   return signingDigest("team-node", contest, new TextEncoder().encode(`${team}/${node}`));

@@ -1,6 +1,7 @@
 /**
- * Invariant 16: a team has one seat, however many nodes it signs in on. No draw of clusters, council or dispute panel
- * has two of them, and none of them decides its own team's verdict. In the end one with the current login has the seat.
+ * Invariant 16: a team has one mandate, however many nodes it signs in on. No draw of clusters, council or dispute
+ * panel has two of them, and none of them decides its own team's verdict. In the end one with the current login has the
+ * mandate.
  */
 import type { NodeId } from "../../src/model/index.ts";
 import { GUEST_KEYS_FROM } from "../contest/scenario.ts";
@@ -9,7 +10,7 @@ import { longest } from "./one-log.ts";
 
 const NAME = "16-one-seat";
 
-export const oneSeat: CheckerMaker = ({ contest, isHonest }) => {
+export const oneMandate: CheckerMaker = ({ contest, isHonest }) => {
   const { scenario, keys, world } = contest;
   const teamOf = new Map(
     Object.entries(scenario.teamNodes ?? {}).map(([node, { guest }]) => [
@@ -22,7 +23,7 @@ export const oneSeat: CheckerMaker = ({ contest, isHonest }) => {
     const teams = nodes.flatMap((node) => teamOf.get(node) ?? []);
     if (new Set(teams).size < teams.length) throw new Violation(NAME, `a team has two nodes ${where}`);
   };
-  const wronglySeated = (): string | undefined => {
+  const wrongMandate = (): string | undefined => {
     const up = world.hosts.filter((host) => isHonest(host.index) && host.status === "up");
     const ledger = longest(contest, up)?.ledger;
     if (ledger === undefined) return undefined;
@@ -36,14 +37,14 @@ export const oneSeat: CheckerMaker = ({ contest, isHonest }) => {
       };
       const nodes = [...teamOf.keys()].filter((node) => teamOf.get(node) === team);
       const present = nodes.filter((node) => ledger.maps.members.has(node) && !ledger.attendance.absent.has(node));
-      if (present.length > 1) return "a team has two seats";
+      if (present.length > 1) return "a team has two mandates";
       // After a finalization, a login that was reset on the other side of a fork is reported and not applied.
       const isResetTooLate = finalized !== null && contest.guests.logins.get(team)?.id !== entry?.login;
       if (!isResetTooLate && hosts.some((host) => present.includes(host.id) && !isSignedIn(host)))
-        return "a node with an old login has its team's seat";
+        return "a node with an old login has its team's mandate";
       const isPenalized = disqualified.has(team) || nodes.some((node) => ledger.excluded.has(node));
       if (present.length === 0 && entry !== undefined && !isPenalized && hosts.some(isSignedIn))
-        return "a team has signed in on a node, and has no seat";
+        return "a team has signed in on a node, and has no mandate";
     }
     return undefined;
   };
@@ -60,9 +61,9 @@ export const oneSeat: CheckerMaker = ({ contest, isHonest }) => {
       if (notice.type === "verdict-settled" && notice.voters.some((voter) => teamOf.get(voter) === notice.submitter))
         throw new Violation(NAME, "a team's node has judged the team's own submission");
     },
-    awaited: wronglySeated,
+    awaited: wrongMandate,
     settled() {
-      const what = wronglySeated();
+      const what = wrongMandate();
       if (what !== undefined) throw new Violation(NAME, what);
     },
   };

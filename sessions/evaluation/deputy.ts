@@ -12,76 +12,76 @@ import {
 } from "../../src/model/index.ts";
 import { electorsOf } from "../../src/ledger/disputes/quarantine.ts";
 import { clearTimer, buggify, send, setTimer } from "../effects.ts";
-import type { Live, Machine, SessionView, StandbyTask } from "../state.ts";
+import type { Live, Machine, SessionView, DeputyTask } from "../state.ts";
 import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
 import { askingOrder, taskId } from "./task.ts";
 import { largestAgreement } from "./agreement.ts";
 import { logShowsRush } from "../submissions/rush.ts";
 
-export const STANDBY_TIMER_PREFIX = "standby/";
-const STANDBYS = 2;
-/** Beyond this the oldest task is dropped. The leader and the other standby still have it. */
-const STANDBY_MAX = 2048;
+export const DEPUTY_TIMER_PREFIX = "deputy/";
+const DEPUTIES = 2;
+/** Beyond this the oldest task is dropped. The leader and the other deputy still have it. */
+const DEPUTY_TASKS_MAX = 2048;
 /** In a rush the leader's verdict is most likely in a queue, where two more copies would only join it. */
 const RUSH_FACTOR = 5;
 
-function standbyMs(m: Machine, live: Live): number {
+function deputyMs(m: Machine, live: Live): number {
   return m.timing.standbyMs * (logShowsRush(m, live) ? RUSH_FACTOR : 1);
 }
 
-/** The standbys are the last two members to be asked, because they are the least likely to be judging the task. */
-export function standbysOf(view: SessionView, task: Task, leader: NodeId): readonly NodeId[] {
+/** The deputies are the last two members to be asked, because they are the least likely to be judging the task. */
+export function deputiesOf(view: SessionView, task: Task, leader: NodeId): readonly NodeId[] {
   return askingOrder(view, task)
     .filter((member) => member !== leader)
-    .slice(-STANDBYS);
+    .slice(-DEPUTIES);
 }
 
-export function standBy(m: Machine, live: Live, view: SessionView, task: Task, set: CommitmentSet): void {
-  const held = standbyTask(m, live, view, task);
+export function actAsDeputy(m: Machine, live: Live, view: SessionView, task: Task, set: CommitmentSet): void {
+  const held = deputyTask(m, live, view, task);
   held.set = new Map(set.commitments.map((each) => [each.evaluator, each.commitment]));
 }
 
-function standbyTask(m: Machine, live: Live, view: SessionView, task: Task): StandbyTask {
+function deputyTask(m: Machine, live: Live, view: SessionView, task: Task): DeputyTask {
   const id = taskId(task);
-  let held = live.standby.get(id);
+  let held = live.deputyTasks.get(id);
   if (held === undefined) {
-    const [oldest] = live.standby.keys();
-    if (live.standby.size >= STANDBY_MAX && oldest !== undefined) dropStandby(m, live, oldest);
+    const [oldest] = live.deputyTasks.keys();
+    if (live.deputyTasks.size >= DEPUTY_TASKS_MAX && oldest !== undefined) dropDeputyTask(m, live, oldest);
     held = { set: null, task, members: view.members, results: new Map(), retries: 0 };
-    live.standby.set(id, held);
-    setTimer(m, STANDBY_TIMER_PREFIX + id, buggify(m, "standby-at-once") ? 0 : standbyMs(m, live));
+    live.deputyTasks.set(id, held);
+    setTimer(m, DEPUTY_TIMER_PREFIX + id, buggify(m, "standby-at-once") ? 0 : deputyMs(m, live));
   }
   return held;
 }
 
-/** A reveal that reached this node as a standby. The signature was checked. */
-export function onStandbyResult(m: Machine, live: Live, body: Statement, message: SignedMessage): boolean {
+/** A reveal that reached this node as a deputy. The signature was checked. */
+export function onDeputyResult(m: Machine, live: Live, body: Statement, message: SignedMessage): boolean {
   const view = live.sessions.find((each) => each.session === body.session);
   if (view?.cluster !== body.cluster || !view.members.includes(message.signer)) return false;
   if (live.ledger.submissions.get(body.submission)?.phase === "settled") return false;
   const { submission, attempt, session, cluster } = body;
-  const held = standbyTask(m, live, view, { submission, attempt, session, cluster });
+  const held = deputyTask(m, live, view, { submission, attempt, session, cluster });
   held.results.set(message.signer, { ...message, statement: body });
   return true;
 }
 
-/** The deadline: a standby with enough reveals publishes the verdict, whatever the leader does. */
-export function onStandbyTimer(m: Machine, live: Live, id: string): void {
-  const held = live.standby.get(id);
+/** The deadline: a deputy with enough reveals publishes the verdict, whatever the leader does. */
+export function onDeputyTimer(m: Machine, live: Live, id: string): void {
+  const held = live.deputyTasks.get(id);
   if (held === undefined) return;
   held.retries += 1;
   const submission = live.ledger.submissions.get(held.task.submission);
   if (submission?.phase === "settled" || held.retries > RETRIES_MAX) {
-    dropStandby(m, live, id);
+    dropDeputyTask(m, live, id);
     return;
   }
   publishVerdict(m, live, held, submission?.submitter);
-  setTimer(m, STANDBY_TIMER_PREFIX + id, standbyMs(m, live) * 2 ** Math.min(held.retries, 5));
+  setTimer(m, DEPUTY_TIMER_PREFIX + id, deputyMs(m, live) * 2 ** Math.min(held.retries, 5));
 }
 
 const RETRIES_MAX = 12;
 
-function publishVerdict(m: Machine, live: Live, held: StandbyTask, submitter: NodeId | undefined): void {
+function publishVerdict(m: Machine, live: Live, held: DeputyTask, submitter: NodeId | undefined): void {
   if (live.leader === null) return;
   const { submission, attempt } = held.task;
   const electors = electorsOf(live.ledger, submission, attempt, held.members, submitter ?? ("" as NodeId));
@@ -96,6 +96,6 @@ function publishVerdict(m: Machine, live: Live, held: StandbyTask, submitter: No
   send(m, live.leader.leader, "verdict", { statement: first[1].statement, votes });
 }
 
-export function dropStandby(m: Machine, live: Live, id: string): void {
-  if (live.standby.delete(id)) clearTimer(m, STANDBY_TIMER_PREFIX + id);
+export function dropDeputyTask(m: Machine, live: Live, id: string): void {
+  if (live.deputyTasks.delete(id)) clearTimer(m, DEPUTY_TIMER_PREFIX + id);
 }

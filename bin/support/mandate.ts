@@ -1,7 +1,7 @@
 /** What a node does for the team that has signed in on it. */
-import type { TeamSeatStatus } from "../../sessions/index.ts";
+import type { MandateStatus } from "../../sessions/index.ts";
 
-export const TEAM_SEAT_TEXTS: Readonly<Record<TeamSeatStatus, string>> = {
+export const MANDATE_TEXTS: Readonly<Record<MandateStatus, string>> = {
   holder: "this node judges and votes for your team",
   pending: "this node will judge and vote for your team, unless another of the team's nodes is first",
   taken: "another of your team's nodes judges and votes for it; this one takes over if that one goes offline",

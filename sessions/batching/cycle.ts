@@ -1,16 +1,16 @@
-/** The end of a round: a busy node signs its results together, and sends each peer one batch (protocol.md §6.11). */
+/** The end of a cycle: a busy node signs its results together, and sends each peer one batch (protocol.md §6.11). */
 import { type NodeId, type SignedMessage, signMessage } from "../../src/model/index.ts";
 import { BATCH_FULL_BYTES, BATCH_PARTS_MAX, COVERED, PART_BYTES_MAX, partOf } from "../../src/model/messages/batch.ts";
 import { hasBatches, signed } from "../effects.ts";
 import { signFinished } from "../evaluation/evaluator.ts";
 import type { Machine } from "../state.ts";
 
-export function endRound(m: Machine): void {
+export function endCycle(m: Machine): void {
   if (m.live !== null) signFinished(m, m.live);
   const { batching } = m;
   for (const [to, messages] of batching.held) sendHeld(m, to, messages);
   batching.held.clear();
-  batching.isRoundOpen = false;
+  batching.isCycleOpen = false;
 }
 
 /** In an older contest the messages stay separate, but the network still writes them together. */
