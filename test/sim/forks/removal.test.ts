@@ -8,8 +8,8 @@ import { attempt, ROOMS } from "./rooms.ts";
 import { begin } from "./script.ts";
 
 /** The standby, node 1, runs a room with node 3 until second 200. */
-function cutOffStandby() {
-  const s = begin({ sages: 2, appointed: { 1: "standby" }, participants: 2, evaluators: "organizers" });
+function cutOffStandby(options = {}) {
+  const s = begin({ sages: 2, appointed: { 1: "standby" }, participants: 2, evaluators: "organizers", ...options });
   s.cutUntil(200, [1, 3]);
   s.until(80);
   return s;
@@ -94,6 +94,37 @@ test("removal: the standby was online: nothing is in doubt after it is switched 
   s.world.crash(1);
   s.until(130);
   assert.equal(attempt(s, "finalize"), "ordered");
+});
+
+test("removal: the standby had started a fuller contest of its own: its room comes over with its work", () => {
+  const s = begin({ sages: 2, appointed: { 1: "standby" }, participants: 2 }, (early) => {
+    early.until(5);
+    early.cutUntil(100, [1, 3]);
+  });
+  s.until(80);
+  assert.notEqual(s.ledger(0).basis.rosterHash, s.ledger(1).basis.rosterHash);
+  const id = s.submit(3);
+  removeStandby(s);
+  s.until(200);
+  s.assertRepaired();
+  assert.equal(s.describe(id), "AC at 80 s");
+});
+
+test("removal: a held restart of a window is confirmed: the team's second start counts", () => {
+  const s = cutOffStandby({ manifest: { windowMs: 600_000 } });
+  s.contest.startAgain(s.id(3));
+  s.until(90);
+  const restart = s.order({ type: "restart-window", node: s.id(3), reason: "a power cut" }, 1);
+  s.contest.startAgain(s.id(3));
+  s.until(110);
+  const startsOf = (node) => s.ledger(node).administration.timeline.laterStarts?.[s.id(3)];
+  const [shown] = startsOf(3);
+  removeStandby(s);
+  s.until(260);
+  assert.equal(startsOf(0), undefined);
+  s.command(0, { type: "decide-held", command: restart, decision: "confirm" });
+  s.until(270);
+  assert.deepEqual(startsOf(0), [shown]);
 });
 
 function recoveryBy(s, voters, more = {}) {
