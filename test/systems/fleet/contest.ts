@@ -24,6 +24,8 @@ export class Guests {
   /** Each has its `id`, `sentAt` and, once it is judged, `waitedMs`. */
   submissions = [];
   #browsers = [];
+  /** A guest waits for its verdict, or on a slow machine the waiting submissions' requests would swamp the hosts. */
+  #idle = [];
   #verdicts = [];
   #timer;
 
@@ -35,9 +37,10 @@ export class Guests {
 
   async keepSubmitting() {
     await eventually("the contest has begun", () => this.#browsers.every((each) => each.statementAt > 0), LONG_MS);
+    this.#idle = [...this.#browsers];
     const submitBatch = () => {
-      for (let count = 0; count < BATCH; count += 1) {
-        this.#verdicts.push(this.#submit());
+      for (const browser of this.#idle.splice(0, BATCH)) {
+        this.#verdicts.push(this.#submit(browser));
         this.#verdicts.at(-1).catch(() => undefined);
       }
     };
@@ -46,10 +49,9 @@ export class Guests {
     this.#timer = setInterval(submitBatch, PAUSE_MS);
   }
 
-  async #submit() {
+  async #submit(browser) {
     const submission = { sentAt: performance.now() };
     const number = this.submissions.push(submission);
-    const browser = this.#browsers[number % GUESTS];
     const [operator, expected] = number % 5 === 0 ? ["-", "WA"] : ["+", "AC"];
     await browser.submit(`number = ${number}\na, b = map(int, input().split())\nprint(a ${operator} b)\n`);
     submission.id = browser.submitted.at(-1);
@@ -61,9 +63,10 @@ export class Guests {
     };
     let judged;
     while (judged?.verdict == null && this.#browsers.length > 0)
-      judged = (await Promise.race([event, delay(1000)])) ?? (await listed());
+      judged = (await Promise.race([event, delay(PAUSE_MS)])) ?? (await listed());
     submission.waitedMs = performance.now() - submission.sentAt;
     assert.equal(judged?.verdict, expected);
+    this.#idle.push(browser);
   }
 
   async untilJudged() {
