@@ -10,7 +10,7 @@ import type { OutboxItem, SendWindow } from "./state.ts";
 /** The window before any verdict has come. A class never fills it. */
 export const WINDOW_MIN = 128;
 /** The window grows by the number of verdicts in about this much time. */
-const MEASURED_MS = 2000;
+const MEASURED_MS = 3000;
 /**
  * A submission leaves the window this long after its receipt. It is then waiting for a judge and not for the network,
  * and judges can only put short programs ahead of endless loops if they get them.
