@@ -29,6 +29,7 @@ import {
   type Vote,
   vote,
 } from "../../src/model/index.ts";
+import type { SageNotice } from "../../sage/index.ts";
 import { voteIn } from "../../src/ledger/certificates/leader.ts";
 import { bodyHash } from "./body-hash.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
@@ -45,9 +46,17 @@ export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted, fo
   /** The highest block each node acknowledged. */
   const held = new Map<number, { readonly term: number; readonly index: number }>();
   const seen = new WeakSet<Uint8Array>();
+  /**
+   * A cut-off sage that runs from a copy made before the start cannot know of that start. It signs a second member
+   * list, under which terms and blocks are numbered afresh.
+   */
+  const victim = contest.scenario.faults.length > 0 ? contest.scenario.mishap?.victim : undefined;
+  let formerStart: number | undefined;
+  let hasStartedTwice = false;
 
   /** A dishonest node's contradiction is only recorded, because it may break what its voters rely on. */
   const contradicts = (node: number, what: string): void => {
+    if (node === victim && hasStartedTwice) return;
     if (isHonest(node)) throw new Violation(NAME, what);
     contradicted.add(node);
   };
@@ -178,6 +187,12 @@ export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted, fo
   };
   return {
     name: NAME,
+    noticed({ index }, given) {
+      const notice = given as typeof given | SageNotice;
+      if (index !== victim || notice.type !== "roster-signed") return;
+      if (contest.mishap.victim === undefined) formerStart = notice.startsAt;
+      else hasStartedTwice ||= formerStart !== undefined && formerStart !== notice.startsAt;
+    },
     survivesForks: true,
     kinds: [VOTE_KIND, ACK_KIND, "leader", "committed", "log-range", "append"],
     // A lie's consequences may appear before the lie is sent.

@@ -13,7 +13,7 @@ import type { LoggedAdminCommand } from "../../src/ledger/administration/state.t
 import { takesPart } from "../../src/ledger/clusters/history.ts";
 import type { Ledger } from "../../src/ledger/state.ts";
 import { isSealed } from "../../src/ledger/submission.ts";
-import { type Action, decodeBody, unreachable } from "../../src/model/index.ts";
+import { type Action, decodeBody, type Hash, unreachable } from "../../src/model/index.ts";
 import type { ContestWorld } from "../contest/contest-world.ts";
 import { losesData } from "../faults/mishap.ts";
 import type { Host } from "../world/host.ts";
@@ -34,6 +34,16 @@ export const staysCommitted: CheckerMaker = ({ contest, isHonest, log, fork }) =
   if (contest.scenario.agenda === undefined) return { name: NAME, kinds: [] };
   const seen = new Sightings();
   const heads = new Set<string>();
+  const firstSeenBy = new Map<Hash, number>();
+  /** A browser can take its submission to the other side of a partition, which cannot know of the freeze. */
+  const notePlainReceipts = ({ index }: Host, { submissions }: Ledger): void => {
+    for (const [id, sighting] of seen.submissions) {
+      const first = firstSeenBy.get(id) ?? index;
+      firstSeenBy.set(id, first);
+      const isPlainHere = submissions.has(id) && submissions.get(id)?.sealed !== true;
+      sighting.plain ||= isPlainHere && contest.world.network.severed(first, index);
+    }
+  };
   const broken = (): string | undefined => {
     const watched = contest.world.hosts.filter((host) => isHonest(host.index) && host.status === "up");
     const live = longest(contest, watched);
@@ -57,6 +67,7 @@ export const staysCommitted: CheckerMaker = ({ contest, isHonest, log, fork }) =
       if (heads.has(notice.hash) || mayHaveOnlyCopy(contest, host, live.ledger)) return;
       heads.add(notice.hash);
       seen.add(live.ledger);
+      notePlainReceipts(host, live.ledger);
       const leak = leakedVerdict(seen, live.ledger);
       if (leak !== undefined) throw new Violation(NAME, `node ${host.index} can read the frozen verdict of ${leak}`);
     },

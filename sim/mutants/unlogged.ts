@@ -44,4 +44,11 @@ export const UNLOGGED_MUTANTS: readonly (readonly [
     "submitter, problem, at: at - 1 }];",
   ],
   ["fork-unreported", "no one is told of a fork", "sessions/log/forks.ts", "if (isNew || switched)", "if (false)"],
+  [
+    "merge-unseals",
+    "a merged submission is judged in plain, although it was frozen",
+    "src/ledger/secrecy/freeze.ts",
+    "if (submission.sealed === true || !keepsSecrets(ledger)) return;",
+    "return;",
+  ],
 ];

@@ -66,6 +66,21 @@ export const CASES = {
   "council-not-drawn": ["lots", usual],
   "nonce-picks-cluster": ["lots", usual],
   "fork-unreported": ["oneLog", outage(LOST_LAPTOP)],
+  "merge-unseals": [
+    "staysCommitted",
+    outage({
+      evaluators: "organizers",
+      agenda: agendaOf(["freeze", 22_000]),
+      workload: [submission(3, 20_000), submission(2, 27_000)],
+    }),
+  ],
+  "cluster-vote-not-stored": [
+    "keptPromises",
+    (n, mutant) => ({
+      ...usual(n, mutant),
+      mishap: { type: "rolled-back", victim: 0, copiedMs: 0, atMs: 3000, downMs: 200 },
+    }),
+  ],
   "branch-forgotten": ["staysCommitted", outage(LOST_LAPTOP)],
   "branch-cut-short": ["staysCommitted", outage({ ...LOST_LAPTOP, maybe: 0.7 })],
   "merge-drops-freeze": [
@@ -99,8 +114,8 @@ export function failureOf(mutant, n) {
 
 for (let world = 1; import.meta.main && world <= WORLDS_MAX; world += 1) {
   const failure = failureOf(process.argv[2], world);
-  // An invariant with a number is a checker's, and not an assertion of the machine.
-  if (!/^\d/.test(failure?.invariant)) continue;
+  // The machine's assertions and the referee's own invariant do not count.
+  if (!/^\d/.test(failure?.invariant) || failure.invariant === "2-committed-log") continue;
   console.log(JSON.stringify({ world, what: failure.what }));
   break;
 }
