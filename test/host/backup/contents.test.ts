@@ -27,6 +27,7 @@ import { contestsIn, hasLeft, markLeft, saveMembership } from "../../../src/node
 import { FINDINGS_FILE } from "../../../src/node/runtime/index.ts";
 import { lockDirectory, salvageStore } from "../../../src/node/store/index.ts";
 import { DRAFTS_FILE } from "../../../src/setup/drafts/index.ts";
+import { NEEDS_LINKS } from "../../support/links.ts";
 import { MemoryStore } from "../../support/memory-store.ts";
 import { addContest, laptop } from "./laptop.ts";
 
@@ -101,7 +102,11 @@ test("backup: a folder with nothing of dikast's is refused, but drafts or classe
     await restoreBackup((await save(name)).file, at(`${name}-copy`));
     assert.deepEqual([existsSync(at(name, "key")), existsSync(at(`${name}-copy`, "guests.json"))], [false, true]);
   }
-  symlinkSync(at("data"), at("data", "loop"), "junction");
+});
+
+test("backup: a link back to a folder above is not followed", NEEDS_LINKS, async (t) => {
+  const { at } = await laptop(t);
+  symlinkSync(at("data"), at("data", "loop"), "dir");
   assert.deepEqual(
     (await filesAt(at("data"), "")).map(({ name }) => name),
     ["key"],
@@ -266,6 +271,20 @@ test("restore: it replaces nothing, keeps this machine's settings, and leaves th
     [true, false, 1, before],
   );
 });
+
+test(
+  "restore: one that fails halfway leaves no key, so nothing can run on half of the data",
+  NEEDS_LINKS,
+  async (t) => {
+    const { at, file, save } = await scene(t);
+    await save();
+    // A broken link looks absent. On Linux and macOS, a folder cannot replace it.
+    symlinkSync(at("nowhere"), at("stick", "store"));
+    const [{ status }] = await Promise.allSettled([restoreBackup(file, at("stick"))]);
+    assert.ok(status === "rejected" || process.platform === "win32");
+    assert.equal(existsSync(at("stick", "key")), status === "fulfilled");
+  },
+);
 
 test("restoring one contest: only under its own key, never over itself, and erased people stay erased", async (t) => {
   const { root, at, file, save, known } = await scene(t);
