@@ -22,7 +22,7 @@ test("router: a refused call reaches no hook, and only the owner learns why", as
   assert.equal(await call("ban", ["socket"], { around: () => "cached" }), "cached");
   const progress = [];
   for (const hook of ["onProgress", "onNews", "none"])
-    assert.deepEqual(await call("ban", ["guest", "socket"], { [hook]: (each) => progress.push(each) }), {
+    assert.deepEqual(await call("ban", ["guest", "socket"], { [hook]: (each) => void progress.push(each) }), {
       type: "done",
     });
   assert.deepEqual(progress, ["Ann", "Ann"]);

@@ -37,9 +37,9 @@ export async function restoreBackup(
     const names = (await readdir(work)).filter((name) => !isKept(name));
     const taken = names.find((name) => existsSync(path.join(root, name)));
     if (taken !== undefined) throw notEmpty(root, taken);
-    // Nothing runs without the key, so it comes last.
-    for (const name of names.toSorted((a, b) => Number(a === "key") - Number(b === "key")))
-      await replaceFile(path.join(work, name), path.join(root, name));
+    // The key comes last. Otherwise an interrupted restore would leave a machine that signs with half of its data.
+    const inOrder = [...names.filter((name) => name !== "key"), ...names.filter((name) => name === "key")];
+    for (const name of inOrder) await replaceFile(path.join(work, name), path.join(root, name));
     // A file on a read-only disk cannot be marked.
     if (about.isMove && usedAt !== undefined) await markUsed(file, usedAt).catch(() => undefined);
   } finally {
