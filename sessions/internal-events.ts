@@ -29,7 +29,7 @@ import { resendVerdicts } from "./stopping/tasks.ts";
 import { followClock, onMapTimer } from "./session.ts";
 import { reportPresence } from "./liveness/attendance.ts";
 import { greet } from "./liveness/greeting.ts";
-import { reviewBranch } from "./log/review.ts";
+import { checkFinality, reviewBranch } from "./log/review.ts";
 import { beginSwitch } from "./log/switching.ts";
 import { deliver, deliverAtOnce } from "./submissions/outbox.ts";
 import { deliverAttested } from "./submissions/attesting.ts";
@@ -112,6 +112,9 @@ export function onInternalEvent(m: Machine, event: InternalEvent): void {
       return;
     case "branch-lost":
       beginSwitch(m, live, event.rival);
+      return;
+    case "finality-claimed":
+      checkFinality(m, live, event.rival, event.peer);
       return;
     case "blocks-dropped":
       reviewBranch(m, live, event.rival);

@@ -379,6 +379,8 @@ export interface Replay {
   readonly fresh: Live;
   /** Present if the other branch starts from another member list. */
   readonly certificate?: MemberListCertificate;
+  /** Present if the fork is still undecided: the peer that has shown a branch with a `finalize`. */
+  readonly claimant?: NodeId;
   readonly voids: Set<string>;
   /** This node's own groups of blocks from the fork on, and their keys in the store. */
   readonly own: Committed[];
@@ -447,6 +449,8 @@ export type InternalEvent =
   | { readonly type: "judge-room-changed" }
   /** The log has forked, and the other branch counts. */
   | { readonly type: "branch-lost"; readonly rival: Rival }
+  /** Which branch counts depends on whether the other one's `finalize` is valid. */
+  | { readonly type: "finality-claimed"; readonly rival: Rival; readonly peer: NodeId }
   /** These committed blocks are on a branch that does not count. */
   | { readonly type: "blocks-dropped"; readonly rival: Rival; readonly openTerm?: number | undefined }
   /** A seat transfer was announced. It may not be logged yet. */

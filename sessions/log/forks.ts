@@ -7,6 +7,7 @@ import { chooseBranch } from "../../src/ledger/fork-choice.ts";
 import {
   type Branch,
   branchOf,
+  finalizeCommandsOf,
   type Fork,
   hashIn,
   hasRecovery,
@@ -15,6 +16,7 @@ import {
   recordBlock,
 } from "../../src/ledger/forks.ts";
 import { parseBlocks, type ParsedBlock } from "../../src/ledger/linked-block.ts";
+import type { Ledger } from "../../src/ledger/state.ts";
 import {
   type BodyOf,
   type Committed,
@@ -76,8 +78,9 @@ export function checkHead(
 export function suspectFork(m: Machine, live: Live, peer: NodeId, index: number): boolean {
   const { forks, chain } = live;
   if (!supports(live.basis.manifest, "forkRepair")) return false;
+  const isDeciding = forks.review?.claimant !== undefined;
   const isPaused = m.now < (forks.pausedUntil.get(peer) ?? 0);
-  if (forks.probe !== null || forks.replay !== null || isPaused || peer === m.self) return true;
+  if (forks.probe !== null || forks.replay !== null || isDeciding || isPaused || peer === m.self) return true;
   forks.probe = { peer, from: 0, back: STEP_BACK, requests: 0, rival: null };
   request(m, forks.probe, Math.min(index, chain.committed.head.index) - STEP_BACK);
   return true;
@@ -199,12 +202,38 @@ function chainBefore(live: Live, { block, message }: ParsedBlock, group: readonl
 
 function decide(m: Machine, live: Live, rival: Rival, peer: NodeId): void {
   const fork = forkAt(m, live, rival.index);
-  const describe = (history: LogHistory, { committed }: Chain): Branch => ({
-    ...branchOf(fork, history, committed.head),
+  const switches = losesTo(m, live, rival, new Set());
+  // A submission or an extension can overtake a `finalize`, which is then logged but void. Only a fold shows that.
+  const unchecked = supports(fork.manifest, "fullerFinal") ? finalizeCommandsOf(fork, rival.history) : [];
+  const needsFold =
+    unchecked.length > 1 || (unchecked.length === 1 && losesTo(m, live, rival, new Set(unchecked)) !== switches);
+  if (needsFold) emit(m, { type: "finality-claimed", rival, peer });
+  else conclude(m, live, rival, peer, switches);
+}
+
+/** `theirs` is the ledger that the rival's blocks lead to. */
+export function decideAfterFold(m: Machine, live: Live, rival: Rival, peer: NodeId, theirs: Ledger): void {
+  const voids = voidFinalizationsIn(forkAt(m, live, rival.index), theirs);
+  conclude(m, live, rival, peer, losesTo(m, live, rival, voids));
+}
+
+function voidFinalizationsIn(fork: Fork, { history, administration }: Ledger): ReadonlySet<Hash> {
+  if (!supports(fork.manifest, "fullerFinal")) return new Set();
+  const applied = new Set(administration.orders.map(({ id }) => id));
+  return new Set(finalizeCommandsOf(fork, history).filter((id) => !applied.has(id)));
+}
+
+function losesTo(m: Machine, live: Live, rival: Rival, theirVoids: ReadonlySet<Hash>): boolean {
+  const fork = forkAt(m, live, rival.index);
+  const describe = (history: LogHistory, { committed }: Chain, voids: ReadonlySet<Hash>): Branch => ({
+    ...branchOf(fork, history, committed.head, voids),
     isMisdated: isInFuture(m, committed.at),
   });
-  const ours = describe(live.ledger.history, live.chain);
-  const switches = chooseBranch(fork.manifest, ours, describe(rival.history, rival.chain)) === "theirs";
+  const ours = describe(live.ledger.history, live.chain, voidFinalizationsIn(fork, live.ledger));
+  return chooseBranch(fork.manifest, ours, describe(rival.history, rival.chain, theirVoids)) === "theirs";
+}
+
+function conclude(m: Machine, live: Live, rival: Rival, peer: NodeId, switches: boolean): void {
   report(m, live, rival, switches);
   if (switches) emit(m, { type: "branch-lost", rival });
   else {

@@ -14,7 +14,7 @@ import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { BranchRest, FoldedBranch, Live, Machine, Replay, Rival } from "../state.ts";
 import { acceptOffer, beginFetch, requestPart, reviewsBranches } from "./branch-parts.ts";
 import { bytesOfGroups, DROPPED_BYTES_MAX, endOfGroups } from "./dropped.ts";
-import { forkAt } from "./forks.ts";
+import { decideAfterFold, forkAt } from "./forks.ts";
 import { beginReplay, continueReplay } from "./replay.ts";
 import { salvage } from "./salvage.ts";
 import { mayOrder } from "../../src/ledger/administration/authority.ts";
@@ -36,8 +36,18 @@ export function reviewBranch(m: Machine, live: Live, rival: Rival): void {
   // A long branch counts as reviewed only when its last part has come.
   if (rival.rest === undefined) markReviewed(live, rival.history, hash);
   else if (!acceptOffer(m, live, rival.rest)) return;
+  forks.review = beginReview(m, live, rival);
+}
+
+/** Any node folds a branch whose `finalize` would decide the fork. If it is busy, a later probe tries again. */
+export function checkFinality(m: Machine, live: Live, rival: Rival, claimant: NodeId): void {
+  const { forks } = live;
+  if (forks.review === null && forks.replay === null) forks.review = { ...beginReview(m, live, rival), claimant };
+}
+
+function beginReview(m: Machine, live: Live, rival: Rival): Replay {
   const first = parseBlocks(rival.groups[0]?.blocks ?? [])?.[0]?.block.index ?? rival.index;
-  forks.review = beginReplay(m, live, "review", rival, first);
+  return beginReplay(m, live, "review", rival, first);
 }
 
 /** The last block that a review will see. A probe keeps only the beginning of a very long branch. */
@@ -65,7 +75,11 @@ export function onReviewRead(m: Machine, live: Live, read: string, records: read
 }
 
 function finishReview(m: Machine, live: Live, review: Replay): void {
-  const { rival, own, fresh } = review;
+  const { rival, own, fresh, claimant } = review;
+  if (claimant !== undefined) {
+    foldRival(m, fresh, rival);
+    return decideAfterFold(m, live, rival, claimant, fresh.ledger);
+  }
   accuseForkers(m, live, [own, rival.groups], []);
   const branch = { index: rival.index, fresh, blocks: foldRival(m, fresh, rival) };
   if (rival.rest === undefined) salvageFolded(m, live, branch);

@@ -169,8 +169,19 @@ export interface Fork {
   readonly seats: Pick<Seats, "wasSage" | "departureOf">;
 }
 
-/** `history` is the side's whole history, or the part from the fork on. */
-export function branchOf(fork: Fork, history: LogHistory, head: LogHead): Branch {
+/** The ids of the branch's `finalize` commands, valid or not. */
+export function finalizeCommandsOf({ index: from }: Fork, { commands }: LogHistory): readonly Hash[] {
+  return commands.flatMap(({ index, message }) => {
+    const order = index >= from && message.kind === ORDER_KIND ? decodeBody(ORDER_KIND, message.body) : undefined;
+    return order?.action.type === "finalize" ? [requestIdOf(message)] : [];
+  });
+}
+
+/**
+ * @param history the side's whole history, or the part from the fork on
+ * @param voids the `finalize` commands that the side's fold has refused
+ */
+export function branchOf(fork: Fork, history: LogHistory, head: LogHead, voids: ReadonlySet<Hash> = new Set()): Branch {
   const length = head.index + 1 - fork.index;
   const times = history.times.slice(-length);
   const branch = { head, times, recoveries: history.recoveries.filter(({ index }) => index >= fork.index) };
@@ -179,7 +190,8 @@ export function branchOf(fork: Fork, history: LogHistory, head: LogHead): Branch
   const lacksAuthority = authorityCheck(fork, hashes);
   const isReplaced = (node: NodeId): boolean => fork.seats.departureOf(node)?.isReplaced === true;
   const wasRemoved: AuthorityCheck = (node, at) => lacksAuthority(node, at) && !isReplaced(node);
-  const named = headsOfFinalCommands(fork, history, hashes, wasRemoved);
+  const commands = commandsOnBranch(fork, history).filter((message) => !voids.has(requestIdOf(message)));
+  const named = headsOfFinalCommands(fork, commands, hashes, wasRemoved);
   const receipts = history.receipts.slice(-length);
   const seen = receipts.filter((_, offset) => fork.index + offset <= (named[0]?.index ?? -1));
   return {
@@ -189,7 +201,7 @@ export function branchOf(fork: Fork, history: LogHistory, head: LogHead): Branch
     receipts: receipts.reduce((sum, count) => sum + count, 0),
     isUnauthorized: isUnauthorized(fork, history, wasRemoved),
     isSuperseded: isUnauthorized(fork, history, lacksAuthority),
-    wasFinalizedInCharge: headsOfFinalCommands(fork, history, hashes, lacksAuthority).length > 0,
+    wasFinalizedInCharge: headsOfFinalCommands(fork, commands, hashes, lacksAuthority).length > 0,
     councilBackAt: councilBackAt(fork, history),
     replacement: replacementAt(fork, history),
   };
@@ -250,12 +262,12 @@ function signedAt({ kind, body }: SignedMessage): number {
 /** The blocks that the branch's valid `finalize` and `publish-keys` commands name. */
 function headsOfFinalCommands(
   fork: Fork,
-  history: LogHistory,
+  commands: readonly SignedMessage[],
   hashes: readonly Hash[],
   lacksAuthority: AuthorityCheck,
 ): readonly LogHead[] {
   const { manifest, seats, verifier, contest } = fork;
-  return commandsOnBranch(fork, history).flatMap((message) => {
+  return commands.flatMap((message) => {
     const head = headIn(message);
     // A command counts only on the branch that it names, or a liar could copy it into any other.
     if (head === undefined || hashes[head.index + 1] !== head.hash) return [];

@@ -123,7 +123,7 @@ export const CAPABILITIES = {
   syncReports: 6,
   /** A removed machine's branch loses and its commands are held, and the recovery key can be replaced. */
   removals: 6,
-  /** If both branches are finalized, the one with more submissions counts. */
+  /** If both branches are finalized, the one with more submissions counts. A void `finalize` does not count. */
   fullerFinal: 6,
 } as const;
 
