@@ -45,7 +45,7 @@ export function registerJudges(program: Command): void {
       if (invite === null)
         throw new CommandError(
           "DIKAST_NO_SECRETS",
-          "this contest has no judges' invite, because it keeps nothing secret and an earlier version of dikast created it",
+          "this contest has no judges' invite, because it keeps nothing secret and an earlier version of dikast created it, or because its recovery key was replaced and this machine lacks the new one",
         );
       if (options.json === true) return printJson({ type: "judge-invite", invite });
       print(`Keep this secret. On each judging machine, run:\n\n  ${commandLine(["dikast", "join", invite])}\n`);

@@ -67,6 +67,9 @@ async function replaceKey(options: KeyOptions): Promise<{ type: string; key: str
     throw new CommandError("DIKAST_RECOVERY_KEY", "nothing was changed");
   const reply = await withApi(options, async (api) => await api.call("replace-recovery-key", {}));
   printNote("the old key and earlier backups can no longer take this contest over; make a new backup\n");
+  printNote(
+    "the judges' invite and the secret files no longer work; check who is still trusted: dikast judges list --all\n",
+  );
   if (reply.removed.length > 0)
     printNote(
       `removed: ${printable(reply.removed.join(", "))}; add those that you still have with: dikast standby invite\n`,

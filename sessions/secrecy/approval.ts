@@ -1,6 +1,7 @@
 /** A machine that joined with the judges' invite asks the sages to trust it, and a sage logs the order for it. */
 import { type Action, type BodyOf, type Hash, type NodeId, supports } from "../../src/model/index.ts";
-import { isJudgeToken, judgeProofOf, judgeTokenOf } from "../../src/model/secrecy.ts";
+import { recoveryKeyFor } from "../../src/model/recovery-key.ts";
+import { isJudgeToken, judgeProofOf, judgeTokenOf, publicIdOf } from "../../src/model/secrecy.ts";
 import { openOrder } from "../../src/ledger/administration/orders.ts";
 import { signAdminCommand, submitRequest } from "../administration/requests.ts";
 import { notify, send } from "../effects.ts";
@@ -12,8 +13,19 @@ import { hasRoomForRequest } from "../unlogged/set.ts";
 
 export type JudgeAction = Extract<Action, { readonly type: "judge" }>;
 
+export function holdRecoverySecret(m: Machine, secret: Uint8Array): void {
+  m.secrets.recoverySecret = secret;
+}
+
 /** Undefined unless this node is a sage. */
 export function judgeTokenFor(m: Machine): string | undefined {
+  const recoveryKey = m.joining.seats?.recoveryKey;
+  if (recoveryKey !== undefined && recoveryKey !== m.manifest?.recoveryKey) {
+    // A machine that is locked out knows every secret but the new key, and must not return as a trusted judge.
+    const held = m.secrets.recoverySecret;
+    const isCurrent = held !== undefined && publicIdOf(recoveryKeyFor(held, "sign")) === recoveryKey;
+    return isCurrent ? judgeTokenOf(recoveryKeyFor(held, "invite")) : undefined;
+  }
   const root = m.secrets.rootKeys.get(m.manifest?.problems[0]?.id ?? "");
   const isLocked = m.manifest?.problems[0]?.rootKeyHash !== undefined;
   const hasConfirmations = m.manifest !== null && supports(m.manifest, "confirmations");

@@ -12,6 +12,8 @@ export interface Secrets {
   readonly keys: Map<Hash, Uint8Array>;
   /** At a sage: the secret behind the judges' invite, if the problems' keys become public at the start. */
   inviteSecret: Uint8Array | undefined;
+  /** At the organizer's machines: the secret behind that invite once the recovery key has been replaced. */
+  recoverySecret?: Uint8Array;
   /** Whether the timer of `duties.ts` is running. */
   isTicking: boolean;
   /** Counts requests for keys, so that each goes to another holder. */

@@ -1,5 +1,5 @@
 /** Both ends of an enrollment: a sage that hands out invites, and a machine that waits for one. */
-import { randomBytes } from "node:crypto";
+import { createHash, randomBytes } from "node:crypto";
 import { ApiError } from "../api/client/index.ts";
 import type { NodeService } from "../api/service/index.ts";
 import { publicIdOf } from "../model/secrecy.ts";
@@ -28,15 +28,34 @@ export async function offerInvites(node: RunningNode, service: NodeService, logg
     logger.warn({ err: error }, "a machine could not be enrolled");
     throw error;
   };
+  const acceptedSecret = async (file: string): Promise<string | null> => {
+    const secret = await readSecret(file);
+    if (await bindToRecoveryKey(node, secret)) return secret;
+    logger.warn({ file }, "this enrollment secret is older than the recovery key; put a new one into the file");
+    return null;
+  };
+  if (!node.isReadOnly) for (const secret of secrets) await bindToRecoveryKey(node, secret);
   await node.serveEnrollment(
     kinds.map(
       ({ file, operation }): Enroller => ({
         // The file is read for each request, so that a changed secret needs no restart.
-        secret: async () => await readSecret(file).catch(logged),
+        secret: async () => await acceptedSecret(file).catch(logged),
         invite: async () => (await service.ask(operation, {}).catch(logged)).invite,
       }),
     ),
   );
+}
+
+/**
+ * Returns false if the secret was first used under another recovery key. A standby that is locked out still has its
+ * secret file, and would get the new key just by restarting. The note reaches all of the organizer's machines.
+ */
+async function bindToRecoveryKey({ organizing: { desk }, state }: RunningNode, secret: string): Promise<boolean> {
+  const recoveryKey = state.joining.seats?.recoveryKey;
+  if (recoveryKey === undefined) return true;
+  const note = `enrollment/${createHash("sha256").update(`enrollment ${secret}`).digest("hex")}`;
+  if (desk.get(note) === undefined) await desk.write(note, recoveryKey, "");
+  return desk.get(note)?.value === recoveryKey;
 }
 
 export interface Enrolling {
@@ -67,7 +86,7 @@ export async function fetchInvite({
   if (refusals.has("wrong-secret"))
     throw new ApiError(
       "DIKAST_REJECTED_WRONG_TOKEN",
-      `the sage does not accept ${secretFile}; it must be a copy of the sage's --judge-secret-file or --standby-secret-file`,
+      `the sage does not accept ${secretFile}; it must be a copy of the sage's --judge-secret-file or --standby-secret-file, and newer than any replacement of the recovery key`,
     );
   return refusals.size === 0 ? "unreachable" : "no-invite";
 }

@@ -18,7 +18,8 @@ const reply = codec.nullable(codec.struct({ invite: codec.text(INVITE_BYTES_MAX)
 
 /** One kind of machine that a sage enrolls. */
 export interface Enroller {
-  secret(): Promise<string>;
+  /** Null if its secret is no longer accepted. */
+  secret(): Promise<string | null>;
   /** Null if this sage cannot give one. */
   invite(): Promise<string | null>;
 }
@@ -38,7 +39,7 @@ export async function serveEnrollment(host: Host, sage: NodeId, enrollers: reado
     const ends = { client, sage };
     for (const enroller of enrollers) {
       const secret = await enroller.secret();
-      if (!timingSafeEqual(given, proofOf("client", secret, ends))) continue;
+      if (secret === null || !timingSafeEqual(given, proofOf("client", secret, ends))) continue;
       const invite = await enroller.invite();
       return invite === null ? undefined : codec.encode(reply, { invite, proof: proofOf("sage", secret, ends) });
     }

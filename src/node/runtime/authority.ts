@@ -5,6 +5,7 @@
 import { randomBytes } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import { type SageConfig, type SageReply, signKeyReplacement, signStandby, signTakeover } from "../../../sage/index.ts";
+import { holdRecoverySecret } from "../../../sessions/index.ts";
 import {
   AUTHORITIES_KIND,
   authorities,
@@ -91,6 +92,8 @@ export class Authority implements SageSource {
   constructor(options: AuthorityOptions, organized: OrganizedContest | undefined) {
     this.#options = options;
     this.#organized = organized;
+    if (organized?.recoverySecret !== undefined)
+      holdRecoverySecret(options.machine.participant, organized.recoverySecret);
   }
 
   get organized(): OrganizedContest | undefined {
@@ -215,6 +218,7 @@ export class Authority implements SageSource {
         formerRecoveryKeys: [...formerRecoveryKeys, former],
         authorities: [...seats.chain, message],
       });
+      holdRecoverySecret(machine.participant, recoverySecret);
       this.#deliver([message]);
       for (const endMs = Date.now() + HAND_OVER_MS_MAX; Date.now() < endMs && seats.awaits(message); )
         await delay(PAUSE_MS);

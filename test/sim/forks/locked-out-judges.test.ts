@@ -1,0 +1,39 @@
+/** A stolen machine knows the judges' invite, and a trusted judge's signature is enough for a verdict. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { signKeyReplacement } from "../../../sage/index.ts";
+import { holdRecoverySecret, judgeTokenFor } from "../../../sessions/secrecy/approval.ts";
+import { recoveryKeyOf } from "../../../sim/contest/standbys.ts";
+import { isTrustedJudge } from "../../../src/ledger/secrecy/judges.ts";
+import { recoveryKeyFor } from "../../../src/model/recovery-key.ts";
+import { judgeProofOf, publicIdOf } from "../../../src/model/secrecy.ts";
+import { ROOMS } from "./rooms.ts";
+import { begin } from "./script.ts";
+
+test("lock-out: the recovery key is replaced: only a new judges' invite works", () => {
+  const s = begin(ROOMS);
+  const isApprovedWith = (token) => {
+    const request = s.sign(1, "judge-request", { name: "standby", proof: judgeProofOf(token, s.id(1)) });
+    s.world.hosts[0].receive(s.id(1), "direct", request);
+    s.until(s.world.now / 1e6 + 2);
+    return isTrustedJudge(s.ledger(), s.id(1));
+  };
+  const stolen = judgeTokenFor(s.state(1));
+  const secret = new Uint8Array(16).fill(7);
+  const { contest, keys, scenario } = s.contest;
+  const { now, live, joining } = s.state();
+  const [key, seat, { head }] = [recoveryKeyOf(scenario, keys.signer), s.id(0), live.chain.committed];
+  const replacement = signKeyReplacement(
+    { key, contest, seats: joining.seats, seat, to: seat, addresses: [], now, head },
+    publicIdOf(recoveryKeyFor(secret, "sign")),
+  );
+  s.world.hosts[0].receive(seat, "direct", s.sign(0, "authorities", { messages: [replacement] }));
+  s.until(80);
+  assert.equal(isTrustedJudge(s.ledger(), s.id(1)), false);
+  assert.equal(isApprovedWith(stolen), false);
+
+  holdRecoverySecret(s.state(), new Uint8Array(16));
+  assert.equal(judgeTokenFor(s.state()), undefined, "a former key gives no invite");
+  holdRecoverySecret(s.state(), secret);
+  assert.deepEqual([isApprovedWith(stolen), isApprovedWith(judgeTokenFor(s.state()))], [false, true]);
+});
