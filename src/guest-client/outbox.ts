@@ -39,11 +39,18 @@ const FINAL: ReadonlySet<string> = new Set([
   "DIKAST_NOT_DETERMINISTIC",
   "DIKAST_OTHER_ATTEMPT",
 ]);
-/** Refusals that only mean "not now". */
-const BUSY: ReadonlySet<string> = new Set(["DIKAST_HOST_BUSY", "DIKAST_GUEST_PACE", "DIKAST_API_BUSY"]);
+/** Refusals that only mean "not now". A busy host of 0.5.0 says that its outbox is full. */
+const BUSY: ReadonlySet<string> = new Set([
+  "DIKAST_HOST_BUSY",
+  "DIKAST_GUEST_PACE",
+  "DIKAST_API_BUSY",
+  "DIKAST_OUTBOX_FULL",
+]);
 /** The longest wait is well below the contest's last minute, in which a host takes what it refused before. */
 const BUSY_RETRY_MS = 2_000;
 const BUSY_RETRY_MS_MAX = 10_000;
+/** Near the end, the waits shrink to this. */
+const BUSY_RETRY_MS_MIN = 300;
 /** If there is no receipt after this time, the host may be withholding the message, so it also goes to another host. */
 const RESEND_MS = 15_000;
 const RESEND_MS_MAX = 240_000;
@@ -94,7 +101,7 @@ export class GuestOutbox {
         this.#store.logged(submission);
         throw error;
       }
-      if (isBusy(error)) this.#onBusy(submission, error);
+      if (isBusy(error)) this.#onBusy(submission, error, await this.#hosts.known());
       else this.#hasFailed = true;
     }
     return { type: "submitted", submission };
@@ -187,9 +194,18 @@ export class GuestOutbox {
 
   async #presentInOrder(host: HostConnection, messages: readonly Unlogged[]): Promise<void> {
     const stalled = new Set<string>();
+    let isFull = false;
     for (const unlogged of messages) {
       const queue = unlogged.view?.problem ?? unlogged.id;
-      if (!stalled.has(queue)) await this.#resend(host, unlogged).catch(() => stalled.add(queue));
+      if (stalled.has(queue)) continue;
+      // Every refused request would use up some of the guest's own rate, which it may need at the end.
+      if (isFull && unlogged.view !== null) continue;
+      try {
+        await this.#resend(host, unlogged);
+      } catch (error) {
+        stalled.add(queue);
+        isFull ||= isBusy(error) && unlogged.view !== null;
+      }
     }
   }
 
@@ -223,8 +239,10 @@ export class GuestOutbox {
       this.#fullHost = undefined;
       this.#showBusy(id, false);
     } catch (error) {
-      if (isBusy(error) && view !== null) this.#onBusy(id, error);
+      if (isBusy(error) && view !== null) this.#onBusy(id, error, host);
       else this.#hasFailed ||= !isFinal(error);
+      // A busy host also drops connections.
+      if (isUnreachable(error) && view?.isHostBusy === true) this.#retryLater(host);
       if (!isFinal(error)) throw error;
       // The guest was told that the submission is saved, so it stays in the list with the reason.
       if (view === null) this.#store.logged(id);
@@ -233,14 +251,21 @@ export class GuestOutbox {
     }
   }
 
-  #onBusy(id: string, error: NodeError): void {
+  #onBusy(id: string, error: NodeError, host: HostConnection): void {
     if (error.code === "DIKAST_HOST_BUSY") this.#fullHost = error;
     this.#showBusy(id, true);
     this.#watch();
+    this.#retryLater(host);
+  }
+
+  #retryLater({ offsetMs }: HostConnection): void {
     if (this.#isRetryDue) return;
     this.#isRetryDue = true;
+    const leftMs = (this.#endsAt ?? 0) - (Date.now() + offsetMs);
+    const waitMs =
+      leftMs > 0 ? Math.min(this.#busyRetryMs, Math.max(BUSY_RETRY_MS_MIN, leftMs / 3)) : this.#busyRetryMs;
     // The jitter keeps a class from trying again all at once.
-    inBackground(this.#busyRetryMs * (0.5 + Math.random()), () => {
+    inBackground(waitMs * (0.5 + Math.random()), () => {
       this.#isRetryDue = false;
       this.#fullHost = undefined;
       void this.#hosts.known().then(async (host) => await this.#presentMissing(host));
