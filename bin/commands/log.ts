@@ -1,11 +1,11 @@
 /** `dikast log`: prints a node's log in readable form. */
 import { createReadStream, existsSync } from "node:fs";
-import { open, stat } from "node:fs/promises";
+import { type FileHandle, open } from "node:fs/promises";
 import path from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout as delay } from "node:timers/promises";
 import { type Command, InvalidArgumentError, Option } from "commander";
-import { statOf } from "../../src/files/index.ts";
+import { ifMissing, statOf } from "../../src/files/index.ts";
 import { LOG_FILE } from "../../src/node/config/index.ts";
 import { isAtLeast, type Level, LEVEL_NAMES, type LogLine, logLineText, readLogLine } from "../support/log-lines.ts";
 import { dataDirectory, type SharedOptions, withSharedOptions } from "../support/options.ts";
@@ -19,6 +19,7 @@ interface LogOptions extends SharedOptions {
 }
 
 const LINES_MAX = 1_000_000;
+const READ_BYTES = 2 ** 20;
 const POLL_INTERVAL_MS = 250;
 
 export function registerLog(program: Command): void {
@@ -49,10 +50,17 @@ Examples:
         );
       const say = (entry: LogLine): void =>
         options.json === true ? printJson({ type: "log", entry }) : print(logLineText(entry));
-      const { size } = await stat(file);
-      for (const entry of await lastLines(file, size, options)) say(entry);
+      const size = await sizeOf(file);
+      const latest = await lastLines(file, size, options);
+      const older = `${file}.1`;
+      const missing = { level: options.level, lines: options.lines - latest.length };
+      for (const entry of [...(await lastLines(older, await sizeOf(older), missing)), ...latest]) say(entry);
       if (options.watch === true || options.follow === true) await follow(file, size, options.level, say);
     });
+}
+
+async function sizeOf(file: string): Promise<number> {
+  return (await statOf(file))?.size ?? 0;
 }
 
 /** The last lines of the first `size` bytes. */
@@ -61,7 +69,7 @@ async function lastLines(
   size: number,
   { lines, level }: Pick<LogOptions, "lines" | "level">,
 ): Promise<readonly LogLine[]> {
-  if (size === 0) return [];
+  if (size === 0 || lines === 0) return [];
   const found: LogLine[] = [];
   const input = createReadStream(file, { end: size - 1 });
   for await (const text of createInterface({ input, crlfDelay: Number.POSITIVE_INFINITY })) {
@@ -76,24 +84,29 @@ async function lastLines(
 
 /** Runs until interrupted. The node rotates the file when it is full. */
 async function follow(file: string, from: number, level: Level, say: (entry: LogLine) => void): Promise<never> {
+  const buffer = Buffer.alloc(READ_BYTES);
+  let handle: FileHandle | undefined;
   let position = from;
   let rest = "";
   for (;;) {
-    const size = (await statOf(file))?.size ?? 0;
-    if (size < position) [position, rest] = [0, ""];
-    if (size > position) {
-      const handle = await open(file);
-      const { buffer, bytesRead } = await handle.read(Buffer.alloc(Math.min(size - position, 2 ** 20)), { position });
-      await handle.close();
-      position += bytesRead;
-      const lines = (rest + buffer.toString("latin1", 0, bytesRead)).split("\n");
-      rest = lines.pop() ?? "";
-      for (const text of lines) {
-        // A read may split a character, so only complete lines are decoded.
-        const line = readLogLine(Buffer.from(text, "latin1").toString("utf8"));
-        if (line !== undefined && isAtLeast(line, level)) say(line);
-      }
-    } else await delay(POLL_INTERVAL_MS);
+    handle ??= await open(file).catch(ifMissing(undefined));
+    // This is asked before the read, so that the old file is read to its end.
+    const isRotated = (await sizeOf(file)) < position;
+    const bytesRead = (await handle?.read(buffer, { position }))?.bytesRead ?? 0;
+    position += bytesRead;
+    const lines = (rest + buffer.toString("latin1", 0, bytesRead)).split("\n");
+    rest = lines.pop() ?? "";
+    for (const text of lines) {
+      // A read may split a character, so only complete lines are decoded.
+      const line = readLogLine(Buffer.from(text, "latin1").toString("utf8"));
+      if (line !== undefined && isAtLeast(line, level)) say(line);
+    }
+    if (bytesRead > 0) continue;
+    if (isRotated) {
+      await handle?.close();
+      [handle, position, rest] = [undefined, 0, ""];
+    }
+    await delay(POLL_INTERVAL_MS);
   }
 }
 

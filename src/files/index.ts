@@ -11,4 +11,4 @@ export { move, replaceFile, type WriteOptions, writeAll, writeAtomic } from "./a
 export { BROKER_VARIABLE, expectFiles, type FilePart, readPart, serveFiles } from "./broker.ts";
 export { attempt, exists, ifMissing, ifUnreadable, isFile, isFolder, statOf } from "./missing.ts";
 export { decodeState, encodeState, readStateText, SPARE, type StateFile, stateFile } from "./state-file.ts";
-export { replaceFileSync } from "./sync.ts";
+export { replaceFileNow, replaceFileSync } from "./sync.ts";

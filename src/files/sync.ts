@@ -21,3 +21,8 @@ export function replaceFileSync(
     }
   }
 }
+
+/** Makes one attempt, for a caller that must not block and will try again by itself. */
+export function replaceFileNow(from: string, to: string): void {
+  renameSync(from, to);
+}

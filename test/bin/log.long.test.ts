@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { appendFile, mkdir, writeFile } from "node:fs/promises";
+import { appendFile, mkdir, rename, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
 import { pino } from "pino";
@@ -64,6 +64,11 @@ test("dikast log --follow: it prints new lines, or one sentence if there is no l
   await appendFile(file, '{"level":30,"time":"2026-01-01T00:00:00Z","msg":"the node é');
   await appendFile(file, 'nds"}\n');
   await eventually("the next one", () => following.stdout().includes("the node énds\n"));
+  await appendFile(file, '{"level":30,"time":"2026-01-01T00:00:00Z","msg":"before the rotation"}\n');
+  await rename(file, `${file}.1`);
+  await writeFile(file, '{"level":30,"time":"2026-01-01T00:00:00Z","msg":"after the rotation"}\n');
+  await eventually("the new file", () => following.stdout().includes("after the rotation"));
+  assert.match(following.stdout(), /before the rotation/);
   following.process.kill("SIGKILL");
   await following.ended;
 });

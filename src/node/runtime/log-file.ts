@@ -3,7 +3,7 @@
  * uncaught error, and its flush would block the process forever.
  */
 import { closeSync, existsSync, fstatSync, openSync, write, writeSync } from "node:fs";
-import { attempt, ifUnreadable, replaceFileSync } from "../../files/index.ts";
+import { attempt, ifUnreadable, replaceFileNow } from "../../files/index.ts";
 
 /** The limit on lines that are waiting to be written. Older ones are dropped. */
 const WAITING_CHARACTERS_MAX = 1024 * 1024;
@@ -49,7 +49,7 @@ export class LogFile {
       const full = this.#fd;
       if (fstatSync(full).size <= this.#bytesMax) return;
       // It is gone if the last attempt failed halfway, or if someone has deleted it.
-      if (existsSync(this.#file)) replaceFileSync(this.#file, `${this.#file}.1`);
+      if (existsSync(this.#file)) replaceFileNow(this.#file, `${this.#file}.1`);
       this.#fd = openSync(this.#file, "a", 0o600);
       closeSync(full);
     };
