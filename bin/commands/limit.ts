@@ -40,7 +40,7 @@ function numberIn(options: Options, name: Limit): number | undefined {
   const text = options[name];
   if (text === undefined) return undefined;
   const value = SETTINGS[name].read(text);
-  if (typeof value === "number") return value;
+  if (typeof value === "number" && text !== "auto") return value;
   const expected = value === undefined ? SETTINGS[name].expected : "a number while the node runs";
   throw new SettingsError(`--${dashed(name)} is ${JSON.stringify(text)}; expected ${expected}`);
 }

@@ -3,7 +3,7 @@ import path from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import * as v from "valibot";
 import { stateFile } from "../files/index.ts";
-import { dashed, GUESTS_PORT, SETTINGS, type Settings } from "../node/config/index.ts";
+import { dashed, GUESTS_PORT, hasAutomaticSlots, SETTINGS, type Settings } from "../node/config/index.ts";
 
 const FILE = stateFile("resume.json", v.record(v.string(), v.unknown()));
 /** The other settings belong to the process or the machine. */
@@ -33,7 +33,10 @@ const OF_CONTEST = [
 export function chosenSettings(settings: Partial<Settings>): Partial<Settings> {
   const isChosen = (key: (typeof OF_CONTEST)[number]): boolean =>
     settings[key] !== undefined && !isDeepStrictEqual(settings[key], SETTINGS[key].fallback);
-  return Object.fromEntries(OF_CONTEST.filter(isChosen).map((key) => [key, settings[key]]));
+  const chosen = Object.fromEntries(OF_CONTEST.filter(isChosen).map((key) => [key, settings[key]]));
+  // `--slots 1` has the same number as the default, but another meaning.
+  const hasOneSlot = settings.slots === 1 && !hasAutomaticSlots(settings);
+  return hasOneSlot ? { ...chosen, slots: 1, areSlotsAutomatic: false } : chosen;
 }
 
 /** The settings for JSON. The default `listen` is left out, because to a sage it means "keep my address". */
@@ -67,6 +70,7 @@ export async function savedSettings(directory: string): Promise<Partial<Settings
 export async function keptSettings(directory: string, given: Settings): Promise<Partial<Settings>> {
   const saved = await savedSettings(directory);
   const dropped = new Set([...(given.explicit ?? []), ...Object.keys(chosenSettings(given))]);
+  if (dropped.has("slots")) dropped.add("areSlotsAutomatic");
   if (dropped.has("tlsCert")) dropped.add("tlsKey");
   if (dropped.has("websocket") && given.websocket === "off") dropped.add("websocketUrl");
   const hadGuests = saved.guests !== undefined || saved.guestsUrl !== undefined;

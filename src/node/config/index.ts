@@ -33,6 +33,7 @@ export {
   LOG_LEVELS,
   type LogLevel,
   type Settings,
+  hasAutomaticSlots,
   SETTINGS,
   SettingsError,
   TOOLS_PORT,

@@ -39,6 +39,7 @@ export async function loadSettings(sources: SettingsSources): Promise<Settings> 
         : sources.environment[setting.variable] !== undefined
           ? [sources.environment[setting.variable] as string, setting.variable]
           : [file?.values.get(dashed(key)), `${dashed(key)} in ${file?.name}`];
+    if (key === "slots") chosen["areSlotsAutomatic"] = text === undefined || text === "auto";
     if (text === undefined) {
       chosen[key] = setting.fallback;
       continue;

@@ -23,7 +23,9 @@ export interface Settings {
   readonly region: string;
   readonly logLevel: LogLevel;
   readonly cacheMib: number;
-  readonly slots: number | "auto";
+  readonly slots: number;
+  /** Whether `slots` was left at `auto`. It is then 1, and a node may use more. See {@link hasAutomaticSlots}. */
+  readonly areSlotsAutomatic?: boolean;
   /** The priority of the processes that compile and run submissions. */
   readonly priority: "low" | "normal";
   /** Idle minutes after which compilers are unloaded. `auto` unloads them after two, if memory is short. */
@@ -52,6 +54,11 @@ export interface Settings {
   readonly evaluator: string;
   /** The settings that the user gave, even if with their default values. These replace a contest's saved ones. */
   readonly explicit?: readonly string[];
+}
+
+/** A program may have replaced the number in settings that it has loaded. */
+export function hasAutomaticSlots({ slots, areSlotsAutomatic }: Partial<Settings>): boolean {
+  return areSlotsAutomatic === true && slots === SETTINGS.slots.fallback;
 }
 
 interface HostAndPort {
@@ -177,7 +184,9 @@ function guestsPlace(text: string): GuestsAddress | "off" | undefined {
   return place === undefined || place === "off" || !isPort(text) ? place : { address: null, port: place.port };
 }
 
-export type Table = { readonly [K in Exclude<keyof Settings, "dataDirectory" | "explicit">]: Setting<Settings[K]> };
+export type Table = {
+  readonly [K in Exclude<keyof Settings, "dataDirectory" | "explicit" | "areSlotsAutomatic">]: Setting<Settings[K]>;
+};
 
 /** Every setting except the data directory, which says where the settings file is. */
 export const SETTINGS: Table = {
@@ -271,10 +280,9 @@ export const SETTINGS: Table = {
   slots: {
     variable: "DIKAST_SLOTS",
     help: "how many submissions to judge at a time; 0 turns judging off",
-    read: (text) =>
-      text === "auto" ? text : /^\d{1,4}$/.test(text) && Number(text) <= 1024 ? Number(text) : undefined,
+    read: (text) => (text === "auto" ? 1 : /^\d{1,4}$/.test(text) && Number(text) <= 1024 ? Number(text) : undefined),
     expected: "a number from 0 to 1024, or auto",
-    fallback: "auto",
+    fallback: 1,
     fallbackText: "1 for a contestant; otherwise all cores but one, as far as memory allows",
   },
   priority: {

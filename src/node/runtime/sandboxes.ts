@@ -3,7 +3,6 @@ import type { Sandbox } from "../../../sandbox/index.ts";
 import { withInstalledPacks } from "../../../sandbox/packs/using/index.ts";
 import { setTimeout } from "node:timers/promises";
 import type { Settings } from "../config/index.ts";
-import { slotsFor } from "./slots.ts";
 
 /** A sandbox that cannot start at all fails sooner. On a slow machine, the node takes part while it waits. */
 const START_WAIT_MS = 5_000;
@@ -14,7 +13,7 @@ export async function openSandbox(
   share: (key: string, create: () => Promise<Sandbox>) => Promise<Sandbox> = async (_key, create) => await create(),
 ): Promise<Sandbox> {
   // A node raises this once it knows its role.
-  const workers = Math.max(1, slotsFor(settings, false));
+  const workers = Math.max(1, settings.slots);
   if (settings.sandbox === "fake") {
     const { FakeSandbox } = await import("../../../sandbox/fake/index.ts");
     return new FakeSandbox();

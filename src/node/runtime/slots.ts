@@ -1,7 +1,7 @@
 /** How many submissions a node judges at a time. */
 import { availableParallelism } from "node:os";
 import { type MemoryReading, readMemory } from "../../platform/index.ts";
-import type { Settings } from "../config/index.ts";
+import { hasAutomaticSlots, type Settings } from "../config/index.ts";
 
 const GIB = 2 ** 30;
 /** A run process with a program near a usual memory limit, and its share of a compiler. */
@@ -21,11 +21,12 @@ function readHardware(): Hardware {
 
 /** @param isDedicated whether it is an organizer's machine or one that only judges. */
 export function slotsFor(
-  { slots, sandbox, evaluator }: Pick<Settings, "slots" | "sandbox" | "evaluator">,
+  settings: Pick<Settings, "slots" | "areSlotsAutomatic" | "sandbox" | "evaluator">,
   isDedicated: boolean,
   { cores, totalBytes, availableBytes, platform }: Hardware = readHardware(),
 ): number {
-  if (slots !== "auto") return slots;
+  const { slots, sandbox, evaluator } = settings;
+  if (!hasAutomaticSlots(settings)) return slots;
   // Containers measure time, which their neighbours would disturb. A shared evaluator serves other nodes too.
   if (!isDedicated || sandbox !== "wasm" || evaluator !== "") return 1;
   // macOS and control groups count the file cache as used, although they give it up on demand.

@@ -1,10 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { SharedSandboxes } from "../../../src/host/shared-sandboxes.ts";
+import { keptSettings, saveSettings } from "../../../src/host/saved-settings.ts";
+import { loadSettings } from "../../../src/node/config/index.ts";
 import { slotsFor } from "../../../src/node/runtime/slots.ts";
+import { temporaryDirectory } from "../../support/directories.ts";
 
 const GIB = 2 ** 30;
-const AUTO = { slots: "auto", sandbox: "wasm", evaluator: "" };
+const AUTO = { slots: 1, areSlotsAutomatic: true, sandbox: "wasm", evaluator: "" };
 const LAPTOP = { cores: 8, totalBytes: 16 * GIB, availableBytes: 12 * GIB, platform: "linux" };
 
 for (const [name, settings, isDedicated, hardware, slots] of [
@@ -31,4 +34,22 @@ test("slots: two contests share a sandbox: it has the larger number, until that 
   joined.resize(1);
   await organized.close();
   assert.deepEqual(sizes, [7, 7, 1]);
+});
+
+test("slots: the setting is always a number, and a restart keeps a chosen one", async (t) => {
+  const dataDirectory = await temporaryDirectory(t);
+  const load = (slots) => loadSettings({ flags: { slots, dataDirectory }, environment: {}, workingDirectory: "/" });
+  assert.equal((await load(undefined)).slots, 1);
+  for (const [before, now, expected] of [
+    [undefined, undefined, 7],
+    ["auto", undefined, 7],
+    ["1", undefined, 1],
+    ["4", undefined, 4],
+    ["4", "1", 1],
+    ["1", "auto", 7],
+  ]) {
+    await saveSettings(await load(before));
+    const given = await load(now);
+    assert.equal(slotsFor({ ...given, ...(await keptSettings(dataDirectory, given)) }, true, LAPTOP), expected);
+  }
 });
