@@ -40,10 +40,11 @@ test("log: a viewer holds the full file on Windows: the node does not wait for i
   await eventually("the line is written", () => readFileSync(file, "utf8") === "full\nmore\n");
 });
 
+const linesOf = (...messages) =>
+  messages.map((msg) => `${JSON.stringify({ level: 30, time: "2026-01-01T00:00:00Z", msg })}\n`).join("");
+
 test("dikast log: just after a rotation: it also shows the end of the older file", async (t) => {
   const directory = await temporaryDirectory(t);
-  const linesOf = (...messages) =>
-    messages.map((msg) => `${JSON.stringify({ level: 30, time: "2026-01-01T00:00:00Z", msg })}\n`).join("");
   fs.mkdirSync(path.join(directory, "log"));
   writeFileSync(path.join(directory, "log", "dikast.log.1"), linesOf("a", "b", "c"));
   writeFileSync(path.join(directory, "log", "dikast.log"), linesOf("d"));
