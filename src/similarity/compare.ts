@@ -49,7 +49,10 @@ export interface Ranking {
 
 interface Parsed {
   readonly solution: Solution;
-  readonly expressions: Expressions;
+  /** The family's entry for each of its expressions. */
+  readonly holders: readonly (readonly number[])[];
+  /** Parses it again. With a long template, the expressions of all solutions would take more than a gigabyte. */
+  readonly expressions: () => Expressions;
   readonly family: Family;
 }
 
@@ -80,7 +83,7 @@ export async function rankSolutions(
   pause?: () => Promise<void>,
 ): Promise<Ranking> {
   const given = new Set(
-    (await parseAll(templates, new Set(), pause)).flatMap(({ expressions }) => [...expressions.keys()]),
+    (await parseAll(templates, new Set(), pause)).flatMap(({ expressions }) => [...expressions().keys()]),
   );
   const parsed = await parseAll(solutions, given, pause);
   const compared = new Set(parsed.map(({ solution }) => solution));
@@ -114,20 +117,26 @@ async function parseAll(
     if (parser === undefined) continue;
     const family: Family = families.get(familyOf(solution.language)) ?? { members: [], holders: new Map() };
     families.set(familyOf(solution.language), family);
-    const expressions = new Map([...expressionsOf(parser, solution.text)].filter(([each]) => !ignored.has(each)));
+    const read = (): Expressions =>
+      new Map([...expressionsOf(parser, solution.text)].filter(([each]) => !ignored.has(each)));
     family.members.push(parsed.length);
-    for (const expression of expressions.keys()) {
-      const holders = family.holders.get(expression);
-      if (holders === undefined) family.holders.set(expression, [parsed.length]);
-      else holders.push(parsed.length);
-    }
-    parsed.push({ solution, expressions, family });
+    const holders = [...read().keys()].map((expression) => addHolder(family, expression, parsed.length));
+    let kept: Expressions | undefined;
+    parsed.push({ solution, holders, expressions: () => (kept ??= read()), family });
   }
   return parsed;
 }
 
-function weightOf({ members, holders }: Family, expression: string): number {
-  return Math.log((members.length + 1) / (holders.get(expression)?.length ?? 1)) ** 3;
+function addHolder({ holders }: Family, expression: string, index: number): readonly number[] {
+  const known = holders.get(expression);
+  known?.push(index);
+  const all = known ?? [index];
+  holders.set(expression, all);
+  return all;
+}
+
+function weightOf({ members }: Family, holders: readonly number[] | undefined): number {
+  return Math.log((members.length + 1) / (holders?.length ?? 1)) ** 3;
 }
 
 async function rankingOf(parsed: readonly Parsed[], pause: (() => Promise<void>) | undefined): Promise<PairRanking> {
@@ -150,11 +159,11 @@ async function rankingOf(parsed: readonly Parsed[], pause: (() => Promise<void>)
 }
 
 /** The weight that a solution shares with each one up to its own index. */
-function commonWeights({ expressions, family }: Parsed, index: number): Float64Array {
+function commonWeights({ holders, family }: Parsed, index: number): Float64Array {
   const common = new Float64Array(index + 1);
-  for (const expression of expressions.keys()) {
-    const weight = weightOf(family, expression);
-    for (const holder of family.holders.get(expression) ?? []) {
+  for (const ofExpression of holders) {
+    const weight = weightOf(family, ofExpression);
+    for (const holder of ofExpression) {
       if (holder > index) break;
       common[holder] = (common[holder] ?? 0) + weight;
     }
@@ -163,9 +172,11 @@ function commonWeights({ expressions, family }: Parsed, index: number): Float64A
 }
 
 function sharedBy(one: Parsed, other: Parsed): SimilarPair["shared"] {
-  const shared = [...one.expressions].flatMap(([expression, left]) => {
-    const right = other.expressions.get(expression);
-    return right === undefined ? [] : [{ left, right, weight: weightOf(one.family, expression) }];
+  const shared = [...one.expressions()].flatMap(([expression, left]) => {
+    const right = other.expressions().get(expression);
+    return right === undefined
+      ? []
+      : [{ left, right, weight: weightOf(one.family, one.family.holders.get(expression)) }];
   });
   return shared.sort((a, b) => b.weight - a.weight || a.left.from - b.left.from);
 }
