@@ -82,6 +82,8 @@ export function passesWindow(m: Machine, live: Live, id: Hash, item: OutboxItem)
 
 function mayWait(m: Machine, { ledger, leader, basis }: Live, item: OutboxItem): boolean {
   if (m.now - item.since >= holdMsMax(m)) return false;
+  // That interval counts from the receipt, so waiting here could make the guest's next submission late.
+  if (basis.manifest.rules.submissionIntervalMs > 0) return false;
   if (item.isAttestedBySage === true) return true;
   // Without a sage, a receipt is the cheapest way to keep its time.
   if (m.outbox.sage.isSilent || !supports(basis.manifest, "attestations")) return false;

@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { submissionOf } from "../../../sessions/index.ts";
 import { WINDOW_MIN } from "../../../sessions/submissions/window.ts";
 import { sourceOf } from "../../../sim/contest/judge.ts";
+import { plainManifest } from "../../../sim/contest/plain-manifest.ts";
 import { GUEST_KEYS_FROM } from "../../../sim/contest/scenario.ts";
 import { submissionIdOf } from "../../../src/model/index.ts";
 import { begin } from "../forks/script.ts";
@@ -81,4 +82,16 @@ test("busy host: no sage can attest: nothing waits for the window", () => {
   s.burst(ENDLESS_MS);
   s.until(25);
   assert.equal(s.ledger(1).receipts, BURST);
+});
+
+test("busy host: guests keep the contest's interval: no submission is late because the one before it waited", () => {
+  const rules = { ...plainManifest("").rules, submissionIntervalMs: 10_000 };
+  const s = contestAt(0, { durationMs: 40_000, manifest: { rules } });
+  const ids = [13, 2].flatMap((secondsLeft) => {
+    s.until(s.end() - secondsLeft);
+    return Array.from({ length: GUESTS }, () => s.present(ENDLESS_MS).id);
+  });
+  s.until(s.end() + 15);
+  assert.equal(s.ledger().basis.manifest.rules.submissionIntervalMs, 10_000);
+  for (const id of ids) assert.equal(s.ledger().submissions.get(id).practice, false);
 });
