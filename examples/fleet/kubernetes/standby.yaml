@@ -54,6 +54,10 @@ spec:
             - --guests=8080
             - --jury-port=8090
             - --slots=1
+          env:
+            - { name: NAMESPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }
+            # Guests fail over to this address, so it must outlive the pod. ingress/ replaces it with the public one.
+            - { name: DIKAST_GUESTS_URL, value: "http://standby-guests.$(NAMESPACE).svc.cluster.local:8080" }
           resources:
             requests: { cpu: "1", memory: 2Gi }
             limits: { cpu: "2", memory: 4Gi }

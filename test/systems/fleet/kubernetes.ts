@@ -57,8 +57,7 @@ await shell(`
 const guests = new Guests();
 try {
   for (const name of ["statefulset/sage", "statefulset/standby", "deployment/judge"]) await rolledOut(name);
-  const addresses = await kubectl("get services sage-guests standby-guests -o jsonpath='{..clusterIP}'");
-  await guests.join(addresses.split(" ").map((address) => `http://${address}:8080`));
+  await guests.join(["sage", "standby"].map((name) => `http://${name}-guests.dikast.svc.cluster.local:8080`));
   await dikast("contest start");
   await untilJudges(dikast, 1);
   await guests.keepSubmitting();
