@@ -26,7 +26,7 @@ services:
     volumes:
       - ./contest:/contest:ro
       - data:/data
-    stop_grace_period: 15s
+    stop_grace_period: 30s
     healthcheck:
       test: ["CMD", "node", "-e", "fetch('http://127.0.0.1:9080/readyz').then(({ ok }) => process.exit(ok ? 0 : 1))"]
       interval: 10s

@@ -9,8 +9,8 @@ import { deletedIn, isFinished, type KnownContest, markLeft, noteDeleted, rootOf
 import { lockSoon, section, type Store } from "../node/store/index.ts";
 import { historyIn } from "./summary.ts";
 
-/** A node needs at most a few seconds to stop. */
-const STOP_MS_MAX = 15_000;
+/** A node has handed over and closed its store by then. */
+const STOP_MS_MAX = 30_000;
 
 /**
  * The first contest shares its folder with the data directory's own files, and perhaps with the user's. These are the

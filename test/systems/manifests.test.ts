@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { parseAllDocuments } from "yaml";
+import { HAND_OVER_MS_MAX } from "../../sessions/stopping/state.ts";
 import { dashed, SETTINGS } from "../../src/node/config/index.ts";
 import { dikast } from "../support/in-process.ts";
 
@@ -42,5 +43,18 @@ test("manifests: each node gets exactly the secrets that it uses, and a judge on
     const used = new Set(args.join(" ").match(/\/secrets\/\w+/g));
     assert.deepEqual(new Set(mounts.filter((each) => each.startsWith("/secrets/"))), used, name);
     if (name === "judge") assert.deepEqual([...used], ["/secrets/judge"]);
+  }
+});
+
+test("manifests: every supervisor waits for the hand-over", () => {
+  for (const file of [
+    "fleet/compose.yaml",
+    "fleet/kubernetes/every-node.yaml",
+    "sage/compose.yaml",
+    "sage/dikast-sage.service",
+  ]) {
+    const text = readFileSync(new URL(`../../examples/${file}`, import.meta.url), "utf8");
+    const [, seconds] = /(?:stop_grace_period: |GracePeriodSeconds: |TimeoutStopSec=)(\d+)/.exec(text);
+    assert.ok(1000 * seconds > HAND_OVER_MS_MAX, file);
   }
 });

@@ -1,5 +1,6 @@
 /** Starts, monitors and stops one child process of the evaluator. */
 import { type ChildProcess, spawn } from "node:child_process";
+import { existsSync } from "node:fs";
 import type { Socket } from "node:net";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -20,6 +21,7 @@ const BROKER_DESCRIPTOR = 4;
 /** Where bubblewrap reports the id of the process that it confines. */
 const INFO_DESCRIPTOR = 5;
 const FILTER_DESCRIPTOR = 6;
+const SHELL = "/bin/sh";
 
 export interface ChildOptions {
   /** The module of the child's main thread, relative to this folder and without its extension (`./run-process`). */
@@ -163,7 +165,8 @@ function start({ entry, execArgv, arguments: args, cacheDirectory, stackMibMax }
   }
   const paths = confinedPaths(cacheDirectory, sharedModules);
   const confined = confinedNodeArguments(paths, system, FILTER_DESCRIPTOR);
-  const child = spawn(system.program, ["--info-fd", `${INFO_DESCRIPTOR}`, ...confined, ...command], {
+  const [program, ...wrapper] = ignoringTerminalSignals(system.program);
+  const child = spawn(program, [...wrapper, "--info-fd", `${INFO_DESCRIPTOR}`, ...confined, ...command], {
     serialization: "advanced",
     stdio: ["ignore", "ignore", "pipe", "ipc", "pipe", "pipe", system.filter === undefined ? "ignore" : "pipe"],
     env: { ...env, NODE_COMPILE_CACHE: paths.modules, [BROKER_VARIABLE]: `${BROKER_DESCRIPTOR}` },
@@ -174,6 +177,14 @@ function start({ entry, execArgv, arguments: args, cacheDirectory, stackMibMax }
   // It waits for the end of the filter, which would otherwise be sent only when this thread is next idle.
   if (pipe?.writableLength === 0) pipe.destroy();
   return child;
+}
+
+/**
+ * Ctrl-C would end bubblewrap, and with it the task that a stopping node wants to finish. A session of its own would
+ * prevent that too, but then the scheduler may ignore its low priority.
+ */
+function ignoringTerminalSignals(program: string): readonly [string, ...string[]] {
+  return existsSync(SHELL) ? [SHELL, "-c", 'trap "" INT HUP; exec "$0" "$@"', program] : [program];
 }
 
 function reportedPid(info: Socket): Promise<number | undefined> {

@@ -10,6 +10,8 @@ const COMPILER_STACK_MIB = 1024;
 const [cacheDirectory = "", priority, life] = process.argv.slice(2);
 
 process.on("disconnect", () => process.exit(0));
+// A terminal sends these to the whole process group, but a node that stops still finishes its tasks.
+for (const signal of ["SIGINT", "SIGHUP"]) process.on(signal, () => undefined);
 if (priority === "low") lowerProcessPriority();
 
 // V8 keeps optimizing clang after a compilation, just when the compiled program should run. A short-lived process

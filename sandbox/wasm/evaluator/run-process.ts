@@ -23,6 +23,8 @@ const [cacheDirectory = "", residentMibMax = "0", priority] = process.argv.slice
 const residentBytesMax = Number(residentMibMax) * 1024 * 1024;
 
 process.on("disconnect", () => process.exit(0));
+// A terminal sends these to the whole process group, but a node that stops still finishes its tasks.
+for (const signal of ["SIGINT", "SIGHUP"]) process.on(signal, () => undefined);
 if (priority === "low") lowerProcessPriority();
 
 const send = (message: FromRunProcess, then?: () => void): void => {

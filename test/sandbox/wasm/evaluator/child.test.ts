@@ -4,17 +4,19 @@ import { execFileSync } from "node:child_process";
 import path from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
+import { temporaryDirectory } from "../../../support/directories.ts";
 
 const EVALUATOR = path.resolve(import.meta.dirname, "../../../../sandbox/wasm/evaluator");
 
 const moduleUrl = (name) => JSON.stringify(pathToFileURL(path.join(EVALUATOR, name)).href);
 
 /** In a process of its own: an unhandled rejection would end it. */
-function run(script: string): string {
+function run(script: string, options = {}): string {
   const source = `import { Child } from ${moduleUrl("child.ts")};\n${script}\nconsole.log("lives on");`;
   return execFileSync(process.execPath, ["--input-type=module-typescript", "--eval", source], {
     encoding: "utf8",
     timeout: 60_000,
+    ...options,
   });
 }
 
@@ -58,4 +60,20 @@ test("compile service: closed during a compilation: nothing keeps the process al
     void service.compile({ language: "c", sources: [], limits: { timeMs: 60_000, memoryMiB: 2048 } });
     await service.close();`);
   assert.equal(said, "lives on\n");
+});
+
+test("child process: a terminal's signals reach the whole group: it lives on for the hand-over", {
+  skip: process.platform === "win32" && "Windows has no process groups",
+}, async (t) => {
+  const script = `
+    const cache = ${JSON.stringify(await temporaryDirectory(t))};
+    const children = [cache, undefined].map(
+      (cacheDirectory) => new Child({ entry: "./compile-process", execArgv: [], arguments: [cache], cacheDirectory }),
+    );
+    await Promise.all(children.map((child) => child.started()));
+    for (const signal of ["SIGINT", "SIGHUP"]) process.on(signal, () => {}).kill(-process.pid, signal);
+    await new Promise((resolve) => setTimeout(resolve, 200));
+    console.log(children.map((child) => child.isAlive).join());
+    await Promise.all(children.map((child) => child.kill()));`;
+  assert.equal(run(script, { detached: true }), "true,true\nlives on\n");
 });
