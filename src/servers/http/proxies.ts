@@ -15,6 +15,7 @@ export interface ClientAddress {
 }
 
 export const LOOPBACK = "127.0.0.0/8, ::1";
+const OWN_MACHINE = new AddressRanges(LOOPBACK);
 const PROXY_HEADERS = ["x-forwarded-for", "x-forwarded-host", "x-forwarded-proto", "x-real-ip", "forwarded"];
 
 export class TrustedProxies {
@@ -42,9 +43,10 @@ export class TrustedProxies {
       const peer = plainAddress(entry.trim());
       if (isIP(peer) === 0) return { address, isProxy: true };
       address = peer;
-      if (!this.has(address)) break;
+      if (!this.has(address)) return { address, isProxy: false };
     }
-    return { address, isProxy: false };
+    // Every entry is a proxy's, as behind a load balancer that replaces addresses, or the client is on this machine.
+    return { address, isProxy: !OWN_MACHINE.has(address) };
   }
 }
 

@@ -27,6 +27,8 @@ test("a proxy that is not trusted, or names no client, is not taken for the clie
   assert.equal(clientOf("10.0.0.2", "10.0.0.1", "192.0.2.1"), "proxy 10.0.0.1");
   assert.equal(clientOf("10.0.0.1", "10.0.0.1"), "proxy 10.0.0.1");
   assert.equal(clientOf("10.0.0.1", "10.0.0.1", "192.0.2.1, unknown"), "proxy 10.0.0.1");
+  assert.equal(clientOf("10.244.0.0/16", "10.244.1.7", "10.244.0.1"), "proxy 10.244.0.1");
+  assert.equal(clientOf("127.0.0.0/8", "127.0.0.1", "127.0.0.1"), "127.0.0.1");
   assert.equal(clientOf("10.0.0.2", "10.0.0.1"), "10.0.0.1");
   assert.equal(clientOf("none", "10.0.0.1", "192.0.2.1"), "10.0.0.1");
 });
