@@ -128,6 +128,7 @@ test("metrics: the waiting work counts each submission once, by this node's runs
   const { server } = await served(t, maker, "admin");
   const { ledger } = maker.audit;
   const [live] = ledger.submissions.values();
+  ledger.submissions.clear();
   ledger.pending.clear();
   ledger.administration.waiting.clear();
   assert.equal((await figuresAt(server.url)).get("dikast_waiting_work_seconds"), 0);
@@ -138,6 +139,9 @@ test("metrics: the waiting work counts each submission once, by this node's runs
   const work = new WaitingWork();
   for (const ms of [8000, 12_000]) work.recordRun(live.problem, ms);
   assert.equal(work.seconds(ledger), 20);
+  ledger.submissions.set("unconfirmed", { ...live, confirmation: undefined });
+  const basis = { ...ledger.basis, manifest: { ...ledger.basis.manifest, protocol: 6 } };
+  assert.equal(work.seconds({ ...ledger, basis, administration: { ...ledger.administration, finalized: null } }), 30);
 });
 
 test("monitoring: alerts and the dashboard ask for figures that there are", async (t) => {

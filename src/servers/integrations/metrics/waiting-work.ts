@@ -1,4 +1,5 @@
 /** Estimates how long one slot would need for everything that waits for a verdict. */
+import { awaitsConfirmation } from "../../../ledger/confirmation/status.ts";
 import { firstGuess, type Ledger } from "../../../ledger/state.ts";
 
 /** Submissions to one problem differ widely, so the average is over about this many. */
@@ -18,10 +19,13 @@ export class WaitingWork {
     this.#measured.set(problem, { runs: counted, averageMs: averageMs + (ms - averageMs) / counted });
   }
 
-  /** Includes rejudging, final tests and practice. */
+  /** Includes rejudging, final tests, practice and confirmations. */
   seconds(ledger: Ledger): number {
+    const waiting = new Set([...ledger.pending.values(), ...ledger.administration.waiting.values()]);
+    for (const submission of ledger.submissions.values())
+      if (awaitsConfirmation(ledger, submission)) waiting.add(submission);
     let ms = 0;
-    for (const submission of new Set([...ledger.pending.values(), ...ledger.administration.waiting.values()]))
+    for (const submission of waiting)
       ms += this.#measured.get(submission.problem)?.averageMs ?? firstGuess(ledger, submission);
     return Math.round(ms) / 1000;
   }
