@@ -61,7 +61,8 @@ test("enrollment: a standby waits for the sage, restarts without it, and then en
   assert.match(stranger.stdout + stranger.stderr, /does not accept .*x\.secret/);
 
   await Promise.all([stop(sage), stop(standby)]);
-  const after = await ready(startStandby());
+  const restarted = startStandby();
+  const after = await ready(restarted);
   assert.equal(after.node, before.node);
   const from = `${sageAt},${after.addresses[0].replace(/\/p2p\/.*/, "")}`;
   const judge = await ready(node("judge", "join", "--from", from, "--secret-file", at("j.secret")));
@@ -70,4 +71,11 @@ test("enrollment: a standby waits for the sage, restarts without it, and then en
     return judges.some((each) => each.node === judge.node && each.state === "planned");
   };
   await eventually("the judge is approved", isApproved, LONG_MS);
+
+  // A sage that has lost its volume creates a new contest.
+  await Promise.all([
+    stop(restarted),
+    ready(node("empty", "sage", "--contest", contest, "--listen", sageAt, ...secrets)),
+  ]);
+  assert.equal((await ready(startStandby())).contest, before.contest);
 });

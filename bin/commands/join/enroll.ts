@@ -1,7 +1,15 @@
 /** `dikast join --from`: fetches the invite from a sage, which may not have started yet. */
 import { hostname } from "node:os";
 import { fetchInvite } from "../../../src/host/enrollment.ts";
-import { contestsIn, rootOf, SETTINGS, type Settings } from "../../../src/node/config/index.ts";
+import {
+  contestsIn,
+  type KnownContest,
+  parseInvite,
+  rootOf,
+  scheduleIn,
+  SETTINGS,
+  type Settings,
+} from "../../../src/node/config/index.ts";
 import { CommandError, EXIT_USAGE, printNote } from "../../support/output.ts";
 import { type ContestCommand, resuming } from "../hosting/plans.ts";
 import { contestToResume } from "../../support/contests.ts";
@@ -23,11 +31,13 @@ export async function enroll(options: JoinOptions, given: Settings): Promise<Con
   const reasons = {
     unreachable: `no sage answers at ${from}`,
     "no-invite": `the node at ${from} gives no invite (it needs --judge-secret-file or --standby-secret-file)`,
+    "other-contest": `the sage at ${from} has another contest (to join that one, use a new data directory)`,
   };
   const stored = contestToResume(contestsIn(rootOf(settings.dataDirectory)));
   let reported: string | undefined;
   for (;;) {
-    const found = await fetchInvite({ addresses, secretFile, waitMs: ATTEMPT_MS });
+    const answer = await fetchInvite({ addresses, secretFile, waitMs: ATTEMPT_MS });
+    const found = typeof answer === "object" && wouldAbandon(stored, answer.invite) ? "other-contest" : answer;
     if (typeof found === "object") return { name: "join", invite: found.invite, options, settings };
     // A standby must be able to restart while the sage is lost.
     if (stored !== undefined) {
@@ -38,4 +48,11 @@ export async function enroll(options: JoinOptions, given: Settings): Promise<Con
     if (found !== reported) printNote(`${reasons[found]}; waiting …\n`);
     reported = found;
   }
+}
+
+/** An engine restarts a sage that has lost its volume, with a new contest. The standby then has the only real one. */
+function wouldAbandon(stored: KnownContest | undefined, text: string): boolean {
+  const invite = parseInvite(text);
+  if (stored?.role !== "sage" || typeof invite === "string" || invite.contest === stored.contest) return false;
+  return scheduleIn(stored.directory)?.isFinal !== true;
 }

@@ -116,6 +116,12 @@ export class AddressBook {
     for (const peer of this.#peers.values()) Object.assign(peer, { failures: 0, nextDialMs: nowMs });
   }
 
+  /** Forgets a peer that has left without giving an address, as does every machine that only fetches its invite. */
+  forgetVisitor(id: NodeId): void {
+    const peer = this.#peers.get(id);
+    if (peer?.addresses.length === 0 && !peer.keep && peer.lastRelay === null) this.#peers.delete(id);
+  }
+
   connected(id: NodeId, nowMs: number): void {
     const peer = this.#peers.get(id);
     if (peer === undefined) return;

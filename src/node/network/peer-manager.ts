@@ -125,7 +125,7 @@ export class PeerManager {
     if (lastedMs >= CONNECTION_STAY_MS) this.#book.broke(id, nowMs, Math.random());
     else this.#book.failed(id, nowMs, Math.random());
     const peer = this.#book.get(id);
-    if (peer?.keep !== true) return;
+    if (peer?.keep !== true) return this.#book.forgetVisitor(id);
     this.#book.rest(id, nowMs, lastedMs, Math.random());
     // Other peers can supply the log too.
     const isLarge = this.#book.all().length > FULL_MESH_PEERS_MAX;

@@ -16,3 +16,14 @@ test("a peer whose connection ended is dialled at once for a message, and after 
   book.failed(id, 10_001, 0.5);
   assert.ok((book.get(id)?.nextDialMs ?? 0) >= 10_100);
 });
+
+test("a peer that leaves is forgotten only if it has given no address", () => {
+  const book = new AddressBook("self");
+  book.remember("member", ["/ip4/127.0.0.1/tcp/4001"], 0, 0);
+  book.remember("visitor", [], 0, 0);
+  for (const { id } of book.all()) book.forgetVisitor(id);
+  assert.deepEqual(
+    book.all().map(({ id }) => id),
+    ["member"],
+  );
+});
