@@ -118,3 +118,13 @@ test("seats: a standby replaces the recovery key: the old key, the laptop's key 
   assert.equal(holderAfter(byThief), c.id, "a thief who replaces the key first prevails");
   assert.equal(seatsAfter([replacement]).recoveryKey, key.id, "protocol 5 has no replacement");
 });
+
+test("standbys: a removal is known without a log, and neither a takeover nor a restored standby is one", () => {
+  const added = signStandby(appointing(a), true);
+  const later = { seats: seatsAfter([added]), now: 5_000_000 };
+  const removal = signStandby(appointing(a, later), false);
+  assert.ok(seatsAfter([added, removal]).wasRemoved(a.id));
+  assert.ok(seatsAfter([added, signKeyReplacement(appointing(a, later), b.id)], { protocol: 6 }).wasRemoved(laptop.id));
+  assert.ok(!seatsAfter([added, removal, signStandby(appointing(b, later), true)]).wasRemoved(a.id));
+  assert.ok(!seatsAfter(signTakeover(appointing(a), null)).wasRemoved(laptop.id));
+});

@@ -111,6 +111,8 @@ export class Seats {
   /** The latest message about each machine that is or was a standby. */
   readonly #standbys = new Map<NodeId, Authority>();
   readonly #departures = new Map<NodeId, Departure>();
+  /** The machines that a message has dismissed by name or locked out, and when. */
+  readonly #dismissedAt = new Map<NodeId, number>();
   readonly #changes: SeatChange[] = [];
   #recovery: { readonly key: NodeId; readonly seat: NodeId } | undefined;
   /** The organizer's original key, once another machine has replaced the recovery key. */
@@ -195,6 +197,16 @@ export class Seats {
   /** Undefined for a current holder, and for a node that never was one. */
   departureOf(node: NodeId): Departure | undefined {
     return this.isHolder(node) ? undefined : this.#departures.get(node);
+  }
+
+  /** Whether a person has removed it. Unlike a departure's `head`, this works before the start and in protocol 5. */
+  wasRemoved(node: NodeId): boolean {
+    const departure = this.departureOf(node);
+    if (departure === undefined) return false;
+    if (departure.head !== undefined) return true;
+    // A machine that continues a standby's backup dismisses that standby in the same step.
+    const wasRestored = this.#changes.some((change) => change.at === departure.at && change.node !== node);
+    return this.#dismissedAt.get(node) === departure.at && !wasRestored;
   }
 
   /** The public part of the current recovery key. */
@@ -295,6 +307,7 @@ export class Seats {
       const isNamed = standby === false && node === to;
       // A stolen laptop is usually replaced first, and locked out afterwards.
       const isLockedOut = recoveryKey !== undefined && this.#ever.get(node)?.has(seat) === true;
+      if (isNamed || isLockedOut) this.#dismissedAt.set(node, at);
       if (before.includes(node) && head !== undefined) this.#changes.push({ type: "removal", node, at });
       if (before.includes(node) || isNamed || isLockedOut) this.#departures.set(node, { at, head, isReplaced });
       // Its claim has arrived after the one that outranks it.

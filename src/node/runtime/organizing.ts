@@ -108,7 +108,7 @@ export class Organizing {
   organizerMachines(): Readonly<Record<"current" | "replaced" | "removed", readonly NodeId[]>> {
     const seats = this.#options.machine.seats();
     const { replaced = [], removed = [] } = Object.groupBy(seats?.formerHolders() ?? [], (id) =>
-      seats?.departureOf(id)?.head === undefined ? "replaced" : "removed",
+      seats?.wasRemoved(id) === true ? "removed" : "replaced",
     );
     return { current: this.organizers(), replaced, removed };
   }

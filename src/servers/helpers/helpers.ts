@@ -120,7 +120,9 @@ export class Helpers extends OrganizerBackend {
 
   async #apply(next: Saved): Promise<void> {
     const { directory, shared } = this.#options;
-    const own = next.links.filter((link) => shared?.isValid(link) ?? true);
+    // Earlier releases did not share their links, so the machines that are removed by now never learned them.
+    const defaults = shared === undefined ? {} : { unknownTo: [...shared.removed] };
+    const own = next.links.map((link) => ({ ...defaults, ...link })).filter((link) => shared?.isValid(link) ?? true);
     const links = this.#linksWith(own);
     this.#admit(links);
     // Other machines share only the links that are meant for the network.

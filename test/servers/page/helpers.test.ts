@@ -253,6 +253,18 @@ test("helpers: a link for one machine is not shared, and a removal ends the link
   assert.equal((await sage.as(known, port, "balloons")).status, 401);
 });
 
+test("helpers: a link of 0.5.0 was never shared, so it outlasts an earlier removal", async (t) => {
+  const { machines, sage } = await twoMachines(t);
+  Object.assign(machines, { current: ["sage"], removed: ["standby"] });
+  const directory = await temporaryDirectory(t);
+  const [{ id, name, scopes, token }] = (await sage.invite("Balloons", ["balloons"])).links;
+  const saved = { port: 0, place: "machine", links: [{ id, name, scopes, token }] };
+  writeFileSync(path.join(directory, "helpers.json"), JSON.stringify(saved));
+  const shared = new SharedLinks("sage", sage.desk, () => machines);
+  const { helpers } = await organizer(t, true, { directory, shared });
+  assert.equal((await helpers.call("helpers", {}, HOOKS)).links.length, 1);
+});
+
 test("helpers: the public address is accepted, and a fixed port that is taken is an error", async (t) => {
   const origin = "https://jury.example.org";
   const { port, links } = await (await organizer(t, true, { origin })).invite("Balloons", ["balloons"]);
