@@ -133,7 +133,8 @@ export function peersOf(m: Machine): readonly PeerView[] {
   ids.delete(m.self);
   // Judges and observers come and go, so they are listed only while they are connected.
   for (const [node, { connected }] of m.peers) {
-    const belongs = live === null || live.ledger.maps.members.has(node) || m.joining.seats?.wasSage(node) === true;
+    const belongs =
+      live?.ledger.maps.members.has(node) === true || sages.includes(node) || m.joining.seats?.wasSage(node) === true;
     if (!connected && !belongs) ids.delete(node);
   }
   return [...ids].sort().map((peer) => peerView(m, live, peer, sages));

@@ -53,10 +53,30 @@ export function onJudgeRequest(m: Machine, { name, proof }: BodyOf<"judge-reques
   if (ledger?.secrecy.judges.has(signer) === true || plannedJudges(m).has(signer)) return ignore("known");
   if (ledger?.maps.members.get(signer)?.role === "participant") return ignore("contestant");
   // Half of the room is left for the organizer's own orders.
-  if (!hasRoomForRequest(m, "automatic")) return ignore("too-many");
+  if (!hasRoomForRequest(m, "automatic") || mayMissRemoval(m)) return putOff(m, signer, name);
+  m.secrets.applicants.delete(signer);
   submitRequest(m, signAdminCommand(m, { type: "judge", node: signer, trusted: true, name }));
   notify(m, { type: "judges-changed" });
   return ACCEPT;
+}
+
+/** A judge that was removed before the start is known only to that sage, until its order is logged. */
+function mayMissRemoval(m: Machine): boolean {
+  const isEarly = m.live === null || m.now < m.live.basis.startsAt + 2 * m.timing.deadMs;
+  return isEarly && m.joining.seats?.standbys().includes(m.self) === true;
+}
+
+function putOff(m: Machine, judge: NodeId, name: string): Validity {
+  const { applicants } = m.secrets;
+  if (applicants.has(judge)) return ignore("known");
+  for (const node of applicants.keys()) if (hasDisconnected(m, node)) applicants.delete(node);
+  applicants.set(judge, name);
+  notify(m, { type: "judges-changed" });
+  return ACCEPT;
+}
+
+export function hasDisconnected(m: Machine, node: NodeId): boolean {
+  return m.peers.get(node)?.connected === false;
 }
 
 /**

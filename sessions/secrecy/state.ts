@@ -16,6 +16,8 @@ export interface Secrets {
   recoverySecret?: Uint8Array;
   /** Whether the timer of `duties.ts` is running. */
   isTicking: boolean;
+  /** At a sage: the names of invited judges whose approval it has put off. They keep asking. */
+  readonly applicants: Map<NodeId, string>;
   /** Counts requests for keys, so that each goes to another holder. */
   keyRequests: number;
   /** The same for the statement keys of a contest with individual windows. */
@@ -80,6 +82,7 @@ export function newSecrets(): Secrets {
     keys: new Map(),
     inviteSecret: undefined,
     isTicking: false,
+    applicants: new Map(),
     keyRequests: 0,
     statementRequests: 0,
     orderDueSince: null,

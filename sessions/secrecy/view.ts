@@ -6,7 +6,7 @@ import { isTrustedJudge } from "../../src/ledger/secrecy/judges.ts";
 import { problemsWithPretests } from "../../src/ledger/secrecy/final-tests.ts";
 import { solversOf } from "../../src/ledger/secrecy/solvers.ts";
 import type { Machine } from "../state.ts";
-import { judgeTokenFor, plannedJudges } from "./approval.ts";
+import { hasDisconnected, judgeTokenFor, plannedJudges } from "./approval.ts";
 import { onlineJudges } from "./online-judges.ts";
 import type { SecrecyStatus } from "./status.ts";
 
@@ -63,6 +63,8 @@ export function judgesView(
   for (const { id, role, displayName } of ledger?.maps.members.values() ?? [])
     if (role === "juror" && ledger?.attendance.departed.has(id) !== true)
       judges.set(id, { name: displayName, state: "candidate" });
+  for (const [node, name] of m.secrets.applicants)
+    if (!hasDisconnected(m, node)) judges.set(node, { name, state: "planned" });
   for (const [node, { name, trusted }] of ledger?.secrecy.judges ?? [])
     judges.set(node, { name, state: trusted ? "trusted" : "removed" });
   for (const [node, { action }] of plannedJudges(m))
@@ -77,6 +79,12 @@ export function judgesView(
     const judge = judges.get(node);
     // A dishonest leader must not be able to hide a judge that is at work.
     if (judge?.state !== "trusted" || (online.get(node)?.languages.length ?? 0) > 0) continue;
+    judges.delete(node);
+    left.push({ node, ...judge, slots: null });
+  }
+  // Before the start there is no log that could say who has left.
+  for (const [node, judge] of judges) {
+    if (judge.state !== "planned" || !hasDisconnected(m, node)) continue;
     judges.delete(node);
     left.push({ node, ...judge, slots: null });
   }
