@@ -166,7 +166,7 @@ export interface Fork {
   readonly manifest: Manifest;
   readonly contest: ContestId;
   readonly verifier: Verifier;
-  readonly seats: Pick<Seats, "wasSage" | "departureOf">;
+  readonly seats: Pick<Seats, "wasSage" | "departureOf" | "wasRemoved">;
 }
 
 /** The ids of the branch's `finalize` commands, valid or not. */
@@ -223,7 +223,8 @@ function authorityCheck({ manifest, seats, index }: Fork, hashes: readonly Hash[
   return (node, at) => {
     const departure = supports(manifest, "removals") ? seats.departureOf(node) : undefined;
     if (departure === undefined) return false;
-    if (departure.head === undefined) return at > departure.at;
+    // A removal before the start names no block, but the dates of that machine prove nothing either.
+    if (departure.head === undefined) return seats.wasRemoved(node) || at > departure.at;
     // The organizer removed it while following this very branch, and so had accepted what it did there.
     const isOrganizersBranch =
       departure.head.index >= index && hashes[departure.head.index + 1] === departure.head.hash;

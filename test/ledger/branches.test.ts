@@ -43,6 +43,7 @@ function side(blocks, { common = [], departure, protocol = 6 } = {}) {
   const seats = {
     wasSage: (id) => id === laptop.id || id === standby.id,
     departureOf: (id) => (id === laptop.id ? departure : undefined),
+    wasRemoved: (id) => id === laptop.id && departure?.isRemoved === true,
   };
   const fork = {
     index: FORK,
@@ -98,6 +99,12 @@ const removedAt = (head) => ({ departure: { at: 100, head } });
 for (const [situation, block, options, expected] of [
   ["a command after its hand-over", [9, command(standby, 101), command(laptop, 101)], handedOver, true],
   ["a command before it", [9, command(laptop, 100)], handedOver, false],
+  [
+    "a command before a removal that names no block",
+    [9, command(laptop, 99)],
+    { departure: { at: 100, isRemoved: true } },
+    true,
+  ],
   ["a forged command", [9, forgery(command(laptop, 101))], handedOver, false],
   [
     "a command from before the fork",

@@ -41,7 +41,7 @@ export function wasAuthorized(ledger: Ledger, signer: NodeId, signedAt: number):
   // It was appointed with a recovery key that has been replaced, or not at all.
   if (departure === undefined) return false;
   // A thief can set a machine's clock back.
-  if (departure.head !== undefined) return false;
+  if (ledger.administration.seats.wasRemoved(signer)) return false;
   // A lost laptop's last extension must survive when its backup is continued.
   return signedAt <= departure.at;
 }

@@ -15,11 +15,11 @@ function cutOffStandby(options = {}) {
   return s;
 }
 
-function removeStandby(s) {
+function removeStandby(s, { hasLog = true } = {}) {
   const { contest, keys, scenario } = s.contest;
   const { now, live, joining } = s.state();
   const key = recoveryKeyOf(scenario, keys.signer);
-  const { head } = live.chain.committed;
+  const head = hasLog ? live.chain.committed.head : undefined;
   const removal = signStandby(
     { key, contest, seats: joining.seats, seat: s.id(0), to: s.id(1), addresses: [], now, head },
     false,
@@ -42,6 +42,17 @@ for (const when of ["before", "after"]) {
     assert.deepEqual([s.ledger(3).administration.finalized, s.end(3), s.describe(id)], [null, end, "AC at 80 s"]);
   });
 }
+
+test("removal: signed by a machine that has no log yet: a command with an earlier date is held too", () => {
+  const s = cutOffStandby();
+  const ban = s.order({ type: "disqualify", node: s.id(2), out: true, reason: "a rival" }, 1);
+  s.until(90);
+  removeStandby(s, { hasLog: false });
+  s.until(260);
+  assert.deepEqual([s.ledger().administration.disqualified.size, heldCommandsOf(s.state())[0]?.id], [0, ban]);
+  s.order({ type: "freeze" });
+  assert.equal(attempt(s, "unfreeze"), "held");
+});
 
 test("removal: the organizer confirms one held command and discards the other, also after a restart", () => {
   const s = cutOffStandby();
