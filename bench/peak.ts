@@ -15,8 +15,8 @@
  *     --minutes 20       stops after this time
  *
  * A rate is sustained unless a receipt takes more than two seconds, or the verdicts fall two seconds behind. Each line
- * shows the processor time by role. A process at 1.0 cores is the limit, and a total near the machine's cores means that
- * the machine is. One guest may submit only every two seconds, so use at least twice as many guests as the rate.
+ * shows the processor time by role. A process at 1.0 cores is the limit, and a total near the machine's cores means
+ * that the machine is. One guest may submit only every two seconds, so use at least twice as many guests as the rate.
  */
 import { fork } from "node:child_process";
 import { once } from "node:events";

@@ -1,6 +1,6 @@
 /**
  * Guests bring their own processors, but here hundreds of them share the contest's. So their client runs unchanged on
- * two cheaper libraries: libsecp256k1 instead of noble, and `node:http` instead of `fetch`. The host sees no difference.
+ * two cheaper libraries: libsecp256k1 instead of noble, and `node:http` instead of `fetch`. The host cannot tell.
  */
 import { Agent, type IncomingMessage, request } from "node:http";
 import { registerHooks } from "node:module";

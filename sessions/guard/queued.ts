@@ -10,11 +10,11 @@ import type { FactStatus } from "../unlogged/rule.ts";
 import type { UnloggedFact } from "../unlogged/state.ts";
 import { doubtsAbout } from "./doubts.ts";
 import { guardedStepIn } from "./expiry.ts";
-import type { Clearance } from "./state.ts";
+import type { Clearance } from "../unlogged/state.ts";
 import { ask, ASK_AGAIN_MS, refusalOf, timeoutMs } from "./waiting.ts";
 
 /** Long enough to reconnect after a restart, and for other nodes to forget their copies before the author is told. */
-const PATIENCE_MS = 30_000;
+const TIMEOUT_MS = 30_000;
 
 /** A person's decision is not stored, because it was about the situation before a restart. */
 export function markForced(m: Machine, id: Hash): void {
@@ -31,14 +31,14 @@ export function guardQueued(m: Machine, live: Live, fact: UnloggedFact): FactSta
   if (clearance.type === "cleared" && Math.abs(m.now - clearance.at) < timeoutMs(m)) return "due";
 
   // After a sleep or a jump of the clock, the other machines get their full time again.
-  const isAsking = clearance.type === "asking" && Math.abs(m.now - clearance.askedAt) < PATIENCE_MS / 3;
+  const isAsking = clearance.type === "asking" && Math.abs(m.now - clearance.askedAt) < TIMEOUT_MS / 3;
   const since = isAsking ? clearance.since : m.now;
   const doubts = doubtsAbout(m, live, step, Math.max(since, m.now - timeoutMs(m)));
   if (doubts.length === 0) {
     fact.clearance = { type: "cleared", at: m.now };
     return "due";
   }
-  if (m.now - since >= PATIENCE_MS) return refusalOf(step, doubts);
+  if (m.now - since >= TIMEOUT_MS) return refusalOf(step, doubts);
   if (!isAsking || m.now - clearance.askedAt >= ASK_AGAIN_MS) {
     fact.clearance = { type: "asking", since, askedAt: m.now };
     ask(m, live, isAsking ? doubts : []);

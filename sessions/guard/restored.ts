@@ -72,7 +72,7 @@ function mostMembersVouch(m: Machine, live: Live, joinedBy: number): boolean {
   return 2 * earlier.filter((node) => vouches(m, live, node)).length > earlier.length;
 }
 
-/** The node has no doubt about its own log, and knows no block or command that this one lacks. */
+/** The node is sure of its own log, and knows no block or command that this one lacks. */
 function vouches(m: Machine, live: Live, node: NodeId): boolean {
   const report = m.guard.reports.get(node);
   if (report === undefined || report.followsSince === null) return false;

@@ -21,12 +21,6 @@ export interface WaitingStep {
   waitedMs: number;
 }
 
-/** Where a signed step that is still queued stands with the guard. */
-export type Clearance =
-  | { readonly type: "forced" }
-  | { readonly type: "cleared"; readonly at: number }
-  | { readonly type: "asking"; readonly since: number; readonly askedAt: number };
-
 export function newGuard(): Guard {
   return { reports: new Map(), waiting: new Map(), closedGaps: new Set(), withholdsFinalTests: false };
 }

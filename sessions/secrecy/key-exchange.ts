@@ -55,7 +55,7 @@ export function requestKeys(m: Machine, live: Live): boolean {
   const { ledger } = live;
   const turn = m.secrets.keyRequests;
   m.secrets.keyRequests += 1;
-  // Judges that start together have no keys for each other, so a sage is always asked. Others stand in if it is offline.
+  // Judges that start together have no keys for each other, so a sage is always asked. Others help if it is offline.
   const standIns = turn === 0 ? [] : [trustedJudges(ledger), solversOf(ledger, first)];
   for (const holders of [ledger.administration.seats.holders(), ...standIns]) {
     const others = holders.filter((node) => node !== m.self);

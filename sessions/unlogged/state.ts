@@ -3,7 +3,6 @@ import type { Action, Committed, Hash, Instant, SignedMessage } from "../../src/
 import type { Voucher } from "../../src/model/messages/voucher.ts";
 import type { Fact } from "../../src/model/messages/merge.ts";
 import { Backlog } from "../submissions/backlog.ts";
-import type { Clearance } from "../guard/state.ts";
 
 /** A request is a command, merge, question, start or dispute. A voucher is one that a guest's browser has returned. */
 export type FactType = "request" | "admission" | "transfers" | "evidence" | "branch" | "receipt";
@@ -27,6 +26,12 @@ export interface UnloggedFact {
   retryAt: Instant;
   attempts: number;
 }
+
+/** Where a signed step that is still queued stands with the guard. */
+export type Clearance =
+  | { readonly type: "forced" }
+  | { readonly type: "cleared"; readonly at: number }
+  | { readonly type: "asking"; readonly since: number; readonly askedAt: number };
 
 export interface DroppedBranch {
   /** The first block in which the branches differ. */

@@ -22,7 +22,7 @@ export function replaceFileSync(
   }
 }
 
-/** Makes one attempt, for a caller that must not block and will try again by itself. */
+/** Makes one attempt, for a caller that must not block and will try again on its own. */
 export function replaceFileNow(from: string, to: string): void {
   renameSync(from, to);
 }

@@ -5,6 +5,7 @@ import type { Socket } from "node:net";
 import { availableParallelism } from "node:os";
 import path from "node:path";
 import type { ResourceUse } from "../api/views/index.ts";
+import { ifUnreadable } from "../files/index.ts";
 import { type ProcessTree, processTree } from "../platform/index.ts";
 
 /** Rates compare with an earlier reading, so that no one has to wait for a second one. */
@@ -95,11 +96,11 @@ async function diskUseOf(root: string): Promise<Pick<ResourceUse, "diskBytes" | 
   const endMs = performance.now() + DISK_MS_MAX;
   const left: string[] = [];
   const list = async (folder: string): Promise<void> => {
-    for (const name of await readdir(folder).catch(() => [])) left.push(path.join(folder, name));
+    for (const name of await readdir(folder).catch(ifUnreadable([]))) left.push(path.join(folder, name));
   };
   let diskBytes = 0;
   const count = async (file: string): Promise<void> => {
-    const found = await lstat(file).catch(() => undefined);
+    const found = await lstat(file).catch(ifUnreadable(undefined));
     if (found?.isDirectory() === true) await list(file);
     else diskBytes += found?.size ?? 0;
   };

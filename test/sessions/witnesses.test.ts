@@ -1,4 +1,4 @@
-/** Who can end the doubt after a change of the organizer's machines. */
+/** Who can confirm the log after a change of the organizer's machines. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { doubtsAbout } from "../../sessions/guard/doubts.ts";
@@ -46,7 +46,7 @@ for (const [type, situation, reports, isClosed, guests = []] of [
   ["removal", "all members agree", { a: ok, b: ok, c: ok, d: ok }, true],
   ["removal", "all members agree, but there are browsers", { a: ok, b: ok, c: ok, d: ok }, false, ["guest"]],
 ] as const) {
-  test(`witnesses: ${type}: ${situation}: the doubt ${isClosed ? "ends" : "stays"}`, () => {
+  test(`witnesses: ${type}: ${situation}: the log is ${isClosed ? "confirmed" : "unconfirmed"}`, () => {
     const m = laptopWith(reports, { type, node: type === "standby" ? IDS.self : IDS.gone, at: now });
     const maps = { ...live.ledger.maps, guests: new Map(guests.map((id) => [id, { id }])) };
     checkWitnesses(m, { ...live, ledger: { ...live.ledger, maps } });

@@ -1,5 +1,5 @@
 /**
- * Browsers block some requests to other hosts: from HTTPS to HTTP, and in Chrome from a public address to a private one.
+ * Browsers block some requests: from HTTPS to HTTP, and in Chrome from a public address to a private one.
  * They still allow navigating there. The page cannot tell whether such a host is running, so the user decides.
  */
 import type { GuestHost } from "../../src/api/operations/guests.ts";

@@ -1,5 +1,5 @@
 /**
- * Lets only a few requests run in each turn of the event loop. A node handles one slice of messages and one write to its
+ * Runs only a few requests in each turn of the event loop. A node handles one slice of messages and one write to its
  * disk in a turn, so hundreds of requests at once would keep it from finishing what it has accepted.
  */
 

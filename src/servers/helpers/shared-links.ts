@@ -54,7 +54,7 @@ export class SharedLinks {
 
   isValid({ id, unknownTo = [] }: SavedLink): boolean {
     if (this.#desk.get(`jury-revoked/${id}`) !== undefined) return false;
-    // A removed machine has a copy of the link, with which its thief could go on reading sources.
+    // A removed machine has a copy of the link, with which its thief could keep reading sources.
     return this.removed.every((machine) => unknownTo.includes(machine));
   }
 

@@ -5,7 +5,7 @@ import { ROOMS } from "./rooms.ts";
 import { begin } from "./script.ts";
 
 /** The notice keeps the leader busy, so that `finalize` is signed before the extension is logged. */
-function finalizeInVain(s, sage) {
+function logVoidFinalize(s, sage) {
   const wishes = [
     { type: "notice", problem: null, text: "More time" },
     { type: "extend", byMs: 60_000 },
@@ -35,7 +35,7 @@ for (const fuller of [0, 1]) {
     const s = twoRooms();
     s.submit(2 + fuller);
     s.until(130);
-    finalizeInVain(s, fuller);
+    logVoidFinalize(s, fuller);
     s.order({ type: "finalize", force: true }, 1 - fuller);
     assertResultsStand(s, 1 - fuller);
   });
@@ -46,7 +46,7 @@ test("void finalize: a valid one follows: the submissions between the two count 
   s.submit(2);
   s.until(130);
   s.order({ type: "finalize", force: true });
-  finalizeInVain(s, 1);
+  logVoidFinalize(s, 1);
   for (const verdict of ["WA", "AC"]) s.submit(3, verdict);
   s.until(190);
   s.order({ type: "finalize", force: true }, 1);

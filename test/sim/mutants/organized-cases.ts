@@ -1,5 +1,5 @@
 /**
- * Several checkers allow more in organized contests. Each case is a mutant that one of them must still catch there, with
+ * Some checkers allow more in organized contests. Each case is a mutant that one of them must still catch there, with
  * no other checker running. `node THIS MUTANT` prints the first world that catches it.
  */
 import { applyMutant } from "../../../bin/commands/sim/worker.ts";

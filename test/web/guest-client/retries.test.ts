@@ -44,7 +44,7 @@ for (const code of ["DIKAST_HOST_BUSY", "DIKAST_GUEST_PACE", "DIKAST_API_BUSY", 
   });
 }
 
-test("guest retries: a busy host drops a request: the retries go on", async (t) => {
+test("guest retries: a busy host drops a request: the retries continue", async (t) => {
   const { host, submit, wait } = guestAt(t, "DIKAST_HOST_BUSY");
   await submit();
   await wait(46);
