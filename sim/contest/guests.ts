@@ -19,6 +19,7 @@ import {
 } from "../../src/model/index.ts";
 import { start } from "../../src/model/messages/jury.ts";
 import type { IdealKeys } from "../crypto/ideal.ts";
+import { losesData } from "../faults/mishap.ts";
 import type { Host } from "../world/host.ts";
 import type { World } from "../world/world.ts";
 import { sourceOf } from "./judge.ts";
@@ -126,6 +127,8 @@ class Browser {
   readonly #crowd: GuestCrowd;
   /** Submissions for which it has not seen a receipt. */
   readonly #unlogged = new Map<Hash, SignedMessage>();
+  /** Every submission that it has signed. */
+  readonly #copies = new Map<Hash, SignedMessage>();
   /** Submissions for whose verdict it has not asked for a proof yet. */
   readonly #unproven = new Set<Hash>();
   #host: number;
@@ -176,6 +179,11 @@ class Browser {
     const incarnation = `${host.index}/${host.incarnation}`;
     if (incarnation === this.#entered || state.live === null) return;
     this.#entered = incarnation;
+    // A real browser always presents what its new host lacks. Only after two mishaps may the nodes depend on that.
+    const { mishap, faults } = this.#place.scenario;
+    if (losesData(mishap) && faults.length > 0)
+      for (const [id, message] of this.#copies)
+        if (!state.live.ledger.submissions.has(id)) this.#unlogged.set(id, message);
     for (const message of this.#unlogged.values()) this.#present(host, message);
   }
 
@@ -224,6 +232,7 @@ class Browser {
     plannedOf.set(submission, { ...planned, atMs: world.now / 1000, node: scenario.sages, problem: 0 });
     this.#crowd.signed.push({ guest: this.#guest, submission });
     this.#unlogged.set(submission, message);
+    this.#copies.set(submission, message);
     this.#unproven.add(submission);
     this.#present(host, message);
   }
