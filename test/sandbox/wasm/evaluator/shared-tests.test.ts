@@ -54,3 +54,10 @@ test("shared tests: helpers leave, fail and run ahead: the result is that of one
   }
   assert.ok(helped > 400, `${helped}`);
 });
+
+test("shared tests: a turn is over before its first test: it still runs one, so that the job advances", () => {
+  const replies = [];
+  const member = { isHelper: false, mustLeave: () => false, reply: (reply) => replies.push(reply) };
+  new SharedTests(2, { ms: 0 }).ask(member, { needed: 0, ranMs: 1, finished: [] });
+  assert.deepEqual(replies, [{ type: "run", test: 0 }]);
+});
