@@ -7,10 +7,9 @@ import type { GuardedStep } from "../../src/model/doubts.ts";
 import type { Hash } from "../../src/model/index.ts";
 import type { Live, Machine } from "../state.ts";
 import type { FactStatus } from "../unlogged/rule.ts";
-import type { UnloggedFact } from "../unlogged/state.ts";
+import type { Clearance, UnloggedFact } from "../unlogged/state.ts";
 import { doubtsAbout } from "./doubts.ts";
 import { guardedStepIn } from "./expiry.ts";
-import type { Clearance } from "../unlogged/state.ts";
 import { ask, ASK_AGAIN_MS, refusalOf, timeoutMs } from "./waiting.ts";
 
 /** Long enough to reconnect after a restart, and for other nodes to forget their copies before the author is told. */

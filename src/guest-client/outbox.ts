@@ -62,6 +62,7 @@ export class GuestOutbox {
   readonly #sourceKeys = new Map<string, number>();
   /** The messages that each host has stored. */
   readonly #accepted = new WeakMap<HostConnection, Set<string>>();
+  readonly #underWay = new WeakMap<HostConnection, Map<string, Promise<unknown>>>();
   /** Whether a stored message has failed for another reason than a busy host, such as a pause. */
   #hasFailed = false;
   #endsAt: number | null | undefined;
@@ -91,8 +92,7 @@ export class GuestOutbox {
       if (this.#fullHost !== undefined) throw this.#fullHost;
       await this.#hosts.ask(async (host) => {
         await this.#presentEarlier(host, view);
-        await present(host, message);
-        this.#acceptedBy(host).add(submission);
+        await this.#presentOnce(host, submission, async () => await present(host, message));
       });
     } catch (error) {
       const isTemporary = isUnreachable(error) || isBusy(error);
@@ -217,6 +217,19 @@ export class GuestOutbox {
     }
   }
 
+  /**
+   * Joins the request for this message if one is under way. At a slow host, each new submission would otherwise send
+   * all earlier ones again, until the host did nothing but answer copies.
+   */
+  async #presentOnce(host: HostConnection, id: string, send: () => Promise<unknown>): Promise<void> {
+    const requests = this.#underWay.get(host) ?? new Map<string, Promise<unknown>>();
+    this.#underWay.set(host, requests);
+    const request = requests.get(id) ?? send().finally(() => requests.delete(id));
+    requests.set(id, request);
+    await request;
+    this.#acceptedBy(host).add(id);
+  }
+
   #acceptedBy(host: HostConnection): Set<string> {
     const ids = this.#accepted.get(host) ?? new Set();
     this.#accepted.set(host, ids);
@@ -232,10 +245,11 @@ export class GuestOutbox {
   /** @throws NodeError if another attempt may succeed */
   async #resend(host: HostConnection, unlogged: Unlogged): Promise<void> {
     const { id, message, view } = unlogged;
-    const sealed = host.sealed(fromBase64(message));
     try {
-      if (!(await this.giveBack(host, id, sealed))) await host.ask("present", { sealed });
-      this.#acceptedBy(host).add(id);
+      await this.#presentOnce(host, id, async () => {
+        const sealed = host.sealed(fromBase64(message));
+        if (!(await this.giveBack(host, id, sealed))) await host.ask("present", { sealed });
+      });
       this.#fullHost = undefined;
       this.#showBusy(id, false);
     } catch (error) {

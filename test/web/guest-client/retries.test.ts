@@ -76,3 +76,13 @@ test("guest retries: several problems wait: a full host is asked once in a round
   await wait(7);
   assert.equal(host.taken, 2);
 });
+
+test("guest retries: a slow host gets each submission once", async (t) => {
+  const { host, submit, wait } = guestAt(t, null);
+  const answer = host.ask;
+  host.ask = async () => await new Promise((resolve) => setTimeout(resolve, 1000)).then(answer);
+  const all = Promise.all(Array.from({ length: 6 }, () => submit()));
+  await wait(7);
+  await all;
+  assert.equal(host.requests, 6);
+});
