@@ -215,7 +215,10 @@ export function onEvaluationPaused(m: Machine, live: Live, id: string, pause: Ju
   if (job?.run === undefined) return;
   live.evaluator.running.delete(id);
   clearTimer(m, EVALUATION_TIMER_PREFIX + id);
-  if (job.pause === undefined && isDecidedAlone(live.ledger, job.task.cluster)) emit(m, { type: "judge-room-changed" });
+  if (job.pause === undefined && isDecidedAlone(live.ledger, job.task.cluster)) {
+    live.evaluator.madeRoomAt = m.now;
+    emit(m, { type: "judge-room-changed" });
+  }
   job.run.spentMs += Math.max(0, m.now - job.run.turnAt);
   const interruptions = (job.pause?.interruptions ?? 0) + Number(pause.isInterrupted);
   job.pause = { at: m.now, checkpoint: pause.checkpoint, usedMs: job.run.spentMs, interruptions };
@@ -253,6 +256,7 @@ export function onEvaluationFinished(m: Machine, live: Live, id: string, outcome
   if (job === undefined) return;
   live.evaluator.running.delete(id);
   clearTimer(m, EVALUATION_TIMER_PREFIX + id);
+  if (job.pause === undefined && isDecidedAlone(live.ledger, job.task.cluster)) live.evaluator.madeRoomAt = m.now;
   finish(m, live, id, job, outcome);
   startNext(m, live);
 }

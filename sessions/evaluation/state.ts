@@ -81,6 +81,8 @@ export interface Evaluator {
   readonly hung: Set<NodeId>;
   /** How long trusted judges have lately taken, by problem and language. */
   readonly tookMs: Map<string, number>;
+  /** turns.ts: when this trusted judge last made room for a new task. */
+  madeRoomAt?: Instant;
   /** idle.ts: the runs that use free slots, each with its start, and when a task last started. */
   readonly idle: Map<string, Instant>;
   taskStartedAt: number;

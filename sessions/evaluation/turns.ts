@@ -15,6 +15,8 @@ const LONG_MS = 1_000;
 const QUICK_TURN_MS = 1_000;
 /** The virtual time that the quick lane gives a test, by the number of the job's interruptions so far. */
 const QUICK_TEST_MS = [20, 100, 500];
+/** A trusted judge gets its next task a moment after it has made room. That task must not find the lane taken. */
+const NEXT_TASK_MS = 500;
 /** A job that has used this much time needs a slot, even if each of its tests is short. */
 const QUICK_USED_MS_MAX = 16_000;
 /** Ranks end at 4 s, 16 s, 64 s and so on. With finer ones, equal jobs would alternate and all finish late. */
@@ -41,7 +43,7 @@ export function nextTurn(m: Machine, live: Live): NextTurn | undefined {
   return quickLaneOpensInMs(m, live) === 0 ? quickTurn(m, live) : undefined;
 }
 
-/** How soon every slot will hold long work. Undefined if the lane is in use, or if nothing waits. */
+/** How soon the quick lane can take a job. Undefined if the lane is in use, or if nothing waits. */
 export function quickLaneOpensInMs(m: Machine, live: Live): number | undefined {
   const { queue, running } = live.evaluator;
   if (m.config.takesTurns !== true || queue.size === 0) return undefined;
@@ -50,7 +52,13 @@ export function quickLaneOpensInMs(m: Machine, live: Live): number | undefined {
   // The clock may have been set back since a turn began.
   const ranMs = ({ run, pause }: EvaluationJob): number =>
     pause === undefined ? Math.abs(m.now - (run?.turnAt ?? m.now)) : LONG_MS;
-  return Math.max(0, ...inSlots.map((job) => LONG_MS - ranMs(job)));
+  return Math.max(reservedForMs(m, live), ...inSlots.map((job) => LONG_MS - ranMs(job)));
+}
+
+/** How much longer the quick lane is kept for a task that may be on its way. */
+function reservedForMs({ now }: Machine, live: Live): number {
+  const leftMs = NEXT_TASK_MS - Math.abs(now - (live.evaluator.madeRoomAt ?? Number.NEGATIVE_INFINITY));
+  return leftMs > 0 && firstNew(live, now) === undefined ? leftMs : 0;
 }
 
 function jobsInSlots({ evaluator }: Live): readonly EvaluationJob[] {

@@ -64,3 +64,13 @@ test("turns: the owner changes the slots: the judge follows, and with none its w
   s.until(75);
   for (const id of ids) assert.match(s.describe(id), /^WA/);
 });
+
+test("turns: a judge gets correct programs one by one: the loops' longer tries do not come between them", () => {
+  const s = begin(LONE_HOST);
+  for (let loop = 0; loop < 10; loop += 1) s.submit(2, "TLE", 60_000);
+  s.until(21);
+  const correct = Array.from({ length: 20 }, () => s.submit(3, "AC", 20));
+  s.until(35);
+  const worstMs = Math.max(...correct.map((id) => waitedMs(s, id)));
+  assert.ok(worstMs < 4_000, `${worstMs} ms`);
+});
