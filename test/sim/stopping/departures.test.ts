@@ -1,0 +1,19 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { isDueDeparture } from "../../../src/ledger/clusters/departures.ts";
+import { stoppable } from "./script.ts";
+
+test("departures: most of the council stops: verdicts go on, and a departure is void after a return", () => {
+  const s = stoppable({ participants: 1, jurors: 3, evaluators: "organizers" });
+  const departure = s.sign(2, "departure", { index: s.state(2).live.chain.committed.head.index });
+  assert.ok(isDueDeparture(s.ledger(), departure));
+  s.stop([2, 3, 4]);
+  s.wait(1);
+  const waited = s.timed(1);
+  s.wait(5);
+  assert.ok(waited() < 5);
+  s.world.start(2);
+  s.wait(15);
+  assert.ok(!s.ledger().attendance.absent.has(s.id(2)));
+  assert.ok(!isDueDeparture(s.ledger(), departure));
+});
