@@ -459,6 +459,8 @@ async function bytesBelow(directory: string): Promise<number> {
 }
 
 export async function withSignal<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
+  // The work continues without this caller, and its failure must not end the process as an unhandled rejection.
+  if (signal.aborted) work.catch(() => undefined);
   signal.throwIfAborted();
   const { promise, reject } = Promise.withResolvers<never>();
   const onAbort = (): void => reject(signal.reason as Error);
