@@ -258,7 +258,8 @@ test("registration: admitted at the last moment, but not on the member list: adm
   const message = signMessage(SAGE, sage.contest, ADMISSION_KIND, codec.encode(admission, value));
   sage.feed(SAGE, "admissions", codec.encode(admissions, { messages: [message] }));
   sage.until(LATE_AT);
-  assert.equal(sage.admitted(bea).at, LATE_AT);
+  // It registered in time, so its new admission counts from the start.
+  assert.equal(sage.admitted(bea).at, STARTS_AT);
 });
 
 test("registration: withdrawn: final for the key, the name is free again", () => {

@@ -50,8 +50,7 @@ function breakJudge(s) {
 }
 
 function removeJudge(s) {
-  const { config } = s.state();
-  config.capabilities = { ...config.capabilities, slots: 0 };
+  s.command(0, { type: "set-slots", slots: 0 });
   wait(s, 20);
 }
 
