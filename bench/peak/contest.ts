@@ -91,7 +91,8 @@ async function startNodes(setup: Setup) {
   const names = Array.from({ length: setup.nodes }, (_, index) => `n${index + 1}`);
   const nodes = await Promise.all(names.map((name) => start(name, ["join", sage.invite, "--name", name])));
   const api = await (await load<typeof Api>(setup, "src/api/client/index.ts")).connectApi(path.join(directory, "sage"));
-  const stop = (): Promise<unknown> => Promise.all(children.map((child) => child.kill() && once(child, "exit")));
+  const stop = (): Promise<unknown> =>
+    Promise.all(children.filter((child) => child.kill()).map((child) => once(child, "exit")));
   return { sage, nodes, api, stop };
 }
 

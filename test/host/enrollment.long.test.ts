@@ -42,7 +42,7 @@ test("enrollment: a standby waits for the sage, restarts without it, and then en
   };
   const ready = async (running) => {
     const line = await lineOf(running, "ready", LONG_MS);
-    await eventually("it is ready", async () => (await fetch(`${line.api}readyz`)).ok, LONG_MS);
+    await eventually("it is ready", async () => (await fetch(new URL("readyz", line.api))).ok, LONG_MS);
     return line;
   };
   const sageAt = `/ip4/127.0.0.1/tcp/${await freePort()}`;

@@ -49,7 +49,7 @@ test("a laptop with a finished and a running contest", async (t) => {
     ["a guest", async () => await until("the guest is served", async () => await guest.call("status"))],
     ["a command", async () => (await command(teacher, "status", "--contest", "Yesterday"))[0]],
     ["an old tab", async () => await teacher.ask(contest, "status")],
-  ]) {
+  ] as const) {
     await t.test(`${who} opens the finished contest, and it closes again`, async () => {
       assert.equal((await read()).status.name, "Yesterday");
       await until("it closes", async () => !isOpen());

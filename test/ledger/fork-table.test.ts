@@ -47,10 +47,10 @@ const ROWS = [
   [9, "one has grown for long", long, end(2, 9)],
   [10, "a higher term", end(2, 4), { times: [5, WINDOW + 5] }],
   [10, "more blocks", end(1, 6), {}],
-];
+] as const;
 
 for (const [row, situation, winning, losing] of ROWS) {
-  test(`fork table: row ${String(row)}: ${String(situation)}: both sides choose the same branch`, () => {
+  test(`fork table: row ${row}: ${situation}: both sides choose the same branch`, () => {
     // The last row would favor the loser.
     const [winner, loser] = [branch("b", winning), branch("a", losing)];
     assert.deepEqual(

@@ -19,7 +19,7 @@ for (const [name, settings, isDedicated, hardware, slots] of [
   ["Windows with little free memory", {}, true, { platform: "win32", availableBytes: GIB }, 1],
   ["Docker, which measures time", { sandbox: "docker" }, true, {}, 1],
   ["a chosen number", { slots: 0 }, true, {}, 0],
-]) {
+] as const) {
   test(`slots: ${name}: ${slots}`, () => {
     assert.equal(slotsFor({ ...AUTO, ...settings }, isDedicated, { ...LAPTOP, ...hardware }), slots);
   });

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { isDueDeparture } from "../../../src/ledger/clusters/departures.ts";
 import { stoppable } from "./script.ts";
 
-test("departures: most of the council stops: verdicts go on, and a departure is void after a return", () => {
+test("departures: most of the council stops: verdicts continue, and a departure is void after a return", () => {
   const s = stoppable({ participants: 1, jurors: 3, evaluators: "organizers" });
   const departure = s.sign(2, "departure", { index: s.state(2).live.chain.committed.head.index });
   assert.ok(isDueDeparture(s.ledger(), departure));

@@ -23,7 +23,7 @@ const CASES = {
   "three of four trusted judges": [fleet(4), () => [2, 3, 4]],
   "a sage with a standby": [STANDBY, () => [0]],
   "a standby": [STANDBY, () => [1]],
-};
+} as const;
 
 for (const [who, [options, choose]] of Object.entries(CASES)) {
   test(`clean stop: ${who}: no verdict is five seconds late, and they can come back`, () => {
@@ -40,7 +40,7 @@ for (const [who, [options, choose]] of Object.entries(CASES)) {
       });
       s.wait(6);
       const delays = [...long.map((took) => took() - 10), ...short.map((took) => took())];
-      assert.ok(Math.max(...delays) < 5, `seed ${seed}: ${delays}`);
+      assert.ok(Math.max(...delays) < 5, `seed ${seed}: ${delays.join(", ")}`);
       assert.deepEqual(
         exits.map(({ outcome }) => outcome),
         leaving.map(() => "done"),

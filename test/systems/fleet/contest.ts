@@ -26,7 +26,7 @@ export class Guests {
   #browsers = [];
   /** A guest waits for its verdict, or on a slow machine the waiting submissions' requests would swamp the hosts. */
   #idle = [];
-  #verdicts = [];
+  #verdicts: Promise<void>[] = [];
   #timer;
 
   /** They are spread over these hosts. */

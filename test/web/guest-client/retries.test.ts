@@ -25,7 +25,7 @@ function guestAt(t, refusal) {
     host,
     submit: (problem = "a") => outbox.submit({ problem, language: "python3", filename: "a.py", source: "" }),
     endIn: (seconds) => outbox.handle({ type: "status", status: { endsAt: Date.now() + 1000 * seconds } }, host),
-    async wait(seconds) {
+    wait: async (seconds) => {
       for (let ms = 0; ms < 1000 * seconds; ms += STEP_MS) {
         t.mock.timers.tick(STEP_MS);
         await new Promise(setImmediate);
