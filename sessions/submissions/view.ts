@@ -24,8 +24,8 @@ import { hasConfirmations, isConfirmed, wasRerun } from "../../src/ledger/confir
 export function submissionView(m: Machine, id: Hash): SubmissionView | undefined {
   const logged = m.live?.ledger.submissions.get(id);
   const item = m.outbox.get(id);
-  const detail = m.details.get(id);
   if (logged !== undefined) {
+    const detail = maySeeDetail(m, logged) ? m.details.get(id) : undefined;
     const shortage =
       logged.verdict === null && logged.phase !== "dead-letter" ? shortageMessage(m, detail?.shortage) : null;
     const waits = shortage === null ? {} : { waits: shortageText(shortage) };
@@ -48,6 +48,12 @@ export function submissionView(m: Machine, id: Hash): SubmissionView | undefined
     };
   }
   return item === undefined ? undefined : viewOfQueued(m, id, item);
+}
+
+/** A host has all of its guests' details. Tests give a frozen verdict away, and a compiler quotes the source. */
+function maySeeDetail(m: Machine, logged: LedgerSubmission): boolean {
+  const isGuest = m.self !== m.config.signer.id;
+  return isGuest ? logged.submitter === m.self : !isHidden(m, logged);
 }
 
 function confirmationOf({ live }: Machine, logged: LedgerSubmission): Pick<SubmissionView, "confirmation"> {

@@ -174,3 +174,19 @@ test("a full host: it refuses a new submission without verifying it, and still c
   assert.equal(present(network, 0, unsigned).code, "host-busy");
   assert.equal(present(network, 0, held).type, "submitted");
 });
+
+test("a guest's tests and compiler output: no rival at the host sees them, nor its owner during a freeze", () => {
+  const { network, guest } = contestWithGuests();
+  const readers = (message) => {
+    present(network, 0, message);
+    network.wait(3000);
+    const { state } = network.machines[0];
+    return [seenBy(state, guest.id), seenBy(state, network.guests[1].id), state].map((viewer) => {
+      const { tests, compileLog } = submissionOf(viewer, submissionIdOf(message));
+      return tests !== null || compileLog !== null;
+    });
+  };
+  assert.deepEqual(readers(submissionBy(network, guest, "before")), [true, false, true]);
+  network.order({ type: "freeze" });
+  assert.deepEqual(readers(submissionBy(network, guest, "frozen")), [true, false, false]);
+});
