@@ -75,7 +75,7 @@ export class Organizing {
       host: network.host,
       contest,
       others: () => {
-        const trusted = this.isOrganizer ? [...this.organizers(), ...(options.predecessors ?? [])] : [];
+        const trusted = this.isOrganizer ? [...this.organizers(), ...this.#trustedPredecessors()] : [];
         return trusted.length === 0 ? [] : connected().filter((id) => trusted.includes(id));
       },
     });
@@ -111,6 +111,12 @@ export class Organizing {
       seats?.wasRemoved(id) === true ? "removed" : "replaced",
     );
     return { current: this.organizers(), replaced, removed };
+  }
+
+  /** The thief of a machine that was locked out could otherwise still change marks and passwords here. */
+  #trustedPredecessors(): readonly NodeId[] {
+    const { predecessors = [] } = this.#options;
+    return this.organizerMachines().replaced.filter((id) => predecessors.includes(id));
   }
 
   /** Whether this node may currently issue admin commands. */
