@@ -28,7 +28,20 @@ export async function offerInvites(node: RunningNode, service: NodeService, logg
     logger.warn({ err: error }, "a machine could not be enrolled");
     throw error;
   };
+  // A file may have changed since the last request, and a standby that is locked out now may have read it.
+  let recoveryKey = node.state.joining.seats?.recoveryKey;
+  let retired: Promise<unknown> | undefined;
+  node.subscribe(({ type }) => {
+    if (type !== "authority-passed") return;
+    const former = recoveryKey;
+    recoveryKey = node.state.joining.seats?.recoveryKey;
+    if (former === recoveryKey) return;
+    const retire = async (file: string) => await bindToRecoveryKey(node, await readSecret(file), former);
+    // A machine that is itself locked out may hear of it only after the file has its new secret.
+    if (node.organizing.isOrganizer) retired = Promise.allSettled(kinds.map(({ file }) => retire(file)));
+  });
   const acceptedSecret = async (file: string): Promise<string | null> => {
+    await retired;
     const secret = await readSecret(file);
     if (await bindToRecoveryKey(node, secret)) return secret;
     logger.warn({ file }, "this enrollment secret is older than the recovery key; put a new one into the file");
@@ -50,8 +63,11 @@ export async function offerInvites(node: RunningNode, service: NodeService, logg
  * Returns false if the secret was first used under another recovery key. A standby that is locked out still has its
  * secret file, and would get the new key just by restarting. The note reaches all of the organizer's machines.
  */
-async function bindToRecoveryKey({ organizing: { desk }, state }: RunningNode, secret: string): Promise<boolean> {
-  const recoveryKey = state.joining.seats?.recoveryKey;
+async function bindToRecoveryKey(
+  { organizing: { desk }, state }: RunningNode,
+  secret: string,
+  recoveryKey = state.joining.seats?.recoveryKey,
+): Promise<boolean> {
   if (recoveryKey === undefined) return true;
   const note = `enrollment/${createHash("sha256").update(`enrollment ${secret}`).digest("hex")}`;
   if (desk.get(note) === undefined) await desk.write(note, recoveryKey, "");

@@ -10,19 +10,28 @@ test("enrollment: the recovery key is replaced: only a new secret is accepted, a
   const file = path.join(await temporaryDirectory(t), "secret");
   const seats = { recoveryKey: "first" };
   const enrollers = [];
+  const listeners = [];
+  const replaceKey = (key) => {
+    seats.recoveryKey = key;
+    for (const listener of listeners) listener({ type: "authority-passed" });
+  };
   const node = {
+    subscribe: (listener) => listeners.push(listener),
     settings: { judgeSecretFile: "", standbySecretFile: file },
     organized: {},
-    organizing: { desk: new LwwMap({ write: async () => {} }, () => {}) },
+    organizing: { isOrganizer: true, desk: new LwwMap({ write: async () => {} }, () => {}) },
     state: { joining: { seats } },
     serveEnrollment: async (given) => enrollers.push(...given),
   };
   const start = () => offerInvites(node, {}, { info: () => {}, warn: () => {} });
   await start();
-  seats.recoveryKey = "second";
+  replaceKey("second");
   assert.equal(await enrollers[0].secret(), null);
   await start();
   assert.equal(await enrollers[1].secret(), null);
   writeFileSync(file, "n".repeat(32));
   assert.equal(await enrollers[1].secret(), "n".repeat(32));
+  writeFileSync(file, "u".repeat(32));
+  replaceKey("third");
+  assert.equal(await enrollers[1].secret(), null, "a secret that no machine has used yet is retired too");
 });
