@@ -199,6 +199,8 @@ function scoreOf({ standings: { rules } }: ContestView["ledger"], submission: Le
 /** Announcements and public answers. Questions and private answers are encrypted in the log. */
 export function clarificationsOf(view: ContestView): readonly Dated[] {
   const { ledger, version } = view;
+  // They may give the problems away to someone who takes the exam later.
+  if (view.role === "public" && ledger.basis.manifest.registration.exam === true) return [];
   const end = endOfUpdates(view) ?? Infinity;
   const { notices, questions, timeline } = ledger.administration;
   const published = [

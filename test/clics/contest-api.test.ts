@@ -280,3 +280,15 @@ test("contest api: each extension of a language is read as that language", () =>
     for (const each of extensions as readonly string[]) assert.equal(languageOfFile(`main.${each}`), id);
   }
 });
+
+test("contest api: an exam's announcements and answers need a token", () => {
+  const maker = eventful("icpc");
+  const countFor = (role, exam) => {
+    const view = seen(maker, role);
+    const { basis } = view.ledger;
+    const manifest = { ...basis.manifest, registration: { ...basis.manifest.registration, exam } };
+    return endpointsOf({ ...view, ledger: { ...view.ledger, basis: { ...basis, manifest } } }).clarifications.length;
+  };
+  assert.ok(countFor("public", undefined) > 0 && countFor("admin", true) > 0);
+  assert.equal(countFor("public", true), 0);
+});
