@@ -24,7 +24,13 @@ const ID_BYTES = 6;
 /** How often to look for links that another machine has created or revoked. */
 const REFRESH_MS = 1_000;
 
-const savedFile = v.object({ port: integer(0, 65_535), place: exposure, links: v.array(savedLink) });
+const savedFile = v.object({
+  port: integer(0, 65_535),
+  place: exposure,
+  links: v.array(savedLink),
+  /** Revocations that are not on the desk yet, because the contest is open only for reading. */
+  revoked: v.optional(v.array(v.string())),
+});
 const FILE = stateFile("helpers.json", savedFile, { grantsAccess: true });
 
 type Saved = v.InferOutput<typeof savedFile>;
@@ -73,8 +79,9 @@ export class Helpers extends OrganizerBackend {
       return this.#reply();
     },
     "dismiss-helper": async (_, { id }) => {
-      if (this.#linksWith(this.#saved.links).some((link) => link.id === id)) await this.#options.shared?.revoke(id);
-      await this.#apply({ ...this.#saved, links: this.#saved.links.filter((link) => link.id !== id) });
+      const { links, revoked = [] } = this.#saved;
+      if (this.#linksWith(links).some((link) => link.id === id))
+        await this.#apply({ ...this.#saved, links: links.filter((link) => link.id !== id), revoked: [...revoked, id] });
       return this.#reply();
     },
   });
@@ -120,6 +127,8 @@ export class Helpers extends OrganizerBackend {
 
   async #apply(next: Saved): Promise<void> {
     const { directory, shared } = this.#options;
+    for (const id of next.revoked ?? []) await shared?.revoke(id);
+    const revoked = shared === undefined ? next.revoked : undefined;
     // Earlier releases did not share their links, so the machines that are removed by now never learned them.
     const defaults = shared === undefined ? {} : { unknownTo: [...shared.removed] };
     const own = next.links.map((link) => ({ ...defaults, ...link })).filter((link) => shared?.isValid(link) ?? true);
@@ -132,7 +141,7 @@ export class Helpers extends OrganizerBackend {
       this.#server = undefined;
     }
     if (links.length > 0) this.#server ??= await this.#serve({ ...next, place });
-    const saved = { port: this.#server?.port ?? next.port, place, links: own };
+    const saved = { port: this.#server?.port ?? next.port, place, links: own, ...(revoked && { revoked }) };
     const hasChanged = !isDeepStrictEqual(saved, this.#saved);
     this.#saved = saved;
     if (hasChanged) await FILE.write(directory, saved);

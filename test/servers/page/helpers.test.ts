@@ -305,3 +305,18 @@ test("guard: in a network a server answers to addresses and its machine's name, 
 function from(host: string, headers: Record<string, string> = {}) {
   return { method: "POST", headers: { host, ...headers } };
 }
+
+test("helpers: a link that is revoked in a read-only backup stays revoked when the contest continues", async (t) => {
+  const directory = await temporaryDirectory(t);
+  const desk = new LwwMap(new MemoryStore(), () => {});
+  const callOnce = async (self, replaced, operation, request) => {
+    const shared = self && new SharedLinks(self, desk, () => ({ current: [self], replaced, removed: [] }));
+    const { helpers } = await organizer(t, true, { directory, shared });
+    const reply = await helpers.call(operation, request, HOOKS);
+    await helpers.close();
+    return reply;
+  };
+  const [{ id }] = (await callOnce("laptop", [], "invite-helper", FOR_NETWORK)).links;
+  assert.deepEqual((await callOnce(undefined, [], "dismiss-helper", { id })).links, []);
+  assert.deepEqual((await callOnce("successor", ["laptop"], "helpers", {})).links, []);
+});
