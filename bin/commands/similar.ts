@@ -1,6 +1,6 @@
 /** `dikast similar`: finds copied solutions. */
 import { once } from "node:events";
-import { createReadStream, globSync, readFileSync, statSync } from "node:fs";
+import { createReadStream, existsSync, globSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 import { type Command, InvalidArgumentError } from "commander";
@@ -15,7 +15,16 @@ import {
   similarityReport,
   type Solution,
 } from "../../src/similarity/index.ts";
-import { CommandError, counted, EXIT_USAGE, print, printable, printJson, Progress } from "../support/output.ts";
+import {
+  CommandError,
+  counted,
+  EXIT_USAGE,
+  print,
+  printable,
+  printJson,
+  printNote,
+  Progress,
+} from "../support/output.ts";
 import { keysIn } from "../support/key-file.ts";
 import { isSecretLevel } from "../../src/model/secrecy.ts";
 import { SOURCE_BYTES_MAX } from "../../src/model/messages/evaluation.ts";
@@ -58,13 +67,13 @@ Examples:
     .action(async (from: string, options: SimilarOptions) => {
       const found = statSync(from, { throwIfNoEntry: false });
       if (found === undefined) throw new CommandError("DIKAST_NO_FILE", `${from} does not exist`, EXIT_USAGE);
+      const templates = options.template.flatMap(templateIn);
       const solutions = found.isDirectory() ? solutionsIn(from) : await solutionsOf(from, options.keys);
       if (solutions.length > SOLUTIONS_MAX)
         throw new CommandError(
           "DIKAST_TOO_MANY",
           `${from} contains ${solutions.length} solutions, but the limit is ${SOLUTIONS_MAX}; compare one problem at a time`,
         );
-      const templates = options.template.flatMap((file) => solutionIn(path.dirname(file), path.basename(file)) ?? []);
       const ranking = await rankSolutions(solutions, templates);
       if (options.out !== undefined) {
         const title = `Similar solutions in ${path.basename(path.resolve(from))}`;
@@ -101,6 +110,16 @@ function report(ranking: Ranking, solutions: number, { least, out }: SimilarOpti
   if (leftOut.length > 0)
     print(`${counted(leftOut.length, "solution", "solutions")} skipped, because their language is not supported`);
   if (out !== undefined) print(`wrote the report to ${printable(out)}`);
+}
+
+/** Without its template, the starter code would make honest solutions look copied. */
+function templateIn(file: string): readonly Solution[] {
+  if (!existsSync(file)) throw new CommandError("DIKAST_NO_FILE", `the template ${file} does not exist`, EXIT_USAGE);
+  const template = solutionIn(path.dirname(file), path.basename(file));
+  if (template !== undefined) return [template];
+  // A pattern such as starter/* also matches a README, so this is not an error.
+  printNote(`warning: the template ${printable(file)} is not used, because it is too large or not a source file\n`);
+  return [];
 }
 
 /** Solutions are named by their paths inside the folder. */
