@@ -72,7 +72,7 @@ async function join(name: string, dataDirectory: string, evaluator: string, invi
   const release = async (): Promise<void> => {
     await store.close();
     await lock.release();
-    log.flush();
+    log.close();
   };
   let killed: Promise<void> | undefined;
   return {

@@ -404,7 +404,7 @@ async function stop(open: Parts): Promise<void> {
   await attempt("the lock", parts.lock?.release());
   if (isGone) await attempt("its folders", parts.startupFiles?.removeFolders());
   logger?.info("the node has stopped");
-  parts.log?.flush();
+  parts.log?.close();
 }
 
 async function closeSandbox(sandbox: Promise<Sandbox> | undefined): Promise<void> {

@@ -18,6 +18,7 @@ export class LogFile {
   #fd: number;
   #waiting = "";
   #writing = false;
+  #isClosed = false;
 
   /** @throws when the file cannot be opened. */
   constructor(file: string, bytesMax: number = LOG_BYTES_MAX) {
@@ -28,6 +29,7 @@ export class LogFile {
   }
 
   write(line: string): void {
+    if (this.#isClosed) return;
     this.#waiting = this.#waiting.length + line.length > WAITING_CHARACTERS_MAX ? line : this.#waiting + line;
     if (!this.#writing) this.#writeNext();
   }
@@ -42,6 +44,19 @@ export class LogFile {
     } catch {
       // The text is lost.
     }
+  }
+
+  /** Writes what is waiting. Later lines are dropped. */
+  close(): void {
+    if (this.#isClosed) return;
+    this.flushSync();
+    this.#isClosed = true;
+    // A write that is under way must finish first, or it could land in the next file that gets this descriptor.
+    if (!this.#writing) this.#release();
+  }
+
+  #release(): void {
+    attempt(() => closeSync(this.#fd), ifUnreadable(undefined));
   }
 
   #rotateIfFull(): void {
@@ -65,7 +80,8 @@ export class LogFile {
     this.#writing = true;
     const next = (): void => {
       this.#writing = false;
-      this.#writeNext();
+      if (this.#isClosed) this.#release();
+      else this.#writeNext();
     };
     // After an error this text is lost, but the next write may succeed.
     write(this.#fd, text, () => void setTimeout(next, GATHER_MS));

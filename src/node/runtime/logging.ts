@@ -13,6 +13,8 @@ export interface Log {
   readonly logger: Logger;
   /** Writes the buffered lines. Safe to call from any exit handler. */
   flush(): void;
+  /** Also releases the file. */
+  close(): void;
 }
 
 export function openLog(dataDirectory: string, level: LogLevel, bindings: Readonly<Record<string, string>>): Log {
@@ -23,5 +25,5 @@ export function openLog(dataDirectory: string, level: LogLevel, bindings: Readon
     { level, base: { pid: process.pid, ...bindings }, timestamp: pino.stdTimeFunctions.isoTime },
     sink,
   );
-  return { logger, flush: () => sink.flushSync() };
+  return { logger, flush: () => sink.flushSync(), close: () => sink.close() };
 }

@@ -40,6 +40,25 @@ test("log: a viewer holds the full file on Windows: the node does not wait for i
   await eventually("the line is written", () => readFileSync(file, "utf8") === "full\nmore\n");
 });
 
+test("log: it is closed during a write: no line is lost, and its descriptor is released", async (t) => {
+  const file = path.join(await temporaryDirectory(t), "log");
+  const close = t.mock.method(fs, "closeSync");
+  syncBuiltinESMExports();
+  t.after(() => {
+    close.mock.restore();
+    syncBuiltinESMExports();
+  });
+  const log = new LogFile(file);
+  log.write("a");
+  log.write("b");
+  log.close();
+  log.write("c");
+  assert.equal(close.mock.callCount(), 0);
+  await eventually("it is released", () => close.mock.callCount() === 1);
+  log.flushSync();
+  assert.match(readFileSync(file, "utf8"), /^(?:ab|ba)$/);
+});
+
 const linesOf = (...messages) =>
   messages.map((msg) => `${JSON.stringify({ level: 30, time: "2026-01-01T00:00:00Z", msg })}\n`).join("");
 
