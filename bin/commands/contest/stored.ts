@@ -2,9 +2,16 @@
 import type { Command } from "commander";
 import { connectApi } from "../../../src/api/client/index.ts";
 import type { ContestLosses, EarlierContest } from "../../../src/api/operations/index.ts";
+import { askProcess } from "../../../src/host/control-client.ts";
 import { listed } from "../../../src/host/listing.ts";
 import { deleteContest, lossesOf } from "../../../src/host/removal.ts";
-import { contestsIn, type KnownContest, markLeft } from "../../../src/node/config/index.ts";
+import {
+  contestsIn,
+  keptBackupIn,
+  keptBackupText,
+  type KnownContest,
+  markLeft,
+} from "../../../src/node/config/index.ts";
 import { confirm } from "../../support/confirm.ts";
 import { contestNamed, notRunningText, onlyContest, titleOf } from "../../support/contests.ts";
 import { rootDirectory, type SharedOptions, withDirectoryOptions, withSharedOptions } from "../../support/options.ts";
@@ -83,10 +90,25 @@ async function remove(named: string | undefined, options: Options): Promise<void
   if (known === undefined)
     throw new CommandError("DIKAST_USAGE", "name the contest to delete; see dikast contest list", EXIT_USAGE);
   const losses = await lossesOf(known);
-  await askFirst([...lossLines(known, losses), ...(await warningsOf(known, losses, options))], "Delete it?", options);
+  const root = rootDirectory(options);
+  const warnings = [...(await warningsOf(known, losses, options)), ...backupWarnings(root)];
+  await askFirst([...lossLines(known, losses), ...warnings], "Delete it?", options);
+  await saveLastCopy(root);
   await deleteContest(known, async () => await stop(known));
   if (options.json === true) printJson({ type: "contest-deleted", contest: known.contest, ...losses });
   else print(`deleted ${titleOf(known)}`);
+}
+
+function backupWarnings(root: string): readonly string[] {
+  const kept = keptBackupIn(root);
+  return kept?.fault == null ? [] : [`The automatic backup is ${printable(keptBackupText(kept))}.`];
+}
+
+/** The automatic backup can be minutes behind, and this is its last chance. */
+async function saveLastCopy(root: string): Promise<void> {
+  if (keptBackupIn(root) === null) return;
+  const reply = await askProcess(root, { type: "refresh-backup" });
+  if (reply === undefined) await (await import("../../../src/host/backup/keeper.ts")).refreshIfStopped(root);
 }
 
 function chosen(named: string | undefined, options: Options): KnownContest | undefined {

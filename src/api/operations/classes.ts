@@ -91,6 +91,8 @@ export const CLASS_OPERATIONS = {
     reply: typed<{ type: "erasure" } & Erasure>(),
     allow: ["owner"],
   },
+  /** Erases those who were erased earlier from a contest that has come back from a backup. */
+  "finish-erasing": { reply: typed<{ type: "erased"; warnings: readonly string[] }>(), allow: ["owner"] },
   /** Makes classes of the contests that share their people. With `only`, one contest joins one class instead. */
   "group-contests": {
     request: v.object({

@@ -51,13 +51,19 @@ export async function keepOriginal(file: string): Promise<void> {
   if (action !== undefined && (await exists(file))) await copyInto(action, file);
 }
 
-export async function clearReplaced(root: string): Promise<void> {
-  for (const copies of await actionsIn(path.join(root, FOLDER))) await remove(copies);
+/** With `beforeMs`, later copies stay. */
+export async function clearReplaced(root: string, beforeMs?: number): Promise<void> {
+  for (const copies of await actionsIn(path.join(root, FOLDER)))
+    if (beforeMs === undefined || path.basename(copies) < timeInName(beforeMs)) await remove(copies);
+}
+
+function timeInName(atMs: number): string {
+  return new Date(atMs).toISOString().replaceAll(":", "-");
 }
 
 function newAction(root: string, subject: string): Action {
   const absolute = path.resolve(subject);
-  const time = new Date().toISOString().replaceAll(":", "-");
+  const time = timeInName(Date.now());
   const hash = createHash("sha256").update(absolute).digest("hex").slice(0, 8);
   const name = `${time}_${hash}_${randomUUID().slice(0, 8)}`;
   return { base: path.dirname(absolute), copies: path.join(root, FOLDER, name) };

@@ -67,6 +67,8 @@ export const BACKUP_HANDLERS: Handlers<typeof BACKUP_OPERATIONS, { readonly host
     const { file, passphrase } = await (await import("./folder.ts")).ownBackup(root);
     if (contest !== undefined) {
       await restoreContest(file, root, passphrase, { generation, contest });
+      // If this fails, the grade book tries again and says so.
+      await (await import("../classes/erasing.ts")).finishErasing(host);
       return { type: "restored-generation", folder: root };
     }
     await mkdir(path.join(root, RESTORED_FOLDER), { recursive: true, mode: 0o700 });

@@ -9,6 +9,7 @@ import { writeAtomic } from "../../files/index.ts";
 import { clearReplaced } from "../../files/replaced/index.ts";
 import {
   everyoneIn,
+  isErased,
   newId,
   personBehind,
   put,
@@ -66,18 +67,22 @@ export async function erasePerson(
     for (const [contest, classId] of latest.contests) if (Object.hasOwn(classes, classId)) latest.erasing.add(contest);
   });
   const faults = await finishErasing(host);
+  // Changing the rosters may have kept further copies.
+  await clearReplaced(root);
   if (faults.length > 0) throw refuse("DIKAST_FAILURE", faults.join("; "));
   return erasure;
 }
 
 /** Also completes an erasure that was interrupted, or made on another machine. Returns what could not be done. */
 export async function finishErasing({ options: { root }, opener }: ClassHost): Promise<readonly string[]> {
-  const { erasing } = readRegistry(root);
+  const { erasing, people } = readRegistry(root);
+  const erasedAt = [...people.values()].filter(isErased).reduce((last, { revision }) => Math.max(last, revision), 0);
   const faults: string[] = [];
   for (const known of erasing.size === 0 ? [] : contestsIn(root).filter(({ contest }) => erasing.has(contest))) {
     try {
       await opener.withNode(known, eraseIn);
-      await clearReplaced(root);
+      // This can be months after the erasure, and no one has agreed to lose the copies that were made since.
+      await clearReplaced(root, erasedAt);
       await saveEdit(root, (latest) => latest.erasing.delete(known.contest));
     } catch (error) {
       const { message } = error as Error;
@@ -90,7 +95,7 @@ export async function finishErasing({ options: { root }, opener }: ClassHost): P
 async function eraseIn(node: RunningNode): Promise<void> {
   const { classLink, roster } = node.organizing;
   await classLink.follow();
-  const teams = (await roster.teams()).flatMap(({ id, isErased }) => (isErased === true ? [id] : []));
+  const teams = (await roster.teams()).flatMap((team) => (team.isErased === true ? [team.id] : []));
   await eraseNotes(node, teams);
   await saveGrades(node, false);
   await eraseWork({ node, dataDirectory: node.settings.dataDirectory }, teams);

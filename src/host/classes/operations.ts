@@ -156,6 +156,7 @@ export const CLASS_ROUTES: Routes<{ readonly host: ClassHost }> = implement(CLAS
     type: "erasure",
     ...(await erasePerson(host, await anyoneNamed(host, person), isPreview)),
   }),
+  "finish-erasing": async ({ host }) => ({ type: "erased", warnings: await finishErasing(host) }),
   "group-contests": async ({ host }, { only, kind, isPreview }) => {
     const before = readRegistry(host.options.root);
     const chosen = only && contestToGroup(host, before, only.contest);

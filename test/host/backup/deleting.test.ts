@@ -1,0 +1,59 @@
+/** Where deleting a contest, erasing a person and the copies of both meet. */
+import assert from "node:assert/strict";
+import { existsSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import { test } from "node:test";
+import { keepCopy } from "../../../src/files/replaced/index.ts";
+import { chooseBackupFolder } from "../../../src/host/backup/folder.ts";
+import { finishErasing } from "../../../src/host/classes/erasing.ts";
+import { HOME_ROUTES } from "../../../src/host/home.ts";
+import { route } from "../../../src/api/operations/router.ts";
+import { readRegistry, saveEdit } from "../../../src/node/classes/index.ts";
+import { contestsIn } from "../../../src/node/config/index.ts";
+import { salvageStore } from "../../../src/node/store/index.ts";
+import { dikast } from "../../support/in-process.ts";
+import { addContest, laptop, setMark } from "./laptop.ts";
+
+async function scene(t) {
+  const { root, stick, at } = await laptop(t);
+  const known = await addContest(root, "one");
+  await chooseBackupFolder(root, stick, null);
+  const opener = { contests: () => contestsIn(root), stop() {}, withNode: t.mock.fn() };
+  const host = { options: { root }, runs: [], runIn() {}, keep() {}, opener };
+  const call = (name, request) => route(HOME_ROUTES, name, request, { roles: ["owner"], target: { host } });
+  const erase = (revision) => saveEdit(root, ({ people }) => people.set("p", { id: "p", revision, mergedInto: null }));
+  return { root, at, known, contest: known.contest, host, call, erase };
+}
+
+for (const way of ["the page", "the command"]) {
+  test(`deleting with ${way}: a mark is newer than the last save: the backup has it`, async (t) => {
+    const { root, known, contest, call } = await scene(t);
+    await setMark(known, "80");
+    if (way === "the page") await call("delete-contest", { contest });
+    else await dikast(["contest", "delete", "one", "--yes", "--data-dir", root]);
+    assert.equal((await dikast(["restore", "--contest", "one", "--data-dir", root])).exitCode, 0);
+    const { records } = await salvageStore(path.join(contestsIn(root)[0].directory, "store"));
+    assert.equal(String(Buffer.from(records.get("mark"))), "80");
+  });
+}
+
+test("restoring a contest: someone was erased meanwhile: they are erased from it at once", async (t) => {
+  const { root, contest, host, call, erase } = await scene(t);
+  await call("delete-contest", { contest });
+  await erase(1);
+  await call("restore-generation", { contest, generation: 1 });
+  assert.deepEqual([host.opener.withNode.mock.callCount(), readRegistry(root).erasing.size], [1, 0]);
+});
+
+test("an erasure is finished later: the files that were replaced since keep their copies", async (t) => {
+  const { root, at, contest, host, erase } = await scene(t);
+  writeFileSync(at("term.csv"), "mine");
+  t.mock.timers.enable({ apis: ["Date"], now: Date.now() });
+  const copies = [await keepCopy(root, at("term.csv"))];
+  await erase(Date.now() + 1000);
+  t.mock.timers.tick(2000);
+  copies.push(await keepCopy(root, at("term.csv")));
+  await saveEdit(root, ({ erasing }) => erasing.add(contest));
+  await finishErasing(host);
+  assert.deepEqual(copies.map(existsSync), [false, true]);
+});
