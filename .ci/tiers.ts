@@ -1,7 +1,7 @@
 /** When each `*.long.test.ts` file runs. Every file that these rules leave over is in one of CI's rotating shares. */
 import { existsSync } from "node:fs";
 
-/** These run for every commit: hostile programs, secrecy, failures, stored data, and each way into the product. */
+/** Every `.ci/run` has these: hostile programs, secrecy, failures, stored data, and each way into the product. */
 export const CORE: readonly string[] = [
   "test/bin/demo.long.test.ts",
   "test/bin/node-commands.long.test.ts",

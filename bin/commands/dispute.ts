@@ -17,10 +17,10 @@ export function registerDispute(program: Command): void {
     .addHelpText(
       "after",
       `
-Judging is deterministic, so running the submission again shows whether the verdict was right. When the next session
-starts, a panel is drawn from machines that had no part in the verdict; it is larger than the group that signed it. If the
-panel reaches a different verdict, that verdict counts, and the machines that signed the wrong one are excluded from
-judging. If the verdict is confirmed, you lose one of your three disputes.
+Judging is deterministic, so running the submission again shows whether the verdict was right. One of the organizer's
+machines does that, or in the next session a panel of machines that had no part in the verdict. If the new verdict
+differs, it counts, and the machines that signed the wrong one are excluded from judging. If the verdict is confirmed,
+you lose one of your three disputes.
 
 A judge that is outvoted opens a dispute automatically. The side that turns out to be wrong is excluded.
 

@@ -27,7 +27,7 @@ export function registerRepair(program: Command): void {
     .addHelpText(
       "after",
       `
-Every start makes the same checks, and fetches what is missing from other nodes or the backup folder. You need this
+Opening a contest makes the same checks, and fetches what is missing from other nodes or the backup folder. You need this
 command only if that is not enough. It exits with 1 while something is missing.
 
 Examples:

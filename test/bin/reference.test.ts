@@ -1,12 +1,17 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { cliReference, REFERENCE_FILE } from "../../scripts/cli-reference.ts";
+import { createProgram, loadAllCommands } from "../../bin/commands/index.ts";
+import { afterHelp, cliReference, REFERENCE_FILE } from "../../scripts/cli-reference.ts";
 
 const reference = await cliReference();
+const program = createProgram();
+await loadAllCommands(program);
 
+/** A command's section, and the notes of its help, which the reference may replace with a link. */
 function sectionOf(name: string): string {
-  return reference.split(/^## /m).find((each) => each.startsWith(`dikast ${name}\n`)) ?? assert.fail(name);
+  const section = reference.split(/^## /m).find((each) => each.startsWith(`dikast ${name}\n`)) ?? assert.fail(name);
+  return [section, ...afterHelp(program.commands.find((command) => command.name() === name))].join("\n\n");
 }
 
 test("command reference: docs/reference/cli.md matches the commands", () => {

@@ -455,7 +455,7 @@ export const MESSAGES = {
     RESULT_BYTES_MAX,
     "normal",
     "evaluator",
-    "cluster leader, standby, central leader",
+    "cluster leader, deputy, central leader",
     "the signed result",
   ),
   abstention: row(
@@ -486,7 +486,7 @@ export const MESSAGES = {
     verdictCertificate,
     ELECTION_BYTES_MAX,
     "normal",
-    "cluster leader, standby",
+    "cluster leader, deputy",
     "central leader",
     "the matching results of a majority",
   ),
