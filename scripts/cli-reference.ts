@@ -5,6 +5,7 @@
 import { writeFileSync } from "node:fs";
 import type { Argument, Command, Option } from "commander";
 import { createProgram, loadAllCommands, preferredNameOf } from "../bin/commands/index.ts";
+import { dashed, SETTINGS } from "../src/node/config/index.ts";
 
 export const REFERENCE_FILE = new URL("../docs/reference/cli.md", import.meta.url);
 
@@ -21,6 +22,7 @@ const GUIDES: Readonly<Record<string, string>> = {
   "dikast demo": "../guides/demo.md",
   "dikast join": "../guides/participants.md#join-with-your-own-machine",
   "dikast test": "../guides/participants.md#during-the-contest",
+  "dikast notice": "../guides/organizers.md#during-the-contest",
   "dikast contest": "../guides/organizers.md#from-a-terminal",
   "dikast contest delete": "../guides/organizers.md#resume-leave-or-delete-a-contest",
   "dikast contest clock": "../guides/troubleshooting.md#wrong-clocks",
@@ -75,12 +77,19 @@ export async function cliReference(): Promise<string> {
   const contents = [...groups].map(([heading, commands]) => `**${heading}** ${commands.map(linkTo).join(", ")}`);
   const shared = sharedOptions(program);
   const sections = program.commands.flatMap((command) => sectionsOf(command, "##", shared));
+  const settings = [...shared].filter(([flags]) => isSetting(flags));
+  const others = [...shared].filter(([flags]) => !isSetting(flags));
   const options = [
     "## Shared options",
     `A command takes ${USUAL_OPTIONS}, unless it lists its shared options or only groups other commands.`,
-    [...shared].map(([flags, meaning]) => listItem(flags, meaning)).join("\n"),
+    `[Node configuration](configuration.md) explains ${settings.map(([flags]) => `\`${flags}\``).join(", ")}.`,
+    others.map(([flags, meaning]) => listItem(flags, meaning)).join("\n"),
   ];
   return `${[INTRODUCTION, ...contents, ...options, ...sections].join("\n\n")}\n`;
+}
+
+function isSetting(flags: string): boolean {
+  return Object.keys(SETTINGS).some((key) => flags.split(" ")[0] === `--${dashed(key)}`);
 }
 
 function linkTo(command: Command): string {
