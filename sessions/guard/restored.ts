@@ -1,4 +1,5 @@
 /** Who can confirm this machine's log after the organizer's machines have changed (protocol.md §10, "The guard"). */
+import { electorsAfter } from "../../src/ledger/clusters/electors.ts";
 import { type NodeId, STORED } from "../../src/model/index.ts";
 import type { SeatChange } from "../../src/model/messages/authority.ts";
 import { ELECTORS_MAX } from "../../src/model/messages/recovery.ts";
@@ -68,8 +69,20 @@ function mostMembersVouch(m: Machine, live: Live, joinedBy: number): boolean {
   const earlier = otherMembers(m, live)
     .slice(0, ELECTORS_MAX)
     .filter((node) => joinedAt(node) <= joinedBy);
+  const mostVouch = (nodes: readonly NodeId[]): boolean =>
+    2 * nodes.filter((node) => vouches(m, live, node)).length > nodes.length;
   // One member is not enough, because it may have been offline since before the backup.
-  return 2 * earlier.filter((node) => vouches(m, live, node)).length > earlier.length;
+  if (!mostVouch(earlier)) return false;
+  // Most members had stopped cleanly, and the lost laptop ran on with the rest.
+  const absent = absentAt(live, joinedBy);
+  const stayed = earlier.filter((node) => !absent.has(node));
+  return stayed.length === 0 || mostVouch(stayed);
+}
+
+function absentAt({ ledger }: Live, at: number): ReadonlySet<NodeId> {
+  const index = ledger.history.times.findLastIndex((time) => time <= at);
+  const electors = electorsAfter(ledger, index);
+  return new Set(electors?.order.slice(electors.present));
 }
 
 /** The node is sure of its own log, and knows no block or command that this one lacks. */

@@ -38,6 +38,23 @@ for (const protocol of [5, 6]) {
   });
 }
 
+test("takeover: most members had stopped cleanly: they cannot confirm the backup without the one that stayed", () => {
+  const s = begin({ ...ROOMS, participants: 3, appointed: { 1: "successor" }, lateJoiners: { 1: 50_000 } });
+  copyLaptop(s, 1);
+  for (const node of [2, 3]) s.command(node, { type: "hand-over" });
+  s.until(35);
+  for (const node of [2, 3]) s.world.crash(node);
+  const id = s.submit(4);
+  s.until(40);
+  for (const node of [0, 4]) s.world.crash(node);
+  for (const node of [2, 3]) s.world.start(node);
+  s.until(130);
+  assert.equal(attempt(s, "finalize", 1), "restored");
+  s.world.start(4);
+  s.until(180);
+  assert.deepEqual([attempt(s, "finalize", 1), s.describe(id, 1)], ["ordered", "AC at 35 s"]);
+});
+
 function continueBackup(side) {
   const s = begin({ ...ROOMS, appointed: { 1: "successor" }, lateJoiners: { 1: 40_000 } });
   copyLaptop(s, 1);
