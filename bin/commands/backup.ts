@@ -182,6 +182,6 @@ async function continueHere(root: string, contests: readonly KnownContest[]): Pr
   const contest = contests.length === 1 ? (contests[0]?.contest ?? null) : null;
   const reply = await askProcess(root, { type: "continue-restored", contest });
   if (reply?.type === "failed") throw new CommandError(reply.code as `DIKAST_${string}`, reply.message);
-  const { continueRestored } = await import("../../src/host/takeover/from-backup.ts");
-  for (const known of contests) await continueRestored(known);
+  const { continueAll } = await import("../../src/host/takeover/from-backup.ts");
+  await continueAll(contests);
 }

@@ -32,6 +32,25 @@ export async function continueRestored({ directory, role }: KnownContest): Promi
   await rm(path.join(directory, READ_ONLY_FILE));
 }
 
+/** A contest that cannot be continued does not hold up the others. @throws the first failure, after trying all */
+export async function continueAll(
+  contests: readonly KnownContest[],
+  close?: (known: KnownContest) => Promise<void>,
+): Promise<void> {
+  const failures: unknown[] = [];
+  for (const known of contests) {
+    try {
+      await close?.(known);
+      await continueRestored(known);
+    } catch (error) {
+      if (error instanceof Error && contests.length > 1)
+        error.message = `${known.name ?? known.contest} stays read-only: ${error.message}`;
+      failures.push(error);
+    }
+  }
+  if (failures.length > 0) throw failures[0];
+}
+
 async function succeed(directory: string, organized: OrganizedContest, store: Store): Promise<void> {
   const { announce = [] } = await savedSettings(directory);
   const machine = await newMachine({ listen: await usableHere(organized.listen), announce });

@@ -12,16 +12,20 @@ const RECOVERY_WAIT_MS = 20_000;
 
 export const TAKEOVER_HANDLERS: Handlers<Contracts, { readonly host: PageHost }> = {
   "continue-restored": async ({ host }, { contest }) => {
-    const { continueRestored } = await import("./from-backup.ts");
+    const { continueAll } = await import("./from-backup.ts");
     await host.opener.summarizeAll();
-    for (const known of host.opener.contests()) {
-      if (!isRestored(known.directory) || (contest !== null && known.contest !== contest)) continue;
-      const run = host.runIn(known.directory);
-      run?.end("continued");
-      await run?.ended.catch(() => undefined);
-      await continueRestored(known);
+    const chosen = host.opener
+      .contests()
+      .filter((known) => isRestored(known.directory) && (contest === null || known.contest === contest));
+    try {
+      await continueAll(chosen, async ({ directory }) => {
+        const run = host.runIn(directory);
+        run?.end("continued");
+        await run?.ended.catch(() => undefined);
+      });
+    } finally {
+      await host.opener.resumeAll();
     }
-    await host.opener.resumeAll();
   },
   recover: async ({ host }, { key, from, force }) => {
     const { findRecoverable, SAGE_ALIVE } = await import("./from-escrow.ts");

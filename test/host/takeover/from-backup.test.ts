@@ -84,14 +84,24 @@ test("continuing: without a recovery key, the seat's own key reclaims it for the
   );
 });
 
-test("continuing: the recovery key has been replaced: the contest stays read-only", async (t) => {
+test("continuing: the recovery key has been replaced: that contest alone stays read-only", async (t) => {
   const { organized, directoryOf, appointmentOf } = await hall(t);
   const directory = await directoryOf("laptop");
   const messages = [signKeyReplacement(appointmentOf("standby"), idOf("new key"))];
   await assert.rejects(continued(directory, organized, { [STORED.seats]: encodeBody("authorities", { messages }) }), {
     code: "DIKAST_RECOVERY_KEY",
   });
-  assert.ok(isRestored(directory));
+  const other = await directoryOf("other");
+  await markRestored(other, 0);
+  const contests = [
+    { name: "Spring", role: "sage", directory },
+    { role: "participant", directory: other },
+  ];
+  const opener = { contests: () => contests, summarizeAll() {}, resumeAll: t.mock.fn() };
+  const continuing = TAKEOVER_HANDLERS["continue-restored"]({ host: { opener, runIn() {} } }, { contest: null });
+  const { message } = await continuing.catch((error) => error);
+  assert.deepEqual([isRestored(directory), isRestored(other), opener.resumeAll.mock.callCount()], [true, false, 1]);
+  assert.match(message, /^Spring stays read-only/);
 });
 
 test("appointing: there are at most five standbys, and a deposed holder does not become one again", async (t) => {
