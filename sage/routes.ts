@@ -1,4 +1,5 @@
 /** The messages that a sage acts on, and who may send each. */
+import { isUnauthorizedStart } from "../src/ledger/certificates/member-list.ts";
 import {
   AUTHORITIES_KIND,
   type NodeId,
@@ -40,13 +41,21 @@ function route<Kind extends MessageKind>(
   };
 }
 
+function admitsNewcomer(s: Sage, { kind, body }: SignedMessage): boolean {
+  const node = kind === "admission" ? decodeBody("admission", body)?.node : undefined;
+  return node !== undefined && !s.admitted.has(node);
+}
+
 /** Messages that sages act upon; a kind that is missing here does not compile. */
 const BY_KIND = {
   register: route("register", "anyone", onRegister),
   [REMOVAL_KIND]: {
     from: "anyone",
     // Strangers cannot withdraw, or they could fill the store with removals of thousands of invented keys.
-    handle: (s, message) => (s.seats.wasSage(message.signer) || s.admitted.has(message.signer)) && merge(s, message),
+    handle(s, message) {
+      const { signer } = message;
+      return (s.seats.wasSage(signer) || s.admitted.has(signer)) && !s.seats.wasRemoved(signer) && merge(s, message);
+    },
   },
   "contest-request": route("contest-request", "anyone", (s, _body, signer) => answerContest(s, signer)),
   [AUTHORITIES_KIND]: {
@@ -56,14 +65,17 @@ const BY_KIND = {
   admissions: route("admissions", "anyone", (s, { messages }, signer) => {
     if (!s.seats.wasSage(signer)) return showOwn(s, messages, signer);
     if (messages.length === 0) sendAdmissions(s, signer);
-    for (const message of messages) merge(s, message);
+    // Those who registered with a removed machine keep their places, but it can no longer ban or rename anyone.
+    const isRemoved = s.seats.wasRemoved(signer);
+    for (const message of messages) if (!isRemoved || admitsNewcomer(s, message)) merge(s, message);
   }),
   "roster-prepare": route("roster-prepare", "sages", onPrepare),
   "roster-promise": route("roster-promise", "sages", onPromise),
   "roster-propose": route("roster-propose", "sages", onProposal),
   [MEMBER_LIST_VOTE_KIND]: route(MEMBER_LIST_VOTE_KIND, "sages", onVote),
-  // The signatures authenticate it, so its sender does not matter.
-  roster: route("roster", "anyone", (s, body) => {
+  // The signatures authenticate it. Its sender matters only if their authors have been removed.
+  roster: route("roster", "anyone", (s, body, signer) => {
+    if (!s.seats.isHolder(signer) && isUnauthorizedStart(s.manifest, s.seats, body)) return;
     if (!learnMemberList(s, body)) return;
     scheduleContest(s);
     // This is how the node's own session machine receives it.

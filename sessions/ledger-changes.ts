@@ -114,6 +114,7 @@ export function onLedgerChange(m: Machine, live: Live, change: LedgerChange, ind
     case "authority":
       learnAuthorities(m, [change.message]);
       onTransferLogged(m, live, change.message);
+      if (collects(m) && live.ledger.secrecy.lockedOut.size > 0) notify(m, { type: "judges-changed" });
       break;
     case "admitted":
       onAdmitted(m, change.member);

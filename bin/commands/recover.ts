@@ -62,14 +62,12 @@ Browsers are not nodes, so a class with one laptop needs a backup instead.`);
 
 async function replaceKey(options: KeyOptions): Promise<{ type: string; key: string; name: string }> {
   const question =
-    "The old key, your standbys and your earlier backups will stop working for this contest. Replace the key?";
+    "The old key, your standbys, your trusted judges and your earlier backups will stop working for this contest. Replace the key?";
   if (options.yes !== true && options.json !== true && (await confirm(question)) === false)
     throw new CommandError("DIKAST_RECOVERY_KEY", "nothing was changed");
   const reply = await withApi(options, async (api) => await api.call("replace-recovery-key", {}));
   printNote("the old key and earlier backups can no longer take this contest over; make a new backup\n");
-  printNote(
-    "the judges' invite and the secret files no longer work; check who is still trusted: dikast judges list --all\n",
-  );
+  printNote("your judges are no longer trusted; give them a new invite or secret file, or use: dikast judges add\n");
   if (reply.removed.length > 0)
     printNote(
       `removed: ${printable(reply.removed.join(", "))}; add those that you still have with: dikast standby invite\n`,

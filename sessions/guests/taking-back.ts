@@ -69,6 +69,8 @@ function openVoucher(
   const body = isOfSage ? codec.decode(voucherShape, receipt.body, VOUCHER_BYTES_MAX) : undefined;
   if (body?.guest !== guest || body.submission?.submission !== (submission && submissionIdOf(submission)))
     return undefined;
+  // A machine that is locked out can still sign vouchers, and must not charge a wrong answer to another team.
+  if (body.submission !== null && body.submission.submitter !== guest) return undefined;
   if ((start === undefined ? null : decodeBody(START_KIND, start.body)?.at) !== body.startedAt) return undefined;
   const isSigned = (message: SignedMessage): boolean => verifyMessage(m.config.verifier, m.contest, message);
   const isOfGuest = (message: SignedMessage | undefined, kind: string): boolean =>

@@ -46,7 +46,12 @@ import { newLive } from "./new-contest.ts";
 import { onReclaimed, scheduleAdmissionResend, renewMemberList, showAgain } from "./reclaim.ts";
 import { announceRevisions, notifyKeys } from "./keys.ts";
 import { onNameRejected, onOldAdmission, wantsOtherName } from "./renaming.ts";
-import { encodeCertificate, openMemberList, parseMemberList } from "../../src/ledger/certificates/member-list.ts";
+import {
+  encodeCertificate,
+  isUnauthorizedStart,
+  openMemberList,
+  parseMemberList,
+} from "../../src/ledger/certificates/member-list.ts";
 import { isClosed } from "../administration/windows.ts";
 import { withholdsStatements } from "../../src/model/messages/manifest.ts";
 
@@ -341,8 +346,10 @@ function admissionIn(m: Machine, message: SignedMessage): Admission | undefined 
   return verifyMessage(m.config.verifier, m.contest, message) ? value : undefined;
 }
 
-function onMemberList(m: Machine, body: MemberListCertificate): Validity {
+function onMemberList(m: Machine, body: MemberListCertificate, signer: NodeId): Validity {
   if (m.manifest === null) return ignore("no-manifest-yet");
+  const { seats } = m.joining;
+  if (seats?.isHolder(signer) === false && isUnauthorizedStart(m.manifest, seats, body)) return ignore("not-a-sage");
   return learnMemberList(m, body, false) ? ACCEPT : reject("bad-roster");
 }
 

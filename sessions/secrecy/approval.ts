@@ -3,6 +3,7 @@ import { type Action, type BodyOf, type Hash, type NodeId, supports } from "../.
 import { recoveryKeyFor } from "../../src/model/recovery-key.ts";
 import { isJudgeToken, judgeProofOf, judgeTokenOf, publicIdOf } from "../../src/model/secrecy.ts";
 import { openOrder } from "../../src/ledger/administration/orders.ts";
+import { isDecidedJudge } from "../../src/ledger/secrecy/judges.ts";
 import { signAdminCommand, submitRequest } from "../administration/requests.ts";
 import { notify, send } from "../effects.ts";
 import { sagesOf } from "../joining/joining.ts";
@@ -37,7 +38,7 @@ export function judgeTokenFor(m: Machine): string | undefined {
 /** Returns whether this node is still waiting for the order. */
 export function requestApproval(m: Machine): boolean {
   const { token, displayName } = m.config;
-  if (!isJudgeToken(token) || m.live?.ledger.secrecy.judges.has(m.self) === true) return false;
+  if (!isJudgeToken(token) || (m.live !== null && isDecidedJudge(m.live.ledger, m.self))) return false;
   if ((m.live?.ledger.administration.finalized ?? null) !== null) return false;
   const request = { name: displayName, proof: judgeProofOf(token, m.self) };
   for (const sage of sagesOf(m)) if (sage !== m.self) send(m, sage, "judge-request", request);
@@ -50,12 +51,13 @@ export function onJudgeRequest(m: Machine, { name, proof }: BodyOf<"judge-reques
   // In a contest without secrets, a partner's sage has another invite.
   if (proof !== judgeProofOf(token, signer)) return ignore("wrong-token");
   const ledger = m.live?.ledger;
-  if (ledger?.secrecy.judges.has(signer) === true || plannedJudges(m).has(signer)) return ignore("known");
+  if ((ledger !== undefined && isDecidedJudge(ledger, signer)) || plannedJudges(m).has(signer)) return ignore("known");
   if (ledger?.maps.members.get(signer)?.role === "participant") return ignore("contestant");
   // Half of the room is left for the organizer's own orders.
   if (!hasRoomForRequest(m, "automatic") || mayMissRemoval(m)) return putOff(m, signer, name);
   m.secrets.applicants.delete(signer);
-  submitRequest(m, signAdminCommand(m, { type: "judge", node: signer, trusted: true, name }));
+  const invite = supports(m.manifest ?? {}, "invitedJudges") ? { invite: m.joining.seats.keyReplacements } : {};
+  submitRequest(m, signAdminCommand(m, { type: "judge", node: signer, trusted: true, name, ...invite }));
   notify(m, { type: "judges-changed" });
   return ACCEPT;
 }
@@ -86,7 +88,9 @@ export function plannedJudges(m: Machine) {
   return new Map(
     [...m.requests].flatMap(([id, { message }]) => {
       const action = openOrder(message)?.action;
-      return action?.type === "judge" ? [[action.node, { id, action }] as const] : [];
+      if (action?.type !== "judge") return [];
+      const isOutdated = action.invite !== undefined && action.invite < (m.joining.seats?.keyReplacements ?? 0);
+      return isOutdated ? [] : [[action.node, { id, action }] as const];
     }),
   );
 }

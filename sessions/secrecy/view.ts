@@ -65,8 +65,11 @@ export function judgesView(
       judges.set(id, { name: displayName, state: "candidate" });
   for (const [node, name] of m.secrets.applicants)
     if (!hasDisconnected(m, node)) judges.set(node, { name, state: "planned" });
-  for (const [node, { name, trusted }] of ledger?.secrecy.judges ?? [])
-    judges.set(node, { name, state: trusted ? "trusted" : "removed" });
+  for (const [node, { name, trusted }] of ledger?.secrecy.judges ?? []) {
+    const isLockedOut = ledger?.secrecy.lockedOut.has(node) === true;
+    if (!isLockedOut) judges.set(node, { name, state: trusted ? "trusted" : "removed" });
+    else if (m.peers.get(node)?.connected === true) judges.set(node, { name, state: "candidate" });
+  }
   for (const [node, { action }] of plannedJudges(m))
     judges.set(node, { name: action.name, state: action.trusted ? "planned" : "removed" });
   for (const node of m.joining.seats?.holders() ?? []) {

@@ -20,6 +20,7 @@ import type { DeliveryRule, FactStatus } from "./rule.ts";
 import type { UnloggedFact } from "./state.ts";
 import { guardedStepIn, OFFER_INTERVAL_MAX_MS } from "../guard/expiry.ts";
 import { guardQueued } from "../guard/queued.ts";
+import { otherOrganizers } from "../guard/reports.ts";
 
 /** After this many unanswered tries an order also goes to the council, since the leader may be ignoring it. */
 const TRIES_ALONE = 3;
@@ -41,7 +42,15 @@ function statusOf(m: Machine, live: Live, fact: UnloggedFact): FactStatus {
   const fault = faultOf(m, live, message);
   if (fault !== undefined) return fault;
   if (message.kind === MERGE_KIND) return id === nextMergePart(m) ? "due" : "held";
+  if (mayOvertakeRemoval(m, live, message)) return "held";
   return isPremature(m, live, fact) ? "held" : guardQueued(m, live, fact);
+}
+
+/** Another sage may have removed the judge before the start. Even a moment of trust would give it the keys. */
+function mayOvertakeRemoval(m: Machine, { basis }: Live, message: SignedMessage): boolean {
+  if (m.now >= basis.startsAt + 2 * m.timing.deadMs || otherOrganizers(m).length === 0) return false;
+  const action = openOrder(message)?.action;
+  return action?.type === "judge" && action.invite !== undefined;
 }
 
 function offer(m: Machine, live: Live, { message, attempts }: UnloggedFact): void {

@@ -290,6 +290,8 @@ function isInForce({ id, at, action }: LoggedAdminCommand, ledger: Ledger): bool
     case "disqualify":
       return administration.disqualified.has(action.node) === action.out;
     case "judge":
+      // A new recovery key ends every approval, but no removal.
+      if (secrecy.lockedOut.has(action.node)) return action.trusted && administration.seats.keyReplacements > 0;
       return secrecy.judges.get(action.node)?.trusted === action.trusted;
     case "teams":
       return action.teams.every((team) => (administration.teams.get(team.id)?.revision ?? 0) >= team.revision);

@@ -123,6 +123,8 @@ export const CAPABILITIES = {
   syncReports: 6,
   /** A removed machine's branch loses and its commands are held, and the recovery key can be replaced. */
   removals: 6,
+  /** An approval names the judges' invite behind it, and outranks neither a removal nor a new recovery key. */
+  invitedJudges: 6,
   /** If both branches are finalized, the one with more submissions counts. A void `finalize` does not count. */
   fullerFinal: 6,
 } as const;

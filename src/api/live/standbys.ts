@@ -50,7 +50,7 @@ export const STANDBY_HANDLERS: Handlers<typeof STANDBY_OPERATIONS, Context> = {
     const { contest, organized } = node;
     const expiresAt = Date.now() + INVITE_VALID_MS;
     const token = node.escrow?.inviteToken(expiresAt);
-    if (token === undefined || organized === undefined) throw noKey(node);
+    if (token === undefined || organized === undefined || node.escrow?.hasOutdatedKey === true) throw noKey(node);
     // A partner's sage must not see the token.
     const sages = node.sages().filter(({ id }) => id === node.id);
     const invite = formatInvite({ contest, sages, token, protocol: protocolOf(organized.manifest) });
@@ -121,7 +121,7 @@ function keysChangedAt(dataDirectory: string): number {
 
 async function showKey(node: ServiceNode): Promise<{ type: "recovery-key"; key: string; name: string }> {
   const secret = node.organized?.recoverySecret;
-  if (secret === undefined) throw noKey(node);
+  if (secret === undefined || node.escrow?.hasOutdatedKey === true) throw noKey(node);
   // A full disk, or a contest that is open only for reading, must not keep the organizer from the key.
   await node.organizing.desk.write(KEY_SHOWN, node.state.joining.seats?.recoveryKey ?? "", "").catch(() => undefined);
   return { type: "recovery-key", key: formatRecoveryKey(secret), name: node.manifest()?.name ?? "" };
@@ -155,6 +155,11 @@ async function sagesAt(node: ServiceNode): Promise<readonly StandbyView[]> {
 }
 
 function noKey(node: ServiceNode): ApiError {
+  if (node.escrow?.hasOutdatedKey === true)
+    return new ApiError(
+      "DIKAST_RECOVERY_KEY",
+      "the recovery key has been replaced, and this machine has only the old one",
+    );
   return new ApiError(
     "DIKAST_RECOVERY_KEY",
     supports(node.manifest() ?? {}, "standbys")

@@ -11,6 +11,7 @@ import {
   supports,
   type Verifier,
 } from "../../model/index.ts";
+import { lockOutJudges } from "../secrecy/judges.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
 
 /**
@@ -63,7 +64,9 @@ export function readersOf({ administration, basis }: Ledger): readonly NodeId[] 
 /** Transfers apply once, in their seat's order. If a holder signs two different ones, the first in the log wins. */
 export function applyAuthority(ledger: Ledger, { message }: EntryOf<"authority">, verifier: Verifier): LedgerChange {
   const entry: LogEntry["type"] = "authority";
-  if (!ledger.administration.seats.apply(message, verifier, ledger.basis.contest))
-    return { type: "void", entry, fault: "not-next" };
+  const { seats } = ledger.administration;
+  const { recoveryKey } = seats;
+  if (!seats.apply(message, verifier, ledger.basis.contest)) return { type: "void", entry, fault: "not-next" };
+  if (seats.recoveryKey !== recoveryKey) lockOutJudges(ledger);
   return { type: "authority", message };
 }

@@ -45,6 +45,24 @@ export function openMemberList(
   return genuine ? value : undefined;
 }
 
+/**
+ * Whether machines have started the contest after the organizer removed them. An earlier start stands, because the
+ * machine that removed them may only have missed it.
+ */
+export function isUnauthorizedStart(
+  manifest: Manifest,
+  seats: Seats,
+  { roster, votes }: MemberListCertificate,
+): boolean {
+  if (!supports(manifest, "removals")) return false;
+  return votes.every(({ sage }) => {
+    const departure = seats.wasRemoved(sage) ? seats.departureOf(sage) : undefined;
+    // A removal that names a block was decided in a contest that had its member list.
+    if (departure === undefined || departure.head !== undefined) return false;
+    return departure.at < (parseMemberList(roster)?.startsAt ?? 0);
+  });
+}
+
 export function memberListHashOf({ roster: bytes }: MemberListCertificate): Hash {
   const hash = hashes.get(bytes) ?? hashOf(bytes);
   hashes.set(bytes, hash);

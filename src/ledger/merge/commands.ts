@@ -141,6 +141,8 @@ function subjectOf(action: Action): string | undefined {
   if (action.type === "override") return `override/${action.submission}`;
   if (action.type === "withdraw") return `withdraw/${action.problem}`;
   if (action.type === "replace") return `tests/${action.problem}`;
+  // An invite does not replace a person's decision, however much later it was used.
+  if (action.type === "judge" && action.invite !== undefined) return undefined;
   const isAboutNode = action.type === "extra-time" || action.type === "disqualify" || action.type === "judge";
   return isAboutNode ? `${action.type}/${action.node}` : undefined;
 }

@@ -18,7 +18,7 @@ import {
 } from "../../model/index.ts";
 import { START_KIND } from "../../model/messages/jury.ts";
 import { type Decision, MERGE_KIND, type ReceiptFact, type SignedFact } from "../../model/messages/merge.ts";
-import { keepsVouching, mayOrder } from "../administration/authority.ts";
+import { applyAuthority, keepsVouching, mayOrder } from "../administration/authority.ts";
 import { admit, openAdmission } from "../administration/late-admission.ts";
 import { hiddenFrom } from "../administration/orders.ts";
 import { openQuestion, recordQuestion } from "../administration/questions.ts";
@@ -150,8 +150,8 @@ function mergeSigned(ledger: Ledger, draft: MergeDraft, fact: SignedFact, verifi
   if (message.kind === START_KIND) return mergeStart(ledger, draft, fact);
   if (message.kind === QUESTION_KIND) return mergeQuestion(ledger, draft, fact);
   if (message.kind === AUTHORITY_KIND) {
-    const isNext = ledger.administration.seats.apply(message, verifier, ledger.basis.contest);
-    return isNext ? [{ type: "authority", message }] : [];
+    const change = applyAuthority(ledger, { type: "authority", message }, verifier);
+    return change.type === "void" ? [] : [change];
   }
   const admission = openAdmission(message);
   if (admission === undefined) return [voided("merge", "malformed")];

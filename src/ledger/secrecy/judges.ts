@@ -22,6 +22,24 @@ export function applyJudgeRoll({ secrecy }: Ledger, { left, back }: EntryOf<"jud
   return { type: "absent", nodes };
 }
 
+/** Whether the log has approved or removed the node, so that the judges' invite changes nothing. */
+export function isDecidedJudge({ secrecy }: Ledger, node: NodeId): boolean {
+  return secrecy.judges.has(node) && !secrecy.lockedOut.has(node);
+}
+
+/**
+ * Every sage accepts a stolen invite, so the log cannot tell a thief's judges from the organizer's. No source key is
+ * used up, because the thief knows them all.
+ */
+export function lockOutJudges({ secrecy: { judges, away, lockedOut } }: Ledger): void {
+  for (const [node, { name, trusted }] of judges) {
+    if (!trusted) continue;
+    judges.set(node, { name, trusted: false });
+    lockedOut.add(node);
+  }
+  away.clear();
+}
+
 /** Whether the node is, or once was, a trusted judge. */
 export function wasTrustedJudge({ administration, secrecy }: Ledger, node: NodeId): boolean {
   return administration.seats.wasSage(node) || secrecy.judges.has(node);

@@ -5,6 +5,7 @@ import type { LoggedAdminCommand, AdminCommandError } from "../administration/st
 import type { Ledger } from "../state.ts";
 import { problemsWithPretests, startFinalTests, validateFinalTests } from "./final-tests.ts";
 import { openVerdicts } from "./freeze.ts";
+import { isDecidedJudge } from "./judges.ts";
 import { rotateSourceKey } from "./source-keys.ts";
 import { problemOf } from "./tests.ts";
 
@@ -46,14 +47,22 @@ export function validateSecrecyCommand(
 }
 
 function validateJudge(
-  { basis, maps, secrecy }: Ledger,
-  { node, trusted }: Extract<SecrecyAction, { readonly type: "judge" }>,
+  ledger: Ledger,
+  { node, trusted, invite }: Extract<SecrecyAction, { readonly type: "judge" }>,
 ): AdminCommandError | undefined {
+  const { administration, basis, maps, secrecy } = ledger;
   if (!supports(basis.manifest, "secrecy")) return "no-secrets";
+  const isDecided = isDecidedJudge(ledger, node);
+  if (invite !== undefined) {
+    if (!supports(basis.manifest, "invitedJudges")) return "unknown-judge";
+    // The sage that accepted the invite had not heard of the judge's removal, or of the new recovery key.
+    if (isDecided || invite < administration.seats.keyReplacements) return "unknown-judge";
+  }
   // Removing a machine that was never added bars it from using the judges' invite.
-  if (secrecy.judges.get(node)?.trusted === trusted) return "unknown-judge";
+  if (isDecided && secrecy.judges.get(node)?.trusted === trusted) return "unknown-judge";
   if (trusted && (maps.guests.has(node) || maps.members.get(node)?.role === "participant")) return "contestant";
-  const isFull = secrecy.judges.size - secrecy.away.size >= JUDGES_MAX || secrecy.judges.size >= JUDGES_EVER_MAX;
+  const places = secrecy.judges.size - secrecy.away.size - secrecy.lockedOut.size;
+  const isFull = places >= JUDGES_MAX || secrecy.judges.size >= JUDGES_EVER_MAX;
   return isFull && !secrecy.judges.has(node) ? "too-many" : undefined;
 }
 
@@ -93,6 +102,7 @@ export function applySecrecyCommand(ledger: Ledger, order: LoggedAdminCommand, a
       if (ledger.secrecy.judges.get(action.node)?.trusted === true)
         for (const { id } of ledger.basis.manifest.problems) rotateSourceKey(ledger, id);
       ledger.secrecy.away.delete(action.node);
+      ledger.secrecy.lockedOut.delete(action.node);
       ledger.secrecy.judges.set(action.node, { name: action.name, trusted: action.trusted });
       return;
     case "open-verdicts":

@@ -3,7 +3,7 @@ import type { Hash, Instant, NodeId } from "../../model/index.ts";
 
 export interface NamedJudge {
   readonly name: string;
-  /** False once the organizer has removed it. The judges' invite does not bring it back. */
+  /** False once the organizer has removed it or locked it out. Its invite does not bring it back. */
   readonly trusted: boolean;
 }
 
@@ -20,6 +20,8 @@ export interface SecrecyBook {
   readonly judges: Map<NodeId, NamedJudge>;
   /** Those of them that have left. They are still trusted, so they can come back while no sage is online. */
   readonly away: Set<NodeId>;
+  /** Those that lost their trust with the recovery key. They take no place, and can return with the new invite. */
+  readonly lockedOut: Set<NodeId>;
   /** By problem and member, in the order of the log. */
   readonly solves: Map<string, Map<NodeId, Solve>>;
   /** The index of each problem's current source key, unless it is the first. */
@@ -38,6 +40,7 @@ export function newSecrecyBook(): SecrecyBook {
   return {
     judges: new Map(),
     away: new Set(),
+    lockedOut: new Set(),
     solves: new Map(),
     sourceKeys: new Map(),
     sealed: new Set(),
@@ -51,6 +54,7 @@ export function copyOfSecrecyBook(book: SecrecyBook): SecrecyBook {
   return {
     judges: new Map(book.judges),
     away: new Set(book.away),
+    lockedOut: new Set(book.lockedOut),
     solves: new Map([...book.solves].map(([problem, solves]) => [problem, new Map(solves)])),
     sourceKeys: new Map(book.sourceKeys),
     sealed: new Set(book.sealed),

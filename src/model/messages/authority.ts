@@ -214,6 +214,11 @@ export class Seats {
     return this.#recovery?.key;
   }
 
+  /** How often the recovery key has been replaced. */
+  get keyReplacements(): number {
+    return this.#formerKeys.size;
+  }
+
   /** Whether the node is a seat's original key, and could still take that seat back. */
   mayReclaim(node: NodeId): boolean {
     return this.#seats.includes(node) && node !== this.#lockedOut;

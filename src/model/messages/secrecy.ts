@@ -14,6 +14,7 @@ import {
   text,
 } from "../codec.ts";
 import { LANGUAGES } from "../language.ts";
+import { AUTHORITIES_MAX } from "./authority.ts";
 import { ATTEMPTS_MAX } from "./evaluation.ts";
 import { PROBLEMS_MAX, SHORT_NAME } from "./manifest.ts";
 import { DISPLAY_NAME, DISPLAY_NAME_CHARACTERS_MAX, SLOTS_MAX } from "./registration.ts";
@@ -27,7 +28,14 @@ export const OPENED_VERDICTS_MAX = 250;
 
 export const secrecyActions = [
   /** Adds or removes a trusted judge. */
-  struct({ type: literal("judge"), node: nodeId, trusted: boolean, name: judgeName }),
+  struct({
+    type: literal("judge"),
+    node: nodeId,
+    trusted: boolean,
+    name: judgeName,
+    /** Since protocol 6, if no person decided: which invite the judge had. Each new recovery key brings the next. */
+    invite: optional(integer(0, AUTHORITIES_MAX)),
+  }),
   /** Publishes the keys of verdicts that were encrypted during the freeze. */
   struct({ type: literal("open-verdicts"), keys: list(struct({ submission: hash, key }), OPENED_VERDICTS_MAX, 1) }),
   /** Rejudges a problem with its final tests. The key is null if only trusted judges run them. */

@@ -62,6 +62,16 @@ export class Escrow implements EscrowSource {
     return this.#options.organized()?.recoverySecret;
   }
 
+  /**
+   * Whether this machine has only a recovery key that has been replaced. It can be in charge all the same, if it got
+   * its keys back from an old backup, or its seat by a transfer.
+   */
+  get hasOutdatedKey(): boolean {
+    const { machine, organized } = this.#options;
+    const known = organized()?.formerRecoveryKeys?.length ?? 0;
+    return this.#secret !== undefined && known < (machine.seats()?.keyReplacements ?? 0);
+  }
+
   /** Call this after the shared notes are loaded. */
   async start(): Promise<void> {
     const { store, network, onError } = this.#options;
@@ -137,6 +147,8 @@ export class Escrow implements EscrowSource {
     const hasGuests = machine.participant.guests.pages.length > 0;
     const source = (): string => `${desk.digest()} ${hasGuests} ${organized?.formerRecoveryKeys?.length}`;
     if (organized?.recoverySecret === undefined || source() === this.#sealedFrom) return;
+    // Anyone can fetch the copy, and a thief could read the new logins in it.
+    if (this.hasOutdatedKey) return;
     const {
       contest,
       problemKeys: keys,
@@ -180,7 +192,7 @@ export class Escrow implements EscrowSource {
   async #deliverToAll(): Promise<void> {
     const { network, onError } = this.#options;
     await this.#seal();
-    if (!this.#isHolder(network.id)) return;
+    if (!this.#isHolder(network.id) || this.hasOutdatedKey) return;
     const peers = new Set(network.peers().flatMap(({ id, connected }) => (connected ? [id] : [])));
     for (const peer of this.#deliveries.keys()) if (!peers.has(peer)) this.#deliveries.delete(peer);
     for (const peer of peers) {

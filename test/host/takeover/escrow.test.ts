@@ -7,9 +7,9 @@ import { standbyProofIn } from "../../../src/model/recovery-key.ts";
 import { sealEscrow } from "../../../src/node/escrow/contents.ts";
 import { requestDigest } from "../../../src/node/escrow/exchange.ts";
 import { fetchEscrow, openEscrow, requestRecoverySecret } from "../../../src/node/escrow/index.ts";
-import { signStandby, signTakeover } from "../../../sage/index.ts";
+import { signKeyReplacement, signStandby, signTakeover } from "../../../sage/index.ts";
 import { MemoryStore } from "../../support/memory-store.ts";
-import { hall, SECRET } from "./hall.ts";
+import { hall, idOf, SECRET } from "./hall.ts";
 
 const contentsAt = async ({ escrow }) => openEscrow(SECRET, (await escrow.copy()).box);
 const notesAt = async (machine) => (await contentsAt(machine)).notes.map(({ key }) => key);
@@ -124,4 +124,12 @@ test("escrow: a peer's newer copy is merged before it is replaced, and every cha
   await deliverUntil(t, async () => (await laptop.escrow.copies()) === 2);
   await requestDigest(connection, "digest");
   assert.equal(questions.callCount(), 1, "a peer with the current copy is left in peace");
+});
+
+test("escrow: a machine in charge has only the replaced key: it encrypts nothing more with that key", async (t) => {
+  const { start, organized, apply, appointmentOf } = await hall(t);
+  const laptop = await start("laptop", { own: { ...organized, formerRecoveryKeys: [] } });
+  apply(signKeyReplacement(appointmentOf("laptop"), idOf("new key")));
+  await laptop.desk.write("team/new-login", "value", "");
+  assert.deepEqual(await notesAt(laptop), []);
 });

@@ -10,7 +10,7 @@ import { judgeProofOf, publicIdOf } from "../../../src/model/secrecy.ts";
 import { ROOMS } from "./rooms.ts";
 import { begin } from "./script.ts";
 
-test("lock-out: the recovery key is replaced: only a new judges' invite works", () => {
+test("lock-out: the recovery key is replaced: its judges lose their trust, and only a new invite works", () => {
   const s = begin(ROOMS);
   const isApprovedWith = (token) => {
     const request = s.sign(1, "judge-request", { name: "standby", proof: judgeProofOf(token, s.id(1)) });
@@ -19,6 +19,9 @@ test("lock-out: the recovery key is replaced: only a new judges' invite works", 
     return isTrustedJudge(s.ledger(), s.id(1));
   };
   const stolen = judgeTokenFor(s.state(1));
+  s.until(40);
+  isApprovedWith(stolen);
+  assert.equal(s.ledger().secrecy.judges.get(s.id(1)).trusted, true);
   const secret = new Uint8Array(16).fill(7);
   const { contest, keys, scenario } = s.contest;
   const { now, live, joining } = s.state();
@@ -37,3 +40,23 @@ test("lock-out: the recovery key is replaced: only a new judges' invite works", 
   holdRecoverySecret(s.state(), secret);
   assert.deepEqual([isApprovedWith(stolen), isApprovedWith(judgeTokenFor(s.state()))], [false, true]);
 });
+
+for (const [remover, approver] of [
+  [0, 1],
+  [1, 0],
+]) {
+  test(`judges: sage ${remover} removes one while the other is cut off and accepts its invite: it stays removed`, () => {
+    const s = begin({ ...ROOMS, durationMs: 600_000 });
+    const node = s.contest.keys.signer(50).id;
+    s.cutUntil(90, [1, 3]);
+    s.until(80);
+    s.order({ type: "judge", node, trusted: false, name: "judge" }, remover);
+    const request = { name: "judge", proof: judgeProofOf(judgeTokenFor(s.state()), node) };
+    s.world.hosts[approver].receive(node, "direct", s.sign(50, "judge-request", request));
+    s.until(85);
+    assert.equal(isTrustedJudge(s.ledger(approver), node), true);
+    s.until(130);
+    s.assertRepaired();
+    assert.equal(isTrustedJudge(s.ledger(), node), false);
+  });
+}

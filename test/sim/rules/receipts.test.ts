@@ -23,8 +23,10 @@ for (const protocol of [4, 5, 6]) {
     );
     const id = submissionIdOf(submission);
     const fact = { ...program, type: "receipt", submission: id, submitter: guest, council: [] };
-    const body = codec.encode(voucherShape, { guest, displayName: "Bea", at, startedAt: null, submission: fact });
-    const signedBy = (node) => signMessage(keys.signer(node), contest, VOUCHER_KIND, body);
+    const signedBy = (node, submitter = guest) => {
+      const voucher = { guest, displayName: "Bea", at, startedAt: null, submission: { ...fact, submitter } };
+      return signMessage(keys.signer(node), contest, VOUCHER_KIND, codec.encode(voucherShape, voucher));
+    };
     const isTaken = (changes) => {
       const replies = s.command(0, { type: "return-receipt", guest, receipt: signedBy(0), submission, ...changes });
       s.until(s.world.now / 1e6 + 3);
@@ -32,6 +34,7 @@ for (const protocol of [4, 5, 6]) {
     };
     const wrong = [
       { receipt: signedBy(1) },
+      { receipt: signedBy(0, s.id(1)) },
       { receipt: { ...signedBy(GUEST), signer: s.id(0) } },
       { submission: other },
       { submission: undefined },

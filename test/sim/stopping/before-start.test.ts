@@ -1,9 +1,13 @@
 /** A fleet is usually started, scaled and tried out before its contest begins. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { signKeyReplacement } from "../../../sage/index.ts";
 import { judgesView } from "../../../sessions/secrecy/view.ts";
 import { peersOf } from "../../../sessions/view.ts";
+import { recoveryKeyOf } from "../../../sim/contest/standbys.ts";
+import { FaultInjector } from "../../../sim/faults/injector.ts";
 import { ContestWorld, idealKeys, plainScenario } from "../../../sim/index.ts";
+import { encodeBody, signMessage } from "../../../src/model/index.ts";
 import { fleet, range } from "./script.ts";
 
 /** The contest starts when its contestant is switched on. */
@@ -15,7 +19,7 @@ function waiting(options, contestant) {
   world.runUntil(4e6);
   const sage = contest.stateOf(world.hosts[0]);
   assert.equal(sage.live, null);
-  return { world, sage };
+  return { contest, world, sage };
 }
 
 test("judges before the start: all are listed, and those that have left leave no row", () => {
@@ -26,13 +30,63 @@ test("judges before the start: all are listed, and those that have left leave no
   assert.deepEqual([judgesView(sage).judges.length, peersOf(sage).length], [2, 1]);
 });
 
-test("judges before the start: a standby does not approve one that the organizer has removed", () => {
-  const machines = { sages: 2, appointed: { 1: "standby" }, lateJoiners: { 3: 1, 4: 1 } };
-  const { world, sage } = waiting({ ...fleet(2), ...machines }, 2);
-  const [removed, kept] = [world.hosts[3].id, world.hosts[4].id];
-  world.command(0, { type: "order", wish: { type: "judge", node: removed, trusted: false, name: "judge" } }, () => {});
-  world.start(2);
-  world.runUntil(30e6);
-  const { judges, sourceKeys } = sage.live.ledger.secrecy;
-  assert.deepEqual([judges.get(removed).trusted, judges.get(kept).trusted, sourceKeys.size], [false, true, 0]);
+const WITH_STANDBY = { ...fleet(2), sages: 2, appointed: { 1: "standby" }, lateJoiners: { 3: 1, 4: 1 } };
+
+for (const remover of [0, 1]) {
+  test(`judges before the start: one that sage ${remover} has removed is never approved by the other`, () => {
+    const { world, sage } = waiting(WITH_STANDBY, 2);
+    const [removed, kept] = [world.hosts[3].id, world.hosts[4].id];
+    world.command(remover, { type: "order", wish: { type: "judge", node: removed, trusted: false, name: "judge" } });
+    world.start(2);
+    world.runUntil(30e6);
+    const { judges, sourceKeys } = sage.live.ledger.secrecy;
+    assert.deepEqual([judges.get(removed).trusted, judges.get(kept).trusted, sourceKeys.size], [false, true, 0]);
+  });
+}
+
+function replaceKey({ contest: { contest, keys, scenario }, world, sage: { self, now, joining } }) {
+  const key = recoveryKeyOf(scenario, keys.signer);
+  const appointment = { key, contest, seats: joining.seats, seat: self, to: self, addresses: [], now };
+  const body = encodeBody("authorities", { messages: [signKeyReplacement(appointment, keys.signer(50).id)] });
+  world.hosts[0].receive(self, "direct", signMessage(keys.signer(0), contest, "authorities", body));
+}
+
+test("lock-out before the start: the judges that came with the old invite are not approved", () => {
+  const early = waiting(WITH_STANDBY, 2);
+  replaceKey(early);
+  early.world.start(2);
+  early.world.runUntil(30e6);
+  assert.equal(early.sage.live.ledger.secrecy.judges.size, 0);
+});
+
+test("lock-out before the start: the standby cannot start the contest, and its room joins the real one", () => {
+  const { contest, world, sage } = waiting({ sages: 2, appointed: { 1: "standby" }, participants: 3 }, 4);
+  const cut = { type: "partition", atMs: 4001, side: [1, 3], oneWay: false, forMs: 30_000 };
+  new FaultInjector(world, () => undefined).schedule([cut]);
+  world.runUntil(5e6);
+  replaceKey({ contest, world, sage });
+  world.runUntil(12e6);
+  world.command(1, { type: "open-contest", inMs: null });
+  world.runUntil(50e6);
+  const listAt = (node) => contest.stateOf(world.hosts[node]).live?.basis.rosterHash;
+  assert.notEqual(listAt(3), undefined);
+  assert.deepEqual([listAt(0), listAt(2)], [undefined, undefined]);
+  world.start(4);
+  world.runUntil(80e6);
+  assert.equal(listAt(3), sage.live.basis.rosterHash);
+});
+
+test("lock-out before the start: the standby cannot ban a contestant", () => {
+  const { contest, world, sage } = waiting({ sages: 2, appointed: { 1: "standby" }, participants: 2 }, 3);
+  replaceKey({ contest, world, sage });
+  const sign = (kind, body) => signMessage(contest.keys.signer(1), contest.contest, kind, encodeBody(kind, body));
+  const ban = sign("removal", { node: world.hosts[2].id, at: sage.now, reason: "a rival" });
+  world.runUntil(5e6);
+  for (const message of [ban, sign("admissions", { messages: [ban] })])
+    world.hosts[0].receive(world.hosts[1].id, "direct", message);
+  world.start(3);
+  world.runUntil(6e6);
+  world.command(0, { type: "open-contest", inMs: null });
+  world.runUntil(25e6);
+  assert.ok(sage.live.ledger.maps.members.has(world.hosts[2].id));
 });

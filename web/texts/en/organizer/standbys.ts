@@ -38,7 +38,7 @@ export const standbyTexts = translated("organizer/standbys", {
       : `The contest can be recovered from ${counted(count, "other machine")}.`,
   replace: "Replace the key",
   replaceMore:
-    "Do this if the recovery key or one of your machines may be in the wrong hands. The old key, your standbys and your earlier backups will stop working for this contest. A thief still knows the tests and the logins, so reset the logins too.",
+    "Do this if the recovery key or one of your machines may be in the wrong hands. The old key, your standbys, your trusted judges and your earlier backups will stop working for this contest. A thief still knows the tests and the logins, so reset the logins too.",
   precautions: {
     "recovery-key": "If this machine is lost, your recovery key lets another one take over.",
     backup: "Your backup can continue the contest on another machine.",
