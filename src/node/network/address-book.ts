@@ -3,7 +3,7 @@
  * the store keeps its entries across restarts.
  */
 import type { NodeId } from "../../model/index.ts";
-import { relayIn, withoutPeer } from "./addresses.ts";
+import { isPublic, relayIn, withoutPeer } from "./addresses.ts";
 import { backoffMs } from "./backoff.ts";
 import type { DialFailure } from "./dialer.ts";
 import {
@@ -16,6 +16,9 @@ import {
   REDIAL_MAX_MS,
   SAGE_REDIAL_MS,
 } from "./limits.ts";
+
+/** If this node was the one that moved, these are its way back to the others. */
+const DEPARTED_KEPT = 8;
 
 export interface KnownPeer {
   readonly id: NodeId;
@@ -120,6 +123,18 @@ export class AddressBook {
   forgetVisitor(id: NodeId): void {
     const peer = this.#peers.get(id);
     if (peer?.addresses.length === 0 && !peer.keep && peer.lastRelay === null) this.#peers.delete(id);
+  }
+
+  /** Forgets all but the last few of these peers, and returns those that it has forgotten. */
+  forgetDeparted(ids: readonly NodeId[]): readonly NodeId[] {
+    const spare = ids.filter((id) => {
+      const peer = this.#peers.get(id);
+      // A machine with a public address may be unable to dial this node when it returns.
+      return peer?.keep === false && !peer.addresses.some((each) => relayIn(each) === undefined && isPublic(each));
+    });
+    const forgotten = spare.slice(0, -DEPARTED_KEPT);
+    for (const id of forgotten) this.#peers.delete(id);
+    return forgotten;
   }
 
   connected(id: NodeId, nowMs: number): void {

@@ -35,6 +35,9 @@ export interface Libp2pNetworkOptions extends TraversalOptions {
   readonly remembered?: readonly { readonly id: NodeId; readonly addresses: readonly string[] }[];
   /** Called when a peer's addresses are new or changed, for the store. */
   readonly onPeerLearned?: (id: NodeId, addresses: readonly string[]) => void;
+  /** Peers that have probably left for good, the earliest first. */
+  readonly departed?: () => readonly NodeId[];
+  readonly onPeerForgotten?: (id: NodeId) => void;
   /** Kinds of direct messages that overtake others. */
   readonly isUrgent?: (kind: string) => boolean;
   /** Whether this node is a sage, which takes more connections and relays without a default limit. */
@@ -285,6 +288,8 @@ export class Libp2pNetwork implements Network {
     this.#traversal.onTick(nowMs);
     if (nowMs < this.#nextAskMs) return;
     this.#nextAskMs = nowMs + ASK_AGAIN_MS;
+    const departed = this.#options.departed?.().filter((id) => !this.#peers.isConnected(id)) ?? [];
+    for (const id of this.#book.forgetDeparted(departed)) this.#options.onPeerForgotten?.(id);
     const connected = this.#peers.connectedPeers();
     const chosen = connected[Math.floor(Math.random() * connected.length)];
     if (chosen !== undefined) void this.#ask(chosen);

@@ -4,7 +4,7 @@ import { mkdir } from "node:fs/promises";
 import path from "node:path";
 import type { SageConfig } from "../../../sage/index.ts";
 import { packLanguagesOf } from "../../../sandbox/packs/using/index.ts";
-import type { ParticipantConfig } from "../../../sessions/index.ts";
+import type { ParticipantConfig, ParticipantState } from "../../../sessions/index.ts";
 import { type Capabilities, type Hash, LANGUAGES, type NodeId, type SealingBox } from "../../model/index.ts";
 import { BundleFiles, serveBundles } from "../bundles/index.ts";
 import { fastSharedPoint, fastSigner, fastVerifier, sealedBox } from "../identity/index.ts";
@@ -46,6 +46,8 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     stun: settings.stun,
     isUrgent: (kind) => laneOf(kind) === "urgent",
     onPeerLearned: (id, addresses) => void rememberPeer(store, id, addresses).catch(() => undefined),
+    departed: (): readonly NodeId[] => departedJudges(machine.participant),
+    onPeerForgotten: (id) => void forgetPeer(store, id).catch(() => undefined),
   });
   const signer = fastSigner(secretKey);
   // A machine with the judges' invite does not register: an order of a sage makes it a trusted judge.
@@ -153,6 +155,17 @@ function letterBoxOf({ secretKey, organized }: NodeOptions): SealingBox {
 
 export async function rememberPeer(store: Store, id: NodeId, addresses: readonly string[]): Promise<void> {
   await section(store, "peers/").write([{ key: id, value: new TextEncoder().encode(JSON.stringify(addresses)) }]);
+}
+
+async function forgetPeer(store: Store, id: NodeId): Promise<void> {
+  await section(store, "peers/").write([{ key: id, value: undefined }]);
+}
+
+/** A fleet's judges return under new keys. A member keeps its key, so it is left out. */
+function departedJudges({ live }: ParticipantState): readonly NodeId[] {
+  if (live === null) return [];
+  const { secrecy, maps } = live.ledger;
+  return [...secrecy.lockedOut, ...secrecy.away].filter((node) => !maps.members.has(node));
 }
 
 export async function rememberedPeers(store: Store): Promise<readonly { id: NodeId; addresses: readonly string[] }[]> {

@@ -27,3 +27,13 @@ test("a peer that leaves is forgotten only if it has given no address", () => {
     ["member"],
   );
 });
+
+test("departed judges are forgotten, except the last eight, a sage and one with a public address", () => {
+  const book = new AddressBook("self");
+  const judges = Array.from({ length: 11 }, (_, index) => `judge ${index}`);
+  book.remember("sage", ["/ip4/10.0.0.1/tcp/9000"], 0, 0, true);
+  book.remember("server", ["/dns4/judge.example.org/tcp/9000"], 0, 0);
+  for (const id of judges) book.remember(id, ["/ip4/10.0.0.2/tcp/9000"], 0, 0);
+  assert.deepEqual(book.forgetDeparted(["sage", "server", ...judges, "unknown"]), judges.slice(0, 3));
+  assert.equal(book.all().length, 10);
+});
