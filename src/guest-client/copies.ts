@@ -13,7 +13,7 @@ export interface Copy extends HeldCopy {
   /** The contest and the guest. */
   readonly owner: string;
   readonly characters: number;
-  /** In base64. */
+  /** The voucher in base64, under the name that browsers have stored. */
   readonly receipt?: string;
   readonly startedAt?: number | null;
 }
@@ -53,7 +53,7 @@ export class Copies {
     if (submission !== null) this.#memory.write(`${NAME}/${submission}`, content);
   }
 
-  addReceipt(issued: Omit<Copy, "owner" | "characters">): void {
+  addVoucher(issued: Omit<Copy, "owner" | "characters">): void {
     const owner = this.#owner();
     const isIts = (copy: Copy): boolean => copy.owner === owner && copy.submission === issued.submission;
     this.#save(this.#all().map((copy) => (isIts(copy) ? { ...copy, ...issued } : copy)));

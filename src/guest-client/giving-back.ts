@@ -86,16 +86,16 @@ export class CopyKeeper {
     const key = store.key().text;
     const copies = store.copies.own().map(({ submission, at }) => ({ submission, at }));
     if (copies.length === 0) return true;
-    const { missing, receipts, name, sources } = await host.ask("compare-copies", { copies });
+    const { missing, receipts: vouchers, name, sources } = await host.ask("compare-copies", { copies });
     // Someone else may have signed in meanwhile.
     if (store.key().text !== key) return true;
-    for (const receipt of receipts) store.copies.addReceipt(receipt);
+    for (const voucher of vouchers) store.copies.addVoucher(voucher);
     if (name !== null) this.#onName(name);
     const lost = missing.filter((id) => id === null || store.lost(id));
     const isRefused = lost.includes(null) && !(await this.#outbox.giveBack(host, null));
     if (lost.length > 0) await this.#outbox.presentAgain(host);
     const areReturned = await returnSources(host, store.copies, sources);
-    const awaitsReceipts = receipts.length > 0 && store.copies.own().some(({ at }) => at === null);
-    return isRefused || (lost.length === 0 && !awaitsReceipts && areReturned);
+    const awaitsVouchers = vouchers.length > 0 && store.copies.own().some(({ at }) => at === null);
+    return isRefused || (lost.length === 0 && !awaitsVouchers && areReturned);
   }
 }

@@ -1,6 +1,6 @@
 /**
  * Asks a peer for the peers that it knows (`/dikast/peers/1`), and gives it this node's addresses. Of two nodes that
- * ask the same sage, the later one learns of the earlier one, so a small network connects within one round. Answers are
+ * ask the same sage, the later one learns of the earlier one, so a small network connects in one exchange. Answers are
  * only hints, because a dialled node proves its identity.
  */
 import type { Connection, Stream } from "@libp2p/interface";

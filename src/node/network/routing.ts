@@ -13,7 +13,7 @@ import type { Relays } from "./relays.ts";
 
 /** How long the direct addresses are tried alone. A peer that names relays has found out that it cannot be dialled. */
 const RELAY_AFTER_MS = { named: 200, unnamed: 1_500 };
-/** Neighbours that are asked for a peer in one round, apart from the relays that it names. */
+/** Neighbours that are asked for a peer in one attempt, apart from the relays that it names. */
 const NEIGHBOURS_ASKED = 3;
 /** Relays come and go while a dial waits for addresses that never answer. */
 const ROUND_PAUSES_MS = [0, 1_000, 2_000, 3_000];
@@ -43,7 +43,7 @@ export async function connectTo(peer: KnownPeer, options: RoutingOptions): Promi
   const directCount = steps.length;
   const namesRelays = peer.addresses.some((address) => relayIn(address) !== undefined);
   if (relays !== undefined) {
-    // A peer whose addresses all refuse at once has probably stopped, and one round is enough to find out.
+    // A peer whose addresses all refuse at once has probably stopped, and one attempt is enough to find out.
     const keepsTrying = (): boolean => namesRelays || failures.length < directCount;
     steps.push({
       afterMs: RELAY_AFTER_MS[namesRelays ? "named" : "unnamed"],

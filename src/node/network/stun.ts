@@ -99,11 +99,11 @@ export async function askStun(servers: readonly StunServer[]): Promise<readonly 
     answers.push({ server: { host: from.address, port: from.port }, mapped });
     if (open.size === 0) resolve();
   });
-  // Counted in rounds and not by the clock, so that a pause of this process is not taken for silence.
-  let rounds = ASK_TIMEOUT_MS / RESEND_MS;
+  // Counted in attempts and not by the clock, so that a pause of this process is not taken for silence.
+  let attempts = ASK_TIMEOUT_MS / RESEND_MS;
   const send = (): void => {
-    rounds -= 1;
-    if (rounds < 0 || answers.length > 0) return resolve();
+    attempts -= 1;
+    if (attempts < 0 || answers.length > 0) return resolve();
     for (const [id, { host, port }] of open)
       socket.send(header(BINDING_REQUEST, 0, Buffer.from(id, "hex")), port, host, ignore);
   };

@@ -328,7 +328,7 @@ export class Roster {
     this.#copy = text;
   }
 
-  /** One round waits for the log, and at most one more is queued behind it. */
+  /** One update waits for the log, and at most one more is queued behind it. */
   async #log(): Promise<void> {
     if (!this.#isLoggingQueued) {
       this.#isLoggingQueued = true;

@@ -20,7 +20,7 @@ const REPLY = { shape: codec.bytes(INSTANCE_BYTES, INSTANCE_BYTES), bytesMax: 64
 const INTERVAL_MS = 5_000;
 /** The warning ends after this long without a report. */
 const WARNING_MS = 4 * INTERVAL_MS;
-/** The number of peers that one round asks. */
+/** The number of peers that one check asks. */
 const PEERS_MAX = 16;
 
 export class CopyWatch {

@@ -81,14 +81,14 @@ export class LevelStore implements Store {
   }
 
   /**
-   * LevelDB drops an old value only when it merges two tables, and the first round may leave a table that was never
+   * LevelDB drops an old value only when it merges two tables, and the first pass may leave a table that was never
    * merged. Deleting both ends of the key range makes a new table that overlaps all the others.
    */
   async purge(): Promise<void> {
     const [first, last] = ["\0", KEY_END];
     // The type of `Level` has only what browsers offer too.
     const level = this.#level as unknown as { compactRange(from: string, to: string): Promise<void> };
-    for (let round = 0; round < 2; round += 1) {
+    for (let pass = 0; pass < 2; pass += 1) {
       await this.write([first, last].map((key) => ({ key, value: undefined })));
       await level.compactRange(first, last).catch((cause: unknown) => {
         throw new StoreError("DIKAST_STORE_WRITE", "the store cannot be compacted", { cause });
