@@ -14,7 +14,8 @@ import { supports } from "../../model/protocol-versions.ts";
 import type { BundleFiles } from "../bundles/index.ts";
 import type { PackProgress } from "../readiness/index.ts";
 import type { Logger } from "./logging.ts";
-import { type ProblemLibrary, withSignal } from "./problem-library.ts";
+import type { ProblemLibrary } from "./problem-library.ts";
+import { withSignal } from "./waiting.ts";
 
 /** The first seconds of a node belong to registration, unless a job needs the pack sooner. */
 const FETCH_AFTER_MS = 3_000;

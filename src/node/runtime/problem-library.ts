@@ -3,26 +3,27 @@
  * released, and gives the judge a problem with its directory. Its state survives a restart. Unpacked problems are an
  * LRU cache, and are reopened from their bundles when needed.
  */
-import { existsSync, readFileSync, statSync } from "node:fs";
-import { readdir, rm, stat } from "node:fs/promises";
+import { existsSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import path from "node:path";
 import type { Checksums } from "../../../sandbox/index.ts";
 import type { ProblemState } from "../../api/views/index.ts";
-import type { Hash, NodeId, Problem } from "../../model/index.ts";
-import { type BundleFiles, fetchBundle, type FetchOptions } from "../bundles/index.ts";
-import type { Host } from "../network/host.ts";
-import { openSealed, PROBLEM_FILE } from "../packing/index.ts";
+import type { Hash } from "../../model/index.ts";
+import { fetchBundle, type FetchOptions } from "../bundles/index.ts";
+import { openSealed } from "../packing/index.ts";
+import { type BundleSources, KeptBundles } from "./kept-bundles.ts";
 import type { Logger } from "./logging.ts";
 import { inspectUnpacked, isUnchanged, noteChecksum } from "./unpacked-checksum.ts";
+import { bytesBelow, type ProblemOnDisk, readProblem, type Unpacked } from "./unpacked-problem.ts";
+import { backOff, Pauses, withSignal } from "./waiting.ts";
 
-/** The delay before retrying a fetch that no peer could serve, or that did not fit on the disk. */
-const RETRY_FIRST_MS = 100;
-const RETRY_MAX_MS = 5_000;
+// Released versions exported these from here.
+export { type ProblemOnDisk, withSignal };
+
 /** A node's first seconds are reserved for registration and the first elections. */
 const FIRST_FETCH_MS = 6_000;
 const SETTLED_MS = 1_000;
 const REPAIR_WAIT_MS = 20_000;
-const PROBLEM_FILE_BYTES_MAX = 16 * 1024 * 1024;
 /** The minimum interval between progress reports. */
 const PROGRESS_EVERY_MS = 250;
 
@@ -33,11 +34,6 @@ export interface LibraryEntry {
   readonly content: Hash | null;
   /** Secret tests. They are fetched like any bundle, but do not count as a problem of their own. */
   readonly isLocked?: boolean;
-}
-
-export interface ProblemOnDisk {
-  readonly problem: Problem;
-  readonly directory: string;
 }
 
 /** A problem whose files stay where they are until it is released. */
@@ -67,12 +63,7 @@ export interface ProblemStatus {
   readonly fault: string | null;
 }
 
-export interface ProblemLibraryOptions {
-  readonly files: BundleFiles;
-  readonly host: Host;
-  readonly peers: () => readonly NodeId[];
-  /** Searches beyond the connected peers for a node that has a bundle. */
-  readonly find?: (bundle: Hash) => void;
+export interface ProblemLibraryOptions extends BundleSources {
   /** Unpacked packages, one folder per bundle. */
   readonly directory: string;
   /** The total size of unpacked problems. The one that is needed next may exceed it. */
@@ -82,11 +73,6 @@ export interface ProblemLibraryOptions {
   readonly onOpened?: (problem: string) => void;
   readonly onChanged?: (status: ProblemStatus) => void;
   readonly onDamage?: (damage: LibraryDamage) => void;
-}
-
-interface Unpacked extends ProblemOnDisk {
-  readonly bytes: number;
-  readonly checksums: Checksums;
 }
 
 interface Entry extends LibraryEntry {
@@ -108,15 +94,15 @@ export class ProblemLibrary {
   #options: ProblemLibraryOptions;
   readonly #entries = new Map<string, Entry>();
   readonly #keys = new Map<string, Uint8Array>();
-  readonly #wakeups = new Set<() => void>();
-  readonly #keepFromMs = new Map<Hash, number>();
-  readonly #keeping = new Map<Hash, Promise<void>>();
+  readonly #pauses = new Pauses();
+  readonly #kept: KeptBundles;
   readonly #abort = new AbortController();
   #fetchFromMs = performance.now() + FIRST_FETCH_MS;
   #clock = 0;
 
   constructor(options: ProblemLibraryOptions) {
     this.#options = options;
+    this.#kept = new KeptBundles(options, this.#pauses, this.#abort.signal);
   }
 
   /** Starts fetching; entries are known from the manifest. Repeated calls are harmless. */
@@ -144,18 +130,18 @@ export class ProblemLibrary {
   /** The key that opens a problem's bundle. */
   release(problem: string, key: Uint8Array): void {
     this.#keys.set(problem, key);
-    this.#wake();
+    this.#pauses.endAll();
   }
 
   /** A new peer may be able to serve a stalled fetch. */
   peerConnected(): void {
-    this.#wake();
+    this.#pauses.endAll();
   }
 
   /** Called once there is a leader, when the work that is more urgent than fetching is nearly over. */
   settled(): void {
     this.#fetchFromMs = Math.min(this.#fetchFromMs, performance.now() + SETTLED_MS);
-    this.#wake();
+    this.#pauses.endAll();
   }
 
   /** Problems whose content is readable here. */
@@ -179,7 +165,7 @@ export class ProblemLibrary {
     const entry = this.#entries.get(problem);
     if (entry === undefined) throw new Error(`the problem ${problem} is not known at this node`);
     entry.users += 1;
-    this.#wake();
+    this.#pauses.endAll();
     try {
       // A timeout is costly to set up, and the problem is nearly always open.
       const needsTimeout = entry.unpacked === null && waitMs !== undefined;
@@ -213,31 +199,14 @@ export class ProblemLibrary {
     }
   }
 
-  /**
-   * Fetches bundles that are not opened here, after `inMs`. The earliest deadline wins. Resolves when they are
-   * complete, or when the node stops.
-   */
+  /** See {@link KeptBundles.keep}. */
   async keep(bundles: readonly Hash[], inMs: number, onProgress?: FetchOptions["onProgress"]): Promise<void> {
-    const fromMs = performance.now() + inMs;
-    for (const bundle of bundles) {
-      const known = this.#keepFromMs.get(bundle);
-      this.#keepFromMs.set(bundle, Math.min(known ?? fromMs, fromMs));
-      if (known === undefined)
-        this.#keeping.set(
-          bundle,
-          this.#fetchToKeep(bundle, onProgress)
-            .catch(() => undefined)
-            // If it is damaged later, it has to be fetched again.
-            .finally(() => this.#keepFromMs.delete(bundle)),
-        );
-    }
-    this.#wake();
-    for (const bundle of bundles) await this.#keeping.get(bundle);
+    await this.#kept.keep(bundles, inMs, onProgress);
   }
 
   close(): void {
     this.#abort.abort(new Error("the node stops"));
-    this.#wake();
+    this.#pauses.endAll();
   }
 
   /** Concurrent callers share one attempt to open it. */
@@ -259,7 +228,7 @@ export class ProblemLibrary {
       } catch (error) {
         this.#abort.signal.throwIfAborted();
         this.#fail(entry, error);
-        await this.#pause(backOff(failures));
+        await this.#pauses.wait(backOff(failures));
       }
     }
     this.#clock += 1;
@@ -334,7 +303,7 @@ export class ProblemLibrary {
       if (await fetchBundle(bundle, { files, host, sources: peers, signal, onProgress })) break;
       signal.throwIfAborted();
       find?.(bundle);
-      await this.#pause(backOff(failures));
+      await this.#pauses.wait(backOff(failures));
     }
     const total = (await files.index(bundle))?.index.chunkHashes.length ?? 0;
     logger.info({ problem, bundle }, "bundle is here");
@@ -343,29 +312,13 @@ export class ProblemLibrary {
     onFetched?.(problem, bundle);
   }
 
-  async #fetchToKeep(bundle: Hash, onProgress: FetchOptions["onProgress"] = () => undefined): Promise<void> {
-    const { files, host, peers, find } = this.#options;
-    const { signal } = this.#abort;
-    const leftMs = (): number => (this.#keepFromMs.get(bundle) ?? 0) - performance.now();
-    for (let failures = 0; !(await files.isComplete(bundle)); signal.throwIfAborted()) {
-      if (leftMs() > 0) {
-        await this.#pause(leftMs());
-        continue;
-      }
-      if (await fetchBundle(bundle, { files, host, sources: peers, signal, onProgress }).catch(() => false)) return;
-      find?.(bundle);
-      await this.#pause(backOff(failures));
-      failures += 1;
-    }
-  }
-
   /** A judge that needs it now does not wait. */
   async #untilFirstFetch(entry: Entry): Promise<void> {
     if (await this.#options.files.isComplete(entry.bundle)) return;
     for (;;) {
       const leftMs = this.#fetchFromMs - performance.now();
       if (leftMs <= 0 || entry.users > 0) return;
-      await this.#pause(leftMs);
+      await this.#pauses.wait(leftMs);
       this.#abort.signal.throwIfAborted();
     }
   }
@@ -374,7 +327,7 @@ export class ProblemLibrary {
     for (;;) {
       const key = this.#keys.get(problem);
       if (key !== undefined) return key;
-      await this.#pause(60_000);
+      await this.#pauses.wait(60_000);
       this.#abort.signal.throwIfAborted();
     }
   }
@@ -421,53 +374,8 @@ export class ProblemLibrary {
       this.#options.logger.info({ problem: entry.problem }, "unpacked files make room");
     }
   }
-
-  async #pause(ms: number): Promise<void> {
-    const { promise, resolve } = Promise.withResolvers<void>();
-    const timer = setTimeout(resolve, ms);
-    this.#wakeups.add(resolve);
-    await promise;
-    clearTimeout(timer);
-    this.#wakeups.delete(resolve);
-  }
-
-  #wake(): void {
-    for (const resolve of this.#wakeups) resolve();
-  }
 }
 
 function statusOf({ problem, state, chunksDone, chunksTotal, fault }: Entry): ProblemStatus {
   return { problem, state, chunksDone, chunksTotal, fault };
-}
-
-function backOff(failures: number): number {
-  return Math.min(RETRY_MAX_MS, RETRY_FIRST_MS * 2 ** Math.min(failures, 10));
-}
-
-/** Synchronous, like every step between the key and the open problem; see `BundleFiles.chunks`. */
-function readProblem(directory: string, problem: string): Problem {
-  const file = path.join(directory, ...PROBLEM_FILE.split("/"));
-  if (statSync(file).size > PROBLEM_FILE_BYTES_MAX) throw new Error(`${problem}: its description is too large`);
-  return JSON.parse(readFileSync(file, "utf8")) as Problem;
-}
-
-async function bytesBelow(directory: string): Promise<number> {
-  let bytes = 0;
-  for (const entry of await readdir(directory, { recursive: true, withFileTypes: true }))
-    if (entry.isFile()) bytes += (await stat(path.join(entry.parentPath, entry.name))).size;
-  return bytes;
-}
-
-export async function withSignal<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
-  // The work continues without this caller, and its failure must not end the process as an unhandled rejection.
-  if (signal.aborted) work.catch(() => undefined);
-  signal.throwIfAborted();
-  const { promise, reject } = Promise.withResolvers<never>();
-  const onAbort = (): void => reject(signal.reason as Error);
-  signal.addEventListener("abort", onAbort, { once: true });
-  try {
-    return await Promise.race([work, promise]);
-  } finally {
-    signal.removeEventListener("abort", onAbort);
-  }
 }

@@ -2,7 +2,8 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { Sandbox } from "../../../sandbox/index.ts";
 import type { Manifest } from "../../model/index.ts";
-import { type ProblemLibrary, withSignal } from "./problem-library.ts";
+import type { ProblemLibrary } from "./problem-library.ts";
+import { withSignal } from "./waiting.ts";
 
 /** After this long, a slow judge is better than none. */
 const WARM_UP_MS_MAX = 5 * 60_000;

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate } from "node:timers/promises";
-import { withSignal } from "../../../src/node/runtime/problem-library.ts";
+import { withSignal } from "../../../src/node/runtime/waiting.ts";
 
 test("work that fails after its caller was cancelled is not an unhandled rejection", async () => {
   const failing = Promise.reject(new Error("the node stops"));

@@ -1,0 +1,41 @@
+/** Waits that can end early. */
+
+/** The delay before retrying a fetch that no peer could serve, or that did not fit on the disk. */
+const RETRY_FIRST_MS = 100;
+const RETRY_MAX_MS = 5_000;
+
+export function backOff(failures: number): number {
+  return Math.min(RETRY_MAX_MS, RETRY_FIRST_MS * 2 ** Math.min(failures, 10));
+}
+
+/** Pauses that all end when something happens that they may be waiting for. */
+export class Pauses {
+  readonly #wakeups = new Set<() => void>();
+
+  async wait(ms: number): Promise<void> {
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const timer = setTimeout(resolve, ms);
+    this.#wakeups.add(resolve);
+    await promise;
+    clearTimeout(timer);
+    this.#wakeups.delete(resolve);
+  }
+
+  endAll(): void {
+    for (const resolve of this.#wakeups) resolve();
+  }
+}
+
+export async function withSignal<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
+  // The work continues without this caller, and its failure must not end the process as an unhandled rejection.
+  if (signal.aborted) work.catch(() => undefined);
+  signal.throwIfAborted();
+  const { promise, reject } = Promise.withResolvers<never>();
+  const onAbort = (): void => reject(signal.reason as Error);
+  signal.addEventListener("abort", onAbort, { once: true });
+  try {
+    return await Promise.race([work, promise]);
+  } finally {
+    signal.removeEventListener("abort", onAbort);
+  }
+}
