@@ -4,7 +4,7 @@
  */
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { readStateText, writeAtomic } from "../files/index.ts";
+import { writeAtomic } from "../files/index.ts";
 
 export const READ_ONLY_FILE = "read-only";
 /** In the data directory. The page restores generations here, each as a data directory of its own. */
@@ -22,10 +22,4 @@ export async function markRestored(directory: string, savedAt: number | undefine
   if (isRestored(directory)) return;
   const time = savedAt === undefined ? "" : ` of ${new Date(savedAt).toISOString()}`;
   await writeAtomic(path.join(directory, READ_ONLY_FILE), `This contest was restored from a backup${time}.\n`);
-}
-
-/** When the backup of a read-only contest was saved. Backups of 0.5.0 and earlier do not say. */
-export function backupTimeOf(directory: string): number | null {
-  const time = /backup of (\S+Z)\./.exec(readStateText(path.join(directory, READ_ONLY_FILE)) ?? "")?.[1];
-  return Date.parse(time ?? "") || null;
 }

@@ -9,7 +9,7 @@ import { backupAt, generationsIn } from "../../../src/host/backup/read.ts";
 import { restoreBackup, restoreContest } from "../../../src/host/backup/restore.ts";
 import { retained } from "../../../src/host/backup/retention.ts";
 import { deleteContest } from "../../../src/host/removal.ts";
-import { backupTimeOf } from "../../../src/host/restored.ts";
+import { READ_ONLY_FILE } from "../../../src/host/restored.ts";
 import { contestsIn } from "../../../src/node/config/index.ts";
 import { salvageStore } from "../../../src/node/store/index.ts";
 import { addContest, laptop, setMark } from "./laptop.ts";
@@ -68,9 +68,7 @@ test("generations: expired data is dropped, but a deleted contest can still be b
   await restoreContest(file, root, undefined, known);
   const [{ directory }] = contestsIn(root);
   const { records } = await salvageStore(path.join(directory, "store"));
-  assert.deepEqual(
-    [lastCopyOf, String(Buffer.from(records.get("mark"))), backupTimeOf(directory)],
-    [["one"], "80", savedAt],
-  );
+  assert.deepEqual([lastCopyOf, String(Buffer.from(records.get("mark")))], [["one"], "80"]);
+  assert.ok((await readFile(path.join(directory, READ_ONLY_FILE), "utf8")).includes(new Date(savedAt).toISOString()));
   await assert.rejects(restoreContest(file, root, undefined, known), /never replaces/);
 });
