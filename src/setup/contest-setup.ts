@@ -55,7 +55,6 @@ export class ContestSetup implements EditorTarget {
   readonly #converted = new WeakMap<object, Found>();
   readonly #listeners = new Set<() => void>();
   #open: Open | undefined;
-  /** The latest change. The next one waits for it. */
   readonly #lock = new Mutex();
   #notifyTimer: NodeJS.Timeout | undefined;
 

@@ -35,6 +35,7 @@ export interface Visitor {
 export abstract class OrganizerBackend implements PageBackend {
   readonly #node: PageBackend;
   protected readonly lock = new Mutex();
+  #unfinished = 0;
 
   abstract readonly operations: Routes;
 
@@ -48,7 +49,12 @@ export abstract class OrganizerBackend implements PageBackend {
     // The node refuses this unless its owner is an organizer.
     if (!row.allow.includes("owner")) await this.#node.call("contest-folder", {}, hooks);
     const caller = { ...hooks, roles: hooks.roles ?? (["owner", "organizer"] as const), target: {} };
-    return await this.lock.withLock(async () => await route(this.operations, operation, request, caller));
+    this.#unfinished += 1;
+    try {
+      return await this.lock.withLock(async () => await route(this.operations, operation, request, caller));
+    } finally {
+      this.#unfinished -= 1;
+    }
   }
 
   listen(listener: (event: PageEvent) => void): () => void {
@@ -65,6 +71,8 @@ export abstract class OrganizerBackend implements PageBackend {
 
   /** Resolves when no operation is running. */
   protected async idle(): Promise<void> {
-    await this.lock.withLock(() => undefined);
+    // An operation that has arrived during the wait could otherwise start a server that nothing closes.
+    do await this.lock.withLock(() => undefined);
+    while (this.#unfinished > 0);
   }
 }
