@@ -20,6 +20,7 @@ import { concealmentAt } from "../support/hidden-board.ts";
 import { dataDirectory, type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { version } from "../../src/host/version.ts";
 import { CommandError, counted, print, printJson, styled } from "../support/output.ts";
+import { REPLACE_OPTION } from "../support/replacing.ts";
 import { IF_ORGANIZER_IS_LOST } from "../support/survival.ts";
 
 const FORMATS = { tsv: standingsTsv, csv: standingsCsv, json: standingsJson, html: standingsHtml } as const;
@@ -51,6 +52,7 @@ export function registerExport(program: Command): void {
       ),
     )
     .option("-o, --out <file>", "the file, which is replaced (default: standard output)")
+    .option(...REPLACE_OPTION)
     .option("--full", "the standings with the results that the freeze hides (organizers)")
     .addOption(
       new Option("--unofficial", "the unfrozen standings after the end, if the organizer's machine is lost").conflicts([

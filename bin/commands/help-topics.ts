@@ -28,7 +28,7 @@ export const HELP_TOPICS: ReadonlyMap<string, string> = new Map(
   -p, --problem    a problem, by letter or short name
   -l, --language   a language
 
-\`create\` is another name for \`new\`. --data-dir and --json can also come before the command.
+\`create\` is another name for \`new\`. --data-dir and --json can also come before a command that has them.
 `,
     "exit-codes": `Exit codes:
   0    success; for \`submit --watch\`, the solution was accepted

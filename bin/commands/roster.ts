@@ -17,6 +17,7 @@ import { withApi } from "../support/api.ts";
 import { oneNamed } from "../support/nodes.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { CommandError, counted, EXIT_USAGE, print, printable, printJson, styled, table } from "../support/output.ts";
+import { REPLACE_OPTION } from "../support/replacing.ts";
 import { type AnswerOptions, answersTo, withMatch } from "./roster/questions.ts";
 
 export interface ImportOptions extends AnswerOptions {
@@ -100,10 +101,12 @@ export function addRosterCommands(parent: Command): void {
     .argument("[teams...]", "only these teams")
     .option("--address <url>", "the guests' address (default: this node's)")
     .option("-o, --out <file>", "the file to write", "login-cards.html")
+    .option(...REPLACE_OPTION)
     .action(writeCards);
   command("export")
     .description("write the teams with their passwords as CSV; put it into a contest folder to use it again")
     .option("-o, --out <file>", "the file to write", ROSTER_FILE)
+    .option(...REPLACE_OPTION)
     .action(async (options: OutOptions) => {
       const { text } = await withApi(options, async (api) => await api.call("roster-file", {}));
       if (text === null) throw noLogins();

@@ -10,6 +10,8 @@ export function withCommandFirst(args: readonly string[]): readonly string[] {
     else break;
   }
   const rest = args.slice(length);
+  // A command can follow "--", and must not run in the default data directory instead. Commander refuses this form.
+  if (rest[0] === "--") return args;
   const firstOption = rest.findIndex((arg) => arg.startsWith("-"));
   const words = firstOption === -1 ? rest.length : firstOption;
   // Without a command, only the help or the version can follow, and neither has these options.

@@ -6,7 +6,7 @@ import { rootDirectory } from "./options.ts";
 import { CommandError, printable, printNote } from "./output.ts";
 
 /** The other commands with these options refuse an existing file, or add to it. */
-const EXPORTERS: ReadonlySet<string> = new Set([
+export const EXPORTERS: ReadonlySet<string> = new Set([
   "cards",
   "combine",
   "export",
@@ -17,13 +17,17 @@ const EXPORTERS: ReadonlySet<string> = new Set([
 ]);
 const FILE_OPTIONS = ["out", "archive", "submissions", "feed"];
 
+/** Every exporter has this option. */
+export const REPLACE_OPTION = ["-y, --yes", "replace an existing file without asking"] as const;
+
 export async function askBeforeReplacing(_program: Command, command: Command): Promise<void> {
   const options: Readonly<Record<string, unknown>> = command.opts();
   if (!EXPORTERS.has(command.name())) return;
   const isJson = options["json"] === true;
   for (const file of FILE_OPTIONS.map((name) => options[name])) {
     if (typeof file !== "string" || statSync(file, { throwIfNoEntry: false })?.isFile() !== true) continue;
-    if (!isJson && (await confirm(`${printable(file)} already exists. Replace it?`)) === false)
+    const mayAsk = !isJson && options["yes"] !== true;
+    if (mayAsk && (await confirm(`${printable(file)} already exists. Replace it?`)) === false)
       throw new CommandError("DIKAST_EXISTS", `${file} was not replaced; choose another name`);
     try {
       const { keepCopy } = await import("../../src/files/replaced/index.ts");

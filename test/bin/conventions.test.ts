@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { HELP_TOPICS } from "../../bin/commands/help-topics.ts";
 import { createProgram, loadAllCommands } from "../../bin/commands/index.ts";
+import { EXPORTERS } from "../../bin/support/replacing.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { run } from "../support/in-process.ts";
 
@@ -53,4 +54,13 @@ test("commands: a wrong option with --json: a JSON error and exit code 2", async
 
 test("dikast version: prints what --version does", async () => {
   assert.equal((await run("version")).stdout, (await run("--version")).stdout);
+});
+
+test("commands: a leading --data-dir is never dropped", async (t) => {
+  assert.equal((await run("--data-dir", await temporaryDirectory(t), "--", "status")).code, 2);
+});
+
+test("commands: an export that would ask before replacing its file takes --yes", () => {
+  for (const command of below(program).filter((each) => EXPORTERS.has(each.name())))
+    assert.match(command.helpInformation(), /-y, --yes/, command.name());
 });
