@@ -330,10 +330,11 @@ class ArchiveAudit {
   }
 
   /** A dishonest council can log one. That must not spoil the archive, unless the peers' verdict still counts. */
-  #onFalseReceipt({ id, statement, override }: AuditedSubmission): void {
+  #onFalseReceipt({ id, submitter, statement, override }: AuditedSubmission): void {
     const text = `submission ${id} does not match its receipt`;
     const isRejected = statement?.cluster === TRUSTED && statement.verdict === "CE";
-    if (statement !== null && override === undefined && !isRejected) throw new Fault("source", text);
+    const isRuledOn = override !== undefined || this.#log?.ledger.administration.disqualified.has(submitter) === true;
+    if (statement !== null && !isRuledOn && !isRejected) throw new Fault("source", text);
     this.#remarks.push(`${text}, and no verdict of the peers counts for it`);
   }
 

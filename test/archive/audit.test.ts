@@ -115,7 +115,11 @@ test("archive: a receipt differs from its source: the audit fails until the jury
     );
   };
   assert.equal((await audited()).ok, false);
-  const [submission] = made.audit.ledger.submissions.keys();
+  const [[submission, { submitter }]] = made.audit.ledger.submissions;
+  for (const out of [true, false]) {
+    made.order({ type: "disqualify", node: submitter, out, reason: "x" });
+    assert.equal((await audited()).ok, out);
+  }
   made.order({
     type: "override",
     submission,
