@@ -105,6 +105,8 @@ export const CAPABILITIES = {
   confirmations: 6,
   /** An attested time counts even if it fell into a pause that its signers had not heard of. */
   attestedInPause: 6,
+  /** Neither a dispute panel nor an earlier rejudging undoes a rejudging on newer tests. */
+  lastingRejudgings: 6,
   /** A dropped branch that is longer than one message is delivered in parts. */
   longBranches: 6,
   /** The manifest can declare an exam, and a team can get extra time after the final tests if those are secret. */

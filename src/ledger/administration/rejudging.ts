@@ -109,7 +109,7 @@ export function applyRejudging(ledger: Ledger, id: Hash): void {
   if (rejudging === undefined) return;
   for (const submission of rejudging.submissions) {
     const verdict = rejudging.results.get(submission.id);
-    if (verdict === undefined || verdict === null) continue;
+    if (verdict === undefined || verdict === null || isOutdated(ledger, submission, verdict)) continue;
     submission.verdict = verdict;
     ledger.verdicts.push(verdict);
     rescore(ledger.standings, submission);
@@ -117,6 +117,27 @@ export function applyRejudging(ledger: Ledger, id: Hash): void {
   // Only final tests can be applied before they have finished.
   if (rejudging.status === "judging") cancelRejudging(ledger, id);
   rejudging.status = "applied";
+  dropOutdatedResults(ledger);
+}
+
+/** Whether a later rejudging, on newer tests, has been applied since this result. */
+export function isOutdated(ledger: Ledger, submission: LedgerSubmission, { statement }: LedgerVerdict): boolean {
+  const current = submission.verdict?.statement.attempt ?? 0;
+  if (!supports(ledger.basis.manifest, "lastingRejudgings") || current <= statement.attempt) return false;
+  const revisionOf = (attempt: number): number => submission.assignments[attempt - 1]?.revision ?? 0;
+  return revisionOf(statement.attempt) < revisionOf(current);
+}
+
+/** The previews of the open rejudgings must not show changes that applying them would skip. */
+function dropOutdatedResults(ledger: Ledger): void {
+  for (const { status, submissions, before, results } of ledger.administration.rejudgings.values()) {
+    if (status !== "judging" && status !== "judged") continue;
+    for (const submission of submissions) {
+      const { id } = submission;
+      const result = results.get(id);
+      if (result != null && isOutdated(ledger, submission, result)) results.set(id, before.get(id) ?? null);
+    }
+  }
 }
 
 export function cancelRejudging(ledger: Ledger, id: Hash): void {

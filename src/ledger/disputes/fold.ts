@@ -14,6 +14,7 @@ import {
   supports,
   type LogHead,
 } from "../../model/index.ts";
+import { isOutdated } from "../administration/rejudging.ts";
 import { isOutOfAttempts } from "../attempts.ts";
 import { closingLeadMs, sessionAt, sessionStart } from "../clusters/session-clock.ts";
 import { beaconOf, mapOf } from "../clusters/history.ts";
@@ -292,6 +293,8 @@ export function applyDisputeVerdict(
 /** With another sandbox, only a trusted judge may replace a verdict, and only if more than the figures differ. */
 function isDecisive(ledger: Ledger, { submission, before }: Hearing, { statement }: LedgerVerdict): boolean {
   const old = before.statement;
+  // The panel has run the tests of the disputed verdict, which a rejudging may have replaced meanwhile.
+  if (isOutdated(ledger, submission, before)) return false;
   // The organizer's machines outrank the peers. If one has confirmed the verdict, a panel can only agree.
   if (wasRerun(submission) && !keepsSecrets(ledger) && !sameFinding(old, statement)) return false;
   if (areComparable(ledger, submission, old, statement)) return true;
@@ -370,7 +373,8 @@ function close(
     liars: [...liars].sort(),
   };
   disputes.heard.push(heard);
-  if (submission.verdict !== null) disputes.decided.set(submission.verdict, heard);
+  if (submission.verdict !== null && !isOutdated(ledger, submission, before))
+    disputes.decided.set(submission.verdict, heard);
   const vindicated = found === undefined ? [] : [...dissents.keys()].filter((node) => !liars.has(node));
   const cleared = vindicated.flatMap((node) => clearFault(ledger, node, submission.id, index));
   return [
