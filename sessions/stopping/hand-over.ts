@@ -15,6 +15,8 @@ import { greet } from "../liveness/greeting.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import { reportStatus } from "../secrecy/duties.ts";
 import type { Live, Machine } from "../state.ts";
+import { holdsEarlierTime } from "../submissions/attesting.ts";
+import { awaitsReceipts, deliver } from "../submissions/outbox.ts";
 import { reply } from "../submissions/watches.ts";
 import { mayAnswer, mayCouncilAnswer, replaceClusterLeader } from "./departures.ts";
 import { HAND_OVER_MS_MAX, type HandOverOutcome, type Stopping } from "./state.ts";
@@ -26,6 +28,8 @@ const TICK_MS = 50;
 export function beginHandOver(m: Machine, request: string): void {
   m.stopping ??= { since: m.now, requests: [], askedAt: 0, isRefused: false, waitsForCandidateSince: null };
   m.stopping.requests.push(request);
+  // The contest may be over when this node is back, so what it has acknowledged needs its time now.
+  if (m.outbox.size > 0) deliver(m);
   continueHandOver(m);
 }
 
@@ -45,7 +49,8 @@ function advance(m: Machine, live: Live, stopping: Stopping): HandOverOutcome | 
   returnWaitingTasks(m, live);
   if (hasRetired(m, live)) resign(m, live, stopping);
   const isInOffice = holdsOffice(m, live);
-  if (!isInOffice && !hasUnfinishedTasks(m, live)) return "done";
+  if (!isInOffice && !hasUnfinishedTasks(m, live) && !awaitsReceipts(m, live) && !holdsEarlierTime(m, live))
+    return "done";
   if (m.now - stopping.since >= HAND_OVER_MS_MAX) return "timed-out";
   if (m.now - stopping.askedAt < m.timing.suspectMs / 3) return undefined;
   stopping.askedAt = m.now;

@@ -9,6 +9,7 @@ import {
   type Refusal,
   sourceBytesOf,
   type Submission,
+  supports,
 } from "../../src/model/index.ts";
 import { keyIndexOf, sentBytesMax, sourceKeysOf } from "../../src/model/secrecy.ts";
 import type { Live, Machine } from "../state.ts";
@@ -28,26 +29,42 @@ export function validateSubmission(
   live: Live,
   body: Submission,
   submitter: NodeId,
+  at: number = m.now,
 ): { readonly code: Refusal; readonly retryMs: number | null } | undefined {
-  const code = refusalOf(m, live, body, submitter);
+  const code = refusalOf(m, live, body, submitter, at);
   if (code !== undefined) return { code, retryMs: TEMPORARY.has(code) ? RETRY_OVERLOADED_MS : null };
-  if (isOverFor(live.ledger.administration.timeline, submitter, m.now)) return undefined;
-  const limit = limitFault(live.ledger.limits, live.basis.manifest, { submitter, problem: body.problem, at: m.now });
+  if (isOverFor(live.ledger.administration.timeline, submitter, at)) return undefined;
+  const limit = limitFault(live.ledger.limits, live.basis.manifest, { submitter, problem: body.problem, at });
   return limit && { code: limit.code, retryMs: limit.waitMs === null ? null : Math.min(3_600_000, limit.waitMs) };
+}
+
+/** A submitter hears of a pause a little late, and its clock is not exact. */
+const PAUSE_SLACK_MS = 2000;
+
+/**
+ * Whether a valid submission was on its way when the current pause began. It is attested during the pause, or the queue
+ * after the pause could make it late. A false claim gains nothing, because the contest's clock stands still.
+ */
+export function isOvertakenByPause(m: Machine, live: Live, body: Submission, submitter: NodeId): boolean {
+  const pause = live.ledger.administration.timeline.pauses?.at(-1);
+  if (pause?.until !== null || !supports(live.basis.manifest, "attestedInPause")) return false;
+  if (body.at > pause.from + PAUSE_SLACK_MS) return false;
+  const refusal = validateSubmission(m, live, body, submitter, pause.from - 1);
+  return refusal === undefined || refusal.code === "overloaded";
 }
 
 const TEMPORARY: ReadonlySet<Refusal> = new Set(["overloaded", "not-started", "paused"]);
 
-function refusalOf(m: Machine, live: Live, body: Submission, signer: NodeId): Refusal | undefined {
+function refusalOf(m: Machine, live: Live, body: Submission, signer: NodeId, at: number): Refusal | undefined {
   const { manifest } = live.basis;
-  if (m.now < live.basis.startsAt) return "not-started";
+  if (at < live.basis.startsAt) return "not-started";
   const { administration } = live.ledger;
-  if (isPaused(administration.timeline, m.now)) return "paused";
+  if (isPaused(administration.timeline, at)) return "paused";
   if (administration.disqualified.has(signer)) return "disqualified";
   if (!isCurrentLogin(live.ledger, signer, body.login?.key)) return "login-reset";
   if (!countersignatureHolds(cachingVerifierOf(m), m.contest, submission, body)) return "malformed";
-  if (isBeforeWindow(administration.timeline, signer, m.now)) return "not-started";
-  if (isOverFor(administration.timeline, signer, m.now) && administration.waiting.size >= PRACTICE_MAX)
+  if (isBeforeWindow(administration.timeline, signer, at)) return "not-started";
+  if (isOverFor(administration.timeline, signer, at) && administration.waiting.size >= PRACTICE_MAX)
     return "overloaded";
   if (!isContestant(live.ledger, signer)) return "not-in-roster";
   const problem = manifest.problems.find((each) => each.id === body.problem);

@@ -15,7 +15,7 @@ import { enqueue } from "../council/leading.ts";
 import type { Live, Machine } from "../state.ts";
 import { ACCEPT, type Validity } from "../routing.ts";
 import { hasRoomOverall, takeToken } from "./rate.ts";
-import { RETRY_OVERLOADED_MS, validateSubmission } from "./admissible.ts";
+import { isOvertakenByPause, RETRY_OVERLOADED_MS, validateSubmission } from "./admissible.ts";
 import { attest, attestedEntry } from "./attesting.ts";
 import { hasReminders, isRush } from "./rush.ts";
 
@@ -32,6 +32,7 @@ export function onSubmission(
   const inRush = isRush(m, live);
   const isForGuest = inRush && live.ledger.maps.guests.has(signer);
   const sender = isForGuest || missesReplies(m, live, signer, from) ? from : undefined;
+  if (isOvertakenByPause(m, live, body, signer)) attest(m, live, message, sender);
   if (leading === null) {
     const refusal = validateSubmission(m, live, body, signer);
     watchPresented(m, live, signer, message, refusal !== undefined);

@@ -184,6 +184,13 @@ export function ownOutbox({ outbox, self }: Machine): readonly Hash[] {
   return [...outbox.of(self).keys()];
 }
 
+/** Whether a submission has no receipt yet, although the leader has not refused it. */
+export function awaitsReceipts({ outbox }: Machine, { ledger }: Live): boolean {
+  for (const [id, { refusal }] of outbox)
+    if (!ledger.submissions.has(id) && (refusal === null || refusal === "not-leading")) return true;
+  return false;
+}
+
 function pauseReason(why: string): string {
   return `the contest is paused${why === "" ? "" : ` (${why})`}: the organizers will announce when it resumes`;
 }
@@ -319,6 +326,7 @@ function needsAttestation(m: Machine, live: Live, id: Hash, { since, refusal, me
   if (!supports(live.basis.manifest, "attestations") || submissions.has(id) || refusal === "too-fast") return false;
   // A sage's attestation outlasts every council.
   if (administration.seats.holders().some((sage) => live.attested.get(id)?.attestations.has(sage))) return false;
+  if (m.stopping !== null) return true;
   const isLastMoment =
     !isOverFor(administration.timeline, signer, m.now) &&
     isOverFor(administration.timeline, signer, m.now + LAST_MOMENTS_MS + extraWaitMs(m, message));

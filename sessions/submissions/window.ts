@@ -81,12 +81,14 @@ export function passesWindow(m: Machine, live: Live, id: Hash, item: OutboxItem)
 }
 
 function mayWait(m: Machine, { ledger, leader, basis }: Live, item: OutboxItem): boolean {
-  if (m.now - item.since >= holdMsMax(m)) return false;
+  if (m.now - item.since >= holdMsMax(m) || m.stopping !== null) return false;
+  // In an older contest, a pause would cost the waiting submissions their times.
+  if (!supports(basis.manifest, "attestedInPause")) return false;
   // That interval counts from the receipt, so waiting here could make the guest's next submission late.
   if (basis.manifest.rules.submissionIntervalMs > 0) return false;
   if (item.isAttestedBySage === true) return true;
   // Without a sage, a receipt is the cheapest way to keep its time.
-  if (m.outbox.sage.isSilent || !supports(basis.manifest, "attestations")) return false;
+  if (m.outbox.sage.isSilent) return false;
   const { seats, timeline } = ledger.administration;
   // A sage that leads answers with a receipt anyway.
   if (leader !== null && seats.isHolder(leader.leader)) return false;

@@ -54,7 +54,29 @@ for (const [who, host] of [
     s.until(s.end() + 15);
     for (const id of ids) assert.equal(s.ledger().submissions.get(id).practice, false);
   });
+
+  for (const protocol of [5, 6])
+    test(`busy host: ${who}, protocol ${protocol}, a pause during a burst: what waited keeps its time`, () => {
+      const s = contestAt(host, { protocol });
+      const ids = Array.from({ length: GUESTS }, () => s.present(ENDLESS_MS).id);
+      s.until(20.3);
+      s.order({ type: "pause", reason: "" });
+      s.until(26);
+      s.order({ type: "resume" });
+      s.until(36);
+      for (const id of ids) assert.ok(s.seconds(s.ledger().submissions.get(id).at) < 26);
+    });
 }
+
+test("busy host: it is stopped cleanly during a burst: everything is logged first", () => {
+  const s = contestAt(0);
+  s.burst(ENDLESS_MS);
+  s.until(20.3);
+  let receipts;
+  s.world.command(0, { type: "hand-over" }, () => (receipts = s.ledger().receipts));
+  s.until(25);
+  assert.equal(receipts, BURST);
+});
 
 test("busy host: quick verdicts: the window follows them, and so does what the host accepts", () => {
   const s = contestAt(0);
