@@ -1,5 +1,7 @@
 /** How far the confirmations are, and whether finalizing should wait for them. */
-import { confirmationCounts, isConfirmed } from "../../src/ledger/confirmation/status.ts";
+import { teamOf } from "../../src/ledger/clusters/history.ts";
+import { awaitsConfirmation, confirmationCounts, isConfirmed } from "../../src/ledger/confirmation/status.ts";
+import { isTrustedJudge } from "../../src/ledger/secrecy/judges.ts";
 import { costOf } from "../../src/ledger/state.ts";
 import type { LedgerSubmission } from "../../src/ledger/submission.ts";
 import type { ConfirmationCounts } from "../../src/model/confirmation-counts.ts";
@@ -52,6 +54,10 @@ function awaitedSubmissions(m: Machine, live: Live): readonly LedgerSubmission[]
 }
 
 export function isConfirming(m: Machine, live: Live): boolean {
+  const { ledger } = live;
+  // A machine that has just taken over begins to confirm when the log names it.
+  if (!isTrustedJudge(ledger, m.self))
+    return [...ledger.submissions.values()].some((each) => !each.practice && awaitsConfirmation(ledger, each));
   return awaitedSubmissions(m, live).some((each) => obstacleTo(m, live, each) === undefined);
 }
 
@@ -62,37 +68,52 @@ export function objectionToFinalizing(m: Machine, live: Live): Failed | undefine
     live.confirming.isAwaited = true;
     return faulty(live.ledger, "confirming", m.now);
   }
-  const latest = latestConfirmed(live);
-  const suspicious = awaitedSubmissions(m, live).filter((submission) => isSuspicious(m, live, submission, latest));
+  const confirmed = confirmedSoFar(live);
+  const suspicious = awaitedSubmissions(m, live).filter((submission) => isSuspicious(m, live, submission, confirmed));
   const [first] = suspicious;
   if (first === undefined) return undefined;
   const named = suspicious.slice(0, STUCK_LISTED_MAX).map(({ id }) => id.slice(0, 8));
+  const obstacle = obstacleTo(m, live, first);
+  const remedy =
+    obstacle === NO_MACHINE ? "start a trusted judge" : "override the result (dikast jury ID --override VERDICT)";
   return failed(
     "unconfirmed",
     `${counted(suspicious.length, "verdict")} could not be confirmed and may be false: ${named.join(", ")} ` +
-      `(${obstacleTo(m, live, first)}); override the result (dikast jury ID --override VERDICT), or finalize with --skip-confirmations`,
+      `(${obstacle}); ${remedy}, or finalize with --skip-confirmations`,
   );
 }
 
-/** The receipt number of the last submission with a confirmed verdict, or -1. */
-function latestConfirmed({ ledger }: Live): number {
+interface Confirmed {
+  /** The receipt number of the last submission with a confirmed verdict, or -1. */
+  readonly latest: number;
+  readonly languages: ReadonlySet<string>;
+}
+
+function confirmedSoFar({ ledger }: Live): Confirmed {
   let latest = -1;
-  for (const submission of ledger.submissions.values())
-    if (!submission.practice && isConfirmed(submission)) latest = Math.max(latest, submission.index);
-  return latest;
+  const languages = new Set<string>();
+  for (const submission of ledger.submissions.values()) {
+    if (submission.practice || !isConfirmed(submission)) continue;
+    latest = Math.max(latest, submission.index);
+    languages.add(submission.language);
+  }
+  return { latest, languages };
 }
 
 /**
  * A contest whose organizer has no working judge, or was offline until the sources had gone home, is finalized with
  * unconfirmed verdicts. But cheaters could also make one verdict unconfirmable, so a person decides about those.
  */
-function isSuspicious(m: Machine, live: Live, submission: LedgerSubmission, latest: number): boolean {
+function isSuspicious(m: Machine, live: Live, submission: LedgerSubmission, { latest, languages }: Confirmed): boolean {
   const { ledger, confirming } = live;
   const waiting = confirming.backlog.get(submission.id);
   if (waiting === undefined || submission.practice || isConfirmed(submission) || isRuledOn(ledger, submission))
     return false;
   const obstacle = obstacleTo(m, live, submission);
   if (obstacle === FALSE_RECEIPT) return true;
+  // The judge that confirmed the others has stopped or is restarting. A contestant with a sage's seat never had one.
+  const isOwn = teamOf(ledger.maps, m.self) === submission.submitter;
+  if (obstacle === NO_MACHINE && languages.has(submission.language) && !isOwn) return true;
   // It may be a program that no honest sandbox can judge, since others could be confirmed.
   const hasWorked = confirming.runMs !== null || latest >= 0;
   if (obstacle !== NO_SOURCE) return hasWorked && (canRerun(m, live, submission) || hasHelpWith(m, live, submission));

@@ -113,7 +113,9 @@ export function takeoverCauseOf(m: Machine, live: Live): TakeoverCause | undefin
   const isLeaderless = leader === null || !isHeardWithin(m, leader.leader, m.timing.recoveryMs);
   if (isLeaderless && ledger.pending.size > 0 && isOverdue(chain.committed.at)) return "failing";
   // It keeps a command or a submission out of the log.
-  const unlogged = [...live.watched.values(), ...awaitingReceipt(m, live)];
+  // No submission can be logged during a pause, so the council gets its full time after one.
+  const resumedAt = ledger.administration.timeline.pauses?.at(-1)?.until ?? 0;
+  const unlogged = [...live.watched.values(), ...(isOverdue(resumedAt) ? awaitingReceipt(m, live) : [])];
   return unlogged.some(({ since }) => isOverdue(since)) ? "failing" : undefined;
 }
 
@@ -126,7 +128,7 @@ function isNeeded(m: Machine, live: Live): boolean {
   // A machine that has taken the seat over can do nothing until the log names it.
   if (!live.ledger.administration.seats.isHolder(m.self) && m.config.authorities !== undefined) return true;
   // The contestants have gone home, and the organizer cannot finalize until the confirmations are logged.
-  if (live.confirming.isAwaited && live.confirming.report !== null) return true;
+  if (live.confirming.isAwaited && (live.confirming.report !== null || !live.confirming.isTrusted)) return true;
   // Until a removal is logged, that machine could extend this log, and there would be no fork for it to lose.
   if (live.ledger.administration.seats.holders().some((node) => m.joining.seats?.departureOf(node)?.head !== undefined))
     return true;
