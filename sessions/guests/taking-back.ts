@@ -19,27 +19,27 @@ import { store } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 import { GATHER_MS } from "../unlogged/vouchers.ts";
 import { keepFact, QUOTAS, unloggedOf } from "../unlogged/set.ts";
-import { lacks, takesReceipts } from "./vouchers.ts";
+import { lacks, takesVouchers } from "./vouchers.ts";
 
 type Returned = Extract<ParticipantCommand, { readonly type: "return-receipt" }>;
 
 export function takeBack(m: Machine, command: Returned): ParticipantReply {
   const { live } = m;
-  const receipt = live !== null && takesReceipts(m, live) ? openVoucher(m, live, command) : undefined;
-  if (live === null || receipt === undefined) return { type: "taken-back", isTaken: false };
+  const voucher = live !== null && takesVouchers(m, live) ? openVoucher(m, live, command) : undefined;
+  if (live === null || voucher === undefined) return { type: "taken-back", isTaken: false };
   const waiting = unloggedOf(m, "receipt", command.receipt.signer);
-  if (waiting.some(({ returned }) => returned !== undefined && saysTheSame(returned.receipt, receipt)))
+  if (waiting.some(({ returned }) => returned !== undefined && saysTheSame(returned.voucher, voucher)))
     return { type: "taken-back", isTaken: true };
   if (waiting.length >= QUOTAS.receipt)
     return { type: "failed", code: "outbox-full", reason: "this host is overloaded; try again in a moment" };
-  const { submission } = receipt;
+  const { submission } = voucher;
   if (
     submission !== null &&
     command.submission !== undefined &&
     lacks(live.ledger, submission.submission, submission.at)
   )
     store(m, { key: STORED.body + submission.submission, value: encodeMessage(command.submission) });
-  keepFact(m, command.receipt, { returned: { receipt, start: command.start }, retryAt: later(m.now, GATHER_MS) });
+  keepFact(m, command.receipt, { returned: { voucher, start: command.start }, retryAt: later(m.now, GATHER_MS) });
   return { type: "taken-back", isTaken: true };
 }
 

@@ -28,7 +28,7 @@ export interface IssuedVoucher<Signed = SignedMessage> extends HeldCopy {
 }
 
 /** Whether this node can put a submission back at the time of its voucher. */
-export function takesReceipts(m: Machine, live: Live): boolean {
+export function takesVouchers(m: Machine, live: Live): boolean {
   return supports(live.basis.manifest, "merge") && mayAdministerSoon(m, live, m.self);
 }
 
@@ -54,7 +54,7 @@ export function compareCopies(
   const { live } = m;
   if (live === null) return { missing: copies.flatMap(({ submission }) => submission ?? []), receipts: [] };
   const { ledger } = live;
-  const isSage = takesReceipts(m, live);
+  const isSage = takesVouchers(m, live);
   const displayName = ledger.maps.guests.get(guest)?.displayName;
   const missing = copies.flatMap(({ submission, at }) => {
     if (submission === null) return isSage && at !== null && displayName === undefined ? [null] : [];

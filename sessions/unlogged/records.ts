@@ -78,9 +78,9 @@ function withDetails(message: SignedMessage, values: Values): StoredFact {
   const id = requestIdOf(message);
   const detail = values.get(detailKey(id));
   if (message.kind === VOUCHER_KIND) {
-    const receipt = codec.decode(voucherShape, message.body, VOUCHER_BYTES_MAX);
+    const voucher = codec.decode(voucherShape, message.body, VOUCHER_BYTES_MAX);
     const start = detail && decodeMessage(detail, MESSAGE_BYTES_MAX);
-    return { message, ...(receipt && { returned: { receipt, start } }) };
+    return { message, ...(voucher && { returned: { voucher, start } }) };
   }
   const stored = detail && codec.decode(storedBranch, detail, detail.length);
   if (stored === undefined) return { message };

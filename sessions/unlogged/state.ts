@@ -45,7 +45,7 @@ export interface DroppedBranch {
 }
 
 export interface ReturnedVoucher {
-  readonly receipt: Voucher;
+  readonly voucher: Voucher;
   /** The guest's signature for the start that the voucher names. */
   readonly start: SignedMessage | undefined;
 }

@@ -38,8 +38,8 @@ function mergeAll(m: Machine, live: Live): void {
   for (const { message } of waiting) dropFact(m, requestIdOf(message));
 }
 
-function timeOf({ receipt }: ReturnedVoucher): number {
-  return receipt.submission?.at ?? receipt.at;
+function timeOf({ voucher }: ReturnedVoucher): number {
+  return voucher.submission?.at ?? voucher.at;
 }
 
 /** Each guest's admission and start come before its submissions, and those are in their original order. */
@@ -49,7 +49,7 @@ function lackedFacts(m: Machine, { ledger, basis }: Live, all: readonly Returned
   const capabilities = { languages: [], judgeProfile: basis.manifest.judgeProfile, slots: 0 };
   const facts = new Map<string, Fact>();
   for (const returned of all.toSorted((a, b) => timeOf(a) - timeOf(b))) {
-    const { guest, displayName, startedAt, submission } = returned.receipt;
+    const { guest, displayName, startedAt, submission } = returned.voucher;
     const at = inContest(timeOf(returned));
     if (!ledger.maps.guests.has(guest) && !facts.has(guest)) {
       const admission = { node: guest, at, displayName, role: "guest", capabilities, region: "" } as const;
