@@ -1,29 +1,46 @@
 /** Closes the finished contests that no one uses. A page, a guest or a command opens them again. */
-import { isFinished } from "../node/config/index.ts";
+import { hasLeft, isFinished } from "../node/config/index.ts";
 import type { ContestRun } from "./contest-run.ts";
 import { isStillOn, type Opener, type OpeningHost } from "./opener.ts";
 
 const CHECKS_PER_WAIT = 10;
 
-type Host = OpeningHost & { readonly opener: Opener };
+type Host = OpeningHost & { readonly opener: Opener; readonly isEnding: boolean };
 
 /** Returns a function that stops it. A contest that a command in a terminal waits for stays open. */
 export function closeIdleContests(host: Host, isOfCommand: (run: ContestRun) => boolean): () => void {
   const { closeAfter } = host.options.settings;
   if (closeAfter === "never") return () => {};
   const waitMs = closeAfter * 60_000;
+  const guestsPorts = new Map<string, number>();
   const timer = setInterval(() => {
+    reopenUnreachable(host, guestsPorts).catch(host.options.onFailure);
     for (const run of host.runs) {
       if (isOfCommand(run) || run.isEnding || run.activity.idleMs < waitMs) continue;
       try {
         if (isNeeded(host, run)) run.activity.touch();
-        else host.opener.closeUnused(run);
+        else {
+          if (run.guestsPort !== undefined) guestsPorts.set(run.directory, run.guestsPort);
+          host.opener.closeUnused(run);
+        }
       } catch (error) {
         run.logger?.warn({ err: error }, "it is not known whether the contest is finished, so it stays open");
       }
     }
   }, waitMs / CHECKS_PER_WAIT).unref();
   return () => clearInterval(timer);
+}
+
+/** `ports` has the guests' port of each closed contest. The contest that kept it open may have been stopped since. */
+async function reopenUnreachable(host: Host, ports: Map<string, number>): Promise<void> {
+  const { opener } = host;
+  for (const [directory, port] of ports) {
+    if (host.isEnding || host.runs.some((run) => run.guestsPort === port)) continue;
+    ports.delete(directory);
+    const known = opener.contests().find((each) => each.directory === directory);
+    if (known !== undefined && opener.closedAsUnused.has(directory) && !hasLeft(directory))
+      await opener.open(known, true);
+  }
 }
 
 function isNeeded({ runs, opener }: Host, run: ContestRun): boolean {

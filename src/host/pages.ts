@@ -67,7 +67,7 @@ export class Pages {
     const { directory, plan } = run;
     const page = this.#pageIn(directory);
     const base = contestPath(run.node?.contest ?? "");
-    page.base = base;
+    this.#setBase(page, base);
     page.show(run);
     const { web } = plan.settings;
     const asked = web === "off" || web === this.#server.port ? 0 : web;
@@ -137,9 +137,16 @@ export class Pages {
     const known = opener.at(base);
     if (known === undefined) return undefined;
     const page = this.#pageIn(known.directory);
-    page.base = base;
+    this.#setBase(page, base);
     page.expect(opener.open(known));
     return page;
+  }
+
+  /** A deleted contest comes back from a backup in another folder, so its old page must give up the address. */
+  #setBase(page: ContestPage, base: string): void {
+    for (const [directory, other] of this.#pages)
+      if (other !== page && other.base === base) this.#pages.delete(directory);
+    page.base = base;
   }
 
   #pageIn(directory: string): ContestPage {
