@@ -6,7 +6,7 @@ import type { RequestOf } from "../../src/api/operations/index.ts";
 import { withReading } from "../support/api.ts";
 import { oneNamed } from "../support/nodes.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
-import { CommandError, EXIT_USAGE, print, printJson } from "../support/output.ts";
+import { CommandError, EXIT_USAGE, print, printable, printJson } from "../support/output.ts";
 
 interface Options extends SharedOptions {
   readonly countLate?: boolean;
@@ -51,7 +51,9 @@ async function mark(
   const decision = decisionOf(points, options);
   if (person === undefined && decision?.type === "excused")
     throw new CommandError("DIKAST_USAGE", "say whom to excuse", EXIT_USAGE);
+  let contest = "";
   await withReading(options, async (api) => {
+    contest = (await api.call("status", {})).status.name ?? "";
     if (person === undefined)
       return await api.call("late-work", { deduction: decision?.type === "late" ? decision.deduction : null });
     // The teacher's list calls "Anna (2)" Anna too, so that name must not simply mean the first one.
@@ -62,7 +64,8 @@ async function mark(
     return await api.call("mark", { team: id, problem: problem ?? null, decision });
   });
   if (options.json === true) printJson({ type: "done" });
-  else print("Saved. See the result with: dikast grades");
+  // Without --contest, a running homework is chosen over the lesson that has just ended.
+  else print(`Saved in "${printable(contest)}". See the result with: dikast grades`);
 }
 
 function decisionOf(points: number | undefined, { countLate, deduct, excuse, clear }: Options): Decision {

@@ -5,7 +5,7 @@ import { pastSubmissionOf } from "../../src/contest/history.ts";
 import { planImport } from "../../src/node/roster/index.ts";
 import { readRoster } from "../../src/packages/roster/index.ts";
 import { spreadsheetOf } from "../../src/archive/spreadsheet.ts";
-import { combinedSheet, gradeSheet } from "../../src/contest/grades/index.ts";
+import { bookOfContest, combinedSheet, gradeSheet, lateWorkWarnings } from "../../src/contest/grades/index.ts";
 import { boardOf, newStandings, record } from "../../src/contest/index.ts";
 import { readZip, SUBMISSION_ZIP } from "../../src/packages/archive/index.ts";
 
@@ -36,6 +36,26 @@ function contest(name: string, type: string, teams: object, disqualified = []) {
   for (const submission of submissions) record(standings, submission);
   return { name, rules, board: boardOf(standings, null), submissions, disqualified };
 }
+
+test("grades: an import was undone: those whom it added have no row, unless they have submitted", () => {
+  const departures = { Al: undefined, Bo: "left", Cy: "undone", Di: "undone" };
+  const results = {
+    ...contest("Quiz", "ioi", { Al: [], Bo: [], Cy: [], Di: [["A", 0]] }),
+    entrants: new Map(Object.entries(departures).map(([name, departure]) => [name, { name, departure }])),
+  };
+  const names = gradeSheet(results).map(([name]) => name);
+  assert.deepEqual(names, ["Name", "Al", "Bo", "Di"]);
+  const forPlatforms = bookOfContest(results).rows.map(({ name, status }) => `${name} ${status}`);
+  assert.deepEqual(forPlatforms, ["Al member", "Bo left", "Di left"]);
+});
+
+test("grades: late work has no verdict yet: there is a warning if it counts", () => {
+  const late = contest("Quiz", "ioi", { Al: [["A", null]] }).submissions;
+  const count = (lateDeduction, own) =>
+    lateWorkWarnings({ late, marks: { lateDeduction, decisions: { "Al/A": own } } }).length;
+  assert.deepEqual([count(0), count(null, { type: "late", deduction: 20 })], [1, 1]);
+  assert.deepEqual([count(null), count(0, { type: "excused" })], [0, 0]);
+});
 
 test("grades: everybody has a row, in alphabetical order, with their best points", () => {
   const teams = {

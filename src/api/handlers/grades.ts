@@ -14,6 +14,7 @@ import {
   contestGradesOf,
   emptyGrade,
   type Entrant,
+  lateWorkWarnings,
   mergedBy,
   pointsFrom,
   isDue,
@@ -27,13 +28,14 @@ import { assertComplete } from "./machine.ts";
 import { conflictWarnings, marksAt } from "./marks.ts";
 
 /** In the order of the class list. */
-function entrantsOf(teams: readonly TeamRecord[]): ReadonlyMap<NodeId, Entrant> {
+function entrantsOf(node: ServiceNode, teams: readonly TeamRecord[]): ReadonlyMap<NodeId, Entrant> {
   return new Map(
     teams
       .toSorted((a, b) => position(a) - position(b) || isFurther(a) - isFurther(b))
       .map(({ id, name, person, pseudonym, login, isErased }) => {
         const isNameless = (pseudonym !== undefined && login !== null) || undefined;
-        return [id, { name, person, isNameless, isErased }];
+        const departure = person === undefined ? undefined : node.organizing.classLink.departureOf(person);
+        return [id, { name, person, isNameless, isErased, ...(departure && { departure }) }];
       }),
   );
 }
@@ -45,7 +47,7 @@ export async function resultsAt(node: ServiceNode): Promise<ContestResults | nul
   if (ledger === undefined) return null;
   const classList = new Map(teams.flatMap(({ name, listed }) => (listed == null ? [] : [[name, listed] as const])));
   return {
-    ...resultsIn(ledger, entrantsOf(teams)),
+    ...resultsIn(ledger, entrantsOf(node, teams)),
     classList,
     usernames: new Map(teams.flatMap(({ name, login }) => (login === null ? [] : [[name, login.username] as const]))),
     marks: marksAt(node),
@@ -59,7 +61,7 @@ export async function gradesAt(node: ServiceNode): Promise<SavedGrades> {
   const results = await resultsAt(node);
   const [ledger, marks] = [logOf(node.state)?.ledger, marksAt(node)];
   if (results === null || ledger === undefined) {
-    const entrants = entrantsOf(await node.organizing.roster.teams());
+    const entrants = entrantsOf(node, await node.organizing.roster.teams());
     const teams = Array.from(entrants, ([team, entrant]) => ({ ...entrant, ...emptyGrade(team, 0) }));
     const unstarted = {
       startsAt: null,
@@ -72,7 +74,7 @@ export async function gradesAt(node: ServiceNode): Promise<SavedGrades> {
     return { ...unstarted, contest: node.contest, name: node.manifest()?.name ?? "", teams, marks };
   }
   const grades = contestGradesOf(node.contest, results);
-  const warnings = [...conflictWarnings(grades, marks)];
+  const warnings = [...conflictWarnings(grades, marks), ...lateWorkWarnings(results)];
   for (const each of caveatsOf(ledger, node.state.now).filter(({ type }) => type !== "running"))
     warnings.push((await import("../../archive/index.ts")).caveatText(each, results.board.problems));
   return { ...grades, endsAt: endOf(results.rules), marks, warnings };

@@ -14,7 +14,7 @@ import { rankedOf } from "../../ledger/clusters/history.ts";
 import { DURATION_MS_MAX } from "../../model/messages/manifest.ts";
 import { orderOf } from "../../model/order-request.ts";
 import { keptBackupIn, rootOf } from "../../node/config/index.ts";
-import { contestGradesOf } from "../../contest/grades/index.ts";
+import { contestGradesOf, lateWorkWarnings } from "../../contest/grades/index.ts";
 import { conflictWarnings } from "../handlers/marks.ts";
 import { ApiError } from "../client/errors.ts";
 import { classroomOf, failedTestOf, setFailedTests } from "../handlers/classroom.ts";
@@ -98,9 +98,10 @@ export const CLASSROOM_HANDLERS: Handlers<typeof CLASSROOM_OPERATIONS, Context> 
     });
     const { gradesOf } = await import("../../archive/index.ts");
     const sheet = await gradesOf({ ...results, gradedBoard }, !isOver(results.rules, state.now), caveats, platform);
-    if (results.marks?.conflicts === undefined) return sheet;
+    const warnings = [...sheet.warnings, ...lateWorkWarnings(results)];
+    if (results.marks?.conflicts === undefined) return { ...sheet, warnings };
     const conflicts = conflictWarnings(contestGradesOf(node.contest, results), results.marks);
-    return { ...sheet, warnings: [...conflicts, ...sheet.warnings] };
+    return { ...sheet, warnings: [...conflicts, ...warnings] };
   },
   "start-window": async (context) => await askMachine<"started">(context, { type: "start" }),
   "reopen-time": async ({ node, state: { live, now } }, { team, fromNowMs, reason }) => {

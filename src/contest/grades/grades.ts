@@ -2,7 +2,7 @@
 import { teamColumns } from "../export/index.ts";
 import { mergedBy, percentOf, type ProblemGrade, type TeamGrade } from "./marks.ts";
 import { compareNames, type ContestResults, type ListedTeam, pointsFrom, type Sheet } from "./sheet.ts";
-import { contestGradesOf } from "./summary.ts";
+import { contestGradesOf, getsGrade } from "./summary.ts";
 import { isGraded, weightedTotal } from "./total.ts";
 
 interface Line {
@@ -32,7 +32,7 @@ export function gradeSheet(contest: ContestResults): Sheet {
   ];
   const present = teams.flatMap((grade) => {
     const row = rows.get(grade.team);
-    return row === undefined || grade.isErased === true ? [] : [{ ...grade, row }];
+    return row === undefined || !getsGrade(grade) ? [] : [{ ...grade, row }];
   });
   const ranked = mergedBy(present, ({ team, person }) => person ?? team).map((grade): Graded => {
     const { name, cells, row } = grade;

@@ -10,7 +10,7 @@ export {
 } from "./book.ts";
 export { type CombinedContest, combinedSheet, contestantsIn, SOLVED_POINTS } from "./combined.ts";
 export { gradeSheet } from "./grades.ts";
-export { decisionKey, mergedBy, percentOf, type ProblemGrade, totalOf } from "./marks.ts";
+export { decisionKey, lateWorkWarnings, mergedBy, percentOf, type ProblemGrade, totalOf } from "./marks.ts";
 export {
   type ContestResults,
   type Decision,
@@ -21,6 +21,13 @@ export {
   pointsFrom,
   type Sheet,
 } from "./sheet.ts";
-export { type ContestGrades, contestGradesOf, emptyGrade, type EntrantGrade } from "./summary.ts";
+export {
+  type ContestGrades,
+  contestGradesOf,
+  emptyGrade,
+  type EntrantGrade,
+  getsGrade,
+  hasWorkOrMarks,
+} from "./summary.ts";
 export { isDue, isGraded, weightedTotal } from "./total.ts";
 export { bookOfContest, type Platform, PLATFORMS, platformSheet } from "./platforms.ts";

@@ -99,6 +99,16 @@ export function teamGradesOf(results: ContestResults): readonly TeamGrade[] {
   });
 }
 
+/** The log's caveats leave late work out, because only the teacher's marks say whether it counts. */
+export function lateWorkWarnings({ late = [], marks }: Pick<ContestResults, "late" | "marks">): readonly string[] {
+  const isWaiting = late.filter(isPending).some(({ submitter, problem }) => {
+    const decision = marks?.decisions[decisionKey(submitter, problem)];
+    if (decision === undefined) return marks?.lateDeduction != null;
+    return decision.type === "late" && decision.deduction !== null;
+  });
+  return isWaiting ? ["some late work that counts has no verdict yet"] : [];
+}
+
 function boardWithLateWork({ rules, board, submissions, late = [] }: ContestResults): Board {
   const teams = board.rows.map((row) => ({ ...row, id: row.team }));
   const standings = newStandings(rules, teams);

@@ -7,7 +7,7 @@ import { nameKey } from "../../model/index.ts";
 import { kindOfColumn, ROUNDED_NUMBER } from "../roster/index.ts";
 import { type BookCell, type BookRow, type GradeBook, gradeBookOf, hasResult } from "./book.ts";
 import type { ContestResults, Sheet } from "./sheet.ts";
-import { contestGradesOf, type EntrantGrade } from "./summary.ts";
+import { contestGradesOf, type EntrantGrade, getsGrade } from "./summary.ts";
 
 export const PLATFORMS = { canvas: "Canvas", moodle: "Moodle" } as const;
 export type Platform = keyof typeof PLATFORMS;
@@ -145,13 +145,11 @@ const personOf = ({ team, person }: EntrantGrade): string => person ?? team;
 /** A grade book with one column. */
 export function bookOfContest(results: ContestResults): GradeBook {
   const grades = contestGradesOf("", results);
-  const teams = Map.groupBy(
-    grades.teams.filter(({ isErased }) => isErased !== true),
-    personOf,
-  );
+  const teams = Map.groupBy(grades.teams.filter(getsGrade), personOf);
   const people = Array.from(teams, ([id, [main]]) => {
     const name = main?.name ?? "";
-    return { id, name, listed: results.classList?.get(name), status: "member" as const, unofficial: false };
+    const status: BookRow["status"] = main?.departure === undefined ? "member" : "left";
+    return { id, name, listed: results.classList?.get(name), status, unofficial: false };
   });
   return gradeBookOf(people, [grades], { isRanked: false, best: null, personOf, now: results.now });
 }

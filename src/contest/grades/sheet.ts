@@ -42,6 +42,8 @@ export interface Entrant {
   /** True if the log has only a pseudonym. */
   readonly isNameless?: true | undefined;
   readonly isErased?: true | undefined;
+  /** Why this person is no longer in the class: they have left, or the import that added them was undone. */
+  readonly departure?: "left" | "undone";
 }
 
 export interface ContestResults {

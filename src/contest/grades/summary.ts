@@ -52,6 +52,16 @@ export function contestGradesOf(contest: string, results: ContestResults): Conte
   };
 }
 
+export function hasWorkOrMarks({ submissions, cells }: TeamGrade): boolean {
+  return submissions !== 0 || cells.some(({ source, late }) => (source ?? late) !== undefined);
+}
+
+/** Someone whom a wrong import added must not get a 0 for an assignment that was never theirs. */
+export function getsGrade(grade: EntrantGrade): boolean {
+  if (grade.isErased === true) return false;
+  return grade.departure !== "undone" || hasWorkOrMarks(grade);
+}
+
 export function emptyGrade(team: NodeId, problems: number): TeamGrade {
   const cells = Array.from({ length: problems }, () => ({ micros: 0, awaits: "work" as const }));
   return { team, cells, submissions: 0, pending: 0, penalty: 0 };

@@ -6,6 +6,7 @@ import {
   type EntrantGrade,
   type GradeBook,
   gradeBookOf,
+  hasWorkOrMarks,
   type Marks,
 } from "../../contest/grades/index.ts";
 import { stateFile } from "../../files/index.ts";
@@ -84,12 +85,7 @@ export function bookOf(
     const known = registry.people.get(id);
     if (people.has(id) || isErased(known)) continue;
     // Someone whose import was undone keeps a row only if they have done something.
-    if (
-      isPerson(known) &&
-      grade.submissions === 0 &&
-      grade.cells.every(({ source, late }) => (source ?? late) === undefined)
-    )
-      continue;
+    if (isPerson(known) && !hasWorkOrMarks(grade)) continue;
     people.set(id, {
       id,
       name: isPerson(known) ? known.name : grade.name,

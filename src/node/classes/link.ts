@@ -18,6 +18,7 @@ import {
   classNamed,
   type ClassRecord,
   isErased,
+  isPerson,
   mergesOf,
   type Person,
   refuse,
@@ -124,6 +125,15 @@ export class ClassLink {
     if (this.#names.size === 0 || typeof value !== "object" || value === null) return withNames(value, this.#names);
     if (!this.#named.has(value)) this.#named.set(value, withNames(value, this.#names));
     return this.#named.get(value) as T;
+  }
+
+  /** Undefined for a member of the class, and for someone who has never been one. */
+  departureOf(person: string): "left" | "undone" | undefined {
+    const text = this.#options.desk.get(PERSON_PREFIX + person)?.value;
+    const entry = text === undefined ? undefined : (JSON.parse(text) as Person | Tombstone);
+    const place = isPerson(entry) ? entry.places[this.record?.id ?? ""] : undefined;
+    if (place?.hasLeft !== true) return undefined;
+    return place.isUndone === true ? "undone" : "left";
   }
 
   /** Resolves when the roster has everything that the class has now. @throws TeamError */

@@ -2,6 +2,7 @@
 import { useState } from "preact/hooks";
 import {
   type EntrantGrade,
+  getsGrade,
   mergedBy,
   MICROS,
   percentOf,
@@ -39,10 +40,7 @@ export function MarksTable() {
   const [chosen, setChosen] = useState<Chosen | "late-work" | null>(null);
   if (value === null) return <Pending fault={fault} />;
   const { problems, teams, marks } = value.grades;
-  const rows = mergedBy(
-    teams.filter(({ isErased }) => isErased !== true),
-    ({ team, person }) => person ?? team,
-  );
+  const rows = mergedBy(teams.filter(getsGrade), ({ team, person }) => person ?? team);
   const labelOf = namesakeLabeler(roster.value ?? []);
   const labels = new Map(roster.value?.map((team) => [team.id, labelOf(team)]));
   const close = (): void => setChosen(null);
