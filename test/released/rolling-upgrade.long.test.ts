@@ -1,4 +1,4 @@
-/** Real nodes are upgraded one at a time during a contest, to a version whose sandbox gives other results. */
+/** Real nodes are upgraded one at a time during a contest, with and without a change of the sandbox's results. */
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
@@ -10,11 +10,9 @@ import { eventually } from "../support/eventually.ts";
 import { MAIN } from "../support/main.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "../..");
-const RELEASE = "7d256bca";
 const SOURCES = ["bin", "sage", "sandbox", "sessions", "sim", "src", "package.json"];
 const LOCAL = ["--json", "--web", "off", "--listen", "/ip4/127.0.0.1/tcp/0", "--slots", "1"];
 const WAIT_MS = 120_000;
-const hasRelease = spawnSync("git", ["cat-file", "-e", `${RELEASE}^{commit}`], { cwd: ROOT }).status === 0;
 
 const directory = mkdtempSync(path.join(tmpdir(), "dikast-rolling-"));
 const file = (...names) => path.join(directory, ...names);
@@ -46,6 +44,21 @@ before(() => {
 });
 after(() => rmSync(directory, { recursive: true, force: true }));
 
+function skipWithout(commit) {
+  const isKnown = spawnSync("git", ["cat-file", "-e", `${commit}^{commit}`], { cwd: ROOT }).status === 0;
+  return isKnown ? false : `the Git history lacks ${commit}`;
+}
+
+/** Unpacks a release's sources, and returns its program. */
+function released(commit) {
+  mkdirSync(file(commit));
+  execFileSync("git", ["archive", "--output", file(commit, "old.tar"), commit, ...SOURCES], { cwd: ROOT });
+  execFileSync("tar", ["-xf", "old.tar"], { cwd: file(commit) });
+  // 0.4.0 runs JavaScript with "quickjs-wasi", which is a development dependency for this reason.
+  symlinkSync(path.join(ROOT, "node_modules"), file(commit, "node_modules"), "junction");
+  return file(commit, "bin", "main.ts");
+}
+
 async function stop(node) {
   node?.process.kill();
   await node?.ended;
@@ -53,8 +66,8 @@ async function stop(node) {
 
 const verdictsAt = (node) => node.stdout().match(/^.*"verdict-settled".*\n/gm) ?? [];
 
-/** A sage and three teams, all of which start with the program `main`. */
-async function contestOf(t, name, main) {
+/** A sage and three teams, all of which start with the program `main` and can be upgraded to `next`. */
+async function contestOf(t, name, main, next = NEXT) {
   const [nodes, started, ids] = [new Map(), [], new Map()];
   t.after(() => Promise.all(started.map(stop)));
   const at = (who) => ["--data-dir", file(name, who)];
@@ -82,7 +95,7 @@ async function contestOf(t, name, main) {
   };
   return {
     at,
-    upgrade: (who) => launch(who, who === "sage" ? ["sage"] : ["join", invite], NEXT),
+    upgrade: (who) => launch(who, who === "sage" ? ["sage"] : ["join", invite], next),
     status: async (who) => (await run("status", "--json", ...at(who))).lines[0].status,
     said: (who, text) => eventually(`${who} says ${text}`, () => nodes.get(who).stdout().includes(text), WAIT_MS),
     verdictCount: () => verdictsAt(nodes.get("ada")).length,
@@ -99,15 +112,10 @@ async function contestOf(t, name, main) {
   };
 }
 
-test(`rolling upgrade: from ${RELEASE}: an upgraded member abstains until all members are upgraded`, {
-  skip: hasRelease ? false : `the Git history lacks ${RELEASE}`,
+test("rolling upgrade: from 0.4.0: an upgraded member abstains until all members are upgraded", {
+  skip: skipWithout("7d256bca"),
 }, async (t) => {
-  mkdirSync(file("old"));
-  execFileSync("git", ["archive", "--output", file("old", "old.tar"), RELEASE, ...SOURCES], { cwd: ROOT });
-  execFileSync("tar", ["-xf", "old.tar"], { cwd: file("old") });
-  // The release runs JavaScript with "quickjs-wasi", which is a development dependency for this reason.
-  symlinkSync(path.join(ROOT, "node_modules"), file("old/node_modules"), "junction");
-  const contest = await contestOf(t, "4", file("old", "bin", "main.ts"));
+  const contest = await contestOf(t, "4", released("7d256bca"));
   await contest.membersJudge();
   await contest.upgrade("cleo");
   await contest.abstains("cleo");
@@ -118,8 +126,27 @@ test(`rolling upgrade: from ${RELEASE}: an upgraded member abstains until all me
   await contest.membersJudge();
 });
 
+test("rolling upgrade: from 0.5.0: an older and an upgraded member sign the same result", {
+  skip: skipWithout("780ddfcd"),
+}, async (t) => {
+  const contest = await contestOf(t, "5", released("780ddfcd"), MAIN);
+  await contest.membersJudge();
+  // The new commands are installed, but the node has not been restarted yet.
+  for (const command of [["status"], ["contest", "state"], ["judges", "list"]]) {
+    const { code, stderr } = await run(...command, ...contest.at("sage"));
+    assert.equal(code, 0, stderr);
+  }
+  const ignored = await run("grades", "--for", "canvas", ...contest.at("sage"));
+  assert.match(ignored.stderr, /dikast 0\.5\.0 is running/);
+
+  for (const who of ["sage", "cleo"]) await contest.upgrade(who);
+  await contest.membersJudge();
+  const rowsAt = async (who) => (await run("board", "--json", ...contest.at(who))).lines[0].board.rows;
+  assert.partialDeepStrictEqual(await rowsAt("sage"), await rowsAt("ada"));
+});
+
 test("rolling upgrade: from this version: the contest switches when most members have the sage's sandbox", async (t) => {
-  const contest = await contestOf(t, "5", MAIN);
+  const contest = await contestOf(t, "current", MAIN);
   await contest.upgrade("sage");
   await contest.membersJudge();
   await contest.upgrade("cleo");

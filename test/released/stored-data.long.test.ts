@@ -6,6 +6,7 @@ import { test } from "node:test";
 import { parse } from "csv-parse/sync";
 import { parseInvite } from "../../src/node/config/index.ts";
 import { lineOf, run, start } from "../support/command.ts";
+import { eventually } from "../support/eventually.ts";
 import { RELEASED_COMMITS, releasedSample } from "../support/released.ts";
 
 const OFFLINE = ["--json", "--web", "off", "--sandbox", "fake", "--listen", "/ip4/127.0.0.1/tcp/0"];
@@ -140,6 +141,29 @@ for (const release of RELEASED_COMMITS.slice(4)) {
     for (const directory of ["sage", "restored", "continued", "again"]) {
       await succeed(directory, ["gradebook", "9A", "--out", file(`${directory}.csv`)]);
       assert.partialDeepStrictEqual(rowsOf(`${directory}.csv`), rowsOf("gradebook.csv"), directory);
+    }
+  });
+
+  test(`released ${release}: a recovery key and a pupil's node: an empty machine gets the class and its marks`, async () => {
+    using sample = releasedSample(release);
+    const file = (name: string) => path.join(sample.directory, "class", name);
+    const rowsOf = (name: string) => parse(readFileSync(file(name), "utf8"), { bom: true, columns: true });
+    const at = (name: string) => ["--data-dir", file(name)];
+    const nodes = [start(["join", ...at("pupil"), ...OFFLINE])];
+    try {
+      await lineOf(nodes[0], "ready");
+      const { addresses } = (await run("status", "--json", ...at("pupil"))).lines[0].node;
+      const { key } = JSON.parse(readFileSync(file("recovery-key.json"), "utf8"));
+      nodes.push(start(["recover", key, "--from", addresses[0], ...at("empty"), ...OFFLINE]));
+      await lineOf(nodes[1], "ready");
+      const hasCaughtUp = async () => (await run("jury", "--json", ...at("empty"))).stdout.includes('"AC"');
+      await eventually("it has the log", hasCaughtUp, 60_000);
+      const exported = await run("gradebook", "9A", "--out", file("today.csv"), ...at("empty"));
+      assert.equal(exported.code, 0, exported.stderr);
+      assert.partialDeepStrictEqual(rowsOf("today.csv"), rowsOf("gradebook.csv"));
+    } finally {
+      for (const node of nodes) node.process.kill();
+      await Promise.all(nodes.map(({ ended }) => ended));
     }
   });
 }
