@@ -195,11 +195,11 @@ export class Opener {
     const given = hasRivals ? this.#besideOthers() : this.settings();
     // The options of `dikast web` are meant for every contest, but those of `dikast sage` only for its own.
     const saved = await (isKept ? keptSettings(known.directory, given) : savedSettings(known.directory));
-    const settings = { ...given, ...saved };
+    const settings = { ...given, ...saved, ...(!isKept && { explicit: [] }) };
     if (hasLeft(known.directory)) return await this.start(await storedPlan(known, settings, true));
     if (!isFinished(known.directory)) {
       // Otherwise `dikast sage --guests` would let guests into every contest that it resumes.
-      const own = isKept ? settings : { ...settings, ...NO_ACCESS, explicit: [] };
+      const own = isKept ? settings : { ...settings, ...NO_ACCESS };
       return await this.start(await resume(known.contest, own));
     }
     try {

@@ -54,6 +54,15 @@ export function portable({ listen, relayLimit, ...rest }: Settings): Partial<Set
 
 export async function saveSettings(settings: Settings): Promise<void> {
   await FILE.write(settings.dataDirectory, chosenSettings(portable(settings)));
+  const declinesGuests = settings.guests === "off" && settings.explicit?.includes("guests") === true;
+  if (declinesGuests) await switchGuestsOff(settings.dataDirectory);
+}
+
+/** The page turns this switch on, and so does becoming a standby. It would outrank `--guests off`. */
+async function switchGuestsOff(directory: string): Promise<void> {
+  const { loadGuests, saveGuests } = await import("../servers/guests/index.ts");
+  const saved = await loadGuests(directory);
+  if (saved.isOn) await saveGuests(directory, { ...saved, isOn: false });
 }
 
 /** For a contest that has come from another machine, whose addresses may not exist here. */

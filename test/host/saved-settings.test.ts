@@ -3,7 +3,7 @@ import path from "node:path";
 import { test } from "node:test";
 import { keptSettings, optionsFor, saveSettings } from "../../src/host/saved-settings.ts";
 import { loadSettings } from "../../src/node/config/index.ts";
-import { NOTHING_SAVED, saveGuests } from "../../src/servers/guests/saved.ts";
+import { loadGuests, NOTHING_SAVED, saveGuests } from "../../src/servers/guests/saved.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 
 test("a restart keeps the options of the last run, except those that it replaces or turns off", async (t) => {
@@ -36,4 +36,18 @@ test("a restart keeps the options of the last run, except those that it replaces
 
   await saveGuests(dataDirectory, { ...NOTHING_SAVED, isRefused: true });
   assert.equal(await kept({ guests: "on" }), "", "guests were switched off in the page");
+});
+
+test("only --guests off turns off the switch that the page or a standby's invite has turned on", async (t) => {
+  const dataDirectory = await temporaryDirectory(t);
+  await saveGuests(dataDirectory, { ...NOTHING_SAVED, isOn: true, port: 8080 });
+  for (const [given, isOn] of [
+    [{}, true],
+    [{ guests: "9000" }, true],
+    [{ guests: "off" }, false],
+  ]) {
+    const flags = { ...given, dataDirectory };
+    await saveSettings(await loadSettings({ flags, environment: {}, workingDirectory: dataDirectory }));
+    assert.partialDeepStrictEqual(await loadGuests(dataDirectory), { isOn, port: 8080 });
+  }
 });
