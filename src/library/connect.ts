@@ -1,6 +1,7 @@
 /** Connects to one contest of a running dikast, which it chooses as the commands do. */
 import process from "node:process";
 import { type ApiClient, ApiError, connectApi as connectToFolder } from "../api/client/index.ts";
+import { askProcess } from "../host/control-client.ts";
 import { contestsNamed, dataDirectoryOf, likelyContests } from "../node/config/index.ts";
 
 /** `contest` is a name or the beginning of an id. @throws ApiError if it is not running, or several could be meant */
@@ -19,5 +20,8 @@ export async function connectApi(
       .join(", ");
     throw new ApiError("DIKAST_WHICH_CONTEST", `choose a contest with the option "contest": ${names}`);
   }
-  return await connectToFolder(found[0]?.directory ?? root);
+  const [known] = found;
+  // The process closes a finished contest that no one uses.
+  if (known?.isRunning === false) await askProcess(root, { type: "wake", contest: known.contest });
+  return await connectToFolder(known?.directory ?? root);
 }

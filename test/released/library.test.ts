@@ -1,8 +1,11 @@
 /** The public library's names, and what its own functions do with bad input. Its examples run in test/install. */
 import assert from "node:assert/strict";
-import { truncateSync } from "node:fs";
+import { mkdirSync, truncateSync } from "node:fs";
+import { createServer } from "node:net";
 import path from "node:path";
 import { test } from "node:test";
+import { socketPathOf } from "../../src/api/client/socket-path.ts";
+import { controlSocket, processFolder } from "../../src/host/control-client.ts";
 import * as library from "../../src/library/index.ts";
 import { releasedSample } from "../support/released.ts";
 
@@ -22,4 +25,21 @@ test("library: an audit: another contest and a cut file are results, and wrong a
   truncateSync(file, 5_000);
   assert.equal((await library.audit(file)).ok, false);
   assert.throws(() => library.simulate("1"), /whole number/);
+});
+
+test("library: connecting: a contest that was closed as unused is opened again", async (t) => {
+  using sample = releasedSample("23db08c");
+  const root = path.join(sample.directory, "ada");
+  mkdirSync(processFolder(root), { recursive: true });
+  await assert.rejects(library.connectApi(root), { code: "DIKAST_NOT_RUNNING" });
+  const contest = createServer((socket) => socket.resume());
+  const host = createServer((socket) =>
+    socket.once("data", (line) => {
+      if (JSON.parse(String(line)).type === "wake") contest.listen(socketPathOf(root), () => socket.end());
+      else socket.end();
+    }),
+  );
+  t.after(() => [host, contest].map((server) => server.close()));
+  await new Promise((resolve) => host.listen(controlSocket(root), resolve));
+  (await library.connectApi(root)).close();
 });
