@@ -219,8 +219,7 @@ async function importList(given: string, files: readonly string[], options: Opti
     keepsOthers: options.keepOthers,
     isPreview: options.dryRun,
   };
-  // oxlint-disable-next-line typescript/no-useless-default-assignment -- a running 0.5.0 omits it
-  const { questions = [] } = await callClasses(options, "import-class", { ...request, isPreview: true });
+  const { questions } = await callClasses(options, "import-class", { ...request, isPreview: true });
   const reply = await callClasses(options, "import-class", {
     ...request,
     answers: await answersTo(questions, options),

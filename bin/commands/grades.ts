@@ -2,6 +2,7 @@
 import path from "node:path";
 import process from "node:process";
 import { type Command, InvalidArgumentError, Option } from "commander";
+import { otherRelease } from "../../src/api/client/index.ts";
 import type { Spreadsheet } from "../../src/archive/index.ts";
 import type { Platform } from "../../src/contest/grades/index.ts";
 import { writeAtomic } from "../../src/files/index.ts";
@@ -109,7 +110,10 @@ Examples:
     });
 }
 
-async function output({ rows, xlsx, csv, warnings }: Spreadsheet, { out, json }: Options): Promise<void> {
+async function output(spreadsheet: Spreadsheet, { out, json, for: platform }: Options): Promise<void> {
+  const { rows, xlsx, csv, warnings, isForPlatform } = spreadsheet;
+  // An earlier release ignores the platform, and its sheet has the list's old marks, which an upload would put back.
+  if (platform !== undefined && isForPlatform !== true) throw otherRelease("0.5.0 or earlier");
   if (out !== undefined) await writeAtomic(out, /\.csv$/i.test(out) ? csv : Buffer.from(xlsx, "base64"));
   const [columns = [], ...data] = rows;
   if (json === true) return printJson({ type: "table", columns, rows: data, warnings, file: out ?? null });

@@ -62,7 +62,9 @@ export function registerJudges(program: Command): void {
 }
 
 async function judgesOf(options: SharedOptions) {
-  return await withApi(options, async (api) => await api.call("judges", {}));
+  // oxlint-disable-next-line typescript/no-useless-default-assignment -- a running 0.5.0 omits it
+  const { left = [], ...view } = await withApi(options, async (api) => await api.call("judges", {}));
+  return { ...view, left };
 }
 
 async function setTrust(options: SharedOptions, named: string, trusted: boolean): Promise<void> {

@@ -210,8 +210,7 @@ async function importFiles(names: readonly string[], options: ImportOptions): Pr
   const { dryRun = false } = options;
   const upload = await uploadOf(names, options);
   const reply = await withApi(options, async (api) => {
-    // oxlint-disable-next-line typescript/no-useless-default-assignment -- a running 0.5.0 omits it
-    const { questions = [] } = await api.call("roster-preview", upload);
+    const { questions } = await api.call("roster-preview", upload);
     const answers = await answersTo(questions, options);
     return await api.call(dryRun ? "roster-preview" : "import-roster", { ...upload, answers });
   });

@@ -98,7 +98,8 @@ export async function platformSpreadsheet(
     throw new ResultsError(
       `no one has an ID or an email address that ${title} could know; import the list from ${title} first`,
     );
-  return await spreadsheetOf(`${name} for ${title}`, made.sheet, [...warnings, ...made.warnings]);
+  const spreadsheet = await spreadsheetOf(`${name} for ${title}`, made.sheet, [...warnings, ...made.warnings]);
+  return { ...spreadsheet, isForPlatform: true };
 }
 
 const NO_CLASS_LIST =

@@ -24,6 +24,8 @@ export interface Spreadsheet {
   readonly csv: string;
   /** Why the figures may still change, one sentence each. */
   readonly warnings: readonly string[];
+  /** Whether it has the layout that a learning platform imports. */
+  readonly isForPlatform?: true;
 }
 
 export async function spreadsheetOf(name: string, rows: Sheet, warnings: readonly string[]): Promise<Spreadsheet> {

@@ -137,7 +137,7 @@ test("rolling upgrade: from 0.5.0: an older and an upgraded member sign the same
     assert.equal(code, 0, stderr);
   }
   const ignored = await run("grades", "--for", "canvas", ...contest.at("sage"));
-  assert.match(ignored.stderr, /dikast 0\.5\.0 is running/);
+  assert.match(ignored.stderr, /dikast 0\.5\.0 or earlier is running/);
 
   for (const who of ["sage", "cleo"]) await contest.upgrade(who);
   await contest.membersJudge();
