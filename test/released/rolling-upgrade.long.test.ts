@@ -141,8 +141,11 @@ test("rolling upgrade: from 0.5.0: an older and an upgraded member sign the same
 
   for (const who of ["sage", "cleo"]) await contest.upgrade(who);
   await contest.membersJudge();
-  const rowsAt = async (who) => (await run("board", "--json", ...contest.at(who))).lines[0].board.rows;
-  assert.partialDeepStrictEqual(await rowsAt("sage"), await rowsAt("ada"));
+  const rowsAt = async (who) => {
+    const { rows } = (await run("board", "--json", ...contest.at(who))).lines[0].board;
+    return rows.map(({ displayName, solved, penalty }) => [displayName, solved, penalty]);
+  };
+  assert.deepEqual(await rowsAt("sage"), await rowsAt("ada"));
 });
 
 test("rolling upgrade: from this version: the contest switches when most members have the sage's sandbox", async (t) => {
