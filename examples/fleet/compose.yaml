@@ -45,7 +45,8 @@ services:
       # The sage creates these two files at its first start.
       - --judge-secret-file=/secrets/judge/secret
       - --standby-secret-file=/secrets/standby/secret
-    ports: ["9000:9000", "8080:8080", "8090:8090", "127.0.0.1:9080:9080"]
+    # Without UDP, nodes behind home routers could only talk through the sages.
+    ports: ["9000:9000", "9000:9000/udp", "8080:8080", "8090:8090", "127.0.0.1:9080:9080"]
     volumes:
       - .:/input:ro
       - sage:/data
@@ -65,7 +66,7 @@ services:
       - --jury-port=8090
       - --jury-url=http://${DIKAST_HOST:-localhost}:8091
       - --judge-secret-file=/secrets/judge/secret
-    ports: ["9001:9000", "8081:8080", "8091:8090", "127.0.0.1:9081:9080"]
+    ports: ["9001:9000", "9001:9000/udp", "8081:8080", "8091:8090", "127.0.0.1:9081:9080"]
     volumes:
       - standby:/data
       - judge-secret:/secrets/judge:ro

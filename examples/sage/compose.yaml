@@ -21,6 +21,7 @@ services:
       - --web=off
     ports:
       - "9000:9000"
+      - "9000:9000/udp"
       # Contest API, REST, metrics: for this machine. They want a token: docker compose exec sage dikast token new prometheus --scope metrics
       - "127.0.0.1:9080:9080"
     volumes:
