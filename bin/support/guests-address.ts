@@ -10,8 +10,6 @@ export function remoteGuestsHint(address: string, nodeAddresses: readonly string
   const url = new URL(address);
   const host = endpointOf(nodeAddresses.find(isPublic) ?? "")?.host;
   if (host === undefined || scopeOf(url.hostname.replace(/^\[|\]$/g, "")) !== "private") return undefined;
-  // A name without a dot, such as a container's, is of no use on other networks.
-  if (!/[.:]/.test(host)) return undefined;
   url.hostname = host.includes(":") ? `[${host}]` : host;
   return `That address works only on this network. For others, open port ${url.port} and add\n--guests-url ${url.origin}`;
 }

@@ -11,7 +11,7 @@ export interface Endpoint {
   readonly transport: "tcp" | "websocket" | "webrtc";
 }
 
-/** `local` is this machine; a DNS name other than `localhost` counts as `public`. */
+/** `local` is this machine; a DNS name counts as `public` if it could exist on the internet. */
 export type Scope = "local" | "private" | "public";
 
 export interface Interface {
@@ -94,8 +94,12 @@ const PRIVATE = cidrs(
   "fe80::/10",
 );
 
+/** A name without a dot, such as a container's, or in a domain of mDNS, home routers, clouds or Kubernetes. */
+const PRIVATE_NAME = /^[\w-]+$|\.(?:local|lan|home\.arpa|internal|svc)\.?$/i;
+
 export function scopeOf(host: string): Scope {
-  if (isIP(host) === 0) return host === "localhost" ? "local" : "public";
+  if (host === "localhost") return "local";
+  if (isIP(host) === 0) return PRIVATE_NAME.test(host) ? "private" : "public";
   if (LOOPBACK.check(host, familyOf(host))) return "local";
   return PRIVATE.check(host, familyOf(host)) ? "private" : "public";
 }

@@ -1,4 +1,5 @@
 /** How a node is connected, and why it cannot reach a peer, in words that name the cause and the remedy. */
+import { isIP } from "node:net";
 import { counted, type NodeId } from "../../model/index.ts";
 import type { KnownPeer } from "./address-book.ts";
 import { endpointOf, hostAndPort, type Interface, isOnOwnSubnet, ownInterfaces, scopeOf } from "./addresses.ts";
@@ -97,7 +98,9 @@ export function whySageIsUnreachable(
     case "silent":
       break;
   }
-  if (failure.scope !== "public" && isOnOwnSubnet(failure.host, interfaces)) {
+  // A private name resolves only on its own network.
+  const isResolvedName = isIP(failure.host) === 0;
+  if (failure.scope !== "public" && (isResolvedName || isOnOwnSubnet(failure.host, interfaces))) {
     const advice = failure.reason === "no-route" ? localNetworkAdvice(platform) : undefined;
     if (advice !== undefined) return `there is no route to the sage's machine (${at}). If it is running, ${advice}`;
     return (

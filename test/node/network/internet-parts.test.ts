@@ -19,6 +19,14 @@ test("addresses: scopes, and WebSocket URLs there and back", () => {
     assert.equal(websocketUrl(websocketAddress(url) ?? "")?.href, url);
 });
 
+test("addresses: a name that works only on one network is private", () => {
+  for (const name of ["sage", "Lab-3.local", "sage.dikast.svc", "vm.ec2.internal", "pi.home.arpa."])
+    assert.equal(scopeOf(name), "private", name);
+  assert.deepEqual(["localhost", "local.example.org"].map(scopeOf), ["local", "public"]);
+  const failures = [{ address: "/dns/sage/tcp/9000", reason: "silent", message: "" }];
+  assert.match(whySageIsUnreachable(failures, [{ address: "10.0.0.2", prefix: 24 }]), /its firewall blocks/);
+});
+
 test("proxy: the environment is read as curl reads it", () => {
   const environment = { HTTPS_PROXY: "proxy:3128", no_proxy: "intranet, .example.org" };
   assert.equal(proxyFor("badexample.org", environment)?.href, "http://proxy:3128/");
