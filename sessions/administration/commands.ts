@@ -195,6 +195,7 @@ export interface AdministrationView {
     readonly submission: Hash;
     readonly displayName: string;
     readonly problem: string;
+    /** Moved to just after the team's previous attempt, if it would overtake that. */
     readonly claimedAt: Instant;
     readonly receivedAt: Instant;
     readonly practice: boolean;

@@ -29,7 +29,7 @@ import { readsAsOrganizer } from "./reading.ts";
 import { hiddenFrom, teamsOf, unfinished } from "../../src/ledger/administration/orders.ts";
 import { changedBy } from "../../src/ledger/administration/rejudging.ts";
 import type { LoggedQuestion, Rejudging } from "../../src/ledger/administration/state.ts";
-import { unattestedClaim } from "../../src/ledger/attestation.ts";
+import { timeToAccept } from "../../src/ledger/attestation.ts";
 import { readableLedger, readableRejudging } from "../secrecy/readable.ts";
 import { cutOffOf } from "../guard/doubts.ts";
 import { mergeViews } from "./merge-view.ts";
@@ -216,7 +216,7 @@ function nameOf(ledger: Ledger, node: NodeId): string {
 function delayedOf(ledger: Ledger): NonNullable<AdministrationView["delayed"]> {
   return [...ledger.administration.claims].flatMap((id) => {
     const logged = ledger.submissions.get(id);
-    const claimedAt = logged && unattestedClaim(ledger, logged);
+    const claimedAt = logged && timeToAccept(ledger, logged);
     if (logged === undefined || claimedAt === undefined) return [];
     const { submitter, problem, at, practice } = logged;
     return [{ submission: id, displayName: nameOf(ledger, submitter), problem, claimedAt, receivedAt: at, practice }];

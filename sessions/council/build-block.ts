@@ -1,4 +1,5 @@
 /** Builds a block from as much of the leader's queue as fits, with the resulting assignments (protocol.md §6.3). */
+import { CLAIM_MIN_MS } from "../../src/ledger/attestation.ts";
 import {
   APPEND_BODIES_MAX,
   BLOCK_BYTES_MAX,
@@ -32,8 +33,6 @@ import { RESULT_BYTES_MAX } from "../../src/model/messages/evaluation.ts";
 const BODIES_BYTES_MAX = 1024 * 1024;
 /** An estimate of one entry's encoded length. Each vote adds a signature. */
 const ENTRY_BYTES_GUESS = 300;
-/** A smaller difference between the submitter's time and the receipt's is just the network and the clocks. */
-const CLAIM_MIN_MS = 3000;
 
 interface Draft {
   /** The time that the block will have. */

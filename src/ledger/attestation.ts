@@ -115,6 +115,8 @@ export function applyAttested(
   return { type: "retimed", submission, at: at as Instant };
 }
 
+/** A smaller difference between the submitter's time and the receipt's is just the network and the clocks. */
+export const CLAIM_MIN_MS = 3000;
 /** A delay below this is not worth an organizer's attention, unless the contest ended in between. */
 const NOTABLE_DELAY_MS = 60_000;
 
@@ -130,4 +132,24 @@ export function unattestedClaim(
   if (claimedAt === undefined || isOverFor(timeline, submitter, claimedAt)) return undefined;
   const isPractice = practice && (attestedAt >= at || isOverFor(timeline, submitter, attestedAt));
   return isPractice || Math.min(at, attestedAt) - claimedAt >= NOTABLE_DELAY_MS ? claimedAt : undefined;
+}
+
+/**
+ * The time that an organizer is offered for a delayed submission. The team's previous attempt may have been delayed
+ * too, but by too little to be offered. Overtaking it would change the penalty, or which submission is the last.
+ */
+export function timeToAccept(ledger: Ledger, submission: LedgerSubmission): Instant | undefined {
+  const claim = unattestedClaim(ledger, submission);
+  if (claim === undefined) return undefined;
+  let at: number = claim;
+  for (const { id } of ledger.standings.submissions.get(submission.submitter) ?? []) {
+    const other = ledger.submissions.get(id);
+    if (other?.problem !== submission.problem || unattestedClaim(ledger, other) !== undefined) continue;
+    const wasSentBefore =
+      other.claimedAt === undefined
+        ? other.index < submission.index && other.at - CLAIM_MIN_MS < claim
+        : other.claimedAt < claim;
+    if (wasSentBefore) at = Math.max(at, other.at + 1);
+  }
+  return at as Instant;
 }
