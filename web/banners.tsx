@@ -12,7 +12,7 @@ const HandedOver = lazy(async () => (await import("./organizer/handed-over.tsx")
 
 export function Banners() {
   const isLost = connection.value === "lost" || isRestarting.value || ended.value !== null;
-  const { paused, forks, role } = status.value ?? {};
+  const { paused, forks, role, final } = status.value ?? {};
   return (
     <>
       {!isLost && paused === true && (
@@ -24,7 +24,7 @@ export function Banners() {
       {hello.value?.state === "contest" &&
         hello.value.organizes === true &&
         status.value?.clockWarning !== undefined && <ClockDispute />}
-      {forks !== undefined && <Fork />}
+      {forks !== undefined && final !== true && <Fork />}
       {hello.value?.state === "contest" && hello.value.organizes !== true && role === "sage" && <HandedOver />}
     </>
   );

@@ -4,7 +4,7 @@
  */
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { BoardPart, BoardRow } from "../../src/contest/index.ts";
-import { SPARE, useVisibleRows } from "../parts/visible-rows.ts";
+import { sideOutOfView, useVisibleRows } from "../parts/visible-rows.ts";
 import { favourites, ownTeam, showRows } from "./state.ts";
 import { Row } from "./row.tsx";
 
@@ -37,8 +37,9 @@ export function List({ part, rowHeight, onOpen }: ListProps) {
   const start = Math.max(first, from);
   const shown = rows.slice(start - from, Math.max(0, last - from));
   const common = { type: board.rules, problems: board.problems, measure: board.measure?.of, onOpen };
-  const isOwnAway = ownAt >= 0 && (ownAt < first + SPARE || ownAt >= last - SPARE) && total > last - first;
-  const isAbove = ownAt < first + SPARE;
+  const side = sideOutOfView(ownAt, first, last);
+  const isOwnAway = ownAt >= 0 && side !== null && total > last - first;
+  const isAbove = side === "above";
   const pinned = isOwnAway && ownRow !== undefined && (
     <div class={`board-row own pinned ${isAbove ? "above" : "below"}`} aria-hidden="true" inert>
       <Row {...common} row={ownRow} isOwn isFavourite={marked.includes(ownRow.team)} />

@@ -2,7 +2,14 @@
 import { useEffect, useState } from "preact/hooks";
 
 /** Extra rows above and below the viewport, so that scrolling shows no gaps. */
-export const SPARE = 6;
+const SPARE = 6;
+
+/** On which side of the viewport a row is, given the range from `useVisibleRows`. Null if it may be visible. */
+export function sideOutOfView(row: number, first: number, last: number): "above" | "below" | null {
+  // At the top of the list, the first rows are not spare ones.
+  if (first > 0 && row < first + SPARE) return "above";
+  return row >= last - SPARE ? "below" : null;
+}
 
 /** Returns the range of visible rows of `element`, which starts with its first row. */
 export function useVisibleRows(
