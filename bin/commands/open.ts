@@ -22,7 +22,7 @@ export function defineStart(command: Command): void {
     .action(async (options: SharedOptions & { readonly in?: number }) => {
       const reply = await ask(options, { type: "open-contest", inMs: options.in ?? null });
       if (options.json === true) return printJson(reply);
-      print("registration is closed, and the contest is starting");
+      print("the contest is starting");
       // Trusted judges do not need the contestants' machines.
       const { status } = await ask(options, { type: "status" });
       if (isSecretLevel({ evaluators: status.secrecy?.level })) return;

@@ -15,7 +15,7 @@ import { BundleFiles } from "../../node/bundles/index.ts";
 import { formatInvite, membershipIn } from "../../node/config/index.ts";
 import { ApiError, refused } from "../client/errors.ts";
 import { askMachine, problemId, sendToLog } from "../handlers/machine.ts";
-import { machinesOf, organizersOf } from "../handlers/machines.ts";
+import { machinesOf, nameOf, organizersOf } from "../handlers/machines.ts";
 import { inviteOf, type ServiceNode } from "../handlers/node-info.ts";
 import { type ORGANIZER_OPERATIONS, REASON_LENGTH_MAX } from "../operations/organizer.ts";
 import type { Handlers } from "../operations/router.ts";
@@ -125,7 +125,11 @@ export const ORGANIZER_HANDLERS: Handlers<typeof ORGANIZER_OPERATIONS, Context> 
             token,
             protocol: protocolOf(organized.manifest),
           });
-    return { type: "judges", ...view, invite };
+    // The log does not have the other sages' names.
+    const judges = view.judges.map((each) =>
+      each.state === "sage" && each.node !== node.id ? { ...each, name: nameOf(node, each.node) || each.name } : each,
+    );
+    return { type: "judges", ...view, judges, invite };
   },
   "root-keys": ({ node }) => {
     if (node.organized === undefined) throw new ApiError("DIKAST_NOT_A_SAGE", "only a sage has the problems' keys");
