@@ -57,3 +57,12 @@ test("an erasure is finished later: the files that were replaced since keep thei
   await finishErasing(host);
   assert.deepEqual(copies.map(existsSync), [false, true]);
 });
+
+test("erasing a person: the last import named them: its undo record forgets them", async (t) => {
+  const { root } = await laptop(t);
+  await saveEdit(root, (registry) => {
+    registry.lastChange = { type: "import", at: 1, people: [{ before: null, after: { id: "p", name: "Al Lee" } }] };
+    registry.people.set("p", { id: "p", revision: 2, mergedInto: null });
+  });
+  assert.deepEqual(readRegistry(root).lastChange.people, []);
+});
