@@ -23,17 +23,28 @@ export const RETRY_OVERLOADED_MS = 2000;
 /** The maximum number of waiting practice submissions. */
 const PRACTICE_MAX = 2000;
 
+export function isPracticeFull({ ledger }: Live): boolean {
+  return ledger.administration.waiting.size >= PRACTICE_MAX;
+}
+
+interface Circumstances {
+  readonly at?: number;
+  /** It arrives after the end, but has an attested time within the contest. */
+  readonly isPunctual?: boolean;
+}
+
 /** `retryMs` is null if waiting will not help. */
 export function validateSubmission(
   m: Machine,
   live: Live,
   body: Submission,
   submitter: NodeId,
-  at: number = m.now,
+  { at = m.now, isPunctual = false }: Circumstances = {},
 ): { readonly code: Refusal; readonly retryMs: number | null } | undefined {
   const code = refusalOf(m, live, body, submitter, at);
   if (code !== undefined) return { code, retryMs: TEMPORARY.has(code) ? RETRY_OVERLOADED_MS : null };
-  if (isOverFor(live.ledger.administration.timeline, submitter, at)) return undefined;
+  if (isOverFor(live.ledger.administration.timeline, submitter, at))
+    return isPracticeFull(live) && !isPunctual ? { code: "overloaded", retryMs: RETRY_OVERLOADED_MS } : undefined;
   const limit = limitFault(live.ledger.limits, live.basis.manifest, { submitter, problem: body.problem, at });
   return limit && { code: limit.code, retryMs: limit.waitMs === null ? null : Math.min(3_600_000, limit.waitMs) };
 }
@@ -49,7 +60,7 @@ export function isOvertakenByPause(m: Machine, live: Live, body: Submission, sub
   const pause = live.ledger.administration.timeline.pauses?.at(-1);
   if (pause?.until !== null || !supports(live.basis.manifest, "attestedInPause")) return false;
   if (body.at > pause.from + PAUSE_SLACK_MS) return false;
-  const refusal = validateSubmission(m, live, body, submitter, pause.from - 1);
+  const refusal = validateSubmission(m, live, body, submitter, { at: pause.from - 1 });
   return refusal === undefined || refusal.code === "overloaded";
 }
 
@@ -64,8 +75,6 @@ function refusalOf(m: Machine, live: Live, body: Submission, signer: NodeId, at:
   if (!isCurrentLogin(live.ledger, signer, body.login?.key)) return "login-reset";
   if (!countersignatureHolds(cachingVerifierOf(m), m.contest, submission, body)) return "malformed";
   if (isBeforeWindow(administration.timeline, signer, at)) return "not-started";
-  if (isOverFor(administration.timeline, signer, at) && administration.waiting.size >= PRACTICE_MAX)
-    return "overloaded";
   if (!isContestant(live.ledger, signer)) return "not-in-roster";
   const problem = manifest.problems.find((each) => each.id === body.problem);
   if (problem === undefined) return "unknown-problem";

@@ -3,6 +3,7 @@
  * without a receipt signs the time, stores both, and delivers them itself: the submitter may leave, and cannot take an
  * attested submission back.
  */
+import { isOverFor } from "../../src/contest/index.ts";
 import { keepsVouching } from "../../src/ledger/administration/authority.ts";
 import { attestedTime, recentCouncils, validateTime } from "../../src/ledger/attestation.ts";
 import {
@@ -25,7 +26,7 @@ import { backOff, forward, notify, signed, store } from "../effects.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
 import type { Attested } from "./state.ts";
-import { validateSubmission } from "./admissible.ts";
+import { isPracticeFull, validateSubmission } from "./admissible.ts";
 import { isBeingMerged } from "../log/merging.ts";
 import { hasReminders, isRush, logShowsRush, remind, slowBackOff, SWEEP_MS, sweepWithin } from "./rush.ts";
 import { holdMsMax } from "./window.ts";
@@ -164,6 +165,13 @@ export function provenTime(m: Pick<Machine, "now">, { attested, ledger }: Live, 
   return held && (attestedTime(ledger, id, held.attestations.values(), m.now) as Instant | undefined);
 }
 
+/** Whether a full practice queue would keep the submission out, were it not for its attested time. */
+export function overtakesPractice(m: Machine, live: Live, id: Hash, submitter: NodeId): boolean {
+  const { timeline } = live.ledger.administration;
+  if (!isPracticeFull(live) || !isOverFor(timeline, submitter, m.now)) return false;
+  return !isOverFor(timeline, submitter, provenTime(m, live, id) ?? m.now);
+}
+
 /**
  * The entry that moves a submission from `loggedAt` to its attested time, if that is earlier. Even a millisecond
  * counts, because the submitter's next submission may have been attested in between.
@@ -252,6 +260,8 @@ function offerInRush(m: Machine, live: Live, id: Hash, held: Attested, reminders
     held.offers += 1;
   } else if (held.submission === null) {
     if (held.attempts === SHARE_ATTEMPT && m.outbox.has(id)) shareProof(m, live, held);
+  } else if (overtakesPractice(m, live, id, held.submission.signer)) {
+    for (const message of [...held.attestations.values(), held.submission]) forward(m, live.leader.leader, message);
   } else if (hasReminders(live)) {
     held.isReminded = true;
     reminders.push(id);
@@ -292,7 +302,9 @@ export function awaitingReceipt(m: Machine, live: Live): readonly Attested[] {
     const { submission } = held;
     if (submission === null || live.ledger.submissions.has(id)) return [];
     const body = decodeBody("submission", submission.body);
-    return body === undefined || validateSubmission(m, live, body, submission.signer) !== undefined ? [] : [held];
+    if (body === undefined) return [];
+    const isPunctual = overtakesPractice(m, live, id, submission.signer);
+    return validateSubmission(m, live, body, submission.signer, { isPunctual }) === undefined ? [held] : [];
   });
 }
 

@@ -16,7 +16,7 @@ import type { Live, Machine } from "../state.ts";
 import { ACCEPT, type Validity } from "../routing.ts";
 import { hasRoomOverall, takeToken } from "./rate.ts";
 import { isOvertakenByPause, RETRY_OVERLOADED_MS, validateSubmission } from "./admissible.ts";
-import { attest, attestedEntry } from "./attesting.ts";
+import { attest, attestedEntry, overtakesPractice } from "./attesting.ts";
 import { hasReminders, isRush } from "./rush.ts";
 
 export function onSubmission(
@@ -57,7 +57,7 @@ export function onSubmission(
       attest(m, live, message, sender);
     return ACCEPT;
   }
-  const refusal = validateSubmission(m, live, body, signer);
+  const refusal = validateSubmission(m, live, body, signer, { isPunctual: overtakesPractice(m, live, id, signer) });
   // A sage that leads may be the only node that can attest.
   const isSage = live.ledger.administration.seats.isHolder(m.self);
   if (refusal !== undefined) {
