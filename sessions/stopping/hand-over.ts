@@ -16,7 +16,7 @@ import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import { reportStatus } from "../secrecy/duties.ts";
 import type { Live, Machine } from "../state.ts";
 import { holdsEarlierTime } from "../submissions/attesting.ts";
-import { awaitsReceipts, deliver } from "../submissions/outbox.ts";
+import { awaitsReceipts, deliverAtOnce } from "../submissions/outbox.ts";
 import { reply } from "../submissions/watches.ts";
 import { mayAnswer, mayCouncilAnswer, replaceClusterLeader } from "./departures.ts";
 import { HAND_OVER_MS_MAX, type HandOverOutcome, type Stopping } from "./state.ts";
@@ -29,7 +29,7 @@ export function beginHandOver(m: Machine, request: string): void {
   m.stopping ??= { since: m.now, requests: [], askedAt: 0, isRefused: false, waitsForCandidateSince: null };
   m.stopping.requests.push(request);
   // The contest may be over when this node is back, so what it has acknowledged needs its time now.
-  if (m.outbox.size > 0) deliver(m);
+  if (m.outbox.size > 0) deliverAtOnce(m);
   continueHandOver(m);
 }
 
@@ -45,12 +45,17 @@ export function continueHandOver(m: Machine): void {
 
 /** Returns undefined while there is something to wait for. */
 function advance(m: Machine, live: Live, stopping: Stopping): HandOverOutcome | undefined {
-  if (hasNoSuccessor(m, live, stopping)) return "no-successor";
+  if (hasNoSuccessor(m, live, stopping)) {
+    stopping.isRefused = true;
+    // A sage that runs the log alone needs only its disk. Any other node may be cut off, so it just tries briefly.
+    const limitMs = live.leading !== null && isOnlyVoter(m, live) ? HAND_OVER_MS_MAX : m.timing.suspectMs;
+    return m.now - stopping.since < limitMs && awaitsReceipts(m, live, stopping.since) ? undefined : "no-successor";
+  }
   returnWaitingTasks(m, live);
   if (hasRetired(m, live)) resign(m, live, stopping);
   const isInOffice = holdsOffice(m, live);
-  if (!isInOffice && !hasUnfinishedTasks(m, live) && !awaitsReceipts(m, live) && !holdsEarlierTime(m, live))
-    return "done";
+  const isRelieved = !isInOffice && !hasUnfinishedTasks(m, live);
+  if (isRelieved && !awaitsReceipts(m, live, stopping.since) && !holdsEarlierTime(m, live)) return "done";
   if (m.now - stopping.since >= HAND_OVER_MS_MAX) return "timed-out";
   if (m.now - stopping.askedAt < m.timing.suspectMs / 3) return undefined;
   stopping.askedAt = m.now;
@@ -66,13 +71,16 @@ function advance(m: Machine, live: Live, stopping: Stopping): HandOverOutcome | 
   return undefined;
 }
 
+function isOnlyVoter(m: Machine, live: Live): boolean {
+  return votersOf(live).every((node) => node === m.self);
+}
+
 function hasNoSuccessor(m: Machine, live: Live, { isRefused, since }: Stopping): boolean {
   // A node that is catching up after a loss of data has signed for nothing since it started.
   if (isRefused || m.repair !== null) return true;
   if (m.now === since && ![...m.peers.values()].some(({ connected }) => connected)) return true;
   // A sage that is the whole council, and has no standby.
-  const isOnlyVoter = votersOf(live).every((node) => node === m.self);
-  if (isOnlyVoter && !holdsOffice(m, live)) return true;
+  if (isOnlyVoter(m, live) && !holdsOffice(m, live)) return true;
   // A new council's members have not been greeted before the block that names them.
   const askedAt = Math.max(since, live.chain.tail[0]?.block.at ?? 0, live.chain.committed.at);
   if (!mayCouncilAnswer(m, live, askedAt)) return true;

@@ -13,7 +13,7 @@ export interface Stopping {
   readonly requests: string[];
   /** When this node last turned to the leader. */
   askedAt: number;
-  /** The leader has found no one to take this node's place. */
+  /** This node or the leader has found that no one can take its place. */
   isRefused: boolean;
   /** Since when this node has led only because no other could stand. */
   waitsForCandidateSince: Instant | null;

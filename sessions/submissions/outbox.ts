@@ -184,11 +184,17 @@ export function ownOutbox({ outbox, self }: Machine): readonly Hash[] {
   return [...outbox.of(self).keys()];
 }
 
-/** Whether a submission has no receipt yet, although the leader has not refused it. */
-export function awaitsReceipts({ outbox }: Machine, { ledger }: Live): boolean {
-  for (const [id, { refusal }] of outbox)
-    if (!ledger.submissions.has(id) && (refusal === null || refusal === "not-leading")) return true;
-  return false;
+/** Whether a node that began to stop at `since` can still expect a receipt for a submission. */
+export function awaitsReceipts({ outbox, now, timing }: Machine, { ledger }: Live, since: Instant): boolean {
+  const waiting = new Set<string>();
+  const blocked = new Set<string>();
+  for (const [id, item] of outbox) {
+    if (ledger.submissions.has(id)) continue;
+    if (item.refusal === null || item.refusal === "not-leading") waiting.add(queueOf(item));
+    else if (item.isAwaited === true && item.provenAt === undefined) blocked.add(queueOf(item));
+  }
+  // A refused submission holds back its successors unless it is attested, which happens promptly or not at all.
+  return [...waiting].some((queue) => !blocked.has(queue) || now - since < timing.deadMs);
 }
 
 function pauseReason(why: string): string {
