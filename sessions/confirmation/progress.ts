@@ -1,4 +1,5 @@
 /** How far the confirmations are, and whether finalizing should wait for them. */
+import { missedByRejudgings } from "../../src/ledger/administration/rejudging.ts";
 import { teamOf } from "../../src/ledger/clusters/history.ts";
 import { awaitsConfirmation, confirmationCounts, isConfirmed } from "../../src/ledger/confirmation/status.ts";
 import { isTrustedJudge } from "../../src/ledger/secrecy/judges.ts";
@@ -21,6 +22,7 @@ import { STALLED_AFTER } from "./withheld.ts";
 const STUCK_LISTED_MAX = 20;
 
 const NO_MACHINE = "no machine of the organizer's that can judge it is at work";
+const MISSED_REJUDGING = "a false verdict kept it out of a rejudging, so it has to be rejudged on the new tests";
 
 export interface ConfirmationProgress extends ConfirmationCounts {
   /** The verdicts that finalizing waits for. */
@@ -44,6 +46,8 @@ export function confirmationProgress(m: Machine, live: Live): ConfirmationProgre
     } else if (stuck.length < STUCK_LISTED_MAX && !isRuledOn(ledger, submission))
       stuck.push({ submission: submission.id, reason });
   }
+  for (const { id } of correctedOnOldTests(live).slice(0, STUCK_LISTED_MAX - stuck.length))
+    stuck.push({ submission: id, reason: MISSED_REJUDGING });
   return { ...confirmationCounts(ledger), waiting, remainingMs: Math.round(workMs / activeSlots(m, live)), stuck };
 }
 
@@ -71,15 +75,34 @@ export function objectionToFinalizing(m: Machine, live: Live): Failed | undefine
   const confirmed = confirmedSoFar(live);
   const suspicious = awaitedSubmissions(m, live).filter((submission) => isSuspicious(m, live, submission, confirmed));
   const [first] = suspicious;
-  if (first === undefined) return undefined;
-  const named = suspicious.slice(0, STUCK_LISTED_MAX).map(({ id }) => id.slice(0, 8));
+  if (first === undefined) return objectionToOldTests(live);
   const obstacle = obstacleTo(m, live, first);
   const remedy =
     obstacle === NO_MACHINE ? "start a trusted judge" : "override the result (dikast jury ID --override VERDICT)";
   return failed(
     "unconfirmed",
-    `${counted(suspicious.length, "verdict")} could not be confirmed and may be false: ${named.join(", ")} ` +
+    `${counted(suspicious.length, "verdict")} could not be confirmed and may be false: ${namesOf(suspicious)} ` +
       `(${obstacle}); ${remedy}, or finalize with --skip-confirmations`,
+  );
+}
+
+function namesOf(submissions: readonly LedgerSubmission[]): string {
+  const named = submissions.slice(0, STUCK_LISTED_MAX).map(({ id }) => id.slice(0, 8));
+  return named.join(", ");
+}
+
+function correctedOnOldTests({ ledger, confirming }: Live): readonly LedgerSubmission[] {
+  if (!confirming.isTrusted || ledger.administration.finalized !== null) return [];
+  return missedByRejudgings(ledger).filter((each) => !each.practice && !isRuledOn(ledger, each));
+}
+
+function objectionToOldTests(live: Live): Failed | undefined {
+  const missed = correctedOnOldTests(live);
+  if (missed.length === 0) return undefined;
+  return failed(
+    "unconfirmed",
+    `false verdicts kept ${counted(missed.length, "submission")} out of a rejudging on new tests: ${namesOf(missed)}; ` +
+      "repeat the rejudging (dikast rejudge --submission ID --apply), or finalize with --skip-confirmations",
   );
 }
 

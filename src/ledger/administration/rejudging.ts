@@ -3,6 +3,7 @@
  */
 import { type Hash, type Instant, type NodeId, type Selection, supports, type Verdict } from "../../model/index.ts";
 import { recordDone } from "../scheduling/scheduler.ts";
+import { judgedRevision } from "../secrecy/tests.ts";
 import type { Ledger } from "../state.ts";
 import { isSealed, type LedgerSubmission, type LedgerVerdict, rescore } from "../submission.ts";
 import type { Rejudging } from "./state.ts";
@@ -61,6 +62,26 @@ function isSelected(ledger: Ledger, selection: Selection, submission: LedgerSubm
     // An encrypted verdict may be the selected one.
     (selection.verdict === null || isSealed(submission) || selection.verdict === verdict.statement.verdict)
   );
+}
+
+/**
+ * The submissions that a rejudging by verdict passed over because their verdicts were false at the time. A correction
+ * uses the false verdict's own tests, so they have never been judged on the tests of that rejudging.
+ */
+export function missedByRejudgings(ledger: Ledger): readonly LedgerSubmission[] {
+  const { rejudgings, revisions } = ledger.administration;
+  const missed = new Set<LedgerSubmission>();
+  for (const { status, selection, at, before } of rejudgings.values()) {
+    if (status !== "applied" || selection.verdict === null || selection.submission !== null) continue;
+    for (const heard of ledger.disputes.heard) {
+      if (heard.outcome !== "overturned" || heard.at < at || before.has(heard.submission)) continue;
+      const submission = ledger.submissions.get(heard.submission);
+      if (submission === undefined || !isSelected(ledger, selection, submission)) continue;
+      const nextTests = revisions.get(submission.problem)?.[judgedRevision(submission) ?? 0];
+      if (nextTests !== undefined && nextTests.at <= at) missed.add(submission);
+    }
+  }
+  return [...missed];
 }
 
 export function requeue(

@@ -1,8 +1,11 @@
 /** A pause, a stop, a takeover or a rejudging comes while a submission or its verdict is on its way. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { sourceOf } from "../../../sim/contest/judge.ts";
+import { GUEST_KEYS_FROM } from "../../../sim/contest/scenario.ts";
 import { claimOf } from "../../../sim/index.ts";
 import { isPaused } from "../../../src/contest/index.ts";
+import { submissionIdOf } from "../../../src/model/index.ts";
 import { copyLaptop } from "../forks/rooms.ts";
 import { begin } from "../forks/script.ts";
 import { finalize, lie, range, verdictOf, wait } from "./liars.ts";
@@ -32,6 +35,68 @@ test("interruption: a node stops cleanly with a queue of submissions: they are l
   wait(s, 5);
   assert.equal(receipts, 12);
 });
+
+/** A sage that is also the host of one guest. */
+function hosting(options) {
+  const s = begin({ ...SMALL, joining: "given", guests: [{ comesMs: 1e9, submissions: [] }], ...options });
+  s.command(0, { type: "serve-guests", pages: ["http://127.0.0.1:8080"] });
+  const present = (serial) => {
+    const program = { problem: "p0", language: "cpp", filename: "a.cpp", companions: [], nonce: new Uint8Array(16) };
+    const body = { ...program, source: sourceOf("AC", 50, serial), at: s.state().now + serial };
+    const message = s.sign(GUEST_KEYS_FROM, "submission", body);
+    s.command(0, { type: "present", message });
+    return submissionIdOf(message);
+  };
+  return { ...s, present };
+}
+
+for (const [who, participants] of [
+  ["a lone sage", 1],
+  ["a sage without peers", 4],
+])
+  test(`interruption: ${who} stops cleanly until after the end: its guests' submissions count`, () => {
+    const s = hosting({ participants });
+    for (const node of range(1, participants)) s.world.crash(node);
+    s.until(s.end() - 5);
+    const ids = range(1, 3).map(s.present);
+    s.world.command(0, { type: "hand-over" }, () => s.world.after(1, () => s.world.crash(0)));
+    wait(s, 10);
+    for (const node of range(0, participants)) s.world.start(node);
+    wait(s, 25);
+    for (const id of ids) assert.equal(s.ledger().submissions.get(id).practice, false);
+  });
+
+test("interruption: a node stops while a pause blocks its queue: it does not wait for the limit", () => {
+  const s = begin(SMALL);
+  const node = s.leader() === 1 ? 2 : 1;
+  s.cutUntil(25, [node]);
+  s.order({ type: "pause", reason: "" });
+  s.until(24);
+  for (const _ of range(1, 2)) s.submit(node);
+  s.until(30);
+  const replies = s.command(node, { type: "hand-over" });
+  wait(s, 10);
+  assert.equal(replies[0]?.outcome, "done");
+});
+
+for (const isRush of [false, true])
+  test(`interruption: practice fills the queue${isRush ? " in a rush" : ""}: finalizing waits for an attested submission`, () => {
+    const s = hosting({});
+    s.until(s.end() - 2);
+    s.cutUntil(s.end() + 3, [0]);
+    wait(s, 1);
+    const id = s.present(1);
+    for (const { administration, scheduler } of new Set(range(0, 4).map(s.ledger))) {
+      // Really submitting that many would take seconds.
+      Object.defineProperty(administration.waiting, "size", { value: 2000 });
+      if (isRush) scheduler.arrivals.rushAt = Number.POSITIVE_INFINITY;
+    }
+    s.until(s.end() + 1);
+    assert.equal(finalize(s), "unjudged");
+    s.world.runWhile(() => !s.ledger().submissions.has(id), 150e6, 1e6);
+    wait(s, 1);
+    assert.deepEqual([s.ledger().submissions.get(id).practice, s.ledger().history.recoveries], [false, []]);
+  });
 
 test("interruption: a successor finalizes before the log names it: it confirms the verdicts first", () => {
   const s = begin({ ...SAGE_WITHOUT_SLOTS, sages: 2, appointed: { 1: "successor" }, lateJoiners: { 1: 60_000 } });
@@ -68,8 +133,8 @@ function replaceTests(s) {
   s.order({ type: "replace", problem: "p0", sealedBundle: bundle, package: null, key: bundle, reason: "" });
 }
 
-function rejudge(s) {
-  const selection = { submission: null, problem: "p0", language: null, verdict: null };
+function rejudge(s, verdict = null) {
+  const selection = { submission: null, problem: "p0", language: null, verdict };
   const rejudging = s.order({ type: "rejudge", selection, reason: "" });
   wait(s, 4);
   return rejudging;
@@ -84,6 +149,26 @@ test("interruption: a forgotten rejudging is applied last: it does not bring the
   replaceTests(s);
   for (const rejudging of [rejudge(s), forgotten]) s.order({ type: "rejudge-apply", rejudging });
   assert.equal(verdictOf(s, id), "TLE");
+});
+
+test("interruption: a false rejection escapes a rejudging by verdict: finalizing stops until it is rejudged", () => {
+  const s = begin({ ...SAGE_WITHOUT_SLOTS, jurors: 1, invitesJudges: true, lateJoiners: { 5: 1 } });
+  lie(s, range(1, 5), failsNewTests);
+  s.submit(2);
+  wait(s, 1);
+  s.world.crash(5);
+  const reform = lie(s, range(1, 4));
+  const id = s.submit(1);
+  wait(s, 1);
+  reform();
+  replaceTests(s);
+  s.order({ type: "rejudge-apply", rejudging: rejudge(s, "AC") });
+  s.world.start(5);
+  s.until(60);
+  assert.deepEqual([verdictOf(s, id), finalize(s)], ["AC", "unconfirmed"]);
+  s.order({ type: "rejudge-apply", rejudging: rejudge(s, "AC") });
+  wait(s, 10);
+  assert.deepEqual([verdictOf(s, id), finalize(s)], ["TLE", "ordered"]);
 });
 
 test("interruption: a disputed verdict is rejudged on new tests: its panel does not bring the old tests back", () => {
