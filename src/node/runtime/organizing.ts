@@ -33,6 +33,9 @@ export interface OrganizingOptions {
   readonly predecessors?: readonly NodeId[];
 }
 
+/** A node whose last block is this recent has caught up. */
+const RECENT_BLOCK_MS = 5_000;
+
 /** The key under which an organizer's display name is stored. */
 export function nameKeyOf(node: NodeId): string {
   return `name/${node}`;
@@ -47,6 +50,7 @@ export class Organizing {
   readonly #sharing: LwwMapSync;
   readonly #machines: OtherMachines;
   #hasMovedEnd = false;
+  #moveAwaitsLog = false;
   #isOnline = false;
 
   constructor(options: OrganizingOptions) {
@@ -148,14 +152,17 @@ export class Organizing {
   onNotice(notice: { readonly type: string }): void {
     this.roster.onNotice(notice);
     this.classLink.onNotice(notice);
+    const isAwaited = notice.type === "block-committed" && this.#moveAwaitsLog;
     // Deferred, because the machine is in the middle of a step.
-    if (notice.type === "roster") setImmediate(() => this.#moveToDueDate());
+    if (notice.type === "roster" || isAwaited) setImmediate(() => this.#moveToDueDate());
   }
 
   #moveToDueDate(): void {
     const { machine, dataDirectory, command, onError } = this.#options;
     const ledger = machine.participant.live?.ledger;
     const byMs = ledger === undefined || !this.#isOnline ? 0 : takeMoveToDueDate(ledger, dataDirectory);
+    this.#moveAwaitsLog = byMs !== 0 && this.#mayLackMove();
+    if (this.#moveAwaitsLog) return;
     const waiting = Array.from(machine.participant.requests.values(), ({ message }) => openOrder(message)?.action.type);
     // A command that was stored before a restart is still on its way, and a second one would move the end twice.
     if (byMs === 0 || this.#hasMovedEnd || waiting.includes("extend")) return;
@@ -163,6 +170,14 @@ export class Organizing {
     command(orderOf({ type: "extend", byMs }))
       .then(() => this.#moveToDueDate())
       .catch(onError);
+  }
+
+  /** If another machine has started the contest, the end may have moved in a block that has not arrived yet. */
+  #mayLackMove(): boolean {
+    const { machine, network } = this.#options;
+    const { live, now, rosterCertificate } = machine.participant;
+    if (rosterCertificate?.votes.some(({ sage }) => sage === network.id) === true) return false;
+    return live === null || live.chain.committed.at < now - RECENT_BLOCK_MS;
   }
 
   /** Fetches other organizers' changes immediately, until the returned function is called. */
