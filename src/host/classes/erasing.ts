@@ -118,8 +118,11 @@ async function listsWith(root: string, registry: Registry, id: string): Promise<
   );
   const lists: List[] = [];
   for (const folder of new Set([...sources, ...replaced, ...ungrouped])) {
-    // A contest's source may be a packed file, or a folder that has gone.
-    const rows = (await readFolderRoster(folder).catch(() => undefined))?.rows ?? [];
+    const file = path.join(folder, ROSTER_FILE);
+    const list = await readFolderRoster(folder).catch(() => null);
+    // A list that cannot be read may have the name too, so the user is told that it stays.
+    if (list === null) lists.push({ file, isOurs: false, others: [] });
+    const rows = list?.rows ?? [];
     const matches = matchPeople(
       people,
       rows.map((row) => ({ ...row, keys: loginKeysOf(row) })),
@@ -129,7 +132,7 @@ async function listsWith(root: string, registry: Registry, id: string): Promise<
     if (at < 0) continue;
     const isInside = folder.startsWith(path.resolve(root) + path.sep) && !ungrouped.includes(folder);
     const isOurs = isInside && matches[at]?.by !== "order";
-    lists.push({ file: path.join(folder, ROSTER_FILE), isOurs, others: rows.toSpliced(at, 1) });
+    lists.push({ file, isOurs, others: rows.toSpliced(at, 1) });
   }
   return lists;
 }

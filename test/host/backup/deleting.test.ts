@@ -5,12 +5,13 @@ import path from "node:path";
 import { test } from "node:test";
 import { keepCopy } from "../../../src/files/replaced/index.ts";
 import { chooseBackupFolder } from "../../../src/host/backup/folder.ts";
-import { finishErasing } from "../../../src/host/classes/erasing.ts";
+import { erasePerson, finishErasing } from "../../../src/host/classes/erasing.ts";
 import { HOME_ROUTES } from "../../../src/host/home.ts";
 import { route } from "../../../src/api/operations/router.ts";
 import { readRegistry, saveEdit } from "../../../src/node/classes/index.ts";
 import { contestsIn } from "../../../src/node/config/index.ts";
 import { salvageStore } from "../../../src/node/store/index.ts";
+import { DRAFTS_FILE } from "../../../src/setup/drafts/index.ts";
 import { dikast } from "../../support/in-process.ts";
 import { addContest, laptop, setMark } from "./laptop.ts";
 
@@ -65,4 +66,13 @@ test("erasing a person: the last import named them: its undo record forgets them
     registry.people.set("p", { id: "p", revision: 2, mergedInto: null });
   });
   assert.deepEqual(readRegistry(root).lastChange.people, []);
+});
+
+test("erasing: a class list cannot be read: it is named among the files that stay", async (t) => {
+  const { root, at } = await laptop(t);
+  writeFileSync(at("roster.csv"), "PK\x03\x04Mina Cedarholm");
+  writeFileSync(at("packed"), "");
+  await DRAFTS_FILE.write(root, [at(), at("packed"), at("gone")]);
+  const { files } = await erasePerson({ options: { root } }, { id: "p", name: "Mina Cedarholm" }, true);
+  assert.deepEqual(files, [at("roster.csv")]);
 });
