@@ -32,23 +32,25 @@ export async function continueRestored({ directory, role }: KnownContest): Promi
   await rm(path.join(directory, READ_ONLY_FILE));
 }
 
-/** A contest that cannot be continued does not hold up the others. @throws the first failure, after trying all */
+/** A contest that cannot be continued does not hold up the others. @throws one error that names all failures */
 export async function continueAll(
   contests: readonly KnownContest[],
   close?: (known: KnownContest) => Promise<void>,
 ): Promise<void> {
-  const failures: unknown[] = [];
+  const failures: { readonly name: string; readonly error: Error }[] = [];
   for (const known of contests) {
     try {
       await close?.(known);
       await continueRestored(known);
     } catch (error) {
-      if (error instanceof Error && contests.length > 1)
-        error.message = `${known.name ?? known.contest} stays read-only: ${error.message}`;
-      failures.push(error);
+      failures.push({ name: known.name ?? known.contest, error: error as Error });
     }
   }
-  if (failures.length > 0) throw failures[0];
+  const first = failures[0]?.error;
+  if (first === undefined) return;
+  if (contests.length > 1)
+    first.message = failures.map(({ name, error }) => `${name} stays read-only: ${error.message}`).join("; ");
+  throw first;
 }
 
 async function succeed(directory: string, organized: OrganizedContest, store: Store): Promise<void> {

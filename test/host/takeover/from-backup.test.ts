@@ -96,12 +96,13 @@ test("continuing: the recovery key has been replaced: that contest alone stays r
   const contests = [
     { name: "Spring", role: "sage", directory },
     { role: "participant", directory: other },
+    { name: "Autumn", role: "sage", directory },
   ];
   const opener = { contests: () => contests, summarizeAll() {}, resumeAll: t.mock.fn() };
   const continuing = TAKEOVER_HANDLERS["continue-restored"]({ host: { opener, runIn() {} } }, { contest: null });
   const { message } = await continuing.catch((error) => error);
   assert.deepEqual([isRestored(directory), isRestored(other), opener.resumeAll.mock.callCount()], [true, false, 1]);
-  assert.match(message, /^Spring stays read-only/);
+  assert.match(message, /^Spring stays read-only.*Autumn stays read-only/);
 });
 
 test("appointing: there are at most five standbys, and a deposed holder does not become one again", async (t) => {
