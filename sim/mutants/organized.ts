@@ -75,6 +75,13 @@ export const ORGANIZED_MUTANTS: readonly (readonly [
     "(isKnown && !ledger.attendance.absent.has(node))",
   ],
   [
+    "lock-out-ends-removal",
+    "a new recovery key lets a removed judge return with the next invite",
+    "src/ledger/secrecy/judges.ts",
+    "if (!trusted) continue;",
+    "",
+  ],
+  [
     "reset-keeps-seat",
     "a node with an old login keeps the mandate",
     "src/ledger/administration/teams.ts",

@@ -17,7 +17,11 @@ const OTHER_TESTS = ["secrecy", "guard"]
   .map((name) => readFileSync(path.join(import.meta.dirname, `${name}.long.test.ts`), "utf8"))
   .join();
 /** See organized-cases.ts. */
-const ONLY_ORGANIZED = new Set([...UNLOGGED_MUTANTS.map(([name]) => name), "late-freeze-readable"]);
+const ONLY_ORGANIZED = new Set([
+  ...UNLOGGED_MUTANTS.map(([name]) => name),
+  "late-freeze-readable",
+  "lock-out-ends-removal",
+]);
 const WORLDS_MAX = 100;
 
 describe("simulator: mutants", { concurrency: Math.min(4, availableParallelism()) }, () => {

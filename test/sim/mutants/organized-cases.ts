@@ -104,6 +104,18 @@ export const CASES = {
     }),
   ],
   "outbox-unordered": ["submissionOrder", (n, mutant) => ({ ...usual(n, mutant), protocol: 4 })],
+  "lock-out-ends-removal": [
+    "staysCommitted",
+    outage({
+      appointed: { 1: "standby" },
+      jurors: 1,
+      evaluators: "organizers",
+      faults: [],
+      // The second step removes the judge that the first one has added.
+      agenda: agendaOf(["judge", 6000], ["judge", 9000]),
+      removal: { type: "replace-key", by: 0, removed: 1, atMs: 12_000 },
+    }),
+  ],
   "removed-commands-merged": ["removalEndsAuthority", (n) => campaignScenario(n, "removal")],
 };
 
