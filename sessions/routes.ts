@@ -43,7 +43,7 @@ import { onEvidence } from "./evidence/accusation.ts";
 import { onCheckpoint, onCheckpointRequest } from "./guests/checkpoints.ts";
 import { onHosting } from "./guests/hosts.ts";
 import { onGuestAdmitted, onGuestRejected } from "./guests/registering.ts";
-import { isSage, JOINING_ROUTES } from "./joining/joining.ts";
+import { isSage, JOINING_ROUTES, wasRemoved } from "./joining/joining.ts";
 import { onLateAdmission } from "./joining/late-joiner.ts";
 import { onMandateClaim, relayToTeammates } from "./joining/mandate.ts";
 import { onClockReport, onTimeAnswer, onTimeRequest } from "./clock/checking.ts";
@@ -207,7 +207,7 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
   rejected: orOwn(
     route("rejected", {
       handle: (m, { node, code, reason }, signer) =>
-        isSage(m, signer) && onGuestRejected(m, node, code, reason) ? ACCEPT : NOT_FOR_GUESTS,
+        isSage(m, signer) && !wasRemoved(m, signer) && onGuestRejected(m, node, code, reason) ? ACCEPT : NOT_FOR_GUESTS,
     }),
     JOINING_ROUTES.rejected,
   ),

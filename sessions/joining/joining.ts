@@ -52,6 +52,7 @@ import {
   openMemberList,
   parseMemberList,
 } from "../../src/ledger/certificates/member-list.ts";
+import { dropPlannedApprovals } from "../secrecy/lock-out.ts";
 import { isClosed } from "../administration/windows.ts";
 import { withholdsStatements } from "../../src/model/messages/manifest.ts";
 
@@ -164,6 +165,10 @@ export function isSage(m: Machine, node: NodeId): boolean {
   return m.joining.seats?.wasSage(node) ?? m.config.sages.includes(node);
 }
 
+export function wasRemoved(m: Machine, sage: NodeId): boolean {
+  return m.joining.seats?.wasRemoved(sage) === true;
+}
+
 /** Handles seat transfers, received or restored. Valid ones are stored and forwarded. */
 export function learnAuthorities(m: Machine, messages: readonly SignedMessage[]): boolean {
   const { seats } = m.joining;
@@ -176,6 +181,7 @@ export function learnAuthorities(m: Machine, messages: readonly SignedMessage[])
     if (value === undefined || from === undefined || !seats.apply(message, m.config.verifier, m.contest)) continue;
     const isClaim = value.standby === undefined && value.serial % EPOCH_SERIALS === 0;
     if (isClaim) claim = value;
+    if (value.recoveryKey !== undefined) dropPlannedApprovals(m);
     // The sage may be lost before it has told its new standby who is registered.
     if (value.standby === true && m.admission !== null && value.to !== m.self) m.joining.resendTo.add(value.to);
     if (value.to !== m.self) m.effects.push({ type: "remember-peer", peer: value.to, addresses: value.addresses });
@@ -371,6 +377,8 @@ export const JOINING_ROUTES = {
     screen: (m, body) => (body.node === m.self && mayBeRejected(m, body.code) ? undefined : ignore("not-for-me")),
     handle(m, body, signer) {
       if (!isSage(m, signer)) return reject("not-a-sage");
+      // A node that is refused or banned stops.
+      if (wasRemoved(m, signer)) return ignore("not-a-sage");
       m.joining.resendTo.delete(signer);
       if (onNameRejected(m, body.code, body.reason)) return ACCEPT;
       if (body.code === "banned") forgetAdmission(m);

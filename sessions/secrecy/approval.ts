@@ -88,9 +88,7 @@ export function plannedJudges(m: Machine) {
   return new Map(
     [...m.requests].flatMap(([id, { message }]) => {
       const action = openOrder(message)?.action;
-      if (action?.type !== "judge") return [];
-      const isOutdated = action.invite !== undefined && action.invite < (m.joining.seats?.keyReplacements ?? 0);
-      return isOutdated ? [] : [[action.node, { id, action }] as const];
+      return action?.type === "judge" ? [[action.node, { id, action }] as const] : [];
     }),
   );
 }

@@ -79,6 +79,11 @@ export function otherHosts(node: ServiceNode): readonly GuestHost[] {
     .map((host) => hostOf(node, host.node, host.pages));
 }
 
+/** Browsers may come over from a removed machine, but are never sent to it, because a thief may be running it. */
+export function offeredHosts(node: ServiceNode): readonly GuestHost[] {
+  return otherHosts(node).filter((host) => node.state.joining.seats?.wasRemoved(host.node) !== true);
+}
+
 /** The size of one reply. */
 const LOG_BYTES_MAX = 1024 * 1024;
 

@@ -4,7 +4,16 @@ import { decodeMessage, encodeMessage, sealPayload, SUBMISSION_KIND, submissionI
 import { START_KIND } from "../../model/messages/jury.ts";
 import { ApiError, malformed } from "../client/errors.ts";
 import { authorOf, draftsOf, saveDrafts } from "../handlers/guest-drafts.ts";
-import { closedReason, hostOf, logFrom, otherHosts, register, signedBy, toBase64, unseal } from "../handlers/guests.ts";
+import {
+  closedReason,
+  hostOf,
+  logFrom,
+  offeredHosts,
+  register,
+  signedBy,
+  toBase64,
+  unseal,
+} from "../handlers/guests.ts";
 import { hasLoginsAt, unlock } from "../handlers/logins.ts";
 import { askMachine } from "../handlers/machine.ts";
 import { testRunAt } from "../handlers/node-info.ts";
@@ -34,7 +43,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
       manifest: toBase64(encodeMessage(manifestMessage)),
       authorities: (joining.seats?.chain ?? []).map((message) => toBase64(encodeMessage(message))),
       host: hostOf(node, node.id, addresses),
-      others: otherHosts(node),
+      others: offeredHosts(node),
       hasLogins,
       needsToken: manifest.registration.policy === "token",
       keepsDrafts: node.organizing.isOrganizer,
@@ -51,7 +60,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
       waitMs: POLL_MS_PER_GUEST * (state.live?.ledger.maps.guests.size ?? 0),
       at: state.now,
       host: hostOf(node, node.id, addresses),
-      others: otherHosts(node),
+      others: offeredHosts(node),
       closed: closedReason(node),
     };
   },

@@ -2,6 +2,7 @@
 import { isSecretLevel } from "../../model/secrecy.ts";
 import type { EntryOf, NodeId } from "../../model/index.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
+import { rotateSourceKey } from "./source-keys.ts";
 
 export function isTrustedJudge({ administration, secrecy }: Ledger, node: NodeId): boolean {
   return administration.seats.isHolder(node) || secrecy.judges.get(node)?.trusted === true;
@@ -27,11 +28,12 @@ export function isDecidedJudge({ secrecy }: Ledger, node: NodeId): boolean {
   return secrecy.judges.has(node) && !secrecy.lockedOut.has(node);
 }
 
-/**
- * Every sage accepts a stolen invite, so the log cannot tell a thief's judges from the organizer's. No source key is
- * used up, because the thief knows them all.
- */
-export function lockOutJudges({ secrecy: { judges, away, lockedOut } }: Ledger): void {
+/** Every sage accepts a stolen invite, so the log cannot tell a thief's judges from the organizer's. */
+export function lockOutJudges(ledger: Ledger): void {
+  const { judges, away, lockedOut } = ledger.secrecy;
+  // A thief who had only a judge or the judges' invite does not know the spare source keys.
+  if ([...judges.values()].some(({ trusted }) => trusted))
+    for (const { id } of ledger.basis.manifest.problems) rotateSourceKey(ledger, id);
   for (const [node, { name, trusted }] of judges) {
     if (!trusted) continue;
     judges.set(node, { name, trusted: false });

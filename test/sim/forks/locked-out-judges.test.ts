@@ -5,6 +5,7 @@ import { signKeyReplacement } from "../../../sage/index.ts";
 import { holdRecoverySecret, judgeTokenFor } from "../../../sessions/secrecy/approval.ts";
 import { recoveryKeyOf } from "../../../sim/contest/standbys.ts";
 import { isTrustedJudge } from "../../../src/ledger/secrecy/judges.ts";
+import { validateSecrecyCommand } from "../../../src/ledger/secrecy/orders.ts";
 import { recoveryKeyFor } from "../../../src/model/recovery-key.ts";
 import { judgeProofOf, publicIdOf } from "../../../src/model/secrecy.ts";
 import { ROOMS } from "./rooms.ts";
@@ -34,6 +35,9 @@ test("lock-out: the recovery key is replaced: its judges lose their trust, and o
   s.until(80);
   assert.equal(isTrustedJudge(s.ledger(), s.id(1)), false);
   assert.equal(isApprovedWith(stolen), false);
+  assert.equal(s.ledger().secrecy.sourceKeys.get("p0"), 1, "its key does not open later sources");
+  const outdated = { type: "judge", node: s.id(1), trusted: true, name: "standby", invite: 0 };
+  assert.equal(validateSecrecyCommand(s.ledger(), outdated, now, null), "unknown-judge");
 
   holdRecoverySecret(s.state(), new Uint8Array(16));
   assert.equal(judgeTokenFor(s.state()), undefined, "a former key gives no invite");

@@ -7,6 +7,7 @@ import { peersOf } from "../../../sessions/view.ts";
 import { recoveryKeyOf } from "../../../sim/contest/standbys.ts";
 import { FaultInjector } from "../../../sim/faults/injector.ts";
 import { ContestWorld, idealKeys, plainScenario } from "../../../sim/index.ts";
+import { offeredHosts } from "../../../src/api/handlers/guests.ts";
 import { encodeBody, signMessage } from "../../../src/model/index.ts";
 import { fleet, range } from "./script.ts";
 
@@ -51,12 +52,20 @@ function replaceKey({ contest: { contest, keys, scenario }, world, sage: { self,
   world.hosts[0].receive(self, "direct", signMessage(keys.signer(0), contest, "authorities", body));
 }
 
-test("lock-out before the start: the judges that came with the old invite are not approved", () => {
+test("lock-out before the start: earlier approvals end, by invite or by hand, and later ones count", () => {
   const early = waiting(WITH_STANDBY, 2);
+  const [before, after] = [60, 61].map((index) => early.contest.keys.signer(index).id);
+  const approve = (node) =>
+    early.world.command(0, { type: "order", wish: { type: "judge", node, trusted: true, name: "judge" } });
+  approve(before);
+  early.world.runUntil(4.5e6);
   replaceKey(early);
+  early.world.runUntil(5e6);
+  approve(after);
   early.world.start(2);
   early.world.runUntil(30e6);
-  assert.equal(early.sage.live.ledger.secrecy.judges.size, 0);
+  const trusted = [...early.sage.live.ledger.secrecy.judges].flatMap(([node, judge]) => (judge.trusted ? [node] : []));
+  assert.deepEqual(trusted, [after]);
 });
 
 test("lock-out before the start: the standby cannot start the contest, and its room joins the real one", () => {
@@ -84,9 +93,22 @@ test("lock-out before the start: the standby cannot ban a contestant", () => {
   world.runUntil(5e6);
   for (const message of [ban, sign("admissions", { messages: [ban] })])
     world.hosts[0].receive(world.hosts[1].id, "direct", message);
+  const rejection = sign("rejected", { node: world.hosts[2].id, code: "banned", reason: "a rival" });
+  world.hosts[2].receive(world.hosts[1].id, "direct", rejection);
   world.start(3);
   world.runUntil(6e6);
+  assert.equal(contest.stateOf(world.hosts[2]).joining.rejectedBy.size, 0);
   world.command(0, { type: "open-contest", inMs: null });
   world.runUntil(25e6);
   assert.ok(sage.live.ledger.maps.members.has(world.hosts[2].id));
+});
+
+test("lock-out: browsers are no longer sent to the standby", () => {
+  const { contest, world, sage } = waiting({ sages: 2, appointed: { 1: "standby" }, participants: 2 }, 3);
+  sage.guests.hosts.set(world.hosts[1].id, { pages: ["http://standby.example"], at: sage.now, heardAt: sage.now });
+  const node = { state: sage, manifest: () => sage.manifest, organizing: { desk: new Map() } };
+  assert.equal(offeredHosts(node).length, 1);
+  replaceKey({ contest, world, sage });
+  world.runUntil(5e6);
+  assert.deepEqual([offeredHosts(node), sage.guests.hosts.size], [[], 1]);
 });

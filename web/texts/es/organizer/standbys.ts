@@ -45,7 +45,7 @@ export const standbys: Translation<typeof standbyTexts> = {
   sageAlive: "La clave funciona, pero la máquina de la organización sigue en marcha. Perdería el control del concurso.",
   replace: "Sustituir la clave",
   replaceMore:
-    "Hazlo si la clave de recuperación o una de tus máquinas puede estar en malas manos. La clave anterior, tus máquinas de reserva y tus copias anteriores dejarán de servir para este concurso. Un ladrón aún conoce las pruebas y las contraseñas, así que restablece también las contraseñas.",
+    "Hazlo si la clave de recuperación o una de tus máquinas puede estar en malas manos. La clave anterior, tus máquinas de reserva, tus jueces de confianza y tus copias anteriores dejarán de servir para este concurso. Un ladrón aún conoce las pruebas y las contraseñas, así que restablece también las contraseñas.",
   precautions: {
     "recovery-key": "Si se pierde esta máquina, tu clave de recuperación permite que otra tome el control.",
     backup: "Tu copia de seguridad puede continuar el concurso en otra máquina.",
