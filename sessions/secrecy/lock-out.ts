@@ -1,4 +1,4 @@
-/** A new recovery key ends the approvals in the log (`lockOutJudges`). This ends those that still wait for the start. */
+/** A new recovery key ends the approvals in the log (`lockOutJudges`). This ends those that wait for the start. */
 import { openOrder } from "../../src/ledger/administration/orders.ts";
 import { notify } from "../effects.ts";
 import type { Machine } from "../state.ts";

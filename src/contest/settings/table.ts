@@ -65,7 +65,7 @@ export const CONTEST_SETTINGS = {
     kind: { type: "time" },
     label: "Due date",
     help:
-      "For homework: the contest ends at this time instead of after its duration, unless you start it on a standby. " +
+      "For homework: the contest ends at this time instead of after its duration, if this machine is online at the start. " +
       "Once registration is open, change the end in the running contest instead.",
     ifOmitted: "the duration decides",
     example: "2027-01-22 18:00 Europe/Amsterdam",
