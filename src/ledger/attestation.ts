@@ -151,5 +151,8 @@ export function timeToAccept(ledger: Ledger, submission: LedgerSubmission): Inst
         : other.claimedAt < claim;
     if (wasSentBefore) at = Math.max(at, other.at + 1);
   }
-  return at as Instant;
+  if (at === claim) return claim;
+  // The previous attempt may have been attested during a pause, but a claimed time cannot be accepted there.
+  const pause = ledger.administration.timeline.pauses?.find(({ from, until }) => from <= at && at < (until ?? from));
+  return (pause?.until ?? at) as Instant;
 }

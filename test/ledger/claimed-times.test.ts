@@ -19,6 +19,7 @@ const CASES = [
   ["a teammate's later attempt is overtaken", { at: 595_000 }, 590_000],
   ["a teammate's later attempt that was delayed is overtaken", { claimedAt: 591_000, at: 595_000 }, 590_000],
   ["an attempt that is offered too does not hold it back", { claimedAt: 100_000, at: 595_000 }, 590_000],
+  ["an attempt that was attested in a pause stays ahead", { claimedAt: 580_000, at: 597_500 }, 598_000],
   ["another problem does not matter", { problem: "product", claimedAt: 580_000, at: 595_000 }, 590_000],
 ] as const;
 
@@ -26,7 +27,7 @@ for (const [name, fields, expected] of CASES) {
   test(`claimed times: ${name}`, () => {
     const other = { id: "other", submitter: "ada", problem: "sum", index: 0, practice: false, ...fields };
     const ledger = {
-      administration: { timeline: { startsAt: 0, durationMs: 600_000 } },
+      administration: { timeline: { startsAt: 0, durationMs: 600_000, pauses: [{ from: 597_000, until: 598_000 }] } },
       submissions: new Map([other, LATE].map((each) => [each.id, each])),
       standings: { submissions: new Map([["ada", [other]]]) },
     };
