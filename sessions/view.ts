@@ -145,10 +145,11 @@ function peerView(m: Machine, live: Live | null, peer: NodeId, sages: readonly N
   const view = live?.sessions[0];
   const cluster = view?.drawn.map.clusterOf.get(peer) ?? null;
   const isSage = sages.includes(peer);
+  const title = isSage && m.joining.seats?.standbys().includes(peer) === true ? "standby" : "sage";
   const work = live?.ledger.work.get(peer);
   return {
     peer,
-    displayName: (member && live && displayNameOf(live.ledger.maps, peer)) ?? (isSage ? "sage" : ""),
+    displayName: (member && live && displayNameOf(live.ledger.maps, peer)) ?? (isSage ? title : ""),
     role: member?.role ?? (isSage ? "sage" : "unknown"),
     ...(member?.team === undefined ? {} : { team: member.team }),
     connected: m.peers.get(peer)?.connected ?? false,
