@@ -104,8 +104,14 @@ function end(rejudge: Command, type: "apply" | "cancel", what: string, done: str
 async function start(api: ApiClient, options: RejudgeOptions): Promise<void> {
   const selection = await selectionOf(api, options);
   const command = { type: "rejudge", selection, reason: options.reason } as const;
-  const id = await deliver(api, options, orderOf(command), "rejudging started; waiting for the new verdicts");
   const progress = new Progress();
+  const id = await deliver(api, options, orderOf(command), "rejudging started; waiting for the new verdicts", () => {
+    const timer = setTimeout(() => progress.show("waiting for submissions that are still being judged"), POLL_MS);
+    return () => {
+      clearTimeout(timer);
+      progress.clear();
+    };
+  });
   let preview = await previewOf(api, id);
   let warnAtMs = performance.now() + SOURCES_WAIT_MS;
   while (preview.status === "judging") {

@@ -6,7 +6,7 @@ import { orderOf } from "../../src/model/order-request.ts";
 import type { AdminCommand } from "../../sessions/index.ts";
 import { checked, withApi } from "./api.ts";
 import type { SharedOptions } from "./options.ts";
-import { CommandError, EXIT_USAGE, print, printable, printJson } from "./output.ts";
+import { CommandError, EXIT_USAGE, print, printable, printJson, printNote } from "./output.ts";
 import { confirm } from "./confirm.ts";
 
 /** With a leader this takes milliseconds. Without one, the node keeps trying after the command has exited. */
@@ -15,6 +15,7 @@ const DELIVERY_TIMEOUT_MS = 20_000;
 interface Delivered {
   readonly type: string;
   readonly id: Hash;
+  readonly warning?: string;
 }
 
 /** The message to print once it has taken effect. */
@@ -94,6 +95,7 @@ export async function deliver(
     stopShowing?.();
   }
   if (last === undefined) throw new CommandError("DIKAST_FAILURE", "the node did not answer");
+  if (last.warning !== undefined) printNote(`warning: ${printable(last.warning)}\n`);
   if (options.json === true) printJson({ ...last, type: last.type });
   else if (last.type !== "sent") print(typeof done === "string" ? done : await done());
   return last.id;

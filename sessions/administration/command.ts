@@ -22,7 +22,7 @@ import { START_KIND } from "../../src/model/messages/jury.ts";
 import { undisputedNow } from "../clock/doubt.ts";
 import { signed } from "../effects.ts";
 import { overrideActionOf } from "./overriding.ts";
-import { blockersAt, isDelivering } from "./finishing.ts";
+import { blockersAt, isDelivering, shiftToEndNow } from "./finishing.ts";
 import { freezeBeforeShortening } from "./older-freezes.ts";
 import { isGuarded } from "../../src/model/doubts.ts";
 import { holdForReports, releaseCommands } from "../guard/waiting.ts";
@@ -200,6 +200,7 @@ function actionOf(m: Machine, live: Live, command: AdminCommand): Action | Admin
     const board = boardHashOf(signedBoardOf(readableLedger(m, live).standings));
     return { type: "finalize", board, ...(command.withholdKeys === true ? { withholdKeys: true } : {}) };
   }
+  if (command.type === "end") return { type: "extend", byMs: shiftToEndNow(m, live) };
   if (command.type === "publish-keys") return publication(m, live);
   if (command.type === "replace") return { ...command, key: fromHex(command.key) };
   if (command.type !== "answer") return command;

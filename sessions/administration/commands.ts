@@ -32,6 +32,8 @@ export type AdminCommand =
   /** `withholdKeys`: tests and sources stay secret until `publish-keys`. */
   | { readonly type: "finalize"; readonly withholdKeys?: boolean; readonly skipConfirmations?: boolean }
   | { readonly type: "publish-keys" }
+  /** Moves the end to the earliest time that is possible when the node signs the command. */
+  | { readonly type: "end" }
   | OverrideCommand;
 
 /**

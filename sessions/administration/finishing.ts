@@ -15,6 +15,12 @@ import type { AdminCommand } from "./commands.ts";
 /** An end cannot be moved into the past, so the command needs some time to reach the log. */
 export const END_DELAY_MS = 5_000;
 
+/** The extension that ends the contest as soon as possible. It is 0 if the planned end comes first. */
+export function shiftToEndNow({ now }: Machine, { ledger }: Live): number {
+  const { timeline } = ledger.administration;
+  return Math.min(0, Math.ceil(elapsedMs(timeline, now) + END_DELAY_MS - timeline.durationMs));
+}
+
 export function isDelivering(m: Machine, live: Live): boolean {
   if (awaitingReceipt(m, live).length > 0 || holdsEarlierTime(m, live)) return true;
   return nextMergePart(m) !== undefined || unloggedOf(m, "receipt").length > 0;
@@ -30,8 +36,7 @@ export function blockersAt(m: Machine, live: Live): readonly Blocker[] {
 export function* settlingCommands(m: Machine, live: Live, { type, ids }: Blocker): Generator<AdminCommand> {
   const { timeline } = live.ledger.administration;
   if (type === "disputes") return yield { type: "close-disputes" };
-  const byMs = Math.ceil(elapsedMs(timeline, m.now) + END_DELAY_MS - timeline.durationMs);
-  if (type === "running" && byMs < 0) yield { type: "extend", byMs };
+  if (type === "running" && shiftToEndNow(m, live) < 0) yield { type: "end" };
   for (const id of ids) {
     const command = commandFor(m, live, type, id);
     if (command !== undefined) yield command;

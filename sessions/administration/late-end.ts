@@ -1,10 +1,9 @@
 /** Ends the contest although the command to do so was queued for longer than the time that it left. */
-import { elapsedMs } from "../../src/contest/index.ts";
 import { openOrder, validateAdminCommand } from "../../src/ledger/administration/orders.ts";
 import type { Hash } from "../../src/model/index.ts";
 import type { Live, Machine } from "../state.ts";
 import { dropFact, keepFact } from "../unlogged/set.ts";
-import { END_DELAY_MS } from "./finishing.ts";
+import { shiftToEndNow } from "./finishing.ts";
 import { freezeBeforeShortening } from "./older-freezes.ts";
 import { signAdminCommand } from "./requests.ts";
 
@@ -18,8 +17,7 @@ export function renewLateEnd(m: Machine, live: Live, id: Hash): boolean {
   if (order?.action.type !== "extend") return false;
   // Two organizers have each taken half an hour off. Neither of them asked to end the contest now.
   if (validateAdminCommand(live.ledger, order.action, order.at) !== undefined) return false;
-  const { timeline } = live.ledger.administration;
-  const byMs = Math.ceil(elapsedMs(timeline, m.now) + END_DELAY_MS - timeline.durationMs);
+  const byMs = shiftToEndNow(m, live);
   // The planned end has come meanwhile.
   if (byMs >= 0) return false;
   const action = { type: "extend", byMs } as const;

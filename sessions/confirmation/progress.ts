@@ -79,11 +79,19 @@ export function objectionToFinalizing(m: Machine, live: Live): Failed | undefine
   const obstacle = obstacleTo(m, live, first);
   const remedy =
     obstacle === NO_MACHINE ? "start a trusted judge" : "override the result (dikast jury ID --override VERDICT)";
-  return failed(
+  const objection = failed(
     "unconfirmed",
     `${counted(suspicious.length, "verdict")} could not be confirmed and may be false: ${namesOf(suspicious)} ` +
       `(${obstacle}); ${remedy}, or finalize with --skip-confirmations`,
   );
+  if (!suspicious.every((submission) => lacksOnlyJudge(m, live, submission))) return objection;
+  return objectionToOldTests(live) ?? { ...objection, details: { lacksOnlyJudge: true } };
+}
+
+/** A judge that is online but makes no progress may be held up by cheaters, so it does not count as missing. */
+function lacksOnlyJudge(m: Machine, live: Live, submission: LedgerSubmission): boolean {
+  if (live.confirming.withheld.has(submission.id) || hasHelpWith(m, live, submission)) return false;
+  return obstacleTo(m, live, submission) === NO_MACHINE;
 }
 
 function namesOf(submissions: readonly LedgerSubmission[]): string {

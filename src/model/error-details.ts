@@ -5,6 +5,8 @@ import type { Doubt, GuardedStep } from "./doubts.ts";
 export interface ErrorDetails {
   readonly step?: GuardedStep;
   readonly doubts?: readonly Doubt[];
+  /** Verdicts are unconfirmed only because the machine that confirmed the others has stopped. */
+  readonly lacksOnlyJudge?: true;
   readonly bytesMax?: number;
   readonly charactersMax?: number;
   readonly filesMax?: number;

@@ -92,7 +92,14 @@ async function endNow(options: SharedOptions): Promise<void> {
   if (life.paused) throw new CommandError("DIKAST_PAUSED", "the contest is paused; resume it first");
   const byMs = Math.round(Date.now() + END_DELAY_MS - (life.endsAt ?? 0));
   if (byMs >= 0) throw new CommandError("DIKAST_OVER", "the contest is over, or ends within five seconds");
-  await sendAdminCommand(options, { type: "extend", byMs }, "the contest ends in five seconds");
+  const done = "the contest ends in five seconds";
+  try {
+    await sendAdminCommand(options, { type: "end" }, done);
+  } catch (error) {
+    // A running 0.5.0 cannot work out the new end itself.
+    if ((error as { readonly code?: string }).code !== "DIKAST_LOCKED") throw error;
+    await sendAdminCommand(options, { type: "extend", byMs }, done);
+  }
 }
 
 function simple(contest: Command, type: "resume" | "freeze", what: string, done: string): void {

@@ -6,8 +6,9 @@ import { confirmationsText } from "../../../src/model/confirmation-counts.ts";
 import { formatDuration } from "../../../src/model/format.ts";
 import { FORCE_HELP, sendIrreversibleCommand } from "../../support/admin-commands.ts";
 import { ask, withApi } from "../../support/api.ts";
+import { canAsk, confirm } from "../../support/confirm.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
-import { print, printable } from "../../support/output.ts";
+import { CommandError, print, printable } from "../../support/output.ts";
 
 interface FinalizeOptions extends SharedOptions {
   readonly withholdKeys?: true;
@@ -32,12 +33,23 @@ export function registerFinalize(contest: Command): void {
 
 async function finalize(options: FinalizeOptions): Promise<void> {
   const { withholdKeys = false, skipConfirmations = false } = options;
-  await sendIrreversibleCommand(
-    options,
-    { type: "finalize", withholdKeys, skipConfirmations },
-    "the results are final; save them with dikast export --archive FILE",
-    () => showProgress(options),
-  );
+  const isAttended = options.json !== true && canAsk();
+  const send = async (choice: { readonly skipConfirmations?: boolean }): Promise<void> =>
+    await sendIrreversibleCommand(
+      options,
+      { type: "finalize", withholdKeys, ...choice },
+      "the results are final; save them with dikast export --archive FILE",
+      () => showProgress(options),
+    );
+  try {
+    // Without a choice, the node only warns if its judges have stopped.
+    await send(isAttended || skipConfirmations ? { skipConfirmations } : {});
+  } catch (error) {
+    if (!isAttended || (error as { readonly code?: string }).code !== "DIKAST_UNCONFIRMED") throw error;
+    if ((await confirm(`${printable((error as Error).message)}.\nFinalize anyway?`)) !== true)
+      throw new CommandError("DIKAST_UNCONFIRMED", "nothing was changed");
+    await send({ skipConfirmations: true });
+  }
   if (options.json === true) return;
   const progress = await progressAt(options);
   if (progress !== undefined && progress.verdicts > 0) print(confirmationsText(progress));

@@ -1,6 +1,8 @@
 /** The machine refuses to finalize while verdicts are being confirmed. Callers of the API get a wait instead. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { isConfirming } from "../../../sessions/index.ts";
+import { type AdminCommand, isConfirming } from "../../../sessions/index.ts";
+import { confirmationCounts } from "../../ledger/confirmation/status.ts";
+import { counted } from "../../model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import { startedContest } from "./machine.ts";
 import type { ServiceNode } from "./node-info.ts";
@@ -8,6 +10,27 @@ import type { ServiceNode } from "./node-info.ts";
 const POLL_MS = 200;
 /** A node that switches to another branch forgets that someone is waiting, so the command is repeated this often. */
 const POLLS_MAX = 50;
+
+/**
+ * A script may stop its judges before it finalizes, and cannot answer a question, so it gets a warning. Callers that
+ * can ask a person set `skipConfirmations` to false.
+ */
+export async function despiteStoppedJudge<Reply extends object>(
+  node: ServiceNode,
+  command: AdminCommand,
+  send: (command: AdminCommand) => Promise<Reply>,
+): Promise<Reply | (Reply & { readonly warning: string })> {
+  if (command.type !== "finalize" || command.skipConfirmations !== undefined) return await send(command);
+  try {
+    return await send(command);
+  } catch (error) {
+    if (!(error instanceof ApiError) || error.details?.lacksOnlyJudge !== true) throw error;
+  }
+  const reply = await send({ ...command, skipConfirmations: true });
+  const { verdicts, confirmed } = confirmationCounts(startedContest(node.state).ledger);
+  const unconfirmed = `${verdicts - confirmed} of ${counted(verdicts, "verdict")}`;
+  return { ...reply, warning: `${unconfirmed} could not be confirmed and may be false: no trusted judge is running` };
+}
 
 /** @throws what `send` throws; the signal's reason, in which case nothing was finalized */
 export async function afterConfirmations<Reply>(

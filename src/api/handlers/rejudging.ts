@@ -1,8 +1,23 @@
-/** Rejudges a problem and applies the new verdicts, without a second step by the organizer. */
-import type { Hash } from "../../model/index.ts";
+/** The steps around a rejudging that the organizer need not take: waiting before it, and applying it. */
+import { setTimeout as sleep } from "node:timers/promises";
+import { isJudgingOnOldTests } from "../../ledger/administration/rejudging.ts";
+import type { Hash, Selection } from "../../model/index.ts";
 import { orderOf } from "../../model/order-request.ts";
 import { sendToLog } from "./machine.ts";
 import type { ServiceNode } from "./node-info.ts";
+
+const POLL_MS = 100;
+/** The judges may be gone. A verdict that comes later is named among the results' caveats. */
+const POLLS_MAX = 600;
+
+/** A rejudging selects only submissions with a verdict, so it would miss those that replaced tests are running on. */
+export async function waitForOldTests(node: ServiceNode, selection: Selection): Promise<void> {
+  for (let polls = 0; polls < POLLS_MAX; polls += 1) {
+    const { live, now } = node.state;
+    if (live === null || !isJudgingOnOldTests(live.ledger, selection, now)) return;
+    await sleep(POLL_MS, undefined, { ref: false });
+  }
+}
 
 /**
  * Resolves once the rejudging has been ordered. It is applied later, even if the page is closed. If this node stops
@@ -10,6 +25,7 @@ import type { ServiceNode } from "./node-info.ts";
  */
 export async function rejudgeAndApply(node: ServiceNode, problem: string): Promise<Hash> {
   const selection = { submission: null, problem, language: null, verdict: null };
+  await waitForOldTests(node, selection);
   const rejudging = await sendToLog(node, orderOf({ type: "rejudge", selection, reason: "the tests were replaced" }));
   const check = (): void => {
     const { requests, rejudgings } = node.state.live?.ledger.administration ?? {};

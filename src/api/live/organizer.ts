@@ -22,7 +22,8 @@ import type { Handlers } from "../operations/router.ts";
 import type { Context } from "./context.ts";
 import { auditLogOf } from "../handlers/authors.ts";
 import { namedDoubts, withMachineNames } from "../handlers/guarded.ts";
-import { afterConfirmations } from "../handlers/finalizing.ts";
+import { afterConfirmations, despiteStoppedJudge } from "../handlers/finalizing.ts";
+import { waitForOldTests } from "../handlers/rejudging.ts";
 
 function withProblemIds(node: ServiceNode, command: AdminCommand): AdminCommand {
   if (command.type === "rejudge")
@@ -64,10 +65,15 @@ export const ORGANIZER_HANDLERS: Handlers<typeof ORGANIZER_OPERATIONS, Context> 
       node,
       reason: reason.slice(0, REASON_LENGTH_MAX).toWellFormed(),
     }),
-  order: async (context, { wish: command, force }) => {
-    const order = { ...orderOf(withProblemIds(context.node, command)), force };
-    const ordered = afterConfirmations(context, async () => await askMachine<"ordered">(context, order));
-    return await withMachineNames(context.node, ordered);
+  order: async (context, { wish: given, force }) => {
+    const { node } = context;
+    const command = withProblemIds(node, given);
+    if (command.type === "rejudge") await waitForOldTests(node, command.selection);
+    const ordered = despiteStoppedJudge(node, command, async (attempt) => {
+      const order = { ...orderOf(attempt), force };
+      return await afterConfirmations(context, async () => await askMachine<"ordered">(context, order));
+    });
+    return await withMachineNames(node, ordered);
   },
   doubts: ({ node, state }) => {
     const isOpen = state.live?.ledger.administration.finalized === null && node.isReadOnly !== true;

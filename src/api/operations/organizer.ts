@@ -27,9 +27,10 @@ const adminCommand = v.variant("type", [
   v.object({
     type: v.literal("finalize"),
     withholdKeys: v.optional(v.boolean(), false),
-    skipConfirmations: v.optional(v.boolean(), false),
+    skipConfirmations: v.optional(v.boolean()),
   }),
   v.object({ type: v.literal("publish-keys") }),
+  v.object({ type: v.literal("end") }),
   v.object({ type: v.literal("answer"), question: hash, toAll: flag, quote: flag, text: anyText }),
   v.object({
     type: v.literal("override"),
@@ -50,6 +51,7 @@ const adminCommand = v.variant("type", [
           "answer",
           "override",
           "publish-keys",
+          "end",
           "open-verdicts",
           "final-tests",
           "switch-sandbox",
@@ -114,7 +116,7 @@ export const ORGANIZER_OPERATIONS = {
    */
   order: {
     request: v.object({ wish: adminCommand, force: v.optional(v.boolean(), false) }),
-    reply: typed<MachineReply<"ordered">>(),
+    reply: typed<MachineReply<"ordered"> & { readonly warning?: string }>(),
     progress: typed<Sent>(),
     allow: ["owner"],
     when: "online",

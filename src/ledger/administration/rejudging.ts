@@ -3,7 +3,7 @@
  */
 import { type Hash, type Instant, type NodeId, type Selection, supports, type Verdict } from "../../model/index.ts";
 import { recordDone } from "../scheduling/scheduler.ts";
-import { judgedRevision } from "../secrecy/tests.ts";
+import { judgedRevision, revisionFor } from "../secrecy/tests.ts";
 import type { Ledger } from "../state.ts";
 import { isSealed, type LedgerSubmission, type LedgerVerdict, rescore } from "../submission.ts";
 import type { Rejudging } from "./state.ts";
@@ -82,6 +82,19 @@ export function missedByRejudgings(ledger: Ledger): readonly LedgerSubmission[] 
     }
   }
   return [...missed];
+}
+
+/** Whether a submission that a rejudging of many may mean is about to get a verdict from replaced tests. */
+export function isJudgingOnOldTests(ledger: Ledger, selection: Selection, now: number): boolean {
+  if (selection.submission !== null) return false;
+  for (const submission of ledger.pending.values()) {
+    const { problem, language, assignments, validFrom } = submission;
+    if (problem !== (selection.problem ?? problem) || language !== (selection.language ?? language)) continue;
+    const current = revisionFor(ledger, submission, now);
+    const usesOldTests = assignments.slice(validFrom).some(({ revision }) => revision < current);
+    if (usesOldTests && followsTests(ledger, submission)) return true;
+  }
+  return false;
 }
 
 export function requeue(

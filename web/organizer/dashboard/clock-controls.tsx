@@ -41,7 +41,7 @@ const END_DELAY_MS = 5_000;
 async function end(): Promise<unknown> {
   const state = clock.peek();
   const leftMs = "leftMs" in state ? Math.round(state.leftMs) : 0;
-  const result = leftMs > END_DELAY_MS ? await order({ type: "extend", byMs: END_DELAY_MS - leftMs }) : "done";
+  const result = leftMs > END_DELAY_MS ? await order({ type: "end" }) : "done";
   return state.type === "paused" ? await order({ type: "resume" }) : result;
 }
 
