@@ -54,7 +54,7 @@ const PAUSE_SLACK_MS = 2000;
 
 /**
  * Whether a valid submission was on its way when the current pause began. It is attested during the pause, or the queue
- * after the pause could make it late. A false claim gains nothing, because the contest's clock stands still.
+ * after the pause could make it late. A false claim gains nothing, because the contest's clock is paused.
  */
 export function isOvertakenByPause(m: Machine, live: Live, body: Submission, submitter: NodeId): boolean {
   const pause = live.ledger.administration.timeline.pauses?.at(-1);

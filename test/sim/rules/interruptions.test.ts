@@ -13,7 +13,7 @@ import { finalize, lie, range, verdictOf, wait } from "./liars.ts";
 const SMALL = { participants: 4, clusterSize: 4, durationMs: 40_000 };
 const SAGE_WITHOUT_SLOTS = { ...SMALL, machines: { 0: { slots: 0, speed: 1 } } };
 
-test("interruption: a pause overtakes a submission: it gets its time while the clock stands still", () => {
+test("interruption: a pause overtakes a submission: it gets its time while the clock is paused", () => {
   const s = begin(SMALL);
   const node = s.leader() === 1 ? 2 : 1;
   s.cutUntil(21, [node]);
