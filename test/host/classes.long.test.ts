@@ -147,7 +147,9 @@ test("classes: a term follows its people", async (t) => {
     }
     assert.equal((await (await signIn(lesson, sam)).call("submissions", { of: null })).submissions.length, 1);
     assert.equal((await book("9A", "--for", "moodle"))[0], "S1002,Thomas Birchmore,100,,30");
-    assert.match(String((await run("grades", "--contest", homework, "--for", "canvas")).rows), /S1003,,,EX/);
+    const forCanvas = String((await run("grades", "--contest", homework, "--for", "canvas")).rows);
+    assert.match(forCanvas, /S1002,,,30/);
+    assert.doesNotMatch(forCanvas, /S1003/, "Mina has left the class");
   });
 
   await t.test("a standby gets the class with its marks, and a reset there comes back", async (inner) => {
