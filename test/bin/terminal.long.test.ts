@@ -83,7 +83,9 @@ async function solves(team) {
   const file = path.join(team.folder, "A/sol.py");
   assert.match(await team.run("test", file), /AC/);
   assert.match(await team.run("submit", file, "--problem", "a", "--watch"), /problem A: Sum[^]*^AC/m);
-  const [, id] = await team.sees(/A \(Sum\): in queue[^]*A \(Sum\): AC {2}\(dikast submissions (\w+)/);
+  const [, id] = await team.sees(/A \(Sum\): AC {2}\(dikast submissions (\w+)/);
+  // Bo's node hears of his submissions from a host, and a quick verdict can be the first news.
+  if (team.name !== "Bo") await team.sees(/A \(Sum\): in queue[^]*A \(Sum\): AC/);
   assert.match(await team.run("submissions", id), /^AC/m);
   assert.match(await team.run("trace", id, "--json"), /"verdict":"AC".*"name":"evaluate"/);
   assert.match(await team.run("board"), new RegExp(`${team.name} +1`));

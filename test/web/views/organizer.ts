@@ -118,7 +118,7 @@ test("page: results: everything that blocks finalizing has a button that settles
   await page.getByRole("dialog").getByRole("button", { name: "Close without a hearing" }).click();
   const sent = () => stage.asked.find(({ operation }) => operation === "settle")?.request;
   await eventually("the command is sent", () => sent() !== undefined);
-  assert.deepEqual(sent(), { blocker: "disputes" });
+  assert.deepEqual(sent(), { blocker: "disputes", force: false });
   blockers = [];
   stage.emit({ type: "changed", what: ["blockers"] });
   await eventually("it can be finalized", async () => await finalize.isEnabled());
