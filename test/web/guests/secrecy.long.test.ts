@@ -55,7 +55,7 @@ test("page: trusted judges, pretests and withheld keys", { skip: NO_BROWSER }, a
   );
   await ada.getByRole("link", { name: "Verdict proof" }).click();
   await ada.getByText("A trusted judge signed the result").waitFor();
-  await ada.locator(".picture").getByText("Trusted judges").waitFor();
+  await ada.locator(".picture").getByText("Trusted judges", { exact: true }).waitFor();
   await ada.getByRole("link", { name: "Scoreboard" }).click();
   const provisional = ada.getByText("These results are provisional.");
   await provisional.waitFor();
