@@ -124,7 +124,10 @@ test("a whole contest on a real network: question, rejudging, end, finalize, arc
   await eventually("the end", async () => (await life()).over);
   const practice = await network.verdict("p3", await network.submit("p3", "sum", "python3", RIGHT));
   assert.equal(practice.practice, true);
-  const finalized = await order({ type: "finalize" });
+  // The API waits for the confirmations, but this test talks to the state machine itself.
+  let finalized;
+  const isAnswered = async () => (finalized = await order({ type: "finalize" })).code !== "confirming";
+  await eventually("the verdicts are confirmed", isAnswered, 120_000);
   assert.equal(finalized.type, "ordered", JSON.stringify(finalized));
   await eventually("every source is at the sage", async () => (await life()).uncollected === 0);
 
