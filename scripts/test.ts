@@ -21,7 +21,8 @@ process.chdir(ROOT);
 // The reader has gone, as in `npm test | head`.
 process.stdout.on("error", () => process.exit(1));
 const options = orExit(() => parseOptions(process.argv.slice(2)));
-const { files, share, notes } = orExit(() => select(options, readCosts(COST_TABLE)));
+const costs = orExit(() => readCosts(COST_TABLE));
+const { files, share, notes } = orExit(() => select(options, costs));
 const report = new Report({
   isVerbose: options.verbose ?? false,
   isExpectedSkip: (reason) => !options.strict || EXPECTED_SKIPS.some((expected) => expected.test(reason)),
@@ -101,8 +102,14 @@ async function retry(failed: readonly string[]): Promise<void> {
     if (!report.failedFiles.includes(file)) console.log(`FLAKY ${file}: it failed, and passed on retry`);
 }
 
+function timeoutMsOf(file: string): number {
+  if (!isLong(file)) return FILE_TIMEOUT_MS;
+  if (!options.ci) return LONG_FILE_TIMEOUT_MS;
+  // The slowest files start first, so there is room for twice their usual time.
+  return Math.max(CI_FILE_TIMEOUT_MS, 2 * 1000 * (costs.get(file)?.elapsed ?? 0));
+}
+
 async function runFiles(queue: IteratorObject<string>, jobs: number, isIsolated: boolean): Promise<void> {
-  const longTimeoutMs = options.ci ? CI_FILE_TIMEOUT_MS : LONG_FILE_TIMEOUT_MS;
   const work = async (): Promise<void> => {
     let current: TestProcess | undefined;
     for (const file of queue) {
@@ -110,7 +117,7 @@ async function runFiles(queue: IteratorObject<string>, jobs: number, isIsolated:
         await current?.close();
         current = new TestProcess(report.add.bind(report), isLong(file) ? [] : QUICK_FLAGS);
       }
-      report.endFile(file, await current.run(file, isLong(file) ? longTimeoutMs : FILE_TIMEOUT_MS));
+      report.endFile(file, await current.run(file, timeoutMsOf(file)));
     }
     await current?.close();
   };
