@@ -84,7 +84,7 @@ async function solves(team) {
   assert.match(await team.run("test", file), /AC/);
   assert.match(await team.run("submit", file, "--problem", "a", "--watch"), /problem A: Sum[^]*^AC/m);
   const [, id] = await team.sees(/A \(Sum\): AC {2}\(dikast submissions (\w+)/);
-  // Bo's node hears of his submissions from a host, and a quick verdict can be the first news.
+  // Bo's node hears of his submissions from a host, and a quick verdict can be the first event.
   if (team.name !== "Bo") await team.sees(/A \(Sum\): in queue[^]*A \(Sum\): AC/);
   assert.match(await team.run("submissions", id), /^AC/m);
   assert.match(await team.run("trace", id, "--json"), /"verdict":"AC".*"name":"evaluate"/);
