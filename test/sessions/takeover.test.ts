@@ -60,6 +60,7 @@ const FACTS = {
   "the log does not name it": ({ m }) => (m.self = "successor"),
   "it was appointed": ({ m }) => (m.config.authorities = []),
   "confirmations are awaited": ({ confirming }) => (confirming.isAwaited = true),
+  "it may confirm": ({ confirming }) => (confirming.isTrusted = true),
   "it has a report": ({ confirming }) => (confirming.report = {}),
   "a removal is unlogged": ({ m }) =>
     (m.joining.seats.departureOf = (id) => (id === sages[1] ? { head: {} } : undefined)),
@@ -86,7 +87,8 @@ const CAUSES = {
     "it was greeted",
     "a removal is unlogged",
     "the log does not name it, it was appointed",
-    "confirmations are awaited, it has a report",
+    "the log does not name it, confirmations are awaited",
+    "confirmations are awaited, it may confirm, it has a report",
     "a sage is the council, a peer is connected",
   ],
   failing: [
@@ -99,7 +101,8 @@ const CAUSES = {
   ],
   none: [
     "it was greeted long ago, it was appointed, it has a report, a hand-over is unlogged, a peer is connected",
-    "the log does not name it, confirmations are awaited",
+    "the log does not name it",
+    "confirmations are awaited, it may confirm",
     "a sage is the council",
     "a submission waits, it slept",
     "a submission waits, a block came",
