@@ -18,13 +18,13 @@ const download = async (ending) =>
   (await (built ??= downloads("deb-x64", "image-x64", "linux-arm64", "sources")))(ending);
 
 /** Runs commands with `root` as their file system, and only loopback as their network. */
-function inside(root, { user, environment = {}, mounts = [] } = {}) {
+function inside(root, { user, environment = {}, mounts = [], timeoutMs } = {}) {
   const work = workFolder();
   const container = ["bwrap", "--bind", root, "/", "--proc", "/proc", "--dev", "/dev", ...mounts];
   const isolation = ["--unshare-net", "--unshare-pid", "--die-with-parent", "--chdir", "/"];
   const identity = user === undefined ? [] : ["--unshare-user", "--uid", user, "--gid", user];
   const env = { ...QUIET, PATH: "/usr/sbin:/usr/bin", HOME: "/root", DIKAST_KEEP_WARM: "off", ...environment };
-  return (...command) => startWith(work, [...container, ...isolation, ...identity, ...command], env);
+  return (...command) => startWith(work, [...container, ...isolation, ...identity, ...command], env, timeoutMs);
 }
 
 test("the .deb in a clean Debian: it installs, judges C++ and Go, and is removed", {
@@ -158,7 +158,8 @@ test("arm64 under qemu: each built-in language gets the same verdict, output and
     "/emulate.cjs",
     "/root/app/bin/launch/start.cjs",
   ];
-  const emulated = (args) => inside(root)(...command, ...args("/tmp/")).ended;
+  // Emulated, compiling Python or Clang to machine code takes many minutes.
+  const emulated = (args) => inside(root, { timeoutMs: 25 * 60_000 })(...command, ...args("/tmp/")).ended;
   for (const name of Object.keys(PORTABLE_PROGRAMS))
     await t.test(name, async () => await assertSameRun(name, path.join(root, "tmp"), emulated));
 });
