@@ -4,9 +4,14 @@ import process from "node:process";
 import type { Page } from "playwright-core";
 import { violations } from "./accessibility.ts";
 
+/** Chromium keeps listing the finished transitions inside a closed `<details>`, so only running ones count. */
 export const SETTLED = `(async () => {
-  do await new Promise(requestAnimationFrame);
-  while (document.getAnimations().some((each) => each instanceof CSSTransition));
+  const deadline = performance.now() + 60_000;
+  const isRunning = (each) => each instanceof CSSTransition && each.playState === "running";
+  do {
+    if (performance.now() > deadline) throw new Error("The page's transitions did not end within a minute.");
+    await new Promise(requestAnimationFrame);
+  } while (document.getAnimations().some(isRunning));
 })()`;
 
 export async function checkView(page: Page, name: string): Promise<void> {
