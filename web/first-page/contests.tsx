@@ -77,6 +77,9 @@ export function Contests({ of }: { readonly of?: ClassView }) {
 
   if (contests.length + drafts.length === 0) return null;
   const Heading = of === undefined ? "h3" : "h2";
+  // A class's list and the other contests share a page, where two regions must not have the same name.
+  const labelOf = (stage: (typeof STAGES)[number]): string =>
+    of === undefined ? words.stages[stage] : `${of.name}: ${words.stages[stage]}`;
   const rowsOf = (stage: (typeof STAGES)[number]) =>
     stage === "draft"
       ? drafts.map(({ folder, name, changedAt }) => (
@@ -115,7 +118,7 @@ export function Contests({ of }: { readonly of?: ClassView }) {
         </p>
       )}
       {STAGES.filter((stage) => rowsOf(stage).length > 0).map((stage) => (
-        <section key={stage} aria-label={words.stages[stage]}>
+        <section key={stage} aria-label={labelOf(stage)}>
           <Heading class="stage">{words.stages[stage]}</Heading>
           <ul class="contests">{rowsOf(stage)}</ul>
         </section>
