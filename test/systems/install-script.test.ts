@@ -8,10 +8,12 @@ import { createServer } from "node:http";
 import path from "node:path";
 import { test } from "node:test";
 import { temporaryDirectory } from "../support/directories.ts";
+import { NEEDS_LINKS } from "../support/links.ts";
 
 const FILES = path.resolve(import.meta.dirname, "../../scripts/release/files");
 const skip =
   (process.platform === "win32" && "the script is for macOS and Linux") ||
+  NEEDS_LINKS.skip ||
   (spawnSync("sh", ["-c", "command -v curl || command -v wget"]).status !== 0 && "needs curl or wget");
 
 async function machine(t, system, processor) {

@@ -13,6 +13,7 @@ import { restoreBackup } from "../../../src/host/backup/restore.ts";
 import { writeBackup } from "../../../src/host/backup/write.ts";
 import { deleteContest } from "../../../src/host/removal.ts";
 import { saveMembership } from "../../../src/node/config/index.ts";
+import { NEEDS_LINKS } from "../../support/links.ts";
 import { addContest, laptop, setMark } from "./laptop.ts";
 
 const LOSSES = {
@@ -67,9 +68,7 @@ test("backup FILE: a deleted draft, an emptied folder and marks that an old copy
   assert.equal(await save(at("old"), "nightly"), undefined);
 });
 
-const NO_LINKS = process.platform === "win32" && "links need a privilege on Windows";
-
-test("backup: a link to itself is skipped", { skip: NO_LINKS }, async (t) => {
+test("backup: a link to itself is skipped", NEEDS_LINKS, async (t) => {
   const { at } = await laptop(t);
   await symlink("link", at("stick", "link"));
   assert.deepEqual(await filesAt(at("stick"), ""), []);

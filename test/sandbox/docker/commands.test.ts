@@ -14,14 +14,16 @@ import {
   tarOf,
 } from "../../../sandbox/docker/commands.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
+import { NEEDS_LINKS } from "../../support/links.ts";
 
 const options = { skip: process.platform !== "linux" && "containers run Linux" };
+const withLinks = { skip: options.skip || NEEDS_LINKS.skip };
 
 for (const [script, status, stdout] of [
   ["echo debug; cat sum.in own >sum.out", 0, "1 2\nfile\n"],
   ["cat; exit 3", 3, "1 2\n"],
 ] as const) {
-  test(`docker: named files, a program that does "${script}": its output and exit code`, options, async (t) => {
+  test(`docker: named files, a program that does "${script}": its output and exit code`, withLinks, async (t) => {
     const root = await temporaryDirectory(t);
     const [work, scratch] = [path.join(root, "work"), path.join(root, "scratch")];
     for (const folder of [work, scratch]) mkdirSync(folder);
