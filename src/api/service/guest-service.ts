@@ -42,8 +42,16 @@ export interface GuestCall extends OperationHooks {
 
 const ROUTES: Routes<Context & Hosting> = { ...LIVE_ROUTES, ...implement(GUEST_OPERATIONS, GUEST_HANDLERS) };
 
-/** The limits on logins do not apply to the caller of these. The last two check the author of what they carry. */
-const UNLIMITED: ReadonlySet<string> = new Set(["register", "hosts", "deliver", "save-drafts"]);
+/** The operations that a guest may call from any device and address, whatever limits the contest puts on logins. */
+const UNLIMITED: ReadonlySet<string> = new Set([
+  // These show nothing of the problems.
+  "register",
+  "hosts",
+  // On a shared computer, these send work that someone else left in the browser. Their handlers apply the limits to
+  // its author. Checking only the caller would let in the work of a login that is tied to another device.
+  "deliver",
+  "save-drafts",
+]);
 
 function purposeOf(name: string): Purpose {
   if (name === "present" || routeNamed(ROUTES, name)?.when === "window-open") return "work";
