@@ -1,6 +1,7 @@
 /** The operation table's access rules and request validation. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { GUEST_OPERATIONS } from "../../src/api/operations/guests.ts";
 import type { Role } from "../../src/api/operations/operation.ts";
 import { allows, OPERATIONS, STALE_AFTER } from "../../src/api/operations/table.ts";
 import { NodeService } from "../../src/api/service/index.ts";
@@ -8,6 +9,7 @@ import { serviceNode } from "../support/service-node.ts";
 
 const NAMES = Object.keys(OPERATIONS);
 const namesFor = (role: Role) => NAMES.filter((name) => allows(name, [role])).sort();
+const words = (text: string) => text.trim().split(/\s+/);
 const service = new NodeService({ node: serviceNode(), dataDirectory: "", version: "1" });
 
 test("table: a contestant's page: every operation of organizers or of the socket is refused before it is parsed", async () => {
@@ -19,16 +21,26 @@ test("table: a contestant's page: every operation of organizers or of the socket
   }
 });
 
-test("table: guests and helpers: they get no operation that acts as the node", () => {
-  for (const name of ["submit", "ask", "order", "dispute", "try", "source", "download", "jury-submissions"])
-    assert.ok(!namesFor("guest").includes(name), name);
+test("table: guests and helpers: they get exactly these operations, and none that acts as the node", () => {
+  assert.deepEqual(
+    namesFor("guest"),
+    words(`board board-filters board-part clarifications classroom disputable disputes failed-test file life network
+      node peers practice problem-page problems proof rules standings statement status submission submissions
+      test-detail`),
+  );
   assert.deepEqual(namesFor("visitor"), []);
   assert.deepEqual(namesFor("helper:balloons"), ["balloons", "tick-balloon"]);
   assert.deepEqual(namesFor("helper:printing"), ["print-done", "print-pages", "prints"]);
   assert.deepEqual(
-    namesFor("helper:jury").filter((name) => !name.startsWith("jury-")),
-    ["clarifications", "life", "node", "problems", "rules", "source", "status"],
+    namesFor("helper:jury"),
+    words(`clarifications jury-answer jury-problem jury-similar jury-submission jury-submissions jury-team jury-test
+      jury-tests life node problems rules source status`),
   );
+});
+
+test("table: the guests' own operations: only those for signing in work without a session", () => {
+  const open = Object.entries(GUEST_OPERATIONS).filter(([, { allow }]) => allow.includes("visitor"));
+  assert.deepEqual(open.map(([name]) => name).sort(), ["enter", "invitation", "login"]);
 });
 
 test("table: a change of the freeze: the submissions are stale, too", () => {
