@@ -1,6 +1,7 @@
 /** The drop zone for problem packages. */
 import { useSignal } from "@preact/signals";
-import { useRef } from "preact/hooks";
+import Mutex from "p-mutex";
+import { useMemo } from "preact/hooks";
 import type { ImportPreview, Taken } from "../../../src/api/operations/index.ts";
 import { Dialog } from "../../parts/dialog.tsx";
 import { DropZone, ErrorMessage } from "./drop-zone.tsx";
@@ -25,7 +26,7 @@ export function Drop() {
   const result = useSignal<Pick<Taken, "added" | "remarks"> | null>(null);
   const present = useSignal<Present | null>(null);
   const fault = useSignal("");
-  const last = useRef(Promise.resolve());
+  const uploadLock = useMemo(() => new Mutex(), []);
 
   const show = async (id: string, replaces: boolean): Promise<void> => {
     present.value = null;
@@ -37,7 +38,7 @@ export function Drop() {
   };
   /** Uploads run one at a time. */
   const take = (work: () => Promise<void>): void => {
-    last.current = last.current.then(async () => {
+    void uploadLock.withLock(async () => {
       [sent.value, fault.value, result.value] = [0, "", null];
       fault.value = (await attempt(work)) ?? "";
       sent.value = null;

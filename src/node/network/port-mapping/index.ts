@@ -1,4 +1,5 @@
 /** Asks the home router to forward ports, by NAT-PMP or UPnP, and renews the mappings while the node runs. */
+import Mutex from "p-mutex";
 import { scopeOf } from "../addresses.ts";
 import type { Gateway, Ports, Protocol } from "./gateway.ts";
 import { findNatPmp } from "./nat-pmp.ts";
@@ -78,18 +79,19 @@ export class PortMapper {
       const found = new AbortController();
       const signal = AbortSignal.any([found.signal, this.#stopped.signal, AbortSignal.timeout(TIMEOUT_MS)]);
       // Whatever answers first is tried first. A router may speak both protocols and allow only one.
-      let [turn, count] = [Promise.resolve(), 0];
-      const tryNext = async (before: Promise<void>, gateway: Gateway): Promise<void> => {
-        await before;
+      const lock = new Mutex();
+      const attempts: Promise<void>[] = [];
+      const tryGateway = async (gateway: Gateway): Promise<void> => {
         if (found.signal.aborted || this.#stopped.signal.aborted) return;
         const mapping = await this.#mapAt(gateway);
         if (rankOf(mapping) > rankOf(best)) best = mapping;
         if (mapping.state === "open") found.abort();
       };
-      const onFound = (gateway: Gateway): void =>
-        void ((count += 1) <= GATEWAYS_MAX && (turn = tryNext(turn, gateway)));
+      const onFound = (gateway: Gateway): void => {
+        if (attempts.length < GATEWAYS_MAX) attempts.push(lock.withLock(async () => await tryGateway(gateway)));
+      };
       await Promise.all([findNatPmp(onFound, signal), findUpnp(onFound, signal)]);
-      await turn;
+      await Promise.all(attempts);
     }
     this.#mapping = best;
   }
