@@ -22,6 +22,7 @@ const TABLE = {
   en: { name: "English" },
   es: {
     name: "Español",
+    isMachineTranslated: true,
     contestant: async () => await import("./es/index.ts"),
     organizer: async () => await import("./es/organizer/index.ts"),
   },
