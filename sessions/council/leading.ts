@@ -324,7 +324,7 @@ export function onAppendTimer(m: Machine, live: Live): void {
 
 /**
  * A member has promised a higher term. The others may still be a majority: one suspicious or lying member does not stop
- * the leader, and its seat goes to another node.
+ * the leader, and its place on the council goes to another node.
  */
 export function onAppendRefused(
   m: Machine,

@@ -49,7 +49,7 @@ function deputyTask(m: Machine, live: Live, view: SessionView, task: Task): Depu
     if (live.deputyTasks.size >= DEPUTY_TASKS_MAX && oldest !== undefined) dropDeputyTask(m, live, oldest);
     held = { set: null, task, members: view.members, results: new Map(), retries: 0 };
     live.deputyTasks.set(id, held);
-    setTimer(m, DEPUTY_TIMER_PREFIX + id, buggify(m, "standby-at-once") ? 0 : deputyMs(m, live));
+    setTimer(m, DEPUTY_TIMER_PREFIX + id, buggify(m, "deputy-at-once") ? 0 : deputyMs(m, live));
   }
   return held;
 }

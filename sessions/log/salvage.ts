@@ -156,7 +156,7 @@ function resendRequest(m: Machine, message: SignedMessage, role: Role): void {
 
 /**
  * A branch with another member list may have started earlier, and with people whom this list lacks. A sage admits them.
- * The nodes of teams claim their seats themselves.
+ * The nodes of teams claim their mandates themselves.
  */
 function fromOtherList(m: Machine, live: Live, { basis }: Ledger, facts: readonly Fact[]): readonly Fact[] {
   if (basis.rosterHash === live.basis.rosterHash) return facts;

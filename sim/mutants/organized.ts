@@ -1,4 +1,4 @@
-/** Mutants that only organized contests expose: the merge after a fork, and teams' seats. */
+/** Mutants that only organized contests expose: the merge after a fork, and teams' mandates. */
 const MERGE = "src/ledger/merge/fold.ts";
 const MANDATES = "src/ledger/clusters/mandates.ts";
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { campaignScenario, runScenario } from "../../sim/index.ts";
 
-test("batching: random faults and liars while every node works in rounds: all invariants hold", () => {
+test("batching: random faults and liars while every node works in cycles: all invariants hold", () => {
   for (let seed = 1; seed <= 30; seed += 1) {
     const scenario = campaignScenario(seed, "basic");
     const { failure } = runScenario({ ...scenario, timing: { ...scenario.timing, busyLoad: 0 } });

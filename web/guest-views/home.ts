@@ -106,7 +106,7 @@ function showOwn(): void {
   own.value = all;
 }
 
-/** A contest that was opened for a guest counts too, or each round would open the next few. */
+/** A contest that was opened for a guest counts too, or each refresh would open the next few. */
 function asked(): readonly ListedContest[] {
   const latest = contests
     .peek()

@@ -27,7 +27,7 @@ const KINDS: readonly { readonly marker: (found: Qualified) => string | false; r
   },
 ];
 
-export function marksOf(found: Qualified): string {
+export function markersOf(found: Qualified): string {
   return KINDS.flatMap(({ marker }) => marker(found) || []).join(" ");
 }
 

@@ -1,6 +1,6 @@
 /** Settings and estimates as text for tables and plots. */
 import { amountText, KEY_OF, type Unit, type Value } from "../scenario/index.ts";
-import { marksOf } from "./caveats.ts";
+import { markersOf } from "./caveats.ts";
 import type { Inputs } from "./inputs.ts";
 import { type Finding, isFormula, unitOf } from "./summary.ts";
 
@@ -37,5 +37,5 @@ export function intervalText(inputs: Inputs, found: Omit<Finding, "point">): str
   const isOneSeed = estimate.seeds === 1 && !isFormula(measure);
   const interval = isOneSeed ? "(one seed)" : from === middle && to === middle ? "" : `[${from}, ${to}]`;
   const cut = cutOff > 0 ? `(cut off in ${cutOff} of ${estimate.seeds})` : "";
-  return [middle, interval, cut, marksOf({ ...found, cutOff: 0 })].filter((part) => part !== "").join(" ");
+  return [middle, interval, cut, markersOf({ ...found, cutOff: 0 })].filter((part) => part !== "").join(" ");
 }

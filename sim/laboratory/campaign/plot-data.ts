@@ -1,7 +1,7 @@
 /** Chooses the findings that a plot shows. */
 import type { PlotData, PlotPoint, Series } from "../figures/index.ts";
 import { type Axis, coordinatesOf, KEY_OF, MEASURE_OF, type Plot, pointCount, type Value } from "../scenario/index.ts";
-import { marksOf, notesOf } from "./caveats.ts";
+import { markersOf, notesOf } from "./caveats.ts";
 import type { Inputs } from "./inputs.ts";
 import { axisText, measureText, settingText } from "./labels.ts";
 import { type Finding, isFormula, type Summary } from "./summary.ts";
@@ -27,11 +27,11 @@ export function plotData(inputs: Inputs, plot: Plot, { findings }: Summary): Plo
     }
     shown.push(y);
     const { mean, low, high, isUnseen = false } = y.estimate;
-    const common = { y: mean, low, high, isUnseen, isLowerBound: y.cutOff > 0, label: marksOf(y) };
+    const common = { y: mean, low, high, isUnseen, isLowerBound: y.cutOff > 0, label: markersOf(y) };
     if (!isScatter || x === undefined) return [{ ...common, x: isNumeric ? Number(along?.values[place]) : place }];
     shown.push(x);
     const setting = along === undefined ? "" : axisText(inputs, along.name, along.values[place] ?? "");
-    const label = [setting, marksOf(x) && `x${marksOf(x)}`, marksOf(y) && `y${marksOf(y)}`].join(" ").trim();
+    const label = [setting, markersOf(x) && `x${markersOf(x)}`, markersOf(y) && `y${markersOf(y)}`].join(" ").trim();
     return [{ ...common, x: x.estimate.mean, across: x.estimate, label }];
   };
   const grid = Array.from({ length: pointCount(study) }, (_, point) => coordinatesOf(study, point));

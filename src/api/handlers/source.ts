@@ -38,7 +38,7 @@ export async function sourceFiles(node: ServiceNode, id: Hash): Promise<readonly
 
 /** An older source that is still missing is not about to arrive. */
 const NEW_SOURCE_MS = 120_000;
-/** Long enough for several rounds of collecting, and for the largest answer on a busy machine. */
+/** Long enough for several attempts to collect it, and for the largest answer on a busy machine. */
 const SOURCE_WAIT_MS = 15_000;
 const SOURCE_POLL_MS = 100;
 

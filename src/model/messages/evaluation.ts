@@ -178,7 +178,7 @@ export function commitmentOf(result: SignedMessage): Hash {
 }
 
 /**
- * cluster leader → evaluators and standbys: these commitments count, no later ones. Each set contains the ones before
+ * cluster leader → evaluators and deputies: these commitments count, no later ones. Each set contains the ones before
  * it. The signature of a commitment that came in a batch is all zeros.
  */
 export const commitmentSet = struct({

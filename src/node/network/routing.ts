@@ -16,7 +16,7 @@ const RELAY_AFTER_MS = { named: 200, unnamed: 1_500 };
 /** Neighbours that are asked for a peer in one attempt, apart from the relays that it names. */
 const NEIGHBOURS_ASKED = 3;
 /** Relays come and go while a dial waits for addresses that never answer. */
-const ROUND_PAUSES_MS = [0, 1_000, 2_000, 3_000];
+const RETRY_PAUSES_MS = [0, 1_000, 2_000, 3_000];
 
 export interface RoutingOptions {
   readonly host: Host;
@@ -62,7 +62,7 @@ async function throughRelay(
   dial: DialOptions,
   keepsTrying: () => boolean,
 ): Promise<Connection> {
-  for (const pauseMs of ROUND_PAUSES_MS) {
+  for (const pauseMs of RETRY_PAUSES_MS) {
     if (pauseMs > 0 && !keepsTrying()) break;
     if (pauseMs > 0) await delay(pauseMs, undefined, { signal: dial.signal, ref: false });
     for (const relay of candidates(peer, options)) {
