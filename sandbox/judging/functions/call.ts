@@ -70,7 +70,9 @@ export async function callFunction(
     { ...limits, stdoutBytesMax },
   );
   const freeLevels = comparison === undefined ? Infinity : freeLevelsOf(readTest(() => parseResultRules(comparison)));
-  const { reply, printed } = splitOutput(ran.stdout, signature.result, limits.stdoutBytesMax, freeLevels);
+  const [first] = values.children();
+  const hasCycle = first?.link !== undefined;
+  const { reply, printed } = splitOutput(ran.stdout, signature.result, limits.stdoutBytesMax, freeLevels, hasCycle);
   const text = reply.type === "value" ? formatValue(reply.value) : reply.type === "other-type" ? reply.text : "";
   const stdout = encode(text === "" ? "" : `${text}\n`);
   const endedWell = ran.status.type === "exited" && ran.status.code === 0;

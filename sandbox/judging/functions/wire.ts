@@ -10,7 +10,7 @@ import {
   orMistake,
   type ValueType,
 } from "../../../src/model/functions/signature.ts";
-import { parseReturned, parseValue } from "../../../src/model/functions/values.ts";
+import { CycleError, parseReturned, parseValue } from "../../../src/model/functions/values.ts";
 
 const STRING: ValueType = { scalar: "string", depth: 0 };
 
@@ -34,13 +34,14 @@ export function splitOutput(
   type: ValueType,
   bytesMax: number,
   freeLevels = 0,
+  allowsCycles = false,
 ): { reply: Reply; printed: Uint8Array } {
   const start = findMark(stdout);
   if (start < 0) return { reply: { type: "absent" }, printed: stdout };
   const before = stdout.subarray(0, start);
   const reader = new ReplyReader(stdout.subarray(start + REPLY_MARK.length), bytesMax);
   try {
-    return { reply: reader.reply(type, freeLevels), printed: concat(before, reader.rest()) };
+    return { reply: reader.reply(type, freeLevels, allowsCycles), printed: concat(before, reader.rest()) };
   } catch (error) {
     if (!(error instanceof Unreadable)) throw error;
     return { reply: error.reply, printed: before };
@@ -77,7 +78,7 @@ class ReplyReader {
     this.#room = room;
   }
 
-  reply(type: ValueType, freeLevels: number): Reply {
+  reply(type: ValueType, freeLevels: number, allowsCycles: boolean): Reply {
     const kind = this.#bytes[this.#advance(1)];
     const isPlain = type.parts === undefined && !isNode(type.scalar) && type.scalar !== "char";
     if (kind === REPLY.value && isPlain) return { type: "value", value: this.#value(type), hasNull: this.#hasNull };
@@ -88,8 +89,9 @@ class ReplyReader {
     if (kind === REPLY.cycle) return { type: "cycle" };
     if (kind !== REPLY.json && kind !== REPLY.described) return { type: "other-type", text };
     const value = orMistake(() =>
-      kind === REPLY.json ? parseValue(text, type) : parseReturned(text, type, freeLevels),
+      kind === REPLY.json ? parseValue(text, type) : parseReturned(text, type, freeLevels, allowsCycles),
     );
+    if (value instanceof CycleError) return { type: "cycle" };
     return value instanceof NotationError ? { type: "other-type", text } : { type: "value", value, hasNull: false };
   }
 

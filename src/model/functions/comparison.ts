@@ -52,7 +52,7 @@ export function isSameResult(got: Value, expected: Value, rules: ResultRules): b
   const isSame = (a: Value, b: Value, levels: number): boolean => {
     if (a.isScalar)
       return compare(a, b) === 0 || (a.kind === "float" && isClose(Number(a.scalar()), Number(b.scalar())));
-    if (a.length !== b.length) return false;
+    if (a.length !== b.length || a.link !== b.link) return false;
     const fits = (x: Value, y: Value): boolean => isSame(x, y, levelsInside(a, levels));
     if (firstMismatch(a, b, fits) === undefined) return true;
     const mayPair = isTolerant && levels > 0 && hasRowsOfFloats(a) && a.length <= PAIRED_ROWS_MAX;
@@ -101,7 +101,7 @@ function compare(a: Value, b: Value): number {
     if (Number.isNaN(x) || Number.isNaN(y)) return Number(Number.isNaN(x)) - Number(Number.isNaN(y));
     return x < y ? -1 : Number(x > y);
   }
-  let order = a.length - b.length;
+  let order = a.length - b.length || (a.link ?? -1) - (b.link ?? -1);
   if (isText(a.kind)) {
     for (let at = LENGTH_BYTES; order === 0 && at < LENGTH_BYTES + a.length; at += 1)
       order = a.view.getUint8(a.start + at) - b.view.getUint8(b.start + at);

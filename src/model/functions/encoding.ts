@@ -2,7 +2,7 @@
  * Values in the encoding of `grader-contract.ts`. The judge keeps them that way, because an array for each of a test's
  * small lists would take up to a hundred times the size of the test.
  */
-import { childOf, type Kind, kindOf, type ValueType } from "./signature.ts";
+import { childOf, isNode, type Kind, kindOf, type ValueType } from "./signature.ts";
 
 export const FIXED_BYTES: Readonly<Partial<Record<Kind, number>>> = { int: 4, long: 8, float: 8, bool: 1 };
 export const LENGTH_BYTES = 4;
@@ -36,7 +36,14 @@ export class Value {
 
   /** The number of bytes in a string, of entries in a map, or of children. */
   get length(): number {
-    return this.view.getInt32(this.start, true);
+    const length = this.view.getInt32(this.start, true);
+    return length < 0 && isNode(this.kind) ? ~length : length;
+  }
+
+  /** The index of the node that follows a linked list's last one, or of the node that a tree stands for. */
+  get link(): number | undefined {
+    const hasLink = isNode(this.kind) && this.view.getInt32(this.start, true) < 0;
+    return hasLink ? this.view.getInt32(this.end - LENGTH_BYTES, true) : undefined;
   }
 
   get end(): number {
@@ -74,13 +81,15 @@ function endOf(type: ValueType, view: DataView, start: number): number {
   const kind = kindOf(type);
   const fixed = FIXED_BYTES[kind];
   if (fixed !== undefined) return start + fixed;
-  const count = childCount(kind, Math.max(0, view.getInt32(start, true)));
+  const length = view.getInt32(start, true);
+  const hasLink = length < 0 && isNode(kind);
+  const count = hasLink ? ~length : childCount(kind, Math.max(0, length));
   let at = start + LENGTH_BYTES;
   if (isText(kind)) return at + count;
   const elementBytes = type.depth === 1 ? FIXED_BYTES[type.scalar] : undefined;
   if (elementBytes !== undefined) return at + count * elementBytes;
   for (let index = 0; index < count; index += 1) at = endOf(childOf(type, index), view, at);
-  return at;
+  return hasLink ? at + LENGTH_BYTES : at;
 }
 
 export class ValueWriter {
@@ -91,6 +100,10 @@ export class ValueWriter {
 
   bytes(): Uint8Array {
     return this.#bytes.slice(0, this.size);
+  }
+
+  intAt(place: number): number {
+    return this.#view.getInt32(place, true);
   }
 
   /** Returns the place of a length that is not known yet. */

@@ -1,4 +1,4 @@
-/** Writes arguments and results as JSON. */
+/** Writes arguments and results as JSON, which only a linked list's `pos` goes beyond. */
 import type { Value } from "./encoding.ts";
 import type { Signature } from "./signature.ts";
 
@@ -11,7 +11,8 @@ const PIECES_MAX = 4_096;
 /** After `room` characters, the rest of each list or string is left out. */
 export function formatValue(value: Value, room = Infinity): string {
   if (value.isScalar) return formatScalar(value, room);
-  if (value.kind === "optional") {
+  const { link } = value;
+  if (value.kind === "optional" || (value.kind === "TreeNode" && link !== undefined)) {
     const [present] = value.children();
     return present === undefined ? "null" : formatValue(present, room);
   }
@@ -32,6 +33,7 @@ export function formatValue(value: Value, room = Infinity): string {
     index += 1;
   }
   text += pieces.join("");
+  if (link !== undefined) return `[${text}], pos = ${link}`;
   return isMap ? `{${text}}` : `[${text}]`;
 }
 

@@ -6,6 +6,8 @@
  * bytes, a long and a float 8, and a bool 1. A string is the length of its UTF-8 and those bytes, and a list is its
  * length and its elements. A char is a string. A tuple and a linked list are lists, an optional value is a list of at
  * most one, and a tree is a list of optional ints, level by level. A map is its size, and each key with its value.
+ * A linked list or tree may have the complement of its length, and is then followed by the index of a node of the first
+ * argument. The list continues at that node, and the tree is that node.
  *
  * It writes `REPLY_MARK`, one of `REPLY`, and a value to standard output. Everything around that is the contestant's.
  */
@@ -26,7 +28,8 @@ export const REPLY = {
   uncallable: 5,
   /**
    * Whatever the function returned, without any conversion, so that the judge alone decides whether it fits. It is JSON
-   * with keys of any type, and with `ListNode[…]`, `TreeNode[…]`, `Set[…]` and JavaScript's `Object{…}`.
+   * with keys of any type, and with `ListNode[…]`, `TreeNode[…]`, `Set[…]` and JavaScript's `Object{…}`. A linked
+   * list with a cycle is followed by `, pos = ` and the index of the node that comes after the last one written.
    */
   described: 6,
   cycle: 7,

@@ -1,6 +1,6 @@
 /** Reads arguments and results. They are written as JSON, and Python's spellings are read too. */
 import { counted } from "../words.ts";
-import { isText, type Scalar, Value, ValueWriter } from "./encoding.ts";
+import { isText, LENGTH_BYTES, type Scalar, Value, ValueWriter } from "./encoding.ts";
 import { QUOTED_CHARACTERS_MAX, shortened } from "./formatting.ts";
 import {
   childOf,
@@ -10,9 +10,13 @@ import {
   type Kind,
   kindOf,
   NotationError,
+  type Parameter,
   type Signature,
   type ValueType,
 } from "./signature.ts";
+
+/** A function returned a linked list with a cycle, although it was given none. */
+export class CycleError extends NotationError {}
 
 /** @throws NotationError */
 export function parseValue(text: string, type: ValueType): Value {
@@ -23,8 +27,8 @@ export function parseValue(text: string, type: ValueType): Value {
  * Reads a grader's `REPLY.described`. A set can stand for a list on the outermost `freeLevels` levels.
  * @throws NotationError
  */
-export function parseReturned(text: string, type: ValueType, freeLevels: number): Value {
-  return new Reader(text, "grader").whole(type, freeLevels);
+export function parseReturned(text: string, type: ValueType, freeLevels: number, allowsCycles = false): Value {
+  return new Reader(text, "grader", allowsCycles).whole(type, freeLevels);
 }
 
 /**
@@ -35,12 +39,13 @@ export function parseArguments(text: string, signature: Signature): Value {
   const { name, parameters } = signature;
   const trimmed = text.trim();
   const isCall = trimmed.startsWith(`${name}(`) && trimmed.endsWith(")");
-  const reader = new Reader(isCall ? trimmed.slice(name.length + 1, -1) : trimmed, "test");
+  const allowsCycles = !parameters.some((each) => each.name === "pos");
+  const reader = new Reader(isCall ? trimmed.slice(name.length + 1, -1) : trimmed, "test", allowsCycles);
   reader.output.scalar("int", parameters.length);
   const takes = `${name}(${formatParameters(signature)}) takes ${counted(parameters.length, "argument")}`;
   for (const parameter of parameters) {
     if (reader.isAtEnd()) throw new NotationError(`${takes}, but ${parameter.name} is missing`);
-    reader.beginArgument(parameter.name);
+    reader.beginArgument(parameter);
     reader.value(parameter.type, 0);
     reader.take(",");
   }
@@ -52,6 +57,8 @@ const SPACE = /\s*/y;
 const LABEL = /\w{1,999}(?=\s{0,99}=)/y;
 /** A float needs at most 1,100 digits, even without an exponent. */
 const WORD = /[\w.+-]{1,1100}/y;
+/** LeetCode's notation for the node that follows the last one of a linked list. */
+const POS = /\s{0,99},?\s{0,99}pos\s{0,99}=/y;
 const INTEGER = /^[+-]?\d+(?:\.0+)?$/;
 const FLOAT = /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i;
 const ESCAPE = /\\(?:u[\da-fA-F]{4}|.)/gs;
@@ -59,15 +66,32 @@ const ESCAPED: Readonly<Record<string, string>> = { n: "\n", t: "\t", r: "\r", b
 
 type Author = "test" | "grader";
 
+function indexesIn(tree: Value): Map<Scalar, number> {
+  const indexes = new Map<Scalar, number>();
+  let index = 0;
+  for (const place of tree.children())
+    for (const node of place.children()) {
+      indexes.set(node.scalar(), indexes.has(node.scalar()) ? -1 : index);
+      index += 1;
+    }
+  return indexes;
+}
+
 class Reader {
   readonly output = new ValueWriter();
   readonly #text: string;
   readonly #isFromGrader: boolean;
+  readonly #allowsCycles: boolean;
   #at = 0;
   #subject = "";
+  /** The first argument, whose nodes the others can share. It is undefined in a result. */
+  #first: { readonly type: ValueType; readonly place: number } | undefined;
+  /** By their values, the indexes of its nodes if it is a tree. A value that occurs twice has -1. */
+  #indexes: Map<Scalar, number> | undefined;
 
-  constructor(text: string, author: Author) {
+  constructor(text: string, author: Author, allowsCycles = true) {
     this.#text = text;
+    this.#allowsCycles = allowsCycles;
     this.#isFromGrader = author === "grader";
   }
 
@@ -87,7 +111,8 @@ class Reader {
     return true;
   }
 
-  beginArgument(name: string): void {
+  beginArgument({ name, type }: Parameter): void {
+    this.#first ??= { type, place: this.output.size };
     this.#subject = `${name}: `;
     const label = this.#peek(LABEL);
     if (label === "") return;
@@ -98,9 +123,11 @@ class Reader {
 
   value(type: ValueType, freeLevels: number): void {
     const kind = kindOf(type);
-    if (kind === "list" || type.parts !== undefined || isNode(kind)) {
+    if (kind === "TreeNode" && this.#namesNode()) this.#sharedNode(type);
+    else if (kind === "list" || type.parts !== undefined || isNode(kind)) {
       const place = this.output.reserveLength();
       this.output.setLength(place, this.#children(type, freeLevels));
+      if (kind === "ListNode") this.#link(place);
     } else this.output.scalar(kind, this.#scalar(kind));
   }
 
@@ -179,6 +206,43 @@ class Reader {
     });
     this.output.size = size;
     return count;
+  }
+
+  #namesNode(): boolean {
+    const first = this.#first;
+    if (first === undefined || kindOf(first.type) !== "TreeNode" || first.place === this.output.size) return false;
+    return /[\d-]/.test(this.#next() ?? "");
+  }
+
+  /** As in `root = [3, 5, 1], p = 5`. */
+  #sharedNode(type: ValueType): void {
+    this.#indexes ??= indexesIn(Value.of(type, this.output.bytes().subarray(this.#first?.place)));
+    const value = this.#scalar("int");
+    const index = this.#indexes.get(value) ?? this.#fail(`the first argument has no node ${value}`);
+    if (index < 0) this.#fail(`the first argument has several nodes ${value}`);
+    for (const word of [~1, 1, value, index]) this.output.scalar("int", word);
+  }
+
+  /** Reads the `pos` of the linked list that was just written at `place`. */
+  #link(place: number): void {
+    const label = this.#peek(POS);
+    if (label !== "" && !this.#allowsCycles && this.#isFromGrader) throw new CycleError("the list has a cycle");
+    if (label === "" || !this.#allowsCycles) return;
+    this.#at += label.length;
+    let pos = Number(this.#scalar("int"));
+    if (pos === -1) return;
+    const [first, output] = [this.#first, this.output];
+    if (first !== undefined && kindOf(first.type) !== "ListNode")
+      this.#fail("pos needs a linked list as the first argument");
+    const length = output.intAt(first?.place ?? place);
+    if (pos < 0 || pos >= (length < 0 ? ~length : length)) this.#fail(`there is no node at pos = ${pos}`);
+    let count = output.intAt(place);
+    const valueAt = (index: number): number => output.intAt(place + LENGTH_BYTES * (index + 1));
+    // A grader goes further than the start of a cycle before it notices, so results are compared in their shortest form.
+    if (first === undefined) for (; pos > 0 && valueAt(pos - 1) === valueAt(count - 1); pos -= 1) count -= 1;
+    output.size = place + LENGTH_BYTES * (count + 1);
+    output.setLength(place, ~count);
+    output.scalar("int", pos);
   }
 
   #takeNull(): boolean {

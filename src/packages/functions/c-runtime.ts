@@ -26,6 +26,13 @@ static char* dikast_string(void) {
   s[n] = 0;
   return s;
 }
+static void** dikast_nodes;
+static unsigned dikast_node_count;
+static void dikast_remember(void* node) {
+  unsigned n = dikast_node_count++;
+  if ((n & (n - 1)) == 0) dikast_nodes = (void**)__builtin_realloc(dikast_nodes, (2 * n + 1) * sizeof node);
+  dikast_nodes[n] = node;
+}
 static char* dikast_text;
 static unsigned dikast_size, dikast_room;
 static int dikast_kind = ${REPLY.described};
@@ -93,32 +100,36 @@ static int dikast_reply(void) {
 export function nodeFunctions(prefix: string, Node: string): { ListNode: string; TreeNode: string } {
   return {
     ListNode: `${prefix} void dikast_get_ListNode(${Node}** link) {
-  for (int n = dikast_int(); n > 0; n--) { dikast_create(link); link = &(*link)->next; }
-  *link = 0;
+  int size = dikast_int();
+  for (int n = size < 0 ? ~size : size; n > 0; n--) { dikast_create(link); dikast_remember(*link); link = &(*link)->next; }
+  *link = size < 0 ? (${Node}*)dikast_nodes[dikast_int()] : 0;
 }
 ${prefix} void dikast_put_ListNode(const ${Node}* node) {
   const ${Node}* mark = 0;
+  int pos = 0;
   dikast_put("ListNode[");
-  for (int i = 0; node; node = node->next, i++) {
-    if (node == mark) { dikast_kind = ${REPLY.cycle}; return; }
-    if ((i & (i - 1)) == 0) mark = node;
+  for (int i = 0; node && node != mark; node = node->next, i++) {
+    if ((i & (i - 1)) == 0) mark = node, pos = i;
     if (i > 0) dikast_put(", ");
     dikast_put_number(node->val);
   }
   dikast_put("]");
+  if (node) { dikast_put(", pos = "); dikast_put_signed(pos); }
 }`,
     TreeNode: `${prefix} void dikast_get_TreeNode(${Node}** root) {
-  int n = dikast_int(), count = 0;
+  int size = dikast_int(), n = size < 0 ? ~size : size, count = 0;
   ${Node}*** links = (${Node}***)__builtin_malloc((2 * n + 1) * sizeof *links);
   *(links[count++] = root) = 0;
   for (int i = 0; i < n; i++)
     if (dikast_int()) {
       dikast_create(links[i]);
       ${Node}* node = *links[i];
+      dikast_remember(node);
       *(links[count++] = &node->left) = 0;
       *(links[count++] = &node->right) = 0;
     }
   __builtin_free(links);
+  if (size < 0) *root = (${Node}*)dikast_nodes[dikast_int()];
 }
 ${prefix} int dikast_count(const ${Node}* node, const void* mark, int depth) {
   if (node && node == mark) dikast_kind = ${REPLY.cycle};

@@ -77,7 +77,7 @@ func dikast_usual() ${making(parameters.map(({ type }) => typeOf(type)))}
 func main() {
   var ${[...variables, "_"].join(", ")} = ${BINDING}
   ${parameters.map(({ type }, index) => `dikast_get(dikast_reflect.ValueOf(&dikast_${index}).Elem(), ${shapeOf(type)})`).join("\n  ")}
-  dikast_data = nil
+  dikast_data, dikast_nodes = nil, nil
   ${inPlace ? call : ""}
   dikast_put_value(dikast_result(${inPlace ? "dikast_0" : call}), ${shapeOf(result)}, 0)
   dikast_reply(${REPLY.described})
@@ -87,28 +87,35 @@ func main() {
 
 const NODE_FUNCTIONS = {
   ListNode: `func dikast_get_ListNode() (head *ListNode) {
-  for link, n := &head, dikast_int(); n > 0; n-- { *link = &ListNode{Val: dikast_int()}; link = &(*link).Next }
+  n, hasLink := dikast_size()
+  link := &head
+  for ; n > 0; n-- { *link = &ListNode{Val: dikast_int()}; dikast_nodes = append(dikast_nodes, *link); link = &(*link).Next }
+  if hasLink { *link = dikast_nodes[dikast_int()].(*ListNode) }
   return
 }
 func dikast_put_ListNode(node *ListNode) {
   var mark *ListNode
+  pos := 0
   dikast_put("ListNode[")
-  for i := 0; node != nil; node, i = node.Next, i+1 {
-    if node == mark { dikast_reply(${REPLY.cycle}) }
-    if i&(i-1) == 0 { mark = node }
+  for i := 0; node != nil && node != mark; node, i = node.Next, i+1 {
+    if i&(i-1) == 0 { mark, pos = node, i }
     if i > 0 { dikast_put(", ") }
     dikast_put_int(int64(node.Val))
   }
   dikast_put("]")
+  if node != nil { dikast_put(", pos = "); dikast_put_int(int64(pos)) }
 }`,
   TreeNode: `func dikast_get_TreeNode() (root *TreeNode) {
   links := []**TreeNode{&root}
-  for i, n := 0, dikast_int(); i < n; i++ {
+  n, hasLink := dikast_size()
+  for i := 0; i < n; i++ {
     if dikast_int() == 0 { continue }
     node := &TreeNode{Val: dikast_int()}
     *links[i] = node
     links = append(links, &node.Left, &node.Right)
+    dikast_nodes = append(dikast_nodes, node)
   }
+  if hasLink { root = dikast_nodes[dikast_int()].(*TreeNode) }
   return
 }
 func dikast_count(node, mark *TreeNode, depth int) int {
@@ -142,10 +149,12 @@ func (s *dikast_shape) part(i int) *dikast_shape {
 var dikast_data = dikast_load(dikast_decode(dikast_load(4)))
 var dikast_at int
 var dikast_text []byte
+var dikast_nodes []interface{}
 func dikast_load(n int) []byte { b := make([]byte, n); dikast_io.ReadFull(dikast_os.Stdin, b); return b }
 func dikast_decode(b []byte) int { return int(int32(b[0]) | int32(b[1])<<8 | int32(b[2])<<16 | int32(b[3])<<24) }
 func dikast_next(n int) []byte { dikast_at += n; return dikast_data[dikast_at-n : dikast_at] }
 func dikast_int() int { return dikast_decode(dikast_next(4)) }
+func dikast_size() (n int, hasLink bool) { if n = dikast_int(); n < 0 { return ^n, true }; return }
 func dikast_long() int64 { return int64(uint32(dikast_int())) | int64(dikast_int())<<32 }
 func dikast_reply(kind byte) {
   if kind != ${REPLY.described} { dikast_text = nil }

@@ -80,32 +80,39 @@ ${forNodes(signature, NODES)}class Solution {
 const NODE_METHODS = {
   ListNode: `  static @ListNode@ dikast_ListNode() {
     @ListNode@ head = null, last = null;
-    for (int n = dikast_int(); n > 0; n--) {
+    int size = dikast_int();
+    for (int n = size < 0 ? ~size : size; n > 0; n--) {
       @ListNode@ node = @new ListNode@(dikast_int());
       if (last == null) head = node; else last.next = node;
-      last = node;
+      made.add(last = node);
     }
+    @ListNode@ rest = size < 0 ? (@ListNode@) made.get(dikast_int()) : null;
+    if (last == null) return rest;
+    last.next = rest;
     return head;
   }
   static void putListNode(@ListNode@ node) {
     @ListNode@ mark = null;
+    int pos = 0;
     text.append("ListNode[");
-    for (int i = 0; node != null; node = node.next, i++) {
-      if (node == mark) reply(${REPLY.cycle}, "");
-      if ((i & i - 1) == 0) mark = node;
+    for (int i = 0; node != null && node != mark; node = node.next, i++) {
+      if ((i & i - 1) == 0) { mark = node; pos = i; }
       if (i > 0) text.append(", ");
       put(node.val, ${DESCRIBED_DEPTH_MAX});
     }
     text.append(']');
+    if (node != null) text.append(", pos = ").append(pos);
   }`,
   TreeNode: `  static @TreeNode@ dikast_TreeNode() {
-    @TreeNode@[] nodes = new @TreeNode@[dikast_int() + 1];
+    int size = dikast_int();
+    @TreeNode@[] nodes = new @TreeNode@[(size < 0 ? ~size : size) + 1];
     for (int i = 0, count = 0; i < nodes.length - 1; i++) {
       if (dikast_int() == 0) continue;
       @TreeNode@ node = nodes[count++] = @new TreeNode@(dikast_int());
+      made.add(node);
       if (i % 2 == 1) nodes[i / 2].left = node; else if (i > 0) nodes[i / 2 - 1].right = node;
     }
-    return nodes[0];
+    return size < 0 ? (@TreeNode@) made.get(dikast_int()) : nodes[0];
   }
   static int count(@TreeNode@ node, Object mark, int depth) {
     if (node == null) return 0;
@@ -137,6 +144,7 @@ function graderOf(signature: Signature): string {
   return String.raw`@SuppressWarnings("unchecked") public class ${GRADER_NAME} {
   static final java.io.PrintStream out = System.out;
   static final java.lang.StringBuilder text = new java.lang.StringBuilder();
+  static final java.util.ArrayList<Object> made = new java.util.ArrayList<>();
   static byte[] data;
   static int at;
   static Object kept;

@@ -104,7 +104,7 @@ const GRADER = String.raw`
 const PATH = "./" + ${SUBMITTED_FILE};
 const data = require("fs").readFileSync(0);
 const view = new DataView(data.buffer, data.byteOffset, data.length);
-const CYCLE = {}, UNFIT = {}, EXITED = new Error("process.exit was called outside the function");
+const made = [], CYCLE = {}, UNFIT = {}, EXITED = new Error("process.exit was called outside the function");
 let at = 4, hasBigInts = false, nodeClasses, finders, library;
 
 globalThis.ListNode = ${nodeClasses(false).ListNode};
@@ -153,30 +153,37 @@ function readerOf([kind, ...parts], declared) {
       const isObject = saysMap === saysObject ? ["string", "char"].includes(parts[0][0]) : saysObject;
       return () => { const entries = several(() => [first(), second()]); return isObject ? Object.fromEntries(entries) : new Map(entries); };
     }
-    case "ListNode": return () => ints().reduceRight((next, value) => { const node = new Node(value); node.next = next; return node; }, null);
+    case "ListNode": return () => {
+      const size = int(), start = {};
+      let last = start;
+      for (let n = size < 0 ? ~size : size; n > 0; n--) made.push((last = last.next = new Node(int())));
+      last.next = size < 0 ? made[int()] : null;
+      return start.next;
+    };
     case "TreeNode": return () => {
-      const nodes = [];
-      for (let i = 0, n = int(); i < n; i++) {
+      const size = int(), nodes = [];
+      for (let i = 0, n = size < 0 ? ~size : size; i < n; i++) {
         if (int() === 0) continue;
         const node = new Node(int());
         node.left = node.right = null;
         nodes.push(node);
+        made.push(node);
         if (i > 0) nodes[(i - 1) >> 1][i % 2 ? "left" : "right"] = node;
       }
-      return nodes[0] ?? null;
+      return size < 0 ? made[int()] : nodes[0] ?? null;
     };
     default: return () => { const n = int(); return data.toString("utf8", at, (at += n)); };
   }
 }
 
-function linkedValues(node) {
+function describeLinked(node, depth) {
   const values = [];
-  for (let mark; node != null; node = node.next) {
-    if (node === mark) throw CYCLE;
-    if ((values.length & (values.length - 1)) === 0) mark = node;
+  let mark, pos;
+  for (; node != null && node !== mark; node = node.next) {
+    if ((values.length & (values.length - 1)) === 0) mark = node, pos = values.length;
     values.push(node.val);
   }
-  return values;
+  return "ListNode" + describe(values, depth) + (node == null ? "" : ", pos = " + pos);
 }
 function countNodes(node, mark, depth) {
   if (node == null) return 0;
@@ -211,7 +218,7 @@ function describe(value, depth) {
   if (value instanceof Map) return entries(value);
   if (value instanceof String || value instanceof Number || value instanceof Boolean) return describe(value.valueOf(), depth);
   if (Symbol.iterator in value && !("val" in value)) return (value instanceof Set ? "Set" : "") + describe([...value], depth);
-  if (HAS_NODES && "val" in value) return "left" in value ? "TreeNode" + describe(treeValues(value), depth) : "ListNode" + describe(linkedValues(value), depth);
+  if (HAS_NODES && "val" in value) return "left" in value ? "TreeNode" + describe(treeValues(value), depth) : describeLinked(value, depth);
   return "Object" + entries(Object.entries(value));
 }
 

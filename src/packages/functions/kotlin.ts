@@ -52,33 +52,42 @@ const NODE_FUNCTIONS = {
   ListNode: `  private fun dikast_ListNode(): @ListNode@? {
     var head: @ListNode@? = null
     var last = head
-    for (i in 1..dikast_int()) {
+    val size = dikast_int()
+    for (i in 1..(if (size < 0) size.inv() else size)) {
       val node = @new ListNode@(dikast_int())
       if (last == null) head = node else last.next = node
       last = node
+      dikast_made.add(node)
     }
+    val rest = if (size < 0) dikast_made[dikast_int()] as @ListNode@ else null
+    if (last == null) return rest
+    last.next = rest
     return head
   }
   private fun dikast_put_ListNode(head: @ListNode@?) {
     val values = java.util.ArrayList<Any?>()
     var mark: Any? = null
     var node = head
-    while (node != null) {
-      if (node === mark) dikast_reply(${REPLY.cycle}, "")
-      if (values.size and values.size - 1 == 0) mark = node
+    var pos = 0
+    while (node != null && node !== mark) {
+      if (values.size and values.size - 1 == 0) { mark = node; pos = values.size }
       values.add(node.${VAL})
       node = node.next
     }
     dikast_put_all("ListNode[", values.iterator(), 0)
+    if (node != null) dikast_add(", pos = " + pos)
   }`,
   TreeNode: `  private fun dikast_TreeNode(): @TreeNode@? {
     val nodes = java.util.ArrayList<@TreeNode@>()
-    for (i in 0..dikast_int() - 1) {
+    val size = dikast_int()
+    for (i in 0..(if (size < 0) size.inv() else size) - 1) {
       if (dikast_int() == 0) continue
       val node = @new TreeNode@(dikast_int())
       nodes.add(node)
+      dikast_made.add(node)
       if (i % 2 == 1) nodes[i / 2].left = node else if (i > 0) nodes[i / 2 - 1].right = node
     }
+    if (size < 0) return dikast_made[dikast_int()] as @TreeNode@
     return if (nodes.isEmpty()) null else nodes[0]
   }
   private fun dikast_count(node: @TreeNode@?, mark: Any?, depth: Int): Int {
@@ -106,6 +115,7 @@ function graderOf(signature: Signature): string {
   private val dikast_out = System.out
   private val dikast_text = java.lang.StringBuilder()
   private var dikast_data = ByteArray(0)
+  private val dikast_made = java.util.ArrayList<Any>()
   private var dikast_at = 0
   private var dikast_kept: Any? = null
   fun dikast_load(n: Int) { dikast_data = ByteArray(n); dikast_at = 0; java.io.DataInputStream(System.${"`in`"}).readFully(dikast_data) }

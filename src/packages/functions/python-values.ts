@@ -30,32 +30,36 @@ def maker_of(node_class):
     links = [None] * (count - len(getattr(init, "__defaults__", None) or ()) - 1)
     return (lambda value: node_class(value, *links)) if links else node_class
 
-def link(values, make):
-    head = None
-    for value in reversed(values):
-        node = make(value)
-        node.next, head = head, node
-    return head
+made = []
 
-def plant(values, make):
+def link(values, make, index):
+    nodes = list(map(make, values))
+    made.extend(nodes)
+    nodes.append(None if index is None else made[index])
+    for node, following in zip(nodes, nodes[1:]):
+        node.next = following
+    return nodes[0]
+
+def plant(values, make, index):
+    if index is not None:
+        return made[index]
     nodes = []
     for i, value in enumerate(values):
         if value is not None:
             nodes.append(make(value))
             if i > 0:
                 setattr(nodes[(i - 1) // 2], "left" if i % 2 else "right", nodes[-1])
+    made.extend(nodes)
     return nodes[0] if nodes else None
 
-def linked_values(node):
+def describe_linked(node, depth):
     values, mark = [], None
-    while node is not None:
-        if node is mark:
-            raise Cycle
+    while node is not None and node is not mark:
         if len(values) & len(values) - 1 == 0:
-            mark = node
+            mark, pos = node, len(values)
         values.append(node.val)
         node = node.next
-    return values
+    return "ListNode" + describe(values, depth) + ("" if node is None else f", pos = {pos}")
 
 def tree_values(root):
     paths = [(root, None, 0)]
@@ -100,7 +104,7 @@ def describe(value, depth=0):
     if hasattr(value, "val") and hasattr(value, "left"):
         return "TreeNode" + describe(tree_values(value), depth)
     if hasattr(value, "val") and hasattr(value, "next"):
-        return "ListNode" + describe(linked_values(value), depth)
+        return describe_linked(value, depth)
     if isinstance(value, (abc.Collection, abc.Iterator)) and not isinstance(value, (bytes, bytearray)):
         is_unordered = isinstance(value, (set, frozenset))
         return ("Set[" if is_unordered else "[") + ", ".join([describe(each, depth + 1) for each in value]) + "]"

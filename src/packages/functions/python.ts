@@ -102,8 +102,11 @@ def read(at, shape, count):
         else:
             module = values_module()
             build, part = (module.link, ["int"]) if kind == "ListNode" else (module.plant, ["optional", ["int"]])
-            value, at = read(at, part, length)
-            value = build(value, module.maker_of(names.get(kind) or getattr(module, kind)))
+            value, at = read(at, part, max(length, ~length))
+            index = None
+            if length < 0:
+                (index,), at = read(at, ["int"], 1)
+            value = build(value, module.maker_of(names.get(kind) or getattr(module, kind)), index)
         values.append(value)
     return values, at
 

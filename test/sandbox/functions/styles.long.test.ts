@@ -20,7 +20,37 @@ const linking = (Node, link, other) => ({
   ),
 });
 
+/** Each returns the root's child if that is the second argument, and not just equal to it. Otherwise it returns null. */
+const sharing = (Node, link) => ({
+  c: `struct ${Node}* f(struct ${Node}* a, struct ${Node}* b) { return a->${link} == b ? b : 0; }`,
+  cpp: `${Node}* f(${Node}* a, ${Node}* b) { return a->${link} == b ? b : 0; }`,
+  python3: `def f(a, b): return b if a.${link} is b else None`,
+  javascript: `const f = (a, b) => (a.${link} === b ? b : null);`,
+  java: `${Node} f(${Node} a, ${Node} b) { return a.${link} == b ? b : null; }`,
+  kotlin: `fun f(a: ${Node}, b: ${Node}) = if (a.${link} === b) b else null`,
+  go: `func f(a, b *${Node}) *${Node} { if a.${link[0].toUpperCase()}${link.slice(1)} == b { return b }; return nil }`,
+});
+
 describe("function structures", () => {
+  const inLists = [
+    ["[1, 2, 3], [], pos = 1", "[2, 3]"],
+    ["[1, 2, 3], [2], pos = 2", "[]"],
+    ["[1, 2, 3, 4, 5, 6, 7, 8], pos = 4, [], pos = 1", "[2, 3, 4, 5, 6, 7, 8], pos = 3"],
+  ];
+  const inTrees = [
+    ["[5, null, -7, 6], -7", "[-7, 6]"],
+    ["[5, null, -7, 6], [-7, 6]", "[]"],
+  ];
+  for (const [Node, link, tests] of [
+    ["ListNode", "next", inLists],
+    ["TreeNode", "right", inTrees],
+  ])
+    for (const [language, source] of Object.entries(sharing(Node, link)))
+      test(`${language}: arguments share a ${Node}`, async () => {
+        const { verdict, said } = await judge(await problem(`f(a: ${Node}, b: ${Node}): ${Node}`, tests), language, source);
+        assert.deepEqual([verdict, said], ["AC", ""]);
+      });
+
   const type =
     "tuple[map[string, int[]], map[long, bool], int?[], tuple[char, float][], ListNode[], TreeNode, string[]?]";
   const values = [

@@ -6,8 +6,8 @@ import { splitOutput } from "../../../sandbox/judging/functions/wire.ts";
 import { isSameResult, parseResultRules } from "../../../src/model/functions/comparison.ts";
 import { CALLEE, REPLY, REPLY_MARK } from "../../../src/model/functions/grader-contract.ts";
 import { formatSignature, parseSignature } from "../../../src/model/functions/signature.ts";
-import { formatBriefly, formatValue } from "../../../src/model/functions/formatting.ts";
-import { parseArguments, parseReturned, parseValue } from "../../../src/model/functions/values.ts";
+import { formatBriefly, formatCall, formatValue } from "../../../src/model/functions/formatting.ts";
+import { CycleError, parseArguments, parseReturned, parseValue } from "../../../src/model/functions/values.ts";
 import { fc } from "../../support/properties.ts";
 import { BOUNDARIES, textOf, valueOf } from "./arbitraries.ts";
 
@@ -84,6 +84,9 @@ test("function results: order and tolerance", () => {
     ["any_order", "[1, null]", "[None, 1]", true, "int?[]?"],
     ["", "[1, 2, null, null]", "[1, 2]", true, "TreeNode"],
     ["any_order", "[1, 2, 3]", "[1, 3, 2]", false, "TreeNode"],
+    ["", "[1, 2], pos = 0", "[1, 2], pos = 1", false, "ListNode"],
+    ["", "[1, 2, 3, 2], pos = 2", "[1, 2, 3], pos = 1", true, "ListNode"],
+    ["any_order", "[[1], pos = 0, [1]]", "[[1], [1], pos = 0]", true, "ListNode[]"],
     ["", "-0", "0", true],
     ["", "0.30000000000000004", "0.3", false],
     ["any_order", "[10, 9]", "[9, 10]", true],
@@ -111,6 +114,26 @@ test("function values: mistakes in structures are named", () => {
     ["int[]", "null", /a list in brackets/],
   ])
     assert.throws(() => parseValue(text, typeOf(type)), message);
+});
+
+test("function arguments: they can share the nodes of the first one", () => {
+  const called = (parameters, text) => {
+    const signature = parseSignature(`f(${parameters}): int`);
+    return formatCall(signature, parseArguments(text, signature));
+  };
+  assert.equal(called("a: TreeNode, b: TreeNode[]", "a = [3, null, -1], b = [-1, [4]]"), "f([3, null, -1], [-1, [4]])");
+  assert.equal(called("a: ListNode, k: int", "a = [7, 7], pos = 1, k = 2"), "f([7, 7], pos = 1, 2)");
+  assert.equal(called("a: ListNode", "a = [7], pos = -1"), "f([7])");
+  assert.equal(called("a: ListNode, pos: int", "a = [7], pos = 5"), "f([7], 5)");
+  for (const [parameters, text, message] of [
+    ["a: TreeNode, b: TreeNode", "[1, 2], 3", /b: the first argument has no node 3/],
+    ["a: TreeNode, b: TreeNode", "[1, 2, 2], 2", /several nodes 2/],
+    ["a: TreeNode", "1", /a list in brackets/],
+    ["a: ListNode, b: ListNode", "[1], [1, 2], pos = 1", /no node at pos = 1/],
+    ["k: int, a: ListNode", "1, [1], pos = 0", /as the first argument/],
+  ])
+    assert.throws(() => called(parameters, text), message);
+  assert.throws(() => parseReturned("ListNode[1], pos = 0", typeOf("ListNode"), 0), CycleError);
 });
 
 test("function results: a value of another type is never converted", () => {
