@@ -1,9 +1,10 @@
 /**
  * Imports that the compiler cannot resolve. Often only the trial code needs them, so they are taken out together with
- * `main`. Python and JavaScript skip such an import while they run.
+ * `main` and the tests. Python and JavaScript skip such an import while they run.
  */
-import { declarationsOf } from "./declarations.ts";
-import { blank, edited, fileOf, has, Source } from "./source.ts";
+import { isNode } from "../../../src/model/functions/signature.ts";
+import { declarationsOf, withInherited } from "./declarations.ts";
+import { blank, type Edit, edited, fileOf, has, isWord, Source, type Token } from "./source.ts";
 
 /** The compilers' words for it, after the file's name. */
 const NOT_FOUND =
@@ -23,10 +24,84 @@ function importedBy(line: string, { language }: Source): string | undefined {
   return path.map(({ text }) => text).join("");
 }
 
-/** Undefined if `log` complains about no import. */
+/** A function or class at the top level, with its annotations. */
+interface Unit {
+  readonly names: readonly string[];
+  readonly tokens: readonly Token[];
+}
+
+/** The search takes quadratic time. A test file is far below this. */
+const UNITS_MAX = 200;
+
+/** Kotlin has no semicolons, so a declaration begins with its line, or with the annotations above that. */
+function startInKotlin({ text, topLevel }: Source, keyword: number): number {
+  const lineStartOf = (index: number): number =>
+    topLevel.findLastIndex(
+      (token, at) => at <= index && (at === 0 || text.slice(topLevel[at - 1]!.end, token.at).includes("\n")),
+    );
+  let start = lineStartOf(keyword);
+  while (start > 0 && topLevel[lineStartOf(start - 1)]?.text === "@") start = lineStartOf(start - 1);
+  return start;
+}
+
+/** With one of these in its head, a declaration can have an effect although nothing names it. */
+const IMPLICIT = ["operator", "template", "=", "__attribute__", "["];
+
+function unitsOf(source: Source): readonly Unit[] {
+  const { topLevel, language } = source;
+  const { functions, classes } = declarationsOf(source);
+  const named = [
+    ...functions.flatMap(({ name, scopes, body }) => (scopes.length === 0 ? [{ name, members: body?.inside }] : [])),
+    ...classes.flatMap(([scope, inner]) => (inner === undefined && scope?.keyword === "class" ? [scope] : [])),
+  ];
+  // In `int f() noexcept(true) {`, two words look like the name.
+  return [...Map.groupBy(named, ({ members }) => members)].slice(0, UNITS_MAX).flatMap(([members, all]) => {
+    const names = all.map(({ name }) => name);
+    const end = topLevel.findIndex(({ inside }) => inside === members);
+    const at = topLevel.findLastIndex(({ text }, index) => index < end && text === names[0]);
+    if (at < 0) return [];
+    const after = topLevel.findLastIndex(({ text }, index) => index < at && (text === ";" || text === "{")) + 1;
+    const tokens = topLevel.slice(Math.max(after, language === "kotlin" ? startInKotlin(source, at) : 0), end + 1);
+    const hasVariable = language === "cpp" && has(tokens, "class") && topLevel[end + 1]?.text !== ";";
+    return hasVariable || has(tokens, ...IMPLICIT) ? [] : [{ names, tokens }];
+  });
+}
+
+/** Takes out the functions and classes that `name` cannot reach, such as the tests for an absent framework. */
+function withoutUnreachable(source: Source, name: string): Edit[] {
+  const declarations = declarationsOf(source);
+  const definitions = declarations.functions.filter((each) => each.name === name);
+  const holders = withInherited(definitions, declarations).map(({ scopes }) => scopes[0]?.name ?? name);
+  const unreached = new Set(unitsOf(source));
+  const inUnits = new Set([...unreached].flatMap(({ tokens }) => tokens));
+  const outside = source.topLevel.filter((token) => !inUnits.has(token)).flatMap((token) => source.flatten([token]));
+  const inMacros = source.directives.flatMap((directive) => directive.match(/\w+/g) ?? []);
+  const used = new Set([...holders, ...inMacros, ...outside.map(({ text }) => text)]);
+  for (let known = 0; known < used.size; ) {
+    known = used.size;
+    for (const unit of unreached)
+      if (unit.names.some((each) => used.has(each) || isNode(each)) && unreached.delete(unit))
+        for (const { text } of source.flatten(unit.tokens)) used.add(text);
+  }
+  return [...unreached].flatMap(({ tokens }) => source.erasing(tokens));
+}
+
+/** Go's solutions often have `type ListNode = structures.ListNode`. The judge supplies the nodes instead. */
+function withoutImportedNodes(source: Source, libraries: readonly string[]): Edit[] {
+  const { tokens } = source;
+  return tokens.flatMap((token, at) => {
+    const namesNode = isWord(token) && tokens[at + 1]?.text === "." && isNode(tokens[at + 2]?.text ?? "");
+    if (!namesNode || !libraries.some((path) => path.endsWith(`/${token.text}`))) return [];
+    const isAlias = tokens[at - 3]?.text === "type" && tokens[at - 2]?.text === tokens[at + 2]?.text;
+    return source.erasing(isAlias ? tokens.slice(at - 3, at + 3) : tokens.slice(at, at + 2));
+  });
+}
+
+/** Undefined if `log` complains about no import. `name` is the function's. */
 export function withoutAbsentLibraries(
   source: Source,
   log: string,
+  name: string,
 ): { source: Source; libraries: readonly string[] } | undefined {
   const isOnJvm = source.language === "java" || source.language === "kotlin";
   // The other languages never compile `main`.
@@ -43,5 +118,8 @@ export function withoutAbsentLibraries(
     lines[index] = blank(line);
   }
   if (libraries.length === 0) return undefined;
-  return { source: new Source(fileOf(source.name, lines.join("\n")), source.language), libraries };
+  const sourceOf = (text: string): Source => new Source(fileOf(source.name, text), source.language);
+  const rest = sourceOf(lines.join("\n"));
+  const edits = source.language === "go" ? withoutImportedNodes(rest, libraries) : withoutUnreachable(rest, name);
+  return { source: sourceOf(edited(rest.text, edits)), libraries };
 }

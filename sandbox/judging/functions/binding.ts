@@ -22,7 +22,8 @@ export type Bound =
   /** `names` are those of the functions that it does define. */
   | { readonly type: "missing"; readonly names: readonly string[] }
   | { readonly type: "unfit" }
-  | { readonly type: "only-prints" };
+  | { readonly type: "only-prints" }
+  | { readonly type: "no-return" };
 
 export type Binder = (submission: Submission) => Promise<Bound>;
 
@@ -75,14 +76,17 @@ export function lackingNodes(submission: Submission): readonly NodeType[] {
 
 const PRINTERS = ["print", "printf", "println", "Print", "Printf", "Println", "puts", "putchar", "cout"];
 
+type Bodies = readonly Pick<Definition, "body">[];
+
 /** C and C++ would compile such a function, and then crash or return anything. */
-export function onlyPrints(
-  { source, signature }: Submission,
-  definitions: readonly Pick<Definition, "body">[],
-): boolean {
+export function neverReturns({ source, signature }: Submission, definitions: Bodies): boolean {
   if (signature.inPlace || source.directives.some((directive) => /\breturn\b/.test(directive))) return false;
-  const bodies = definitions.map(({ body }) => source.flatten(body?.inside ?? []));
-  return bodies.every((tokens) => has(tokens, ...PRINTERS) && !has(tokens, "return"));
+  return definitions.every(({ body }) => body !== undefined && !has(source.flatten(body.inside), "return"));
+}
+
+export function onlyPrints(submission: Submission, definitions: Bodies): boolean {
+  const bodies = definitions.map(({ body }) => submission.source.flatten(body?.inside ?? []));
+  return neverReturns(submission, definitions) && bodies.every((tokens) => has(tokens, ...PRINTERS));
 }
 
 /** Takes what the judge inserted out of the compiler's excerpts. */

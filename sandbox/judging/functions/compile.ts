@@ -64,6 +64,8 @@ export async function compileFunction(
       return rejected(missingFunction(signature.name, bound.names), declareIt);
     case "only-prints":
       return rejected(CALL_SENTENCES["return-it"], declareIt);
+    case "no-return":
+      return rejected(`${signature.name} has no return statement.`, declareIt);
     case "unfit":
       return rejected(
         `The judge cannot call ${signature.name}. Check its parameters and the type of its result.`,
@@ -80,7 +82,7 @@ async function bindWithoutAbsent(bind: Binder, submission: Submission): Promise<
   let [bound, source] = [first, submission.source];
   const absent: string[] = [];
   for (let round = 0; round < ROUNDS_MAX && bound.type === "rejected"; round += 1) {
-    const reduced = withoutAbsentLibraries(source, bound.log);
+    const reduced = withoutAbsentLibraries(source, bound.log, submission.signature.name);
     if (reduced === undefined) break;
     source = reduced.source;
     absent.push(...reduced.libraries.filter((name) => submission.code.modules?.[name] === undefined));

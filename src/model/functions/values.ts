@@ -238,7 +238,7 @@ class Reader {
     if (pos < 0 || pos >= (length < 0 ? ~length : length)) this.#fail(`there is no node at pos = ${pos}`);
     let count = output.intAt(place);
     const valueAt = (index: number): number => output.intAt(place + LENGTH_BYTES * (index + 1));
-    // A grader goes further than the start of a cycle before it notices, so results are compared in their shortest form.
+    // A grader notices a cycle only after its start, so results are compared in their shortest form.
     if (first === undefined) for (; pos > 0 && valueAt(pos - 1) === valueAt(count - 1); pos -= 1) count -= 1;
     output.size = place + LENGTH_BYTES * (count + 1);
     output.setLength(place, ~count);

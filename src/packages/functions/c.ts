@@ -102,7 +102,7 @@ function write(type: ValueType, value: string, [size, ...inner]: readonly string
   const kind = kindOf(type);
   if (isNode(kind)) return `dikast_put_${kind}(${value});`;
   // In C, comparisons have the type int, so 0 and 1 are its ordinary truth values.
-  if (kind === "bool") return `dikast_put_as(dikast_put_truth, ${value});`;
+  if (kind === "bool") return `dikast_put_as(dikast_put_truth, ${value} + 0);`;
   if (kind === "char")
     return `dikast_put_as(__builtin_choose_expr(sizeof ${value} == 1, dikast_put_char, dikast_put_signed), ${value});`;
   if (kind !== "list") return `dikast_put_number(${value});`;
@@ -119,9 +119,9 @@ function write(type: ValueType, value: string, [size, ...inner]: readonly string
   }`;
 }
 
-const declareSizes = (name: string, type: ValueType): string =>
+const declareSizes = (name: string, type: ValueType, count = "int"): string =>
   sizesOf(name, type)
-    .map((each) => `${each} = 0;`)
+    .map((each, level) => `${level === 0 ? each.replace("int", count) : each} = 0;`)
     .join(" ");
 
 function graderOf(signature: Signature): string {
@@ -135,6 +135,7 @@ function graderOf(signature: Signature): string {
     return `${own} ${name} = 0; ${declareSizes(name, type)} ${read(type, name, sizeNames(name, type))}`;
   });
   const judged = inPlace ? "dikast_0" : "dikast_result";
+  const resultSizes = declareSizes(judged, result, `dikast_type_${passed.length}`);
   if (!inPlace) passed.push(...sizeNames(judged, result).map((size) => `&${size}`));
   return `${C_RUNTIME}
 #pragma GCC diagnostic error "-Wint-conversion"
@@ -157,7 +158,7 @@ int main(void) {
   ${reads.join("\n  ")}
   if (dikast_kind == ${REPLY.uncallable}) return dikast_reply();
   setvbuf(stdout, 0, _IOLBF, 0);
-  ${inPlace ? "" : `${declareSizes(judged, result)} __auto_type ${judged} = `}${CALLEE}(${passed.join(", ")});
+  ${inPlace ? "" : `${resultSizes} __auto_type ${judged} = `}${CALLEE}(${passed.join(", ")});
   ${write(result, judged, sizeNames(judged, result))}
   return dikast_reply();
 }

@@ -156,7 +156,9 @@ template <class T> void dikast_put_number(T v) {
 template <class N> void dikast_create(N** link) {
   int v = dikast_int();
   if constexpr (std::is_default_constructible_v<N>) *link = new N();
-  else *link = new N(v);
+  else if constexpr (std::is_constructible_v<N, int>) *link = new N(v);
+  else if constexpr (std::is_constructible_v<N, int, N*>) *link = new N(v, nullptr);
+  else *link = new N(v, nullptr, nullptr);
   (*link)->val = v;
 }
 ${Object.values(nodeFunctions("template <class N>", "N")).join("\n")}
@@ -242,6 +244,8 @@ struct dikast_writer {
   struct First : Second {};
   template <class T> static void put(const T& a) {
     if constexpr (std::is_arithmetic_v<T>) dikast_put_number(a);
+    else if constexpr (std::is_enum_v<T>) dikast_put_signed(static_cast<long long>(a));
+    else if constexpr (std::is_same_v<T, std::vector<bool>::reference>) dikast_put_truth(bool(a));
     else if constexpr (std::is_convertible_v<T, const char*>) dikast_put_string(a);
     else if constexpr (std::is_convertible_v<T, std::string_view>) { std::string_view s = a; dikast_put_quoted(s.data(), s.size()); }
     else other(a, First());
@@ -279,6 +283,6 @@ struct dikast_writer {
     std::apply([&](const auto&... each) { ((dikast_put(i++ ? ", " : ""), put(each)), ...); }, a);
     dikast_put("]");
   }
-  template <class T> static auto other(const T& a, Second) -> decltype(void(sizeof(typename T::key_type))) { all("Set[", a); }
+  template <class T> static auto other(const T& a, Second) -> decltype(void(sizeof(typename T::hasher))) { all("Set[", a); }
   template <class T> static auto other(const T& a, Third) -> decltype(void(a.begin())) { all("[", a); }
 };`;

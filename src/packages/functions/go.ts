@@ -191,6 +191,8 @@ func dikast_get(v dikast_reflect.Value, s *dikast_shape) {
     text := string(dikast_next(dikast_int()))
     if kind == dikast_reflect.String { v.SetString(text); return }
     runes := []int32(text)
+    if kind == dikast_reflect.Slice && v.Type().Elem().Kind() == dikast_reflect.Uint8 { v.SetBytes([]byte(text)); return }
+    if own, ok := v.Addr().Interface().(*[]int32); ok { *own = runes; return }
     dikast_require(len(text) == 1 && kind == dikast_reflect.Uint8 || len(runes) == 1 && kind == dikast_reflect.Int32)
     dikast_set(v, int64(runes[0]))
   case "optional":

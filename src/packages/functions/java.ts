@@ -202,7 +202,7 @@ ${forNodes(signature, NODE_METHODS)}${BINDING}
     ${["int", "long", "double", "boolean"].map((type) => putArray(type, "text.append(a[i])")).join("\n    ")}
     ${["Object", "char", "float", "short", "byte"].map((type) => putArray(type, "put(a[i], depth + 1)")).join("\n    ")}
     else if (v instanceof java.util.Collection<?> all) {
-      if (v instanceof java.util.Set) text.append("Set");
+      if (v instanceof java.util.Set && !(v instanceof java.util.SortedSet)) text.append("Set");
       put(all.toArray(), depth);
     } else if (v instanceof java.util.Map<?, ?> map) {
       text.append('{');
@@ -210,7 +210,11 @@ ${forNodes(signature, NODE_METHODS)}${BINDING}
       for (var each : map.entrySet()) { if (i++ > 0) text.append(", "); put(each.getKey(), depth + 1); text.append(": "); put(each.getValue(), depth + 1); }
       text.append('}');
     } else if (v instanceof java.util.Map.Entry<?, ?> pair) put(new Object[] {pair.getKey(), pair.getValue()}, depth);
-    else if (v instanceof java.util.Optional<?> optional) put(optional.orElse(null), depth + 1);
+    else if (v instanceof java.util.stream.BaseStream<?, ?> stream) {
+      var all = new java.util.ArrayList<Object>();
+      for (var each = stream.iterator(); each.hasNext(); ) all.add(each.next());
+      put(all, depth);
+    } else if (v instanceof java.util.Optional<?> optional) put(optional.orElse(null), depth + 1);
     ${["Int", "Long", "Double"].map((type) => `else if (v instanceof java.util.Optional${type} o) put(o.isPresent() ? o.getAs${type}() : null, depth);`).join("\n    ")}
     else text.append('<').append(v.getClass().getName()).append('>');
   }

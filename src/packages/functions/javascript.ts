@@ -206,6 +206,7 @@ const isPlain = (value) => typeof value === "number" && value < 2 ** 53 && value
 function describe(value, depth) {
   if (typeof value === "string") return JSON.stringify(value);
   if (typeof value === "number") return isPlain(value) ? String(value) : value === 0 ? "-0" : value.toExponential();
+  if (typeof value === "function") return "<function>";
   if (typeof value !== "object" || value === null) return String(value);
   if (depth > ${DESCRIBED_DEPTH_MAX}) return "...";
   if (Array.isArray(value) || ArrayBuffer.isView(value)) {
@@ -241,7 +242,8 @@ offer.caught = () => { if (isLoading && ++caught > 1000) throw EXITED; };
 process.exit = () => { throw EXITED; };
 
 const attempt = (find) => { try { return find(); } catch {} };
-const isOwn = (each) => typeof each === "function" && (each.name.startsWith("bound ") || !/\[native code\]\s*\}$/.test(each));
+const isNative = (each) => !each.name.startsWith("bound ") && /\[native code\]\s*\}$/.test(each);
+const isOwn = (each) => typeof each === "function" && !isNative(each) && !Object.values(library?._ ?? {}).includes(each);
 function candidateOf(holder) {
   if (isOwn(holder?.[NAME])) return [{ size: holder[NAME].length, make: () => holder }];
   if (typeof holder !== "function") return [];

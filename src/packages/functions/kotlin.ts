@@ -171,8 +171,8 @@ ${forNodes(signature, NODE_FUNCTIONS)}
       ${nodesOf(signature)
         .map((node) => `is @${node}@ -> dikast_put_${node}(v)`)
         .join("\n      ")}
-      is kotlin.collections.Set<*> -> dikast_put_all("Set[", v.iterator(), depth)
-      ${[...PRIMITIVES.map((type) => `${type}Array`), "Array<*>", "Iterable<*>"].map((type) => `is ${type} -> dikast_put_all("[", v.iterator(), depth)`).join("\n      ")}
+      is kotlin.collections.Set<*> -> dikast_put_all(if (v is java.util.SortedSet<*>) "[" else "Set[", v.iterator(), depth)
+      ${[...PRIMITIVES.map((type) => `${type}Array`), "ByteArray", "Array<*>", "Iterable<*>", "kotlin.sequences.Sequence<*>"].map((type) => `is ${type} -> dikast_put_all("[", v.iterator(), depth)`).join("\n      ")}
       is kotlin.Pair<*, *> -> dikast_put(arrayOf(v.first, v.second), depth)
       is kotlin.Triple<*, *, *> -> dikast_put(arrayOf(v.first, v.second, v.third), depth)
       is kotlin.collections.Map<*, *> -> {

@@ -6,7 +6,9 @@ export const PYTHON_TRIAL = `from _ast import *
 import builtins
 
 DEFINITIONS = (FunctionDef, AsyncFunctionDef, ClassDef)
-OUTSIDE_WORLD = {"print", "input", "stdin", "stdout", "exit", "quit", "unittest", "doctest", "pytest", "timeit"}
+OUTSIDE_WORLD = {"print", "input", "stdin", "stdout", "exit", "quit", "unittest", "doctest", "pytest", "timeit", "sleep"}
+# These change what the function computes, without a name that it reads.
+SETTINGS = {"set_int_max_str_digits", "getcontext", "setcontext", "setlocale"}
 MUTATORS = {"append", "extend", "insert", "pop", "add", "update", "setdefault", "heappush", "heappop"}
 
 def root_of(node):
@@ -108,7 +110,7 @@ def trial_statements(names_of, guarded, name):
     data = {each for uses in effects.values() for each in uses.assigns}
     trial, tainted, prepared, constants = set(), OUTSIDE_WORLD | {name}, set(), set()
     for statement, uses in effects.items():
-        if statement in guarded or isinstance(statement, Assert) or uses.reads & tainted or uses.attributes & {name, "stdin", "_exit"}:
+        if statement in guarded or isinstance(statement, Assert) or uses.reads & tainted or uses.attributes & {name, "stdin", "_exit", "sleep"}:
             trial.add(statement)
             tainted |= uses.assigns
         else:
@@ -128,7 +130,7 @@ def trial_statements(names_of, guarded, name):
             # The main block tries the function with another setting.
             if statement in guarded and targets & constants and isinstance(statement.value, Constant):
                 return False
-        if uses.assigns & needed or uses.stores & needed:
+        if uses.assigns & needed or uses.stores & needed or uses.calls & SETTINGS or "*" in uses.assigns:
             return True
         if name not in uses.calls and uses.receivers & needed or "setrecursionlimit" in direct[statement].calls:
             return True

@@ -30,6 +30,93 @@ int square(int n) {
 
 export const HABITS = [
   {
+    signature: "max(a: int, b: int): int",
+    tests: [["-1, 0", "0"]],
+    attempts: [
+      ["a template beside the library's", "cpp", "using std::max;\nauto max(auto a, auto b) { return a; }", "WA"],
+      [
+        "a template that calls the library's",
+        "cpp",
+        "using std::max;\ntemplate <class A, class B> A max(A a, B b) { return max(a, b); }",
+        "AC",
+      ],
+      ["no return", "c", "int max(int a, int b) { int larger = a > b ? a : b; }", "CE", /no return statement/],
+      ["lodash's", "javascript", "const { max } = _", "WA", /does not define/],
+      ["a function", "javascript", "const max = () => Object.assign(() => 1, { toString: () => '0' })", "WA"],
+      [
+        "an enum, outside its namespace",
+        "cpp",
+        "enum E { A };\nnamespace m { E max(int, int); }\nE m::max(int, int) { return A; }",
+        "AC",
+      ],
+      [
+        "std only in main",
+        "cpp",
+        "#include <vector>\nint max(int a, int b) { return vector<int>{b}[0]; }\nint main() { using namespace std; }",
+        "AC",
+      ],
+      ["an annotated file", "kotlin", '@file:Suppress("unused")\nfun max(a: Int, b: Int) = abs(b)', "AC"],
+      ["a module", "javascript", "const S = (() => { function max(a, b) { return b } return { max } })()", "AC"],
+      ["in a block", "javascript", "try { function max(a, b) { return b } prompt() } catch {}", "AC"],
+      ["waits at the end", "python3", "import time\ndef max(a, b): return b\ntime.sleep(60)", "AC"],
+      [
+        "settings among trial code",
+        "python3",
+        'try: from calendar import *\nexcept: print()\ndef max(a, b): return len(str(Decimal(1) / 3)) - 51 - isleap(4)\nif __name__ == "__main__":\n getcontext().prec = 50',
+        "AC",
+      ],
+      ...returning("tests for an absent framework", "AC", /^/, {
+        cpp: `#include <gtest/gtest.h>
+int k = 5;
+static auto ready = [] { return k--; }();
+__attribute__((constructor)) void early() { k--; }
+int three() noexcept(true) { return 3; }
+int max(int a, int b) { return k - three(); }
+class Cases : public testing::Test { };
+TEST_F(Cases, Work) { EXPECT_EQ(max(1, 2), 2); }`,
+        kotlin:
+          "import kotlin.test.*\nval k = 0\n@Ignore\nclass Cases { @Test fun work() { assertEquals(2, max(1, 2)) } }\nfun max(a: Int, b: Int): Int { return k }",
+      }),
+    ],
+  },
+  {
+    signature: "sorted(a: int[], s: string): int[]",
+    tests: [['[2, 1], "é"', "[1, 2]"]],
+    attempts: [
+      ...returning("a sorted set", "AC", /^$/, {
+        cpp: "set<int> sorted(vector<int> a, string s) { return {a.begin(), a.end()}; }",
+        java: "Set<Integer> sorted(List<Integer> a, String s) { return new TreeSet<>(a); }",
+        kotlin: "fun sorted(a: List<Int>, s: String) = a.toSortedSet()",
+      }),
+      ...returning("a set without an order", "WA", /type int\[\]/, {
+        cpp: "unordered_set<int> sorted(vector<int> a, string s) { return {a.begin(), a.end()}; }",
+        java: "Set<Integer> sorted(List<Integer> a, String s) { return new HashSet<>(a); }",
+      }),
+      ...returning("a lazy sequence", "AC", /^$/, {
+        java: "IntStream sorted(int[] a, String s) { return Arrays.stream(a).sorted(); }",
+        kotlin: "fun sorted(a: IntArray, s: String) = a.asSequence().sorted()",
+      }),
+      ["runes", "go", "func sorted(a []int, s []rune) []int { return []int{len(s), 2} }", "AC"],
+      ["bytes", "go", "func sorted(a []int, s []byte) []int { return []int{1, len(s)} }", "AC"],
+      [
+        "the size first, and size_t",
+        "c",
+        "int* sorted(size_t n, int a[n], char* s, size_t* size) { *size = n; a[0]--, a[1]++; return a; }",
+        "AC",
+        /^$/,
+      ],
+    ],
+  },
+  {
+    signature: "rest(head: ListNode): ListNode",
+    tests: [["[1, 2]", "[2]"]],
+    attempts: returning("nodes of its own or from elsewhere", "AC", /^$/, {
+      cpp: "struct ListNode { int val; ListNode* next; ListNode(int v, ListNode* n) : val(v), next(n) {} };\nListNode* rest(ListNode* h) { return h->next; }",
+      java: "class ListNode { int val; ListNode next; }\nclass Solution { ListNode rest(ListNode h) { return h.next; } }",
+      go: 'import "example.com/kit"\ntype ListNode = kit.ListNode\nfunc rest(h *ListNode) *kit.ListNode { return h.Next }',
+    }),
+  },
+  {
     signature: "yes(): bool",
     tests: [["", "true"]],
     attempts: [
@@ -44,6 +131,8 @@ export const HABITS = [
       ["a comparison", "c", "int yes() { return 2 > 1; }", "AC"],
       ["another number", "c", "int yes() { return 2; }", "WA"],
       ["its own bool", "c", "typedef int bool;\nbool yes() { return 1; }", "AC"],
+      ["a char as its bool", "c", "typedef char BOOL;\nBOOL yes() { return 2 > 1; }", "AC"],
+      ["an element of a vector", "cpp", "vector<bool> all{true};\nauto yes() { return all[0]; }", "AC"],
     ],
   },
   {

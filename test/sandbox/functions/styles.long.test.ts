@@ -20,7 +20,7 @@ const linking = (Node, link, other) => ({
   ),
 });
 
-/** Each returns the root's child if that is the second argument, and not just equal to it. Otherwise it returns null. */
+/** Each returns the root's child if that very node is the second argument, and otherwise null. */
 const sharing = (Node, link) => ({
   c: `struct ${Node}* f(struct ${Node}* a, struct ${Node}* b) { return a->${link} == b ? b : 0; }`,
   cpp: `${Node}* f(${Node}* a, ${Node}* b) { return a->${link} == b ? b : 0; }`,
@@ -47,7 +47,11 @@ describe("function structures", () => {
   ])
     for (const [language, source] of Object.entries(sharing(Node, link)))
       test(`${language}: arguments share a ${Node}`, async () => {
-        const { verdict, said } = await judge(await problem(`f(a: ${Node}, b: ${Node}): ${Node}`, tests), language, source);
+        const { verdict, said } = await judge(
+          await problem(`f(a: ${Node}, b: ${Node}): ${Node}`, tests),
+          language,
+          source,
+        );
         assert.deepEqual([verdict, said], ["AC", ""]);
       });
 

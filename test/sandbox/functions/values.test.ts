@@ -14,6 +14,10 @@ import { BOUNDARIES, textOf, valueOf } from "./arbitraries.ts";
 const types = fc.record({ scalar: fc.constantFrom(...Object.keys(BOUNDARIES)), depth: fc.nat(4) });
 const typedValues = types.chain((type) => valueOf(type).map((value) => [type, value]));
 const typeOf = (text) => parseSignature(`f(): ${text}`).result;
+const called = (parameters, text) => {
+  const signature = parseSignature(`f(${parameters}): int`);
+  return formatCall(signature, parseArguments(text, signature));
+};
 const replyWith = (bytes) => Buffer.from([...REPLY_MARK, REPLY.value, ...bytes]);
 
 test("function values: text and bytes keep every value, and printed text stays apart", () => {
@@ -117,10 +121,6 @@ test("function values: mistakes in structures are named", () => {
 });
 
 test("function arguments: they can share the nodes of the first one", () => {
-  const called = (parameters, text) => {
-    const signature = parseSignature(`f(${parameters}): int`);
-    return formatCall(signature, parseArguments(text, signature));
-  };
   assert.equal(called("a: TreeNode, b: TreeNode[]", "a = [3, null, -1], b = [-1, [4]]"), "f([3, null, -1], [-1, [4]])");
   assert.equal(called("a: ListNode, k: int", "a = [7, 7], pos = 1, k = 2"), "f([7, 7], pos = 1, 2)");
   assert.equal(called("a: ListNode", "a = [7], pos = -1"), "f([7])");

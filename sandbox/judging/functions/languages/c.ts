@@ -14,6 +14,7 @@ import {
   firstThatFits,
   graderWith,
   lackingNodes,
+  neverReturns,
   onlyPrints,
   type Submission,
   withoutInsertions,
@@ -32,7 +33,7 @@ interface Surroundings {
 type Attempt = (surroundings: Surroundings) => Promise<CompileOutcome>;
 
 interface Dialect {
-  readonly markerOf: (definition: Definition, source: Source) => string;
+  readonly markerOf: (definition: Definition, submission: Submission) => string;
   readonly graderOf: (definition: Definition, submission: Submission, sizes: number) => string;
   /** How many sizes of arrays a function may take in addition to the starter code's parameters. */
   readonly sizeCounts: (signature: Signature) => readonly number[];
@@ -62,10 +63,15 @@ async function bind(submission: Submission, { markerOf, graderOf, sizeCounts, su
     const alone = await supply(submission, attemptWith(submission, [], ""));
     if (errorsIn(alone.log).length > 0) return alone;
   }
-  const defined = functions.filter((each) => each.body !== undefined || isMember(each));
+  // The body of a class's or namespace's function may follow outside it.
+  const isDefinedLater = (each: Definition): boolean =>
+    isMember(each) || source.mentions(each.scopes.at(-1)?.name ?? "", "::", each.name, "(");
+  const defined = functions.filter((each) => each.body !== undefined || isDefinedLater(each));
   const named = defined.filter(({ name }) => name === signature.name);
   if (named.length === 0) return { type: "missing", names: defined.map(({ name }) => name) };
   if (onlyPrints(submission, named)) return { type: "only-prints" };
+  // C would return whatever is in a register, which is 0 here and passes some tests.
+  if (neverReturns(submission, named)) return { type: "no-return" };
   const [starter] = declarationsOf(new Source(fileOf("", `${code.declaration} {}`), source.language)).functions;
   const wanted = starter?.parameters?.map(typeKey) ?? [];
   const differences = ({ parameters = [] }: Definition): number =>
@@ -80,7 +86,7 @@ async function bind(submission: Submission, { markerOf, graderOf, sizeCounts, su
   // A menu may call `main` again, so it stays declared.
   const erased = mains.flatMap(({ tokens }) => [inserting(tokens[0]!.at, "signed main();"), ...source.erasing(tokens)]);
   return await firstThatFits(candidates, async ({ found, sizes }) => {
-    const marker = inserting(found.tokens.at(-1)!.end, markerOf(found, source));
+    const marker = inserting(found.tokens.at(-1)!.end, markerOf(found, submission));
     return await supply(submission, attemptWith(submission, [marker, ...erased], graderOf(found, submission, sizes)));
   });
 }
@@ -167,15 +173,36 @@ async function withMacros(source: Source, attempt: Attempt, surroundings: Surrou
   return better(outcome, await attempt({ ...surroundings, headers: (surroundings.headers ?? "") + macros }));
 }
 
+/** For each of the starter code's parameters, its place in the definition, which may take a size before its array. */
+function placesOf({ parameters = [] }: Definition, signature: Signature): readonly number[] {
+  const isArray = (at: number): boolean => has(parameters[at] ?? [], "*", "[");
+  const places: number[] = [];
+  const add = (count: number): void => {
+    for (let added = 0; added < count; added += 1) places.push(places.length);
+  };
+  for (const { type } of signature.parameters) {
+    const at = places.length;
+    if (type.depth === 1 && !isArray(at) && isArray(at + 1)) places.push(at + 1, at);
+    else add(1 + type.depth);
+  }
+  add(signature.inPlace ? 0 : signature.result.depth);
+  return places;
+}
+
 /** Before C99, people defined `bool` as an enum or an int. */
 const C: Dialect = {
   sizeCounts: () => [0],
-  markerOf: ({ parameters = [] }) =>
-    ` enum { dikast_defined };${parameters.map((each, index) => ` typedef ${typeKey(each)} dikast_type_${index};`).join("")}`,
-  graderOf: ({ name }, { code, source }) => {
+  markerOf: (found, { signature }) => {
+    const types = placesOf(found, signature).map((place) => typeKey(found.parameters?.[place] ?? []));
+    return ` enum { dikast_defined };${types.map((type, index) => ` typedef ${type} dikast_type_${index};`).join("")}`;
+  },
+  graderOf: (found, { code, source, signature }) => {
+    const passed = placesOf(found, signature).map((place) => `dikast_argument_${place}`);
+    const taken = passed.map((_, place) => `dikast_argument_${place}`);
+    const call = `#define dikast_call(${passed.join()}) ${found.name}(${taken.join()})`;
     // As in `typedef struct node { … } ListNode;`.
     const aliases = NODE_TYPES.filter((node) => source.mentions("}", node, ";"));
-    const grader = [...including(["stdio"], source), graderWith(code, name)].join("\n");
+    const grader = [...including(["stdio"], source), call, graderWith(code, "dikast_call")].join("\n");
     return aliases.reduce((text, node) => text.replaceAll(`struct ${node}`, node), grader);
   },
   supply: async ({ source, code }, attempt) => {
@@ -197,10 +224,29 @@ const OWN_NAMES_FIRST: Surroundings = {
 };
 
 function surroundingsOf(source: Source): readonly Surroundings[] {
-  if (source.mentions("using", "namespace", "std")) return [{}];
+  const { topLevel } = source;
+  if (
+    topLevel.some(
+      ({ text }, at) => text === "using" && source.spell(topLevel.slice(at + 1, at + 3)) === "namespace std",
+    )
+  )
+    return [{}];
   const hasOwnNames = globalNames(source).some((name) => name !== "Solution" && !isNode(name));
   const supplied = hasOwnNames ? [OWN_NAMES_FIRST, USING_STD] : [USING_STD];
   return source.directives.some((directive) => directive.startsWith("include")) ? [{}, ...supplied] : supplied;
+}
+
+/** A template gets the starter code's types. */
+const isTemplate = ({ head, parameters = [] }: Definition): boolean =>
+  has(head, "template") || parameters.some((each) => has(each, "auto"));
+
+/** After `using std::max;`, the compiler may prefer that to the submission's template. So a renamed copy is called. */
+const hasRival = (found: Definition, source: Source): boolean =>
+  isTemplate(found) && !isMember(found) && source.mentions("::", found.name, ";");
+const COPY_NAME = "dikast_copy";
+
+function copyOf({ head, tokens }: Definition, source: Source): string {
+  return ` ${source.spell(head)} ${COPY_NAME}${source.spell(tokens.slice(head.length + 1))}`;
 }
 
 const CPP: Dialect = {
@@ -208,18 +254,17 @@ const CPP: Dialect = {
     const count = parameters.reduce((sum, { type }) => sum + type.depth, 0);
     return [0, count, inPlace ? count : count + result.depth];
   },
-  markerOf: (found, source) => {
-    const { head, parameters = [] } = found;
-    // A template gets the starter code's types.
-    const isTemplate = has(head, "template") || parameters.some((each) => has(each, "auto"));
-    const required = isTemplate ? [] : parameters.map(withoutDefault);
+  markerOf: (found, { source }) => {
+    const required = isTemplate(found) ? [] : (found.parameters ?? []).map(withoutDefault);
     const marker = `void dikast_parameters(${required.map((each) => source.spell(each)).join(", ")});`;
-    return isMember(found) ? ` friend struct dikast_grader; public: static ${marker}` : ` ${marker}`;
+    if (isMember(found)) return ` friend struct dikast_grader; public: static ${marker}`;
+    return `${hasRival(found, source) ? copyOf(found, source) : ""} ${marker}`;
   },
-  graderOf: (found, { code }, sizes) => {
+  graderOf: (found, { code, source }, sizes) => {
     const path = found.scopes.map(({ name }) => (name === "" ? "" : `::${name}`)).join("");
     const isOnInstance = isMember(found) && !has(found.head, "static");
-    const callee = (isOnInstance ? `(new ${path}())->` : `${path}::`) + found.name;
+    const name = hasRival(found, source) ? COPY_NAME : found.name;
+    const callee = (isOnInstance ? `(new ${path}())->` : `${path}::`) + name;
     return `#define DIKAST_SIZES ${sizes}\n${graderWith(code, callee, path)}`;
   },
   supply: async ({ source }, attempt) => {

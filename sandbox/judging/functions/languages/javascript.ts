@@ -59,6 +59,16 @@ function ownerOf(step: Step, name: string, text: string): Owner | undefined {
   return member && { step, holder, definition: member };
 }
 
+/** A block or a function that runs at once can define the function, and pass it on. Only running shows how. */
+function enclosingOwners(step: Step, name: string, text: string): readonly Owner[] {
+  const definition = descendantsOf(step.value ?? step.statement, "FunctionDeclaration").find((each) => {
+    const own = each.getChild("VariableDefinition");
+    return own !== null && text.slice(own.from, own.to) === name;
+  });
+  if (definition === undefined || step.isDefinition) return [];
+  return [...step.declares, name, "module.exports"].map((holder) => ({ step, holder, definition }));
+}
+
 const baseOf = ({ value, statement }: Step): SyntaxNode | undefined =>
   (value ?? statement).getChild("extends")?.nextSibling ?? undefined;
 
@@ -76,6 +86,7 @@ function ownersOf(steps: readonly Step[], name: string, text: string): readonly 
     definitions.set(owner.holder, owner.definition);
     (inherited ? heirs : owners).push(owner);
   }
+  if (owners.length + heirs.length === 0) return steps.flatMap((step) => enclosingOwners(step, name, text));
   return [...heirs.reverse(), ...owners];
 }
 

@@ -73,11 +73,14 @@ function constructorOf(scopes: readonly Scope[], source: Source): string {
   return isInner && outer.length > 0 ? `${constructorOf(outer, source)}().${creates}${name}` : creates + pathOf(scopes);
 }
 
-/** The further arguments for a Java node that has no constructor for the value alone. */
-function demandedLinks(node: string, { functions }: Declarations): string {
-  const constructors = functions.filter(({ name, scopes }) => name === node && scopes.at(-1)?.name === node);
-  const [fewest = 1] = constructors.flatMap(({ parameters }) => parameters?.length || []).sort((a, b) => a - b);
-  return ", null".repeat(fewest - 1);
+/** The expression that makes a node. A Java class may have no constructor for the value alone. */
+function makerOf(scopes: readonly Scope[], { functions }: Declarations, source: Source): string {
+  const { name: node, members } = scopes.at(-1)!;
+  const constructors = functions.filter(({ name, scopes: own }) => name === node && own.at(-1)?.name === node);
+  const [fewest] = constructors.flatMap(({ parameters }) => parameters?.length || []).sort((a, b) => a - b);
+  const creation = constructorOf(scopes, source);
+  if (fewest === undefined && members.length > 0 && !isKotlin(source)) return `dikast_filled(${creation}())`;
+  return `${creation}(dikast_int()${", null".repeat((fewest ?? 1) - 1)})`;
 }
 
 /** An abstract class or an interface may lack nothing, so that an empty subclass will do. */
@@ -127,11 +130,14 @@ function candidateOf(
     distance += reading.distance;
     values.push(signature.inPlace && index === 0 ? `dikast_keep(${reading.expression})` : reading.expression);
   }
-  let grader = graderWith(code, `${calleeOf(definition, source)}(${values.join(", ")})`, readers.methods.join(""));
+  const methods = [...readers.methods];
+  for (const node of nodesOf(signature))
+    if (makerOf(nodeClass(node), declarations, source).startsWith("dikast_filled"))
+      methods.push(`  static @${node}@ dikast_filled(@${node}@ node) { node.val = dikast_int(); return node; }\n`);
+  let grader = graderWith(code, `${calleeOf(definition, source)}(${values.join(", ")})`, methods.join(""));
   for (const node of nodesOf(signature))
     grader = grader
-      .replaceAll(`@new ${node}@(dikast_int()`, (start) => start + demandedLinks(node, declarations))
-      .replaceAll(`@new ${node}@`, () => constructorOf(nodeClass(node), source))
+      .replaceAll(`@new ${node}@(dikast_int())`, () => makerOf(nodeClass(node), declarations, source))
       .replaceAll(`@${node}@`, () => pathOf(nodeClass(node)));
   return { definition, distance, grader, scopes: [...definition.scopes, ...nodesOf(signature).flatMap(nodeClass)] };
 }
@@ -167,6 +173,13 @@ function clauseAt({ topLevel }: Source, start: number): readonly Token[] {
   return topLevel.slice(start, topLevel[end]?.text === ";" ? end + 1 : end);
 }
 
+/** Kotlin's `@file:Suppress(…)` must come before the imports. */
+function afterFileAnnotations({ topLevel }: Source): number {
+  let at = 0;
+  while (topLevel[at]?.text === "@" && topLevel[at + 1]?.text === "file") at += topLevel[at + 4]?.text === "(" ? 5 : 4;
+  return at === 0 ? 0 : (topLevel[at]?.at ?? 0);
+}
+
 /** Compiles with the standard packages, or without them if they clash with the submission's imports. */
 async function compileWith(submission: Submission, grader: string, edits: readonly Edit[]): Promise<CompileOutcome> {
   const { source, code, compile } = submission;
@@ -193,7 +206,10 @@ async function compileWith(submission: Submission, grader: string, edits: readon
   };
   const imports = (isKotlin(source) ? KOTLIN_PACKAGES : JAVA_PACKAGES).map((each) => `import ${each}.*;`).join("");
   const last = clause.at(-1);
-  const importing = inserting(last?.end ?? 0, last === undefined || last.text === ";" ? imports : `;${imports}`);
+  const importing =
+    last === undefined
+      ? inserting(afterFileAnnotations(source), imports)
+      : inserting(last.end, last.text === ";" ? imports : `;${imports}`);
   // `java.util.*` would hide Kotlin's own `ArrayDeque`, so there it is the second choice.
   const [first, second] = isKotlin(source) ? [edits, [importing, ...edits]] : [[importing, ...edits], edits];
   const outcome = await attempt(first);
