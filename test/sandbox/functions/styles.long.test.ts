@@ -41,9 +41,9 @@ describe("function structures", () => {
     ["[5, null, -7, 6], -7", "[-7, 6]"],
     ["[5, null, -7, 6], [-7, 6]", "[]"],
   ];
-  for (const [Node, link, tests] of [
-    ["ListNode", "next", inLists],
-    ["TreeNode", "right", inTrees],
+  for (const { Node, link, tests } of [
+    { Node: "ListNode", link: "next", tests: inLists },
+    { Node: "TreeNode", link: "right", tests: inTrees },
   ])
     for (const [language, source] of Object.entries(sharing(Node, link)))
       test(`${language}: arguments share a ${Node}`, async () => {
