@@ -1,13 +1,7 @@
 /** Restores the log from the store at start-up. */
-import {
-  type Block,
-  codec,
-  committed,
-  LOG_RANGE_BYTES_MAX,
-  type StoredRecord,
-  type Verifier,
-} from "../../src/model/index.ts";
+import { codec, committed, LOG_RANGE_BYTES_MAX, type StoredRecord, type Verifier } from "../../src/model/index.ts";
 import { moveCommitted } from "../../src/ledger/chain.ts";
+import { needsSignatures } from "../../src/ledger/fold.ts";
 import { linked, parseBlocks } from "../../src/ledger/linked-block.ts";
 import type { Live, Machine } from "../state.ts";
 import { remember } from "./catch-up.ts";
@@ -55,13 +49,8 @@ export function restoreCommitted(
   const verifier = hasVoids(group?.at(-1)?.block.index ?? -1) ? live.rules.verifier : TRUSTING;
   const { fold } = live.folding;
   for (const each of done)
-    live.ledger = fold(live.ledger, [each], isProof(each.block) ? live.rules.verifier : verifier).ledger;
+    live.ledger = fold(live.ledger, [each], needsSignatures(each.block) ? live.rules.verifier : verifier).ledger;
   remember(live, first.block.index, view.head.index, value);
-}
-
-/** The evidence may consist of an invalid signature. */
-function isProof(block: Block): boolean {
-  return block.entries.some((entry) => entry.type === "evidence");
 }
 
 /** Call this after restoring the committed blocks. */

@@ -1,6 +1,6 @@
 /** The contest at an earlier point: a node's own log, folded up to a block. */
 import { codec, committed, type Hash, LOG_RANGE_BYTES_MAX, STORED, type Verifier } from "../model/index.ts";
-import { applyBlock } from "../ledger/fold.ts";
+import { applyBlock, needsSignatures } from "../ledger/fold.ts";
 import { parseBlocks } from "../ledger/linked-block.ts";
 import type { Ledger } from "../ledger/state.ts";
 import { fastVerifier } from "../node/identity/index.ts";
@@ -26,10 +26,9 @@ export async function pastIn(store: Store, blocks: number): Promise<PastContest 
   let next = 0;
   for await (const value of valuesFrom(store, STORED.log)) {
     const group = parseBlocks(codec.decode(committed, value, LOG_RANGE_BYTES_MAX)?.blocks ?? []) ?? [];
-    // An entry that was void must stay void, and evidence may rest on an invalid signature.
+    // An entry that was void must stay void.
     const isDoubtful =
-      voids.has(String(group.at(-1)?.block.index)) ||
-      group.some(({ block }) => block.entries.some(({ type }) => type === "evidence"));
+      voids.has(String(group.at(-1)?.block.index)) || group.some(({ block }) => needsSignatures(block));
     for (const { block, hash } of group) {
       if (block.index !== next) continue;
       applyBlock(ledger, block, isDoubtful ? fastVerifier : TRUSTING);

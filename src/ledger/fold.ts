@@ -104,6 +104,19 @@ export function applyBlock(ledger: Ledger, block: Block, verifier: Verifier): re
   return changes;
 }
 
+/**
+ * Whether an invalid signature can change what this block means without making any entry void. Its signatures must then
+ * be checked whenever it is folded, or a node that restarts would get another ledger than the others.
+ */
+export function needsSignatures({ entries }: Block): boolean {
+  return entries.some(
+    (entry) =>
+      entry.type === "evidence" ||
+      entry.type === "departure" ||
+      ("abstentions" in entry && entry.abstentions !== undefined),
+  );
+}
+
 /** The block itself is the proof: the leader signed it, and the preceding log shows what it should have contained. */
 function excludeLeader(ledger: Ledger, block: Block): readonly LedgerChange[] {
   const node = ledger.central?.leader;

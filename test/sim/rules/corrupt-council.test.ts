@@ -224,3 +224,39 @@ test("the liars withhold a source and leave, and the sage restarts: finalizing s
   wait(s, 400);
   assert.equal(finalize(s), "unconfirmed");
 });
+
+function logAsLeader(s, entries) {
+  s.state(s.leader()).live.leading.queue.push(...entries.map((entry) => ({ type: "entry", entry })));
+  s.order({ type: "notice", problem: null, text: "This makes the leader cut a block." });
+}
+
+function restartSage(s) {
+  s.world.crash(0);
+  s.world.start(0);
+  wait(s, 1);
+}
+
+test("the leader forges a departure beside a genuine one: a node that restarts does not believe it", () => {
+  const s = begin();
+  const [accomplice, victim] = s.near;
+  const genuine = s.sign(accomplice, "departure", { index: s.state().live.chain.committed.head.index });
+  logAsLeader(s, [{ type: "departure", messages: [genuine, { ...genuine, signer: s.id(victim) }] }]);
+  const hasDeparted = () => s.ledger().attendance.departed.has(s.id(victim));
+  assert.equal(hasDeparted(), false);
+  restartSage(s);
+  assert.equal(hasDeparted(), false);
+});
+
+test("the leader forges the abstentions of a dead letter: a node that restarts still expects a retry", () => {
+  const s = begin({ ...SMALL, attemptsMax: 1 });
+  const submission = s.submit(1, "AC", 50_000);
+  wait(s, 1);
+  const [{ session, cluster }] = s.ledger().submissions.get(submission).assignments;
+  const signed = s.sign(1, "abstention", { submission, attempt: 1, session, cluster, reason: "" });
+  const abstentions = range(2, 4).map((node) => ({ ...signed, signer: s.id(node) }));
+  logAsLeader(s, [{ type: "dead-letter", submission, reason: "", abstentions }]);
+  const willRetry = () => s.ledger().administration.toRetry.has(submission);
+  assert.equal(willRetry(), true);
+  restartSage(s);
+  assert.equal(willRetry(), true);
+});
