@@ -8,7 +8,13 @@ import { displayNameOf, takesPart } from "../../src/ledger/clusters/history.ts";
 import type { AdministrationCommand, AdministrationFailure, AdministrationReply, AdminCommand } from "./commands.ts";
 import { type Failed, failed, faulty } from "./faults.ts";
 import { letterFor, submitRequest, signAdminCommand, signQuestion, textOf } from "./requests.ts";
-import { boardHashOf, validateAdminCommand } from "../../src/ledger/administration/orders.ts";
+import {
+  boardHashOf,
+  hasEncryptedVerdicts,
+  validateAdminCommand,
+  verdictsHashOf,
+} from "../../src/ledger/administration/orders.ts";
+import { hasConfirmations } from "../../src/ledger/confirmation/status.ts";
 import { validateQuestion } from "../../src/ledger/administration/questions.ts";
 import { notStartedMessage } from "../submissions/outbox.ts";
 import { mayAdministerSoon } from "./transfers.ts";
@@ -198,7 +204,9 @@ function actionOf(m: Machine, live: Live, command: AdminCommand): Action | Admin
   if (command.type === "override") return overrideActionOf(m, live, command);
   if (command.type === "finalize") {
     const board = boardHashOf(signedBoardOf(readableLedger(m, live).standings));
-    return { type: "finalize", board, ...(command.withholdKeys === true ? { withholdKeys: true } : {}) };
+    const { ledger } = live;
+    const logged = hasConfirmations(ledger) && hasEncryptedVerdicts(ledger) ? { verdicts: verdictsHashOf(ledger) } : {};
+    return { type: "finalize", board, ...logged, ...(command.withholdKeys === true ? { withholdKeys: true } : {}) };
   }
   if (command.type === "end") return { type: "extend", byMs: shiftToEndNow(m, live) };
   if (command.type === "publish-keys") return publication(m, live);

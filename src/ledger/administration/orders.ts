@@ -15,6 +15,7 @@ import {
   type EntryOf,
   type Hash,
   hashOf,
+  hashOfText,
   type Instant,
   type NodeId,
   type Order,
@@ -24,6 +25,7 @@ import {
   requestIdOf,
   REVISIONS_MAX,
   type SignedMessage,
+  toHex,
   unreachable,
   type Verifier,
   verifyMessage,
@@ -163,7 +165,7 @@ function validateAction(ledger: Ledger, action: Action, at: number): AdminComman
       if (!takesPart(ledger.maps, action.node)) return "unknown-node";
       return administration.disqualified.has(action.node) === action.out ? "unknown-node" : undefined;
     case "finalize":
-      return validateFinalize(ledger, action.board, at);
+      return validateFinalize(ledger, action, at);
     default:
       return unreachable(action);
   }
@@ -227,14 +229,37 @@ export function unfinished(ledger: Ledger, at: number): Unfinished {
   };
 }
 
-function validateFinalize(ledger: Ledger, board: Hash, at: number): AdminCommandError | undefined {
+function validateFinalize(
+  ledger: Ledger,
+  { board, verdicts }: Extract<Action, { readonly type: "finalize" }>,
+  at: number,
+): AdminCommandError | undefined {
   const open = unfinished(ledger, at);
   if (open.isRunning) return "not-over";
   if (open.unjudged + open.deadLetters + open.rejudgings + open.disputes > 0) return "unjudged";
   if (open.unanswered > 0) return "unanswered";
-  // Only sages can compute a scoreboard with encrypted verdicts. The audit compares the hash once they are open.
-  if ([...ledger.secrecy.sealed].some((id) => ledger.submissions.get(id)?.practice === false)) return undefined;
-  return boardHashOf(signedBoardOf(ledger.standings)) === board ? undefined : "other-board";
+  if (!hasEncryptedVerdicts(ledger))
+    return boardHashOf(signedBoardOf(ledger.standings)) === board ? undefined : "other-board";
+  // Only sages can compute a scoreboard with encrypted verdicts. The audit compares its hash once they are open.
+  return verdicts === undefined || verdicts === verdictsHashOf(ledger) ? undefined : "other-board";
+}
+
+export function hasEncryptedVerdicts({ secrecy, submissions }: Ledger): boolean {
+  return [...secrecy.sealed].some((id) => submissions.get(id)?.practice === false);
+}
+
+/**
+ * Covers the verdicts that count, so that a leader cannot hold `finalize` back and log another one first. Opening an
+ * encrypted verdict does not change it, because a sage may be doing that at the same time.
+ */
+export function verdictsHashOf({ submissions }: Ledger): Hash {
+  const lines: string[] = [];
+  for (const { id, at, practice, verdict } of submissions.values()) {
+    if (practice || verdict === null) continue;
+    const { sealed, attempt } = verdict.statement;
+    lines.push(`${id}/${at}/${attempt}/${sealed === undefined ? "" : toHex(sealed)}`);
+  }
+  return hashOfText(lines.join());
 }
 
 /**
@@ -343,7 +368,7 @@ export function carryOut(ledger: Ledger, order: LoggedAdminCommand): void {
       setTeams(ledger.standings, teamsOf(ledger));
       return;
     case "finalize": {
-      const { type: _type, ...signed } = action;
+      const { type: _type, verdicts: _verdicts, ...signed } = action;
       administration.finalized = { by, at, ...signed };
       ledger.disputes.open.clear();
       return;

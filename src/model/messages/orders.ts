@@ -104,8 +104,11 @@ export const action = union(
   }),
   /** Removes a team from the scoreboard and the queue. With `out` false, reinstates it. */
   struct({ type: literal("disqualify"), node: nodeId, out: boolean, reason }),
-  /** Makes the results final. `board` is the hash of the unfrozen scoreboard. */
-  struct({ type: literal("finalize"), board: hash, withholdKeys: optional(literal(true)) }),
+  /**
+   * Makes the results final. `board` is the hash of the unfrozen scoreboard. Not every node can compute that while
+   * verdicts are encrypted, so since protocol 6 `verdicts` is then a hash of them as they are logged.
+   */
+  struct({ type: literal("finalize"), board: hash, withholdKeys: optional(literal(true)), verdicts: optional(hash) }),
   /** Since protocol 5: members judge the tasks of later blocks with this sandbox. A sage gives it automatically. */
   struct({ type: literal("switch-sandbox"), judgeProfile: hash, languages: languageProfiles }),
   teamsAction,

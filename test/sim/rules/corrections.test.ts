@@ -17,8 +17,15 @@ const logged = (s, id) => s.ledger().submissions.get(id);
 const rowOf = (s, node) => boardOf(s.ledger().standings, null).rows.find(({ team }) => team === s.id(node));
 
 /** Nine solvers are just enough for panels of three. Node 10 has not solved the problem. */
-function withLyingSolvers() {
-  const s = begin({ participants: 10, clusterSize: 3, problems: 1, evaluators: "solvers", sessionMs: 50_000 });
+function withLyingSolvers(options = {}) {
+  const s = begin({
+    participants: 10,
+    clusterSize: 3,
+    problems: 1,
+    evaluators: "solvers",
+    sessionMs: 50_000,
+    ...options,
+  });
   for (const node of SOLVERS) s.submit(node);
   s.until(56);
   lie(s, SOLVERS);
@@ -46,6 +53,31 @@ test("correction: an encrypted verdict: only its submitter can read the new one 
   s.order({ type: "unfreeze", force: true });
   wait(s, 5);
   assert.deepEqual([verdictOf(s, id), rowOf(s, 10).solved], ["AC", 1]);
+});
+
+const backdated = (proposal) => (proposal.type === "receipt" ? { ...proposal, at: proposal.at - 4000 } : proposal);
+
+test("correction: the leader holds `finalize` back and logs an encrypted verdict first: the command is void", () => {
+  const s = withLyingSolvers({ durationMs: 70_000 });
+  s.order({ type: "freeze" });
+  s.submit(1);
+  s.until(s.end() + 1);
+  const ignored = new Set(["order", "confirmation"]);
+  const inbound = (event) => (ignored.has(event.message?.kind) ? undefined : event);
+  for (const node of range(1, 10)) s.world.hosts[node].interceptors = [{ name: "ignoring", inbound }];
+  const { queue } = s.state(s.leader()).live.leading;
+  queue.push = (proposal) => Array.prototype.push.call(queue, backdated(proposal));
+  const replies = s.command(0, { type: "order", wish: { type: "finalize" }, force: true });
+  wait(s, 0.1);
+  const id = s.submit(10, "WA");
+  wait(s, 1);
+  assert.deepEqual([logged(s, id).practice, logged(s, id).verdict.statement.cluster], [false, PANEL]);
+  ignored.delete("order");
+  wait(s, 5);
+  assert.equal(replies.at(-1).code, "other-board");
+  ignored.clear();
+  wait(s, 30);
+  assert.equal(finalize(s), "ordered");
 });
 
 const failsFinalTests = (request) => claimOf(request, request.revision === 0 ? "AC" : "TLE", "");
