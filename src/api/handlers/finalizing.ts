@@ -50,3 +50,18 @@ export async function afterConfirmations<Reply>(
     }
   }
 }
+
+/**
+ * A node has no slots while it warms up, so it would finalize as one that cannot judge does, without confirming.
+ * @throws the signal's reason
+ */
+export async function waitForWarmUp(
+  { node, signal }: { readonly node: ServiceNode; readonly signal: AbortSignal },
+  command: AdminCommand,
+): Promise<void> {
+  if (command.type !== "finalize" || command.skipConfirmations === true) return;
+  while (node.isWarmingUp === true) {
+    await sleep(POLL_MS);
+    signal.throwIfAborted();
+  }
+}

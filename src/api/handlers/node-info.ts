@@ -42,6 +42,7 @@ export type ServiceNode = Pick<
   readonly setLimits?: RunningNode["setLimits"];
   readonly damage?: RunningNode["damage"];
   readonly isReadOnly?: boolean;
+  readonly isWarmingUp?: boolean;
   readonly testRun?: RunningNode["testRun"];
   readonly escrow?: RunningNode["escrow"];
   readonly sageSource?: RunningNode["sageSource"];

@@ -22,7 +22,7 @@ import type { Handlers } from "../operations/router.ts";
 import type { Context } from "./context.ts";
 import { auditLogOf } from "../handlers/authors.ts";
 import { namedDoubts, withMachineNames } from "../handlers/guarded.ts";
-import { afterConfirmations, despiteStoppedJudge } from "../handlers/finalizing.ts";
+import { afterConfirmations, despiteStoppedJudge, waitForWarmUp } from "../handlers/finalizing.ts";
 import { waitForOldTests } from "../handlers/rejudging.ts";
 
 function withProblemIds(node: ServiceNode, command: AdminCommand): AdminCommand {
@@ -69,6 +69,7 @@ export const ORGANIZER_HANDLERS: Handlers<typeof ORGANIZER_OPERATIONS, Context> 
     const { node } = context;
     const command = withProblemIds(node, given);
     if (command.type === "rejudge") await waitForOldTests(node, command.selection);
+    await waitForWarmUp(context, command);
     const ordered = despiteStoppedJudge(node, command, async (attempt) => {
       const order = { ...orderOf(attempt), force };
       return await afterConfirmations(context, async () => await askMachine<"ordered">(context, order));
