@@ -1,5 +1,6 @@
 /** Why a submission has no verdict (protocol.md §6.8). Cluster leaders report the reason, and dead letters show it. */
 import { FREE_ATTEMPTS_MAX, isOutOfAttempts } from "../../src/ledger/attempts.ts";
+import { hasConfirmations } from "../../src/ledger/confirmation/status.ts";
 import { isDeclined } from "../../src/ledger/scheduling/placement.ts";
 import type { LedgerSubmission } from "../../src/ledger/state.ts";
 import {
@@ -77,6 +78,9 @@ export function deadLetterFor(
   if (leading === null || assignments.length - triesFrom < basis.manifest.attemptsMax) return undefined;
   const entry = { type: "dead-letter", submission: id, reason: leading.noVerdictReasons.get(id) ?? "" } as const;
   if (!supports(basis.manifest, "homeClusters") || assignments.length >= FREE_ATTEMPTS_MAX) return entry;
+  // Cheaters can abstain, to keep a rival without a verdict or their own program away from new tests.
+  const wasOffered = assignments.slice(triesFrom).some(({ cluster }) => cluster === TRUSTED);
+  if (hasConfirmations(ledger) && mayFallBack && !wasOffered) return undefined;
   const abstained = leading.abstained.get(id);
   if (abstained?.attempt === assignments.length && abstained.moved) {
     return abstained.isBusy ? undefined : { ...entry, abstentions: [...abstained.members.values()] };

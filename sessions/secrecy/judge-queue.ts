@@ -287,7 +287,8 @@ export function watchJudges(m: Machine, live: Live): boolean {
     const declined = queue.tasks.get(each.id)?.declined;
     const assignedAt = each.submission.assignments.at(-1)?.at ?? m.now;
     if (able.length === 0) unserved.push(each);
-    if (m.now - assignedAt < m.timing.evaluationSilentMs) continue;
+    const mayRecover = able.length === 0 || !haveClustersDeclined(live, each.submission);
+    if (mayRecover && m.now - assignedAt < m.timing.evaluationSilentMs) continue;
     // Without an able judge a task waits, unless the clusters may take it.
     const isHopeless =
       able.length === 0
@@ -301,6 +302,12 @@ export function watchJudges(m: Machine, live: Live): boolean {
       send(m, submission.submitter, "shortage", { submission: submission.id, there: 0, needed: 1, trusted: true });
   }
   return awaited.length > 0;
+}
+
+/** The fault is then the submission's or the problem's, so a judge that declines it too needs no time to recover. */
+function haveClustersDeclined({ leading }: Live, { id, assignments }: LedgerSubmission): boolean {
+  const abstained = leading?.abstained.get(id);
+  return abstained?.attempt === assignments.length - 1 && abstained.moved && !abstained.isBusy;
 }
 
 function giveUp(m: Machine, live: Live, queue: JudgeQueue, { id, submission }: Awaited): void {

@@ -34,7 +34,14 @@ function judge(participants: number, abstaining: readonly number[]): { readonly 
   });
 }
 
-const everybody = (participants: number): number[] => Array.from({ length: participants }, (_, index) => index + 1);
+/** The sage too. */
+const everybody = (participants: number): number[] => Array.from({ length: participants + 1 }, (_, index) => index);
+
+test("abstentions: every contestant refuses a rival's submission: the sage judges it within two seconds", () => {
+  const { phase, ms } = judge(9, everybody(9).slice(1));
+  assert.equal(phase, "settled");
+  assert.ok(ms < 2000, `${ms} ms`);
+});
 
 test("abstentions: three clusters in which no member can judge: a dead letter within two seconds", () => {
   const { phase, ms } = judge(9, everybody(9));

@@ -58,7 +58,7 @@ test("a dead letter that no signed abstentions justify is retried in the next se
 
 test("a dead letter that every evaluator has signed for is not retried", () => {
   const evaluatorRoles = Object.fromEntries(range(1, 9).map((node) => [node, "abstaining"]));
-  play({ sessionMs: 10_000, evaluatorRoles, workload: [work(5000, 1)] }, ({ until, notices }) => {
+  play({ fallback: false, sessionMs: 10_000, evaluatorRoles, workload: [work(5000, 1)] }, ({ until, notices }) => {
     until(25);
     assert.deepEqual([notices("dead-letter").length, notices("dead-letter-retried").length], [1, 0]);
   });
