@@ -8,7 +8,7 @@ import type { LedgerSubmission } from "../../src/ledger/submission.ts";
 import type { ConfirmationCounts } from "../../src/model/confirmation-counts.ts";
 import { counted, type Hash } from "../../src/model/index.ts";
 import { FALSE_RECEIPT } from "../evaluation/false-receipt.ts";
-import { canJudge, onlineJudges } from "../secrecy/online-judges.ts";
+import { canJudge, type Judge, onlineJudges } from "../secrecy/online-judges.ts";
 import type { Live, Machine } from "../state.ts";
 import { activeMachines, canRerun, dueSubmissions, FAILURES_MAX } from "./backlog.ts";
 import { NO_SOURCE } from "./sources.ts";
@@ -22,7 +22,7 @@ import { STALLED_AFTER } from "./withheld.ts";
 const STUCK_LISTED_MAX = 20;
 
 const NO_MACHINE = "no machine of the organizer's that can judge it is at work";
-const MISSED_REJUDGING = "a false verdict kept it out of a rejudging, so it has to be rejudged on the new tests";
+const MISSED_REJUDGING = "a rejudging missed it, so it has to be rejudged on the new tests";
 
 export interface ConfirmationProgress extends ConfirmationCounts {
   /** The verdicts that finalizing waits for. */
@@ -46,7 +46,7 @@ export function confirmationProgress(m: Machine, live: Live): ConfirmationProgre
     } else if (stuck.length < STUCK_LISTED_MAX && !isRuledOn(ledger, submission))
       stuck.push({ submission: submission.id, reason });
   }
-  for (const { id } of correctedOnOldTests(live).slice(0, STUCK_LISTED_MAX - stuck.length))
+  for (const { id } of leftOnOldTests(live).slice(0, STUCK_LISTED_MAX - stuck.length))
     stuck.push({ submission: id, reason: MISSED_REJUDGING });
   return { ...confirmationCounts(ledger), waiting, remainingMs: Math.round(workMs / activeSlots(m, live)), stuck };
 }
@@ -99,17 +99,17 @@ function namesOf(submissions: readonly LedgerSubmission[]): string {
   return named.join(", ");
 }
 
-function correctedOnOldTests({ ledger, confirming }: Live): readonly LedgerSubmission[] {
+function leftOnOldTests({ ledger, confirming }: Live): readonly LedgerSubmission[] {
   if (!confirming.isTrusted || ledger.administration.finalized !== null) return [];
   return missedByRejudgings(ledger).filter((each) => !each.practice && !isRuledOn(ledger, each));
 }
 
 function objectionToOldTests(live: Live): Failed | undefined {
-  const missed = correctedOnOldTests(live);
+  const missed = leftOnOldTests(live);
   if (missed.length === 0) return undefined;
   return failed(
     "unconfirmed",
-    `false verdicts kept ${counted(missed.length, "submission")} out of a rejudging on new tests: ${namesOf(missed)}; ` +
+    `a rejudging on new tests missed ${counted(missed.length, "submission")}: ${namesOf(missed)}; ` +
       "repeat the rejudging (dikast rejudge --submission ID --apply), or finalize with --skip-confirmations",
   );
 }
@@ -171,7 +171,8 @@ function obstacleTo(m: Machine, live: Live, submission: LedgerSubmission): strin
   const isSourceLost = live.uncollected.has(submission.id) && (isStalled || hasAskedEveryone(m, live, submission));
   if (hasHelpWith(m, live, submission)) {
     if (isSourceLost) return NO_SOURCE;
-    if (!isStalled) return undefined;
+    // A long run, or a leader that ignores confirmations, keeps a working judge out of the log for minutes.
+    if (!isStalled || helpersWith(m, live, submission).some(([, { confirming }]) => confirming)) return undefined;
   }
   if (!canRerun(m, live, submission)) return NO_MACHINE;
   if (live.uncollected.has(submission.id)) return isSourceLost ? NO_SOURCE : undefined;
@@ -190,6 +191,9 @@ function hasAskedEveryone(m: Machine, live: Live, submission: LedgerSubmission):
 }
 
 function hasHelpWith(m: Machine, live: Live, submission: LedgerSubmission): boolean {
-  if (activeMachines(m, live).length > 1) return true;
-  return onlineJudges(m, live).some((judge) => judge[0] !== m.self && canJudge(judge, submission));
+  return activeMachines(m, live).length > 1 || helpersWith(m, live, submission).length > 0;
+}
+
+function helpersWith(m: Machine, live: Live, submission: LedgerSubmission): readonly Judge[] {
+  return onlineJudges(m, live).filter((judge) => judge[0] !== m.self && canJudge(judge, submission));
 }

@@ -1,9 +1,11 @@
 /** Gets the findings of an organizer's machine into the log. The leader's side is here too. */
+import { isOverForAll } from "../../src/contest/index.ts";
 import { mayAmend } from "../../src/ledger/confirmation/amendment.ts";
 import { effectiveParts, isEffective } from "../../src/ledger/confirmation/fold.ts";
 import type { LedgerSubmission } from "../../src/ledger/submission.ts";
 import {
   type Hash,
+  type NodeId,
   RESULT_KIND,
   requestIdOf,
   sessionOfTerm,
@@ -45,13 +47,21 @@ export function reportFindings(m: Machine, live: Live): void {
   if (report === null || report.retryAt > m.now) return;
   if (leader !== null) forward(m, leader.leader, report.message);
   // Replacing a leader or a council is worth it only for a correction, or for the final results.
-  if (report.tries >= TRIES_ALONE && isUrgent(live)) {
-    watchRequest(m, live, report.message);
-    for (const node of new Set([...ledger.council, ...ledger.administration.seats.holders()]))
-      if (node !== m.self) forward(m, node, report.message);
+  if (report.tries >= TRIES_ALONE) {
+    if (isUrgent(live)) watchRequest(m, live, report.message);
+    for (const node of watchersOf(m, live)) if (node !== m.self) forward(m, node, report.message);
   }
   report.tries += 1;
   report.retryAt = m.now + backOff(m, report.tries);
+}
+
+/** The nodes that are asked to see to it that an ignored report is logged. */
+function watchersOf(m: Machine, live: Live): ReadonlySet<NodeId> {
+  const { council, administration } = live.ledger;
+  const sages = administration.seats.holders();
+  if (isUrgent(live)) return new Set([...council, ...sages]);
+  // This machine cannot tell whether the organizer is waiting to finalize on another one.
+  return new Set(isOverForAll(administration.timeline, m.now) ? sages : []);
 }
 
 function isOutdated(m: Machine, live: Live, id: Hash, { statement, amendment }: Finding): boolean {

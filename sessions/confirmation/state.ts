@@ -89,3 +89,9 @@ export function newConfirming(): Confirming {
     wakesAt: null,
   };
 }
+
+/** Whether an organizer's machine is about to confirm something. One whose runs keep failing may never do so. */
+export function hasWorkInHand({ isTrusted, reruns, findings, failing }: Confirming): boolean {
+  if (!isTrusted) return false;
+  return findings.size > 0 || (failing === null && [...reruns.values()].some(({ status }) => status === "ready"));
+}

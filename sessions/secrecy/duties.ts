@@ -6,6 +6,7 @@ import { isTrustedJudge, keepsSecrets } from "../../src/ledger/secrecy/judges.ts
 import { isReservedCluster } from "../../src/ledger/secrecy/route.ts";
 import type { LedgerChange } from "../../src/ledger/state.ts";
 import { freezeOnSchedule } from "../administration/older-freezes.ts";
+import { hasWorkInHand } from "../confirmation/state.ts";
 import { sendAll, setTimer } from "../effects.ts";
 import type { InternalEvent, Live, Machine } from "../state.ts";
 import { requestApproval } from "./approval.ts";
@@ -68,6 +69,7 @@ export function reportStatus(m: Machine, live: Live): boolean {
     languages: m.stopping === null ? languages : [],
     locked: lockedProblems(m, live),
     tasks,
+    ...(hasWorkInHand(live.confirming) ? { confirming: true as const } : {}),
   });
   return true;
 }

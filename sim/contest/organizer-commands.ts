@@ -2,8 +2,10 @@
 import type { SageCommand } from "../../sage/index.ts";
 import type { AdminCommand } from "../../sessions/index.ts";
 import { elapsedMs } from "../../src/contest/index.ts";
+import { missedByRejudgings } from "../../src/ledger/administration/rejudging.ts";
 import { unansweredOf } from "../../src/ledger/administration/state.ts";
 import { rankedOf } from "../../src/ledger/clusters/history.ts";
+import { awaitsConfirmation } from "../../src/ledger/confirmation/status.ts";
 import type { Ledger } from "../../src/ledger/state.ts";
 import {
   type Hash,
@@ -173,8 +175,9 @@ export const COMMANDS: Readonly<Record<OrganizerStep, Chooser>> = {
       node,
       reason,
     })),
-  finalize: ({ scenario, random }) => ({
+  finalize: ({ scenario, ledger, random }) => ({
     type: "finalize",
+    ...(lacksOnlyRejudging(ledger) ? { skipConfirmations: true } : {}),
     ...(isSecretLevel(scenario) && random.chance(0.3) ? { withholdKeys: true } : {}),
   }),
   "publish-keys": () => ({ type: "publish-keys" }),
@@ -185,3 +188,9 @@ export const COMMANDS: Readonly<Record<OrganizerStep, Chooser>> = {
   "give-back": ({ seat }) => ({ type: "give-back", seat, addresses: [] }),
   reclaim: () => ({ type: "reclaim", addresses: [] }),
 };
+
+/** This organizer accepts verdicts on old tests, but never an unconfirmed one. */
+function lacksOnlyRejudging(ledger: Ledger): boolean {
+  if (missedByRejudgings(ledger).length === 0) return false;
+  return ![...ledger.submissions.values()].some((each) => awaitsConfirmation(ledger, each));
+}

@@ -65,23 +65,30 @@ function isSelected(ledger: Ledger, selection: Selection, submission: LedgerSubm
 }
 
 /**
- * The submissions that a rejudging by verdict passed over because their verdicts were false at the time. A correction
- * uses the false verdict's own tests, so they have never been judged on the tests of that rejudging.
+ * The submissions that still count with tests which an applied rejudging was meant to replace. Cheaters can cause that
+ * without a verdict that a confirmation would correct, because a confirmation uses the verdict's own tests.
  */
 export function missedByRejudgings(ledger: Ledger): readonly LedgerSubmission[] {
   const { rejudgings, revisions } = ledger.administration;
   const missed = new Set<LedgerSubmission>();
-  for (const { status, selection, at, before } of rejudgings.values()) {
-    if (status !== "applied" || selection.verdict === null || selection.submission !== null) continue;
-    for (const heard of ledger.disputes.heard) {
-      if (heard.outcome !== "overturned" || heard.at < at || before.has(heard.submission)) continue;
-      const submission = ledger.submissions.get(heard.submission);
-      if (submission === undefined || !isSelected(ledger, selection, submission)) continue;
+  for (const rejudging of rejudgings.values()) {
+    // Final tests skip submissions on purpose, and are repeated for those that they miss.
+    if (rejudging.status !== "applied" || ledger.secrecy.finalRuns.has(rejudging.id)) continue;
+    const candidates = rejudging.selection.submission === null ? ledger.submissions.values() : rejudging.submissions;
+    for (const submission of candidates) {
       const nextTests = revisions.get(submission.problem)?.[judgedRevision(submission) ?? 0];
-      if (nextTests !== undefined && nextTests.at <= at) missed.add(submission);
+      const hasOldTests = nextTests !== undefined && nextTests.at <= rejudging.at;
+      if (hasOldTests && hasEscaped(ledger, rejudging, submission)) missed.add(submission);
     }
   }
   return [...missed];
+}
+
+function hasEscaped(ledger: Ledger, { selection, at, results }: Rejudging, submission: LedgerSubmission): boolean {
+  // Its evaluators gave no verdict, so the old one stayed.
+  if (results.has(submission.id)) return results.get(submission.id) === null && isSelected(ledger, ALL, submission);
+  // It was not selected, because its verdict was false at the time, held back, or on the other side of a fork.
+  return submission.at <= at && isSelected(ledger, selection, submission);
 }
 
 /** Whether a submission that a rejudging of many may mean is about to get a verdict from replaced tests. */

@@ -61,6 +61,8 @@ export const judgeStatus = struct({
     struct({ submission: hash, attempt: integer(1, ATTEMPTS_MAX), long: optional(literal(true)) }),
     JUDGE_TASKS_MAX,
   ),
+  /** Since protocol 6: it is running a verdict again, or has results of that kind which the log lacks. */
+  confirming: optional(literal(true)),
 });
 
 /** A machine that holds the judges' invite asks a sage to trust it. The proof is bound to the sender's id. */

@@ -12,6 +12,7 @@ import { finalize, lie, range, verdictOf, wait } from "./liars.ts";
 
 const SMALL = { participants: 4, clusterSize: 4, durationMs: 40_000 };
 const SAGE_WITHOUT_SLOTS = { ...SMALL, machines: { 0: { slots: 0, speed: 1 } } };
+const ONLY_A_JUDGE = { ...SAGE_WITHOUT_SLOTS, jurors: 1, invitesJudges: true, lateJoiners: { 5: 1 } };
 
 test("interruption: a pause overtakes a submission: it gets its time while the clock is paused", () => {
   const s = begin(SMALL);
@@ -113,7 +114,7 @@ test("interruption: a successor finalizes before the log names it: it confirms t
 });
 
 test("interruption: the only judge that confirms has gone: finalizing stops until it is back", () => {
-  const s = begin({ ...SAGE_WITHOUT_SLOTS, jurors: 1, invitesJudges: true, lateJoiners: { 5: 1 } });
+  const s = begin(ONLY_A_JUDGE);
   s.submit(1);
   wait(s, 12);
   s.world.crash(5);
@@ -124,6 +125,44 @@ test("interruption: the only judge that confirms has gone: finalizing stops unti
   s.world.start(5);
   wait(s, 15);
   assert.equal(verdictOf(s, id), "WA");
+});
+
+/** A machine that confirms nothing counts as stalled after a minute, and the sage takes the log over after two. */
+const SHORT_TIMEOUTS = { heartbeatMs: 1000, suspectMs: 2000, deadMs: 2500 };
+
+/** Tries again for as long as a caller of the API would wait. */
+function finalizeAfterConfirmations(s) {
+  s.until(Math.max(s.end(), s.world.now / 1e6));
+  let reply = finalize(s);
+  for (; reply === "confirming" && s.world.now < 900e6; reply = finalize(s)) wait(s, 5);
+  return reply;
+}
+
+test("interruption: the only judge needs minutes for one verdict: finalizing waits for it", () => {
+  const machines = { ...ONLY_A_JUDGE.machines, 5: { slots: 1, speed: 0.01 } };
+  const s = begin({ ...ONLY_A_JUDGE, machines, timing: SHORT_TIMEOUTS });
+  lie(s, range(1, 4));
+  const id = s.submit(1, "WA", 600);
+  assert.deepEqual([finalizeAfterConfirmations(s), verdictOf(s, id)], ["ordered", "WA"]);
+});
+
+const withoutConfirmations = (event) => (event.message?.kind === "confirmation" ? undefined : event);
+
+for (const verdict of ["AC", "WA"])
+  test(`interruption: the leader ignores what the only judge says about a true ${verdict}: finalizing waits for it`, () => {
+    const s = begin({ ...ONLY_A_JUDGE, timing: SHORT_TIMEOUTS });
+    for (const node of range(1, 4))
+      s.world.hosts[node].interceptors = [{ name: "ignoring", inbound: withoutConfirmations }];
+    if (verdict === "WA") lie(s, range(1, 4));
+    const id = s.submit(1, verdict);
+    assert.deepEqual([finalizeAfterConfirmations(s), verdictOf(s, id, 0)], ["ordered", verdict]);
+    assert.equal(s.ledger().submissions.get(id).confirmation?.by, s.id(5));
+  });
+
+test("interruption: the only judge is online but always fails: finalizing does not wait forever", () => {
+  const s = begin({ ...ONLY_A_JUDGE, timing: SHORT_TIMEOUTS, evaluatorRoles: { 5: "abstaining" } });
+  s.submit(1);
+  assert.equal(finalizeAfterConfirmations(s), "ordered");
 });
 
 const failsNewTests = (request) => claimOf(request, request.revision === 0 ? "AC" : "TLE", "");
@@ -152,7 +191,7 @@ test("interruption: a forgotten rejudging is applied last: it does not bring the
 });
 
 test("interruption: a false rejection escapes a rejudging by verdict: finalizing stops until it is rejudged", () => {
-  const s = begin({ ...SAGE_WITHOUT_SLOTS, jurors: 1, invitesJudges: true, lateJoiners: { 5: 1 } });
+  const s = begin(ONLY_A_JUDGE);
   lie(s, range(1, 5), failsNewTests);
   s.submit(2);
   wait(s, 1);
@@ -169,6 +208,42 @@ test("interruption: a false rejection escapes a rejudging by verdict: finalizing
   s.order({ type: "rejudge-apply", rejudging: rejudge(s, "AC") });
   wait(s, 10);
   assert.deepEqual([verdictOf(s, id), finalize(s)], ["TLE", "ordered"]);
+});
+
+/** The contestants refuse to run their accepted program on new tests, which it would fail. */
+function rejudgeAgainstAbstentions(options) {
+  const s = begin(options);
+  lie(s, range(0, 4), failsNewTests);
+  const id = s.submit(1);
+  wait(s, 1);
+  for (const host of s.world.hosts.slice(1))
+    host.evaluator = { ...host.evaluator, outcome: () => ({ type: "abstained", reason: "It will not." }) };
+  replaceTests(s);
+  const rejudging = rejudge(s);
+  s.world.runWhile(() => s.ledger().pending.size > 0, 120e6, 1e6);
+  s.order({ type: "rejudge-apply", rejudging });
+  return [finalizeAfterConfirmations(s), verdictOf(s, id)];
+}
+
+test("interruption: a cluster abstains from a rejudging on new tests: the sage judges instead", () => {
+  assert.deepEqual(rejudgeAgainstAbstentions(SMALL), ["ordered", "TLE"]);
+});
+
+test("interruption: a rejudging on new tests gives no verdict: finalizing stops", () => {
+  assert.deepEqual(rejudgeAgainstAbstentions(SAGE_WITHOUT_SLOTS), ["unconfirmed", "AC"]);
+});
+
+test("interruption: a verdict on old tests is held back until after their rejudging: finalizing stops", () => {
+  const s = begin(SMALL);
+  lie(s, range(0, 4), failsNewTests);
+  s.submit(2);
+  const id = s.submit(1, "AC", 15_000);
+  wait(s, 2);
+  replaceTests(s);
+  const rejudging = rejudge(s);
+  s.world.runWhile(() => s.ledger().pending.size > 0, 120e6, 1e6);
+  s.order({ type: "rejudge-apply", rejudging });
+  assert.deepEqual([finalizeAfterConfirmations(s), verdictOf(s, id)], ["unconfirmed", "AC"]);
 });
 
 test("interruption: a disputed verdict is rejudged on new tests: its panel does not bring the old tests back", () => {
