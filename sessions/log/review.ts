@@ -4,7 +4,7 @@
  */
 import { commit, linkTail } from "../../src/ledger/chain.ts";
 import { applyBlock } from "../../src/ledger/fold.ts";
-import { forkWindowMs, isFresh, type LogHistory } from "../../src/ledger/forks.ts";
+import { forkWindowMs, hasCouncilOf, isFresh, type LogHistory } from "../../src/ledger/forks.ts";
 import { genesisOf } from "../../src/ledger/genesis.ts";
 import { parseBlocks } from "../../src/ledger/linked-block.ts";
 import type { Block, BodyOf, Committed, Hash, NodeId, StoredRecord } from "../../src/model/index.ts";
@@ -127,6 +127,8 @@ function believesTimes(m: Machine, live: Live, { index, fresh, blocks }: FoldedB
     return m.now - live.basis.startsAt <= forkWindowMs(live.basis.manifest);
   // The fork is so recent that a false time gains little.
   if (isFresh(forkAt(m, live, index), live.ledger.history, live.chain.committed.head, m.now)) return true;
+  // The members stopped cleanly, and a sage ran the room without any takeover.
+  if (hasCouncilOf(fresh.ledger.history, index, (node) => mayMerge(m, live, node))) return true;
   const entries = blocks.flatMap((block) => block.entries);
   const recoveries = entries.flatMap((entry) => (entry.type === "recovery" ? [entry.recovery] : []));
   // Only a former council vouches for it.

@@ -1,8 +1,9 @@
 /** Switches to the other branch of a fork, and continues as after a restart (protocol.md §5, "Forks"). */
 import { encodeCertificate } from "../../src/ledger/certificates/member-list.ts";
-import { hasRecovery, isFresh } from "../../src/ledger/forks.ts";
+import { hasCouncilOf, hasRecovery, isFresh } from "../../src/ledger/forks.ts";
 import { parseBlocks } from "../../src/ledger/linked-block.ts";
 import { STORED, type StoredRecord } from "../../src/model/index.ts";
+import { mayMerge } from "../administration/transfers.ts";
 import { dropFuturePromise } from "../clock/stepping.ts";
 import { standDown } from "../council/leading.ts";
 import { storeAcknowledged } from "../council/validate-block.ts";
@@ -43,6 +44,7 @@ function finishSwitch(m: Machine, old: Live, { fresh, rival, own, ownKeys, certi
     certificate !== undefined ||
     // The sages or a majority of the members stood behind the branch, so the length of the outage does not matter.
     hasRecovery(old.ledger.history, index) ||
+    hasCouncilOf(old.ledger.history, index, (node) => mayMerge(m, old, node)) ||
     isFresh(forkAt(m, old, index), rival.history, rival.chain.committed.head, m.now);
   carryOver(old, fresh);
   dropFuturePromise(m, fresh);

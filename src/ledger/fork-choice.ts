@@ -14,7 +14,7 @@ export function chooseBranch(manifest: Manifest, ours: Branch, theirs: Branch): 
   const windowMs = forkWindowMs(manifest);
 
   // 1. A standby was removed while it was offline, and someone has ended the contest there.
-  if (ours.isUnauthorized !== theirs.isUnauthorized) return ours.isUnauthorized ? "theirs" : "ours";
+  if (isRepudiated(ours) !== isRepudiated(theirs)) return isRepudiated(ours) ? "theirs" : "ours";
 
   // 2. A backup was continued while the laptop was only out of reach, and both have run the contest.
   if (yieldsToSuccessor(ours, theirs)) return "theirs";
@@ -58,6 +58,11 @@ export function chooseBranch(manifest: Manifest, ours: Branch, theirs: Branch): 
   // 10. Both branches are short. Any rule will do on which both sides agree.
   const higherEnd = higher(compareHeads(ours.head, theirs.head), 0);
   return higherEnd ?? (theirs.head.hash < ours.head.hash ? "theirs" : "ours");
+}
+
+/** The hall logged a command of the standby before it heard of the removal, and the organizer has finalized there. */
+function isRepudiated({ isUnauthorized, wasFinalizedInCharge }: Branch): boolean {
+  return isUnauthorized === true && wasFinalizedInCharge !== true;
 }
 
 function yieldsToSuccessor(branch: Branch, successor: Branch): boolean {

@@ -105,6 +105,11 @@ export function hasRecovery({ recoveries, replacements }: LogHistory, from = 0):
   return Math.max(recoveries.at(-1)?.index ?? -1, replacements.at(-1)?.index ?? -1) >= from;
 }
 
+/** Whether such machines became the whole council in this block or a later one, as sages do when the members stop. */
+export function hasCouncilOf({ councils }: LogHistory, from: number, isSage: (node: NodeId) => boolean): boolean {
+  return councils.some(({ index, council }) => index >= from && council.every(isSage));
+}
+
 function headIn({ kind, body }: SignedMessage): LogHead | undefined {
   return kind === ORDER_KIND ? decodeBody(ORDER_KIND, body)?.head : undefined;
 }

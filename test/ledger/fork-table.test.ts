@@ -19,6 +19,12 @@ const end = (term, index) => ({ head: { index, term, hash: "c" } });
 /** The row, the situation, the winner and the loser. */
 const ROWS = [
   [1, "a removed machine has finalized", replaced, { ...replaced, isUnauthorized: true, ...final(9) }],
+  [
+    1,
+    "a machine in charge has finalized after a removed one's command",
+    { ...replaced, isUnauthorized: true, ...final(0), wasFinalizedInCharge: true },
+    { receipts: 4 },
+  ],
   [2, "a replaced laptop ran on", { isMisdated: true }, replaced],
   [2, "it finalized as much as its successor has", { ...replaced, ...final(3) }, { receipts: 3 }],
   [2, "it finalized less", { receipts: 4 }, { ...replaced, ...final(3) }],

@@ -22,6 +22,13 @@ export function attempt(s, type, node = 0) {
   );
 }
 
+/** Stops these nodes cleanly. */
+export function stopCleanly(s, nodes) {
+  for (const node of nodes) s.command(node, { type: "hand-over" });
+  s.until(s.world.now / 1e6 + 15);
+  for (const node of nodes) s.world.crash(node);
+}
+
 /** Gives a machine that has not started yet a backup of the laptop. */
 export function copyLaptop({ world: { hosts } }, node) {
   hosts[node].disk.write(hosts[0].disk.read().map(([key, value]) => ({ key, value })));
