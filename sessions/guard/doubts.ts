@@ -1,7 +1,7 @@
 /** The one guard for steps that no merge can undo (protocol.md §10, "The guard"). */
 import { isOverForAll } from "../../src/contest/index.ts";
 import { mayOrder } from "../../src/ledger/administration/authority.ts";
-import { majorityOfEach } from "../../src/ledger/certificates/quorum.ts";
+import { majorityOf, majorityOfEach } from "../../src/ledger/certificates/quorum.ts";
 import { displayNameOf } from "../../src/ledger/clusters/history.ts";
 import { undecidedIn } from "../../src/ledger/merge/state.ts";
 import type { Doubt, GuardedStep } from "../../src/model/doubts.ts";
@@ -9,7 +9,7 @@ import { type NodeId, supports } from "../../src/model/index.ts";
 import type { AdministrationView } from "../administration/commands.ts";
 import { isHeardWithin } from "../liveness/dead-nodes.ts";
 import type { Live, Machine } from "../state.ts";
-import { openArrival, openRemovals } from "./gaps.ts";
+import { missingCouncil, openArrival, openRemovals, type UnheardCouncil } from "./gaps.ts";
 import { isInOwnLog, isMerging, otherOrganizers } from "./reports.ts";
 
 /** A sage greets the council and the other sages every few seconds. */
@@ -19,9 +19,9 @@ const HEARD_WITHIN_MS = 20_000;
 export function doubtsAbout(m: Machine, live: Live, step: GuardedStep, since: number): readonly Doubt[] {
   const doubts = otherOrganizers(m).flatMap((node) => doubtAboutMachine(m, live, node, step, since) ?? []);
   if (isMerging(m, live)) doubts.push({ type: "merging" });
-  if (needsAllSubmissions(step)) doubts.push(...removalDoubts(m, live));
-  const cutOff = needsAllSubmissions(step) ? cutOffOf(m, m.now - since) : undefined;
-  return [...doubts, ...ownDoubts(m, live, cutOff)];
+  if (!needsAllSubmissions(step)) return [...doubts, ...ownDoubts(m, live, undefined)];
+  const cutOff = cutOffOf(m, m.now - since);
+  return [...doubts, ...roomDoubts(m, live, cutOff, m.now - since), ...ownDoubts(m, live, cutOff)];
 }
 
 /** What is known without asking, for a warning in advance. */
@@ -30,16 +30,35 @@ export function standingDoubts(m: Machine, live: Live): readonly Doubt[] {
   const silent = isGreeting ? otherOrganizers(m).filter((node) => !isHeardWithin(m, node, latelyMs(m))) : [];
   // A new standby gets its confirmation from the main machine within seconds, which is no reason for a warning.
   const isJoining = silent.length === 0 && openArrival(m)?.type === "standby";
-  const own = ownDoubts(m, live, cutOffOf(m)).filter(({ type }) => !(isJoining && type === "restored"));
-  // The organizer knows of a removal, and needs the reminder only when it is time to finalize.
-  const removed = isOverForAll(live.ledger.administration.timeline, m.now) ? removalDoubts(m, live) : [];
-  return [...silent.map((node) => machineDoubt(live, "silent", node)), ...removed, ...own];
+  const cutOff = cutOffOf(m);
+  const own = ownDoubts(m, live, cutOff).filter(({ type }) => !(isJoining && type === "restored"));
+  // The organizer knows of a removal or an outage, and needs the reminder only when it is time to finalize.
+  const rooms = isOverForAll(live.ledger.administration.timeline, m.now) ? roomDoubts(m, live, cutOff) : [];
+  return [...silent.map((node) => machineDoubt(live, "silent", node)), ...rooms, ...own];
 }
 
-/** Removing a machine ends its commands, but the submissions of its room still count. */
-function removalDoubts(m: Machine, live: Live): readonly Doubt[] {
+/** A removed machine or an unheard council may have run a room of its own, whose submissions still count. */
+function roomDoubts(
+  m: Machine,
+  live: Live,
+  cutOff: AdministrationView["cutOff"],
+  withinMs = Number.POSITIVE_INFINITY,
+): readonly Doubt[] {
   if (live.ledger.administration.finalized !== null) return [];
-  return openRemovals(m).map(({ node }) => machineDoubt(live, "removed", node));
+  const removed = openRemovals(m).map(({ node }) => machineDoubt(live, "removed", node));
+  // The question about most members covers their council.
+  if (cutOff !== undefined) return removed;
+  const council = missingCouncil(live) ?? silentCouncil(m, live, withinMs);
+  return council === undefined ? removed : [...removed, { type: "council", ...council }];
+}
+
+/** Otherwise a queued `finalize` would be logged by the very takeover that replaces this council. */
+function silentCouncil(m: Machine, { ledger, chain }: Live, withinMs: number): UnheardCouncil | undefined {
+  const { council, administration } = ledger;
+  const count = council.filter(
+    (node) => !administration.seats.wasSage(node) && !isHeardWithin(m, node, withinMs),
+  ).length;
+  return count >= majorityOf(council.length) ? { count, at: chain.committed.at } : undefined;
 }
 
 /**
@@ -69,10 +88,11 @@ function machineDoubt({ ledger }: Live, type: "silent" | "ahead" | "removed", no
 
 function ownDoubts(m: Machine, { ledger }: Live, cutOff: AdministrationView["cutOff"]): readonly Doubt[] {
   const doubts: Doubt[] = [];
-  // Neither of these two can change final results.
+  // None of these can change final results.
   if (ledger.administration.finalized === null) {
     const arrival = openArrival(m);
     if (arrival !== undefined) doubts.push({ type: "restored", at: arrival.at });
+    if (m.guard.copiedAt !== null) doubts.push({ type: "copied", at: m.guard.copiedAt });
     const count = ledger.administration.merges.flatMap(undecidedIn).length;
     if (count > 0) doubts.push({ type: "held", count });
   }

@@ -2,9 +2,13 @@
  * When the organizer's machines change without a hand-over, the log may have a gap: what only others knew. A machine
  * assumes so at every start, until it has stored that witnesses have closed the gap (`restored.ts`).
  */
-import type { Seats } from "../../src/model/index.ts";
+import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
+import { type NodeId, type Seats, supports } from "../../src/model/index.ts";
 import type { SeatChange } from "../../src/model/messages/authority.ts";
-import type { Machine } from "../state.ts";
+import type { Live, Machine } from "../state.ts";
+
+/** copy: `node` has continued with its own key from a copy of its store, or without data that it had lost. */
+export type Gap = SeatChange | { readonly type: "copy"; readonly node: NodeId; readonly at: number };
 
 /** The takeover, or this machine's own arrival as a standby, since which it may lack commands and submissions. */
 export function openArrival(m: Machine): SeatChange | undefined {
@@ -29,9 +33,40 @@ export function openRemovals(m: Machine): readonly SeatChange[] {
   return seats.changes.filter((each) => each.type === "removal" && !seats.isHolder(each.node) && isOpen(m, each));
 }
 
-export function openGaps(m: Machine): readonly SeatChange[] {
-  const arrival = openArrival(m);
-  return arrival === undefined ? openRemovals(m) : [arrival, ...openRemovals(m)];
+export function openGaps(m: Machine): readonly Gap[] {
+  const { copiedAt } = m.guard;
+  const copy: Gap | undefined = copiedAt === null ? undefined : { type: "copy", node: m.self, at: copiedAt };
+  return [openArrival(m), copy, ...openRemovals(m)].filter((gap) => gap !== undefined);
+}
+
+/** How many of its members are unheard, and until when it kept this log. */
+export interface UnheardCouncil {
+  readonly count: number;
+  readonly at: number;
+}
+
+/**
+ * A council that was replaced for its silence may only have been cut off, and have given receipts ever since. Each of
+ * its blocks is with a majority of it, so it is missing until such a majority has come back to this log.
+ */
+export function missingCouncil({ ledger, basis }: Live): UnheardCouncil | undefined {
+  if (!supports(basis.manifest, "forkRepair")) return undefined;
+  const { history, attendance, administration } = ledger;
+  const recoveries = [...history.recoveries, ...history.replacements].sort((a, b) => a.index - b.index);
+  for (const [place, { index, at }] of recoveries.entries()) {
+    const council = history.councils.findLast((each) => each.index < index)?.council ?? [];
+    const isMissing = (node: NodeId): boolean => {
+      // The organizer's machines have their own checks.
+      if (administration.seats.wasSage(node)) return false;
+      if (!attendance.absent.has(node) || (attendance.departed.get(node) ?? -1) > index) return false;
+      // It came back, and has gone again since.
+      if ((attendance.returned.get(node) ?? -1) > index) return false;
+      return !recoveries.slice(place).some(({ living }) => living?.includes(node));
+    };
+    const count = council.filter(isMissing).length;
+    if (count >= majorityOf(council.length)) return { count, at };
+  }
+  return undefined;
 }
 
 export function lastTakeover(m: Machine): SeatChange | undefined {

@@ -48,7 +48,7 @@ export function isMerging(m: Machine, live: Live): boolean {
 }
 
 function followsSince(m: Machine): Report["followsSince"] {
-  if (openArrival(m) !== undefined || m.repair !== null) return null;
+  if (openArrival(m) !== undefined || m.guard.copiedAt !== null || m.repair !== null) return null;
   return m.admission?.at ?? 0;
 }
 

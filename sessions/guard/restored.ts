@@ -1,20 +1,34 @@
 /** Who can confirm this machine's log after the organizer's machines have changed (protocol.md §10, "The guard"). */
 import { electorsAfter } from "../../src/ledger/clusters/electors.ts";
 import { type NodeId, STORED } from "../../src/model/index.ts";
-import type { SeatChange } from "../../src/model/messages/authority.ts";
 import { ELECTORS_MAX } from "../../src/model/messages/recovery.ts";
 import { store } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
-import { gapId, lastTakeover, openGaps } from "./gaps.ts";
+import { type Gap, gapId, lastTakeover, openGaps } from "./gaps.ts";
 import { isInOwnLog, isMerging, otherOrganizers, requestReports } from "./reports.ts";
 
 /** The record names its machine, so one that came with a backup does not count for the successor. */
 export function restoreGuard(m: Machine, stored: (key: string) => Uint8Array | undefined): void {
   const record = stored(STORED.caughtUp + m.self);
   if (record !== undefined) for (const id of new TextDecoder().decode(record).split(" ")) m.guard.closedGaps.add(id);
+  const copiedAt = stored(STORED.copiedAt + m.self);
+  if (copiedAt !== undefined) m.guard.copiedAt = Number(new TextDecoder().decode(copiedAt));
 }
 
-function closeGap(m: Machine, gap: SeatChange): void {
+/** The original may have run on for an hour after the copy was made, just as it may after a backup. */
+export function noteCopy(m: Machine, live: Live): void {
+  if (m.joining.seats?.wasSage(m.self) !== true) return;
+  setCopiedAt(m, m.now);
+  askWitnessesAgain(m, live);
+}
+
+function setCopiedAt(m: Machine, at: number | null): void {
+  m.guard.copiedAt = at;
+  store(m, { key: STORED.copiedAt + m.self, value: at === null ? undefined : new TextEncoder().encode(String(at)) });
+}
+
+function closeGap(m: Machine, gap: Gap): void {
+  if (gap.type === "copy") return setCopiedAt(m, null);
   const { closedGaps } = m.guard;
   closedGaps.add(gapId(gap));
   store(m, { key: STORED.caughtUp + m.self, value: new TextEncoder().encode([...closedGaps].join(" ")) });
@@ -40,18 +54,20 @@ export function checkWitnesses(m: Machine, live: Live): void {
   for (const gap of openGaps(m)) if (isConfirmed(m, live, gap)) closeGap(m, gap);
 }
 
-function witnessesToAsk(m: Machine, live: Live, { type, node }: SeatChange): readonly NodeId[] {
+function witnessesToAsk(m: Machine, live: Live, { type, node }: Gap): readonly NodeId[] {
   if (type !== "removal") return [node, ...otherOrganizers(m), ...otherMembers(m, live).slice(0, ELECTORS_MAX)];
   const members = hasOnlyNodes(live) ? otherMembers(m, live).filter((each) => !hasNothingToAdd(m, live, each)) : [];
   return [node, ...members.slice(0, ELECTORS_MAX)];
 }
 
-function isConfirmed(m: Machine, live: Live, { type, node, at }: SeatChange): boolean {
+function isConfirmed(m: Machine, live: Live, { type, node, at }: Gap): boolean {
   switch (type) {
     case "standby":
       if (otherOrganizers(m).some((other) => vouches(m, live, other))) return true;
       // It may have its log from a successor that is in doubt itself, and then it needs the same witnesses.
       return mostMembersVouch(m, live, lastTakeover(m)?.at ?? at);
+    case "copy":
+      return otherOrganizers(m).some((other) => vouches(m, live, other)) || mostMembersVouch(m, live, at);
     case "takeover":
       // A standby is no witness, because it cannot know what the replaced machine did after they last met.
       return vouches(m, live, node) || mostMembersVouch(m, live, at);
@@ -73,10 +89,9 @@ function mostMembersVouch(m: Machine, live: Live, joinedBy: number): boolean {
     2 * nodes.filter((node) => vouches(m, live, node)).length > nodes.length;
   // One member is not enough, because it may have been offline since before the backup.
   if (!mostVouch(earlier)) return false;
-  // Most members had stopped cleanly, and the lost laptop ran on with the rest.
+  // Members had stopped cleanly, and the lost laptop ran on with the rest, or with browsers alone.
   const absent = absentAt(live, joinedBy);
-  const stayed = earlier.filter((node) => !absent.has(node));
-  return stayed.length === 0 || mostVouch(stayed);
+  return mostVouch(earlier.filter((node) => !absent.has(node)));
 }
 
 function absentAt({ ledger }: Live, at: number): ReadonlySet<NodeId> {

@@ -9,6 +9,8 @@ export interface Guard {
   readonly waiting: Map<string, WaitingStep>;
   /** The changes of machines after which witnesses have confirmed this log, by `gapId`. */
   readonly closedGaps: Set<string>;
+  /** When this machine continued from a copy or after a loss of data. Null once witnesses have confirmed its log. */
+  copiedAt: number | null;
   /** True while the final tests are due and this machine leaves the decision to a person. */
   withholdsFinalTests: boolean;
 }
@@ -22,5 +24,5 @@ export interface WaitingStep {
 }
 
 export function newGuard(): Guard {
-  return { reports: new Map(), waiting: new Map(), closedGaps: new Set(), withholdsFinalTests: false };
+  return { reports: new Map(), waiting: new Map(), closedGaps: new Set(), copiedAt: null, withholdsFinalTests: false };
 }

@@ -14,6 +14,7 @@ import { CENTRAL_ELECTION_TIMER } from "../election/central-scope.ts";
 import { beginClusterElection } from "../election/cluster-election.ts";
 import { CLUSTER_ELECTION_TIMER } from "../election/cluster-scope.ts";
 import { roundBound } from "../election/intervals.ts";
+import { noteCopy } from "../guard/restored.ts";
 import { isSage, sagesOf, storeContestAgain } from "../joining/joining.ts";
 import { greet } from "../liveness/greeting.ts";
 import { councilsInForce } from "../recovery/councils.ts";
@@ -170,6 +171,8 @@ function finish(m: Machine, { forgotten, strays, blocksAtFirst }: Repair): void 
     const bound = termOf(session, Math.min(FENCE_ROUND_MAX, roundBound(m, live, session)));
     raiseFence(m, live, Math.max(bound, live.ledger.term));
   }
+  // Stored before the record of the loss is removed, so that a crash cannot forget both.
+  if (live !== null && forgotten.isAccepted) noteCopy(m, live);
   store(m, ...[...strays, STORED.forgotten].map((key) => ({ key, value: undefined })));
   m.repair = null;
   notify(m, { type: "repair", stage: "done" });

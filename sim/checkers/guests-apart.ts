@@ -25,6 +25,7 @@ export const guestsApart: CheckerMaker = ({ contest, model }) => {
       for (const entry of block.entries) for (const [nodes, what] of namedIn(entry)) refuse(nodes, what);
     },
     settled() {
+      // In an organized contest a command can refuse a guest's submission. Invariant 15 covers those with receipts.
       if (contest.scenario.agenda !== undefined) return;
       const missing = contest.guests.unsettled();
       if (missing !== undefined) throw new Violation(NAME, missing);

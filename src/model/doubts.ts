@@ -24,6 +24,10 @@ export type Doubt =
   | { readonly type: "removed"; readonly node: NodeId; readonly name: string }
   /** This machine or another took the contest over at that time, and no earlier one has confirmed this log. */
   | { readonly type: "restored"; readonly at: number }
+  /** This machine continued from a copy of its data, or after a loss, and no other has confirmed its log. */
+  | { readonly type: "copied"; readonly at: number }
+  /** So many members of the council of that time are unheard that they may have continued on their own. */
+  | { readonly type: "council"; readonly count: number; readonly at: number }
   | { readonly type: "members"; readonly reachable: number; readonly members: number }
   /** Commands of a removed machine wait for a decision. One of them may be an extension. */
   | { readonly type: "held"; readonly count: number }
@@ -40,6 +44,10 @@ export function doubtText(doubt: Doubt): string {
       return `the removed machine "${doubt.name}" may have accepted submissions that have not arrived here`;
     case "restored":
       return `an organizer's machine took the contest over at ${utcText(doubt.at)}, and this one may lack what other nodes or browsers have from before`;
+    case "copied":
+      return `this machine continued from copied or incomplete data at ${utcText(doubt.at)}, and may lack what other nodes or browsers have from before`;
+    case "council":
+      return `${counted(doubt.count, "machine")} that kept the contest's log until ${utcText(doubt.at)} cannot be reached, and may have accepted more submissions`;
     case "members":
       return `this machine can reach only ${doubt.reachable} of the contest's ${doubt.members} machines`;
     case "held":

@@ -44,6 +44,8 @@ export const STORED = {
   fence: "session/fence",
   /** By node: earlier machines have confirmed the log of this standby or successor. */
   caughtUp: "session/caught-up/",
+  /** By node: when this sage continued from a copy of its store, until others have confirmed its log. */
+  copiedAt: "session/copied-at/",
   /** Forks that this node has seen, by their first block. */
   fork: "session/fork/",
   /** With `/` and an id: what the log lacks of a branch that this node has left. Alone: such a branch of 0.5. */

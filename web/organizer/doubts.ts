@@ -14,10 +14,12 @@ function sentenceOf(doubt: Doubt): string {
     case "removed":
       return words.doubts[doubt.type](doubt.name);
     case "restored":
+    case "copied":
     case "merging":
       return words.doubts[doubt.type];
     case "held":
-      return words.doubts.held(doubt.count);
+    case "council":
+      return words.doubts[doubt.type](doubt.count);
     case "members":
       return words.cutOff(doubt.reachable, doubt.members);
   }

@@ -90,7 +90,8 @@ export interface Departure {
  * A change of the organizer's machines without a hand-over, after which one of them may lack what another one knew.
  * - standby: `node` has joined.
  * - takeover: a machine that was not running the contest has claimed the seat of `node`.
- * - removal: a person has removed `node` from a running contest (since protocol 6).
+ * - removal: a person has removed `node` from a running contest (since protocol 6), or has continued that standby's
+ *   backup.
  */
 export interface SeatChange {
   readonly type: "standby" | "takeover" | "removal";
@@ -286,7 +287,7 @@ export class Seats {
     const before = this.holders();
     const isTakeover = this.#isTakeover(value, message.signer);
     if (isTakeover) this.#changes.push({ type: "takeover", node: this.holderOf(seat) ?? seat, at: value.at });
-    if (value.standby === true && !before.includes(to)) this.#changes.push({ type: "standby", node: to, at: value.at });
+    if (value.standby === true && !before.includes(to)) this.#noteStandby(value);
     if (value.recoveryKey !== undefined) this.#replaceKey(value, value.recoveryKey);
     else if (value.standby === undefined) this.#pass(value, message.signer);
     else if (outranksStandby(value, this.#standbys.get(to))) this.#standbys.set(to, value);
@@ -303,6 +304,16 @@ export class Seats {
     if (isReclaim(value, signer)) return true;
     // A standby that removes the main machine claims the seat too, but it has been running the contest.
     return this.#isAppointment(value, signer) && !this.isHolder(value.to);
+  }
+
+  /** A machine that continues a standby's backup has dismissed that standby at the same instant. */
+  #noteStandby({ to, at }: Authority): void {
+    this.#changes.push({ type: "standby", node: to, at });
+    const node = this.formerHolders().find((each) => each !== to && this.#dismissedAt.get(each) === at);
+    if (node === undefined || this.#departures.get(node)?.head !== undefined) return;
+    this.#departures.set(node, { at, isReplaced: true });
+    // It may have given commands that no one here has heard of, and may have run a room of its own.
+    this.#changes.push({ type: "takeover", node, at }, { type: "removal", node, at });
   }
 
   #noteDepartures(value: Authority, before: readonly NodeId[], isTakeover: boolean): void {

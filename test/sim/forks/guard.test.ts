@@ -77,3 +77,39 @@ test("guard: a successor has met no earlier node: it asks even after a restart, 
   assert.equal(attempt(s, "finalize", 1), "ordered");
   assert.equal(s.describe(id, 1), "AC at 20 s");
 });
+
+test("guard: the council was cut off with few members: finalizing waits for its submissions", () => {
+  const s = begin({ ...ROOMS, sages: 1, appointed: {}, participants: 6, councilSize: 3 });
+  s.cutUntil(200);
+  s.until(80);
+  const id = s.submit(s.far[0]);
+  s.until(180);
+  assert.equal(attempt(s, "finalize"), "council");
+  s.until(260);
+  assert.deepEqual([attempt(s, "finalize"), s.describe(id)], ["ordered", "AC at 80 s"]);
+});
+
+test("guard: the council is cut off just before the end: finalizing does not wait in the queue for a takeover", () => {
+  const s = begin({ ...ROOMS, sages: 1, appointed: {}, participants: 6, councilSize: 3 });
+  s.until(90);
+  s.cutUntil(300);
+  s.submit(s.far[0]);
+  s.until(115);
+  assert.equal(attempt(s, "finalize"), "council");
+  s.until(290);
+  assert.equal(s.ledger().administration.finalized, null);
+});
+
+test("guard: a replaced council came back and has gone home: nothing is in doubt", () => {
+  const s = begin({ ...ROOMS, sages: 1, appointed: {}, participants: 7, councilSize: 3 });
+  for (const node of s.far) s.world.crash(node);
+  s.until(180);
+  for (const node of s.far) s.world.start(node);
+  s.until(220);
+  for (const node of s.far.slice(1)) {
+    s.world.crash(node);
+    s.until(s.world.now / 1e6 + 40);
+  }
+  assert.ok(s.far.slice(1).every((node) => s.ledger().attendance.absent.has(s.id(node))));
+  assert.equal(attempt(s, "finalize"), "ordered");
+});

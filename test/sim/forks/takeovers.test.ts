@@ -1,7 +1,11 @@
 /** What the organizer's machines may believe after one of them has taken the contest over. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { attempt, copyLaptop, ROOMS } from "./rooms.ts";
+import { signStandby } from "../../../sage/index.ts";
+import { recoveryKeyOf } from "../../../sim/contest/standbys.ts";
+import { EPOCH_MS } from "../../../sim/index.ts";
+import { forgottenRecord } from "../../../src/model/forgotten.ts";
+import { attempt, copyLaptop, ROOMS, stopCleanly } from "./rooms.ts";
 import { begin } from "./script.ts";
 
 for (const protocol of [5, 6]) {
@@ -41,9 +45,7 @@ for (const protocol of [5, 6]) {
 test("takeover: most members had stopped cleanly: they cannot confirm the backup without the one that stayed", () => {
   const s = begin({ ...ROOMS, participants: 3, appointed: { 1: "successor" }, lateJoiners: { 1: 50_000 } });
   copyLaptop(s, 1);
-  for (const node of [2, 3]) s.command(node, { type: "hand-over" });
-  s.until(35);
-  for (const node of [2, 3]) s.world.crash(node);
+  stopCleanly(s, [2, 3]);
   const id = s.submit(4);
   s.until(40);
   for (const node of [0, 4]) s.world.crash(node);
@@ -53,6 +55,59 @@ test("takeover: most members had stopped cleanly: they cannot confirm the backup
   s.world.start(4);
   s.until(180);
   assert.deepEqual([attempt(s, "finalize", 1), s.describe(id, 1)], ["ordered", "AC at 35 s"]);
+});
+
+test("takeover: a class's only judge had stopped cleanly: it cannot confirm the backup", () => {
+  const members = { participants: 0, jurors: 1, guests: [{ comesMs: 0, submissions: [] }] };
+  const s = begin({ ...ROOMS, ...members, appointed: { 1: "successor" }, lateJoiners: { 1: 110_000 } });
+  stopCleanly(s, [2]);
+  copyLaptop(s, 1);
+  s.until(100);
+  s.world.crash(0);
+  s.world.start(2);
+  s.until(170);
+  assert.equal(attempt(s, "finalize", 1), "restored");
+});
+
+test("takeover: an old copy of the data directory is started: it waits for the members, even after a restart", () => {
+  const s = begin({ ...ROOMS, sages: 1, appointed: {}, finalTests: true });
+  const { disk } = s.world.hosts[0];
+  const copy = disk.read().map(([key, value]) => ({ key, value }));
+  s.order({ type: "extend", byMs: 200_000 });
+  const end = s.end();
+  s.world.crash(0);
+  disk.wipe();
+  disk.write([...copy, forgottenRecord({ isCopy: true, isAccepted: true })]);
+  disk.sync(1);
+  s.cutUntil(260, [0]);
+  s.world.start(0);
+  s.until(80);
+  s.world.crash(0);
+  s.world.start(0);
+  s.until(259);
+  assert.deepEqual(s.notices.find(({ type }) => type === "final-tests-withheld")?.doubts[0].type, "copied");
+  s.until(end + 90);
+  assert.deepEqual([s.end(), s.ledger().secrecy.finalRuns.size > 0], [end, true]);
+});
+
+test("takeover: a standby's backup is continued: the laptop still waits for that standby's room", () => {
+  const appointed = { 1: "standby", 2: "standby" };
+  const s = begin({ ...ROOMS, sages: 3, participants: 3, appointed, lateJoiners: { 2: 200_000 } });
+  s.cutUntil(260, [1, 3]);
+  s.until(30);
+  const id = s.submit(3);
+  s.until(200);
+  s.world.crash(1);
+  const { contest, keys, scenario } = s.contest;
+  const [key, now] = [recoveryKeyOf(scenario, keys.signer), EPOCH_MS + scenario.lateJoiners[2]];
+  const { seats } = s.state().joining;
+  const dismissal = signStandby({ key, contest, seats, seat: s.id(0), to: s.id(1), addresses: [], now }, false);
+  s.world.hosts[0].receive(s.id(0), "direct", s.sign(0, "authorities", { messages: [dismissal] }));
+  s.until(240);
+  assert.equal(attempt(s, "finalize"), "removed");
+  s.until(330);
+  assert.equal(attempt(s, "finalize"), "ordered");
+  assert.match(s.describe(id), /^AC at 3\d s$/);
 });
 
 function continueBackup(side) {

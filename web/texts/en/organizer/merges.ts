@@ -39,6 +39,10 @@ export const mergeTexts = translated("organizer/merges", {
     removed: (name: string) => `The removed machine “${name}” may have submissions that have not arrived here.`,
     restored:
       "The contest was taken over from a lost machine, and this one may lack its latest work. Reconnect the other machines, and open the contest once in every browser that was used.",
+    copied:
+      "This machine continued from copied or incomplete data, and may lack the latest work. Reconnect the other machines, and open the contest once in every browser that was used.",
+    council: (count: number) =>
+      `${counted(count, "machine")} that kept the contest's log cannot be reached, and may have accepted more submissions.`,
     held: (count: number) => `${counted(count, "command")} of a removed machine must be confirmed or discarded.`,
     merging: "This machine is still merging the two parts of the contest after an outage.",
   },
