@@ -2,9 +2,11 @@
 import { createHash, randomBytes } from "node:crypto";
 import { ApiError } from "../api/client/index.ts";
 import type { NodeService } from "../api/service/index.ts";
+import type { NodeId } from "../model/index.ts";
 import { publicIdOf } from "../model/secrecy.ts";
-import { SettingsError } from "../node/config/index.ts";
+import { formatInvite, parseInvite, SettingsError } from "../node/config/index.ts";
 import { createSecretIfMissing, type Enroller, readSecret, requestInvite } from "../node/enrollment/index.ts";
+import { withoutPeer } from "../node/network/index.ts";
 import type { Logger, RunningNode } from "../node/runtime/index.ts";
 import { askAround } from "../node/sages/index.ts";
 
@@ -93,7 +95,8 @@ export async function fetchInvite({
   const refusals = new Set<string>();
   const found = await askAround({ secretKey, peers, signal: AbortSignal.timeout(waitMs) }, async (connection, sage) => {
     const answer = await requestInvite(connection, secret, { client: publicIdOf(secretKey), sage });
-    if (typeof answer === "object") return answer;
+    if (typeof answer === "object")
+      return { invite: withAddress(answer.invite, sage, connection.remoteAddr.toString()) };
     // While a secret is being changed, another sage may still accept it.
     refusals.add(answer);
     return undefined;
@@ -105,4 +108,15 @@ export async function fetchInvite({
       `the sage does not accept ${secretFile}; it must be a copy of the sage's --judge-secret-file or --standby-secret-file, and newer than any replacement of the recovery key`,
     );
   return refusals.size === 0 ? "unreachable" : "no-invite";
+}
+
+/** A sage behind a forwarded port, as on most cloud machines, does not know the address at which it has answered. */
+function withAddress(text: string, sage: NodeId, address: string): string {
+  const invite = parseInvite(text);
+  if (typeof invite === "string") return text;
+  const sages = invite.sages.map(({ id, addresses }) => ({
+    id,
+    addresses: id === sage ? [...new Set([withoutPeer(address), ...addresses])] : addresses,
+  }));
+  return formatInvite({ ...invite, sages });
 }

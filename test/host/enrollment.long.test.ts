@@ -79,3 +79,20 @@ test("enrollment: a standby waits for the sage, restarts without it, and then en
   ]);
   assert.equal((await ready(startStandby())).contest, before.contest);
 });
+
+test("enrollment: the sage announces only an address that is out of reach: the one that answered is used", async (t) => {
+  const started = [];
+  t.after(() => Promise.all(started.map((each) => each.process.kill("SIGKILL") && each.ended)));
+  const root = await writeTree(await temporaryDirectory(t), { secret: "j".repeat(32) });
+  const at = (name) => path.join(root, name);
+  const [real, announced] = [await freePort(), await freePort()].map((port) => `/ip4/127.0.0.1/tcp/${port}`);
+  const contest = await writeTree(at("contest"), CONTEST);
+  const sage = ["sage", "--contest", contest, "--listen", real, "--announce", announced];
+  for (const [name, args] of Object.entries({
+    sage: [...sage, "--judge-secret-file", at("secret")],
+    judge: ["join", "--from", real, "--secret-file", at("secret"), "--api", "0"],
+  }))
+    started.push(start([...args, "--json", "--data-dir", at(name)], ENVIRONMENT, 5 * LONG_MS));
+  const { api } = await lineOf(started[1], "ready", LONG_MS);
+  await eventually("the judge is ready", async () => (await fetch(new URL("readyz", api))).ok, LONG_MS);
+});
