@@ -7,6 +7,7 @@ import { isDecidedJudge } from "../../src/ledger/secrecy/judges.ts";
 import { signAdminCommand, submitRequest } from "../administration/requests.ts";
 import { notify, send } from "../effects.ts";
 import { sagesOf } from "../joining/joining.ts";
+import { greet } from "../liveness/greeting.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Machine } from "../state.ts";
 import { dropFact } from "../unlogged/set.ts";
@@ -42,6 +43,8 @@ export function requestApproval(m: Machine): boolean {
   if ((m.live?.ledger.administration.finalized ?? null) !== null) return false;
   const request = { name: displayName, proof: judgeProofOf(token, m.self) };
   for (const sage of sagesOf(m)) if (sage !== m.self) send(m, sage, "judge-request", request);
+  // The approval comes in the log. A new judge knows only the first council, which may have left since.
+  if (m.live !== null) greet(m, m.live, sagesOf(m));
   return true;
 }
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { isDueDeparture } from "../../../src/ledger/clusters/departures.ts";
-import { stoppable } from "./script.ts";
+import { fleet, range, stoppable } from "./script.ts";
 
 test("departures: most of the council stops: verdicts continue, and a departure is void after a return", () => {
   const s = stoppable({ participants: 1, jurors: 3, evaluators: "organizers" });
@@ -16,4 +16,15 @@ test("departures: most of the council stops: verdicts continue, and a departure 
   s.wait(15);
   assert.ok(!s.ledger().attendance.absent.has(s.id(2)));
   assert.ok(!isDueDeparture(s.ledger(), departure));
+});
+
+test("departures: the sage has left: new judges soon learn from the standby that they are approved", () => {
+  const judges = range(3, 3);
+  const joins = Object.fromEntries(judges.map((judge) => [judge, 10_000 + 5000 * judge]));
+  const s = stoppable({ ...fleet(3), sages: 2, appointed: { 1: "standby" }, lateJoiners: { 1: 5000, ...joins } });
+  s.stop([0]);
+  for (const judge of judges) {
+    s.until(joins[judge] / 1000 + 3);
+    assert.ok(s.ledger(judge).secrecy.judges.has(s.id(judge)), `judge ${judge}`);
+  }
 });
