@@ -158,7 +158,7 @@ export class PageServer {
         response,
         200,
         { type: "signed-out" },
-        { ...pageHeaders(), "set-cookie": expiredCookie(this.port) },
+        { ...pageHeaders(), "set-cookie": expiredCookie(this.#cookiePort(request)) },
       );
     const { onQuit } = this.#options;
     if (operation === "quit" && onQuit !== undefined && visitor.token === this.#options.access.token) {
@@ -203,7 +203,7 @@ export class PageServer {
       const start = query.get("view") === "make" ? `${HOME_PATH}/?view=make` : `${front ?? base}/${search}`;
       const location = `${start}${fragment}`;
       const isSecure = this.#isPublic(request) && this.#options.origin?.startsWith("https:") === true;
-      const cookie = cookieOf(this.port, known.token) + (isSecure ? "; Secure" : "");
+      const cookie = cookieOf(this.#cookiePort(request), known.token) + (isSecure ? "; Secure" : "");
       response.writeHead(303, { ...redirect, location, "set-cookie": cookie }).end();
       return;
     }
@@ -234,8 +234,15 @@ export class PageServer {
     return [{ token: access.token, backend: this.#backend }, ...(others?.() ?? [])];
   }
 
-  #visitorOf({ headers }: IncomingMessage): Visitor | undefined {
-    return this.#visitors().find(({ token }) => hasCookie(headers.cookie, this.port, token));
+  /** The port that the browser sees, or 0 for the default. Behind one proxy, a standby may listen on another port than the sage. */
+  #cookiePort(request: IncomingMessage): number {
+    const { origin } = this.#options;
+    return origin !== undefined && this.#isPublic(request) ? Number(new URL(origin).port) : this.port;
+  }
+
+  #visitorOf(request: IncomingMessage): Visitor | undefined {
+    const port = this.#cookiePort(request);
+    return this.#visitors().find(({ token }) => hasCookie(request.headers.cookie, port, token));
   }
 }
 

@@ -270,8 +270,12 @@ test("helpers: the public address is accepted, and a fixed port that is taken is
   const { port, links } = await (await organizer(t, true, { origin })).invite("Balloons", ["balloons"]);
   const [{ token, url }] = links;
   assert.equal(url, `${origin}/?token=${token}`);
-  const headers = { ...headersOf(token, port), host: "jury.example.org", origin };
-  assert.match(String((await send(port, "GET", `/?token=${token}`, headers, "")).headers["set-cookie"]), /; Secure$/);
+  // The cookie does not name this machine's port, so it also works when the proxy falls back to a standby.
+  const headers = { ...headersOf(token, 0), host: "jury.example.org", origin };
+  assert.match(
+    String((await send(port, "GET", `/?token=${token}`, headers, "")).headers["set-cookie"]),
+    /^dikast-0=.*; Secure$/,
+  );
   const statusWith = async (other) =>
     (await send(port, "POST", "/node/balloons", { ...headers, ...other }, "{}")).status;
   assert.equal(await statusWith({}), 200);
