@@ -234,7 +234,7 @@ export class PageServer {
     return [{ token: access.token, backend: this.#backend }, ...(others?.() ?? [])];
   }
 
-  /** The port that the browser sees, or 0 for the default. Behind one proxy, a standby may listen on another port than the sage. */
+  /** The port that the browser sees, or 0 for the default. Behind a proxy, a standby may listen on another one. */
   #cookiePort(request: IncomingMessage): number {
     const { origin } = this.#options;
     return origin !== undefined && this.#isPublic(request) ? Number(new URL(origin).port) : this.port;
