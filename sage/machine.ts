@@ -125,6 +125,7 @@ export function restoreSage(config: SageConfig, records: Iterable<StoredRecord>)
     names: new Map(),
     addresses: new Map(),
     heardAt: new Map(),
+    stopped: new Set(),
     carriers: new Map(),
     closed: false,
     openInMs: null,
@@ -180,6 +181,7 @@ function onMessage(s: Sage, message: SignedMessage, from: NodeId): Validity {
   // The signer is not a known guest, so replies reach it without a host.
   if (isCarried && !s.guests.has(signer)) s.carriers.delete(signer);
   if (code === "ok") s.heardAt.set(message.signer, s.now);
+  if (code === "ok" && message.kind !== "goodbye") s.stopped.delete(signer);
   return { outcome: code === "ok" ? "accept" : code === "ignored" ? "ignore" : "reject", code };
 }
 

@@ -47,6 +47,7 @@ import {
   signed,
   store,
 } from "./state.ts";
+import { absentAtStart } from "./stopped.ts";
 
 export const BALLOT_TIMER = "sage/ballot";
 const BALLOTS_KEY = STORED.sageBallots;
@@ -202,9 +203,8 @@ function ownMemberList(s: Sage, proposing: Proposing): MemberList {
   const marks = [...proposing.promises.values()].flatMap((promise) =>
     promise.marks === undefined ? [] : [heardMarks.decode(promise.marks)],
   );
-  const absent = members
-    .map((member) => member.id)
-    .filter((id) => !heard.has(id) && !marks.some((heardOf) => heardOf.has(markOf(id))));
+  const isHeard = (id: NodeId): boolean => heard.has(id) || marks.some((heardOf) => heardOf.has(markOf(id)));
+  const ids = members.map(({ id }) => id);
   const reveals = [...proposing.promises.values()]
     .map((promise) => promise.reveal)
     .filter((shown) => shown !== null)
@@ -216,13 +216,10 @@ function ownMemberList(s: Sage, proposing: Proposing): MemberList {
     startsAt: startOf(s),
     members,
     ...(guests.length === 0 ? {} : { guests }),
-    // A sage that has heard from almost no one is itself cut off, so everyone is presumed present.
-    absent: members.length - absent.length < PRESENT_MIN ? [] : absent,
+    absent: absentAtStart(s, ids, isHeard),
     reveals,
   };
 }
-
-const PRESENT_MIN = 3;
 
 function startOf(s: Sage): Instant {
   const soonest = s.now + (s.openInMs ?? s.config.leadMs);

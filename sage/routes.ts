@@ -18,6 +18,7 @@ import { learnMemberList, onPrepare, onPromise, onProposal, onVote } from "./mem
 import { onAuthorities } from "./authority.ts";
 import { scheduleContest } from "./schedule.ts";
 import { type Sage, signed } from "./state.ts";
+import { onGoodbye } from "./stopped.ts";
 
 interface SageRoute {
   /** @returns false if this sage should not act on the message. */
@@ -58,6 +59,7 @@ const BY_KIND = {
     },
   },
   "contest-request": route("contest-request", "anyone", (s, _body, signer) => answerContest(s, signer)),
+  goodbye: route("goodbye", "anyone", (s, _body, signer) => onGoodbye(s, signer)),
   [AUTHORITIES_KIND]: {
     from: "anyone",
     handle: onAuthorities,

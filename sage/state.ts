@@ -78,6 +78,8 @@ export interface Sage {
   /** The addresses of registered nodes, and when each was last heard. */
   readonly addresses: Map<NodeId, readonly string[]>;
   readonly heardAt: Map<NodeId, Instant>;
+  /** The registered nodes whose last message said that they were stopping. */
+  readonly stopped: Set<NodeId>;
   /** Guests cannot be dialled, so this has the host that last relayed for each. */
   readonly carriers: Map<NodeId, NodeId>;
   /** The registration is closed for epoch 0. */

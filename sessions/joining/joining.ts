@@ -83,6 +83,8 @@ export function continueJoining(m: Machine): void {
     setTimer(m, JOIN_TIMER, Math.min(MEMBER_LIST_POLL_MS, m.timing.deadMs));
     return;
   }
+  // The sages would take any further message for this node's return.
+  if (m.stopping !== null) return;
   const sages = sagesOf(m).filter((sage) => sage !== m.self);
   const sage = sages[m.joining.attempt % Math.max(1, sages.length)];
   m.joining.attempt += 1;

@@ -5,12 +5,13 @@
  */
 import { councilByLot } from "../../src/ledger/clusters/attendance.ts";
 import { mayDepart } from "../../src/ledger/clusters/departures.ts";
-import type { NodeId } from "../../src/model/index.ts";
+import { type NodeId, supports } from "../../src/model/index.ts";
 import { standDown } from "../council/leading.ts";
 import { sendAll, setTimer } from "../effects.ts";
 import { hasRetired, standsAsSage, votersOf } from "../election/central-scope.ts";
 import { needsRedraw } from "../council/redrawing.ts";
 import { firstLeaders } from "../election/first-clusters.ts";
+import { sagesOf } from "../joining/joining.ts";
 import { greet } from "../liveness/greeting.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import { reportStatus } from "../secrecy/duties.ts";
@@ -24,23 +25,32 @@ import { hasUnfinishedTasks, resendVerdicts, returnWaitingTasks } from "./tasks.
 
 export const HAND_OVER_TIMER = "hand-over";
 const TICK_MS = 50;
+/** The driver drops the messages that it has not written when the node stops. */
+const GOODBYE_MS = 200;
 
 export function beginHandOver(m: Machine, request: string): void {
   m.stopping ??= { since: m.now, requests: [], askedAt: 0, isRefused: false, waitsForCandidateSince: null };
   m.stopping.requests.push(request);
   // The contest may be over when this node is back, so what it has acknowledged needs its time now.
   if (m.outbox.size > 0) deliverAtOnce(m);
+  if (owesGoodbye(m)) sendAll(m, sagesOf(m), "goodbye", { index: -1 });
   continueHandOver(m);
 }
 
 export function continueHandOver(m: Machine): void {
   const { stopping, live } = m;
   if (stopping === null) return;
+  if (owesGoodbye(m) && m.now - stopping.since < GOODBYE_MS) return setTimer(m, HAND_OVER_TIMER, TICK_MS);
   const outcome = live === null || m.now < live.basis.startsAt ? "done" : advance(m, live, stopping);
   if (outcome === undefined) return setTimer(m, HAND_OVER_TIMER, TICK_MS);
   // The leader then need not wait for a trusted judge's silence.
   if (live !== null) reportStatus(m, live);
   for (const request of stopping.requests.splice(0)) reply(m, request, { type: "handed-over", outcome }, true);
+}
+
+/** Otherwise the sages might draw this node for the first council. */
+function owesGoodbye({ live, admission, manifest }: Machine): boolean {
+  return live === null && admission !== null && manifest !== null && supports(manifest, "departures");
 }
 
 /** Returns undefined while there is something to wait for. */

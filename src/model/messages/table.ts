@@ -361,6 +361,7 @@ export const MESSAGES = {
     "central leader, council, sage, the mandate's holder",
     "takes the team's mandate, or asks its holder to pass on reports",
   ),
+  goodbye: row(departure, 64, "normal", "registered node", "sage", "this node is stopping before the start"),
   departure: row(departure, 64, "normal", "member, sage", "central leader, sage", "this node is stopping"),
   "departure-refused": row(departure, 64, "normal", "central leader", "node that is stopping", "no one can take over"),
   presence: row(presence, 64, "normal", "absent member", "central leader, council, sage", "this member is back"),

@@ -112,3 +112,29 @@ test("lock-out: browsers are no longer sent to the standby", () => {
   world.runUntil(5e6);
   assert.deepEqual([offeredHosts(node), sage.guests.hosts.size], [[], 1]);
 });
+
+for (const [who, options, leaving] of [
+  ["all jurors", { participants: 1, jurors: 3, evaluators: "organizers" }, [2, 3, 4]],
+  ["most contestants", { participants: 9 }, range(2, 5)],
+] as const) {
+  test(`clean stop before the start: ${who}: the first verdict is not late, and they can come back`, () => {
+    const { contest, world, sage } = waiting(options, 1);
+    const stop = (node) => world.command(node, { type: "hand-over" }, () => world.after(1, () => world.crash(node)));
+    for (const node of leaving) stop(node);
+    world.runUntil(5e6);
+    const [returned] = leaving;
+    world.start(returned);
+    world.runUntil(7e6);
+    world.start(1);
+    world.runUntil(15e6);
+    const absent = sage.live.basis.roster.absent.map((id) => contest.nodeOf.get(id));
+    assert.deepEqual(new Set(absent), new Set(leaving.slice(1)));
+    const source = new TextEncoder().encode("// AC 50");
+    world.command(1, { type: "submit", problem: "p0", language: "cpp", filename: "a.cpp", companions: [], source });
+    world.runUntil(18e6);
+    assert.equal(sage.live.ledger.judged, 1);
+    for (const node of leaving.slice(1)) world.start(node);
+    world.runUntil(24e6);
+    assert.equal(sage.live.ledger.attendance.absent.size, 0);
+  });
+}
