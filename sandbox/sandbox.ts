@@ -118,6 +118,8 @@ export interface JudgeOptions {
   readonly onProgress?: (progress: JudgeProgress) => void;
   /** With `tests: "samples"`, and where a package is verified: each test as it ends. */
   readonly onTest?: (report: TestReport) => void;
+  /** How many workers may share its tests. A sandbox can have more, for the process's other contests. */
+  readonly workersMax?: number | undefined;
   /** A run that is not a submission. The contest's evaluations do not wait for it. */
   readonly isTestRun?: boolean;
   /** @deprecated Use `isTestRun`. */

@@ -36,6 +36,7 @@ export interface LiveNetworkOptions {
   /** The test opens the contest, so `start` returns once all nodes are registered. */
   readonly isOpenedByHand?: boolean;
   readonly timing?: Partial<Timing>;
+  readonly hardware?: Parts["hardware"];
   /** Sees every message that a node receives, directly or by gossip. */
   readonly onMessage?: (node: string, message: SignedMessage) => void;
   readonly onNotice?: (node: string, notice: NodeNotice) => void;
@@ -250,6 +251,7 @@ export class LiveNetwork {
       logger: pino({ level: "silent" }),
       token: null,
       ...(this.#options.timing === undefined ? {} : { timing: this.#options.timing }),
+      hardware: this.#options.hardware,
       sandbox: async () => shared,
       onMessage: (message) => this.#options.onMessage?.(name, message),
       onFatal: (error) => {

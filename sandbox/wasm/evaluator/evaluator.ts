@@ -153,7 +153,7 @@ export class Evaluator {
     options.signal?.throwIfAborted();
     if (this.#closed) throw new SandboxError("DIKAST_SANDBOX_CLOSED", "the sandbox is closed");
     const isTestRun = (options.isTestRun ?? options.isTrial) === true;
-    const tests = isTestRun ? undefined : this.#sharedTestsOf(job);
+    const tests = isTestRun ? undefined : this.#sharedTestsOf(job, options);
     const queue = isTestRun ? this.#testRuns : tests?.isQuick ? this.#quickTurns : this.#queue;
     let onAbort: (() => void) | undefined;
     try {
@@ -181,10 +181,11 @@ export class Evaluator {
     return this.#workers > 1 && this.#options.shortLived !== true;
   }
 
-  #sharedTestsOf(job: Job): SharedTests | undefined {
+  #sharedTestsOf(job: Job, { workersMax }: JobOptions): SharedTests | undefined {
     if (job.type !== "judge" || job.reports || !isJudged(job.task)) return undefined;
     const { problem, turn } = job.task;
-    return turn !== undefined || this.#mayShare ? new SharedTests(testsOf(problem.root).length, turn) : undefined;
+    if (turn === undefined && !this.#mayShare) return undefined;
+    return new SharedTests(testsOf(problem.root).length, turn, workersMax);
   }
 
   /** Only the job's own process reports errors. Returns false if the helper has failed. */

@@ -27,6 +27,7 @@ export class SharedTests {
   /** The number of tests that earlier turns have finished. */
   readonly resumedAt: number;
   readonly #count: number;
+  readonly #helpersMax: number;
   readonly #turn: JudgingTurn | undefined;
   readonly #finished: FinishedTest[] = [];
   readonly #verdicts = new Map<number, Verdict>();
@@ -36,7 +37,8 @@ export class SharedTests {
   #hasLostTest = false;
   #status: "running" | "paused" | "ended" = "running";
 
-  constructor(count: number, turn: JudgingTurn | undefined) {
+  constructor(count: number, turn: JudgingTurn | undefined, membersMax: number = Number.POSITIVE_INFINITY) {
+    this.#helpersMax = membersMax - 1;
     this.#count = count;
     this.#turn = turn;
     this.#add((turn?.checkpoint as readonly FinishedTest[] | undefined) ?? []);
@@ -56,9 +58,10 @@ export class SharedTests {
     return done > this.resumedAt && !this.hasEnded;
   }
 
-  /** How many tests further processes could start now. */
+  /** How many tests further processes could start now, up to the number of helpers that the job may have. */
   get spareCount(): number {
-    return this.#status === "running" && !this.isQuick ? [...this.#spareTests()].length : 0;
+    if (this.#status !== "running" || this.isQuick) return 0;
+    return Math.min(this.#helpersMax, [...this.#spareTests()].length);
   }
 
   /** What a judge error of the job's own process stands for. A real one in the quick lane happens again in a slot. */

@@ -8,6 +8,7 @@ import {
   LANGUAGES,
 } from "../../model/index.ts";
 import type { JudgingPause } from "../../model/judging-turn.ts";
+import type { Problem } from "../../model/problem.ts";
 import type { Sandbox, TurnResult } from "../../../sandbox/index.ts";
 import { programLanguagesOf } from "../../../sandbox/packs/using/index.ts";
 import type { Judge } from "../driver/index.ts";
@@ -49,6 +50,7 @@ export function judgeWith(
   sandbox: () => Promise<Sandbox>,
   library: ProblemLibrary,
   canJudge: (language: Language) => boolean = () => true,
+  slotsFor: (problem: Problem) => number | undefined = () => undefined,
 ): Judge {
   const testSandbox = selfTestOf(sandbox);
   const attempt = async (
@@ -68,6 +70,7 @@ export function judgeWith(
         const fault = await testSandbox();
         if (fault !== undefined) return { type: "abstained", reason: fault };
       }
+      const workersMax = slotsFor(problem);
       result = await (await sandbox()).judge(
         {
           language: request.language,
@@ -78,7 +81,7 @@ export function judgeWith(
           tests: "all",
           turn: request.turn,
         },
-        { signal, onProgress: ({ done, total }) => onProgress(done, total) },
+        { signal, workersMax, onProgress: ({ done, total }) => onProgress(done, total) },
       );
       if (result.pause !== undefined) return result.pause;
       if (result.verdict === "JE" && !(await verify())) return "damaged";

@@ -39,12 +39,13 @@ import { StoredResults } from "./stored-results.ts";
 import { type StoredContest, storedContest } from "./stored-contest.ts";
 import { ProblemAccess, type TestsWanted, type TestsWork } from "./problem-access.ts";
 import { type Enroller, serveEnrollment } from "../enrollment/index.ts";
-import { type Settings, SettingsError } from "../config/index.ts";
+import { hasAutomaticSlots, type Settings, SettingsError } from "../config/index.ts";
 import { SLOTS_MAX } from "../../model/messages/registration.ts";
 import type { Escrow } from "../escrow/index.ts";
 import type { Tracing } from "../tracing/index.ts";
 import { DamageReport } from "./damage.ts";
 import { storedProfile } from "./judge-record.ts";
+import { type Hardware, readHardware, slotsInMemory } from "./slots.ts";
 import { warmUp } from "./warm-up.ts";
 import { CopyWatch } from "./copy-watch.ts";
 
@@ -84,6 +85,8 @@ export class RunningNode {
   readonly #notices: NoticeHub;
   readonly #logger: Logger;
   readonly #onArrival: NodeOptions["onMessage"];
+  /** As it was at the start. Undefined once the owner has chosen a number of slots. */
+  #hardwareOfSlots: Hardware | undefined;
   #rejection: string | null = null;
   #warmUp: AbortController | undefined;
 
@@ -138,7 +141,14 @@ export class RunningNode {
       () => this.manifest()?.checkedRuns !== false || this.practice.areTestsReleased(),
     );
     this.#results = new StoredResults(machine);
-    const judge = judgeWith(sandbox, library, (language) => this.#packs.canJudge(language));
+    const hasAutomatic = hasAutomaticSlots(options.settings);
+    this.#hardwareOfSlots = hasAutomatic ? (options.hardware ?? readHardware()) : undefined;
+    const judge = judgeWith(
+      sandbox,
+      library,
+      (language) => this.#packs.canJudge(language),
+      ({ limits }) => this.#fitSlots(limits.memoryMiB),
+    );
     const alterOutcome = options.alterOutcome ?? ((_request, outcome) => outcome);
     this.#driver = new Driver({
       machine: this.#results,
@@ -308,6 +318,21 @@ export class RunningNode {
     // A node that started without slots has registered no languages, and a pool of containers cannot grow.
     if (slots > atStart && (atStart === 0 || this.profile.sandbox === "docker"))
       throw new SettingsError(`this node started with --slots ${atStart}; restart it with --slots ${slots}`);
+    this.#hardwareOfSlots = undefined;
+    await this.#changeSlots(slots);
+  }
+
+  /** Lowers automatic slots for a problem's memory limit, which the manifest does not state. Returns their number. */
+  #fitSlots(limitMiB: number): number {
+    const fitting = this.#hardwareOfSlots === undefined ? this.slots : slotsInMemory(this.#hardwareOfSlots, limitMiB);
+    if (fitting >= this.slots) return this.slots;
+    this.#logger.info({ slots: fitting, limitMiB }, "fewer slots fit into memory at this problem's limit");
+    // If the node is busy, the next evaluation tries again.
+    this.#changeSlots(fitting).catch(() => undefined);
+    return fitting;
+  }
+
+  async #changeSlots(slots: number): Promise<void> {
     (await this.#sandbox()).resize?.(Math.max(1, slots));
     await new Promise((resolve, reject) => {
       const command = { type: "set-slots", slots };

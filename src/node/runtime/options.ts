@@ -8,6 +8,7 @@ import type { NetworkCounters } from "../network/index.ts";
 import type { OrganizedContest } from "../organizer/index.ts";
 import type { Store } from "../store/index.ts";
 import type { Logger } from "./logging.ts";
+import type { Hardware } from "./slots.ts";
 
 export interface NodeOptions {
   readonly settings: Settings;
@@ -27,6 +28,8 @@ export interface NodeOptions {
   readonly isReadOnly?: boolean;
   /** Overrides the protocol's timers, so that benchmarks can run a node faster. */
   readonly timing?: ParticipantConfig["timing"];
+  /** For tests: replaces this machine's cores and memory. */
+  readonly hardware?: Hardware | undefined;
   readonly sandbox: () => Promise<Sandbox>;
   /** For tests and measurements: sees every message that arrives, directly or by gossip. */
   readonly onMessage?: (message: SignedMessage) => void;

@@ -54,7 +54,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
   const isJudge = isJudgeToken(options.token) && options.role !== "sage";
   const role = isJudge ? "observer" : options.role;
   // An observer is never asked to judge, until its owner signs in as a team.
-  const slots = slotsFor(settings, isJudge || role === "sage" || role === "juror");
+  const slots = slotsFor(settings, isJudge || role === "sage" || role === "juror", options.hardware);
   if (options.isReadOnly !== true) sandbox.resize?.(Math.max(1, slots));
   // The packs of a contest come with it, so a language counts whether or not its pack is installed here.
   const judged = [...sandbox.profile.languages, ...packLanguagesOf(sandbox.profile)];

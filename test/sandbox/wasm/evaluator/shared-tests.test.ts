@@ -61,3 +61,12 @@ test("shared tests: a turn is over before its first test: it still runs one, so 
   new SharedTests(2, { ms: 0 }).ask(member, { needed: 0, ranMs: 1, finished: [] });
   assert.deepEqual(replies, [{ type: "run", test: 0 }]);
 });
+
+test("shared tests: its node has fewer slots than the sandbox has workers: only those help", () => {
+  const spareWith = (slots) => {
+    const shared = new SharedTests(COUNT, undefined, slots);
+    shared.ask({ isHelper: false, mustLeave: () => false, reply() {} }, { needed: 0, ranMs: 0, finished: [] });
+    return shared.spareCount;
+  };
+  assert.deepEqual([1, 3, undefined].map(spareWith), [0, 2, COUNT - 1]);
+});
