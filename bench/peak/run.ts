@@ -18,6 +18,8 @@ export interface Plan extends Setup {
 
 export interface Climbed {
   readonly sustainedPerSecond: number;
+  /** No step has failed, so the rate may be higher, and three times it may be too little overload. */
+  readonly isLowerBound: boolean;
   /** For one verdict: of the leader, and of all nodes with the host. */
   readonly leaderCpuMs: number;
   readonly nodesCpuMs: number;
@@ -34,7 +36,7 @@ const report = (line: object): Promise<unknown> => new Promise((resolve) => void
 const contest = await startContest(plan, (stage) => report({ stage }));
 
 /** Raises the rate until a step fails, and then halves the gap. */
-async function climb(from: number): Promise<Step | undefined> {
+async function climb(from: number): Promise<{ readonly best: Step | undefined; readonly failedRate: number }> {
   let best: Step | undefined;
   let failedRate = Infinity;
   for (let index = 0, rate = from; index < plan.steps; index += 1) {
@@ -45,15 +47,16 @@ async function climb(from: number): Promise<Step | undefined> {
     else failedRate = rate;
     rate = best === undefined ? rate / GROWTH : Math.min(GROWTH * best.perSecond, (best.perSecond + failedRate) / 2);
   }
-  return best;
+  return { best, failedRate };
 }
 
 const warmRate = await warmUp(contest, plan.warmUpSeconds);
 await report({ warmUpPerSecond: warmRate });
-const best = plan.sustained === undefined ? await climb(plan.from ?? warmRate) : undefined;
+const { best, failedRate } = plan.sustained === undefined ? await climb(plan.from ?? warmRate) : {};
 const sustained = plan.sustained ?? Math.min(best?.perSecond ?? 0, best?.judgedPerSecond ?? 0);
 await report({
   sustainedPerSecond: sustained,
+  isLowerBound: failedRate === Infinity,
   leaderCpuMs: best?.cpuMsPerVerdict.leader ?? Number.NaN,
   nodesCpuMs: best?.cpuMsPerVerdict.nodes ?? Number.NaN,
   idleVerdictMs: await idleVerdictMs(contest),
