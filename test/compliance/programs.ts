@@ -45,7 +45,7 @@ export const PROGRAMS: Readonly<Record<Behaviour, Sources>> = {
   loop: {
     c: "// @FAKE@ loop\nint main(void) { volatile unsigned x = 0; for (;;) x = x + 1; }\n",
     cpp: "// @FAKE@ loop\nint main() { volatile unsigned x = 0; for (;;) x = x + 1; }\n",
-    python3: "# @FAKE@ loop\nwhile True:\n    pass\n",
+    python3: "# @FAKE@ loop\nx = 0\nwhile True:\n    x += 1\n",
     javascript: "// @FAKE@ loop\nfor (;;);\n",
     ...LOOP,
   },

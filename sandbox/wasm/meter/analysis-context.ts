@@ -1,5 +1,6 @@
 /** What the code that analyzes a function knows about the whole module. */
 import type { CostTable } from "./cost-table.ts";
+import type { IdleLoopOptions } from "./idle-loop.ts";
 import type { Hints, ManagedOptions } from "./managed.ts";
 import type { ModuleShape } from "./module-shape.ts";
 import type { PlanBuffer } from "./plan.ts";
@@ -20,5 +21,6 @@ export interface AnalysisContext {
   readonly safe: Uint8Array | undefined;
   readonly testsNull: boolean;
   readonly prepays: boolean;
+  readonly idleLoops?: IdleLoopOptions | undefined;
   readonly accounts: RegionAccounts | undefined;
 }

@@ -351,14 +351,18 @@ export class FunctionAnalyzer {
         return this.#flow.close();
       case OP.end:
         return this.#flow.close();
-      case OP.br:
-        this.#flow.branch(reader.u32(), this.#flow.frames.length);
+      case OP.br: {
+        const label = reader.u32();
+        if (label === 0) this.#flow.endIfIdle(opcode, offset);
+        this.#flow.branch(label, this.#flow.frames.length);
         return this.#flow.die();
+      }
       case OP.brIf: {
         const label = reader.u32();
         if (this.#flow.decidesLoop(label))
           plans.regionCosts[this.#flow.region]! += this.#loopBranchCost - this.#costs.plain[opcode]!;
         if (label === 0 && this.#flow.prepayIfCounted(this.#recent)) this.#accesses.needs.count = true;
+        if (label === 0) this.#flow.endIfIdle(opcode, offset);
         this.#flow.branch(label, this.#flow.frames.length);
         return this.#flow.startRegion();
       }

@@ -12,6 +12,7 @@ import type { AnalysisContext } from "./analysis-context.ts";
 import { countedLoop, independentRounds, type RecentInstructions } from "./counted-loop.ts";
 import { skipDead } from "./dead-code.ts";
 import { EntryCheck } from "./entry-check.ts";
+import { type IdleLoopOptions, isIdle } from "./idle-loop.ts";
 import { readBlockType } from "./immediates.ts";
 import type { ManagedOptions } from "./managed.ts";
 import type { ModuleShape } from "./module-shape.ts";
@@ -20,6 +21,8 @@ import { EDIT, type PlanBuffer } from "./plan.ts";
 
 interface Frame {
   readonly opcode: number;
+  /** The offset of its first instruction. */
+  readonly start: number;
   readonly entryRegion: number;
   /** Operand heights: below the frame's parameters, and after its end. */
   readonly baseHeight: number;
@@ -59,6 +62,7 @@ export class ControlFlow {
   readonly #iterationCost: number;
   readonly #steadyPercent: number;
   readonly #prepays: boolean;
+  readonly #idleLoops: IdleLoopOptions | undefined;
   #reader: Reader = new Reader(new Uint8Array(0));
   #height = 0;
 
@@ -69,6 +73,7 @@ export class ControlFlow {
     this.#iterationCost = context.costs.instructions.iteration;
     this.#steadyPercent = context.costs.steadyPercent;
     this.#prepays = context.prepays;
+    this.#idleLoops = context.idleLoops;
   }
 
   /** Starts a function. */
@@ -134,9 +139,19 @@ export class ControlFlow {
     return true;
   }
 
+  /** Called after a branch to the innermost frame, which is at `offset`. */
+  endIfIdle(opcode: number, offset: number): void {
+    const frame = this.frames.at(-1)!;
+    // A loop's parameters can change from one iteration to the next.
+    if (this.#idleLoops === undefined || frame.opcode !== OP.loop || frame.paramCount > 0) return;
+    if (isIdle(this.#shape, frame.start, offset, this.#idleLoops))
+      this.#plans.addEdit(EDIT.repeatIdle, offset, this.#reader.offset, opcode);
+  }
+
   #push(opcode: number, paramCount: number, resultCount: number): void {
     this.frames.push({
       opcode,
+      start: this.#reader.offset,
       entryRegion: this.region,
       baseHeight: this.#height - paramCount,
       paramCount,

@@ -167,6 +167,9 @@ export class FunctionEmitter {
       case EDIT.prepay:
         this.#prepay(plans.countedLoops[argument]!);
         break;
+      case EDIT.repeatIdle:
+        this.#repeatIdle(argument === OP.brIf);
+        break;
       case EDIT.nothing:
       case EDIT.drop:
         break;
@@ -354,6 +357,17 @@ export class FunctionEmitter {
     out.byte(OP.i64Sub);
     this.#body.setFuel();
     this.#body.stopIfOut();
+  }
+
+  /** The loop's own check then stops the run, so a stack trace names the same place. */
+  #repeatIdle(isConditional: boolean): void {
+    const out = this.#out;
+    if (isConditional) out.ops(OP.if, EMPTY_BLOCK);
+    out.byte(OP.i64Const);
+    out.signed(-1);
+    this.#body.setFuel();
+    out.ops(OP.br, Number(isConditional));
+    if (isConditional) out.byte(OP.end);
   }
 
   /** With a count on top of the stack: charges for it and leaves it there. */

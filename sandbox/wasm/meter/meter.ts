@@ -8,6 +8,7 @@ import { type Convention, conventionOf } from "./conventions.ts";
 import { FunctionEmitter } from "./emission.ts";
 import type { EmissionContext } from "./emission-context.ts";
 import { beyondBound, malformed, unsupported } from "../binary/errors.ts";
+import type { IdleLoopOptions } from "./idle-loop.ts";
 import { inlineRecursion } from "./inlining.ts";
 import { type Hints, importsWithModel, importsWithState, type ManagedOptions } from "./managed.ts";
 import { type ModuleShape, readModuleShape } from "./module-shape.ts";
@@ -99,6 +100,8 @@ export interface MeterOptions {
   readonly testsNull?: boolean;
   /** Charge counted loops in advance (default). A run that completes costs the same either way. */
   readonly prepays?: boolean;
+  /** End a run as soon as it repeats an idle loop (`idle-loop.ts`), unless it has a profile. It costs the same. */
+  readonly idleLoops?: IdleLoopOptions;
   /** Return `origins`. */
   readonly traces?: boolean;
   readonly profile?: ProfileOptions;
@@ -155,6 +158,7 @@ export function meterModule(original: Uint8Array, options: MeterOptions = {}): M
     caches: options.caches ?? true,
     managed,
     hints: options.hints,
+    idleLoops: profile === undefined ? options.idleLoops : undefined,
   });
   let free: FunctionAnalyzer | undefined;
   const functions = analyzeFunctions(shape, (index, start, end) => {

@@ -55,6 +55,8 @@ export const EDIT = {
   guard: 23,
   /** Guard the bulk instruction at `from` against null; `argument`: 1 if it has a source address too. */
   guardBulk: 24,
+  /** The branch in `[from, to)` repeats an idle loop, and takes all the fuel; `argument`: its opcode. */
+  repeatIdle: 25,
 } as const;
 
 /** The operand that is above an access's address on the stack. */

@@ -14,7 +14,7 @@ const MODULE_BYTES_MAX = 48 * 1024 * 1024;
 const WARMING_ROUNDS = 10;
 
 export function programMeterOptions(): MeterOptions {
-  return { fixedPrices: fixedPrices(), nullBytes: NULL_BYTES, safeAccesses };
+  return { fixedPrices: fixedPrices(), nullBytes: NULL_BYTES, safeAccesses, idleLoops: {} };
 }
 
 /** Warms up the meter with an ordinary module before a user waits for it. */

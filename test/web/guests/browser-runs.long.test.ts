@@ -72,7 +72,7 @@ test("page: a guest runs programs in their own browser", { skip: NO_BROWSER }, a
     await run("a = 1\nprint(a // 0)", "1 of 1 samples failed.");
     await ada.locator(".explanation").getByText("main.py:2").waitFor();
     await checkView(ada, "in-browser");
-    await run("while True: pass");
+    await run("x = 0\nwhile True: x += 1");
     await ada.getByRole("button", { name: "Stop", exact: true }).click();
     await ada.getByText("Stopped.").waitFor();
     await run(SUM, "All samples passed.");

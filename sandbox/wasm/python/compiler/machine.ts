@@ -1,9 +1,9 @@
 /** The runtime and the table of compiled code that belong to one instance of CPython. */
 import { drop, i32 } from "../../binary/code.ts";
 import { withOptimizedCode } from "../../interpreter/tiering.ts";
-import { METER_EXPORT, meterModule } from "../../meter/index.ts";
+import { METER_EXPORT, meterModule, type MeterOptions } from "../../meter/index.ts";
 import { sha256 } from "../../sha256.ts";
-import { HOOK, TABLE_ENTRIES } from "./layout.ts";
+import { HOOK, STATE, TABLE_ENTRIES } from "./layout.ts";
 import {
   callUnit,
   type FunctionCode,
@@ -27,8 +27,11 @@ const CACHE_MODEL = "state.2.1";
 /** The tests of one submission mostly compile the same code. */
 const MODULES_KEPT = 32;
 
+/** Ending idle loops changes no cost, so it is not among the options in the judge profile. */
+const METERING: MeterOptions = { ...METER_OPTIONS, idleLoops: { tally: STATE.saved } };
+
 const compile = (bytes: Uint8Array): WebAssembly.Module =>
-  new WebAssembly.Module(meterModule(bytes, METER_OPTIONS).bytes as Uint8Array<ArrayBuffer>);
+  new WebAssembly.Module(meterModule(bytes, METERING).bytes as Uint8Array<ArrayBuffer>);
 
 const ALL_HOOKS = { ...HOOKS, ...ENTRY_HOOKS };
 
