@@ -9,6 +9,7 @@ const LANE_WAIT_MAX_MS = 10_000;
 const DEBT_WAIT_MAX_MS = 60_000;
 
 type Lane = Map<NodeId, string[]>;
+type JobFilter = (job: EvaluationJob) => boolean;
 export type Waiting = readonly [string, EvaluationJob];
 
 /** A job starts in the first lane, because the block that makes it a background task may still be on its way. */
@@ -21,32 +22,34 @@ export function addJob({ evaluator }: Live, id: string, job: EvaluationJob): voi
 /**
  * Live tasks go before rejudgings, practice and disputes, unless those have waited long. Within a lane, participants
  * take turns, so one that submits a lot delays no one else (§6.2). Only the heads of the lanes are looked at.
+ * @param mayStart if it refuses a submitter's next job, that submitter is passed over.
  */
-export function fairest(live: Live, now: Instant): Waiting | undefined {
+export function fairest(live: Live, now: Instant, mayStart: JobFilter = () => true): Waiting | undefined {
   const { lanes, lastServed } = live.evaluator;
   for (const lane of lanes) if (lastServed !== null) moveToBack(lane, lastServed);
   // This moves up the jobs that have waited long enough.
-  for (let index = lanes.length - 1; index > 0; index -= 1) headOf(live, index, now);
+  for (let index = lanes.length - 1; index > 0; index -= 1) headOf(live, index, now, mayStart);
   for (const index of lanes.keys()) {
-    const head = headOf(live, index, now);
+    const head = headOf(live, index, now, mayStart);
     if (head !== undefined) return head;
   }
   return undefined;
 }
 
 /** The first job that belongs in a lane. Those before it have left the queue, or are moved to their own lanes. */
-function headOf(live: Live, index: number, now: Instant): Waiting | undefined {
+function headOf(live: Live, index: number, now: Instant, mayStart: JobFilter): Waiting | undefined {
   const { lanes, queue } = live.evaluator;
   const lane = lanes[index] as Lane;
   for (const [submitter, ids] of lane) {
     for (; ids[0] !== undefined; ids.shift()) {
       const job = queue.get(ids[0]);
       if (job === undefined || job.pause !== undefined) continue;
+      if (!mayStart(job)) break;
       const wanted = laneOf(live, job, now);
       if (wanted === index) return [ids[0], job];
       join(lanes, wanted, [ids[0], job]);
     }
-    lane.delete(submitter);
+    if (ids.length === 0) lane.delete(submitter);
   }
   return undefined;
 }

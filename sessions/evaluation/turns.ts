@@ -3,6 +3,7 @@
  * least time continues. A running test cannot be paused, so while long work holds every slot, one more evaluation runs
  * in the *quick lane*, which interrupts long tests.
  */
+import { isDecidedAlone } from "../../src/ledger/secrecy/route.ts";
 import { DISPUTE_PANEL, type Instant, type NodeId } from "../../src/model/index.ts";
 import type { JudgingTurn } from "../../src/model/judging-turn.ts";
 import type { EvaluationJob, Live, Machine } from "../state.ts";
@@ -28,6 +29,8 @@ const BACKGROUND_RANKS = 2;
 const WAIT_FACTOR_MAX = 16;
 /** Bounds the checkpoints in memory. Beyond it, no new job starts until one has finished. */
 const PAUSED_MAX = 256;
+/** Half of that room is kept for submitters with fewer long jobs than this, so that a few cannot take it all. */
+const MANY_LONG_JOBS = 4;
 
 export interface NextTurn {
   readonly id: string;
@@ -93,7 +96,23 @@ function quickTestMsOf({ pause }: EvaluationJob): number | undefined {
 }
 
 function firstNew(live: Live, now: Instant): Waiting | undefined {
-  return live.evaluator.paused.size < PAUSED_MAX ? fairest(live, now) : undefined;
+  const { paused } = live.evaluator;
+  if (paused.size >= PAUSED_MAX) return undefined;
+  const heavy = heavySubmitters([...paused.values()].map(({ submitter }) => submitter));
+  // The leader holds back a trusted judge's tasks itself. One that waited here would take the place of the next.
+  return fairest(
+    live,
+    now,
+    ({ task, submitter }) => !heavy.has(submitter) || isDecidedAlone(live.ledger, task.cluster),
+  );
+}
+
+/** Those whose new jobs must wait for their long ones. @param submitters has an entry for each long job. */
+export function heavySubmitters(submitters: readonly NodeId[]): ReadonlySet<NodeId> {
+  if (submitters.length < PAUSED_MAX / 2) return new Set();
+  const counts = new Map<NodeId, number>();
+  for (const submitter of submitters) counts.set(submitter, (counts.get(submitter) ?? 0) + 1);
+  return new Set([...counts].filter(([, count]) => count >= MANY_LONG_JOBS).map(([submitter]) => submitter));
 }
 
 /** The waiting job of the best rank. Within a rank, it is the one that paused first. */

@@ -21,6 +21,7 @@ import { notify, send } from "../effects.ts";
 import { judgingTimeoutMs, noteJudgingTime, noteWork } from "../evaluation/hung-judges.ts";
 import { lookAgainMs } from "../evaluation/shortage.ts";
 import { submissionIn, taskId } from "../evaluation/task.ts";
+import { heavySubmitters } from "../evaluation/turns.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
 import { canJudge, type Judge, onlineJudges } from "./online-judges.ts";
@@ -119,6 +120,11 @@ function longTasksOf({ tasks }: JudgeQueue): Map<NodeId, number> {
   return counts;
 }
 
+function submittersOfLongTasks({ ledger }: Live, { tasks }: JudgeQueue): readonly NodeId[] {
+  const long = [...tasks].filter(([, { isLong }]) => isLong);
+  return long.flatMap(([id]) => ledger.submissions.get(submissionIn(id))?.submitter ?? []);
+}
+
 function isBackgroundTask({ ledger }: Live, { task }: Awaited): boolean {
   return task.cluster === DISPUTE_PANEL || ledger.administration.inWork.has(task.submission);
 }
@@ -161,7 +167,9 @@ function nextTask(
 ): (Awaited & { readonly judge: Judge; readonly message: SignedMessage }) | undefined {
   if (free.length === 0) return undefined;
   let skipped = 0;
-  for (const id of queue.line) {
+  const heavy = heavySubmitters(submittersOfLongTasks(live, queue));
+  // Their tasks must not use up the skips, or everyone behind them would wait.
+  for (const id of queue.line.candidates(free.some(hasSlot) ? new Set() : heavy)) {
     const submission = live.ledger.submissions.get(id);
     const awaited = submission && awaitedOf(live, submission);
     if (awaited === undefined || queue.tasks.get(awaited.id)?.judge != null) {
@@ -170,12 +178,14 @@ function nextTask(
     }
     const message = live.bodies.get(id);
     // Otherwise every busy judge would end up with a copy of each long task, or with a whole rejudging.
-    const needsSlot = queue.tasks.get(awaited.id)?.isLong === true || isBackgroundTask(live, awaited);
+    const isLong = queue.tasks.get(awaited.id)?.isLong === true;
+    const needsSlot = isLong || isBackgroundTask(live, awaited) || heavy.has(awaited.submission.submitter);
     const able = free.filter((judge) => isUntried(queue, judge, awaited) && (!needsSlot || hasSlot(judge)));
     // A dispute goes to another machine than the one that judged, if there is one.
     const judge = able.find(([node]) => submission?.verdict?.voters.includes(node) !== true) ?? able[0];
     if (message !== undefined && judge !== undefined) return { ...awaited, judge, message };
-    skipped += 1;
+    // Overdue tasks head the line while their judge still holds them, and there are only as many as judges hold.
+    if ((queue.tasks.get(awaited.id)?.overdue.size ?? 0) === 0) skipped += 1;
     if (skipped >= skipsMax) break;
   }
   return undefined;

@@ -36,13 +36,13 @@ export class WaitingLine {
     this.#served.set(submitter, rest);
   }
 
-  /** The candidates for the next turn, best first. */
-  *[Symbol.iterator](): Generator<Hash> {
+  /** The candidates for the next turn, best first. The live tasks of `passedOver` keep their places. */
+  *candidates(passedOver: ReadonlySet<NodeId>): Generator<Hash> {
     yield* this.#overdue;
     for (const turns of [this.#newcomers, this.#served]) {
       for (const [submitter, ids] of turns) {
         if (ids.size === 0) turns.delete(submitter);
-        yield* ids;
+        if (!passedOver.has(submitter)) yield* ids;
       }
     }
     yield* this.#background;
