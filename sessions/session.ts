@@ -63,7 +63,7 @@ export function onMapLogged(m: Machine, live: Live, session: number): void {
   const view = live.sessions[0];
   if (view === undefined || view.session < session) return;
   const drawn = mapOf(live.ledger.maps, view.session);
-  if (drawn !== undefined && drawn !== view.drawn) enter(m, live, view.session, false);
+  if (drawn !== undefined && drawn.key !== view.drawn.key) enter(m, live, view.session, false);
 }
 
 /** The inputs are logged a while before the session starts. */

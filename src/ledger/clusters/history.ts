@@ -30,6 +30,8 @@ interface Anchor {
 }
 
 export interface SessionMap {
+  /** Equal for maps drawn from the same inputs. The objects may differ, because the cache of maps is bounded. */
+  readonly key: string;
   readonly map: ClusterMap;
   /** For each cluster, the languages that a majority of its members can judge. */
   readonly languages: readonly ReadonlySet<string>[];
@@ -248,7 +250,7 @@ export function mapOf(history: MapHistory, session: number): SessionMap | undefi
   const { clusterSize, keepRegions, evaluators, judgeProfile } = history.manifest;
   const members = latecomers.length === 0 ? history.roster.members : withLateJoiners(history.roster, latecomers);
   const map = drawClusters({ beacon, members, away, clusterSize, keepRegions, evaluators, judgeProfile });
-  const drawn = { map, languages: map.clusters.map((cluster) => languagesOf(history, cluster)) };
+  const drawn = { key, map, languages: map.clusters.map((cluster) => languagesOf(history, cluster)) };
   if (sharedMaps.size >= SHARED_MAX) sharedMaps.clear();
   sharedMaps.set(key, drawn);
   return drawn;

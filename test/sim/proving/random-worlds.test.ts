@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { drawScenario, idealKeys, plainScenario, realKeys, runScenario } from "../../../sim/index.ts";
+import { mapOf } from "../../../src/ledger/clusters/history.ts";
 import { fastSigner, fastVerifier } from "../../../src/node/identity/fast-crypto.ts";
 
 /** Few: thousands are run by `npm run test:long` and `dikast sim test`. */
@@ -38,6 +39,20 @@ describe("simulator: random worlds", () => {
       runScenario(scenario, { keys: idealKeys(scenario.seed), isPlain, sharesLedgers: !isPlain }),
     );
     assert.equal(plain?.traceHash, shared?.traceHash);
+  });
+
+  it("the process's cache of cluster maps is emptied during a run: equal trace hashes", () => {
+    const scenario = drawScenario(1);
+    const emptyCache = ({ contest }) => ({
+      name: "empties the cache",
+      survivesForks: true,
+      noticed(host, { type }) {
+        const maps = type === "session-started" ? contest.stateOf(host)?.live?.ledger.maps : undefined;
+        for (let session = 100; maps !== undefined && session < 165; session += 1) mapOf(maps, session);
+      },
+    });
+    const [undisturbed, disturbed] = [[], [emptyCache]].map((checkers) => runScenario(scenario, { checkers }));
+    assert.equal(disturbed.traceHash, undisturbed.traceHash);
   });
 
   for (const participants of [5, 60]) {
