@@ -324,6 +324,8 @@ export interface Forks {
   readonly fetches: Map<NodeId, BranchFetch>;
   /** log/merging */
   expected: { readonly until: number; readonly submissions: ReadonlySet<Hash> } | null;
+  /** log/merging */
+  droppedCouncils: { readonly until: number; readonly councils: LogHistory["councils"] } | null;
   /** evaluation/dropped-results */
   readonly results: Map<string, Statement>;
   /** The first differing block of each fork that this node has verified. */

@@ -58,6 +58,7 @@ export function newLive(
       fetches: new Map(),
       reviewed: new Set(),
       expected: null,
+      droppedCouncils: null,
       results: new Map(),
       seen: [],
     },

@@ -1,4 +1,5 @@
 /** A sage signs the facts of a losing branch, and gets them into the log (protocol.md §5, "Forks"). */
+import type { LogHistory } from "../../src/ledger/forks.ts";
 import { codec, decodeBody, type Hash, type Instant, type SignedMessage } from "../../src/model/index.ts";
 import { type Fact, fact, FACTS_MAX, MERGE_BYTES_MAX, MERGE_KIND } from "../../src/model/messages/merge.ts";
 import type { Live, Machine } from "../state.ts";
@@ -45,10 +46,25 @@ export function nextMergePart({ requests }: Machine): Hash | undefined {
 const MERGE_WAIT_MIN_MS = 10_000;
 const MERGE_WAIT_DEAD_PERIODS = 4;
 
+function mergeWaitMs(m: Machine): number {
+  return Math.max(MERGE_WAIT_MIN_MS, MERGE_WAIT_DEAD_PERIODS * m.timing.deadMs);
+}
+
 /** This node has left a branch that a sage was on, so that sage is about to merge these submissions. */
 export function expectMerge(m: Machine, { forks }: Live, submissions: Iterable<Hash>): void {
-  const waitMs = Math.max(MERGE_WAIT_MIN_MS, MERGE_WAIT_DEAD_PERIODS * m.timing.deadMs);
-  forks.expected = { until: m.now + waitMs, submissions: new Set(submissions) };
+  forks.expected = { until: m.now + mergeWaitMs(m), submissions: new Set(submissions) };
+}
+
+/**
+ * This sage believes the times of a losing branch. A council that only that branch had may have attested submissions
+ * which never got a receipt there, and the log cannot verify that proof. For a short time, the sage therefore does.
+ */
+export function believeCouncils(m: Machine, { forks }: Live, councils: LogHistory["councils"]): void {
+  forks.droppedCouncils = { until: m.now + mergeWaitMs(m), councils };
+}
+
+export function believedCouncils(m: Machine, { forks: { droppedCouncils } }: Live): LogHistory["councils"] {
+  return droppedCouncils !== null && m.now < droppedCouncils.until ? droppedCouncils.councils : [];
 }
 
 /** Sent now, the submission would get a late time until the merge, and might be judged without its freeze. */

@@ -1,5 +1,6 @@
 /** Carries what matters from the losing branch of a fork into the log that counts (protocol.md §5, "Forks"). */
 import { hiddenFrom } from "../../src/ledger/administration/orders.ts";
+import { recentCouncils } from "../../src/ledger/attestation.ts";
 import { takesPart } from "../../src/ledger/clusters/history.ts";
 import { factsOf, isAutomatic, missingFacts } from "../../src/ledger/merge/facts.ts";
 import type { Ledger } from "../../src/ledger/state.ts";
@@ -32,7 +33,7 @@ import { accuse } from "../evidence/accusation.ts";
 import type { Live, Machine } from "../state.ts";
 import { hold, isAttestor } from "../submissions/attesting.ts";
 import { keepSubmission } from "../submissions/outbox.ts";
-import { expectMerge, signMerge } from "./merging.ts";
+import { believeCouncils, expectMerge, signMerge } from "./merging.ts";
 import { resendCommands } from "./resending.ts";
 import { keepFact } from "../unlogged/set.ts";
 
@@ -100,6 +101,7 @@ function roleOf(m: Machine, live: Live, { ledger }: LostBranch): Role {
 }
 
 function merge(m: Machine, live: Live, branch: LostBranch, facts: readonly Fact[]): void {
+  if (branch.isBelieved) believeCouncils(m, live, recentCouncils(branch.ledger, branch.blocks.at(-1)?.at ?? m.now));
   if (!needsMerge(m, live, branch, facts)) return;
   // Contestants could gain from a false time on a submission or a start. Everything else is merged in any case.
   const isDoubtful = (fact: Fact): boolean => !branch.isBelieved && (fact.type === "receipt" || isStart(fact));

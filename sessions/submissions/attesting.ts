@@ -27,7 +27,7 @@ import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
 import type { Attested } from "./state.ts";
 import { isPracticeFull, validateSubmission } from "./admissible.ts";
-import { isBeingMerged } from "../log/merging.ts";
+import { believedCouncils, isBeingMerged } from "../log/merging.ts";
 import { hasReminders, isRush, logShowsRush, remind, slowBackOff, SWEEP_MS, sweepWithin } from "./rush.ts";
 import { holdMsMax } from "./window.ts";
 
@@ -121,12 +121,14 @@ export function restoreAttested(m: Machine, live: Live, key: string, value: Uint
 export function onAttestation(m: Machine, live: Live, { submission }: Attestation, message: SignedMessage): Validity {
   const { ledger, leading } = live;
   const { signer } = message;
-  const wasOnCouncil = recentCouncils(ledger, m.now).some(({ council }) => council.includes(signer));
+  const councils = [...recentCouncils(ledger, m.now), ...believedCouncils(m, live)];
+  const wasOnCouncil = councils.some(({ council }) => council.includes(signer));
   if (!isAttestor(live, signer) && !wasOnCouncil) return ignore("not-an-attestor");
   const item = m.outbox.get(submission);
   if (item === undefined && live.attested.get(submission)?.submission == null) {
     if (leading === null) return ignore("not-mine");
     merge(m, live, submission, [message]);
+    adoptDroppedProof(m, live, submission);
     sweepWithin(m, live.attested, ATTESTED_TIMER, m.timing.retryMinMs);
     return ACCEPT;
   }
@@ -138,6 +140,7 @@ export function onAttestation(m: Machine, live: Live, { submission }: Attestatio
   if (known !== undefined && timeOf(known) <= timeOf(message)) return ACCEPT;
   const before = provenTime(m, live, submission);
   hold(m, live, submission, [message]);
+  adoptDroppedProof(m, live, submission);
   const at = provenTime(m, live, submission);
   if (item === undefined || before !== undefined || at === undefined) return ACCEPT;
   // The submitter already knows a better time if the receipt is earlier.
@@ -145,6 +148,16 @@ export function onAttestation(m: Machine, live: Live, { submission }: Attestatio
     notify(m, { type: "submission-attested", submission, at });
   if (!isRush(m, live)) shareProof(m, live, live.attested.get(submission) as Attested);
   return ACCEPT;
+}
+
+/** A sage turns the proof of a losing branch's council into its own attestation, which the log can verify. */
+function adoptDroppedProof(m: Machine, live: Live, id: Hash): void {
+  const councils = believedCouncils(m, live);
+  const held = live.attested.get(id);
+  if (councils.length === 0 || held === undefined) return;
+  const at = attestedTime(live.ledger, id, held.attestations.values(), m.now, councils) as Instant | undefined;
+  if (at !== undefined && at < (provenTime(m, live, id) ?? Number.POSITIVE_INFINITY))
+    hold(m, live, id, [signed(m, "attestation", { submission: id, at })]);
 }
 
 /**

@@ -57,6 +57,25 @@ describe("simulator: faults that campaigns found", () => {
     });
   }
 
+  it("a time that only the losing branch's council attested still counts", () => {
+    const s = begin({ participants: 8, councilSize: 3, timing: { ...TIMING, recoveryMs: 40_000 } });
+    const [replaced, member, last] = s.far;
+    s.cutUntil(100, [0, s.near[0]]);
+    s.world.crash(replaced);
+    s.until(50);
+    assert.ok(!s.ledger(member).council.includes(s.id(replaced)));
+    // Only the new council still has a majority that can attest.
+    s.world.crash(last);
+    // Without a leader, the submission gets no receipt on this branch.
+    const inbound = (event) => (event.message?.kind === "vote" && s.world.now < 100e6 ? undefined : event);
+    for (const host of s.world.hosts.slice(1)) host.interceptors = [{ name: "no election", inbound }];
+    s.world.crash(s.contest.nodeOf.get(s.state(member).live.leader.leader));
+    const solution = s.submit(member);
+    s.until(130);
+    assert.ok(s.notices.some(({ type, switched, seenBy }) => type === "fork" && switched && seenBy === member));
+    assert.equal(s.describe(solution), "AC at 51 s");
+  });
+
   it("a leader that withholds a verdict is replaced even if the council's first objections are lost", () => {
     const s = begin({ participants: 3, clusterSize: 3, councilSize: 3 });
     const liar = s.leader();
