@@ -7,6 +7,17 @@ import { fastSigner, fastVerifier } from "../../../src/node/identity/fast-crypto
 /** Few: thousands are run by `npm run test:long` and `dikast sim test`. */
 const SEEDS = [1, 2, 3, 4, 6];
 
+/** A checker that draws more maps than the cache holds, whenever a session starts. */
+const emptyCache = ({ contest }) => ({
+  name: "empties the cache",
+  survivesForks: true,
+  noticed(host, { type }) {
+    const live = contest.stateOf(host)?.live;
+    if (type !== "session-started" || !live) return;
+    for (let session = 100; session < 165; session += 1) mapOf(live.ledger.maps, session);
+  },
+});
+
 describe("simulator: random worlds", () => {
   for (const seed of SEEDS) {
     it(`seed ${seed}, twice: every invariant holds, equal trace hashes`, () => {
@@ -43,14 +54,6 @@ describe("simulator: random worlds", () => {
 
   it("the process's cache of cluster maps is emptied during a run: equal trace hashes", () => {
     const scenario = drawScenario(1);
-    const emptyCache = ({ contest }) => ({
-      name: "empties the cache",
-      survivesForks: true,
-      noticed(host, { type }) {
-        const maps = type === "session-started" ? contest.stateOf(host)?.live?.ledger.maps : undefined;
-        for (let session = 100; maps !== undefined && session < 165; session += 1) mapOf(maps, session);
-      },
-    });
     const [undisturbed, disturbed] = [[], [emptyCache]].map((checkers) => runScenario(scenario, { checkers }));
     assert.equal(disturbed.traceHash, undisturbed.traceHash);
   });
