@@ -12,6 +12,7 @@ export { isMemoryShort, type MemoryReading, readMemory } from "./memory.ts";
 export { NativeCodeError } from "./native-code.ts";
 export { isAlive } from "./processes.ts";
 export { expandHome, expandPatterns } from "./paths.ts";
+export { restrictToOwner } from "./permissions.ts";
 export { preventSleep, sleepInhibitor } from "./sleep.ts";
 export { isPipe, pipeOf, socketIn, socketOf } from "./sockets.ts";
 export { unblockTerminal } from "./terminal.ts";

@@ -1,10 +1,11 @@
 /** The node's secret key: a file of 64 hex digits in the data directory, readable by its owner only. */
 import { randomBytes } from "node:crypto";
-import { chmod, readFile, stat } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import path from "node:path";
 import * as v from "valibot";
 import { stateFile, writeAtomic } from "../../files/index.ts";
 import { fromHex, toHex } from "../../model/index.ts";
+import { restrictToOwner } from "../../platform/index.ts";
 import { fastSigner } from "./fast-crypto.ts";
 
 export const KEY_FILE = "key";
@@ -47,7 +48,7 @@ async function readKey(directory: string): Promise<Uint8Array | undefined> {
   const file = path.join(directory, KEY_FILE);
   let text: string;
   try {
-    if (((await stat(file)).mode & 0o077) !== 0) await chmod(file, 0o600);
+    await restrictToOwner(file);
     text = await readFile(file, "utf8");
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
