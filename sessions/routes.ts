@@ -184,6 +184,7 @@ function learnLeader(
 type SessionKind = Exclude<
   MessageKind,
   | "register"
+  | "goodbye"
   | "removal"
   | "admissions"
   | "roster-prepare"
