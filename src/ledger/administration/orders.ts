@@ -3,6 +3,7 @@ import {
   elapsedMs,
   isOverForAll,
   isPaused,
+  newStandings,
   setTeams,
   signedBoardOf,
   type Board,
@@ -33,7 +34,7 @@ import {
 } from "../../model/index.ts";
 import { retime, validateTime } from "../attestation.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
-import type { LedgerSubmission } from "../submission.ts";
+import { type LedgerSubmission, rescore } from "../submission.ts";
 import { takesPart } from "../clusters/history.ts";
 import { mandateOf } from "../clusters/mandates.ts";
 import { suspendVotes } from "../disputes/quarantine.ts";
@@ -241,7 +242,9 @@ function validateFinalize(
   if (!hasEncryptedVerdicts(ledger))
     return boardHashOf(signedBoardOf(ledger.standings)) === board ? undefined : "other-board";
   // Only sages can compute a scoreboard with encrypted verdicts. The audit compares its hash once they are open.
-  return verdicts === undefined || verdicts === verdictsHashOf(ledger) ? undefined : "other-board";
+  if (!supports(ledger.basis.manifest, "confirmations")) return undefined;
+  // A command without this hash was signed before the first encrypted verdict was logged.
+  return verdicts === verdictsHashOf(ledger) ? undefined : "other-board";
 }
 
 export function hasEncryptedVerdicts({ secrecy, submissions }: Ledger): boolean {
@@ -249,17 +252,21 @@ export function hasEncryptedVerdicts({ secrecy, submissions }: Ledger): boolean 
 }
 
 /**
- * Covers the verdicts that count, so that a leader cannot hold `finalize` back and log another one first. Opening an
- * encrypted verdict does not change it, because a sage may be doing that at the same time.
+ * Covers everything that decides the scoreboard, so that a leader cannot hold `finalize` back and log something else
+ * first. Opening an encrypted verdict does not change it, because a sage may be doing that at the same time.
  */
-export function verdictsHashOf({ submissions }: Ledger): Hash {
-  const lines: string[] = [];
-  for (const { id, at, practice, verdict } of submissions.values()) {
+export function verdictsHashOf({ submissions, standings: { rules, teams } }: Ledger): Hash {
+  const plain = { ...newStandings(rules, []), teams };
+  const encrypted: string[] = [];
+  for (const submission of submissions.values()) {
+    const { id, at, practice, verdict, override, sealedOverride } = submission;
     if (practice || verdict === null) continue;
-    const { sealed, attempt } = verdict.statement;
-    lines.push(`${id}/${at}/${attempt}/${sealed === undefined ? "" : toHex(sealed)}`);
+    const { sealed } = verdict.statement;
+    if (sealed === undefined) rescore(plain, submission);
+    else encrypted.push(`${id}/${at}/${toHex(sealed)}/${(sealedOverride ?? override)?.id ?? ""}`);
   }
-  return hashOfText(lines.join());
+  // A merge logs the same submissions in another order.
+  return hashOfText([boardHashOf(signedBoardOf(plain)), ...encrypted.sort()].join());
 }
 
 /**

@@ -106,7 +106,7 @@ export const action = union(
   struct({ type: literal("disqualify"), node: nodeId, out: boolean, reason }),
   /**
    * Makes the results final. `board` is the hash of the unfrozen scoreboard. Not every node can compute that while
-   * verdicts are encrypted, so since protocol 6 `verdicts` is then a hash of them as they are logged.
+   * verdicts are encrypted, so since protocol 6 `verdicts` is then a hash of the results as they are logged.
    */
   struct({ type: literal("finalize"), board: hash, withholdKeys: optional(literal(true)), verdicts: optional(hash) }),
   /** Since protocol 5: members judge the tasks of later blocks with this sandbox. A sage gives it automatically. */

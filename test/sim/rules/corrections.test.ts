@@ -6,7 +6,7 @@ import { claimOf, truthOf } from "../../../sim/index.ts";
 import { boardOf } from "../../../src/contest/index.ts";
 import { solversOf } from "../../../src/ledger/secrecy/solvers.ts";
 import { judgedRevision } from "../../../src/ledger/secrecy/tests.ts";
-import { hashOfText, PANEL } from "../../../src/model/index.ts";
+import { decodeBody, hashOfText, PANEL } from "../../../src/model/index.ts";
 import { begin } from "../forks/script.ts";
 import { finalize, lie, range, verdictOf, wait } from "./liars.ts";
 
@@ -57,28 +57,55 @@ test("correction: an encrypted verdict: only its submitter can read the new one 
 
 const backdated = (proposal) => (proposal.type === "receipt" ? { ...proposal, at: proposal.at - 4000 } : proposal);
 
-test("correction: the leader holds `finalize` back and logs an encrypted verdict first: the command is void", () => {
-  const s = withLyingSolvers({ durationMs: 70_000 });
-  s.order({ type: "freeze" });
-  s.submit(1);
+const isConfirmation = ({ kind }) => kind === "confirmation";
+const isFinalize = ({ kind, body }) => kind === "order" && decodeBody(kind, body).action.type === "finalize";
+
+/** The liars ignore confirmations, and hold `finalize` back while `meanwhile` runs. Returns the command's outcome. */
+function holdFinalizeBack(s, meanwhile) {
   s.until(s.end() + 1);
-  const ignored = new Set(["order", "confirmation"]);
-  const inbound = (event) => (ignored.has(event.message?.kind) ? undefined : event);
+  const ignored = new Set([isConfirmation, isFinalize]);
+  const inbound = (event) => (event.message && [...ignored].some((is) => is(event.message)) ? undefined : event);
   for (const node of range(1, 10)) s.world.hosts[node].interceptors = [{ name: "ignoring", inbound }];
-  const { queue } = s.state(s.leader()).live.leading;
-  queue.push = (proposal) => Array.prototype.push.call(queue, backdated(proposal));
   const replies = s.command(0, { type: "order", wish: { type: "finalize" }, force: true });
   wait(s, 0.1);
-  const id = s.submit(10, "WA");
-  wait(s, 1);
-  assert.deepEqual([logged(s, id).practice, logged(s, id).verdict.statement.cluster], [false, PANEL]);
-  ignored.delete("order");
+  meanwhile();
+  ignored.delete(isFinalize);
   wait(s, 5);
-  assert.equal(replies.at(-1).code, "other-board");
   ignored.clear();
-  wait(s, 30);
-  assert.equal(finalize(s), "ordered");
-});
+  return replies.at(-1).code ?? replies.at(-1).type;
+}
+
+for (const which of ["another", "the first"])
+  test(`correction: the leader holds \`finalize\` back and logs ${which} encrypted verdict: the command is void`, () => {
+    const s = withLyingSolvers({ durationMs: 70_000 });
+    s.order({ type: "freeze" });
+    if (which === "another") s.submit(1);
+    const outcome = holdFinalizeBack(s, () => {
+      const { queue } = s.state(s.leader()).live.leading;
+      queue.push = (proposal) => Array.prototype.push.call(queue, backdated(proposal));
+      const id = s.submit(10, "WA");
+      wait(s, 1);
+      assert.deepEqual([logged(s, id).practice, logged(s, id).verdict.statement.cluster], [false, PANEL]);
+    });
+    assert.equal(outcome, "other-board");
+    wait(s, 30);
+    assert.equal(finalize(s), "ordered");
+  });
+
+for (const [what, outcome, commandFor] of [
+  ["a disqualification", "other-board", (s) => ({ type: "disqualify", node: s.id(2), out: true, reason: "" })],
+  ["an override", "other-board", (_, submission) => ({ type: "override", submission, verdict: "WA", reason: "x" })],
+  ["the end of the freeze", "ordered", () => ({ type: "unfreeze", force: true })],
+])
+  test(`finalizing: verdicts are encrypted, and ${what} overtakes the command: ${outcome}`, () => {
+    const s = withLyingSolvers({ durationMs: 70_000 });
+    s.order({ type: "freeze" });
+    const id = s.submit(1);
+    assert.equal(
+      holdFinalizeBack(s, () => s.order(commandFor(s, id))),
+      outcome,
+    );
+  });
 
 const failsFinalTests = (request) => claimOf(request, request.revision === 0 ? "AC" : "TLE", "");
 
