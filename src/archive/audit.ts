@@ -320,22 +320,22 @@ class ArchiveAudit {
     }
     const isSame =
       wanted.submitter === message.signer && wanted.problem === body?.problem && wanted.language === body.language;
-    if (!isSame) return this.#onFalseReceipt(wanted);
-    if (
-      body.login?.key !== wanted.login ||
-      !countersignatureHolds(this.#verifier, this.#contestId(), submissionShape, body)
-    )
-      throw new Fault("source", `submission ${id} was not countersigned by its team's current login`);
+    if (!isSame || body.login?.key !== wanted.login) return this.#onFalseReceipt(wanted);
+    if (!countersignatureHolds(this.#verifier, this.#contestId(), submissionShape, body))
+      return this.#onFalseReceipt(wanted);
     if (this.#chosen.has(id)) await this.#keep(wanted, body, message);
   }
 
   /** A dishonest council can log one. That must not spoil the archive, unless the peers' verdict still counts. */
-  #onFalseReceipt({ id, submitter, statement, override }: AuditedSubmission): void {
+  #onFalseReceipt({ id, submitter, statement, override, practice }: AuditedSubmission): void {
     const text = `submission ${id} does not match its receipt`;
     const isRejected = statement?.cluster === TRUSTED && statement.verdict === "CE";
     const isRuledOn = override !== undefined || this.#log?.ledger.administration.disqualified.has(submitter) === true;
-    if (statement !== null && !isRuledOn && !isRejected) throw new Fault("source", text);
-    this.#remarks.push(`${text}, and no verdict of the peers counts for it`);
+    if (statement === null || isRuledOn || isRejected)
+      this.#remarks.push(`${text}, and no verdict of the peers counts for it`);
+    // Nothing can be corrected or overridden after finalizing, and late submissions are still logged then.
+    else if (practice) this.#remarks.push(`${text}, but it came after the end and is not on the scoreboard`);
+    else throw new Fault("source", text);
   }
 
   /** A source that the exporter declared missing. One that is silently left out fails the audit. */

@@ -20,11 +20,12 @@ import { FakeSandbox } from "../../sandbox/fake/index.ts";
 import { storeJudgeRecord } from "../../src/node/runtime/judge-record.ts";
 import { type Hash, hashOf, sha256 } from "../../src/model/index.ts";
 import { BundleFiles } from "../../src/node/bundles/index.ts";
-import { fastVerifier } from "../../src/node/identity/index.ts";
+import { fastSigner, fastVerifier } from "../../src/node/identity/index.ts";
 import { packContestProblem } from "../../src/node/packing/index.ts";
 import { unpackPackageZip } from "../../src/packages/archive/index.ts";
 import { readContest } from "../../src/packages/index.ts";
 import { ContestLogBuilder, type MadeProblem, MADE_STARTS_AT } from "../support/contest-maker.ts";
+import { secretKeyFor } from "../support/keys.ts";
 import { MemoryStore } from "../support/memory-store.ts";
 
 const EVERYTHING = { sources: true, bundles: true };
@@ -105,27 +106,41 @@ test("archive: one contest, twice: the same bytes; everything in it holds", asyn
   assert.equal(log.board.rows.filter(({ solved }) => solved === 1).length, 8);
 });
 
-test("archive: a receipt differs from its source: the audit fails until the jury has ruled on it", async () => {
-  const made = new ContestLogBuilder({ participants: 11, submissions: 1, perBlock: 1, receiptLanguage: "cpp" });
-  const audited = async () => {
-    const own = new MemoryStore();
-    await own.write(made.writes);
-    return await audit(
-      await bytesOf(writeArchive(recordsOf({ store: own, files }, { sources: true, bundles: false }))),
-    );
-  };
-  assert.equal((await audited()).ok, false);
-  const [[submission, { submitter }]] = made.audit.ledger.submissions;
-  for (const out of [true, false]) {
-    made.order({ type: "disqualify", node: submitter, out, reason: "x" });
-    assert.equal((await audited()).ok, out);
-  }
-  made.order({
-    type: "override",
-    submission,
-    ruling: { type: "open", verdict: "WA", pointsMicros: null, reason: "x" },
+async function auditOfLog(made) {
+  const own = new MemoryStore();
+  await own.write(made.writes);
+  return await audit(await bytesOf(writeArchive(recordsOf({ store: own, files }, { sources: true, bundles: false }))));
+}
+
+const ONE_SUBMISSION = { participants: 11, submissions: 1, perBlock: 1 };
+
+for (const [what, lie] of [
+  ["language", { receiptLanguage: "cpp" }],
+  ["login", { sourceLogin: { key: fastSigner(secretKeyFor("login")).id, signature: new Uint8Array(64) } }],
+])
+  test(`archive: a receipt names another ${what} than its source: the audit fails until the jury has ruled on it`, async () => {
+    const made = new ContestLogBuilder({ ...ONE_SUBMISSION, ...lie });
+    assert.equal((await auditOfLog(made)).ok, false);
+    const [[submission, { submitter }]] = made.audit.ledger.submissions;
+    for (const out of [true, false]) {
+      made.order({ type: "disqualify", node: submitter, out, reason: "x" });
+      assert.equal((await auditOfLog(made)).ok, out);
+    }
+    made.order({
+      type: "override",
+      submission,
+      ruling: { type: "open", verdict: "WA", pointsMicros: null, reason: "x" },
+    });
+    assert.match((await auditOfLog(made)).audited.remarks.join(), /does not match its receipt/);
   });
-  assert.match((await audited()).audited.remarks.join(), /does not match its receipt/);
+
+test("archive: a late submission has a false receipt: that is only remarked on, because the scoreboard is right", async () => {
+  const made = new ContestLogBuilder({ ...ONE_SUBMISSION, submissions: 0, receiptLanguage: "cpp" });
+  made.pass(18_000_000);
+  made.submit(1);
+  const result = await auditOfLog(made);
+  assert.ok(result.ok, JSON.stringify(result));
+  assert.match(result.audited.remarks.join(), /does not match its receipt, but it came after the end/);
 });
 
 test("archive: the node ran with the contest's judge profile: its parts are recorded and checked", async () => {

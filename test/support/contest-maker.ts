@@ -82,6 +82,7 @@ export interface MakeOptions {
   /** A leader that lies: another cluster than the loads say; another time in the receipts. */
   readonly cluster?: (wanted: number) => number;
   readonly receiptLanguage?: string;
+  readonly sourceLogin?: { readonly key: NodeId; readonly signature: Uint8Array };
   readonly receiptAt?: (at: number) => number;
   /** Another verdict than AC, by the number of the submission. */
   readonly verdict?: (index: number) => Verdict;
@@ -261,6 +262,7 @@ export class ContestLogBuilder {
       companions: [],
       nonce,
       at: this.#at,
+      ...(this.#options.sourceLogin && { login: this.#options.sourceLogin }),
     } as const;
     return this.#sign(signer, SUBMISSION_KIND, submission, body);
   }
