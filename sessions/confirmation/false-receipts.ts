@@ -4,7 +4,7 @@ import { keepsSecrets } from "../../src/ledger/secrecy/judges.ts";
 import type { LedgerSubmission } from "../../src/ledger/submission.ts";
 import type { NodeId, Submission } from "../../src/model/index.ts";
 import { INVALID_SUBMISSION } from "../../src/model/messages/confirmation.ts";
-import { FALSE_RECEIPT } from "../evaluation/false-receipt.ts";
+import { FALSE_RECEIPT, hasLoginOf } from "../evaluation/false-receipt.ts";
 import type { Live, Machine } from "../state.ts";
 import { findingOf } from "./comparing.ts";
 import type { Finding } from "./state.ts";
@@ -27,5 +27,6 @@ export function findingOnFalseReceipt(
   if (amendment !== undefined && mayAmend(live.ledger, logged, amendment))
     return { ...rejection, agrees: false, amendment };
   // A compilation error can cost a penalty, so it must not go to a team that never signed this source.
-  return signer === logged.submitter ? { ...rejection, agrees: false } : FALSE_RECEIPT;
+  const mayBeOldLogin = logged.login !== undefined && (source === undefined || !hasLoginOf(m, logged, source));
+  return signer === logged.submitter && !mayBeOldLogin ? { ...rejection, agrees: false } : FALSE_RECEIPT;
 }

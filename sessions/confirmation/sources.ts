@@ -64,7 +64,7 @@ export function acceptSource(m: Machine, live: Live, message: SignedMessage): vo
   // The hash does not cover the signature, so another node may still have a valid copy.
   if (!verifyMessage(cachingVerifierOf(m), m.contest, message)) return;
   const source = decodeBody(SUBMISSION_KIND, message.body);
-  if (source !== undefined && matchesReceipt(logged, message.signer, source)) {
+  if (source !== undefined && matchesReceipt(m, logged, message.signer, source)) {
     confirming.reruns.set(id, { status: "ready", attempt: rerun.attempt, source });
     return;
   }

@@ -331,7 +331,7 @@ function statementToSign(m: Machine, live: Live, id: string, judged: UnsignedRes
     postpone(live, id, judged);
     return undefined;
   }
-  if (!matchesReceipt(logged, job.submitter, job.submission)) {
+  if (!matchesReceipt(m, logged, job.submitter, job.submission)) {
     abstain(m, job, FALSE_RECEIPT);
     return undefined;
   }

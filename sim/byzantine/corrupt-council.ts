@@ -32,7 +32,8 @@ import type { Interceptor } from "../world/machine.ts";
 
 /** Ways to keep the organizer's machines from correcting a verdict. */
 export const COUNCIL_ATTACKS = ["other-language", "other-problem", "no-attempt-left", "withheld-source"] as const;
-export type CouncilAttack = (typeof COUNCIL_ATTACKS)[number];
+/** `other-login` needs a source that names a login, which the planned ones do not. */
+export type CouncilAttack = (typeof COUNCIL_ATTACKS)[number] | "other-login";
 
 export interface CouncilPlot {
   /** The false verdict that the coalition wants for this submission, if any. */
@@ -194,6 +195,10 @@ export class CorruptCouncil {
 /** What the receipt says about the source. */
 function filedAs({ basis }: Ledger, source: Submission, attack: CouncilAttack): Submission {
   if (attack === "other-language") return { ...source, language: "c" };
+  if (attack === "other-login") {
+    const { login: _, ...withoutLogin } = source;
+    return withoutLogin;
+  }
   const other = basis.manifest.problems.find(({ id }) => id !== source.problem);
   return attack === "other-problem" && other !== undefined ? { ...source, problem: other.id } : source;
 }

@@ -76,7 +76,8 @@ export function acquit(ledger: Ledger, node: NodeId, submission: Hash, index: nu
 
 /**
  * Liars can show a source to honest members of a panel, outvote them, and keep it from the organizer's machines. No
- * confirmation clears those members then, so finalizing does, if the jury has set that panel's verdict aside.
+ * confirmation clears those members then, so finalizing does, if the jury has set that panel's verdict aside. The
+ * jury is not asked about late submissions, so there it is enough that it has not upheld the verdict.
  */
 export function acquitAtFinalization(ledger: Ledger, index: number): readonly LedgerChange[] {
   if (ledger.administration.finalized === null) return [];
@@ -85,7 +86,8 @@ export function acquitAtFinalization(ledger: Ledger, index: number): readonly Le
     for (const id of cases) {
       const submission = ledger.submissions.get(id) as LedgerSubmission;
       const juryAgrees = submission.override?.verdict === submission.verdict?.statement.verdict;
-      if (isRuledOn(ledger, submission) && !juryAgrees) changes.push(...acquit(ledger, node, id, index));
+      const isUnproven = submission.practice || isRuledOn(ledger, submission);
+      if (isUnproven && !juryAgrees) changes.push(...acquit(ledger, node, id, index));
     }
   }
   return changes;

@@ -18,7 +18,7 @@ export const INVALID_SUBMISSION = {
   verdict: "CE",
   scoreMicros: 0,
   tests: [],
-  compileLog: "The contest does not accept this submission. It was recorded under another problem or language.",
+  compileLog: "The contest does not accept this submission. It was recorded under another problem, language or login.",
   digest: hashOfText("dikast/6/invalid-submission"),
 } as const;
 

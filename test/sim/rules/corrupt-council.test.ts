@@ -4,12 +4,13 @@ import { test } from "node:test";
 import { confirmationProgress } from "../../../sessions/index.ts";
 import { CorruptCouncil } from "../../../sim/byzantine/corrupt-council.ts";
 import { plainProblem } from "../../../sim/contest/plain-manifest.ts";
+import { sourceOf } from "../../../sim/contest/judge.ts";
 import { claimOf } from "../../../sim/index.ts";
 import { forget } from "../../../src/contest/index.ts";
 import { FREE_ATTEMPTS_MAX } from "../../../src/ledger/attempts.ts";
 import { convictByPanel } from "../../../src/ledger/disputes/convictions.ts";
 import { rescore } from "../../../src/ledger/submission.ts";
-import { decodeBody } from "../../../src/model/index.ts";
+import { countersign, decodeBody, submission as submissionShape, submissionIdOf } from "../../../src/model/index.ts";
 import { ATTEMPTS_MAX } from "../../../src/model/messages/evaluation.ts";
 import { begin } from "../forks/script.ts";
 import { finalize, lie, range, verdictOf, wait } from "./liars.ts";
@@ -173,6 +174,53 @@ for (const [verdict, excluded] of [
     assert.equal(s.ledger().excluded.size, 1);
     assertFinalizes(s);
     assert.equal(s.ledger().excluded.size, excluded);
+  });
+
+test("a panel excluded a node over late work whose source is withheld: finalizing clears it without the jury", () => {
+  const s = begin(SMALL);
+  s.until(110);
+  const id = s.submit(1, "WA");
+  withholdSource(s, id);
+  wait(s, 2);
+  for (const node of range(0, 4)) convictByPanel(s.ledger(node), [s.id(authorIn(s))], id, 2);
+  assert.deepEqual([s.state().live.uncollected.has(id), s.ledger().excluded.size], [true, 1]);
+  assertFinalizes(s);
+  assert.equal(s.ledger().excluded.size, 0);
+});
+
+/**
+ * The council logs an accepted program of a team that has another login than its source names.
+ * @param edit stands for what the receipt says about the login
+ */
+function submitWithFalseLogin(s, bodyOf, edit = {}) {
+  const program = { problem: "p0", language: "cpp", filename: "a.cpp", companions: [], nonce: new Uint8Array(16) };
+  const body = bodyOf({ ...program, source: sourceOf("AC", 50, 1), at: s.state().now });
+  const message = s.sign(authorIn(s), "submission", body);
+  const id = submissionIdOf(message);
+  const hosts = ALL.map((node) => s.world.hosts[node]);
+  new CorruptCouncil(s.contest, hosts, { wanted: () => "AC", attacks: ["other-login"] }).play();
+  s.world.send(s.world.hosts[authorIn(s)], s.id(s.leader()), message);
+  s.world.runWhile(() => s.ledger(1).judged === 0, s.world.now + 30e6, 1e4);
+  wait(s, 0.2);
+  editLogged(s, id, range(0, 4), edit);
+  assert.equal(verdictOf(s, id, 0), "AC");
+  return id;
+}
+
+test("a source names a login that its receipt does not: the submission is rejected", () => {
+  const s = begin(SMALL);
+  submitWithFalseLogin(s, (body) => countersign(s.contest.keys.signer(1), s.contest.contest, submissionShape, body));
+  assertFinalizes(s);
+  assert.deepEqual(scored(s), ["p0 CE"]);
+});
+
+for (const isForged of [false, true])
+  test(`after a reset, a source ${isForged ? "forges" : "lacks"} the new login's signature: the jury decides`, () => {
+    const s = begin(SMALL);
+    const login = { key: s.id(1), signature: new Uint8Array(64) };
+    submitWithFalseLogin(s, (body) => (isForged ? { ...body, login } : body), { login: login.key });
+    s.until(110);
+    assert.equal(finalize(s), "unconfirmed");
   });
 
 test("the last source is withheld, its keepers leave, and the sage restarts: finalizing stops", () => {
