@@ -52,7 +52,12 @@ export {
 export { isRegistered } from "./joining/joining.ts";
 export { compareCopies, wantedSources, type HeldCopy, type IssuedVoucher } from "./guests/vouchers.ts";
 export { blockerText } from "./administration/blocker-text.ts";
-export { type ConfirmationProgress, confirmationProgress, isConfirming } from "./confirmation/progress.ts";
+export {
+  type ConfirmationProgress,
+  confirmationProgress,
+  isConfirming,
+  leftOnOldTests,
+} from "./confirmation/progress.ts";
 export { askingOrder } from "./evaluation/task.ts";
 export { blockersAt, settlingCommands } from "./administration/finishing.ts";
 export { failureOf } from "./administration/held.ts";

@@ -1,7 +1,12 @@
 /** How far the confirmations are, and whether finalizing should wait for them. */
 import { missedByRejudgings } from "../../src/ledger/administration/rejudging.ts";
 import { teamOf } from "../../src/ledger/clusters/history.ts";
-import { awaitsConfirmation, confirmationCounts, isConfirmed } from "../../src/ledger/confirmation/status.ts";
+import {
+  awaitsConfirmation,
+  confirmationCounts,
+  hasConfirmations,
+  isConfirmed,
+} from "../../src/ledger/confirmation/status.ts";
 import { isTrustedJudge } from "../../src/ledger/secrecy/judges.ts";
 import { costOf } from "../../src/ledger/state.ts";
 import type { LedgerSubmission } from "../../src/ledger/submission.ts";
@@ -46,15 +51,29 @@ export function confirmationProgress(m: Machine, live: Live): ConfirmationProgre
     } else if (stuck.length < STUCK_LISTED_MAX && !isRuledOn(ledger, submission))
       stuck.push({ submission: submission.id, reason });
   }
-  for (const { id } of leftOnOldTests(live).slice(0, STUCK_LISTED_MAX - stuck.length))
+  const missed = confirming.isTrusted ? leftOnOldTests(live) : [];
+  for (const { id } of missed.slice(0, STUCK_LISTED_MAX - stuck.length))
     stuck.push({ submission: id, reason: MISSED_REJUDGING });
   return { ...confirmationCounts(ledger), waiting, remainingMs: Math.round(workMs / activeSlots(m, live)), stuck };
 }
 
-/** Late submissions may never stop coming, so finalizing waits only for those that could clear an excluded node. */
+/**
+ * Late submissions can count in a grade, but may never stop coming. Finalizing therefore waits only for those that were
+ * there when the organizer began, and for those that could clear an excluded node.
+ */
 function awaitedSubmissions(m: Machine, live: Live): readonly LedgerSubmission[] {
-  if (!live.confirming.isTrusted) return [];
-  return dueSubmissions(m, live).filter(({ practice, testimony }) => !practice || testimony !== undefined);
+  const { isTrusted, lateWork } = live.confirming;
+  if (!isTrusted) return [];
+  return dueSubmissions(m, live).filter(
+    ({ practice, index, testimony }) => !practice || index < (lateWork?.receipts ?? 0) || testimony !== undefined,
+  );
+}
+
+/** A caller that waits repeats its command every few seconds, so a try after a long gap is a new beginning. */
+function noteTryToFinalize(m: Machine, { ledger, confirming }: Live): void {
+  const { lateWork } = confirming;
+  const isRepeated = lateWork !== null && m.now - lateWork.askedAt < STALLED_AFTER * m.timing.deadMs;
+  confirming.lateWork = { receipts: isRepeated ? lateWork.receipts : ledger.receipts, askedAt: m.now };
 }
 
 export function isConfirming(m: Machine, live: Live): boolean {
@@ -68,6 +87,7 @@ export function isConfirming(m: Machine, live: Live): boolean {
 /** Why this organizer should not finalize now, unless it chooses to skip the confirmations. */
 export function objectionToFinalizing(m: Machine, live: Live): Failed | undefined {
   completeBacklog(m, live);
+  noteTryToFinalize(m, live);
   if (isConfirming(m, live)) {
     live.confirming.isAwaited = true;
     return faulty(live.ledger, "confirming", m.now);
@@ -99,9 +119,13 @@ function namesOf(submissions: readonly LedgerSubmission[]): string {
   return named.join(", ");
 }
 
-function leftOnOldTests({ ledger, confirming }: Live): readonly LedgerSubmission[] {
-  if (!confirming.isTrusted || ledger.administration.finalized !== null) return [];
-  return missedByRejudgings(ledger).filter((each) => !each.practice && !isRuledOn(ledger, each));
+/** The submissions that a rejudging on new tests has missed, and that count on the scoreboard. */
+export function leftOnOldTests({ ledger }: Live): readonly LedgerSubmission[] {
+  if (!hasConfirmations(ledger) || ledger.administration.finalized !== null) return [];
+  const { withdrawn = [] } = ledger.standings.rules;
+  return missedByRejudgings(ledger).filter(
+    (each) => !each.practice && !withdrawn.includes(each.problem) && !isRuledOn(ledger, each),
+  );
 }
 
 function objectionToOldTests(live: Live): Failed | undefined {

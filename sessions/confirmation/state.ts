@@ -38,6 +38,8 @@ export interface Confirming {
   failing: { readonly since: Instant; readonly until: Instant; readonly reason: string } | null;
   /** True once the organizer has tried to finalize on this machine. */
   isAwaited: boolean;
+  /** Finalizing waits for the late submissions among the first `receipts`. `askedAt` is the organizer's last try. */
+  lateWork: { readonly receipts: number; readonly askedAt: Instant } | null;
   /** When the timer fires, or null if it is not set. */
   wakesAt: number | null;
 }
@@ -86,6 +88,7 @@ export function newConfirming(): Confirming {
     runMs: null,
     failing: null,
     isAwaited: false,
+    lateWork: null,
     wakesAt: null,
   };
 }

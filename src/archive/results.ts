@@ -13,6 +13,7 @@ import {
   gradeSheet,
   bookOfContest,
   type GradeBook,
+  lateWorkWarnings,
   type Platform,
   PLATFORMS,
   platformSheet,
@@ -192,11 +193,12 @@ function warningsOf({ submissions }: ContestResults, isRunning: boolean): readon
 }
 
 /** The log of an ended contest may stop before the end, so only finalizing shows that an archive is complete. */
-function archiveWarnings({ log, ledger }: AuditedArchive, { board }: ContestResults): readonly string[] {
+function archiveWarnings({ log, ledger }: AuditedArchive, results: ContestResults): readonly string[] {
   const caveats = caveatsOf(ledger, Number.MAX_SAFE_INTEGER).filter(({ type }) => type !== "running");
   return [
     ...(log.finalized === null ? ["the results were not finalized"] : []),
-    ...caveats.map((each) => caveatText(each, board.problems)),
+    ...caveats.map((each) => caveatText(each, results.board.problems)),
+    ...lateWorkWarnings(results),
   ];
 }
 

@@ -11,6 +11,7 @@ import {
 } from "../contest/index.ts";
 import type { NodeId } from "../model/index.ts";
 import { displayNameOf } from "./clusters/history.ts";
+import { hasConfirmations, isConfirmed } from "./confirmation/status.ts";
 import type { Ledger } from "./state.ts";
 import { judged, type LedgerSubmission } from "./submission.ts";
 import { followsTests } from "./administration/rejudging.ts";
@@ -35,12 +36,20 @@ export function resultsIn(ledger: Ledger, entrants?: ReadonlyMap<NodeId, Entrant
     awaitingTests: new Set(awaiting.map(({ id }) => id)),
     submissions: onTime.map(judged),
     late: late.map(judged),
+    unconfirmed: new Set(all.filter((each) => isUnconfirmedLateWork(ledger, each)).map(({ id }) => id)),
     overridden: new Set(all.flatMap(({ id, override }) => (override === undefined ? [] : [id]))),
     disqualified: [...administration.disqualified.keys()].flatMap(
       (id) => entrants?.get(id)?.name ?? displayNameOf(maps, id) ?? [],
     ),
     entrants,
   };
+}
+
+/** The results' count of confirmed verdicts leaves late work out, and nothing is confirmed after finalizing. */
+function isUnconfirmedLateWork(ledger: Ledger, submission: LedgerSubmission): boolean {
+  const { practice, verdict, override } = submission;
+  if (!hasConfirmations(ledger) || !practice || verdict === null || override !== undefined) return false;
+  return !isConfirmed(submission);
 }
 
 /** By the deadline as it is now. */

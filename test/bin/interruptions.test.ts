@@ -64,6 +64,25 @@ test("rejudge: a submission is still running on the replaced tests: it is rejudg
   assert.equal(verdictOf(s, id), "TLE");
 });
 
+test("finalize: a slow submission has missed a rejudging: a person has to decide, but for a script it is rejudged", async (t) => {
+  const s = begin(SMALL);
+  lie(s, range(0, 4), (request) => claimOf(request, request.revision === 0 ? "AC" : "TLE", ""));
+  s.submit(2);
+  const id = s.submit(1, "AC", 5000);
+  wait(s, 2);
+  const bundle = "a".repeat(64);
+  s.order({ type: "replace", problem: "p0", sealedBundle: bundle, package: null, key: bundle, reason: "" });
+  const selection = { submission: null, problem: "p0", language: null, verdict: null };
+  const rejudging = s.order({ type: "rejudge", selection, reason: "" });
+  s.until(60);
+  s.order({ type: "rejudge-apply", rejudging });
+  const { api, run } = await sageOf(t, s, 12);
+  const wish = { type: "finalize", skipConfirmations: false };
+  await assert.rejects(api.ask("order", { wish }), { code: "DIKAST_UNCONFIRMED" });
+  const { exitCode, json } = await run("contest", "finalize", "--json");
+  assert.deepEqual([exitCode, json[0].type, verdictOf(s, id)], [0, "ordered", "TLE"]);
+});
+
 test("contest end: the host takes longer than the five seconds: the contest ends all the same", async (t) => {
   const s = begin({ ...SMALL, durationMs: 600_000 });
   const { run } = await sageOf(t, s, 6);

@@ -52,9 +52,18 @@ test("grades: an import was undone: those whom it added have no row, unless they
 test("grades: late work has no verdict yet: there is a warning if it counts", () => {
   const late = contest("Quiz", "ioi", { Al: [["A", null]] }).submissions;
   const count = (lateDeduction, own) =>
-    lateWorkWarnings({ late, marks: { lateDeduction, decisions: { "Al/A": own } } }).length;
+    lateWorkWarnings({ submissions: [], late, marks: { lateDeduction, decisions: { "Al/A": own } } }).length;
   assert.deepEqual([count(0), count(null, { type: "late", deduction: 20 })], [1, 1]);
   assert.deepEqual([count(null), count(0, { type: "excused" })], [0, 0]);
+});
+
+test("grades: late work is unconfirmed: there is a warning if it counts", () => {
+  const { submissions } = contest("Quiz", "ioi", { Al: [["A", 100]] });
+  const unconfirmed = new Set(submissions.map(({ id }) => id));
+  const count = (results) => lateWorkWarnings({ submissions: [], unconfirmed, ...results }).length;
+  const marks = { lateDeduction: 0, decisions: {} };
+  assert.deepEqual([count({ late: submissions, marks }), count({ late: submissions })], [1, 0]);
+  assert.equal(count({ submissions }), 1, "an extension has made it punctual");
 });
 
 test("grades: everybody has a row, in alphabetical order, with their best points", () => {

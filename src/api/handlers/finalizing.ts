@@ -1,11 +1,12 @@
 /** The machine refuses to finalize while verdicts are being confirmed. Callers of the API get a wait instead. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { type AdminCommand, isConfirming } from "../../../sessions/index.ts";
+import { type AdminCommand, isConfirming, leftOnOldTests } from "../../../sessions/index.ts";
 import { confirmationCounts } from "../../ledger/confirmation/status.ts";
 import { counted } from "../../model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import { startedContest } from "./machine.ts";
 import type { ServiceNode } from "./node-info.ts";
+import { rejudgeEach } from "./rejudging.ts";
 
 const POLL_MS = 200;
 /** A node that switches to another branch forgets that someone is waiting, so the command is repeated this often. */
@@ -30,6 +31,27 @@ export async function despiteStoppedJudge<Reply extends object>(
   const { verdicts, confirmed } = confirmationCounts(startedContest(node.state).ledger);
   const unconfirmed = `${verdicts - confirmed} of ${counted(verdicts, "verdict")}`;
   return { ...reply, warning: `${unconfirmed} could not be confirmed and may be false: no trusted judge is running` };
+}
+
+/**
+ * A long queue is enough for a submission to miss a rejudging on new tests. A script cannot be asked to repeat that
+ * rejudging, so it is done on its behalf, once.
+ */
+export async function afterMissedRejudgings<Reply>(
+  node: ServiceNode,
+  command: AdminCommand,
+  send: () => Promise<Reply>,
+): Promise<Reply> {
+  if (command.type !== "finalize" || command.skipConfirmations !== undefined) return await send();
+  try {
+    return await send();
+  } catch (error) {
+    if (!(error instanceof ApiError) || error.code !== "DIKAST_UNCONFIRMED") throw error;
+    const missed = leftOnOldTests(startedContest(node.state)).map(({ id }) => id);
+    if (missed.length === 0) throw error;
+    await rejudgeEach(node, missed, "an earlier rejudging on new tests missed it");
+  }
+  return await send();
 }
 
 /** @throws what `send` throws; the signal's reason, in which case nothing was finalized */

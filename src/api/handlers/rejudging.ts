@@ -1,6 +1,7 @@
 /** The steps around a rejudging that the organizer need not take: waiting before it, and applying it. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { isJudgingOnOldTests } from "../../ledger/administration/rejudging.ts";
+import type { Rejudging } from "../../ledger/administration/state.ts";
 import type { Hash, Selection } from "../../model/index.ts";
 import { orderOf } from "../../model/order-request.ts";
 import { sendToLog } from "./machine.ts";
@@ -9,6 +10,8 @@ import type { ServiceNode } from "./node-info.ts";
 const POLL_MS = 100;
 /** The judges may be gone. A verdict that comes later is named among the results' caveats. */
 const POLLS_MAX = 600;
+/** Ten minutes without one result mean that no machine is judging. */
+const RESULT_POLLS_MAX = 6000;
 
 /** A rejudging selects only submissions with a verdict, so it would miss those that replaced tests are running on. */
 export async function waitForOldTests(node: ServiceNode, selection: Selection): Promise<void> {
@@ -38,4 +41,25 @@ export async function rejudgeAndApply(node: ServiceNode, problem: string): Promi
   const unsubscribe = node.subscribe(check);
   check();
   return rejudging;
+}
+
+/** Rejudges each submission and applies the results. None is left open, because that would block finalizing. */
+export async function rejudgeEach(node: ServiceNode, submissions: readonly Hash[], reason: string): Promise<void> {
+  const rejudgings: Hash[] = [];
+  for (const submission of submissions) {
+    const selection = { submission, problem: null, language: null, verdict: null };
+    rejudgings.push(await sendToLog(node, orderOf({ type: "rejudge", selection, reason })));
+  }
+  let polls = 0;
+  for (const rejudging of rejudgings) {
+    const status = (): Rejudging["status"] =>
+      node.state.live?.ledger.administration.rejudgings.get(rejudging)?.status ?? "judging";
+    for (; status() === "judging" && polls < RESULT_POLLS_MAX; polls += 1)
+      await sleep(POLL_MS, undefined, { ref: false });
+    if (status() === "judging") await sendToLog(node, orderOf({ type: "rejudge-cancel", rejudging }));
+    else if (status() === "judged") {
+      polls = 0;
+      await sendToLog(node, orderOf({ type: "rejudge-apply", rejudging }));
+    }
+  }
 }

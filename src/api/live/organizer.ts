@@ -22,7 +22,12 @@ import type { Handlers } from "../operations/router.ts";
 import type { Context } from "./context.ts";
 import { auditLogOf } from "../handlers/authors.ts";
 import { namedDoubts, withMachineNames } from "../handlers/guarded.ts";
-import { afterConfirmations, despiteStoppedJudge, waitForWarmUp } from "../handlers/finalizing.ts";
+import {
+  afterConfirmations,
+  afterMissedRejudgings,
+  despiteStoppedJudge,
+  waitForWarmUp,
+} from "../handlers/finalizing.ts";
 import { waitForOldTests } from "../handlers/rejudging.ts";
 
 function withProblemIds(node: ServiceNode, command: AdminCommand): AdminCommand {
@@ -72,7 +77,8 @@ export const ORGANIZER_HANDLERS: Handlers<typeof ORGANIZER_OPERATIONS, Context> 
     await waitForWarmUp(context, command);
     const ordered = despiteStoppedJudge(node, command, async (attempt) => {
       const order = { ...orderOf(attempt), force };
-      return await afterConfirmations(context, async () => await askMachine<"ordered">(context, order));
+      const send = async () => await askMachine<"ordered">(context, order);
+      return await afterMissedRejudgings(node, attempt, async () => await afterConfirmations(context, send));
     });
     return await withMachineNames(node, ordered);
   },

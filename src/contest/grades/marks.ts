@@ -100,13 +100,19 @@ export function teamGradesOf(results: ContestResults): readonly TeamGrade[] {
 }
 
 /** The log's caveats leave late work out, because only the teacher's marks say whether it counts. */
-export function lateWorkWarnings({ late = [], marks }: Pick<ContestResults, "late" | "marks">): readonly string[] {
-  const isWaiting = late.filter(isPending).some(({ submitter, problem }) => {
+export function lateWorkWarnings(results: ContestResults): readonly string[] {
+  const { submissions, late = [], unconfirmed, marks } = results;
+  const counting = late.filter(({ submitter, problem }) => {
     const decision = marks?.decisions[decisionKey(submitter, problem)];
     if (decision === undefined) return marks?.lateDeduction != null;
     return decision.type === "late" && decision.deduction !== null;
   });
-  return isWaiting ? ["some late work that counts has no verdict yet"] : [];
+  // An extension can have made late work punctual.
+  const isUnconfirmed = [...submissions, ...counting].some(({ id }) => unconfirmed?.has(id) === true);
+  return [
+    ...(counting.some(isPending) ? ["some late work that counts has no verdict yet"] : []),
+    ...(isUnconfirmed ? ["some late work that counts has been judged only by contestants' machines"] : []),
+  ];
 }
 
 function boardWithLateWork({ rules, board, submissions, late = [] }: ContestResults): Board {

@@ -66,6 +66,8 @@ export interface ContestResults {
   readonly usernames?: ReadonlyMap<string, string>;
   /** Submissions from after their team's time, oldest first. */
   readonly late?: readonly JudgedSubmission[];
+  /** The ids of the submissions from after the end whose verdicts only the contestants' machines vouch for. */
+  readonly unconfirmed?: ReadonlySet<string>;
   /** The ids of the submissions that have an override. */
   readonly overridden?: ReadonlySet<string>;
   readonly marks?: Marks | undefined;

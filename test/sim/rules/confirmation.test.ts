@@ -5,6 +5,7 @@ import { disputesOf } from "../../../sessions/disputes/command.ts";
 import { checkVerdict, confirmationProgress, submissionOf } from "../../../sessions/index.ts";
 import { claimOf } from "../../../sim/index.ts";
 import { applyConfirmation } from "../../../src/ledger/confirmation/fold.ts";
+import { resultsIn } from "../../../src/ledger/grading.ts";
 import { certificatesIn } from "../../../src/model/messages/confirmation.ts";
 import { begin } from "../forks/script.ts";
 import { finalize, lie, range, rerunsAt, verdictOf, wait } from "./liars.ts";
@@ -157,6 +158,55 @@ test("confirmation: signed by a contestant, or on another branch: it has no effe
     [confirmedAfter(2, head), confirmedAfter(0, { ...head, hash: id }), confirmedAfter(0, head)],
     [0, 0, 1],
   );
+});
+
+test("confirmation: it arrives after a rejudging has replaced its verdict: the new verdict stays unconfirmed", () => {
+  const s = begin({ ...SMALL, reruns: "none" });
+  const id = s.submit(1, "AC");
+  wait(s, 1);
+  const verdicts = [{ submission: id, attempt: 1, exact: true }];
+  const message = s.sign(0, "confirmation", { head: s.state().live.chain.committed.head, verdicts });
+  lie(s, ALL);
+  const selection = { submission: id, problem: null, language: null, verdict: null };
+  s.order({ type: "rejudge-apply", rejudging: s.order({ type: "rejudge", selection, reason: "" }) });
+  const block = { index: s.state().live.chain.committed.head.index + 1, at: s.state().now };
+  applyConfirmation(s.ledger(), { message }, block, s.contest.keys.verifier);
+  assert.deepEqual([verdictOf(s, id), progress(s).confirmed], ["WA", 0]);
+});
+
+test("confirmation: a panel of peers has overturned a verdict: that confirms nothing", () => {
+  const s = begin({ participants: 12, clusterSize: 3, sessionMs: 50_000, reruns: "none" });
+  const submission = s.submit(1, "WA");
+  wait(s, 1);
+  lie(s, range(1, 12));
+  s.command(1, { type: "dispute", submission, reason: "It is right." });
+  s.world.runWhile(() => s.ledger().disputes.heard.length === 0, 120e6, 1e6);
+  assert.deepEqual([verdictOf(s, submission), progress(s).confirmed], ["AC", 0]);
+});
+
+test("confirmation: only the running time is false: it is corrected, because it can break ties", () => {
+  const s = begin(SMALL);
+  lie(s, ALL, (request) => {
+    const { result } = s.world.hosts[0].evaluator.outcome(request);
+    return { ...result, tests: result.tests.map((each) => ({ ...each, cost: each.cost + 1 })) };
+  });
+  s.submit(1, "AC");
+  wait(s, 8);
+  assert.equal(progress(s).corrected, 1);
+});
+
+test("finalizing: late work has a false verdict: it waits for that, but not for what is submitted meanwhile", () => {
+  const s = begin({ ...SMALL, machines: { 0: { slots: 1, speed: 0.005 } } });
+  s.until(110);
+  const reform = lie(s, ALL);
+  const id = s.submit(1, "WA");
+  wait(s, 1);
+  reform();
+  assert.deepEqual([finalize(s), resultsIn(s.ledger()).unconfirmed], ["confirming", new Set([id])]);
+  for (const node of [1, 2, 3, 4, 1, 2]) s.submit(node);
+  s.world.runWhile(() => verdictOf(s, id, 0) === "AC", 200e6, 1e5);
+  assert.ok(s.state().live.confirming.backlog.size > 1);
+  assert.deepEqual([verdictOf(s, id, 0), progress(s).waiting], ["WA", 0]);
 });
 
 for (const skipConfirmations of [false, true])

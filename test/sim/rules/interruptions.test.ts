@@ -211,7 +211,7 @@ test("interruption: a false rejection escapes a rejudging by verdict: finalizing
 });
 
 /** The contestants refuse to run their accepted program on new tests, which it would fail. */
-function rejudgeAgainstAbstentions(options) {
+function rejudgeAgainstAbstentions(options, afterwards = () => {}) {
   const s = begin(options);
   lie(s, range(0, 4), failsNewTests);
   const id = s.submit(1);
@@ -222,6 +222,7 @@ function rejudgeAgainstAbstentions(options) {
   const rejudging = rejudge(s);
   s.world.runWhile(() => s.ledger().pending.size > 0, 120e6, 1e6);
   s.order({ type: "rejudge-apply", rejudging });
+  afterwards(s);
   return [finalizeAfterConfirmations(s), verdictOf(s, id)];
 }
 
@@ -231,6 +232,29 @@ test("interruption: a cluster abstains from a rejudging on new tests: the sage j
 
 test("interruption: a rejudging on new tests gives no verdict: finalizing stops", () => {
   assert.deepEqual(rejudgeAgainstAbstentions(SAGE_WITHOUT_SLOTS), ["unconfirmed", "AC"]);
+});
+
+const withdraw = (s) => s.order({ type: "withdraw", problem: "p0", out: true, reason: "" });
+
+test("interruption: a rejudging on new tests gives no verdict, and the problem is withdrawn: finalizing succeeds", () => {
+  assert.deepEqual(rejudgeAgainstAbstentions(SAGE_WITHOUT_SLOTS, withdraw), ["ordered", "AC"]);
+});
+
+test("interruption: a successor finalizes before the log names it: it stops at a missed rejudging too", () => {
+  const s = begin({ ...SMALL, sages: 2, appointed: { 1: "successor" }, lateJoiners: { 1: 80_000 } });
+  s.submit(3);
+  s.submit(2, "AC", 5000);
+  wait(s, 2);
+  replaceTests(s);
+  s.order({ type: "rejudge-apply", rejudging: rejudge(s) });
+  s.until(70);
+  assert.equal(finalize(s), "unconfirmed");
+  copyLaptop(s, 1);
+  for (const node of [0, ...range(2, 5)]) s.world.crash(node);
+  s.until(82);
+  const replies = s.command(1, { type: "order", wish: { type: "finalize" }, force: true });
+  wait(s, 160);
+  assert.equal(replies.at(-1).code, "unconfirmed");
 });
 
 test("interruption: a verdict on old tests is held back until after their rejudging: finalizing stops", () => {
