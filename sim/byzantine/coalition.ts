@@ -2,16 +2,16 @@
  * The careful coalition. `conspiring` members want their own wrong programs accepted, and `sabotaging` ones want their
  * rivals' correct programs rejected. They judge everything else honestly, and they
  * - lie only if no honest member is asked, and as cluster leaders ask each other first;
+ * - otherwise abstain from those programs, so that the task moves on or gets no verdict;
  * - hold a wrong program back until their cluster is next, and load the other clusters with slow programs;
  * - refuse its source to the honest members that want to check it;
  * - uphold a false verdict on a panel that they control, and abstain on any other;
- * - ignore corrections as leaders and council members;
+ * - ignore all confirmations as leaders and council members;
  * - attack the confirmations whenever they hold the leader and the council (`corrupt-council.ts`).
  */
 import { askingOrder } from "../../sessions/index.ts";
 import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
 import { decodeBody, type Event, type Hash, type NodeId } from "../../src/model/index.ts";
-import { openConfirmation } from "../../src/model/messages/confirmation.ts";
 import type { ContestWorld } from "../contest/contest-world.ts";
 import { claimOf, sourceOf, wrongVerdict } from "../contest/judge.ts";
 import { problemId } from "../contest/manifest.ts";
@@ -136,7 +136,7 @@ class Coalition {
     if (panel?.attempt === Number(attempt))
       return panel.members.filter((node) => this.#members.has(node)).length >= panel.quorum ? "lie" : "abstain";
     const submitter = this.#contest.world.hosts[this.#contest.plannedOf.get(id)?.node ?? -1];
-    return submitter !== undefined && this.#controlsCluster(host, submitter.id, Number(attempt)) ? "lie" : "honest";
+    return submitter !== undefined && this.#controlsCluster(host, submitter.id, Number(attempt)) ? "lie" : "abstain";
   }
 
   #corruptJudge(host: Host): void {
@@ -156,10 +156,7 @@ class Coalition {
   #ignores(host: Host, event: Event): boolean {
     if (event.type !== "message-received") return false;
     const { message } = event;
-    if (message.kind === "confirmation")
-      return (
-        openConfirmation(message)?.verdicts.some((each) => (each.correction ?? each.amendment) !== undefined) === true
-      );
+    if (message.kind === "confirmation") return true;
     if (message.kind !== "submission-request") return false;
     // A sage would get the source from an honest council member anyway.
     const ledger = this.#contest.stateOf(host)?.live?.ledger;

@@ -19,6 +19,11 @@ for (const [mutant, file, pattern] of [
   ["removed-branch-wins", "removal", "finalizes"],
   ["removed-commands-merged", "removal", "confirms"],
   ["live-council-replaced", "removal", "ignored"],
+  ["working-judge-given-up", "../rules/interruptions", "needs minutes"],
+  ["ignored-report-unshown", "../rules/interruptions", "about a true AC"],
+  ["unjudged-escapes", "../rules/interruptions", "gives no verdict: finalizing stops"],
+  ["held-back-escapes", "../rules/interruptions", "held back"],
+  ["encrypted-board-unbound", "../rules/corrections", "back and logs"],
 ]) {
   test(`simulator: the mutant ${mutant} is caught`, () => {
     const script = `await (await import(${urlOf("../../../bin/commands/sim/worker.ts")})).applyMutant("${mutant}");
