@@ -114,10 +114,10 @@ async function auditOfLog(made) {
 
 const ONE_SUBMISSION = { participants: 11, submissions: 1, perBlock: 1 };
 
-for (const [what, lie] of [
-  ["language", { receiptLanguage: "cpp" }],
-  ["login", { sourceLogin: { key: fastSigner(secretKeyFor("login")).id, signature: new Uint8Array(64) } }],
-])
+for (const [what, lie] of Object.entries({
+  language: { receiptLanguage: "cpp" },
+  login: { sourceLogin: { key: fastSigner(secretKeyFor("login")).id, signature: new Uint8Array(64) } },
+}))
   test(`archive: a receipt names another ${what} than its source: the audit fails until the jury has ruled on it`, async () => {
     const made = new ContestLogBuilder({ ...ONE_SUBMISSION, ...lie });
     assert.equal((await auditOfLog(made)).ok, false);

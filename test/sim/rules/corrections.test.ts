@@ -96,7 +96,7 @@ for (const [what, outcome, commandFor] of [
   ["a disqualification", "other-board", (s) => ({ type: "disqualify", node: s.id(2), out: true, reason: "" })],
   ["an override", "other-board", (_, submission) => ({ type: "override", submission, verdict: "WA", reason: "x" })],
   ["the end of the freeze", "ordered", () => ({ type: "unfreeze", force: true })],
-])
+] as const)
   test(`finalizing: verdicts are encrypted, and ${what} overtakes the command: ${outcome}`, () => {
     const s = withLyingSolvers({ durationMs: 70_000 });
     s.order({ type: "freeze" });
