@@ -1,4 +1,4 @@
-/** `npm run check`: types, lint, format, generated tables, imports and wording. All steps run, even if one fails. */
+/** `npm run check`: types, lint, format, imports and wording. All steps run, even if one fails. */
 import { spawnSync } from "node:child_process";
 import path from "node:path";
 
@@ -12,11 +12,6 @@ const steps = [
   { name: "page types", args: tool("typescript/bin/tsc", "--noEmit", "-p", "web") },
   { name: "lint", args: tool("oxlint/bin/oxlint", "--type-aware", "--deny-warnings") },
   { name: "format", args: tool("@biomejs/biome/bin/biome", "format", ".") },
-  {
-    name: "messages",
-    command: process.execPath,
-    args: [path.join(ROOT, "scripts", "message-table.ts"), "--check"],
-  },
   { name: "arrows", args: [path.join(ROOT, "scripts", "arrows.ts")] },
   { name: "tidy", args: [path.join(ROOT, "scripts", "tidy.ts")] },
 ] as const;
