@@ -54,10 +54,16 @@ function assigning(name: string, parts: readonly Outline[]): Outline {
 
 function fromSyntax(node: SyntaxNode, source: string, depth: number): Outline {
   const text = source.slice(node.from, node.to);
-  const convert = (nodes: readonly SyntaxNode[]): Outline[] =>
+  const convertEach = (nodes: readonly SyntaxNode[]): Outline[] =>
     nodes
       .filter(({ name }) => depth < DEPTH_MAX && /^[A-Z⚠]/.test(name) && !NOT_THE_NAME.test(name))
       .map((each) => fromSyntax(each, source, depth + 1));
+  // In Python's `input(p) for p in prompts`, what follows `for` runs first.
+  const convert = (nodes: readonly SyntaxNode[]): Outline[] => {
+    const loop = nodes[0]?.name === "(" || nodes[0]?.name === "[" ? nodes.findIndex(({ name }) => name === "for") : -1;
+    if (loop < 0) return convertEach(nodes);
+    return [{ type: "statements", parts: convertEach(nodes.slice(loop)) }, ...convertEach(nodes.slice(0, loop))];
+  };
   const children = childrenOf(node);
   if (NAME.test(node.name)) return { type: "name", name: text, parts: [] };
   if (node.name === "PreprocArg") return fromText(text, "cpp");

@@ -91,7 +91,9 @@ class Walk {
   /** In `print("Result:", input())`, the text is used after the read. Callbacks run later still. */
   #call(name: string, parts: readonly Outline[]): void {
     this.#use(this.#combine(parts.filter(({ type }) => type !== "function")));
-    if (!this.#enter(name) && (READER.test(name) || this.#aliases.has(name))) this.#read();
+    // As in `map(input, prompts)`.
+    const passesInput = name === "map" && parts[0]?.type === "name" && parts[0].name === "input";
+    if (!this.#enter(name) && (READER.test(name) || this.#aliases.has(name) || passesInput)) this.#read();
     this.#execute(parts.filter(({ type }) => type === "function"));
   }
 

@@ -55,6 +55,9 @@ const PROMPTS = [
   ],
   ["Python, long before", `print("n?")\n${"a = 0\n".repeat(9)}ask = input\nn = ask()`, "n?\n8", "n?"],
   ["Python, from a list", 'for q in ["a: ", "b: "]:\n  n = input(q)', "a: b: 8", "a: b:"],
+  ["Python, from a tuple", 'print(sum(int(input(q)) for q in ("a: ", "b: ")))', "a: b: 8", "a: b:"],
+  ["Python, in a comprehension", 'Q = "n: ", "m: "\nn = [input(q) for q in Q]', "n: 8", "n:"],
+  ["Python, mapped", 'n, m = map(input, ("n: ", "m: "))', "n: 8", "n:"],
   ["C, in macros", '#define Q "n: "\n#define GET(x) scanf("%d", &x)\nint main() { printf(Q); GET(n); }', "n: 8", "n:"],
   [
     "Java, through a method",
