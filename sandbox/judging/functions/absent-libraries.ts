@@ -3,7 +3,7 @@
  * `main` and the tests. Python and JavaScript skip such an import while they run.
  */
 import { isNode } from "../../../src/model/functions/signature.ts";
-import { declarationsOf, withInherited } from "./declarations.ts";
+import { declarationsOf, startInKotlin, withInherited } from "./declarations.ts";
 import { blank, type Edit, edited, fileOf, has, isWord, Source, type Token } from "./source.ts";
 
 /** The compilers' words for it, after the file's name. */
@@ -33,17 +33,6 @@ interface Unit {
 /** The search takes quadratic time. A test file is far below this. */
 const UNITS_MAX = 200;
 
-/** Kotlin has no semicolons, so a declaration begins with its line, or with the annotations above that. */
-function startInKotlin({ text, topLevel }: Source, keyword: number): number {
-  const lineStartOf = (index: number): number =>
-    topLevel.findLastIndex(
-      (token, at) => at <= index && (at === 0 || text.slice(topLevel[at - 1]!.end, token.at).includes("\n")),
-    );
-  let start = lineStartOf(keyword);
-  while (start > 0 && topLevel[lineStartOf(start - 1)]?.text === "@") start = lineStartOf(start - 1);
-  return start;
-}
-
 /** With one of these in its head, a declaration can have an effect although nothing names it. */
 const IMPLICIT = ["operator", "template", "=", "__attribute__", "["];
 
@@ -61,14 +50,17 @@ function unitsOf(source: Source): readonly Unit[] {
     const at = topLevel.findLastIndex(({ text }, index) => index < end && text === names[0]);
     if (at < 0) return [];
     const after = topLevel.findLastIndex(({ text }, index) => index < at && (text === ";" || text === "{")) + 1;
-    const tokens = topLevel.slice(Math.max(after, language === "kotlin" ? startInKotlin(source, at) : 0), end + 1);
+    const tokens = topLevel.slice(
+      Math.max(after, language === "kotlin" ? startInKotlin(source, topLevel, at) : 0),
+      end + 1,
+    );
     const hasVariable = language === "cpp" && has(tokens, "class") && topLevel[end + 1]?.text !== ";";
     return hasVariable || has(tokens, ...IMPLICIT) ? [] : [{ names, tokens }];
   });
 }
 
 /** Takes out the functions and classes that `name` cannot reach, such as the tests for an absent framework. */
-function withoutUnreachable(source: Source, name: string): Edit[] {
+export function withoutUnreachable(source: Source, name: string): Edit[] {
   const declarations = declarationsOf(source);
   const definitions = declarations.functions.filter((each) => each.name === name);
   const holders = withInherited(definitions, declarations).map(({ scopes }) => scopes[0]?.name ?? name);

@@ -5,7 +5,7 @@ import type { CompileOutcome } from "../../engine.ts";
 import type { SourceFile } from "../../sandbox.ts";
 import { isLibraryFile } from "../libraries.ts";
 import { classNamed, declarationsOf, type Definition } from "./declarations.ts";
-import { type Edit, has, Source } from "./source.ts";
+import { type Edit, fileOf, has, Source } from "./source.ts";
 
 export interface Submission {
   readonly signature: Signature;
@@ -21,7 +21,7 @@ export type Bound =
   | CompileOutcome
   /** `names` are those of the functions that it does define. */
   | { readonly type: "missing"; readonly names: readonly string[] }
-  | { readonly type: "unfit" }
+  | { readonly type: "unfit"; readonly advice?: string }
   | { readonly type: "only-prints" }
   | { readonly type: "no-return" };
 
@@ -63,14 +63,22 @@ export function declaresClass({ source, others }: Submission, name: string): boo
   return [source, ...more].some((each) => classNamed(declarationsOf(each), name) !== undefined);
 }
 
+/** Whether `name` stands for a type of another name, as in `typedef struct node ListNode;`. */
+export function isAlias(source: Source, name: string): boolean {
+  if (source.mentions("using", name, "=") || source.mentions("typealias", name, "=")) return true;
+  let isInTypedef = false;
+  return source.topLevel.some(({ text }, at, tokens) => {
+    const isTag = text === name && tokens[at - 1]?.text === "struct";
+    isInTypedef = text === "typedef" || (isInTypedef && text !== ";" && !isTag);
+    return isInTypedef && text === name && has(tokens.slice(at + 1, at + 2), ",", ";");
+  });
+}
+
 /** The nodes that a submission needs and does not declare. */
 export function lackingNodes(submission: Submission): readonly NodeType[] {
   const { source, signature } = submission;
-  const isAlias = (node: string): boolean =>
-    source.mentions(node, "=") && (source.mentions("using", node) || source.mentions("typealias", node));
-  const isTypedef = (node: string): boolean => source.mentions("}", node, ";");
   return NODE_TYPES.filter((node) => nodesOf(signature).includes(node) || source.mentions(node)).filter(
-    (node) => !declaresClass(submission, node) && !isAlias(node) && !isTypedef(node),
+    (node) => !declaresClass(submission, node) && !isAlias(source, node),
   );
 }
 
@@ -80,7 +88,8 @@ type Bodies = readonly Pick<Definition, "body">[];
 
 /** C and C++ would compile such a function, and then crash or return anything. */
 export function neverReturns({ source, signature }: Submission, definitions: Bodies): boolean {
-  if (signature.inPlace || source.directives.some((directive) => /\breturn\b/.test(directive))) return false;
+  const macros = source.directives.filter((directive) => directive.startsWith("define")).join("\n");
+  if (signature.inPlace || new Source(fileOf("", macros), source.language).mentions("return")) return false;
   return definitions.every(({ body }) => body !== undefined && !has(source.flatten(body.inside), "return"));
 }
 

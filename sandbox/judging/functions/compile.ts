@@ -68,7 +68,7 @@ export async function compileFunction(
       return rejected(`${signature.name} has no return statement.`, declareIt);
     case "unfit":
       return rejected(
-        `The judge cannot call ${signature.name}. Check its parameters and the type of its result.`,
+        `The judge cannot call ${signature.name}. ${bound.advice ?? "Check its parameters and the type of its result."}`,
         declareIt,
       );
   }

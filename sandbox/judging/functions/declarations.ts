@@ -41,7 +41,7 @@ const SCOPE_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
   java: ["class", "interface", "enum", "record"],
   kotlin: ["class", "object", "interface"],
 };
-const KOTLIN_STARTS = ["fun", "val", "var", "init", "class", "object", "interface"];
+export const KOTLIN_STARTS = ["fun", "val", "var", "init", "class", "object", "interface"];
 
 export function declarationsOf(source: Source): Declarations {
   const functions: Definition[] = [];
@@ -73,6 +73,18 @@ function restOf(following: readonly Token[], { language }: Source): readonly Tok
   const end = following.findIndex(({ text }) => ends.includes(text));
   if (end < 0) return following;
   return following.slice(0, following[end + 1]?.text === ";" ? end + 2 : end + 1);
+}
+
+/** Kotlin has no semicolons, so a declaration begins with its line, or with the annotations above that. */
+export function startInKotlin({ text }: Source, tokens: readonly Token[], keyword: number): number {
+  const lineStartOf = (index: number): number => {
+    let at = index;
+    while (at > 0 && !text.slice(tokens[at - 1]!.end, tokens[at]!.at).includes("\n")) at -= 1;
+    return at;
+  };
+  let start = lineStartOf(keyword);
+  while (start > 0 && tokens[lineStartOf(start - 1)]?.text === "@") start = lineStartOf(start - 1);
+  return start;
 }
 
 const bodyIn = (rest: readonly Token[]): Token | undefined => rest.find(({ text }) => text === "{");

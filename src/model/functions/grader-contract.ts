@@ -43,6 +43,8 @@ export const CALLEE = "@CALLEE@";
 export const SUBMITTED_FILE = "@FILE@";
 /** The judge replaces this with the code that depends on how the function is declared. */
 export const BINDING = "@BINDING@";
+/** In Go, the judge replaces this with `...` if the last argument fills a variadic parameter. */
+export const SPREAD = "@SPREAD@";
 /** A JavaScript submission passes its function to this global, so that it need not export it. */
 export const OFFER = "dikastOffer";
 

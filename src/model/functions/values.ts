@@ -280,7 +280,8 @@ class Reader {
   #integer(word: string, kind: Kind): number | bigint {
     if (!INTEGER.test(word)) {
       // A grader writes a large float with an exponent, and with just enough digits to identify it.
-      const isWholeFloat = this.#isFromGrader && /e/i.test(word) && FLOAT.test(word) && Number.isInteger(Number(word));
+      const isLargeFloat = this.#isFromGrader && FLOAT.test(word) && /e\+?\d/i.test(word);
+      const isWholeFloat = isLargeFloat && Number.isInteger(Number(word));
       return isWholeFloat ? this.#integer(String(BigInt(Number(word))), kind) : this.expected("an integer");
     }
     if (kind === "int") {

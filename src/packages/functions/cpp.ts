@@ -113,6 +113,10 @@ function callOf({ parameters, result, inPlace }: Signature, sizes: "none" | "of-
   return lines.join("\n    ");
 }
 
+/** `unsigned char` and `uint8_t` are one type, so only the signature tells a character from a small number. */
+const bytesAreChars = (result: ValueType): boolean =>
+  contains(result, "char") && !contains(result, "int") && !contains(result, "long");
+
 function graderOf(signature: Signature): string {
   const sizeCount = signature.parameters.reduce((sum, { type }) => sum + type.depth, 0);
   return `#include <array>
@@ -123,6 +127,7 @@ function graderOf(signature: Signature): string {
 #include <type_traits>
 #include <vector>
 ${C_RUNTIME}
+constexpr bool dikast_bytes_are_chars = ${bytesAreChars(signature.result)};
 ${RUNTIME}
 struct dikast_grader {
   static void dikast_run() {
@@ -146,7 +151,7 @@ template <int I, class Usual, class First, class... Rest, class P = std::tuple_e
 std::conditional_t<std::is_reference_v<P>, P, P&> dikast_parameter(void (*)(First, Rest...));
 template <class T> void dikast_put_number(T v) {
   if constexpr (std::is_same_v<T, bool>) dikast_put_truth(v);
-  else if constexpr (std::is_same_v<T, char>) dikast_put_char(v);
+  else if constexpr (std::is_same_v<T, char> || (sizeof(T) == 1 && dikast_bytes_are_chars)) dikast_put_char(v);
   else if constexpr (std::is_same_v<T, __int128>) dikast_put_wide(v);
   else if constexpr (sizeof(T) > 8) dikast_put_extended(v);
   else if constexpr (std::is_floating_point_v<T>) dikast_put_double(v);
@@ -175,6 +180,7 @@ template <class W> struct dikast_number {
 struct dikast_chars {
   static void get(std::string& a) { int n = dikast_int(); a.resize(n); dikast_read(&a[0], n); }
   static void get(char& a) { std::string s; get(s); a = s[0]; if (s.size() != 1) dikast_refuse(); }
+  static void get(unsigned char& a) { get(reinterpret_cast<char&>(a)); }
   template <class T> static void get(T& a) { static_assert(!std::is_arithmetic_v<T>); a = dikast_string(); }
 };
 struct dikast_linked { template <class N> static void get(N*& a) { dikast_get_ListNode(&a); } };
@@ -244,7 +250,7 @@ struct dikast_writer {
   struct First : Second {};
   template <class T> static void put(const T& a) {
     if constexpr (std::is_arithmetic_v<T>) dikast_put_number(a);
-    else if constexpr (std::is_enum_v<T>) dikast_put_signed(static_cast<long long>(a));
+    else if constexpr (std::is_enum_v<T>) dikast_put_number(static_cast<std::underlying_type_t<T>>(a));
     else if constexpr (std::is_same_v<T, std::vector<bool>::reference>) dikast_put_truth(bool(a));
     else if constexpr (std::is_convertible_v<T, const char*>) dikast_put_string(a);
     else if constexpr (std::is_convertible_v<T, std::string_view>) { std::string_view s = a; dikast_put_quoted(s.data(), s.size()); }
@@ -285,4 +291,9 @@ struct dikast_writer {
   }
   template <class T> static auto other(const T& a, Second) -> decltype(void(sizeof(typename T::hasher))) { all("Set[", a); }
   template <class T> static auto other(const T& a, Third) -> decltype(void(a.begin())) { all("[", a); }
+  template <class T> static auto other(T queue, Third) -> decltype(void(queue.front()), queue.pop()) {
+    std::vector<typename T::value_type> items;
+    for (; !queue.empty(); queue.pop()) items.push_back(queue.front());
+    put(items);
+  }
 };`;

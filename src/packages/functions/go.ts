@@ -2,7 +2,7 @@
  * Go: lists are slices. The grader shares the submission's package, so all its names have a prefix. `BINDING` is one of
  * the three calls that make the variables for the arguments.
  */
-import { BINDING, CALLEE, type FunctionCode, REPLY } from "../../model/functions/grader-contract.ts";
+import { BINDING, CALLEE, type FunctionCode, REPLY, SPREAD } from "../../model/functions/grader-contract.ts";
 import { kindOf, nodesOf, type Signature, type ValueType } from "../../model/functions/signature.ts";
 import { DESCRIBED_DEPTH_MAX, forNodes, MARK, partsOf, PLACEHOLDER, spell, type Spelling, ZEROS } from "./types.ts";
 
@@ -59,7 +59,7 @@ function graderOf(signature: Signature): string {
     const results = Array.from({ length: count }, (_, index) => `R${index}`);
     return `[${[...declared, ...results].join(", ")} interface{}](func(${declared.join(", ")}) (${results.join(", ")})) ${making(declared)}`;
   };
-  const call = `${CALLEE}(${variables.join(", ")})`;
+  const call = `${CALLEE}(${variables.join(", ")}${SPREAD})`;
   const nodes = nodesOf(signature);
   return `${RUNTIME}
 ${forNodes(signature, NODE_FUNCTIONS)}

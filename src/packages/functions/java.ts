@@ -1,6 +1,7 @@
 /**
  * Java: a method of any class. The judge replaces `CALLEE` with the call, `BINDING` with the methods that read its
- * arguments, and `@ListNode@` and `@new ListNode@` with the submission's class and its constructor.
+ * arguments and take its records apart, and `@ListNode@` and `@new ListNode@` with the submission's class and its
+ * constructor.
  */
 import { BINDING, CALLEE, type FunctionCode, GRADER_NAME, REPLY } from "../../model/functions/grader-contract.ts";
 import { kindOf, nodesOf, type Signature, type ValueType } from "../../model/functions/signature.ts";
@@ -176,6 +177,7 @@ function graderOf(signature: Signature): string {
   static char dikast_char() { String s = dikast_string(); require(s.length() == 1); return s.charAt(0); }
   ${["short", "int", "long", "float", "double"].map((type) => `static ${type} dikast_as_${type}(long v) { require((long) (${type}) v == v); return (${type}) v; }`).join("\n  ")}
   static <T> T dikast_second(int first, T second) { return second; }
+  static void dikast_skipped(int line) { System.err.println("Skipped as trial code: line " + line); }
   static <T> T dikast_keep(T v) { kept = v; return v; }
 ${forNodes(signature, NODE_METHODS)}${BINDING}
   static void putString(String s) {
@@ -216,6 +218,7 @@ ${forNodes(signature, NODE_METHODS)}${BINDING}
       put(all, depth);
     } else if (v instanceof java.util.Optional<?> optional) put(optional.orElse(null), depth + 1);
     ${["Int", "Long", "Double"].map((type) => `else if (v instanceof java.util.Optional${type} o) put(o.isPresent() ? o.getAs${type}() : null, depth);`).join("\n    ")}
+    else if (dikast_members(v) != null) put(dikast_members(v), depth);
     else text.append('<').append(v.getClass().getName()).append('>');
   }
   public static void main(String[] dikast_args) throws Throwable {

@@ -12,7 +12,7 @@ export const LIBRARY_GLOBALS = [
   "_",
 ];
 
-export const JAVASCRIPT_LIBRARY = `module.exports = (readsElement) => {
+export const JAVASCRIPT_LIBRARY = `module.exports = () => {
 const same = (value) => value;
 const ascending = (a, b) => (a < b ? -1 : a > b ? 1 : 0);
 
@@ -63,7 +63,13 @@ class PriorityQueue {
   *[Symbol.iterator]() { while (!this.isEmpty()) yield this.dequeue(); }
 }
 
-// The older interface takes a priority with each element, and returns both. It is meant if the program reads "element".
+// The older interface returns { element, priority }, and the newer one the element. With a plain number and no options,
+// nothing says which is meant, so the number gets both properties.
+function servePlainValues() {
+  for (const { prototype } of [Number, BigInt, String])
+    for (const name of ["element", "priority"])
+      if (!(name in prototype)) Object.defineProperty(prototype, name, { get() { return this.valueOf(); } });
+}
 const orderedQueue = (sign) => class extends PriorityQueue {
   #priorityOf;
   #wraps;
@@ -71,7 +77,8 @@ const orderedQueue = (sign) => class extends PriorityQueue {
     const key = typeof options === "function" ? options : options?.priority ?? same;
     super(options?.compare ?? ((a, b) => sign * (this.#wraps ? ascending(a.priority, b.priority) : ascending(key(a), key(b)))));
     this.#priorityOf = key;
-    this.#wraps = options?.priority !== undefined || (options === undefined && readsElement);
+    this.#wraps = options?.priority !== undefined;
+    if (options === undefined) servePlainValues();
     for (const value of values) this.enqueue(value);
   }
   enqueue(element, priority) {

@@ -112,7 +112,7 @@ globalThis.TreeNode = ${nodeClasses(false).TreeNode};
 for (const name of ${JSON.stringify(LIBRARY_GLOBALS)})
   Object.defineProperty(globalThis, name, {
     configurable: true,
-    get: () => (library ??= require("./${LIBRARY_FILE}")(FACTS.readsElement))[name],
+    get: () => (library ??= require("./${LIBRARY_FILE}")())[name],
     set: (value) => Object.defineProperty(globalThis, name, { value, writable: true }),
   });
 
@@ -139,7 +139,7 @@ function readerOf([kind, ...parts], declared) {
   switch (kind) {
     case "int": return int;
     case "long":
-      if (declared.includes("number") && !/bigint/i.test(declared))
+      if (declared.long === "number")
         return () => { const value = long(); if (Number(value) != value) throw UNFIT; return Number(value); };
       hasBigInts = true;
       return long;
@@ -149,8 +149,7 @@ function readerOf([kind, ...parts], declared) {
     case "tuple": return () => several((i) => readers[i]());
     case "optional": return () => (int() === 0 ? null : first());
     case "map": {
-      const saysMap = declared.includes("Map"), saysObject = /Record|object|\{/i.test(declared);
-      const isObject = saysMap === saysObject ? ["string", "char"].includes(parts[0][0]) : saysObject;
+      const isObject = declared.map ? declared.map === "object" : ["string", "char"].includes(parts[0][0]);
       return () => { const entries = several(() => [first(), second()]); return isObject ? Object.fromEntries(entries) : new Map(entries); };
     }
     case "ListNode": return () => {
@@ -242,8 +241,15 @@ offer.caught = () => { if (isLoading && ++caught > 1000) throw EXITED; };
 process.exit = () => { throw EXITED; };
 
 const attempt = (find) => { try { return find(); } catch {} };
-const isNative = (each) => !each.name.startsWith("bound ") && /\[native code\]\s*\}$/.test(each);
-const isOwn = (each) => typeof each === "function" && !isNative(each) && !Object.values(library?._ ?? {}).includes(each);
+// A bound function looks native, and does not show whose it is. So its target is noted while the submission loads.
+const bind = Function.prototype.bind, targets = new WeakMap();
+const notingBind = (Function.prototype.bind = function (...values) {
+  const bound = Reflect.apply(bind, this, values);
+  targets.set(bound, targets.get(this) ?? this);
+  return bound;
+});
+const isSupplied = (each) => /\[native code\]\s*\}$/.test(each) || Object.values(library?._ ?? {}).includes(each);
+const isOwn = (each) => typeof each === "function" && !isSupplied(targets.get(each) ?? each);
 function candidateOf(holder) {
   if (isOwn(holder?.[NAME])) return [{ size: holder[NAME].length, make: () => holder }];
   if (typeof holder !== "function") return [];
@@ -257,6 +263,7 @@ function call(failure) {
   const [ListNode, TreeNode, ...holders] = (finders ?? []).map(attempt);
   nodeClasses = { ListNode, TreeNode };
   const candidates = holders.flatMap(candidateOf);
+  if (Function.prototype.bind === notingBind) Function.prototype.bind = bind;
   const found = candidates.find(({ size }) => size === SHAPES.length) ?? candidates[0];
   if (found === undefined && (failure ?? failures[0])) throw failure ?? failures[0].error;
   if (found === undefined) return reply(${REPLY.missing});
@@ -266,7 +273,7 @@ function call(failure) {
   if (failure !== undefined && failure !== EXITED) console.error("The code outside the function failed: " + failure);
   let values, result;
   try {
-    values = SHAPES.map((shape, index) => readerOf(shape, FACTS.declaredTypes[index] ?? "")());
+    values = SHAPES.map((shape, index) => readerOf(shape, FACTS.declaredTypes[index] ?? {})());
     const holder = found.make(), plain = holder[NAME];
     result = holder.dikastIsPlain ? plain(...values) : holder[NAME](...values);
   } catch (error) {

@@ -1,5 +1,5 @@
 /** Kotlin: a top-level function or a member. The judge completes the grader as it does Java's. */
-import { CALLEE, type FunctionCode, GRADER_NAME, REPLY } from "../../model/functions/grader-contract.ts";
+import { BINDING, CALLEE, type FunctionCode, GRADER_NAME, REPLY } from "../../model/functions/grader-contract.ts";
 import { kindOf, mayBeNull, nodesOf, type Signature, type ValueType } from "../../model/functions/signature.ts";
 import { DESCRIBED_DEPTH_MAX, forNodes, MARK, partsOf, PLACEHOLDER, spell, type Spelling, ZEROS } from "./types.ts";
 
@@ -142,8 +142,15 @@ function graderOf(signature: Signature): string {
   fun dikast_char(): Char { val s = dikast_string(); return if (s.length == 1) s[0] else dikast_refuse() }
   ${["Short", "Int", "Long", "Float", "Double"].map((type) => `fun dikast_as_${type.toLowerCase()}(v: Long): ${type} = if (v.to${type}().toLong() == v) v.to${type}() else dikast_refuse()`).join("\n  ")}
   fun <T> dikast_second(first: Int, second: T): T = second
+  fun dikast_skipped(line: Int) { System.err.println("Skipped as trial code: line " + line) }
+  @Suppress("UNCHECKED_CAST") fun <T> dikast_unchecked(v: Any?): T = v as T
+  inline fun <reified T> dikast_guard(line: Int, value: () -> T): T = try { value() } catch (error: Exception) {
+    dikast_skipped(line)
+    dikast_unchecked<T>(arrayOf<Any>(0, 0L, 0.0, 0f, false, ' ', 0.toShort(), 0.toByte()).firstOrNull { it is T })
+  }
   fun <T> dikast_keep(v: T): T { dikast_kept = v; return v }
 ${forNodes(signature, NODE_FUNCTIONS)}
+${BINDING}
   fun dikast_add(s: String) { dikast_text.append(s) }
   fun dikast_put_string(s: String) {
     dikast_add("\"")
@@ -165,6 +172,7 @@ ${forNodes(signature, NODE_FUNCTIONS)}
     when (v) {
       is Int -> dikast_text.append(v)
       is Float -> dikast_add(v.toDouble().toString())
+      is java.math.BigDecimal -> dikast_add(v.toPlainString())
       null, is kotlin.Number, is Boolean, is UInt, is ULong -> dikast_add(v.toString())
       is CharSequence, is Char -> dikast_put_string(v.toString())
       is Unit -> dikast_reply(${REPLY.nothing}, "")
@@ -181,7 +189,7 @@ ${forNodes(signature, NODE_FUNCTIONS)}
         for (each in v.entries) { if (i++ > 0) dikast_add(", "); dikast_put(each.key, depth + 1); dikast_add(": "); dikast_put(each.value, depth + 1) }
         dikast_add("}")
       }
-      else -> dikast_add("<" + v.javaClass.name + ">")
+      else -> if (dikast_members(v) != null) dikast_put(dikast_members(v), depth) else dikast_add("<" + v.javaClass.name + ">")
     }
   }
   @JvmStatic fun main(dikast_args: Array<String>) {

@@ -215,6 +215,23 @@ class NoInput(io.RawIOBase):
             os._exit(0)
         return 0
 
+class Guard:
+    """A statement of a class's body that fails ends there too, so that the class is still defined."""
+    def __init__(self, line):
+        self.statement = _ast.Pass(lineno=line)
+    def __enter__(self):
+        NoInput.reads = 0
+    def __exit__(self, kind, error, traceback):
+        return error is not None and run.survives(error, self.statement)
+
+def guard_members(definition):
+    for index, statement in enumerate(definition.body):
+        is_plain = isinstance(getattr(statement, "value", None), (_ast.Constant, _ast.Lambda))
+        if not is_plain and not isinstance(statement, (_ast.FunctionDef, _ast.AsyncFunctionDef, _ast.ClassDef)):
+            place = {"lineno": statement.lineno, "col_offset": 0}
+            guard = _ast.Call(_ast.Name("dikast_guard", _ast.Load(), **place), [_ast.Constant(statement.lineno, **place)], [], **place)
+            definition.body[index] = _ast.With([_ast.withitem(guard)], [statement], **place)
+
 class Run:
     def __init__(self):
         with open(PATH, "rb") as file:
@@ -224,6 +241,8 @@ class Run:
             if is_main_guard(outer):
                 guarded.update(outer.body)
             for statement in one_import_each(outer.body + outer.orelse if is_main_guard(outer) else [outer]):
+                if isinstance(statement, _ast.ClassDef):
+                    guard_members(statement)
                 code = self.codes[statement] = compile(_ast.Module([statement], []), PATH, "exec", flags)
                 flags |= code.co_flags & FUTURE_ANNOTATIONS
         used = {statement: names_in(code) for statement, code in self.codes.items()}
@@ -237,17 +256,24 @@ class Run:
         self.errors, self.functions, self.classes = [], [], []
         self.is_loading = True
 
+    def survives(self, error, statement):
+        """Notes the error of a statement outside the function, and returns whether the next one should run."""
+        if isinstance(error, (EOFError, SystemExit)):
+            self.skipped.add(statement)
+        elif isinstance(error, Exception) and not isinstance(error, MemoryError):
+            self.errors.append((error, statement))
+        else:
+            return False
+        return True
+
     def load(self):
         for statement in self.pending:
             NoInput.reads = 0
             try:
                 exec(self.codes[statement], names)
-            except MemoryError:
-                raise
-            except (EOFError, SystemExit):
-                self.skipped.add(statement)
-            except Exception as error:
-                self.errors.append((error, statement))
+            except BaseException as error:
+                if not self.survives(error, statement):
+                    raise
                 for target in getattr(statement, "targets", ()):
                     if self.supplied.pop(getattr(target, "id", ""), None):
                         delattr(builtins, target.id)
@@ -278,7 +304,7 @@ class Run:
 
     def cause_of(self, name):
         """The error of the statement that should have defined the name."""
-        return next((error for error, statement in self.errors if name in self.codes[statement].co_names), None)
+        return next((error for error, statement in self.errors if statement in self.codes and name in self.codes[statement].co_names), None)
 
     def call(self):
         function = self.find()
@@ -323,6 +349,7 @@ class Run:
 sys.stdout.reconfigure(line_buffering=True)
 sys.stdin = io.TextIOWrapper(io.BufferedReader(NoInput()))
 sys.setrecursionlimit(${RECURSION_LIMIT})
+builtins.dikast_guard = Guard
 run = Run()
 run.finish()
 `;

@@ -30,6 +30,105 @@ int square(int n) {
 
 export const HABITS = [
   {
+    signature: "add(a: int, b: int): int",
+    tests: [["2, 3", "5"]],
+    attempts: [
+      ...returning("fields that read", "AC", /^/, {
+        java: `class Solution {
+  static Scanner in = new Scanner(System.in);
+  static final int ONE = 1, a = in.nextInt(), TWO = 2;
+  static long b = ask();
+  static Map<Long, Long> seen = new HashMap<Long, Long>(a);
+  static { System.out.println(in.next()); }
+  final boolean again = in.nextLine().isEmpty();
+  static int ask() { return in.nextInt(); }
+  int add(int a, int b) { seen.clear(); return a * ONE + b; }
+}`,
+        kotlin: `val line = readLine()!!
+  .split(" ")
+private val a = line[0].toInt(); var b: Long = ask()
+@JvmField
+val one = 1
+fun ask() = readln().toLong()
+class Solution {
+  val sum = add(a, 1) + Scanner(System.\`in\`).nextInt()
+  init { readln() }
+  fun add(a: Int, b: Int): Int = a * one + b
+}`,
+        python3:
+          "class Solution:\n n = input()\n ONE = int('1')\n def add(self, a, b): return a * self.ONE + b\n print(Solution().add(1, 2))\n exit()",
+      }),
+      ...returning("needs a field that reads", "WA", /Skipped as trial code: line 2/, {
+        java: "class A {\nint k = new Scanner(System.in).nextInt();\nint add(int a, int b) { return a + k; } }",
+        kotlin: "\nval k = readln().toInt()\nfun add(a: Int, b: Int) = a + k",
+      }),
+      ...returning("variadic", "AC", /^$/, {
+        java: "int add(int... all) { return all[0] + all[1]; }",
+        kotlin: "fun add(vararg all: Long) = all.sum()",
+        go: "func add(all ...int) int { return all[0] + all[1] }",
+      }),
+      ...returning("an unusual class", "AC", /^$/, {
+        java: "enum Solution { ONE; int add(int a, int b) { return a + b; } }",
+        kotlin: "enum class Solution { ONE; fun add(a: Int, b: Int) = a + b }",
+        cpp: "template <class T = int> class Solution { public: T add(T a, T b) { return a + b; } };",
+      }),
+      [
+        "a class template",
+        "cpp",
+        "template <class T> struct Solution { T add(T a, T b) { return a + b; } };",
+        "CE",
+        /Solution is a template/,
+      ],
+      ["K&R", "c", "int add(a, b) int a, b; { return a + b; }", "CE", /types of its parameters inside the parentheses/],
+      ["an error in a template", "cpp", "auto add(auto a, auto b) {\nreturn a.size();\n}", "CE", /main\.cpp:2:/],
+      [
+        "JUnit 5",
+        "java",
+        `import org.junit.jupiter.api.*;
+import static org.junit.jupiter.api.Assertions.*;
+@DisplayName("sums") class Solution { int add(int a, int b) { return a + b; } @RepeatedTest(2) void t() { fail(); } }
+@TestInstance(TestInstance.Lifecycle.PER_CLASS) class Cases { void check() { fail(); } @Test void t() { check(); } }`,
+        "AC",
+      ],
+      [
+        "both interfaces of a queue",
+        "javascript",
+        "function add(a, b) { const q = new MinPriorityQueue().enqueue(b).enqueue(a); return q.dequeue().element + q.dequeue() }",
+        "AC",
+      ],
+    ],
+  },
+  {
+    signature: "exp2(x: float): float",
+    tests: [["3", "8"]],
+    attempts: [
+      ["a template beside C's function", "cpp", "template <class T> T exp2(T x) { return x; }", "WA", /returned 3/],
+      ["a right one", "cpp", "template <class T> T exp2(T x) {\n#ifdef LOCAL\nreturn 0;\n#endif\nreturn 8; }", "AC"],
+    ],
+  },
+  {
+    signature: "ends(k: int, a: int[]): tuple[int, int]",
+    tests: [["0, [1, 2, 3]", "(1, 3)"]],
+    attempts: returning("a variadic list, and a structure", "AC", /^$/, {
+      java: "class Solution { private record Ends(int first, long last) {} Ends ends(int k, int... a) { return new Ends(a[k], a[2]); } }",
+      kotlin: "data class Ends(val first: Int, val last: Int)\nfun ends(k: Int, vararg a: Int) = Ends(a[k], a[2])",
+      go: "func ends(k int, a ...int) (int, int) { return a[k], a[2] }",
+    }),
+  },
+  {
+    signature: "letters(c: char): char[]",
+    tests: [['"a"', '["a", "b"]']],
+    attempts: [
+      [
+        "a queue of unsigned chars",
+        "cpp",
+        "auto letters(unsigned char c) { queue<unsigned char> q; q.push(c); q.push(c + 1); return q; }",
+        "AC",
+        /^$/,
+      ],
+    ],
+  },
+  {
     signature: "max(a: int, b: int): int",
     tests: [["-1, 0", "0"]],
     attempts: [
@@ -40,6 +139,8 @@ export const HABITS = [
         "using std::max;\ntemplate <class A, class B> A max(A a, B b) { return max(a, b); }",
         "AC",
       ],
+      ["almost 0", "c", "long double max(int a, int b) { return 1e-4000L; }", "WA"],
+      ["almost 0", "kotlin", 'fun max(a: Int, b: Int) = BigDecimal("1e-4000")', "WA"],
       ["no return", "c", "int max(int a, int b) { int larger = a > b ? a : b; }", "CE", /no return statement/],
       ["lodash's", "javascript", "const { max } = _", "WA", /does not define/],
       ["a function", "javascript", "const max = () => Object.assign(() => 1, { toString: () => '0' })", "WA"],
@@ -111,6 +212,7 @@ TEST_F(Cases, Work) { EXPECT_EQ(max(1, 2), 2); }`,
     signature: "rest(head: ListNode): ListNode",
     tests: [["[1, 2]", "[2]"]],
     attempts: returning("nodes of its own or from elsewhere", "AC", /^$/, {
+      c: "struct node { int val; struct node* next; };\ntypedef struct node ListNode, *List;\nList rest(List h) { return h->next; }",
       cpp: "struct ListNode { int val; ListNode* next; ListNode(int v, ListNode* n) : val(v), next(n) {} };\nListNode* rest(ListNode* h) { return h->next; }",
       java: "class ListNode { int val; ListNode next; }\nclass Solution { ListNode rest(ListNode h) { return h.next; } }",
       go: 'import "example.com/kit"\ntype ListNode = kit.ListNode\nfunc rest(h *ListNode) *kit.ListNode { return h.Next }',

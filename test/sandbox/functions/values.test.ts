@@ -139,6 +139,7 @@ test("function arguments: they can share the nodes of the first one", () => {
 test("function results: a value of another type is never converted", () => {
   for (const [type, text] of [
     ["int", "3.5"],
+    ["int", "1e-4000"],
     ["int", "1e10"],
     ["int", "true"],
     ["long", "9.223372036854776e18"],
@@ -148,6 +149,12 @@ test("function results: a value of another type is never converted", () => {
     ["map[int, int]", '{"1": 1}'],
   ])
     assert.throws(() => parseReturned(text, typeOf(type), 1), /expected/, text);
+});
+
+test("function results: the exact value of a float counts as that float", () => {
+  const type = typeOf("float");
+  const factorialOf25 = parseReturned("15511210043330985984000000", type, 0);
+  assert.ok(isSameResult(factorialOf25, parseValue("1.5511210043330986e+25", type), parseResultRules([])));
 });
 
 test("function results: a difference that the shortened list hides is named", () => {

@@ -13,13 +13,14 @@ import {
   errorsIn,
   firstThatFits,
   graderWith,
+  isAlias,
   lackingNodes,
   neverReturns,
   onlyPrints,
   type Submission,
   withoutInsertions,
 } from "../binding.ts";
-import { declarationsOf, type Definition, placeRank, takes, withInherited } from "../declarations.ts";
+import { declarationsOf, type Definition, placeRank, type Scope, takes, withInherited } from "../declarations.ts";
 import { type Edit, edited, fileOf, has, inserting, isWord, Source, splitAtCommas, type Token } from "../source.ts";
 
 /** What the judge supplies around a submission. */
@@ -41,12 +42,17 @@ interface Dialect {
   readonly supply: (submission: Submission, attempt: Attempt) => Promise<CompileOutcome>;
 }
 
+const COPY_NAME = "dikast_copy";
 const TYPE_WORDS = new Set("void char short int long float double signed unsigned _Bool const".split(" "));
 /** clang's and GCC's words for a name that they do not know. */
 const UNKNOWN_TO_GCC = /was not declared|not been declared|does not name a|not a member of .{1,3}std|incomplete type/;
 const UNKNOWN_TO_CLANG = /undeclared|unknown type name|no template named|implicit declaration|undefined symbol/;
 
 const isMember = ({ scopes }: Definition): boolean => ["class", "struct"].includes(scopes.at(-1)?.keyword ?? "");
+const isTemplateClass = ({ head }: Scope): boolean => has(head, "template");
+/** As in `int gcd(a, b) int a, b; { … }`. */
+const isOldStyle = ({ head, tokens, parameters = [] }: Definition): boolean =>
+  parameters.some((each) => each.length === 1 && has(tokens.slice(head.length + 2), each[0]!.text));
 const isSettled = (outcome: CompileOutcome): boolean => outcome.type === "compiled" || blamesGrader(outcome.log);
 const lacksNames = ({ log }: CompileOutcome): boolean => UNKNOWN_TO_CLANG.test(log) || UNKNOWN_TO_GCC.test(log);
 
@@ -68,6 +74,8 @@ async function bind(submission: Submission, { markerOf, graderOf, sizeCounts, su
     isMember(each) || source.mentions(each.scopes.at(-1)?.name ?? "", "::", each.name, "(");
   const defined = functions.filter((each) => each.body !== undefined || isDefinedLater(each));
   const named = defined.filter(({ name }) => name === signature.name);
+  if (named.length === 0 && functions.some((each) => each.name === signature.name && isOldStyle(each)))
+    return { type: "unfit", advice: "Write the types of its parameters inside the parentheses." };
   if (named.length === 0) return { type: "missing", names: defined.map(({ name }) => name) };
   if (onlyPrints(submission, named)) return { type: "only-prints" };
   // C would return whatever is in a register, which is 0 here and passes some tests.
@@ -85,10 +93,23 @@ async function bind(submission: Submission, { markerOf, graderOf, sizeCounts, su
   const mains = functions.filter(({ name, scopes }) => name === "main" && scopes.length === 0);
   // A menu may call `main` again, so it stays declared.
   const erased = mains.flatMap(({ tokens }) => [inserting(tokens[0]!.at, "signed main();"), ...source.erasing(tokens)]);
-  return await firstThatFits(candidates, async ({ found, sizes }) => {
-    const marker = inserting(found.tokens.at(-1)!.end, markerOf(found, submission));
-    return await supply(submission, attemptWith(submission, [marker, ...erased], graderOf(found, submission, sizes)));
+  const bound = await firstThatFits(candidates, async ({ found, sizes }) => {
+    const calling = (name: string, copy = ""): Promise<CompileOutcome> => {
+      const marker = inserting(found.tokens.at(-1)!.end, copy + markerOf(found, submission));
+      const grader = graderOf({ ...found, name }, submission, sizes);
+      return supply(submission, attemptWith(submission, [marker, ...erased], grader));
+    };
+    const copy = copyOf(found, source);
+    if (copy === undefined) return await calling(found.name);
+    const copied = await calling(COPY_NAME, copy);
+    if (isSettled(copied)) return copied;
+    // Errors in the copy have the wrong line.
+    const plain = await calling(found.name);
+    return plain.type === "rejected" ? plain : copied;
   });
+  const template = ranked[0]?.scopes.find(isTemplateClass);
+  if (bound.type !== "unfit" || template === undefined) return bound;
+  return { type: "unfit", advice: `The class ${template.name} is a template. Make it an ordinary class.` };
 }
 
 function attemptWith(submission: Submission, edits: readonly Edit[], grader: string): Attempt {
@@ -200,8 +221,7 @@ const C: Dialect = {
     const passed = placesOf(found, signature).map((place) => `dikast_argument_${place}`);
     const taken = passed.map((_, place) => `dikast_argument_${place}`);
     const call = `#define dikast_call(${passed.join()}) ${found.name}(${taken.join()})`;
-    // As in `typedef struct node { … } ListNode;`.
-    const aliases = NODE_TYPES.filter((node) => source.mentions("}", node, ";"));
+    const aliases = NODE_TYPES.filter((node) => isAlias(source, node));
     const grader = [...including(["stdio"], source), call, graderWith(code, "dikast_call")].join("\n");
     return aliases.reduce((text, node) => text.replaceAll(`struct ${node}`, node), grader);
   },
@@ -240,12 +260,14 @@ function surroundingsOf(source: Source): readonly Surroundings[] {
 const isTemplate = ({ head, parameters = [] }: Definition): boolean =>
   has(head, "template") || parameters.some((each) => has(each, "auto"));
 
-/** After `using std::max;`, the compiler may prefer that to the submission's template. So a renamed copy is called. */
-const hasRival = (found: Definition, source: Source): boolean =>
-  isTemplate(found) && !isMember(found) && source.mentions("::", found.name, ";");
-const COPY_NAME = "dikast_copy";
-
-function copyOf({ head, tokens }: Definition, source: Source): string {
+/**
+ * The compiler may prefer a library's function to the submission's template: `exp2` of C, or `max` after
+ * `using std::max;`. So a renamed copy is called. It is on one line, which leaves no room for `#if`.
+ */
+function copyOf(found: Definition, source: Source): string | undefined {
+  const { head, tokens, body } = found;
+  if (source.language !== "cpp" || !isTemplate(found) || isMember(found) || body === undefined) return undefined;
+  if (source.flatten(tokens).some(({ isConditional }) => isConditional !== body.isConditional)) return undefined;
   return ` ${source.spell(head)} ${COPY_NAME}${source.spell(tokens.slice(head.length + 1))}`;
 }
 
@@ -257,14 +279,14 @@ const CPP: Dialect = {
   markerOf: (found, { source }) => {
     const required = isTemplate(found) ? [] : (found.parameters ?? []).map(withoutDefault);
     const marker = `void dikast_parameters(${required.map((each) => source.spell(each)).join(", ")});`;
-    if (isMember(found)) return ` friend struct dikast_grader; public: static ${marker}`;
-    return `${hasRival(found, source) ? copyOf(found, source) : ""} ${marker}`;
+    return isMember(found) ? ` friend struct dikast_grader; public: static ${marker}` : ` ${marker}`;
   },
-  graderOf: (found, { code, source }, sizes) => {
-    const path = found.scopes.map(({ name }) => (name === "" ? "" : `::${name}`)).join("");
+  graderOf: (found, { code }, sizes) => {
+    const path = found.scopes
+      .map((scope) => (scope.name === "" ? "" : `::${scope.name}${isTemplateClass(scope) ? "<>" : ""}`))
+      .join("");
     const isOnInstance = isMember(found) && !has(found.head, "static");
-    const name = hasRival(found, source) ? COPY_NAME : found.name;
-    const callee = (isOnInstance ? `(new ${path}())->` : `${path}::`) + name;
+    const callee = (isOnInstance ? `(new ${path}())->` : `${path}::`) + found.name;
     return `#define DIKAST_SIZES ${sizes}\n${graderWith(code, callee, path)}`;
   },
   supply: async ({ source }, attempt) => {

@@ -1,9 +1,19 @@
 /** Go. The compiler says which standard names a submission lacks. */
-import { GRADER_NAME } from "../../../../src/model/functions/grader-contract.ts";
+import { GRADER_NAME, SPREAD } from "../../../../src/model/functions/grader-contract.ts";
 import { isNode, kindOf } from "../../../../src/model/functions/signature.ts";
 import type { CompileOutcome } from "../../../engine.ts";
 import { type Binder, firstThatFits, graderWith, onlyPrints } from "../binding.ts";
-import { type Edit, edited, fileOf, has, inserting, isWord, type Source, type Token } from "../source.ts";
+import {
+  type Edit,
+  edited,
+  fileOf,
+  has,
+  inserting,
+  isWord,
+  type Source,
+  splitAtCommas,
+  type Token,
+} from "../source.ts";
 
 const PACKAGES = `bufio bytes cmp container/heap container/list container/ring errors fmt index/suffixarray io iter maps
   math math/big math/bits math/cmplx math/rand os reflect regexp runtime runtime/debug slices sort strconv strings sync
@@ -39,6 +49,12 @@ function functionsOf({ topLevel }: Source): readonly GoFunction[] {
     );
     return [{ name: name.text, tokens: following.slice(0, end + 1), body: following[end] }];
   });
+}
+
+/** The index of the parameter with `...`, or -1. */
+function variadicIndexOf({ tokens }: GoFunction): number {
+  const list = tokens.find(({ text }) => text === "(");
+  return splitAtCommas(list?.inside ?? []).findIndex((parameter) => has(parameter, "..."));
 }
 
 const isPath = (token: Token): boolean => token.text.startsWith('"');
@@ -115,6 +131,9 @@ export const bindGo: Binder = async (submission) => {
     newNames.has(text) ? [{ at, end, text: newNames.get(text)! }] : [],
   );
   const callee = newNames.get(signature.name) ?? signature.name;
+  const lastType = signature.parameters.at(-1)?.type;
+  const spreads =
+    lastType !== undefined && lastType.depth > 0 && variadicIndexOf(named[0]!) === signature.parameters.length - 1;
   const lacking = new Set<string>();
   const unused = new Set([
     '"testing"',
@@ -129,7 +148,10 @@ export const bindGo: Binder = async (submission) => {
         source.name,
         edited(source.text, [clauseWith(imports.join("")), ...erased, ...renamed, ...withoutImports(source, unused)]),
       ),
-      fileOf(`${GRADER_NAME}.go`, graderWith(code, callee, reader) + nodes.join("")),
+      fileOf(
+        `${GRADER_NAME}.go`,
+        graderWith(code, callee, reader).replace(SPREAD, spreads ? "..." : "") + nodes.join(""),
+      ),
     ]);
     const known = lacking.size + unused.size;
     for (const [, name = ""] of outcome.log.matchAll(/: undefined: (\w+)/g))
@@ -139,7 +161,7 @@ export const bindGo: Binder = async (submission) => {
     if (lacking.size + unused.size > known && round < ROUNDS_MAX) return await attempt(reader, round + 1);
     return { ...outcome, log: [...newNames].reduce((log, [name, other]) => log.replaceAll(other, name), outcome.log) };
   };
-  // The first two take the types from the declaration, and a generic function gets those of the starter code.
+  // The first two take the types from the declaration, and a generic or variadic function gets the starter code's.
   const readers = [
     ...(kindOf(signature.result) === "tuple" ? [`dikast_for_several(${callee})`] : []),
     `dikast_for(${callee})`,

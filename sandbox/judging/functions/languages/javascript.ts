@@ -12,6 +12,7 @@ import { isLibraryFile } from "../../libraries.ts";
 import { type Binder, graderWith } from "../binding.ts";
 import { blank, type Edit, edited, fileOf, inserting } from "../source.ts";
 import { childrenOf, descendantsOf, type Step, stepsOf, trialSteps } from "./javascript-steps.ts";
+import { declaredTypes } from "./javascript-types.ts";
 
 const utf8File = (name: string, text: string): SourceFile => ({ name, bytes: new TextEncoder().encode(text) });
 const hasErrors = (node: SyntaxNode): boolean => descendantsOf(node, "⚠").length > 0;
@@ -91,19 +92,6 @@ function ownersOf(steps: readonly Step[], name: string, text: string): readonly 
 }
 
 const isInNamespace = ({ step }: Owner): boolean => withExport(step).parent?.name === "Block";
-
-/** The type of each parameter, from TypeScript or from a documentation comment. */
-function declaredTypes({ step, definition }: Owner, text: string): readonly string[] {
-  const before = definition.name === "MethodDeclaration" ? definition.prevSibling : withExport(step).prevSibling;
-  const comment = before?.name === "BlockComment" ? text.slice(before.from, before.to) : "";
-  const types = Array.from(comment.matchAll(/@param\s{1,9}\{([^}]{1,200})\}/g), ([, type = ""]) => type);
-  let index = 0;
-  for (const { name, from, to } of childrenOf(definition.getChild("ParamList"))) {
-    if (name === ",") index += 1;
-    if (name === "TypeAnnotation") types[index] = text.slice(from, to);
-  }
-  return types;
-}
 
 /** What a variable gets in place of its value. Both kinds of pattern can take an empty array apart. */
 const standInFor = ({ target }: Step): string => (target?.name === "VariableDefinition" ? "void 0" : "[]");
@@ -247,8 +235,7 @@ export const bindJavaScript: Binder = async ({ signature: { name }, code, source
   const attempt = (changes: readonly Edit[], skippedLines: readonly number[]): Promise<CompileOutcome> => {
     const facts = {
       skippedLines,
-      declaredTypes: owners[0] === undefined ? [] : declaredTypes(owners[0], text),
-      readsElement: steps.some(({ uses }) => uses.properties.has("element")) || source.mentions("{", "element"),
+      declaredTypes: owners[0] === undefined ? [] : declaredTypes(owners[0].step, owners[0].definition, script, text),
     };
     const named = { ...code, grader: code.grader.replace(SUBMITTED_FILE, () => JSON.stringify(source.name)) };
     return compile([

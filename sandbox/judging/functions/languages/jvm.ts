@@ -1,8 +1,9 @@
 /** Java and Kotlin. The grader is another file of the submission's package. */
 import { GRADER_NAME } from "../../../../src/model/functions/grader-contract.ts";
-import { isNode, nodesOf } from "../../../../src/model/functions/signature.ts";
+import { contains, isNode, nodesOf, type Signature } from "../../../../src/model/functions/signature.ts";
 import type { CompileOutcome } from "../../../engine.ts";
 import type { SourceFile } from "../../../sandbox.ts";
+import { withoutUnreachable } from "../absent-libraries.ts";
 import {
   type Binder,
   type Bound,
@@ -26,7 +27,8 @@ import {
   takes,
   withInherited,
 } from "../declarations.ts";
-import { type Edit, edited, fileOf, has, inserting, isWord, Source, type Token } from "../source.ts";
+import { type Edit, edited, fileOf, has, inserting, isWord, Source, splitAtCommas, type Token } from "../source.ts";
+import { guardingFields } from "./jvm-fields.ts";
 import { ArgumentReaders, type Declared, declaredType } from "./jvm-readers.ts";
 
 const TIME_AND_TEXT = ["java.time", "java.time.format", "java.time.temporal", "java.text"];
@@ -44,6 +46,7 @@ const JAVA_PACKAGES = [
   ...TIME_AND_TEXT,
 ];
 const KOTLIN_PACKAGES = ["java.util", "java.math", "kotlin.math", ...TIME_AND_TEXT];
+const KOTLIN_PRIMITIVES = ["Int", "Long", "Short", "Double", "Float", "Boolean", "Char"];
 /** More than anyone writes. */
 const OVERLOADS_MAX = 50;
 /** As long as `main`, so that columns stay right. */
@@ -60,6 +63,28 @@ function parameterType(parameter: readonly Token[], source: Source): Declared {
   if (!isKotlin(source)) return declaredType(parameter.toSpliced(parameter.findLastIndex(isWord), 1));
   const end = has(parameter, "=") ? parameter.findIndex(({ text }) => text === "=") : undefined;
   return declaredType(parameter.slice(parameter.findIndex(({ text }) => text === ":") + 1, end));
+}
+
+const isVariadic = (parameter: readonly Token[] = []): boolean => has(parameter, "...", "vararg");
+
+/** A variadic parameter takes the last argument if that is a list, and otherwise all that are left. */
+function receiverOf(
+  { parameters = [] }: Pick<Definition, "parameters">,
+  index: number,
+  signature: Signature,
+  source: Source,
+): { readonly declared: Declared; readonly prefix?: string } {
+  const place = parameters.findIndex((each) => isVariadic(each));
+  if (place < 0 || index < place) return { declared: parameterType(parameters[index] ?? [], source) };
+  const element = parameterType(
+    parameters[place]!.filter((token) => !isVariadic([token])),
+    source,
+  );
+  if (place < signature.parameters.length - 1 || signature.parameters[index]?.type.depth === 0)
+    return { declared: element };
+  if (!isKotlin(source)) return { declared: { name: "Array", parts: [element] } };
+  const isPrimitive = KOTLIN_PRIMITIVES.includes(element.name) && !element.isNullable;
+  return { declared: { name: isPrimitive ? `${element.name}Array` : "Array", parts: [element] }, prefix: "*" };
 }
 
 /** The expression that makes an instance, without its arguments. An inner class needs one of the class around it. */
@@ -94,9 +119,38 @@ function calleeOf(definition: Definition, source: Source): string {
     if (!isKotlin(source)) return `${base}() {}.${name}`;
     return `(object : ${base}${scopes.at(-1)?.keyword === "class" ? "()" : ""} {}).${name}`;
   }
+  const owner = scopes.at(-1);
+  const isEnum = owner !== undefined && (owner.keyword === "enum" || has(owner.head.slice(-1), "enum"));
+  if (isEnum && !has(head, "static")) return `${pathOf(scopes)}.values()[0].${name}`;
   const needsInstance = isKotlin(source) ? scopes.at(-1)?.keyword === "class" : !has(head, "static");
   if (scopes.length === 0) return name;
   return `${needsInstance ? `${constructorOf(scopes, source)}()` : pathOf(scopes)}.${name}`;
+}
+
+/** The records or data classes that a definition names. They can stand for a tuple in its result. */
+function recordsOf(
+  { tokens }: Definition,
+  { classes }: Declarations,
+  { result }: Signature,
+): readonly (readonly Scope[])[] {
+  return (contains(result, "tuple") ? classes : []).filter((path) => {
+    const { keyword, name, head, bases } = path.at(-1)!;
+    return (keyword === "record" || has(head.slice(-1), "data")) && bases?.[0]?.text === "(" && has(tokens, name);
+  });
+}
+
+/** The grader's method that takes them apart. The embedded JVM has no reflection on members. */
+function membersMethod(records: readonly (readonly Scope[])[], source: Source): string {
+  const cases = records.map((path) => {
+    const members = splitAtCommas(path.at(-1)!.bases![0]!.inside).map((member, index) =>
+      isKotlin(source) ? `v.component${index + 1}()` : `r.${member.at(-1)!.text}()`,
+    );
+    return isKotlin(source)
+      ? `if (v is ${pathOf(path)}) return arrayOf<Any?>(${members.join()});`
+      : `if (v instanceof ${pathOf(path)} r) return new Object[] {${members.join()}};`;
+  });
+  const head = isKotlin(source) ? "private fun dikast_members(v: Any): Any?" : "static Object dikast_members(Object v)";
+  return `  ${head} { ${cases.join(" ")} return null; }\n`;
 }
 
 interface Candidate {
@@ -122,15 +176,18 @@ function candidateOf(
   const isOpen = (name: string): boolean => variables.includes(name) || source.mentions("typealias", name);
   const readers = new ArgumentReaders(isKotlin(source), isOpen, (node) => pathOf(nodeClass(node)));
   const values: string[] = [];
-  let distance = parameters.length - usual.length;
+  let distance = Math.abs(parameters.length - usual.length);
   for (const [index, { type }] of signature.parameters.entries()) {
-    const declared = parameterType(parameters[index] ?? [], source);
+    const { declared, prefix = "" } = receiverOf({ parameters }, index, signature, source);
     const reading = readers.reading(type, declared, parameterType(usual[index] ?? [], source));
     if (reading === undefined) return undefined;
     distance += reading.distance;
-    values.push(signature.inPlace && index === 0 ? `dikast_keep(${reading.expression})` : reading.expression);
+    values.push(
+      prefix + (signature.inPlace && index === 0 ? `dikast_keep(${reading.expression})` : reading.expression),
+    );
   }
-  const methods = [...readers.methods];
+  const records = recordsOf(definition, declarations, signature);
+  const methods = [...readers.methods, membersMethod(records, source)];
   for (const node of nodesOf(signature))
     if (makerOf(nodeClass(node), declarations, source).startsWith("dikast_filled"))
       methods.push(`  static @${node}@ dikast_filled(@${node}@ node) { node.val = dikast_int(); return node; }\n`);
@@ -139,7 +196,12 @@ function candidateOf(
     grader = grader
       .replaceAll(`@new ${node}@(dikast_int())`, () => makerOf(nodeClass(node), declarations, source))
       .replaceAll(`@${node}@`, () => pathOf(nodeClass(node)));
-  return { definition, distance, grader, scopes: [...definition.scopes, ...nodesOf(signature).flatMap(nodeClass)] };
+  return {
+    definition,
+    distance,
+    grader,
+    scopes: [...definition.scopes, ...nodesOf(signature).flatMap(nodeClass), ...records.flat()],
+  };
 }
 
 function typeVariablesIn(head: readonly Token[]): readonly string[] {
@@ -236,8 +298,9 @@ async function bind(submission: Submission, declarations: Declarations, edits: r
   const named = defined.filter(({ name }) => name === signature.name).slice(0, OVERLOADS_MAX);
   if (named.length === 0) return { type: "missing", names: defined.map(({ name }) => name) };
   if (onlyPrints(submission, named)) return { type: "only-prints" };
+  const count = signature.parameters.length;
   const candidates = withInherited(named, declarations)
-    .filter((each) => takes(each, signature.parameters.length))
+    .filter((each) => takes(each, count) || each.parameters?.slice(0, count).some((parameter) => isVariadic(parameter)))
     .flatMap((each) => candidateOf(each, declarations, submission) ?? [])
     .sort(
       (a, b) =>
@@ -246,16 +309,23 @@ async function bind(submission: Submission, declarations: Declarations, edits: r
         isPrivate(a) - isPrivate(b) ||
         a.distance - b.distance,
     );
-  return await firstThatFits(candidates, (found) =>
-    compileWith(submission, found.grader, [...edits, ...opening(found, source)]),
-  );
+  const guards = guardingFields(source, declarations);
+  return await firstThatFits(candidates, async (found) => {
+    const all = [...edits, ...opening(found, source)];
+    const guarded = await compileWith(submission, found.grader, [...all, ...guards]);
+    // The guards must not cause an error, or show in one.
+    return guarded.type === "compiled" || guards.length === 0
+      ? guarded
+      : await compileWith(submission, found.grader, all);
+  });
 }
 
-const JUNIT_ANNOTATIONS = "Test ParameterizedTest Before BeforeEach BeforeAll After AfterEach AfterAll".split(" ");
+const JUNIT_ANNOTATIONS = `Test ParameterizedTest RepeatedTest TestFactory Before BeforeEach BeforeAll BeforeClass After
+  AfterEach AfterAll AfterClass`.split(/\s+/);
 
-/** JUnit is not installed, and its tests are trial code. */
-function withoutTests(source: Source, { functions }: Declarations): Edit[] {
-  const { topLevel } = source;
+/** JUnit is not installed, and its tests are trial code. No annotation has an effect here, so all are taken out. */
+function withoutTests(source: Source, { functions }: Declarations, name: string): Edit[] {
+  const { topLevel, tokens: all } = source;
   const imports = topLevel.flatMap(({ text }, at) =>
     text === "import" && has(topLevel.slice(at + 1, at + 5), "junit") ? clauseAt(source, at) : [],
   );
@@ -263,7 +333,12 @@ function withoutTests(source: Source, { functions }: Declarations): Edit[] {
   const tests = functions.filter(({ head }) =>
     head.some(({ text }, at) => head[at - 1]?.text === "@" && JUNIT_ANNOTATIONS.includes(text)),
   );
-  return [...imports, ...tests.flatMap(({ tokens }) => tokens)].flatMap((token) => source.erasing([token]));
+  const annotations = all.flatMap(({ text }, at) => {
+    const isUse = text === "@" && all[at + 1]?.text !== "interface" && all[at + 2]?.text !== ".";
+    return isUse ? all.slice(at, all[at + 2]?.text === "(" ? at + 3 : at + 2) : [];
+  });
+  const erased = [...imports, ...annotations, ...tests.flatMap(({ tokens }) => tokens)];
+  return [...erased.flatMap((token) => source.erasing([token])), ...withoutUnreachable(source, name)];
 }
 
 export const bindJava: Binder = (submission) => {
@@ -273,7 +348,7 @@ export const bindJava: Binder = (submission) => {
   const isBare =
     source.isBalanced &&
     functions.some(({ scopes, name }) => scopes.length === 0 && name === submission.signature.name);
-  if (!isBare) return bind(submission, declarations, withoutTests(source, declarations));
+  if (!isBare) return bind(submission, declarations, withoutTests(source, declarations, submission.signature.name));
   // Methods without a class get one.
   const name = classNamed(declarations, "Solution") === undefined ? "Solution" : "Methods";
   const wrapper: Scope = { keyword: "class", name, head: [], members: [] };
