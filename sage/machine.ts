@@ -175,6 +175,8 @@ export function stepSage(state: SageState, event: SageEvent): readonly (SageEffe
 
 function onMessage(s: Sage, message: SignedMessage, from: NodeId): Validity {
   const { signer } = message;
+  // A goodbye has no date, so whoever kept one could repeat it after its signer has returned.
+  if (message.kind === "goodbye" && from !== signer) return { outcome: "ignore", code: "ignored" };
   const isCarried = message.kind === "register" && from !== signer;
   if (isCarried) s.carriers.set(signer, from);
   const code = receive(s, message);
