@@ -6,6 +6,7 @@ import path from "node:path";
 import { test } from "node:test";
 import type { Notice } from "../../../sessions/index.ts";
 import { needsPeers } from "../../../src/servers/integrations/conditions.ts";
+import { NodeBackend } from "../../../src/servers/integrations/index.ts";
 import { WaitingWork } from "../../../src/servers/integrations/metrics/waiting-work.ts";
 import { eventful } from "../../support/eventful-contest.ts";
 import { QUIET_STATUS } from "../../support/made-backend.ts";
@@ -121,6 +122,22 @@ test("probes: a contest's trouble fails neither, and a node that is not ready is
   backend.whyNotReady = async () => "this node is stopping";
   assert.deepEqual(await statuses(), [200, 503, 503]);
   assert.equal((await (await fetch(`${server.url}readyz`)).json()).reason, "this node is stopping");
+});
+
+test("probes: a node that was ready begins to stop: it is no longer ready", async (t) => {
+  const { server, backend } = await served(t, eventful("icpc"), "public");
+  const node = {
+    state: { stopping: null, joining: { seats: null } },
+    status: () => ({ name: "Spring", phase: "running" }),
+    library: { status: () => [] },
+    archived: { appearance: async () => null },
+    subscribe() {},
+  };
+  const real = new NodeBackend({ node, service: backend.service, version: "1" });
+  backend.whyNotReady = () => real.whyNotReady();
+  assert.equal((await fetch(`${server.url}readyz`)).status, 200);
+  node.state.stopping = { since: 0 };
+  assert.equal((await fetch(`${server.url}readyz`)).status, 503);
 });
 
 test("metrics: the waiting work counts each submission once, by this node's runs if it has any", async (t) => {
