@@ -12,6 +12,7 @@ import { hasRetired, standsAsSage, votersOf } from "../election/central-scope.ts
 import { needsRedraw } from "../council/redrawing.ts";
 import { firstLeaders } from "../election/first-clusters.ts";
 import { sagesOf } from "../joining/joining.ts";
+import { isHeardWithin } from "../liveness/dead-nodes.ts";
 import { greet } from "../liveness/greeting.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import { reportStatus } from "../secrecy/duties.ts";
@@ -27,6 +28,8 @@ export const HAND_OVER_TIMER = "hand-over";
 const TICK_MS = 50;
 /** The driver drops the messages that it has not written when the node stops. */
 const GOODBYE_MS = 200;
+/** A later start would leave too little time to hand over. */
+const COUNTDOWN_MS_MAX = HAND_OVER_MS_MAX - 5000;
 
 export function beginHandOver(m: Machine, request: string): void {
   m.stopping ??= { since: m.now, requests: [], askedAt: 0, isRefused: false, waitsForCandidateSince: null };
@@ -41,7 +44,7 @@ export function continueHandOver(m: Machine): void {
   const { stopping, live } = m;
   if (stopping === null) return;
   if (owesGoodbye(m) && m.now - stopping.since < GOODBYE_MS) return setTimer(m, HAND_OVER_TIMER, TICK_MS);
-  const outcome = live === null || m.now < live.basis.startsAt ? "done" : advance(m, live, stopping);
+  const outcome = live === null ? "done" : advance(m, live, stopping);
   if (outcome === undefined) return setTimer(m, HAND_OVER_TIMER, TICK_MS);
   // The leader then need not wait for a trusted judge's silence.
   if (live !== null) reportStatus(m, live);
@@ -55,6 +58,10 @@ function owesGoodbye({ live, admission, manifest }: Machine): boolean {
 
 /** Returns undefined while there is something to wait for. */
 function advance(m: Machine, live: Live, stopping: Stopping): HandOverOutcome | undefined {
+  const { startsAt } = live.basis;
+  // The member list already counts on this node, and the log can record its departure only after the start.
+  if (m.now < startsAt)
+    return startsAt - stopping.since <= COUNTDOWN_MS_MAX && holdsOffice(m, live) && !isAlone(m) ? undefined : "done";
   if (hasNoSuccessor(m, live, stopping)) {
     stopping.isRefused = true;
     // A sage that runs the log alone needs only its disk. Any other node may be cut off, so it just tries briefly.
@@ -81,6 +88,13 @@ function advance(m: Machine, live: Live, stopping: Stopping): HandOverOutcome | 
   return undefined;
 }
 
+/** A node's neighbours may all have just left, while its leader still reaches it. */
+function isAlone(m: Machine): boolean {
+  return [...m.peers].every(
+    ([node, { connected }]) => node === m.self || (!connected && !isHeardWithin(m, node, m.timing.deadMs)),
+  );
+}
+
 function isOnlyVoter(m: Machine, live: Live): boolean {
   return votersOf(live).every((node) => node === m.self);
 }
@@ -88,11 +102,11 @@ function isOnlyVoter(m: Machine, live: Live): boolean {
 function hasNoSuccessor(m: Machine, live: Live, { isRefused, since }: Stopping): boolean {
   // A node that is catching up after a loss of data has signed for nothing since it started.
   if (isRefused || m.repair !== null) return true;
-  if (m.now === since && ![...m.peers.values()].some(({ connected }) => connected)) return true;
+  if (m.now === since && isAlone(m)) return true;
   // A sage that is the whole council, and has no standby.
   if (isOnlyVoter(m, live) && !holdsOffice(m, live)) return true;
-  // A new council's members have not been greeted before the block that names them.
-  const askedAt = Math.max(since, live.chain.tail[0]?.block.at ?? 0, live.chain.committed.at);
+  // A council's members have not been greeted before the start, or before the block that names them.
+  const askedAt = Math.max(since, live.basis.startsAt, live.chain.tail[0]?.block.at ?? 0, live.chain.committed.at);
   if (!mayCouncilAnswer(m, live, askedAt)) return true;
   // The council is there, but no cluster may be left to provide a candidate.
   return live.leader !== null && !mayAnswer(m, live.leader.leader, askedAt + m.timing.deadMs);

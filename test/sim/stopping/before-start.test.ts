@@ -138,3 +138,35 @@ for (const [who, options, leaving] of [
     assert.equal(sage.live.ledger.attendance.absent.size, 0);
   });
 }
+
+test("clean stop before the start: someone else repeats the goodbye of a node that is back: it stays present", () => {
+  const { contest, world, sage } = waiting({ participants: 5 }, 1);
+  const goodbye = signMessage(contest.keys.signer(2), contest.contest, "goodbye", encodeBody("goodbye", { index: -1 }));
+  world.hosts[0].receive(world.hosts[3].id, "direct", goodbye);
+  world.command(0, { type: "open-contest", inMs: null });
+  world.runUntil(5e6);
+  assert.deepEqual(sage.live.basis.roster.absent, []);
+});
+
+for (const [who, options, leaving] of [
+  ["all jurors", { participants: 2, jurors: 3, evaluators: "organizers" }, [3, 4, 5]],
+  ["most contestants", { participants: 9 }, range(3, 7)],
+] as const) {
+  test(`clean stop during the countdown: ${who}: they hand over at the start, and the first verdict is not late`, () => {
+    const { world, sage } = waiting(options, 2);
+    world.command(0, { type: "open-contest", inMs: 5000 });
+    world.runUntil(5e6);
+    const outcomes = [];
+    for (const node of leaving)
+      world.command(node, { type: "hand-over" }, ({ outcome }) => {
+        outcomes.push(outcome);
+        world.after(1, () => world.crash(node));
+      });
+    world.runUntil(9.1e6);
+    const source = new TextEncoder().encode("// AC 50");
+    world.command(1, { type: "submit", problem: "p0", language: "cpp", filename: "a.cpp", companions: [], source });
+    world.runUntil(14e6);
+    assert.equal(sage.live.ledger.judged, 1);
+    assert.deepEqual(new Set(outcomes), new Set(["done"]));
+  });
+}

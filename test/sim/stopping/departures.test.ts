@@ -28,3 +28,13 @@ test("departures: the sage has left: new judges soon learn from the standby that
     assert.ok(s.ledger(judge).secrecy.judges.has(s.id(judge)), `judge ${judge}`);
   }
 });
+
+test("departures: a node has lost all its neighbours, but still hears its leader: it hands over", () => {
+  const s = stoppable({ participants: 5 });
+  const [node] = s.far.filter((each) => each !== s.leader());
+  for (const peer of s.state(node).peers.values()) peer.connected = false;
+  const exits = s.stop([node]);
+  s.wait(3);
+  assert.equal(exits[0].outcome, "done");
+  assert.ok(!s.ledger().council.includes(s.id(node)));
+});

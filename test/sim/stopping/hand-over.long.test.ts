@@ -78,6 +78,39 @@ for (const [what, options] of Object.entries({ "nine members": {}, "a standby": 
   });
 }
 
+test("clean stop: 23 of 25 contestants leave one by one: no verdict is five seconds late", () => {
+  for (const seed of SEEDS) {
+    const s = stoppable({ seed, machines: ROOMY, participants: 25, clusterSize: 5 });
+    const exits = [];
+    const waits = range(3, 23).map((node) => {
+      exits.push(s.stop([node]));
+      s.wait(0.59);
+      return s.timed(1);
+    });
+    s.wait(6);
+    assert.ok(Math.max(...waits.map((took) => took())) < 5, `seed ${seed}`);
+    assert.deepEqual(new Set(exits.flat().map(({ outcome }) => outcome)), new Set(["done"]), `seed ${seed}`);
+  }
+});
+
+test("clean stop: the standby leaves as soon as the sage is back: no verdict is five seconds late", () => {
+  for (const seed of SEEDS) {
+    const s = stoppable({ seed, machines: ROOMY, ...STANDBY });
+    s.timed(2, 10_000);
+    s.wait(6);
+    s.stop([0]);
+    // The sage first finishes its task.
+    while (s.world.hosts[0].status !== "down") s.wait(0.1);
+    s.world.start(0);
+    s.wait(0.3);
+    const exits = s.stop([1]);
+    s.wait(0.3);
+    const took = s.timed(2);
+    s.wait(5);
+    assert.deepEqual([exits[0]?.outcome, took() < 5], ["done", true], `seed ${seed}`);
+  }
+});
+
 test("clean stop: three of five leave while the sage is offline: the other two keep the log going", () => {
   const s = stoppable({ participants: 5 });
   s.world.crash(0);
