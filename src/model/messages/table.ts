@@ -1,6 +1,6 @@
 /**
  * Every kind of message: its shape, its largest body, how urgent it is at a busy node, who sends it and who acts upon
- * it. Routing, priorities, limits and the table in protocol.md read this one (`node scripts/message-table.ts`).
+ * it. Routing, priorities and limits read this table.
  * How to add a kind: docs/ARCHITECTURE.md.
  */
 import { decode, encode, type Shape, type ShapeOf } from "../codec.ts";
@@ -520,7 +520,7 @@ export const MESSAGES = {
   "key-request": row(keyRequest, 8 * 1024, "normal", "trusted judge, solver", "holder of the keys", "asks for keys"),
   keys: row(keyDelivery, 17 * 1024, "normal", "holder of the keys", "trusted judge, solver", "the keys, encrypted"),
   evidence: row(evidence, EVIDENCE_BYTES_MAX, "normal", "any member", "any node", "two signatures that prove a lie"),
-  dispute: row(dispute, DISPUTE_BYTES_MAX, "normal", "member", "central leader", "asks for a jury"),
+  dispute: row(dispute, DISPUTE_BYTES_MAX, "normal", "member", "central leader", "challenges a verdict"),
   confirmation: row(
     confirmation,
     CONFIRMATION_BYTES_MAX,
