@@ -175,7 +175,7 @@ export function stepSage(state: SageState, event: SageEvent): readonly (SageEffe
 
 function onMessage(s: Sage, message: SignedMessage, from: NodeId): Validity {
   const { signer } = message;
-  // A goodbye has no date, so whoever kept one could repeat it after its signer has returned.
+  // A goodbye has no date, so a node that kept one could repeat it after its signer has returned.
   if (message.kind === "goodbye" && from !== signer) return { outcome: "ignore", code: "ignored" };
   const isCarried = message.kind === "register" && from !== signer;
   if (isCarried) s.carriers.set(signer, from);
