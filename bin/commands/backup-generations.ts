@@ -5,11 +5,10 @@ import type { Passphrase } from "../../src/host/backup/header.ts";
 import { backupAt, generationsIn } from "../../src/host/backup/read.ts";
 import { restoreContest } from "../../src/host/backup/restore.ts";
 import { findNamed } from "../../src/model/find-named.ts";
-import { readRegistry } from "../../src/node/classes/index.ts";
 import { contestsIn, type KnownContest } from "../../src/node/config/index.ts";
-import { CommandError, counted, printable, printJson, printNote } from "../support/output.ts";
+import { CommandError, counted, printJson, printNote } from "../support/output.ts";
 import { readSecret } from "../support/secret.ts";
-import { callClasses } from "./class/call.ts";
+import { eraseAgain } from "./class/call.ts";
 import { printTable } from "./roster.ts";
 
 interface Source {
@@ -62,9 +61,6 @@ export async function bringBack(
     { noun: "contest", refuse },
   );
   await restoreContest(file, root, passphrase, { contest: id, generation });
-  if (readRegistry(root).erasing.has(id)) {
-    const { warnings } = await callClasses({ dataDir: root }, "finish-erasing", {});
-    for (const warning of warnings) printNote(`warning: ${printable(warning)}\n`);
-  }
+  await eraseAgain(root, id);
   return contestsIn(root).filter(({ contest }) => contest === id);
 }

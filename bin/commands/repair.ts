@@ -11,6 +11,7 @@ import { confirm } from "../support/confirm.ts";
 import { dataDirectory, rootDirectory, type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { CommandError, print, printable, printJson, printNote } from "../support/output.ts";
 import { readSecret } from "../support/secret.ts";
+import { eraseAgain } from "./class/call.ts";
 
 interface RepairOptions extends SharedOptions {
   readonly from?: string;
@@ -89,6 +90,7 @@ async function repair(options: RepairOptions): Promise<void> {
   } else if (missing !== null)
     say(isRunning ? REPAIR_ADVICE : `start this node, which asks the others; if none is running, ${REPAIR_ADVICE}`);
   else if (damage !== null && !isRepairing) say("to clear this report, run `dikast repair --accept-loss`");
+  if (known !== undefined) await eraseAgain(root, known.contest);
   if (options.json === true) printJson({ type: "repair", damage, isAccepted });
   if (isRepairing && !isAccepted) process.exitCode = 1;
 }

@@ -3,7 +3,7 @@ import type { ClassOperations as Operations } from "../../../src/host/classes/op
 import type { ClassHost } from "../../../src/host/classes/contests.ts";
 import { askProcess, type ControlRequest } from "../../../src/host/control-client.ts";
 import { rootDirectory, settingsOf, type SharedOptions } from "../../support/options.ts";
-import { CommandError } from "../../support/output.ts";
+import { CommandError, printable, printNote } from "../../support/output.ts";
 
 /** An option that was not given is undefined. */
 type Loose<Request> = { readonly [Key in keyof Request]: Request[Key] | undefined };
@@ -17,6 +17,14 @@ export async function callClasses<Name extends keyof Operations>(
   const reply = await askProcess(root, { ...request, type: name } as ControlRequest);
   if (reply?.type === "failed") throw new CommandError(reply.code as `DIKAST_${string}`, reply.message);
   return (reply?.result ?? (await runHere(root, name, request))) as Operations[Name]["reply"];
+}
+
+/** Removes what a restore or a repair has brought back of erased people. */
+export async function eraseAgain(root: string, contest: string): Promise<void> {
+  const { readRegistry } = await import("../../../src/node/classes/index.ts");
+  if (!readRegistry(root).erasing.has(contest)) return;
+  const { warnings } = await callClasses({ dataDir: root }, "finish-erasing", {});
+  for (const warning of warnings) printNote(`warning: ${printable(warning)}\n`);
 }
 
 async function runHere(root: string, name: string, request: object): Promise<unknown> {

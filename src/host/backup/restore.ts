@@ -5,7 +5,7 @@ import path from "node:path";
 import { DRAFTS_FILE } from "../../setup/drafts/index.ts";
 import { ApiError } from "../../api/client/index.ts";
 import { move, replaceFile } from "../../files/index.ts";
-import { isErased, readRegistry, saveEdit } from "../../node/classes/index.ts";
+import { markForErasing } from "../../node/classes/index.ts";
 import { contestsIn, type KnownContest, markLeft, saveMembership } from "../../node/config/index.ts";
 import { loadKey } from "../../node/identity/index.ts";
 import { isOfFirstContest } from "../removal.ts";
@@ -83,9 +83,7 @@ export async function restoreContest(
     }
     await markRestored(folder, savedAt);
     await markLeft(folder, false);
-    // Someone who was erased in the meantime must be erased from this contest too.
-    if ([...readRegistry(root).people.values()].some(isErased))
-      await saveEdit(root, ({ erasing }) => erasing.add(contest));
+    await markForErasing(root, contest);
     await mkdir(path.join(root, "contests"), { recursive: true, mode: 0o700 });
     const stem = path.join(root, "contests", contest.slice(0, 12));
     let target = stem;

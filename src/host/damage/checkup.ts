@@ -32,6 +32,10 @@ export class Checkup {
     return FINDINGS_FILE.read(this.directory) ?? [];
   }
 
+  get hasConsultedBackup(): boolean {
+    return this.#backup !== undefined;
+  }
+
   /** `found.file` is a path. It replaces an earlier finding about the same file or bundle. */
   async report(found: Finding): Promise<void> {
     const file = this.#nameOf(found.file);

@@ -1,5 +1,7 @@
 /** Checks everything that a contest has stored before its node starts, and repairs what needs no other node. */
 import { ApiError } from "../../api/client/index.ts";
+import { markForErasing } from "../../node/classes/index.ts";
+import { membershipIn } from "../../node/config/index.ts";
 import { FINDINGS_FILE, REPAIR_ADVICE, type RunningNode } from "../../node/runtime/index.ts";
 import { lockDirectory, type Store } from "../../node/store/index.ts";
 import type { Follow } from "../follow.ts";
@@ -33,6 +35,9 @@ export async function openCheckedStore(
   try {
     if (!isReadOnly) await markIfCopied(directory, store);
     await fillFromBackup(checkup, store, backup !== undefined);
+    const contest = membershipIn(directory)?.contest;
+    // Lost records are always looked for in the backup, so this also covers those that other machines will send.
+    if (contest !== undefined && checkup.hasConsultedBackup) await markForErasing(root, contest);
     return store;
   } catch (error) {
     await store.close();

@@ -79,7 +79,18 @@ function withoutErased({ lastChange, people }: Registry): LastChange | undefined
   const isAffected = lastChange?.people.some(
     ({ after }) => "mergedInto" in after && isErased(people.get(after.mergedInto ?? "")),
   );
-  return lastChange === undefined || isAffected === true ? undefined : { ...lastChange, people: others };
+  if (lastChange === undefined || isAffected === true) return undefined;
+  const { deleted } = lastChange;
+  // A restored contest brings back the people of a deleted class, who can then be erased.
+  const kept = deleted && { ...deleted, people: deleted.people.filter(({ id }) => !isErased(people.get(id))) };
+  return { ...lastChange, people: others, ...(kept && { deleted: kept }) };
+}
+
+/** Call this when a contest gets data from a copy, which may be older than someone's erasure. */
+export async function markForErasing(root: string, contest: string): Promise<void> {
+  const { people, erasing } = readRegistry(root);
+  if (!erasing.has(contest) && [...people.values()].some(isErased))
+    await saveEdit(root, (latest) => latest.erasing.add(contest));
 }
 
 /** Also waits until the open contests have the change. The others take it over when they are opened. */

@@ -1,6 +1,6 @@
 /** Classes and clubs: lasting lists of people, each with one login for all contests (docs/guides/classes.md). */
 export { bookOf, contestsForBook, GRADES_FILE, type SavedGrades } from "./book.ts";
-export { editRegistry, readRegistry, saveEdit } from "./file.ts";
+export { editRegistry, markForErasing, readRegistry, saveEdit } from "./file.ts";
 export { ClassLink, classOfFolder, keepInitialClass } from "./link.ts";
 export { isPseudonym } from "./pseudonyms.ts";
 export {

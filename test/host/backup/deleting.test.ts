@@ -68,6 +68,16 @@ test("erasing a person: the last import named them: its undo record forgets them
   assert.deepEqual(readRegistry(root).lastChange.people, []);
 });
 
+test("erasing a person: their class was deleted: its undo record forgets them", async (t) => {
+  const { root } = await laptop(t);
+  await saveEdit(root, (registry) => {
+    const deleted = { record: { id: "9a" }, people: [{ id: "p" }, { id: "q" }] };
+    registry.lastChange = { type: "deletion", at: 1, people: [], deleted };
+    registry.people.set("p", { id: "p", revision: 2, mergedInto: null });
+  });
+  assert.deepEqual(readRegistry(root).lastChange.deleted.people, [{ id: "q" }]);
+});
+
 test("erasing: a class list cannot be read: it is named among the files that stay", async (t) => {
   const { root, at } = await laptop(t);
   writeFileSync(at("roster.csv"), "PK\x03\x04Mina Cedarholm");

@@ -7,6 +7,7 @@ import { chooseBackupFolder } from "../../../src/host/backup/folder.ts";
 import { repairStopped, untilCopyIsChecked, warnOfDamage } from "../../../src/host/damage/index.ts";
 import { forgottenRecord } from "../../../src/model/forgotten.ts";
 import { STORED } from "../../../src/model/index.ts";
+import { readRegistry, saveEdit } from "../../../src/node/classes/index.ts";
 import { holderOf, MACHINE } from "../../../src/node/store/index.ts";
 import { contestFolder } from "./folder.ts";
 
@@ -89,6 +90,17 @@ test("damage: a copied store is noticed, but that never hides a loss", async (t)
 });
 
 const all = (keys, value) => Object.fromEntries(keys.map((each) => [each, value]));
+
+test("damage: a lost store is filled from a backup: people who were erased since are erased again", async (t) => {
+  const { root, known, file, start, backUp } = await contestFolder(t);
+  const backup = await backUp();
+  await saveEdit(root, ({ people }) => people.set("p", { id: "p", revision: 1, mergedInto: null }));
+  await start();
+  assert.deepEqual([...readRegistry(root).erasing], []);
+  rmSync(file("store"), { recursive: true });
+  await start({ backup });
+  assert.deepEqual([...readRegistry(root).erasing], [known.contest]);
+});
 
 test("damage: the backup fills gaps, and brings back no older promise, erased source or finished work", async (t) => {
   const { root, stick, put, start, backUp } = await contestFolder(t);
