@@ -26,3 +26,25 @@ test("login gate: an exam: only a login at its place reads it, and afterwards on
   node.organizing.isOrganizer = false;
   assert.throws(() => open(ada), /organizers' address/);
 });
+
+test("login gate: a wrong import is undone during an exam: its people are kept out, and can do their own work", (t) => {
+  const network = new AdministeredContest(3, {}, 0, 2);
+  const [ada, stranger] = network.guests.map(({ id }) => id);
+  const [exam, homework] = [{ exam: true }, {}].map((registration) => {
+    const organizing = {
+      isOrganizer: true,
+      desk: new LwwMap(new MemoryStore(), () => {}),
+      roster: { recordOf: (person) => ({ person }), teamsLike: ({ person }) => [person] },
+      classLink: { departureOf: (person) => (person === stranger ? "undone" : undefined) },
+    };
+    const node = { state: network.machines[0].state, manifest: () => ({ registration }), organizing };
+    const gate = new LoginGate({ node, dataDirectory: "unused" });
+    gate.setServed(true);
+    t.after(() => gate.setServed(false));
+    return (guest) => gate.admit(guest, { device: "desk", address: "192.0.2.1" }, "work");
+  });
+  exam(ada);
+  assert.throws(() => homework(ada), /while you take an exam/);
+  assert.throws(() => exam(stranger), /not taken this exam/);
+  homework(stranger);
+});

@@ -25,6 +25,12 @@ export function isInAnotherExam({ node, root }: Served, team: NodeId): boolean {
   return exams.some(({ node: exam }) => exam.organizing.roster.teamsLike(record).some((id) => isTaking(exam, id)));
 }
 
+/** A contest that has started cannot drop the people whom a wrong class list added, even after the undo. */
+export function wasAddedByMistake({ organizing: { roster, classLink } }: ServiceNode, team: NodeId): boolean {
+  const person = roster.recordOf(team)?.person;
+  return person !== undefined && classLink.departureOf(person) === "undone";
+}
+
 function isUnderWay(node: ServiceNode): boolean {
   if (!isExam(node) || node.isReadOnly === true) return false;
   const { live, now } = node.stateNow?.() ?? node.state;
@@ -33,7 +39,7 @@ function isUnderWay(node: ServiceNode): boolean {
 
 function isTaking(node: ServiceNode, team: NodeId): boolean {
   const { live, now } = node.stateNow?.() ?? node.state;
-  if (live === null || !isUnderWay(node)) return false;
+  if (live === null || !isUnderWay(node) || wasAddedByMistake(node, team)) return false;
   const { timeline } = live.ledger.administration;
   return !awaitsStart(timeline, team) && !isOverFor(timeline, team, now);
 }

@@ -6,7 +6,7 @@ import { Devices, isExam, type Origin } from "../handlers/devices.ts";
 import type { ServiceNode, ServiceOptions } from "../handlers/node-info.ts";
 import { deviceLabel, type LoginRefusal } from "../views/index.ts";
 import { rootOf } from "../../node/config/index.ts";
-import { isInAnotherExam, type Served, servedContests } from "./exams.ts";
+import { isInAnotherExam, type Served, servedContests, wasAddedByMistake } from "./exams.ts";
 
 /**
  * What a request does with the contest.
@@ -104,6 +104,7 @@ export class LoginGate {
       // Anyone can make up a key and get a session for it.
       if (!this.#devices.isTeam(guest) && roster.recordOf(guest) === null) return "login";
       if (this.#devices.wasAbsent(guest)) return "absent";
+      if (isExam(this.#node) && wasAddedByMistake(this.#node, guest)) return "absent";
     }
     return this.#devices.reasonAgainst(guest, origin);
   }
