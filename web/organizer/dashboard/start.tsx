@@ -45,13 +45,14 @@ export function StartContest() {
   if (life.value !== null || status.value?.startsAt != null) return null;
   const { registered, judging, obstacle } = attendance();
   const start = isClass.value ? teachingTexts().start : words.open;
+  const staysOpen = status.value?.isExam === true ? text.examStaysOpen : text.staysOpen;
   const form = (
     <div class="dashboard-form">
       <p>
         <strong>{registered}.</strong> {judging}
       </p>
       <p>
-        {conditions.value?.allowsLate === false ? text.closes : text.staysOpen} {text.isFinal}
+        {conditions.value?.allowsLate === false ? text.closes : staysOpen} {text.isFinal}
       </p>
       <label class="field">
         {words.begins}

@@ -14,6 +14,7 @@ export const startTexts = translated("organizer/start", {
   alone: "This machine judges the submissions. More machines can join at any time to help.",
   tooFew: (count: number) => `Submissions will wait until ${count} machines are connected to judge them.`,
   staysOpen: "Registration stays open, so latecomers can still join.",
+  examStaysOpen: "Latecomers can still sign in.",
   closes: "Registration closes at the start, because late registration is off.",
   isFinal: "The start cannot be undone.",
 });
