@@ -120,8 +120,11 @@ export const lots: CheckerMaker = ({ contest, isHonest, model }) => {
           councils.push({ index, session, council });
         } else if (entry.type === "absence") confirm(entry);
         else if (entry.type === "departure") for (const { signer } of entry.messages) excusable.add(signer);
-        else if (entry.type === "receipt") receipts.push(entry);
-        else if (entry.type === "recovery") {
+        else if (entry.type === "receipt") {
+          receipts.push(entry);
+          // A second receipt follows a void one, for example from a pause. That one's assignment was void too.
+          stays.delete(entry.submission);
+        } else if (entry.type === "recovery") {
           const { living, byMembers, council: appointed } = entry.recovery.statement;
           // A majority of the members signs that those whom the lot puts before its council are gone.
           for (const node of contest.nodeOf.keys())
