@@ -27,6 +27,7 @@ import { reservedClusterFor } from "../../src/ledger/secrecy/route.ts";
 import { clusterFor, mayFallBack } from "../evaluation/fallback.ts";
 import { deadLetterFor, proofOfDecline } from "../evaluation/no-verdict-reason.ts";
 import { attestedEntry } from "../submissions/attesting.ts";
+import { isSealedAsRequired } from "../../src/ledger/secrecy/freeze.ts";
 import { RESULT_BYTES_MAX } from "../../src/model/messages/evaluation.ts";
 
 /** The maximum size of the bodies that are sent with one block. */
@@ -43,6 +44,7 @@ interface Draft {
   readonly entries: LogEntry[];
   readonly bodies: SignedMessage[];
   redraws: boolean;
+  merges: boolean;
   bytes: number;
   bodyBytes: number;
   /** Loads are planned on the ledger's own scheduler and then undone, because folding the committed block adds them. */
@@ -64,6 +66,7 @@ export function buildBlock(
     entries: [],
     bodies: [],
     redraws: false,
+    merges: false,
     bytes: 0,
     bodyBytes: 0,
     undo: [],
@@ -72,6 +75,8 @@ export function buildBlock(
   let taken = 0;
   for (const proposal of leading.queue) {
     if (isFull(draft) || draft.entries.length >= entriesMax) break;
+    // A merge can bring a freeze. Only the next block can tell whether this verdict may still be readable.
+    if (proposal.type === "verdict" && draft.merges) break;
     taken += 1;
     add(m, live, draft, proposal);
   }
@@ -122,7 +127,7 @@ function add(m: Machine, live: Live, draft: Draft, proposal: Proposal): void {
       return;
     case "verdict":
       if (!isAwaited(live, proposal.certificate.statement)) {
-        // A rejudging was cancelled meanwhile; the submission may be judged again later.
+        // A rejudging was cancelled or a freeze was merged meanwhile; the submission may be judged again later.
         live.leading?.settling.delete(proposal.certificate.statement.submission);
         return;
       }
@@ -132,6 +137,7 @@ function add(m: Machine, live: Live, draft: Draft, proposal: Proposal): void {
       return;
     case "entry":
       draft.entries.push(proposal.entry);
+      draft.merges ||= proposal.entry.type === "merge";
       draft.redraws ||=
         proposal.entry.type === "map" &&
         proposal.entry.session === live.ledger.scheduler.session &&
@@ -159,8 +165,11 @@ function addAttested(live: Live, draft: Draft, id: Hash, loggedAt: number): void
 }
 
 /** Whether a submission or a dispute is still waiting for this verdict. */
-function isAwaited({ ledger }: Live, { submission, cluster }: Statement): boolean {
-  return cluster === DISPUTE_PANEL ? ledger.disputes.open.has(submission) : ledger.pending.has(submission);
+function isAwaited({ ledger }: Live, statement: Statement): boolean {
+  if (statement.cluster === DISPUTE_PANEL) return ledger.disputes.open.has(statement.submission);
+  const submission = ledger.pending.get(statement.submission);
+  // The fold would ignore a readable verdict for a frozen submission, but every contestant could read it in the log.
+  return submission !== undefined && isSealedAsRequired(submission, statement);
 }
 
 function addReceipt(

@@ -144,13 +144,17 @@ export const certifiedVerdict: CheckerMaker = ({ contest, isHonest, maps, model 
       throw new Violation(NAME, `node ${host.index} believes attempt ${notice.attempt}`);
     }
   },
-  committed({ index, block, message }) {
+  committed(committed) {
+    const { index, block, message } = committed;
     const leader = contest.nodeOf.get(message.signer);
     if (leader === undefined || !isHonest(leader)) return;
     for (const entry of block.entries) {
       if (entry.type !== "verdict") continue;
       const submission = model.submissions.get(entry.certificate.statement.submission);
       if (submission === undefined) throw new Violation(NAME, `block ${index} judges an unknown submission`);
+      // The fold would ignore it, but every contestant can read the log.
+      if (isReadableThoughFrozen(contest, entry, committed))
+        throw new Violation(NAME, `block ${index} has a readable verdict for a frozen submission`);
       // A dispute panel's second certificate, or one of a hearing that ended, counts for nothing.
       const { statement: signed, votes } = entry.certificate;
       if (signed.cluster === DISPUTE_PANEL && model.isVoid(entry)) {

@@ -34,6 +34,7 @@ function one(name: string, what: string, file: string, find: string, replace: st
   return { name, what, edits: [{ file, find, replace }] };
 }
 
+const BUILD_BLOCK = "sessions/council/build-block.ts";
 const CLUSTER_ELECTION = "sessions/election/cluster-election.ts";
 const CENTRAL_ELECTION = "sessions/election/central-election.ts";
 const CENTRAL_SCOPE = "sessions/election/central-scope.ts";
@@ -61,8 +62,23 @@ export const MUTANTS: readonly Mutant[] = [
         replace: "return;",
       },
       { file: "src/ledger/fold.ts", find: "!isSealedAsRequired(submission, statement)", replace: "false" },
+      { file: BUILD_BLOCK, find: " && isSealedAsRequired(submission, statement)", replace: "" },
     ],
   },
+  one(
+    "frozen-verdict-logged",
+    "a leader logs a readable verdict that was queued when a freeze was merged",
+    BUILD_BLOCK,
+    " && isSealedAsRequired(submission, statement)",
+    "",
+  ),
+  one(
+    "verdict-beside-merge",
+    "a readable verdict follows a merged freeze in the same block",
+    BUILD_BLOCK,
+    'if (proposal.type === "verdict" && draft.merges) break;',
+    "",
+  ),
   ...ORGANIZED_MUTANTS.map((mutant) => one(...mutant)),
   one(
     "council-not-drawn",
