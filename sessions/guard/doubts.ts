@@ -9,7 +9,14 @@ import { type NodeId, supports } from "../../src/model/index.ts";
 import type { AdministrationView } from "../administration/commands.ts";
 import { isHeardWithin } from "../liveness/dead-nodes.ts";
 import type { Live, Machine } from "../state.ts";
-import { missingCouncil, openArrival, openRemovals, type UnheardCouncil } from "./gaps.ts";
+import {
+  expectedMembers,
+  hasAllReceipts,
+  missingCouncil,
+  openArrival,
+  openRemovals,
+  type UnheardCouncil,
+} from "./gaps.ts";
 import { isInOwnLog, isMerging, otherOrganizers } from "./reports.ts";
 
 /** A sage greets the council and the other sages every few seconds. */
@@ -19,9 +26,10 @@ const HEARD_WITHIN_MS = 20_000;
 export function doubtsAbout(m: Machine, live: Live, step: GuardedStep, since: number): readonly Doubt[] {
   const doubts = otherOrganizers(m).flatMap((node) => doubtAboutMachine(m, live, node, step, since) ?? []);
   if (isMerging(m, live)) doubts.push({ type: "merging" });
+  doubts.push(...removalDoubts(m, live));
   if (!needsAllSubmissions(step)) return [...doubts, ...ownDoubts(m, live, undefined)];
   const cutOff = cutOffOf(m, m.now - since);
-  return [...doubts, ...roomDoubts(m, live, cutOff, m.now - since), ...ownDoubts(m, live, cutOff)];
+  return [...doubts, ...councilDoubts(m, live, cutOff, m.now - since), ...ownDoubts(m, live, cutOff)];
 }
 
 /** What is known without asking, for a warning in advance. */
@@ -32,29 +40,36 @@ export function standingDoubts(m: Machine, live: Live): readonly Doubt[] {
   const isJoining = silent.length === 0 && openArrival(m)?.type === "standby";
   const cutOff = cutOffOf(m);
   const own = ownDoubts(m, live, cutOff).filter(({ type }) => !(isJoining && type === "restored"));
-  // The organizer knows of a removal or an outage, and needs the reminder only when it is time to finalize.
-  const rooms = isOverForAll(live.ledger.administration.timeline, m.now) ? roomDoubts(m, live, cutOff) : [];
+  // The organizer knows of a removal or an outage, and needs the reminder only after the end.
+  const isOver = isOverForAll(live.ledger.administration.timeline, m.now);
+  const rooms = isOver ? [...removalDoubts(m, live), ...councilDoubts(m, live, cutOff)] : [];
   return [...silent.map((node) => machineDoubt(live, "silent", node)), ...rooms, ...own];
 }
 
-/** A removed machine or an unheard council may have run a room of its own, whose submissions still count. */
-function roomDoubts(
+/** A removed machine may have run a room of its own. Its submissions count, and an extension can be confirmed. */
+function removalDoubts(m: Machine, live: Live): readonly Doubt[] {
+  if (live.ledger.administration.finalized !== null) return [];
+  return openRemovals(m).map(({ node }) => machineDoubt(live, "removed", node));
+}
+
+/** An unheard council may have given receipts that this log lacks. */
+function councilDoubts(
   m: Machine,
   live: Live,
   cutOff: AdministrationView["cutOff"],
   withinMs = Number.POSITIVE_INFINITY,
 ): readonly Doubt[] {
   if (live.ledger.administration.finalized !== null) return [];
-  const removed = openRemovals(m).map(({ node }) => machineDoubt(live, "removed", node));
   // The question about most members covers their council.
-  if (cutOff !== undefined) return removed;
+  if (cutOff !== undefined) return [];
   const council = missingCouncil(live) ?? silentCouncil(m, live, withinMs);
-  return council === undefined ? removed : [...removed, { type: "council", ...council }];
+  return council === undefined ? [] : [{ type: "council", ...council }];
 }
 
 /** Otherwise a queued `finalize` would be logged by the very takeover that replaces this council. */
 function silentCouncil(m: Machine, { ledger, chain }: Live, withinMs: number): UnheardCouncil | undefined {
   const { council, administration } = ledger;
+  if (hasAllReceipts(ledger, chain.committed.at)) return undefined;
   const count = council.filter(
     (node) => !administration.seats.wasSage(node) && !isHeardWithin(m, node, withinMs),
   ).length;
@@ -79,6 +94,9 @@ function doubtAboutMachine(m: Machine, live: Live, node: NodeId, step: GuardedSt
   // It has switched to this log, but what it accepted meanwhile is not merged yet.
   if (report.unlogged === "commands") return machineDoubt(live, "ahead", node);
   if (report.unlogged === "submissions" && needsAllSubmissions(step)) return machineDoubt(live, "ahead", node);
+  // It runs from an old copy of its data, so this machine has not heard what the original did later.
+  if (report.copiedAt !== undefined && live.ledger.administration.finalized === null)
+    return { type: "copied", at: report.copiedAt };
   return undefined;
 }
 
@@ -108,14 +126,12 @@ function latelyMs({ timing }: Machine): number {
 export function cutOffOf(m: Machine, withinMs = latelyMs(m)): AdministrationView["cutOff"] {
   if (m.live === null || !mayOrder(m.live.ledger, m.self)) return undefined;
   const { ledger, chain } = m.live;
-  const { maps, attendance, excluded } = ledger;
+  const { attendance } = ledger;
   const isHeard = (node: NodeId): boolean => isHeardWithin(m, node, withinMs);
   const { councils } = chain.committed;
   // While the council answers, the log says who is present.
   const hasCouncil = majorityOfEach(councils, new Set(councils.flat().filter(isHeard)));
-  // A juror that has signed its departure is not cut off, and has no submissions.
-  const hasLeft = (node: NodeId): boolean => attendance.departed.has(node) && maps.members.get(node)?.role === "juror";
-  const members = [...maps.members.keys()].filter((node) => !excluded.has(node) && !hasLeft(node));
+  const members = expectedMembers(ledger);
   const reachable = members.filter((node) => (hasCouncil ? !attendance.absent.has(node) : isHeard(node))).length;
   return 2 * reachable < members.length ? { reachable, members: members.length } : undefined;
 }

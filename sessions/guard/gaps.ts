@@ -2,7 +2,9 @@
  * When the organizer's machines change without a hand-over, the log may have a gap: what only others knew. A machine
  * assumes so at every start, until it has stored that witnesses have closed the gap (`restored.ts`).
  */
+import { isOverForAll } from "../../src/contest/index.ts";
 import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
+import type { Ledger } from "../../src/ledger/state.ts";
 import { type NodeId, type Seats, supports } from "../../src/model/index.ts";
 import type { SeatChange } from "../../src/model/messages/authority.ts";
 import type { Live, Machine } from "../state.ts";
@@ -26,7 +28,7 @@ function mayLeaveBehind({ self }: Machine, seats: Seats, { type, node, at }: Sea
   return at < (seats.departureOf(self)?.at ?? Number.POSITIVE_INFINITY);
 }
 
-/** The removed machines whose rooms may have submissions that this log lacks. */
+/** The removed machines whose rooms may have submissions or commands that this log lacks. */
 export function openRemovals(m: Machine): readonly SeatChange[] {
   const { seats } = m.joining;
   if (seats?.isHolder(m.self) !== true) return [];
@@ -37,6 +39,20 @@ export function openGaps(m: Machine): readonly Gap[] {
   const { copiedAt } = m.guard;
   const copy: Gap | undefined = copiedAt === null ? undefined : { type: "copy", node: m.self, at: copiedAt };
   return [openArrival(m), copy, ...openRemovals(m)].filter((gap) => gap !== undefined);
+}
+
+/** A juror that has signed its departure is not cut off, and has no submissions, so no one waits for it. */
+export function expectedMembers({ maps, attendance, excluded }: Ledger): readonly NodeId[] {
+  const hasLeft = (node: NodeId): boolean => attendance.departed.has(node) && maps.members.get(node)?.role === "juror";
+  return [...maps.members.keys()].filter((node) => !excluded.has(node) && !hasLeft(node));
+}
+
+/** After a rush at the end, the last receipts are logged within this time. */
+const LAST_RECEIPTS_MS = 30_000;
+
+/** A council that kept this log until well after the end has no receipts that count. Its members have gone home. */
+export function hasAllReceipts({ administration }: Ledger, lastBlockAt: number): boolean {
+  return isOverForAll(administration.timeline, lastBlockAt - LAST_RECEIPTS_MS);
 }
 
 /** How many of its members are unheard, and until when it kept this log. */
@@ -54,6 +70,7 @@ export function missingCouncil({ ledger, basis }: Live): UnheardCouncil | undefi
   const { history, attendance, administration } = ledger;
   const recoveries = [...history.recoveries, ...history.replacements].sort((a, b) => a.index - b.index);
   for (const [place, { index, at }] of recoveries.entries()) {
+    if (hasAllReceipts(ledger, history.times[index - 1] ?? 0)) break;
     const council = history.councils.findLast((each) => each.index < index)?.council ?? [];
     const isMissing = (node: NodeId): boolean => {
       // The organizer's machines have their own checks.

@@ -29,7 +29,9 @@ export function requestReports(m: Machine, live: Live, nodes: readonly NodeId[])
 export function onSyncRequest(m: Machine, live: Live, { at }: BodyOf<"sync-request">, signer: NodeId): Validity {
   if (m.joining.seats?.isHolder(signer) !== true) return ignore("not-a-sage");
   const { head } = live.chain.committed;
-  send(m, signer, "sync-report", { askedAt: at, head, unlogged: unloggedAt(m, live), followsSince: followsSince(m) });
+  const report = { askedAt: at, head, unlogged: unloggedAt(m, live), followsSince: followsSince(m) };
+  const { copiedAt } = m.guard;
+  send(m, signer, "sync-report", copiedAt === null ? report : { ...report, copiedAt });
   return ACCEPT;
 }
 

@@ -4,7 +4,7 @@ import { type NodeId, STORED } from "../../src/model/index.ts";
 import { ELECTORS_MAX } from "../../src/model/messages/recovery.ts";
 import { store } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
-import { type Gap, gapId, lastTakeover, openGaps } from "./gaps.ts";
+import { expectedMembers, type Gap, gapId, lastTakeover, openGaps } from "./gaps.ts";
 import { isInOwnLog, isMerging, otherOrganizers, requestReports } from "./reports.ts";
 
 /** The record names its machine, so one that came with a backup does not count for the successor. */
@@ -67,7 +67,8 @@ function isConfirmed(m: Machine, live: Live, { type, node, at }: Gap): boolean {
       // It may have its log from a successor that is in doubt itself, and then it needs the same witnesses.
       return mostMembersVouch(m, live, lastTakeover(m)?.at ?? at);
     case "copy":
-      return otherOrganizers(m).some((other) => vouches(m, live, other)) || mostMembersVouch(m, live, at);
+      // A standby may have been off since the copy was made, so it is no witness here either.
+      return mostMembersVouch(m, live, at);
     case "takeover":
       // A standby is no witness, because it cannot know what the replaced machine did after they last met.
       return vouches(m, live, node) || mostMembersVouch(m, live, at);
@@ -109,14 +110,14 @@ function vouches(m: Machine, live: Live, node: NodeId): boolean {
 
 function hasNothingToAdd(m: Machine, live: Live, node: NodeId): boolean {
   const report = m.guard.reports.get(node);
-  return report?.unlogged === "nothing" && isInOwnLog(live, report.head);
+  return report?.unlogged === "nothing" && report.copiedAt === undefined && isInOwnLog(live, report.head);
 }
 
 /** Browsers cannot be asked. */
-function hasOnlyNodes({ ledger: { maps } }: Live): boolean {
-  return maps.guests.size === 0 && maps.members.size > 0;
+function hasOnlyNodes({ ledger }: Live): boolean {
+  return ledger.maps.guests.size === 0 && expectedMembers(ledger).length > 0;
 }
 
 function otherMembers(m: Machine, { ledger }: Live): readonly NodeId[] {
-  return [...ledger.maps.members.keys()].filter((node) => node !== m.self && !ledger.excluded.has(node));
+  return expectedMembers(ledger).filter((node) => node !== m.self);
 }

@@ -1,18 +1,20 @@
 /**
  * Part of invariant 15: unless a person overrules the guard, an organizer's machine takes an irreversible step only
- * with every block that the organizer's other machines have had for more than a few seconds.
+ * with every block that the organizer's other machines have had for more than a few seconds. Nor may it miss an
+ * extension that most members have or a removed machine has signed, or finalize without a cut-off council's receipts.
  */
 import type { ParticipantState } from "../../sessions/index.ts";
 import { openOrder } from "../../src/ledger/administration/orders.ts";
+import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
 import { hashIn } from "../../src/ledger/forks.ts";
-import type { Action, Hash } from "../../src/model/index.ts";
+import type { Action, Hash, NodeId } from "../../src/model/index.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 
 const NAME = "15-guarded-steps";
 
 export const guardedSteps: CheckerMaker = ({ contest, isHonest }) => {
   const { scenario, world, nodeOf, organizer } = contest;
-  if (scenario.sages < 2) return { name: NAME, kinds: [] };
+  if (scenario.sages < 2 && scenario.agenda === undefined) return { name: NAME, kinds: [] };
   const seen = new Set<Hash>();
   let haveFinalTestsBegun = false;
   return {
@@ -32,6 +34,12 @@ export const guardedSteps: CheckerMaker = ({ contest, isHonest }) => {
           if (other?.status === "up" && isHonest(other.index) && lacksBlocksOf(state, contest.stateOf(other)))
             throw new Violation(NAME, `node ${host.index} signs ${action.type} without node ${other.index}'s blocks`);
         }
+        const members = world.hosts
+          .filter(({ index, status }) => index >= scenario.sages && status === "up" && isHonest(index))
+          .flatMap((member) => contest.stateOf(member) ?? []);
+        const missed = missedBy(state, action, members);
+        if (missed !== undefined)
+          throw new Violation(NAME, `node ${host.index} signs ${action.type} without ${missed}`);
       }
     },
   };
@@ -53,9 +61,55 @@ function* newCommands(
 function lacksBlocksOf({ live }: ParticipantState, other: ParticipantState | undefined): boolean {
   if (live === null || other?.live == null) return false;
   const { ledger, chain } = other.live;
-  const index = ledger.history.times.findLastIndex((at) => at < other.now - 3 * other.timing.deadMs);
+  const index = ledger.history.times.findLastIndex((at) => isOld(other, at));
   return (
     hashIn(ledger.history, index, chain.committed.head) !==
     hashIn(live.ledger.history, index, live.chain.committed.head)
+  );
+}
+
+function isOld({ now, timing }: ParticipantState, at: number): boolean {
+  return at < now - 3 * timing.deadMs;
+}
+
+/** What the running members have logged, and the signer of a step must not lack. */
+function missedBy(signer: ParticipantState, action: Action, members: readonly ParticipantState[]): string | undefined {
+  const { live, joining } = signer;
+  if (live?.ledger.administration.finalized !== null) return undefined;
+  const { requests } = live.ledger.administration;
+  const membersWithExtensionBy = (isAuthor: (node: NodeId) => boolean): number =>
+    members.filter((member) =>
+      member.live?.ledger.administration.orders.some(
+        (order) =>
+          order.action.type === "extend" &&
+          order.action.byMs > 0 &&
+          isAuthor(order.by) &&
+          isOld(member, order.at) &&
+          !requests.has(order.id),
+      ),
+    ).length;
+  // Its author runs from an old copy of its data. Most members are enough to confirm such a copy.
+  if (2 * membersWithExtensionBy((node) => joining.seats?.isHolder(node) === true) > live.ledger.maps.members.size)
+    return "an extension that most members have";
+  if (membersWithExtensionBy((node) => joining.seats?.wasRemoved(node) === true) > 0)
+    return "a removed machine's extension";
+  if (action.type !== "finalize") return undefined;
+  const ahead = new Set(members.filter((member) => hasOtherReceipts(member, live)).map((member) => member.self));
+  const hasCouncil = members.some((member) => {
+    const council = member.live?.ledger.council ?? [];
+    return ahead.has(member.self) && council.filter((node) => ahead.has(node)).length >= majorityOf(council.length);
+  });
+  return hasCouncil ? "a council's receipts" : undefined;
+}
+
+/** Whether the member is on another branch, with submissions that would count. */
+function hasOtherReceipts(member: ParticipantState, own: NonNullable<ParticipantState["live"]>): boolean {
+  if (member.live === null) return false;
+  const { ledger, chain } = member.live;
+  const { index, hash } = own.chain.committed.head;
+  // A signer that is merely behind signs a scoreboard that the fold refuses.
+  if (hashIn(ledger.history, index, chain.committed.head) === hash) return false;
+  return [...ledger.submissions.values()].some(
+    ({ id, practice, loggedAt }) => !practice && isOld(member, loggedAt) && !own.ledger.submissions.has(id),
   );
 }

@@ -24,7 +24,7 @@ export type Doubt =
   | { readonly type: "removed"; readonly node: NodeId; readonly name: string }
   /** This machine or another took the contest over at that time, and no earlier one has confirmed this log. */
   | { readonly type: "restored"; readonly at: number }
-  /** This machine continued from a copy of its data, or after a loss, and no other has confirmed its log. */
+  /** This machine or another continued from a copy, or after a loss, and the members have not confirmed its log. */
   | { readonly type: "copied"; readonly at: number }
   /** So many members of the council of that time are unheard that they may have continued on their own. */
   | { readonly type: "council"; readonly count: number; readonly at: number }
@@ -41,11 +41,11 @@ export function doubtText(doubt: Doubt): string {
     case "ahead":
       return `the organizer's machine "${doubt.name}" has submissions or commands that have not arrived here yet`;
     case "removed":
-      return `the removed machine "${doubt.name}" may have accepted submissions that have not arrived here`;
+      return `the removed machine "${doubt.name}" may have submissions or commands that have not arrived here`;
     case "restored":
       return `an organizer's machine took the contest over at ${utcText(doubt.at)}, and this one may lack what other nodes or browsers have from before`;
     case "copied":
-      return `this machine continued from copied or incomplete data at ${utcText(doubt.at)}, and may lack what other nodes or browsers have from before`;
+      return `an organizer's machine continued from copied or incomplete data at ${utcText(doubt.at)}, and this one may lack what other nodes or browsers have from before`;
     case "council":
       return `${counted(doubt.count, "machine")} that kept the contest's log until ${utcText(doubt.at)} cannot be reached, and may have accepted more submissions`;
     case "members":

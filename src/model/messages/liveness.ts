@@ -1,5 +1,5 @@
 /** Heartbeats, their replies, and rejoining (protocol.md §8). */
-import { integer, list, nodeId, nullable, oneOf, type ShapeOf, struct } from "../codec.ts";
+import { integer, list, nodeId, nullable, oneOf, optional, type ShapeOf, struct } from "../codec.ts";
 import { leaderCertificate, logHead, ROUNDS_MAX, scope, TERM_MAX } from "./election.ts";
 import { INSTANT_MAX } from "./manifest.ts";
 import { SESSIONS_MAX } from "./member-list.ts";
@@ -70,4 +70,6 @@ export const syncReport = struct({
   unlogged: oneOf(["nothing", "submissions", "commands"]),
   /** When the node joined the contest. Null if it may have lost data itself. */
   followsSince: nullable(integer(0, INSTANT_MAX)),
+  /** When an organizer's machine continued from copied or incomplete data, until members have confirmed its log. */
+  copiedAt: optional(integer(0, INSTANT_MAX)),
 });

@@ -113,3 +113,19 @@ test("guard: a replaced council came back and has gone home: nothing is in doubt
   assert.ok(s.far.slice(1).every((node) => s.ledger().attendance.absent.has(s.id(node))));
   assert.equal(attempt(s, "finalize"), "ordered");
 });
+
+for (const [when, second] of [
+  ["at once", 165],
+  ["after its replacement", 400],
+]) {
+  test(`guard: the council has kept the log past the end, and goes home: finalizing ${when} does not ask`, () => {
+    const s = begin({ ...ROOMS, sages: 1, appointed: {}, participants: 7, councilSize: 3 });
+    s.until(150);
+    s.order({ type: "notice", problem: null, text: "Thank you for coming." });
+    for (const node of s.far) s.world.crash(node);
+    s.until(second);
+    s.command(0, { type: "order", wish: { type: "finalize" } });
+    s.until(420);
+    assert.notEqual(s.ledger().administration.finalized, null);
+  });
+}

@@ -4,7 +4,9 @@ import { describe, it } from "node:test";
 import { CENTRAL_ELECTION_TIMER } from "../../../sessions/index.ts";
 import { keepDropped } from "../../../sessions/log/dropped.ts";
 import { GUEST_KEYS_FROM } from "../../../sim/contest/scenario.ts";
+import { plainScenario, runScenario } from "../../../sim/index.ts";
 import { submissionIdOf, TRUSTED } from "../../../src/model/index.ts";
+import { failureOf } from "../mutants/organized-cases.ts";
 import { begin } from "./script.ts";
 import { unloggedOf } from "../../../sessions/index.ts";
 
@@ -56,6 +58,26 @@ describe("simulator: faults that campaigns found", () => {
       assert.equal(s.ledger(s.far[0]).attendance.absent.size, 0);
     });
   }
+
+  it("readable verdicts that are queued when a freeze is merged stay out of the log", () => {
+    assert.equal(failureOf("frozen-verdict-logged", 1), undefined);
+  });
+
+  it("a submission whose first receipt fell into a pause may get another cluster", () => {
+    const steps = [
+      { type: "pause", atMs: 6000, seat: 0 },
+      { type: "resume", atMs: 7000, seat: 0 },
+    ];
+    const workload = TEAMS.map((team) => ({ node: team + 1, atMs: 5990 + 5 * team, problem: 0, verdict: "AC" }));
+    const scenario = plainScenario({
+      participants: 9,
+      clusterSize: 3,
+      latency: { type: "log-normal", medianMicros: 20_000, sigma: 0.3 },
+      workload: workload.map((each) => ({ ...each, costMs: 1500 })),
+      agenda: { steps, requests: [], closesMs: null },
+    });
+    assert.equal(runScenario(scenario).failure, undefined);
+  });
 
   it("a time that only the losing branch's council attested still counts", () => {
     const s = begin({ participants: 8, councilSize: 3, timing: { ...TIMING, recoveryMs: 40_000 } });

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { signStandby } from "../../../sage/index.ts";
 import { heldCommandsOf } from "../../../sessions/index.ts";
 import { recoveryKeyOf } from "../../../sim/contest/standbys.ts";
-import { attempt, ROOMS } from "./rooms.ts";
+import { attempt, ROOMS, stopCleanly } from "./rooms.ts";
 import { begin } from "./script.ts";
 
 /** The standby, node 1, runs a room with node 3 until second 200. */
@@ -81,7 +81,7 @@ test("removal: the organizer confirms one held command and discards the other, a
   );
 });
 
-test("removal: a silent standby had a room of one: finalizing names it until that node has reported", () => {
+test("removal: a silent standby had a room of one: finalizing and unfreezing name it until that node has reported", () => {
   const s = begin(ROOMS);
   s.order({ type: "freeze" });
   s.cutUntil(170, [1, 3]);
@@ -91,10 +91,36 @@ test("removal: a silent standby had a room of one: finalizing names it until tha
   s.world.crash(1);
   removeStandby(s);
   s.until(130);
-  assert.deepEqual([attempt(s, "finalize"), attempt(s, "unfreeze")], ["removed", "ordered"]);
+  assert.deepEqual([attempt(s, "finalize"), attempt(s, "unfreeze")], ["removed", "removed"]);
   s.until(240);
-  assert.equal(attempt(s, "finalize"), "ordered");
+  assert.deepEqual([attempt(s, "finalize"), attempt(s, "unfreeze")], ["ordered", "ordered"]);
   assert.equal(s.describe(id), "AC at 80 s");
+});
+
+test("removal: a silent standby had extended the contest: the final tests wait, and the extension can be confirmed", () => {
+  const s = begin({ ...ROOMS, finalTests: true });
+  const end = s.end();
+  s.cutUntil(220, [1, 3]);
+  s.until(80);
+  const extension = s.order({ type: "extend", byMs: 300_000 }, 1);
+  s.until(90);
+  removeStandby(s);
+  s.until(219);
+  assert.equal(s.ledger().secrecy.finalRuns.size, 0);
+  s.until(280);
+  s.command(0, { type: "decide-held", command: extension, decision: "confirm" });
+  s.until(300);
+  assert.deepEqual([s.end(), s.ledger().secrecy.finalRuns.size], [end + 300, 0]);
+});
+
+test("removal: the standby is dead, and a judge was scaled down: the final tests start automatically", () => {
+  const s = begin({ ...ROOMS, jurors: 1, finalTests: true });
+  stopCleanly(s, [4]);
+  s.world.crash(1);
+  s.until(60);
+  removeStandby(s);
+  s.until(200);
+  assert.ok(s.ledger().secrecy.finalRuns.size > 0);
 });
 
 test("removal: the standby was online: nothing is in doubt after it is switched off", () => {

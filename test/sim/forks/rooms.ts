@@ -1,4 +1,6 @@
 /** Shared by the tests of the guard. Node 0 is the laptop, and node 1 the other machine. */
+import { forgottenRecord } from "../../../src/model/forgotten.ts";
+
 export const ROOMS = {
   sages: 2,
   appointed: { 1: "standby" },
@@ -33,4 +35,16 @@ export function stopCleanly(s, nodes) {
 export function copyLaptop({ world: { hosts } }, node) {
   hosts[node].disk.write(hosts[0].disk.read().map(([key, value]) => ({ key, value })));
   hosts[node].disk.sync(1);
+}
+
+/** Copies a machine's data directory. Returns the function that stops that machine and puts the copy in its place. */
+export function copyDirectory({ world }, node = 0) {
+  const { disk } = world.hosts[node];
+  const copy = disk.read().map(([key, value]) => ({ key, value }));
+  return () => {
+    world.crash(node);
+    disk.wipe();
+    disk.write([...copy, forgottenRecord({ isCopy: true, isAccepted: true })]);
+    disk.sync(1);
+  };
 }

@@ -4,8 +4,7 @@ import { test } from "node:test";
 import { signStandby } from "../../../sage/index.ts";
 import { recoveryKeyOf } from "../../../sim/contest/standbys.ts";
 import { EPOCH_MS } from "../../../sim/index.ts";
-import { forgottenRecord } from "../../../src/model/forgotten.ts";
-import { attempt, copyLaptop, ROOMS, stopCleanly } from "./rooms.ts";
+import { attempt, copyDirectory, copyLaptop, ROOMS, stopCleanly } from "./rooms.ts";
 import { begin } from "./script.ts";
 
 for (const protocol of [5, 6]) {
@@ -71,14 +70,10 @@ test("takeover: a class's only judge had stopped cleanly: it cannot confirm the 
 
 test("takeover: an old copy of the data directory is started: it waits for the members, even after a restart", () => {
   const s = begin({ ...ROOMS, sages: 1, appointed: {}, finalTests: true });
-  const { disk } = s.world.hosts[0];
-  const copy = disk.read().map(([key, value]) => ({ key, value }));
+  const useCopy = copyDirectory(s);
   s.order({ type: "extend", byMs: 200_000 });
   const end = s.end();
-  s.world.crash(0);
-  disk.wipe();
-  disk.write([...copy, forgottenRecord({ isCopy: true, isAccepted: true })]);
-  disk.sync(1);
+  useCopy();
   s.cutUntil(260, [0]);
   s.world.start(0);
   s.until(80);
@@ -88,6 +83,33 @@ test("takeover: an old copy of the data directory is started: it waits for the m
   assert.deepEqual(s.notices.find(({ type }) => type === "final-tests-withheld")?.doubts[0].type, "copied");
   s.until(end + 90);
   assert.deepEqual([s.end(), s.ledger().secrecy.finalRuns.size > 0], [end, true]);
+});
+
+test("takeover: the standby was off since the data directory was copied: it cannot confirm that copy", () => {
+  const s = begin({ ...ROOMS, finalTests: true });
+  const useCopy = copyDirectory(s);
+  s.world.crash(1);
+  s.until(70);
+  s.order({ type: "extend", byMs: 220_000 });
+  const end = s.end();
+  useCopy();
+  s.cutUntil(230, [0, 1]);
+  s.until(85);
+  for (const node of [0, 1]) s.world.start(node);
+  s.until(229);
+  assert.deepEqual([s.ledger(0).secrecy.finalRuns.size, s.ledger(1).secrecy.finalRuns.size], [0, 0]);
+  s.until(end + 90);
+  assert.deepEqual([s.end(), s.ledger().secrecy.finalRuns.size > 0], [end, true]);
+});
+
+test("takeover: the data directory is moved after most judges were scaled down: the others confirm it", () => {
+  const s = begin({ ...ROOMS, sages: 1, appointed: {}, participants: 0, jurors: 5 });
+  stopCleanly(s, [1, 2, 3]);
+  s.until(60);
+  copyDirectory(s)();
+  s.world.start(0);
+  s.until(130);
+  assert.equal(attempt(s, "finalize"), "ordered");
 });
 
 test("takeover: a standby's backup is continued: the laptop still waits for that standby's room", () => {

@@ -20,6 +20,13 @@ const OTHER_TESTS = ["secrecy", "guard"]
 const ONLY_ORGANIZED = new Set([
   ...UNLOGGED_MUTANTS.map(([name]) => name),
   "late-freeze-readable",
+  "frozen-verdict-logged",
+  "verdict-beside-merge",
+  "copy-forgotten",
+  "standby-vouches-for-copy",
+  "standby-believes-copy",
+  "removal-frees-final-tests",
+  "replaced-council-forgotten",
   "lock-out-ends-removal",
 ]);
 const WORLDS_MAX = 100;

@@ -41,20 +41,57 @@ const LOST_LAPTOP = {
   workload: [submission(3, 25_000)],
   agenda: agendaOf(...[22, 23, 24, 25, 26].map((second) => ["notice", second * 1000])),
 };
+const lateFreeze = outage({
+  // Unlike a sage, a trusted judge does not know that a merge is coming.
+  sages: 1,
+  jurors: 1,
+  evaluators: "organizers",
+  agenda: agendaOf(["judge", 2500], ["freeze", 22_000]),
+  latency: { type: "log-normal", medianMicros: 40_000, sigma: 0.3 },
+  workload: Array.from({ length: 30 }, (_, index) => submission(3 + (index % 4), 28_500 + 100 * index)),
+});
+
+const cutOff = (side, atMs) => ({ type: "partition", atMs, side, oneWay: false, forMs: 70_000 - atMs });
+/** Its final tests are due during the outage. */
+const SHORT_CONTEST = { finalTests: true, durationMs: 35_000, sessionMs: 40_000, safetyMs: 72_000 };
+const OLD_COPY = {
+  ...SHORT_CONTEST,
+  agenda: agendaOf(["extend", 17_000]),
+  mishap: { type: "rolled-back", victim: 0, copiedMs: 15_000, atMs: 19_000, downMs: 1000 },
+};
+const copyBesideStandby = outage({
+  ...OLD_COPY,
+  appointed: { 1: "standby" },
+  faults: [{ type: "partition", atMs: 15_000, side: [1], oneWay: false, forMs: 4000 }, cutOff([0, 1], 19_000)],
+});
 
 export const CASES = {
   "unlogged-verdict-reported": ["settledOnce", organized],
   "unlogged-time-reported": ["settledOnce", organized],
-  "late-freeze-readable": [
-    "certifiedVerdict",
+  "late-freeze-readable": ["certifiedVerdict", lateFreeze],
+  "frozen-verdict-logged": ["certifiedVerdict", lateFreeze],
+  "verdict-beside-merge": ["certifiedVerdict", lateFreeze],
+  "copy-forgotten": ["guardedSteps", outage({ ...OLD_COPY, sages: 1, faults: [cutOff([0], 19_000)] })],
+  "standby-vouches-for-copy": ["guardedSteps", copyBesideStandby],
+  "standby-believes-copy": ["guardedSteps", copyBesideStandby],
+  "removal-frees-final-tests": [
+    "guardedSteps",
     outage({
-      // Unlike a sage, a trusted judge does not know that a merge is coming.
+      ...SHORT_CONTEST,
+      appointed: { 1: "standby" },
+      faults: [cutOff([1, 2], 5000)],
+      agenda: agendaOf(["extend", 20_000, 1]),
+      removal: { type: "remove-standby", by: 0, removed: 1, atMs: 24_000 },
+    }),
+  ],
+  "replaced-council-forgotten": [
+    "guardedSteps",
+    outage({
       sages: 1,
-      jurors: 1,
-      evaluators: "organizers",
-      agenda: agendaOf(["judge", 2500], ["freeze", 22_000]),
-      latency: { type: "log-normal", medianMicros: 40_000, sigma: 0.3 },
-      workload: Array.from({ length: 30 }, (_, index) => submission(3 + (index % 4), 28_500 + 100 * index)),
+      faults: [cutOff([1, 2, 3], 5000)],
+      workload: [submission(1, 8000)],
+      agenda: { ...agendaOf(), closesMs: 35_000 },
+      safetyMs: 70_000,
     }),
   ],
   "overturned-stands": ["disputes", usual],

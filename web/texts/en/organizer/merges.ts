@@ -36,11 +36,12 @@ export const mergeTexts = translated("organizer/merges", {
   doubts: {
     silent: (name: string) => `The organizer's machine “${name}” does not answer.`,
     ahead: (name: string) => `“${name}” has submissions or commands that have not arrived here yet.`,
-    removed: (name: string) => `The removed machine “${name}” may have submissions that have not arrived here.`,
+    removed: (name: string) =>
+      `The removed machine “${name}” may have submissions or commands that have not arrived here.`,
     restored:
       "The contest was taken over from a lost machine, and this one may lack its latest work. Reconnect the other machines, and open the contest once in every browser that was used.",
     copied:
-      "This machine continued from copied or incomplete data, and may lack the latest work. Reconnect the other machines, and open the contest once in every browser that was used.",
+      "An organizer's machine continued from copied or incomplete data, and this one may lack the latest work. Reconnect the other machines, and open the contest once in every browser that was used.",
     council: (count: number) =>
       `${counted(count, "machine")} that kept the contest's log cannot be reached, and may have accepted more submissions.`,
     held: (count: number) => `${counted(count, "command")} of a removed machine must be confirmed or discarded.`,

@@ -36,11 +36,11 @@ export const merges: Translation<typeof mergeTexts> = {
   doubts: {
     silent: (name) => `La máquina de la organización «${name}» no responde.`,
     ahead: (name) => `«${name}» tiene envíos u órdenes que aún no han llegado aquí.`,
-    removed: (name) => `La máquina retirada «${name}» puede tener envíos que no han llegado aquí.`,
+    removed: (name) => `La máquina retirada «${name}» puede tener envíos u órdenes que no han llegado aquí.`,
     restored:
       "Se sustituyó una máquina que se perdió, y a esta puede faltarle lo más reciente. Vuelve a conectar las demás máquinas y abre el concurso una vez en cada navegador que se usó.",
     copied:
-      "Esta máquina continuó con datos copiados o incompletos, y puede faltarle lo más reciente. Vuelve a conectar las demás máquinas y abre el concurso una vez en cada navegador que se usó.",
+      "Una máquina de la organización continuó con datos copiados o incompletos, y a esta puede faltarle lo más reciente. Vuelve a conectar las demás máquinas y abre el concurso una vez en cada navegador que se usó.",
     council: (count) =>
       `Máquinas que llevaban el registro del concurso, no responden y pueden haber aceptado más envíos: ${count}.`,
     held: (count) => `Órdenes de una máquina retirada por confirmar o descartar: ${count}.`,
