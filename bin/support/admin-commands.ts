@@ -1,6 +1,8 @@
 /** Sends organizer commands, questions and disputes to the contest log. */
 import process from "node:process";
 import type { ApiClient, ApiCommand } from "../../src/api/client/index.ts";
+import { type Overruling, overruling } from "../../src/model/doubts.ts";
+import type { ErrorDetails } from "../../src/model/error-details.ts";
 import type { Hash } from "../../src/model/index.ts";
 import { orderOf } from "../../src/model/order-request.ts";
 import type { AdminCommand } from "../../sessions/index.ts";
@@ -38,10 +40,10 @@ export async function sendIrreversibleCommand(
   done: Done,
   whileWaiting?: WhileWaiting,
 ): Promise<void> {
-  const send = async (force: boolean): Promise<Hash> =>
+  const send = async (decision: Overruling): Promise<Hash> =>
     await withApi(
       options,
-      async (api) => await deliver(api, options, { ...orderOf(command), force }, done, whileWaiting),
+      async (api) => await deliver(api, options, { ...orderOf(command), ...decision }, done, whileWaiting),
     );
   await withConfirmation(options, send);
 }
@@ -49,20 +51,27 @@ export async function sendIrreversibleCommand(
 /** If the node may not have heard everything, the step needs a yes or `--force`. */
 export async function withConfirmation(
   options: SharedOptions & { readonly force?: true },
-  send: (force: boolean) => Promise<unknown>,
+  send: (decision: Overruling) => Promise<unknown>,
 ): Promise<void> {
-  try {
-    await send(options.force === true);
-  } catch (error) {
-    if ((error as { readonly code?: string }).code !== "DIKAST_CUT_OFF") throw error;
-    const message = printable((error as Error).message);
-    const isConfirmed = options.json === true ? undefined : await confirm(`${message}.\nContinue anyway?`);
-    if (isConfirmed !== true)
-      throw new CommandError(
-        "DIKAST_CUT_OFF",
-        isConfirmed === false ? "nothing was changed" : `${message}; to continue anyway, add --force`,
-      );
-    await send(true);
+  let decision: Overruling = { force: options.force === true };
+  // A yes covers the reasons that were shown. Another one may arise while the step waits.
+  for (;;) {
+    try {
+      await send(decision);
+      return;
+    } catch (error) {
+      if ((error as { readonly code?: string }).code !== "DIKAST_CUT_OFF") throw error;
+      const message = printable((error as Error).message);
+      const isConfirmed = options.json === true ? undefined : await confirm(`${message}.\nContinue anyway?`);
+      if (isConfirmed !== true)
+        throw new CommandError(
+          "DIKAST_CUT_OFF",
+          isConfirmed === false ? "nothing was changed" : `${message}; to continue anyway, add --force`,
+        );
+      // A node of an earlier release does not list its reasons.
+      const doubts = (error as { readonly details?: ErrorDetails }).details?.doubts;
+      decision = doubts === undefined ? { force: true } : overruling(doubts);
+    }
   }
 }
 

@@ -104,8 +104,9 @@ export async function ask<Command extends ApiCommand>(
 
 /** Returns the node's reply. @throws CommandError if the reply is a failure. */
 export function checked<Reply>(reply: Reply): Exclude<Reply, Failed> {
-  const { type, code, reason } = (reply ?? {}) as Partial<Failed>;
+  const { type, code, reason, details } = (reply ?? {}) as Partial<Failed>;
   if (type !== "failed") return reply as Exclude<Reply, Failed>;
   const named = `DIKAST_${(code ?? "failed").toUpperCase().replaceAll("-", "_")}` as const;
-  throw new CommandError(named, reason ?? code ?? "the node could not complete the request");
+  const error = new CommandError(named, reason ?? code ?? "the node could not complete the request");
+  throw Object.assign(error, { details });
 }

@@ -30,12 +30,12 @@ import { signed } from "../effects.ts";
 import { overrideActionOf } from "./overriding.ts";
 import { blockersAt, isDelivering, shiftToEndNow } from "./finishing.ts";
 import { freezeBeforeShortening } from "./older-freezes.ts";
-import { isGuarded } from "../../src/model/doubts.ts";
+import { isGuarded, type Overruling } from "../../src/model/doubts.ts";
 import { holdForReports, releaseCommands } from "../guard/waiting.ts";
 import { objectionToFinalizing } from "../confirmation/progress.ts";
 import { QUOTAS, unloggedOf } from "../unlogged/set.ts";
 import { signDecision } from "./held.ts";
-import { markForced } from "../guard/queued.ts";
+import { markOverruled } from "../guard/queued.ts";
 
 type Reply = (body: AdministrationReply | Failed, final: boolean) => void;
 
@@ -61,7 +61,7 @@ export function onAdministrationCommand(
       start(m, live, request, reply);
       return;
     case "order":
-      issue(m, live, request, command.wish, reply, command.force === true ? "forced" : "unchecked");
+      issue(m, live, request, command.wish, reply, command);
       return;
     case "decide-held": {
       if (!mayAdministerSoon(m, live, m.self)) return reply(notOrganizer(m), true);
@@ -128,19 +128,27 @@ function start(m: Machine, live: Live, request: string, reply: Reply): void {
 
 /** The log may have grown while a command waited, so it is checked again. */
 export function onGuardTimer(m: Machine, live: Live): void {
-  for (const [request, command] of releaseCommands(m, live))
-    issue(
-      m,
-      live,
-      request,
-      command,
-      (body, final) => m.effects.push({ type: "reply", request, body, final }),
-      "cleared",
-    );
+  for (const [request, { command, despite }] of releaseCommands(m, live))
+    issue(m, live, request, command, (body, final) => m.effects.push({ type: "reply", request, body, final }), {
+      isCleared: true,
+      ...(despite && { force: true, despite }),
+    });
 }
 
-/** cleared: the guard has let the command pass. forced: a person has overruled the guard. */
-type GuardStage = "unchecked" | "cleared" | "forced";
+interface GuardStage extends Overruling {
+  /** The guard has let the command pass. */
+  readonly isCleared?: true;
+}
+
+/** Returns false if the command can be signed now. */
+function holdForGuard(m: Machine, live: Live, request: string, command: AdminCommand, stage: GuardStage): boolean {
+  const { isCleared, force } = stage;
+  const despite = force === true ? stage.despite : undefined;
+  if (!isGuarded(command.type) || isCleared === true) return false;
+  // `--force` accepts every reason.
+  if (force === true && despite === undefined) return false;
+  return holdForReports(m, live, request, { step: command.type, command, despite });
+}
 
 function issue(m: Machine, live: Live, request: string, command: AdminCommand, reply: Reply, stage: GuardStage): void {
   if (!mayAdministerSoon(m, live, m.self)) {
@@ -166,13 +174,12 @@ function issue(m: Machine, live: Live, request: string, command: AdminCommand, r
   if (fault !== undefined) reply(faulty(live.ledger, fault, m.now, action.type), true);
   else if (isFull(m)) reply(faulty(live.ledger, "too-many", m.now), true);
   else {
-    if (isGuarded(action.type) && stage === "unchecked" && holdForReports(m, live, request, action.type, command))
-      return;
+    if (holdForGuard(m, live, request, command, stage)) return;
     const objection = awaitsConfirmations ? objectionToFinalizing(m, live) : undefined;
     if (objection !== undefined) return reply(objection, true);
     freezeBeforeShortening(m, live, action);
     const id = submitRequest(m, signAdminCommand(m, action), request);
-    if (stage === "forced") markForced(m, id);
+    markOverruled(m, id, stage);
     reply({ type: "sent", id }, false);
   }
 }

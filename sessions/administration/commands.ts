@@ -1,4 +1,5 @@
 /** Commands for contest administration and their replies, as plain data that can be written as JSON. */
+import type { Overruling } from "../../src/model/doubts.ts";
 import type { Board } from "../../src/contest/index.ts";
 import type { Action, Hash, Instant, NodeId, Selection, Verdict } from "../../src/model/index.ts";
 import type { Unfinished } from "../../src/ledger/administration/orders.ts";
@@ -52,12 +53,7 @@ export type AdministrationCommand =
   /** Replies `sent` at once and `asked` when it is logged, or `failed`. */
   | { readonly type: "ask"; readonly problem: string | null; readonly text: string }
   /** Replies `sent` at once and `ordered` when it is logged, or `failed`. Sages and the organizer only. */
-  | {
-      readonly type: "order";
-      readonly wish: AdminCommand;
-      /** A person has decided to take an irreversible step, whatever this machine has not heard. */
-      readonly force?: boolean;
-    }
+  | ({ readonly type: "order"; readonly wish: AdminCommand } & Overruling)
   /** Confirms or discards a removed machine's command. Replies like `order`. */
   | { readonly type: "decide-held"; readonly command: Hash; readonly decision: Decision }
   /** Opens the individual window. Replies `sent` at once and `started` when it is logged, or `failed`. */

@@ -3,7 +3,7 @@
  * elsewhere meanwhile, so the step is offered only while the guard keeps letting it pass.
  */
 import { openOrder } from "../../src/ledger/administration/orders.ts";
-import type { GuardedStep } from "../../src/model/doubts.ts";
+import { areAccepted, type GuardedStep, type Overruling } from "../../src/model/doubts.ts";
 import type { Hash } from "../../src/model/index.ts";
 import type { Live, Machine } from "../state.ts";
 import type { FactStatus } from "../unlogged/rule.ts";
@@ -16,9 +16,11 @@ import { ask, ASK_AGAIN_MS, refusalOf, timeoutMs } from "./waiting.ts";
 const TIMEOUT_MS = 30_000;
 
 /** A person's decision is not stored, because it was about the situation before a restart. */
-export function markForced(m: Machine, id: Hash): void {
+export function markOverruled(m: Machine, id: Hash, { force, despite }: Overruling): void {
   const fact = m.requests.get(id);
-  if (fact !== undefined) fact.clearance = { type: "forced" };
+  if (fact === undefined || force !== true) return;
+  if (despite === undefined) fact.clearance = { type: "forced" };
+  else fact.despite = despite;
 }
 
 /** Whether a request may be offered now. If that needs new reports, this asks for them. */
@@ -33,7 +35,8 @@ export function guardQueued(m: Machine, live: Live, fact: UnloggedFact): FactSta
   const isAsking = clearance.type === "asking" && Math.abs(m.now - clearance.askedAt) < TIMEOUT_MS / 3;
   const since = isAsking ? clearance.since : m.now;
   const doubts = doubtsAbout(m, live, step, Math.max(since, m.now - timeoutMs(m)));
-  if (doubts.length === 0) {
+  const hasAsked = m.now - since >= ASK_AGAIN_MS;
+  if (doubts.length === 0 || (hasAsked && areAccepted(doubts, fact.despite))) {
     fact.clearance = { type: "cleared", at: m.now };
     return "due";
   }

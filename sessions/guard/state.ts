@@ -18,6 +18,8 @@ export interface Guard {
 export interface WaitingStep {
   readonly step: GuardedStep;
   readonly command: AdminCommand;
+  /** The reasons that a person has accepted. */
+  readonly despite: readonly string[] | undefined;
   readonly since: Instant;
   /** Counted in timer ticks, because the clock may be corrected meanwhile. */
   waitedMs: number;

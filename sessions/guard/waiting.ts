@@ -1,13 +1,13 @@
 /** An irreversible step waits a few seconds for the other machines' reports. Then it is taken, or left to a person. */
-import { type Doubt, type GuardedStep, refusalText } from "../../src/model/doubts.ts";
+import { areAccepted, type Doubt, type GuardedStep, refusalText } from "../../src/model/doubts.ts";
 import { LIVING_MAX } from "../../src/model/index.ts";
-import type { AdminCommand } from "../administration/commands.ts";
 import { type Failed, failed } from "../administration/faults.ts";
 import { notify, setTimer } from "../effects.ts";
 import { greet } from "../liveness/greeting.ts";
 import type { Live, Machine } from "../state.ts";
 import { doubtsAbout } from "./doubts.ts";
 import { otherOrganizers, requestReports } from "./reports.ts";
+import type { WaitingStep } from "./state.ts";
 import { askWitnesses, checkWitnesses } from "./restored.ts";
 
 export const GUARD_TIMER = "guard";
@@ -23,11 +23,10 @@ export function holdForReports(
   m: Machine,
   live: Live,
   request: string,
-  step: GuardedStep,
-  command: AdminCommand,
+  { step, command, despite }: Pick<WaitingStep, "step" | "command" | "despite">,
 ): boolean {
   if (doubtsAbout(m, live, step, m.now).length === 0) return false;
-  m.guard.waiting.set(request, { step, command, since: m.now, waitedMs: 0 });
+  m.guard.waiting.set(request, { step, command, despite, since: m.now, waitedMs: 0 });
   ask(m, live);
   setTimer(m, GUARD_TIMER, TICK_MS);
   return true;
@@ -47,17 +46,18 @@ export function refusalOf(step: GuardedStep, doubts: readonly Doubt[]): Failed {
 }
 
 /** Called at each tick. Refuses the commands whose time is up, and returns those that may be signed, by request. */
-export function releaseCommands(m: Machine, live: Live): ReadonlyMap<string, AdminCommand> {
+export function releaseCommands(m: Machine, live: Live): ReadonlyMap<string, WaitingStep> {
   const { waiting } = m.guard;
-  const released = new Map<string, AdminCommand>();
+  const released = new Map<string, WaitingStep>();
   checkWitnesses(m, live);
   for (const [request, each] of waiting) {
-    const { step, command, since } = each;
+    const { step, since, despite } = each;
     const doubts = doubtsAbout(m, live, step, since);
     each.waitedMs += TICK_MS;
-    if (doubts.length === 0) {
+    // A machine that was silent when the person confirmed gets a moment to answer, because it may be back.
+    if (doubts.length === 0 || (each.waitedMs >= ASK_AGAIN_MS && areAccepted(doubts, despite))) {
       waiting.delete(request);
-      released.set(request, command);
+      released.set(request, each);
     } else if (each.waitedMs >= timeoutMs(m)) {
       waiting.delete(request);
       m.effects.push({ type: "reply", request, body: refusalOf(step, doubts), final: true });

@@ -19,6 +19,8 @@ export interface UnloggedFact {
   readonly branch?: DroppedBranch;
   /** For an irreversible step. Without it, the guard last let the step pass when it was signed. */
   clearance?: Clearance;
+  /** The reasons against such a step that a person has accepted. */
+  despite?: readonly string[];
   /** Version 0.5 stored this branch, in a record of its own. */
   readonly isReleasedRecord?: boolean;
   /** For a voucher. */

@@ -34,6 +34,28 @@ export type Doubt =
   /** This machine is repairing a fork. */
   | { readonly type: "merging" };
 
+/** What a person's confirmation covers. Figures may change, and a council is part of the members. */
+export function reasonOf(doubt: Doubt): string {
+  if ("node" in doubt) return `${doubt.type}/${doubt.node}`;
+  return doubt.type === "council" ? "members" : doubt.type;
+}
+
+/** A person's or a script's decision to take a step although the guard has doubts. */
+export interface Overruling {
+  readonly force?: boolean;
+  /** Limits `force` to these reasons, which a person was shown. A script cannot be asked again, and leaves it out. */
+  readonly despite?: readonly string[];
+}
+
+/** A person has said yes to these doubts. */
+export function overruling(doubts: readonly Doubt[]): Overruling {
+  return doubts.length === 0 ? {} : { force: true, despite: doubts.map(reasonOf) };
+}
+
+export function areAccepted(doubts: readonly Doubt[], despite: readonly string[] = []): boolean {
+  return doubts.every((doubt) => despite.includes(reasonOf(doubt)));
+}
+
 export function doubtText(doubt: Doubt): string {
   switch (doubt.type) {
     case "silent":

@@ -1,6 +1,8 @@
 /** A button for an organizer's action. It shows a busy state and reports errors. */
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
+import { type Overruling, overruling } from "../../src/model/doubts.ts";
+import type { ErrorDetails } from "../../src/model/error-details.ts";
 import { toast } from "../parts/announce.tsx";
 import { Dialog } from "../parts/dialog.tsx";
 import { t } from "../texts/index.ts";
@@ -17,29 +19,28 @@ interface ActionButtonProps {
   readonly confirm?: { readonly title: string; readonly text: ComponentChildren; readonly yes: string };
   /**
    * Errors, and the result `kept` of `order()`, are shown as toasts. If the node refuses an irreversible step because
-   * it may not have heard everything, a dialog says so, and a yes repeats the action with `force`.
+   * it may not have heard everything, a dialog says so, and a yes repeats the action with that decision.
    */
-  readonly onAction: (force: boolean) => Promise<unknown>;
+  readonly onAction: (decision: Overruling) => Promise<unknown>;
 }
 
 export function ActionButton({ children, class: kind = "", disabled = false, confirm, onAction }: ActionButtonProps) {
   const [isOpen, setOpen] = useState(false);
   const [isBusy, setBusy] = useState(false);
-  const [warning, setWarning] = useState<ActionButtonProps["confirm"]>(undefined);
-  const dialog = warning ?? (isOpen ? confirm : undefined);
+  const [refusal, setRefusal] = useState<ErrorDetails>({});
+  const dialog = warningFor(refusal) ?? (isOpen ? confirm : undefined);
   const close = (): void => {
     setOpen(false);
-    setWarning(undefined);
+    setRefusal({});
   };
   const give = async (): Promise<void> => {
     if (isBusy) return;
     setBusy(true);
     try {
-      if ((await onAction(warning !== undefined)) === "kept") toast(t().orders.kept, { tone: "slow" });
+      if ((await onAction(overruling(refusal.doubts ?? []))) === "kept") toast(t().orders.kept, { tone: "slow" });
       close();
     } catch (error) {
-      const refusal = warningFor(error);
-      if (refusal !== undefined) setWarning(refusal);
+      if (error instanceof NodeError && error.details?.step !== undefined) setRefusal(error.details);
       else toast(error instanceof Error ? error.message : String(error), { tone: "bad" });
     } finally {
       setBusy(false);
@@ -77,8 +78,7 @@ export function ActionButton({ children, class: kind = "", disabled = false, con
   );
 }
 
-function warningFor(error: unknown): ActionButtonProps["confirm"] {
-  const { step, doubts = [] } = (error instanceof NodeError && error.details) || {};
+function warningFor({ step, doubts = [] }: ErrorDetails): ActionButtonProps["confirm"] {
   if (step === undefined) return undefined;
   const words = mergeTexts();
   const text = (

@@ -1,5 +1,6 @@
 /** Sends admin commands. The node signs them, and they take effect when they are logged. */
 import type { AdminCommand } from "../../sessions/index.ts";
+import type { Overruling } from "../../src/model/doubts.ts";
 import type { Hash } from "../../src/model/index.ts";
 import { stream } from "../node.ts";
 import { isJuryLink } from "../state/contest.ts";
@@ -8,13 +9,13 @@ import { isJuryLink } from "../state/contest.ts";
 const LOGGED_MS = 4_000;
 
 /**
- * `onSent` receives the id of the signed command. `force` confirms it although the node may not have heard everything.
+ * `onSent` receives the id of the signed command. `decision` overrules the reasons that a person has seen.
  * Returns `kept` if it is still queued. @throws NodeError if invalid
  */
 export async function order(
   command: AdminCommand,
   onSent?: (id: Hash) => void,
-  force = false,
+  decision: Overruling = {},
   signal?: AbortSignal,
 ): Promise<"done" | "kept"> {
   return await new Promise((resolve, reject) => {
@@ -26,7 +27,7 @@ export async function order(
     const sent =
       isJuryLink.peek() && command.type === "answer"
         ? stream("jury-answer", { ...command, by: "" }, onProgress)
-        : stream("order", { wish: command, force }, onProgress, signal);
+        : stream("order", { wish: command, ...decision }, onProgress, signal);
     sent.then(() => resolve("done"), reject).finally(() => clearTimeout(timer));
   });
 }

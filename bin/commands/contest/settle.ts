@@ -18,7 +18,7 @@ export function registerSettle(contest: Command): void {
     .action(async (blocker: SettledType | undefined, options: SharedOptions & { readonly force?: true }) => {
       await withApi(options, async (api) => {
         if (blocker !== undefined)
-          await withConfirmation(options, async (force) => await api.call("settle", { blocker, force }));
+          await withConfirmation(options, async (decision) => await api.call("settle", { blocker, ...decision }));
         const { life } = await api.call("life", {});
         const reply = await api.call("blockers", {});
         if (options.json === true) printJson(reply);

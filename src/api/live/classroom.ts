@@ -71,7 +71,14 @@ export const CLASSROOM_HANDLERS: Handlers<typeof CLASSROOM_OPERATIONS, Context> 
         `a contest from before dikast 0.5.0 cannot skip this: ${blockerText(blocker)}`,
       );
     for (const command of settlingCommands(state, state.live, blocker))
-      await withMachineNames(context.node, askMachine(context, { ...orderOf(command), force: request.force }));
+      await withMachineNames(
+        context.node,
+        askMachine(context, {
+          ...orderOf(command),
+          force: request.force,
+          ...(request.despite && { despite: request.despite }),
+        }),
+      );
   },
   "rejudge-and-apply": async ({ node }, request) => ({
     type: "rejudging-started",
@@ -80,7 +87,14 @@ export const CLASSROOM_HANDLERS: Handlers<typeof CLASSROOM_OPERATIONS, Context> 
   "run-final-tests": async ({ node, state }, request) => {
     if (state.live === null) throw new ApiError("DIKAST_NO_BOARD", "the contest has not started");
     const command = finalTestsOrder(state, state.live, problemId(node, request.problem));
-    await withMachineNames(node, sendToLog(node, { ...orderOf(command), force: request.force }));
+    await withMachineNames(
+      node,
+      sendToLog(node, {
+        ...orderOf(command),
+        force: request.force,
+        ...(request.despite && { despite: request.despite }),
+      }),
+    );
   },
   grades: async ({ node, signal }, { judgeHere, platform }) => {
     await awaitImminentEnd(node, signal);

@@ -70,13 +70,13 @@ export const ORGANIZER_HANDLERS: Handlers<typeof ORGANIZER_OPERATIONS, Context> 
       node,
       reason: reason.slice(0, REASON_LENGTH_MAX).toWellFormed(),
     }),
-  order: async (context, { wish: given, force }) => {
+  order: async (context, { wish: given, force, despite }) => {
     const { node } = context;
     const command = withProblemIds(node, given);
     if (command.type === "rejudge") await waitForOldTests(node, command.selection);
     await waitForWarmUp(context, command);
     const ordered = despiteStoppedJudge(node, command, async (attempt) => {
-      const order = { ...orderOf(attempt), force };
+      const order = { ...orderOf(attempt), force, ...(despite && { despite }) };
       const send = async () => await askMachine<"ordered">(context, order);
       return await afterMissedRejudgings(node, attempt, async () => await afterConfirmations(context, send));
     });

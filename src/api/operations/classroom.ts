@@ -9,16 +9,13 @@ import type { TeamTime } from "../handlers/jury-summaries.ts";
 import type { MachineReply, Sent } from "../handlers/machine.ts";
 import { FAILED_TESTS } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
-import { integer, nodeId, ofSubmission, problem, text } from "./schemas.ts";
+import { integer, nodeId, ofSubmission, overruling, problem, text } from "./schemas.ts";
 import type { Blocker } from "../../ledger/administration/blockers.ts";
 import type { ConfirmationProgress } from "../../../sessions/index.ts";
 import { SETTLED_TYPES } from "../../model/blocker-types.ts";
 import type { KeptBackup } from "./home.ts";
 
 type NamedTime = TeamTime & { readonly team: NodeId; readonly displayName: string };
-
-/** Starts the final tests although this machine may not have heard everything. */
-const force = v.optional(v.boolean(), false);
 
 export const CLASSROOM_OPERATIONS = {
   classroom: {
@@ -81,7 +78,11 @@ export const CLASSROOM_OPERATIONS = {
     ],
   },
   /** Issues the admin commands that remove one kind of blocker, and replies when they are logged. */
-  settle: { request: v.object({ blocker: v.picklist(SETTLED_TYPES), force }), allow: ["organizer"], when: "online" },
+  settle: {
+    request: v.object({ blocker: v.picklist(SETTLED_TYPES), ...overruling }),
+    allow: ["organizer"],
+    when: "online",
+  },
   /** Rejudges a problem, and applies the new verdicts as soon as they are all there. */
   "rejudge-and-apply": {
     request: v.object({ problem }),
@@ -90,7 +91,7 @@ export const CLASSROOM_OPERATIONS = {
     when: "online",
   },
   /** The final tests start automatically within a minute of the end. This starts them at once. */
-  "run-final-tests": { request: v.object({ problem, force }), allow: ["organizer"], when: "online" },
+  "run-final-tests": { request: v.object({ problem, ...overruling }), allow: ["organizer"], when: "online" },
   /**
    * A spreadsheet with a row for each contestant. It includes what a freeze hides. With `judgeHere`, this machine first
    * judges the submissions that have no verdict yet.

@@ -9,7 +9,7 @@ import type { AuthorityReply } from "../../node/runtime/index.ts";
 import type { MachineReply, Sent } from "../handlers/machine.ts";
 import type { MachineView, OrganizerView } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
-import { absolutePath, anyText, flag, hash, integer, nodeId, problem, text } from "./schemas.ts";
+import { absolutePath, anyText, flag, hash, integer, nodeId, overruling, problem, text } from "./schemas.ts";
 import type { AuditEntry } from "../handlers/authors.ts";
 import type { Doubt } from "../../model/doubts.ts";
 import { DECISIONS } from "../../model/messages/merge.ts";
@@ -112,10 +112,11 @@ export const ORGANIZER_OPERATIONS = {
   },
   /**
    * Issues an admin command: an answer, an announcement, a pause, … The machine checks the node's authority. `force`
-   * confirms a command that cannot be undone, although this machine may not have heard everything.
+   * confirms a command that cannot be undone, although this machine may not have heard everything. With `despite`, it
+   * confirms only those reasons.
    */
   order: {
-    request: v.object({ wish: adminCommand, force: v.optional(v.boolean(), false) }),
+    request: v.object({ wish: adminCommand, ...overruling }),
     reply: typed<MachineReply<"ordered"> & { readonly warning?: string }>(),
     progress: typed<Sent>(),
     allow: ["owner"],

@@ -68,6 +68,15 @@ export const nodeId = v.pipe(
   v.transform((value) => parseNodeId(value) as NodeId),
 );
 
+/** Each machine that an organizer has ever had can be one reason. */
+const REASONS_MAX = 300;
+
+/** The fields of `Overruling`, for a step that cannot be undone. */
+export const overruling = {
+  force: v.optional(v.boolean(), false),
+  despite: v.optional(v.pipe(v.array(text(100)), v.maxLength(REASONS_MAX), v.readonly())),
+};
+
 /** A problem's letter or short name; see `problemId`. */
 export const problem = v.pipe(text(100), v.description("The problem's letter or short name."));
 

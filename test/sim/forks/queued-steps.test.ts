@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { administrationView } from "../../../sessions/administration/view.ts";
+import { overruling } from "../../../src/model/doubts.ts";
 import { ROOMS } from "./rooms.ts";
 import { begin } from "./script.ts";
 
@@ -67,3 +68,47 @@ for (const holder of ["the leader", "a council member"]) {
     assert.deepEqual([isLogged(s, "notice"), isLogged(s, "unfreeze")], [true, false]);
   });
 }
+
+/** Gives the command, and says yes to the guard's question. */
+function confirm(s, wish) {
+  const refusals = s.command(0, { type: "order", wish });
+  s.until(s.world.now / 1e6 + 16);
+  return () => s.command(0, { type: "order", wish, ...overruling(refusals.at(-1).details.doubts) });
+}
+
+const TWO_STANDBYS = { sages: 3, appointed: { 1: "standby", 2: "standby" } };
+
+for (const [situation, lost, outcome] of [
+  ["nothing else happens", [], "ordered"],
+  ["another one falls silent while it is queued", [2], "failed"],
+]) {
+  test(`queued step: a person has accepted one silent standby, and ${String(situation)}: it is ${String(outcome)}`, () => {
+    const s = frozenContest(TWO_STANDBYS);
+    s.world.crash(1);
+    const send = confirm(s, { type: "unfreeze" });
+    for (const node of s.far) s.world.crash(node);
+    const replies = send();
+    s.until(s.world.now / 1e6 + 2);
+    assert.equal(replies.at(-1).type, "sent");
+    for (const node of lost) s.world.crash(node);
+    s.until(250);
+    assert.deepEqual([replies.at(-1).type, isLogged(s, "unfreeze")], [outcome, outcome === "ordered"]);
+  });
+}
+
+test("confirmed step: another standby falls silent before it is signed: the person is asked again", () => {
+  const s = begin({ ...ROOMS, ...TWO_STANDBYS });
+  s.world.crash(1);
+  s.until(130);
+  const send = confirm(s, { type: "finalize" });
+  s.world.crash(2);
+  const replies = send();
+  s.until(170);
+  assert.deepEqual(
+    replies
+      .at(-1)
+      .details?.doubts.map(({ node }) => node)
+      .sort(),
+    [s.id(1), s.id(2)].sort(),
+  );
+});

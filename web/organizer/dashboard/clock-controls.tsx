@@ -211,7 +211,7 @@ export function Unfreeze({ isPrimary = false }: { readonly isPrimary?: boolean }
     <ActionButton
       class={isPrimary ? "primary" : ""}
       confirm={{ title, text: `${more} ${revealingPublishes()}`, yes: title }}
-      onAction={async (force) => await order({ type: "unfreeze" }, undefined, force)}
+      onAction={async (decision) => await order({ type: "unfreeze" }, undefined, decision)}
     >
       {title}
     </ActionButton>

@@ -31,7 +31,7 @@ export function GuardWarning() {
         {withholdsFinalTests && (
           <ActionButton
             class="compact"
-            onAction={async (force) => await call("settle", { blocker: "final-tests-due", force })}
+            onAction={async (decision) => await call("settle", { blocker: "final-tests-due", ...decision })}
           >
             {words.startFinalTests}
           </ActionButton>

@@ -54,7 +54,7 @@ function BlockerRow({ type, ids, canSettle, heardAt }: Blocker) {
         <ActionButton
           class="compact"
           confirm={{ title: words[type].button, text: words[type].more, yes: words[type].button }}
-          onAction={async (force) => await call("settle", { blocker: type, force })}
+          onAction={async (decision) => await call("settle", { blocker: type, ...decision })}
         >
           {words[type].button}
         </ActionButton>

@@ -9,6 +9,7 @@ import { resource } from "../../resource.ts";
 import { labelOf, life, status } from "../../state/contest.ts";
 import { gradeTexts } from "../../texts/en/organizer/grades.ts";
 import { mergeTexts } from "../../texts/en/organizer/merges.ts";
+import type { Overruling } from "../../../src/model/doubts.ts";
 import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
 import { EndNow } from "../dashboard/clock-controls.tsx";
@@ -87,7 +88,7 @@ export async function saveGrades(format: "xlsx" | "csv", judgeHere = false): Pro
   if (sheet.warnings.length > 0) toast(gradeTexts().downloaded, { tone: "slow" });
 }
 
-const button = (label: string, onAction: (force: boolean) => Promise<unknown>) => (
+const button = (label: string, onAction: (decision: Overruling) => Promise<unknown>) => (
   <ActionButton class="compact" onAction={onAction}>
     {label}
   </ActionButton>
@@ -163,7 +164,7 @@ function describe(caveat: Caveat): readonly [text: string, action?: ComponentChi
         canRun &&
           button(
             words.runFinalTests,
-            async (force) => await call("run-final-tests", { problem: caveat.problem, force }),
+            async (decision) => await call("run-final-tests", { problem: caveat.problem, ...decision }),
           ),
       ];
     }

@@ -16,6 +16,7 @@ import { Unfreeze } from "../dashboard/clock-controls.tsx";
 import { NextContest } from "../setup/copy.tsx";
 import { Grades } from "../setup/grades.tsx";
 import { BlockerList, blockers } from "./blockers.tsx";
+import { type Overruling, overruling } from "../../../src/model/doubts.ts";
 import { caveats } from "./caveats.tsx";
 import { Files } from "./files.tsx";
 import { mergeTexts } from "../../texts/en/organizer/merges.ts";
@@ -111,14 +112,14 @@ function Finalize() {
       {doubtsText(doubts)} {mergeTexts().losses.finalize}
     </p>
   );
-  const finalize = async (force: boolean): Promise<unknown> => {
+  const finalize = async (decision: Overruling): Promise<unknown> => {
     request.current = new AbortController();
     const { signal } = request.current;
     try {
       return await order(
         { type: "finalize", withholdKeys, skipConfirmations },
         undefined,
-        force || doubts.length > 0,
+        decision.force === true ? decision : overruling(doubts),
         signal,
       );
     } catch (error) {
