@@ -9,6 +9,7 @@ import { canJudgeIn } from "../../src/model/language-table.ts";
 import type { Live, Machine } from "../state.ts";
 import { hasUsableSandbox } from "../upgrades/own-sandbox.ts";
 import { needsCrossCheck } from "./cross-check.ts";
+import { STALLED_AFTER } from "./withheld.ts";
 
 /** An idle machine of the organizer's confirms a verdict within this time, which saves everyone else the run. */
 const GRACE_MS = 6000;
@@ -40,7 +41,25 @@ export function addToBacklog(m: Machine, live: Live, submission: LedgerSubmissio
   const retryAt = confirming.isTrusted ? 0 : m.now + GRACE_MS;
   const firstSeenAt = confirming.backlog.get(submission.id)?.firstSeenAt ?? m.now;
   confirming.backlog.set(submission.id, { since: m.now, firstSeenAt, failures: 0, reason: "", retryAt });
-  confirming.changedAt = m.now;
+  noteChange(m, live, submission);
+}
+
+/**
+ * Late submissions can count in a grade, but may never stop coming. Finalizing therefore waits only for those that were
+ * there when the organizer began, and for those that could clear an excluded node.
+ */
+export function holdsUpFinalizing({ confirming }: Live, { practice, index, testimony }: LedgerSubmission): boolean {
+  return !practice || index < (confirming.lateWork?.receipts ?? 0) || testimony !== undefined;
+}
+
+/** A caller that waits repeats its command every few seconds, so a long gap means that it has given up. */
+export function isTryingToFinalize(m: Machine, { confirming: { lateWork } }: Live): boolean {
+  return lateWork !== null && m.now - lateWork.askedAt < STALLED_AFTER * m.timing.deadMs;
+}
+
+/** Finalizing gives up on a verdict once nothing moves, and a trickle of newer late work must not prevent that. */
+export function noteChange(m: Machine, live: Live, submission: LedgerSubmission): void {
+  if (!isTryingToFinalize(m, live) || holdsUpFinalizing(live, submission)) live.confirming.changedAt = m.now;
 }
 
 export function recordFailure(m: Machine, { confirming }: Live, id: Hash, reason: string): void {
@@ -110,14 +129,15 @@ function inOrderOfUrgency(m: Machine, live: Live, available: readonly LedgerSubm
   const rows = available.length > 1 ? boardOf(ledger.standings, null).rows : [];
   const places = new Map(rows.map(({ team }, place) => [team, place]));
   const placeOf = ({ submitter }: LedgerSubmission): number => places.get(submitter) ?? places.size;
-  const sorted = available.toSorted(
-    (a, b) =>
-      Number(a.practice) - Number(b.practice) || Number(mayScore(b)) - Number(mayScore(a)) || placeOf(a) - placeOf(b),
-  );
+  const onTime = available
+    .filter(({ practice }) => !practice)
+    .sort((a, b) => Number(mayScore(b)) - Number(mayScore(a)) || placeOf(a) - placeOf(b));
+  // Finalizing waits for the older late work, so newer work must not overtake it.
+  const late = available.filter(({ practice }) => practice).sort((a, b) => a.index - b.index);
   const [all, active] = [trustedJudges(ledger), activeMachines(m, live)];
   const own: LedgerSubmission[] = [];
   const others: LedgerSubmission[] = [];
-  for (const submission of sorted) {
+  for (const submission of [...onTime, ...late]) {
     // A machine may be inactive only because there was nothing to do, so new verdicts are shared among all.
     const isNew = m.now - (confirming.backlog.get(submission.id)?.since ?? 0) < GRACE_MS;
     if (ownerAmong(isNew ? all : active, submission.id) === m.self) own.push(submission);

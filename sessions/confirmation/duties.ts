@@ -18,7 +18,7 @@ import { sendDetail } from "../evaluation/evaluator.ts";
 import { stopIdleRun } from "../evaluation/idle.ts";
 import { submissionIn } from "../evaluation/task.ts";
 import type { InternalEvent, Live, Machine } from "../state.ts";
-import { addToBacklog, renewPlan } from "./backlog.ts";
+import { addToBacklog, noteChange, renewPlan } from "./backlog.ts";
 import { crossCheckersOf } from "./cross-check.ts";
 import { reportFindings } from "./reporting.ts";
 import { advanceReruns, concludeRerun } from "./reruns.ts";
@@ -147,8 +147,7 @@ function explainCorrection(m: Machine, live: Live, submission: LedgerSubmission)
 export function onConfirmed(m: Machine, live: Live, change: Extract<LedgerChange, { type: "confirmed" }>): void {
   const { by, submissions } = change;
   live.confirming.activeAt.set(by, m.now);
-  if (submissions.length === 0) return;
-  live.confirming.changedAt = m.now;
+  for (const id of submissions) noteChange(m, live, live.ledger.submissions.get(id) as LedgerSubmission);
   if (m.config.isUnattended === true) return;
   // Verdicts that give points are confirmed first, so the order would hint at frozen ones.
   const shown = submissions.filter((id) => !isHidden(m, live.ledger.submissions.get(id) as LedgerSubmission));

@@ -15,7 +15,14 @@ import { counted, type Hash } from "../../src/model/index.ts";
 import { FALSE_RECEIPT } from "../evaluation/false-receipt.ts";
 import { canJudge, type Judge, onlineJudges } from "../secrecy/online-judges.ts";
 import type { Live, Machine } from "../state.ts";
-import { activeMachines, canRerun, dueSubmissions, FAILURES_MAX } from "./backlog.ts";
+import {
+  activeMachines,
+  canRerun,
+  dueSubmissions,
+  FAILURES_MAX,
+  holdsUpFinalizing,
+  isTryingToFinalize,
+} from "./backlog.ts";
 import { NO_SOURCE } from "./sources.ts";
 import { isRuledOn } from "../../src/ledger/administration/settling.ts";
 import { type Failed, failed, faulty } from "../administration/faults.ts";
@@ -57,23 +64,15 @@ export function confirmationProgress(m: Machine, live: Live): ConfirmationProgre
   return { ...confirmationCounts(ledger), waiting, remainingMs: Math.round(workMs / activeSlots(m, live)), stuck };
 }
 
-/**
- * Late submissions can count in a grade, but may never stop coming. Finalizing therefore waits only for those that were
- * there when the organizer began, and for those that could clear an excluded node.
- */
 function awaitedSubmissions(m: Machine, live: Live): readonly LedgerSubmission[] {
-  const { isTrusted, lateWork } = live.confirming;
-  if (!isTrusted) return [];
-  return dueSubmissions(m, live).filter(
-    ({ practice, index, testimony }) => !practice || index < (lateWork?.receipts ?? 0) || testimony !== undefined,
-  );
+  if (!live.confirming.isTrusted) return [];
+  return dueSubmissions(m, live).filter((submission) => holdsUpFinalizing(live, submission));
 }
 
-/** A caller that waits repeats its command every few seconds, so a try after a long gap is a new beginning. */
-function noteTryToFinalize(m: Machine, { ledger, confirming }: Live): void {
-  const { lateWork } = confirming;
-  const isRepeated = lateWork !== null && m.now - lateWork.askedAt < STALLED_AFTER * m.timing.deadMs;
-  confirming.lateWork = { receipts: isRepeated ? lateWork.receipts : ledger.receipts, askedAt: m.now };
+function noteTryToFinalize(m: Machine, live: Live): void {
+  const { ledger, confirming } = live;
+  const earlier = isTryingToFinalize(m, live) ? confirming.lateWork : null;
+  confirming.lateWork = { receipts: earlier?.receipts ?? ledger.receipts, askedAt: m.now };
 }
 
 export function isConfirming(m: Machine, live: Live): boolean {

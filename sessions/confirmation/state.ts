@@ -30,7 +30,7 @@ export interface Confirming {
   readonly activeAt: Map<NodeId, Instant>;
   /** At a sage: the sources that it has asked for without success (`withheld.ts`). */
   readonly withheld: Set<Hash>;
-  /** When work last arrived or was confirmed. */
+  /** When work last arrived or was confirmed. While the organizer finalizes, only the work that is awaited counts. */
   changedAt: number;
   /** The moving average of this machine's runs, or null before the first. */
   runMs: number | null;
