@@ -3,12 +3,15 @@ import { dropTask } from "./evaluation/coordinator.ts";
 import type { LedgerSubmission } from "../src/ledger/submission.ts";
 import type { Live, Machine } from "./state.ts";
 import { settleOutbox } from "./submissions/outbox.ts";
+import { objectIfInTime } from "./submissions/last-moment.ts";
 import { notifyWatchers } from "./submissions/watches.ts";
 
 /** The body stays in the store, for disputes and the archive. */
 export function forget(m: Machine, live: Live, submission: LedgerSubmission): void {
   live.bodies.delete(submission.id);
   dropTask(m, live, submission);
+  // The first objection can reach an attestor before the receipt does.
+  objectIfInTime(m, live, submission);
   settleOutbox(m, submission.id);
   notifyWatchers(m, submission.id);
 }

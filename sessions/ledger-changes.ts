@@ -36,6 +36,7 @@ import { beginDetail, settleDetail } from "./submissions/details.ts";
 import { notifyWatchers } from "./submissions/watches.ts";
 import { readableVerdict } from "./secrecy/readable.ts";
 import { provenTime } from "./submissions/attesting.ts";
+import { objectIfInTime } from "./submissions/last-moment.ts";
 import { onStartLogged, requestStatements } from "./administration/windows.ts";
 import { mergeSummary } from "./administration/merge-view.ts";
 import { deliverFactsAtOnce } from "./unlogged/delivery.ts";
@@ -190,6 +191,7 @@ function depose(m: Machine, live: Live, node: NodeId): void {
 function onReceived(m: Machine, change: ChangeOf<"received">, index: number): void {
   const { id, submitter } = change.submission;
   releaseAfterReceipt(m, id);
+  if (m.live !== null) objectIfInTime(m, m.live, change.submission);
   // The guest's host may die, so every host must be able to report everything.
   const isServed = m.guests.pages.length > 0 && m.live?.ledger.maps.guests.has(submitter) === true;
   if (isServed && !m.details.has(id)) beginDetail(m, id, submitter);

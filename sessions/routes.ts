@@ -76,6 +76,7 @@ import { reportStatus } from "./secrecy/duties.ts";
 import { onJudgeAbstained, onJudgeFinished, onJudgeStatus } from "./secrecy/judge-queue.ts";
 import { onKeyRequest, onKeys } from "./secrecy/key-exchange.ts";
 import { onAttestation } from "./submissions/attesting.ts";
+import { onInTime } from "./submissions/last-moment.ts";
 import { onStatementRequest } from "./administration/windows.ts";
 import { onSandboxReport } from "./upgrades/switching.ts";
 import { noteOlderReport, onSyncReport, onSyncRequest } from "./guard/reports.ts";
@@ -282,6 +283,11 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
       deliverNext(m, body.submission);
       return validity;
     },
+  }),
+  "in-time": during("in-time", {
+    screen: (m, live, _body, signer) =>
+      mayServe(m, live, signer) || isTrustedJudge(live.ledger, signer) ? undefined : ignore("stranger"),
+    handle: (m, live, { submission }) => onInTime(m, live, submission),
   }),
   "log-request": during("log-request", { handle: onLogRequest }),
   "log-range": during("log-range", { handle: onLogRange }),

@@ -193,7 +193,9 @@ function addReceipt(
   }
   if (!isPractice) draft.undo.push(countReceipt(live.ledger.limits, { submitter, problem, at }));
   const sourceBytes = sourceBytesOf(submission);
-  const claim = isNew && at - submission.at >= CLAIM_MIN_MS ? { claimedAt: submission.at } : {};
+  // Even the shortest delay matters if the contest has ended in between.
+  const missesEnd = isPractice && !isOverFor(live.ledger.administration.timeline, submitter, submission.at);
+  const claim = isNew && (missesEnd || at - submission.at >= CLAIM_MIN_MS) ? { claimedAt: submission.at } : {};
   const login = submission.login === undefined ? {} : { login: submission.login.key };
   draft.entries.push({
     type: "receipt",

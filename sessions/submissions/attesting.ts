@@ -103,7 +103,7 @@ function dropSpare(m: Machine, attested: Live["attested"]): void {
   for (const [id, { submission }] of attested) if (submission === null) return drop(m, attested, id);
 }
 
-function timeOf({ body }: SignedMessage): number {
+export function timeOf({ body }: SignedMessage): number {
   return decodeBody("attestation", body)?.at ?? Number.POSITIVE_INFINITY;
 }
 

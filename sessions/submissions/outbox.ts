@@ -88,7 +88,7 @@ function nextSigningTime({ outbox, self, now }: Machine): number {
 
 /** Adds this node's or a guest's submission, which is resent until it is logged and kept until the verdict. */
 export function keepSubmission(m: Machine, id: Hash, message: SignedMessage, submission: Submission): void {
-  m.outbox.set(id, { message, submission, refusal: null, since: m.now, retryAt: m.now, attempts: 0 });
+  m.outbox.set(id, { message, submission, refusal: null, since: m.now, keptAt: m.now, retryAt: m.now, attempts: 0 });
   if (message.signer !== m.self) enterWindow(m, id);
   beginDetail(m, id, message.signer);
   store(m, { key: OUTBOX_KEY_PREFIX + id, value: encodeMessage(message) });

@@ -10,6 +10,8 @@ export interface OutboxItem {
   refusal: string | null;
   /** When this node got it or restarted, or when the one before it got its receipt. */
   since: Instant;
+  /** When this node got it, unless it has restarted since. */
+  readonly keptAt?: Instant;
   /** When the outbox first saw the attestations that prove its time. */
   provenAt?: Instant;
   /** Whether a sage attested it while it waited for the window. Sweeps then need not read its proof again. */

@@ -129,6 +129,8 @@ export const CAPABILITIES = {
   invitedJudges: 6,
   /** If both branches are finalized, the one with more submissions counts. A void `finalize` does not count. */
   fullerFinal: 6,
+  /** A guest's submission counts if its host had it before the end, and an attestor a few seconds later. */
+  lastMoment: 6,
 } as const;
 
 export type Capability = keyof typeof CAPABILITIES;

@@ -31,5 +31,8 @@ export const attestation = struct({ submission: hash, at: integer(0, INSTANT_MAX
 
 export type Attestation = ShapeOf<typeof attestation>;
 
+/** A guest's host had this submission before the end, but its receipt is late. */
+export const inTime = struct({ submission: hash });
+
 /** A council and a sage, with room for a change of council. */
 export const ATTESTATIONS_MAX = 32;

@@ -94,7 +94,7 @@ import {
   memberListVote,
 } from "./member-list.ts";
 import { MESSAGE_BYTES_MAX } from "../signing.ts";
-import { absence, attestation, departure, presence, REPORT_BYTES_MAX, suspects } from "./attendance.ts";
+import { absence, attestation, departure, inTime, presence, REPORT_BYTES_MAX, suspects } from "./attendance.ts";
 import { judgeRequest, judgeStatus, keyDelivery, keyRequest } from "./secrecy.ts";
 import { start, START_BYTES_MAX, statementRequest } from "./jury.ts";
 import { merge, MERGE_BYTES_MAX } from "./merge.ts";
@@ -389,6 +389,7 @@ export const MESSAGES = {
     "central leader, submitter",
     "when the signer first had a submission",
   ),
+  "in-time": row(inTime, 128, "normal", "host", "sage, council", "a guest's late submission was here before the end"),
   "checkpoint-request": row(
     checkpointRequest,
     CHECKPOINT_BYTES_MAX,
