@@ -12,6 +12,12 @@ const QUIET: ReadonlySet<string> = new Set([
   "verdicts-confirmed",
 ]);
 
+/** People pass their log on when they ask for help, also during a contest, so it must not open the problems. */
+function withoutKeys(notice: NodeNotice): object {
+  if (notice.type !== "keys-released" && notice.type !== "problem-replaced") return notice;
+  return { ...notice, key: undefined, keys: undefined };
+}
+
 export class NoticeHub {
   readonly #listeners = new Set<NoticeListener>();
   readonly #unfiltered = new Set<NoticeListener>();
@@ -41,7 +47,7 @@ export class NoticeHub {
   fromMachine(notice: NodeNotice, readable: NodeNotice | undefined): void {
     for (const listener of this.#unfiltered) listener(notice);
     if (readable === undefined) return;
-    this.#logger[QUIET.has(notice.type) ? "debug" : "info"](notice, notice.type);
+    this.#logger[QUIET.has(notice.type) ? "debug" : "info"](withoutKeys(notice), notice.type);
     for (const listener of this.#listeners) listener(readable);
   }
 }
