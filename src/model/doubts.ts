@@ -65,12 +65,13 @@ export function doubtText(doubt: Doubt): string {
     case "removed":
       return `the removed machine "${doubt.name}" may have submissions or commands that have not arrived here`;
     case "restored":
-      return `an organizer's machine took the contest over at ${utcText(doubt.at)}, and this one may lack what other nodes or browsers have from before`;
+      return `an organizer's machine took the contest over at ${minuteText(doubt.at)}, and this one may lack what other nodes or browsers have from before`;
     case "copied":
-      return `an organizer's machine continued from copied or incomplete data at ${utcText(doubt.at)}, and this one may lack what other nodes or browsers have from before`;
+      return `an organizer's machine continued from copied or incomplete data at ${minuteText(doubt.at)}, and this one may lack what other nodes or browsers have from before`;
     case "council":
-      return `${counted(doubt.count, "machine")} that kept the contest's log until ${utcText(doubt.at)} cannot be reached, and may have accepted more submissions`;
+      return `${counted(doubt.count, "machine")} that kept the contest's log until ${minuteText(doubt.at)} cannot be reached, and may have accepted more submissions`;
     case "members":
+      if (doubt.members === 1) return "this machine cannot reach the contest's only other machine";
       return `this machine can reach only ${doubt.reachable} of the contest's ${doubt.members} machines`;
     case "held":
       return `${counted(doubt.count, "command")} of a removed machine must be confirmed or discarded (dikast contest held)`;
@@ -79,6 +80,14 @@ export function doubtText(doubt: Doubt): string {
   }
 }
 
+/** Such as "2026-11-21 08:25 UTC". The core does not know the reader's time zone. */
+function minuteText(at: number): string {
+  return `${utcText(at).slice(0, 16).replace("T", " ")} UTC`;
+}
+
 export function refusalText(step: GuardedStep, doubts: readonly Doubt[]): string {
-  return `${doubts.map(doubtText).join("; ")}. ${LOSSES[step]}, and that cannot be undone`;
+  const refusal = `${doubts.map(doubtText).join("; ")}. ${LOSSES[step]}, and that cannot be undone`;
+  // The other reasons name what is missing. With browsers alone, these two never go away, so a person has to judge.
+  if (!doubts.some(({ type }) => type === "restored" || type === "copied")) return refusal;
+  return `${refusal}. If the contest ran on after this machine's data was saved, first connect the other machines, and open the contest once in every browser that was used`;
 }

@@ -159,10 +159,7 @@ function stateText(life: AdministrationView, concealment: Concealment): string {
     ]);
   }
   if (life.cutOff !== undefined)
-    rows.push([
-      "machines",
-      styled("yellow", `only ${life.cutOff.reachable} of ${life.cutOff.members} are within reach`),
-    ]);
+    rows.push(["machines", styled("yellow", `only ${life.cutOff.reachable} of ${life.cutOff.members} can be reached`)]);
   return [table(rows), ...queuedCommandLines(life), ...(life.merges ?? []).map(mergeText)].join("\n\n");
 }
 

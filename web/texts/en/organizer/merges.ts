@@ -27,7 +27,9 @@ export const mergeTexts = translated("organizer/merges", {
   review: "Review submission",
   findings,
   cutOff: (reachable: number, members: number) =>
-    `This machine can reach ${reachable === 0 ? "none" : `only ${reachable}`} of the contest's ${members} machines.`,
+    members === 1
+      ? "This machine cannot reach the contest's only other machine."
+      : `This machine can reach ${reachable === 0 ? "none" : `only ${reachable}`} of the contest's ${members} machines.`,
   mayMissSome: "Most of the contest's machines are out of reach. They may have submissions that this machine lacks.",
   unheardResume: (time: string) =>
     `Teams that were out of reach when you resumed the contest stayed paused for another ${time}.`,
