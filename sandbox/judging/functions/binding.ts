@@ -4,7 +4,7 @@ import { NODE_TYPES, nodesOf, type NodeType, type Signature } from "../../../src
 import type { CompileOutcome } from "../../engine.ts";
 import type { SourceFile } from "../../sandbox.ts";
 import { isLibraryFile } from "../libraries.ts";
-import { classNamed, declarationsOf, type Definition } from "./declarations.ts";
+import { classNamed, declarationsOf, type Definition, inherits, placeRank } from "./declarations.ts";
 import { type Edit, fileOf, has, Source } from "./source.ts";
 
 export interface Submission {
@@ -40,6 +40,35 @@ export async function firstThatFits<T>(
     if (bound.type !== "rejected" || !blamesGrader(bound.log)) return bound;
   }
   return { type: "unfit" };
+}
+
+/**
+ * As `firstThatFits`, for definitions that may be methods. If one fits and its class cannot be instantiated, a namesake
+ * is probably its helper, and must not be judged in its place.
+ *
+ * @param compile with `assumesInstance`, it calls the method on null, which shows only whether the method fits.
+ */
+export async function firstDefinitionThatFits<T extends { readonly definition: Definition }>(
+  candidates: readonly T[],
+  compile: (candidate: T, assumesInstance: boolean) => Promise<CompileOutcome>,
+): Promise<Bound> {
+  const blocked: Definition[] = [];
+  const mayStandIn = (other: Definition): boolean => {
+    const [first] = blocked;
+    if (first === undefined || blocked.some((each) => inherits(other, each))) return true;
+    // Another class of the same rank is as likely to have the answer.
+    return placeRank(other) <= placeRank(first) && other.scopes.at(-1) !== first.scopes.at(-1);
+  };
+  for (const candidate of candidates.slice(0, CANDIDATES_MAX)) {
+    const { definition } = candidate;
+    if (!mayStandIn(definition)) continue;
+    const outcome = await compile(candidate, false);
+    if (outcome.type !== "rejected" || !blamesGrader(outcome.log)) return outcome;
+    if (definition.scopes.length > 0 && (await compile(candidate, true)).type === "compiled") blocked.push(definition);
+  }
+  const name = blocked[0]?.scopes.at(-1)?.name;
+  if (name === undefined) return { type: "unfit" };
+  return { type: "unfit", advice: `The class ${name} needs a constructor without parameters, and cannot be abstract.` };
 }
 
 /** Go does not write "error". */
@@ -106,12 +135,18 @@ export function withoutInsertions(outcome: CompileOutcome, edits: readonly Edit[
   );
   for (const text of insertions)
     for (const [index, line] of lines.entries()) {
-      const column = line.indexOf(text);
-      if (column < 0) continue;
-      const cut = (each: string): string => each.slice(0, column) + each.slice(column + text.length);
+      if (!line.includes(text)) continue;
+      const parts = line.split(text);
       const next = lines[index + 1] ?? "";
-      lines[index] = cut(line);
-      if (/^[\s|~]*\^[\s~^]*$/.test(next)) lines[index + 1] = cut(next);
+      lines[index] = parts.join("");
+      if (!/^[\s|~]*\^[\s~^]*$/.test(next)) continue;
+      let column = 0;
+      const marks = parts.map((part, at) => {
+        const start = column;
+        column += part.length + text.length;
+        return next.slice(start, at + 1 < parts.length ? start + part.length : undefined);
+      });
+      lines[index + 1] = marks.join("");
     }
   return { ...outcome, log: lines.join("\n") };
 }

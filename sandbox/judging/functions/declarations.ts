@@ -70,8 +70,10 @@ export function declarationsOf(source: Source): Declarations {
 /** Cuts `following` off where the declaration ends. */
 function restOf(following: readonly Token[], { language }: Source): readonly Token[] {
   const ends = ["{", ";", ...(language === "kotlin" ? KOTLIN_STARTS : [])];
-  const end = following.findIndex(({ text }) => ends.includes(text));
+  let end = following.findIndex(({ text }) => ends.includes(text));
   if (end < 0) return following;
+  // As in `int f() try { … } catch (...) { … }`.
+  while (following[end + 1]?.text === "catch") end += 3;
   return following.slice(0, following[end + 1]?.text === ";" ? end + 2 : end + 1);
 }
 
@@ -153,6 +155,11 @@ export function isInAbstractClass({ scopes }: Definition): boolean {
   return scope !== undefined && (scope.keyword === "interface" || has(scope.head.slice(-2), "abstract"));
 }
 
+/** Whether the class of one method is derived directly from that of another. */
+export function inherits(heir: Pick<Definition, "scopes">, base: Definition): boolean {
+  return has(heir.scopes.at(-1)?.bases ?? [], base.scopes.at(-1)?.name ?? "");
+}
+
 /** More than anyone writes. It also ends a cycle of base classes. */
 const HEIRS_MAX = 20;
 
@@ -162,8 +169,7 @@ export function withInherited(named: readonly Definition[], { classes }: Declara
   const overriding = new Set(named.map(({ scopes }) => scopes.at(-1)));
   for (let index = 0; index < Math.min(all.length, HEIRS_MAX); index += 1) {
     const definition = all[index]!;
-    const base = definition.scopes.at(-1)?.name ?? "";
-    const heirs = classes.filter((path) => has(path.at(-1)?.bases ?? [], base) && !overriding.has(path.at(-1)));
+    const heirs = classes.filter((scopes) => inherits({ scopes }, definition) && !overriding.has(scopes.at(-1)));
     all.push(...heirs.slice(0, HEIRS_MAX).map((scopes) => ({ ...definition, scopes })));
   }
   return all;

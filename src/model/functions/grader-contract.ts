@@ -45,6 +45,8 @@ export const SUBMITTED_FILE = "@FILE@";
 export const BINDING = "@BINDING@";
 /** In Go, the judge replaces this with `...` if the last argument fills a variadic parameter. */
 export const SPREAD = "@SPREAD@";
+/** In C and C++, the judge makes a `bool` function store a string that it returns in this variable of the grader. */
+export const RETURNED_STRING = "dikast_returned_string";
 /** A JavaScript submission passes its function to this global, so that it need not export it. */
 export const OFFER = "dikastOffer";
 

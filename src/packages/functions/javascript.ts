@@ -264,7 +264,9 @@ function call(failure) {
   nodeClasses = { ListNode, TreeNode };
   const candidates = holders.flatMap(candidateOf);
   if (Function.prototype.bind === notingBind) Function.prototype.bind = bind;
-  const found = candidates.find(({ size }) => size === SHAPES.length) ?? candidates[0];
+  // A function's length leaves out parameters with defaults. The judge has counted all of the likeliest one's.
+  const fits = ({ size }, index) => size === SHAPES.length || (index === 0 && size < SHAPES.length && FACTS.declaredTypes.length >= SHAPES.length);
+  const found = candidates.find(fits) ?? candidates[0];
   if (found === undefined && (failure ?? failures[0])) throw failure ?? failures[0].error;
   if (found === undefined) return reply(${REPLY.missing});
   const lines = FACTS.skippedLines;

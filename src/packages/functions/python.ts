@@ -122,6 +122,9 @@ def read_arguments():
 def names_in(code):
     return set(code.co_names).union(*[names_in(each) for each in code.co_consts if type(each) is type(code)])
 
+def defines_function(code):
+    return code.co_name == NAME or any(defines_function(each) for each in code.co_consts if type(each) is type(code))
+
 def also_as(module, member):
     """People write both bisect.bisect(a, x) and bisect(a, x)."""
     class Both(type(sys)):
@@ -253,7 +256,7 @@ class Run:
         self.supplied = supply(set().union(*used.values()))
         self.pending = iter([each for each in used if each not in self.skipped])
         # The submission may later use the function's or the class's name for something else.
-        self.errors, self.functions, self.classes = [], [], []
+        self.errors, self.function, self.classes = [], None, []
         self.is_loading = True
 
     def survives(self, error, statement):
@@ -269,6 +272,7 @@ class Run:
     def load(self):
         for statement in self.pending:
             NoInput.reads = 0
+            defined = getattr(statement, "name", None)
             try:
                 exec(self.codes[statement], names)
             except BaseException as error:
@@ -277,19 +281,28 @@ class Run:
                 for target in getattr(statement, "targets", ()):
                     if self.supplied.pop(getattr(target, "id", ""), None):
                         delattr(builtins, target.id)
-            function, defined = names.get(NAME), getattr(statement, "name", None)
+                # A definition that fails must not leave an earlier one to be judged.
+                names.pop(defined, None)
+                self.classes = [each for each in self.classes if each.__name__ != defined]
+                if defined == NAME:
+                    self.function = None
+            function = names.get(NAME)
             if is_own(function) or defined == NAME and callable(function):
-                self.functions.insert(0, function)
+                self.function = function
             for owner in map(names.get, self.codes[statement].co_names):
-                if isinstance(owner, type) and is_own(getattr(owner, NAME, None)) and owner not in self.classes:
-                    self.classes.insert(0, owner)
+                if isinstance(owner, type) and owner not in self.classes:
+                    self.classes.append(owner)
         self.is_loading = False
 
     def find(self):
         """Solution's method comes first, because a function beside it is its helper. Other classes come last."""
-        candidates = [(not fits(each, hasattr(each, "__self__")), 1, None, each) for each in self.functions]
-        for owner in self.classes:
-            method = getattr(owner, NAME)
+        candidates = [(not fits(each, hasattr(each, "__self__")), 1, None, each) for each in [self.function] if each is not None]
+        # As everywhere in Python, a class replaces an earlier one of its name.
+        latest = {each.__name__: each for each in self.classes}
+        for owner in reversed(self.classes):
+            method = getattr(owner, NAME, None)
+            if owner is not latest[owner.__name__] or not is_own(method):
+                continue
             rank = 0 if owner.__name__ == "Solution" else 2
             if not isinstance(owner.__dict__.get(NAME), staticmethod):
                 candidates.append((not fits(method, 1), rank, owner, None))
@@ -311,6 +324,8 @@ class Run:
         if function is None:
             if cause := self.cause_of(NAME) or self.cause_of("Solution"):
                 raise cause
+            if any(map(defines_function, self.codes.values())):
+                print(f"{NAME} must be at the top level, or in a class there that no later class of the same name replaces.", file=sys.stderr)
             return ${REPLY.missing}, ""
         if lines := sorted({each.lineno for each in self.skipped})[:20]:
             print("Skipped as trial code: line" + "s" * (len(lines) > 1), str(lines)[1:-1], file=sys.stderr)

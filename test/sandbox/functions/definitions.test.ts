@@ -57,6 +57,24 @@ for (const [language, helper, method, call] of [
     assert.match(String(Buffer.from(grader.bytes)), call);
   });
 
+for (const [language, source] of [
+  ["cpp", "int sum(vector<int>& a) { return 1; }\nstruct Solution { int sum(vector<int>& a) { return 2; } };"],
+  ["java", "class Util { static int sum(int[] a) { return 1; } }\nclass Solution { int sum(int[] a) { return 2; } }"],
+  ["kotlin", "fun sum(a: IntArray) = 1\nclass Solution { fun sum(a: IntArray) = 2 }"],
+] as const)
+  test(`function definitions: ${language}: no namesake stands in for a Solution that cannot be created`, async () => {
+    const { log } = await compileFunction(
+      task,
+      language,
+      [{ name: "main", bytes: Buffer.from(source) }],
+      async ([first]) =>
+        String(Buffer.from(first.bytes)).includes("Solution()")
+          ? { type: "rejected", log: "DikastGrader:1: error: no such constructor" }
+          : { type: "compiled", log: "" },
+    );
+    assert.match(log, /Solution needs a constructor without parameters/);
+  });
+
 /** The result as text, or the kind of the reply. */
 async function runJavaScript(signature, input, source, language = "javascript") {
   const judged = functionTaskOf(signature);
@@ -72,6 +90,11 @@ async function runJavaScript(signature, input, source, language = "javascript") 
 
 for (const [what, source, expected] of [
   ["Solution is preferred", "function max(a, b) { return 1 }\nclass Solution { max(a, b) { return b } }", "2"],
+  [
+    "Solution is preferred with a default value too",
+    "function max(a, b) { return 1 }\nclass Solution { max(a, b = 0) { return b } }",
+    "2",
+  ],
   ["a bound built-in is no definition", "const max = Math.max.bind(Math).bind(null)", "missing"],
   ["a bound method is one", "const own = { larger: (a, b) => b }\nconst max = own.larger.bind(own)", "2"],
   [

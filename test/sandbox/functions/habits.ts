@@ -28,7 +28,116 @@ int square(int n) {
   return MAX(count, MIN(0, n)) + HASH_COUNT(all);
 }`;
 
+const NO_INSTANCE = /Solution needs a constructor without parameters/;
+const EARLIER = "class Solution:\n def next(self, n): return 2\n";
+
 export const HABITS = [
+  {
+    signature: "next(n: int): int",
+    tests: [["1", "2"]],
+    attempts: [
+      ...returning("a right helper of a Solution that needs arguments", "CE", NO_INSTANCE, {
+        java: "class Solution { Solution(int k) {} int next(int n) { return 0; } }\nclass Util { static int next(int n) { return 2; } }",
+        kotlin: "class Solution(val k: Int) { fun next(n: Int) = 0 }\nfun next(n: Int) = 2",
+        cpp: "int next(int n) { return 2; }\nstruct Solution { Solution(int k) {} int next(int n) { return 0; } };",
+      }),
+      [
+        "a right helper of a generic Solution",
+        "kotlin",
+        "class Solution<T>(val k: T) { fun next(n: Int) = 0 }\nfun next(n: Int) = 2",
+        "CE",
+        NO_INSTANCE,
+      ],
+      [
+        "a right overload in a Solution that needs arguments",
+        "java",
+        "record Solution(int k) { int next(int n) { return 0; } static int next(long n) { return 2; } }",
+        "CE",
+        NO_INSTANCE,
+      ],
+      [
+        "a right helper of an abstract Solution",
+        "java",
+        "abstract class Solution { int next(int n) { return 0; } }\nclass Util { static int next(int n) { return 2; } }",
+        "WA",
+        /returned 0/,
+      ],
+      ...returning("an heir of a Solution that needs arguments", "AC", /^$/, {
+        java: "class Solution { Solution(int k) {} int next(int n) { return 2; } }\nclass Mine extends Solution { Mine() { super(1); } }",
+        cpp: "struct Solution { Solution(int k) {} int next(int n) { return 2; } };\nstruct Mine : Solution { Mine() : Solution(1) {} };",
+      }),
+      [
+        "a right helper of a class template",
+        "cpp",
+        "int next(int n) { return 2; }\ntemplate <class T> struct Solution { T next(T n) { return 0; } };",
+        "CE",
+        /Solution is a template/,
+      ],
+      [
+        "an interface that only declares it",
+        "kotlin",
+        "interface Solution { fun next(n: Int): Int }\nfun next(n: Int) = 2",
+        "AC",
+      ],
+      [
+        "a method of Solution with other types",
+        "cpp",
+        "struct Solution { int next(string s) { return 0; } };\nint next(int n) { return 2; }",
+        "AC",
+      ],
+      ...[
+        [
+          "a later Solution that does not fit",
+          `${EARLIER}class Solution:\n def next(self): return 2`,
+          "WA",
+          /not be called/,
+        ],
+        ["a later Solution without it", `${EARLIER}class Solution:\n def nxt(self, n): return 2`, "WA", /later class/],
+        [
+          "a later Solution that fails",
+          `${EARLIER}class Solution(Absent):\n def next(self, n): return 0`,
+          "RE",
+          /Absent/,
+        ],
+        ["a later function that does not fit", "def next(n): return 2\ndef next(): return 2", "WA", /not be called/],
+        ["an instance named Solution", `${EARLIER}Solution = Solution()`, "AC"],
+        ["a nested Solution", "class A:\n class Solution:\n  def next(self, n): return 2", "WA", /at the top level/],
+      ].map(([what, ...rest]) => [what, "python3", ...rest]),
+      ...returning("less usual standard names", "AC", /^$/, {
+        java: "int next(int n) { Entry<Integer, Integer> e = new SimpleEntry<>(n, 2); return e.getValue(); }",
+        go: "func next(n int) int { var x int32; return int(atomic.AddInt32(&x, int32(unsafe.Sizeof(x)))) / 2 }",
+      }),
+      [
+        "a function-try-block",
+        "cpp",
+        "int next(int n) try { return 2; } catch (int) { return 0; } catch (...) { return 1; }",
+        "AC",
+      ],
+      ["an extension", "kotlin", "fun Int.next() = this + 1", "CE", /extension function/],
+    ],
+  },
+  {
+    signature: "odd(n: int): bool",
+    tests: [["1", "true"]],
+    attempts: [
+      ...returning("a string", "WA", /returned "false".*\n.*type bool/, {
+        c: 'bool odd(int n) { if (n) { return"false"; } return false; }',
+        cpp: 'struct Solution { bool odd(int n); };\nbool Solution::odd(int n) { return (n == 0 ? "true" : "false"); }',
+      }),
+      ["a string from a template", "cpp", 'bool odd(auto n) { return "true"; }', "WA", /returned "true"/],
+      ...returning("strings that are not its result", "AC", /^$/, {
+        c: 'bool odd(int n) { if (n < 0) return "error"; return n ? strchr("135", \'0\' + n) : NULL; }',
+        cpp: 'bool odd(int n) { auto word = [](int k) { return k ? "odd" : "even"; }; return n ? string(word(n)) == "odd" : false; }',
+      }),
+      [
+        "an error beside strings",
+        "c",
+        'bool odd(int n) { if (n) return "a"; if (n) return "b"; return k; }',
+        "CE",
+        /\| bool odd.*return "b"; return k; }\n *\| {64}\^/,
+      ],
+    ],
+  },
   {
     signature: "add(a: int, b: int): int",
     tests: [["2, 3", "5"]],

@@ -3,7 +3,7 @@
  * the function repeats its parameters' types, where the same macros and aliases apply. The grader does not compile
  * without that declaration, so it never calls a library's function of the same name.
  */
-import { GRADER_NAME } from "../../../../src/model/functions/grader-contract.ts";
+import { GRADER_NAME, RETURNED_STRING } from "../../../../src/model/functions/grader-contract.ts";
 import { isNode, NODE_TYPES, type Signature } from "../../../../src/model/functions/signature.ts";
 import type { CompileOutcome } from "../../../engine.ts";
 import {
@@ -11,7 +11,7 @@ import {
   blamesGrader,
   type Bound,
   errorsIn,
-  firstThatFits,
+  firstDefinitionThatFits,
   graderWith,
   isAlias,
   lackingNodes,
@@ -20,8 +20,17 @@ import {
   type Submission,
   withoutInsertions,
 } from "../binding.ts";
-import { declarationsOf, type Definition, placeRank, type Scope, takes, withInherited } from "../declarations.ts";
+import {
+  declarationsOf,
+  type Definition,
+  inherits,
+  placeRank,
+  type Scope,
+  takes,
+  withInherited,
+} from "../declarations.ts";
 import { type Edit, edited, fileOf, has, inserting, isWord, Source, splitAtCommas, type Token } from "../source.ts";
+import { notingStrings } from "./c-strings.ts";
 
 /** What the judge supplies around a submission. */
 interface Surroundings {
@@ -35,7 +44,12 @@ type Attempt = (surroundings: Surroundings) => Promise<CompileOutcome>;
 
 interface Dialect {
   readonly markerOf: (definition: Definition, submission: Submission) => string;
-  readonly graderOf: (definition: Definition, submission: Submission, sizes: number) => string;
+  readonly graderOf: (
+    definition: Definition,
+    submission: Submission,
+    sizes: number,
+    assumesInstance: boolean,
+  ) => string;
   /** How many sizes of arrays a function may take in addition to the starter code's parameters. */
   readonly sizeCounts: (signature: Signature) => readonly number[];
   /** Compiles with the standard names that the submission lacks. */
@@ -88,15 +102,22 @@ async function bind(submission: Submission, { markerOf, graderOf, sizeCounts, su
     (a, b) => placeRank(a) - placeRank(b) || differences(a) - differences(b),
   );
   const candidates = [...new Set(sizeCounts(signature))].flatMap((sizes) =>
-    ranked.filter((each) => takes(each, wanted.length + sizes)).map((found) => ({ found, sizes })),
+    ranked.filter((each) => takes(each, wanted.length + sizes)).map((definition) => ({ definition, sizes })),
+  );
+  const likeliest = candidates[0]?.definition;
+  const template = likeliest?.scopes.find(isTemplateClass);
+  // The compiler cannot show whether the method of a class template fits, so no helper may be judged in its place.
+  const eligible = candidates.filter(
+    ({ definition }) =>
+      template === undefined || definition.scopes.includes(template) || inherits(definition, likeliest!),
   );
   const mains = functions.filter(({ name, scopes }) => name === "main" && scopes.length === 0);
   // A menu may call `main` again, so it stays declared.
   const erased = mains.flatMap(({ tokens }) => [inserting(tokens[0]!.at, "signed main();"), ...source.erasing(tokens)]);
-  const bound = await firstThatFits(candidates, async ({ found, sizes }) => {
+  const bound = await firstDefinitionThatFits(eligible, async ({ definition: found, sizes }, assumesInstance) => {
     const calling = (name: string, copy = ""): Promise<CompileOutcome> => {
       const marker = inserting(found.tokens.at(-1)!.end, copy + markerOf(found, submission));
-      const grader = graderOf({ ...found, name }, submission, sizes);
+      const grader = graderOf({ ...found, name }, submission, sizes, assumesInstance);
       return supply(submission, attemptWith(submission, [marker, ...erased], grader));
     };
     const copy = copyOf(found, source);
@@ -107,7 +128,6 @@ async function bind(submission: Submission, { markerOf, graderOf, sizeCounts, su
     const plain = await calling(found.name);
     return plain.type === "rejected" ? plain : copied;
   });
-  const template = ranked[0]?.scopes.find(isTemplateClass);
   if (bound.type !== "unfit" || template === undefined) return bound;
   return { type: "unfit", advice: `The class ${template.name} is a template. Make it an ordinary class.` };
 }
@@ -118,9 +138,10 @@ function attemptWith(submission: Submission, edits: readonly Edit[], grader: str
   const macros = source.directives.flatMap((directive) => /^define\s+(\w+)/.exec(directive)?.[1] ?? []);
   const undefs = macros.filter((macro) => macro !== signature.name).map((macro) => `#undef ${macro}\n`);
   const appended = grader === "" ? "" : `\n\n#line 1 "${GRADER_NAME}"\n${undefs.join("")}${grader}`;
+  const noted = source.mentions(RETURNED_STRING) ? `extern const char* ${RETURNED_STRING}; ` : "";
   const [first] = source.topLevel;
   return async ({ headers = "", opening = "", closing = "" }) => {
-    const supplied = nodes.join("") + opening;
+    const supplied = nodes.join("") + noted + opening;
     const hasRoom = first !== undefined && !first.isConditional;
     const all = hasRoom ? [inserting(first.at, supplied), ...edits] : edits;
     const above = hasRoom ? headers : headers + supplied;
@@ -281,12 +302,13 @@ const CPP: Dialect = {
     const marker = `void dikast_parameters(${required.map((each) => source.spell(each)).join(", ")});`;
     return isMember(found) ? ` friend struct dikast_grader; public: static ${marker}` : ` ${marker}`;
   },
-  graderOf: (found, { code }, sizes) => {
+  graderOf: (found, { code }, sizes, assumesInstance) => {
     const path = found.scopes
       .map((scope) => (scope.name === "" ? "" : `::${scope.name}${isTemplateClass(scope) ? "<>" : ""}`))
       .join("");
     const isOnInstance = isMember(found) && !has(found.head, "static");
-    const callee = (isOnInstance ? `(new ${path}())->` : `${path}::`) + found.name;
+    const instance = assumesInstance ? `static_cast<${path}*>(nullptr)` : `(new ${path}())`;
+    const callee = (isOnInstance ? `${instance}->` : `${path}::`) + found.name;
     return `#define DIKAST_SIZES ${sizes}\n${graderWith(code, callee, path)}`;
   },
   supply: async ({ source }, attempt) => {
@@ -307,5 +329,13 @@ const CPP: Dialect = {
   },
 };
 
-export const bindC: Binder = (submission) => bind(submission, C);
-export const bindCpp: Binder = (submission) => bind(submission, CPP);
+async function bindNotingStrings(submission: Submission, dialect: Dialect): Promise<Bound> {
+  const edits = notingStrings(submission);
+  if (edits.length === 0) return await bind(submission, dialect);
+  const { name, text, language } = submission.source;
+  const bound = await bind({ ...submission, source: new Source(fileOf(name, edited(text, edits)), language) }, dialect);
+  return "log" in bound ? withoutInsertions(bound, edits) : bound;
+}
+
+export const bindC: Binder = (submission) => bindNotingStrings(submission, C);
+export const bindCpp: Binder = (submission) => bindNotingStrings(submission, CPP);

@@ -15,9 +15,10 @@ import {
   type Token,
 } from "../source.ts";
 
-const PACKAGES = `bufio bytes cmp container/heap container/list container/ring errors fmt index/suffixarray io iter maps
-  math math/big math/bits math/cmplx math/rand os reflect regexp runtime runtime/debug slices sort strconv strings sync
-  time unicode unicode/utf8`.split(/\s+/);
+const PACKAGES = `bufio bytes cmp container/heap container/list container/ring context encoding/base64
+  encoding/binary encoding/hex errors fmt hash/crc32 hash/fnv hash/maphash index/suffixarray io iter log maps math
+  math/big math/bits math/cmplx math/rand os reflect regexp runtime runtime/debug slices sort strconv strings sync
+  sync/atomic time unicode unicode/utf16 unicode/utf8 unsafe`.split(/\s+/);
 /** The compiler stops after ten errors, so one round may not show all that is missing. */
 const ROUNDS_MAX = 6;
 

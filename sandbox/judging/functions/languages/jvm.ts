@@ -9,7 +9,7 @@ import {
   type Bound,
   declaresClass,
   errorsIn,
-  firstThatFits,
+  firstDefinitionThatFits,
   graderWith,
   lackingNodes,
   onlyPrints,
@@ -21,6 +21,7 @@ import {
   type Declarations,
   declarationsOf,
   type Definition,
+  inherits,
   isInAbstractClass,
   placeRank,
   type Scope,
@@ -36,6 +37,7 @@ const TIME_AND_TEXT = ["java.time", "java.time.format", "java.time.temporal", "j
 const JAVA_PACKAGES = [
   "java.util",
   "java.util.Map",
+  "java.util.AbstractMap",
   "java.util.function",
   "java.util.stream",
   "java.util.regex",
@@ -112,8 +114,16 @@ function makerOf(scopes: readonly Scope[], { functions }: Declarations, source: 
 const needsSubclass = (definition: Definition): boolean =>
   isInAbstractClass(definition) && !has(definition.head, "static");
 
-function calleeOf(definition: Definition, source: Source): string {
+/** Null as an instance of this class. Kotlin has no raw types, so it needs a star for each type parameter. */
+function nullOf(scopes: readonly Scope[], source: Source): string {
+  if (!isKotlin(source)) return `((${pathOf(scopes)}) null)`;
+  const stars = typeVariablesIn(scopes.at(-1)?.bases ?? []).map(() => "*");
+  return `(null as ${pathOf(scopes)}${stars.length > 0 ? `<${stars.join()}>` : ""})`;
+}
+
+function calleeOf(definition: Definition, source: Source, assumesInstance: boolean): string {
   const { name, head, scopes } = definition;
+  if (assumesInstance) return `${nullOf(scopes, source)}.${name}`;
   if (needsSubclass(definition)) {
     const base = constructorOf(scopes, source);
     if (!isKotlin(source)) return `${base}() {}.${name}`;
@@ -165,6 +175,7 @@ function candidateOf(
   definition: Definition,
   declarations: Declarations,
   { source, signature, code }: Submission,
+  assumesInstance = false,
 ): Candidate | undefined {
   const [starter] = declarationsOf(new Source(fileOf("", `${code.declaration} {}`), source.language)).functions;
   const usual = starter?.parameters ?? [];
@@ -191,7 +202,11 @@ function candidateOf(
   for (const node of nodesOf(signature))
     if (makerOf(nodeClass(node), declarations, source).startsWith("dikast_filled"))
       methods.push(`  static @${node}@ dikast_filled(@${node}@ node) { node.val = dikast_int(); return node; }\n`);
-  let grader = graderWith(code, `${calleeOf(definition, source)}(${values.join(", ")})`, methods.join(""));
+  let grader = graderWith(
+    code,
+    `${calleeOf(definition, source, assumesInstance)}(${values.join(", ")})`,
+    methods.join(""),
+  );
   for (const node of nodesOf(signature))
     grader = grader
       .replaceAll(`@new ${node}@(dikast_int())`, () => makerOf(nodeClass(node), declarations, source))
@@ -285,7 +300,22 @@ async function compileWith(submission: Submission, grader: string, edits: readon
   return errorsIn(other.log).length < errorsIn(outcome.log).length ? other : outcome;
 }
 
-const isAbstract = ({ definition }: Candidate): number => Number(needsSubclass(definition));
+/** An abstract class comes last, unless it is `Solution`, defines the function and has no subclass. */
+function abstractRank({ definition }: Candidate, { classes }: Declarations): number {
+  if (!needsSubclass(definition)) return 0;
+  const isDefined = definition.body !== undefined || has(definition.tokens, "=");
+  return Number(!isDefined || placeRank(definition) > 0 || classes.some((scopes) => inherits({ scopes }, definition)));
+}
+
+/** As in Kotlin's `fun IntArray.average()`. */
+function declaresExtension({ tokens }: Source, name: string): boolean {
+  let isInHead = false;
+  return tokens.some(({ text }, at) => {
+    isInHead = text === "fun" || (isInHead && text !== "(");
+    return isInHead && text === name && tokens[at - 1]?.text === "." && tokens[at + 1]?.text === "(";
+  });
+}
+
 const isPrivate = ({ definition }: Candidate): number => Number(has(definition.head, "private"));
 
 async function bind(submission: Submission, declarations: Declarations, edits: readonly Edit[]): Promise<Bound> {
@@ -296,6 +326,8 @@ async function bind(submission: Submission, declarations: Declarations, edits: r
   }
   const defined = declarations.functions.filter(({ body }) => body !== undefined || isKotlin(source));
   const named = defined.filter(({ name }) => name === signature.name).slice(0, OVERLOADS_MAX);
+  if (named.length === 0 && isKotlin(source) && declaresExtension(source, signature.name))
+    return { type: "unfit", advice: "It is an extension function. Make its receiver the first parameter." };
   if (named.length === 0) return { type: "missing", names: defined.map(({ name }) => name) };
   if (onlyPrints(submission, named)) return { type: "only-prints" };
   const count = signature.parameters.length;
@@ -304,14 +336,16 @@ async function bind(submission: Submission, declarations: Declarations, edits: r
     .flatMap((each) => candidateOf(each, declarations, submission) ?? [])
     .sort(
       (a, b) =>
-        isAbstract(a) - isAbstract(b) ||
+        abstractRank(a, declarations) - abstractRank(b, declarations) ||
         placeRank(a.definition) - placeRank(b.definition) ||
         isPrivate(a) - isPrivate(b) ||
         a.distance - b.distance,
     );
   const guards = guardingFields(source, declarations);
-  return await firstThatFits(candidates, async (found) => {
+  return await firstDefinitionThatFits(candidates, async (found, assumesInstance) => {
     const all = [...edits, ...opening(found, source)];
+    if (assumesInstance)
+      return await compileWith(submission, candidateOf(found.definition, declarations, submission, true)!.grader, all);
     const guarded = await compileWith(submission, found.grader, [...all, ...guards]);
     // The guards must not cause an error, or show in one.
     return guarded.type === "compiled" || guards.length === 0
