@@ -9,6 +9,7 @@ import { isCurrentLogin, LOGIN_RESET } from "../../ledger/administration/teams.t
 import { guestDraft, includesEdits, parseDraft } from "../../model/guest-draft.ts";
 import { countersignatureHolds, type NodeId, verifyMessage } from "../../model/index.ts";
 import { ApiError, malformed } from "../client/errors.ts";
+import { isReplacedLogin } from "./logins.ts";
 import type { ServiceNode } from "./node-info.ts";
 
 const FOLDER = "guest-drafts";
@@ -40,14 +41,16 @@ export function draftsOf(directory: string, guest: NodeId): readonly string[] {
 }
 
 /** Returns the guest who signed all of these drafts with their current login. @throws ApiError */
-export function authorOf({ state, contest }: ServiceNode, drafts: readonly string[]): NodeId {
+export function authorOf(node: ServiceNode, drafts: readonly string[]): NodeId {
+  const { state, contest } = node;
   const authors = drafts.map(parsed).map(({ message, body }) => {
     const { verifier } = state.config;
     if (guestNameOf(state, message.signer) === undefined)
       throw new ApiError("DIKAST_NOT_REGISTERED", "register for the contest before you save drafts");
     if (!verifyMessage(verifier, contest, message) || !countersignatureHolds(verifier, contest, guestDraft, body))
       throw new ApiError("DIKAST_GUEST_FORGED", "this draft was not signed with the guest's key");
-    if (state.live !== null && !isCurrentLogin(state.live.ledger, message.signer, body.login?.key))
+    const isLogged = state.live === null || isCurrentLogin(state.live.ledger, message.signer, body.login?.key);
+    if (!isLogged || isReplacedLogin(node, message.signer, body.login?.key))
       throw new ApiError("DIKAST_LOGIN_RESET", LOGIN_RESET);
     return message.signer;
   });

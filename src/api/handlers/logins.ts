@@ -1,5 +1,5 @@
 /** Signs a browser in with a login of the roster (`src/model/login.ts`). */
-import { counted, type Hash } from "../../model/index.ts";
+import { counted, type Hash, type NodeId } from "../../model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { ServiceNode } from "./node-info.ts";
 
@@ -12,6 +12,18 @@ export interface Unlocked {
 export async function hasLoginsAt(node: ServiceNode): Promise<boolean> {
   for (const { enrolled } of node.state.live?.ledger.administration.teams.values() ?? []) if (enrolled) return true;
   return await node.organizing.logins.areOffered();
+}
+
+/** The key of the team's last reset. An organizer's machine knows it before the log, which may have no leader yet. */
+export function latestLoginOf({ state, organizing }: ServiceNode, team: NodeId): NodeId | undefined {
+  const logged = state.live?.ledger.administration.teams.get(team);
+  return organizing.logins.newerKeyOf(team, logged?.revision ?? 0) ?? logged?.login;
+}
+
+/** Whether a reset or an erasure has replaced the login with this key. The first login has no key. */
+export function isReplacedLogin(node: ServiceNode, team: NodeId, key: NodeId | undefined): boolean {
+  const latest = latestLoginOf(node, team);
+  return latest !== undefined && latest !== key;
 }
 
 /** @throws ApiError */

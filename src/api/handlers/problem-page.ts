@@ -5,6 +5,7 @@ import type { ProblemText } from "../../node/runtime/index.ts";
 import type { ProblemPage } from "../views/index.ts";
 import type { ServiceNode } from "./node-info.ts";
 import { hasLimits } from "./devices.ts";
+import { latestLoginOf } from "./logins.ts";
 
 export async function renderPage(
   { files, ...text }: ProblemText,
@@ -39,8 +40,7 @@ export function personalFolderOf(
   guest: NodeId,
   device: string,
 ): string | undefined {
-  const login = node.state.live?.ledger.administration.teams.get(guest)?.login;
-  return withSecret(node, [problem, guest, device].join("~"), login);
+  return withSecret(node, [problem, guest, device].join("~"), latestLoginOf(node, guest));
 }
 
 function withSecret({ state }: ServiceNode, name: string, salt = ""): string | undefined {

@@ -1,6 +1,15 @@
 /** Handlers for the operations that only guests use. */
 import { compareCopies, wantedSources, guestNameOf, type ParticipantCommand } from "../../../sessions/index.ts";
-import { decodeMessage, encodeMessage, sealPayload, SUBMISSION_KIND, submissionIdOf } from "../../model/index.ts";
+import { LOGIN_RESET } from "../../ledger/administration/teams.ts";
+import {
+  decodeBody,
+  decodeMessage,
+  encodeMessage,
+  sealPayload,
+  type SignedMessage,
+  SUBMISSION_KIND,
+  submissionIdOf,
+} from "../../model/index.ts";
 import { START_KIND } from "../../model/messages/jury.ts";
 import { ApiError, malformed } from "../client/errors.ts";
 import { authorOf, draftsOf, saveDrafts } from "../handlers/guest-drafts.ts";
@@ -14,7 +23,7 @@ import {
   toBase64,
   unseal,
 } from "../handlers/guests.ts";
-import { hasLoginsAt, unlock } from "../handlers/logins.ts";
+import { hasLoginsAt, isReplacedLogin, unlock } from "../handlers/logins.ts";
 import { askMachine } from "../handlers/machine.ts";
 import { testRunAt } from "../handlers/node-info.ts";
 import { ownGrades } from "../handlers/own-grades.ts";
@@ -100,7 +109,10 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
     const receipt = request.receipt === null ? undefined : decodeMessage(request.receipt);
     const returned = { type: "return-receipt", guest: message.signer, submission: message, start: undefined } as const;
     const isTaken = receipt && (await askMachine<"taken-back">({ node, signal }, { ...returned, receipt })).isTaken;
-    if (isTaken !== true) await askMachine({ node, signal }, { type: "present", message });
+    if (isTaken !== true) {
+      if (isNewWorkOfOldLogin(node, message)) throw new ApiError("DIKAST_LOGIN_RESET", LOGIN_RESET);
+      await askMachine({ node, signal }, { type: "present", message });
+    }
     const logged = node.state.live?.ledger.submissions;
     return {
       type: "delivered",
@@ -154,6 +166,14 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
   "verdict-proof": async ({ node, caller }, { submission }) => await verdictProofOf(node, caller, submission),
   log: async ({ node, queueRead }, { from }) => await queueRead(async () => await logFrom(node, from)),
 };
+
+/** The state machine refuses it too, but only once the log has the reset. */
+function isNewWorkOfOldLogin(node: Context["node"], message: SignedMessage): boolean {
+  const body = message.kind === SUBMISSION_KIND ? decodeBody(SUBMISSION_KIND, message.body) : undefined;
+  if (body === undefined || !isReplacedLogin(node, message.signer, body.login?.key)) return false;
+  const id = submissionIdOf(message);
+  return !node.state.outbox.has(id) && node.state.live?.ledger.submissions.has(id) !== true;
+}
 
 function sealedFor(
   { node, caller }: Context & Hosting,

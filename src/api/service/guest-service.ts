@@ -225,7 +225,7 @@ export class GuestService {
   }
 
   #isReset(session: string | null): boolean {
-    return this.#sessions.isReset(session, this.#options.node.state.live?.ledger);
+    return this.#sessions.isReset(session, this.#options.node);
   }
 
   /** `address` is the client's. @throws ApiError */

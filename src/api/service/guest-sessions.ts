@@ -14,7 +14,8 @@ import {
   verifyMessage,
 } from "../../model/index.ts";
 import { ApiError, malformed } from "../client/errors.ts";
-import type { Ledger } from "../../ledger/state.ts";
+import { isReplacedLogin } from "../handlers/logins.ts";
+import type { ServiceNode } from "../handlers/node-info.ts";
 
 /** Each tab has a session. The least recently used one is dropped first, and its browser enters again. */
 const SESSIONS_MAX = 10_000;
@@ -95,11 +96,12 @@ export class GuestSessions {
   }
 
   /** Whether the session was opened with a login that has been reset since. */
-  isReset(session: string | null, ledger: Ledger | undefined): boolean {
+  isReset(session: string | null, node: ServiceNode): boolean {
     const known = session === null ? undefined : this.#sessions.get(session);
-    if (known === undefined || ledger === undefined) return false;
-    const current = ledger.administration.teams.get(known.guest)?.login;
-    return current !== undefined && current !== known.login;
+    if (known === undefined) return false;
+    const logged = node.state.live?.ledger.administration.teams.get(known.guest)?.login;
+    // A new login that the log lacks has to wait, because its submissions would be refused for good.
+    return (logged !== undefined && logged !== known.login) || isReplacedLogin(node, known.guest, known.login);
   }
 
   /** The keys that have made a request recently. */

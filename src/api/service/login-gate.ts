@@ -1,5 +1,6 @@
 /** Applies a contest's limits on logins to the requests of its guests. */
 import { isClosed, seenBy } from "../../../sessions/index.ts";
+import { LOGIN_RESET } from "../../ledger/administration/teams.ts";
 import type { NodeId } from "../../model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import { Devices, isExam, type Origin } from "../handlers/devices.ts";
@@ -84,7 +85,8 @@ export class LoginGate {
     const timer = setInterval(() => {
       try {
         // A page with the old password must not take the place that the reset has freed.
-        if (!isReset()) this.admit(guest, origin, "work");
+        if (isReset()) throw new ApiError("DIKAST_LOGIN_RESET", LOGIN_RESET);
+        this.admit(guest, origin, "work");
       } catch (error) {
         clearInterval(timer);
         onRefused(error as ApiError);

@@ -18,7 +18,7 @@ import { encryptDeterministic } from "../../model/secrecy.ts";
 import { framesOf } from "../network/frames.ts";
 import type { Host } from "../network/host.ts";
 import { peerIdOf } from "../network/peer-ids.ts";
-import { type Login, RETIRED, vaultOf } from "./records.ts";
+import { idOfKey, type Login, RETIRED, vaultOf } from "./records.ts";
 import type { TeamStore } from "./store.ts";
 
 const LOGIN_PROTOCOL = "/dikast/login/1";
@@ -93,6 +93,15 @@ export class Logins {
     const stored = store.all().get(id);
     if (stored?.record == null || stored.revision <= revision) return false;
     return vaultOf(contest, stored.record.login).vault?.locator !== vault?.locator;
+  }
+
+  /** The team's login key, if this machine has a newer record of the team than the log's `revision`. */
+  newerKeyOf(team: NodeId, revision: number): NodeId | undefined {
+    const { store } = this.#options;
+    // A machine that is no longer an organizer's cannot log its record, and would refuse the valid login forever.
+    if (store.revisionOf(team) <= revision || !this.#isOrganizer) return undefined;
+    const key = store.recordOf(team)?.login?.loginKey;
+    return key == null ? undefined : idOfKey(key);
   }
 
   /** Whether the sign-in form should ask for a login first. */

@@ -43,6 +43,11 @@ export class TeamStore {
     return teams;
   }
 
+  /** 0 if there is no record. */
+  revisionOf(id: NodeId): number {
+    return this.#desk.get(PREFIX + id)?.at ?? 0;
+  }
+
   recordOf(id: NodeId): TeamRecord | null {
     return JSON.parse(this.#desk.get(PREFIX + id)?.value ?? "null") as TeamRecord | null;
   }
