@@ -97,7 +97,7 @@ export class GuestServer {
   readonly #turns = new Turns();
   #bodyBytes = 0;
 
-  /** Use `serveGuests`. */
+  /** Call `listen` next, or use `serveGuests`. */
   constructor(options: GuestServerOptions) {
     const { address, port, tls } = options;
     this.#options = options;

@@ -2,7 +2,7 @@
 import Mutex from "p-mutex";
 import type { ClosedContests, Desk } from "./contests.ts";
 import { loadGuests } from "./saved.ts";
-import { type GuestServer, type GuestServerOptions, serveGuests } from "./server.ts";
+import { GuestServer, type GuestServerOptions } from "./server.ts";
 
 /** The finished contests of the data directory. */
 export interface StoredContests {
@@ -61,11 +61,9 @@ export class GuestServers {
       if (running !== undefined) return running;
       if (port === "shared") continue;
       try {
-        const server: GuestServer = await serveGuests({
-          ...listening,
-          port,
-          closed: this.#closedAt(() => server.port),
-        });
+        // Requests arrive before `listen` resolves, so the server must have its name by then.
+        const server: GuestServer = new GuestServer({ ...listening, port, closed: this.#closedAt(() => server.port) });
+        await server.listen();
         this.#servers.set(server, kind);
         return server;
       } catch (error) {
