@@ -81,7 +81,14 @@ export class Devices {
     if (ledger === undefined || !isExam(this.#node)) return false;
     const { timeline, finalized } = ledger.administration;
     if (finalized !== null || !isOverFor(timeline, team, this.#now)) return false;
-    return this.#read(`device/${team}`) === undefined && submissionsBy(ledger, team).every(({ practice }) => practice);
+    return !this.hasAttended(team);
+  }
+
+  /** Whether the team has opened the exam, or submitted in it. */
+  hasAttended(team: NodeId): boolean {
+    if (this.#read(`device/${team}`) !== undefined) return true;
+    const ledger = this.#node.state.live?.ledger;
+    return ledger !== undefined && submissionsBy(ledger, team).some(({ practice }) => !practice);
   }
 
   /** Ties the team to this device, unless it has one. That takes effect at once, and is durable when this resolves. */

@@ -4,7 +4,7 @@
  */
 import { awaitsStart, isOverFor, isOverForAll } from "../../contest/index.ts";
 import type { NodeId } from "../../model/index.ts";
-import { isExam } from "../handlers/devices.ts";
+import { Devices, isExam } from "../handlers/devices.ts";
 import type { ServiceNode } from "../handlers/node-info.ts";
 
 export interface Served {
@@ -25,10 +25,17 @@ export function isInAnotherExam({ node, root }: Served, team: NodeId): boolean {
   return exams.some(({ node: exam }) => exam.organizing.roster.teamsLike(record).some((id) => isTaking(exam, id)));
 }
 
-/** A contest that has started cannot drop the people whom a wrong class list added, even after the undo. */
-export function wasAddedByMistake({ organizing: { roster, classLink } }: ServiceNode, team: NodeId): boolean {
+/** A contest that has started cannot drop the people whom a wrong class list added, even once that is corrected. */
+export function wasAddedByMistake(node: ServiceNode, team: NodeId): boolean {
+  const { roster, classLink } = node.organizing;
   const person = roster.recordOf(team)?.person;
-  return person !== undefined && classLink.departureOf(person) === "undone";
+  const departure = person === undefined ? undefined : classLink.departureOf(person);
+  if (departure !== "left") return departure === "undone";
+  // Importing the right list makes them leave. But a wrong list does that to the real pupils, who must stay in.
+  const ledger = node.state.live?.ledger;
+  if (ledger === undefined || ledger.administration.finalized !== null) return false;
+  const wasListedAtStart = ledger.basis.roster.guests?.some(({ id }) => id === team) === true;
+  return !wasListedAtStart && !new Devices(node).hasAttended(team);
 }
 
 function isUnderWay(node: ServiceNode): boolean {
