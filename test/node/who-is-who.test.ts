@@ -265,3 +265,14 @@ test("undo: merged people get their teams and logins back", async () => {
     before,
   );
 });
+
+test("merging: a duplicate's import was undone: the pupil stays a former member of the class", async () => {
+  const { registry, a, save } = school();
+  const [al] = (await save(a, "Name|Al Lee|Bo Ray")).people;
+  registry.contests.set("c", a.id);
+  await save(a, "Name|Bo Ray");
+  const [, duplicate] = (await save(a, "Name|Bo Ray|Alexander Lee")).people;
+  undoLastChange(registry);
+  mergePeople(registry, registry.people.get(duplicate.id), registry.people.get(al.id));
+  assert.ok(peopleOf(registry, a.id).some(({ id }) => id === al.id));
+});

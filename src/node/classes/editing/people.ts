@@ -218,7 +218,10 @@ export function personForTeam(registry: Registry, team: string, name: string): P
 /** `into` keeps its name and login, and gets the other's results and classes. */
 export function mergePeople(registry: Registry, person: Person, into: Person): Person {
   if (person.id === into.id) throw refuse("DIKAST_AMBIGUOUS", `both names mean ${into.name}; use usernames`);
-  const gained = Object.entries(person.places).filter(([classId]) => !isMember(into, classId));
+  // A place that was undone would hide a former member's grades, and close the class's exams to them.
+  const gained = Object.entries(person.places).filter(([classId, { isUndone }]) =>
+    isUndone === true ? into.places[classId] === undefined : !isMember(into, classId),
+  );
   put(registry.people, { id: person.id, revision: 0, mergedInto: into.id });
   const places = { ...into.places, ...Object.fromEntries(gained) };
   return savePerson(registry, { ...into, listed: into.listed ?? person.listed, places });
