@@ -2,5 +2,6 @@
 export { classOfFolder } from "../../node/classes/index.ts";
 export { Devices } from "../handlers/devices.ts";
 export { gradesAt } from "../handlers/grades.ts";
+export { assertComplete } from "../handlers/machine.ts";
 export { eraseNotes, gradesRevision } from "../handlers/marks.ts";
 export { eraseWork } from "../handlers/erase-work.ts";

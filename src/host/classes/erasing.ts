@@ -2,7 +2,7 @@
 import { existsSync, globSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import path from "node:path";
-import { eraseNotes, eraseWork } from "../../api/classes/index.ts";
+import { assertComplete, eraseNotes, eraseWork } from "../../api/classes/index.ts";
 import type { Erasure } from "../../api/views/index.ts";
 import { loginKeysOf, matchPeople, ROSTER_FILE, rosterCsv, type RosterRow } from "../../contest/roster/index.ts";
 import { writeAtomic } from "../../files/index.ts";
@@ -86,7 +86,7 @@ export async function finishErasing({ options: { root }, opener }: ClassHost): P
       await saveEdit(root, (latest) => latest.erasing.delete(known.contest));
     } catch (error) {
       const { message } = error as Error;
-      faults.push(`${nameOf(known)} still has an erased person's work (${message}); the grade book tries again`);
+      faults.push(`${nameOf(known)} may still have an erased person's work (${message}); the grade book tries again`);
     }
   }
   return faults;
@@ -99,6 +99,8 @@ async function eraseIn(node: RunningNode): Promise<void> {
   await eraseNotes(node, teams);
   await saveGrades(node, false);
   await eraseWork({ node, dataDirectory: node.settings.dataDirectory }, teams);
+  // The rest of the repair may bring back more of their work.
+  assertComplete(node);
 }
 
 interface List {
