@@ -161,7 +161,7 @@ function refuse(code: Rejection, reason: string): Refused {
 function refusalOf(s: Sage, request: Register, node: NodeId): Refused | undefined {
   const { registration } = s.manifest;
   const removal = s.removed.get(node);
-  if (removal !== undefined) return refuse("banned", removedReason(removal));
+  if (removal !== undefined) return refuse("banned", removedReason(s, removal));
   // A guest has no command line.
   const isGuest = request.role === "guest";
   if (isGuest && !supports(s.manifest, "guests"))
@@ -255,10 +255,18 @@ function validateToken(s: Sage, token: string | null, wanted: string | null): Re
   return refuse("expired", `the invite expired at ${utcText(untilMs)}; ask the organizer for a new one`);
 }
 
-function removedReason({ removal, message }: { readonly removal: Removal; readonly message: SignedMessage }): string {
+/** The reason for banning the key of a login. After a reset its owner still takes part, with a new key. */
+export const LOGIN_DROPPED = "the organizers have reset or removed this login";
+
+function removedReason(
+  s: Sage,
+  { removal, message }: { readonly removal: Removal; readonly message: SignedMessage },
+): string {
   if (message.signer === removal.node)
     return "this node has withdrawn; to take part again, join with another data directory (--data-dir)";
-  return `this node was removed from the contest${removal.reason === "" ? "" : `: ${removal.reason}`}`;
+  if (removal.reason === LOGIN_DROPPED) return `${LOGIN_DROPPED}; ask them if you should take part`;
+  const isGuest = s.admitted.get(removal.node)?.admission.role === "guest";
+  return `${isGuest ? "you were" : "this node was"} removed from the contest${removal.reason === "" ? "" : `: ${removal.reason}`}`;
 }
 
 /** Sends the admission with everything that a new node needs. */
@@ -379,7 +387,7 @@ export function ban(s: Sage, node: NodeId, reason: string): boolean {
 function notifyRemoved(s: Sage, node: NodeId): void {
   const known = s.removed.get(node);
   if (known === undefined || known.message.signer === node || !isSage(s)) return;
-  send(s, node, "rejected", { node, ...refuse("banned", removedReason(known)) });
+  send(s, node, "rejected", { node, ...refuse("banned", removedReason(s, known)) });
 }
 
 /** Sends all admissions to another sage, in messages of bounded size. */

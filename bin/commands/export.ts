@@ -128,7 +128,7 @@ async function exportFiles(options: ExportOptions): Promise<void> {
   ];
   for (const each of wanted) {
     const exported = await exportFile(options, each);
-    const { missing } = exported;
+    const { missing, erased = [] } = exported;
     const solutions = each.archive === null ? undefined : options.solutions;
     const bytes =
       solutions === undefined
@@ -137,7 +137,10 @@ async function exportFiles(options: ExportOptions): Promise<void> {
     if (options.json === true) printJson({ type: "exported", ...each, bytes, missing });
     else {
       print(`${each.file}: ${(bytes / 2 ** 20).toFixed(2)} MiB`);
-      if (missing.length > 0) print(styled("yellow", missingText(missing)));
+      const awaited = missing.filter((id) => !erased.includes(id));
+      if (erased.length > 0)
+        print(`${counted(erased.length, "source was", "sources were")} left out, because the author was erased`);
+      if (awaited.length > 0) print(styled("yellow", missingText(awaited)));
     }
   }
 }
@@ -187,6 +190,8 @@ interface Exported {
   readonly bytes: number;
   /** Submissions whose sources this node lacks. */
   readonly missing: readonly string[];
+  /** Those of them that belonged to an erased person. */
+  readonly erased?: readonly string[];
 }
 
 const MISSING_SHOWN_MAX = 5;
@@ -207,13 +212,18 @@ async function exportFile(
     async (stored) => {
       const { exportArchive, exportSubmissions } = await import("../../src/archive/index.ts");
       const missing: string[] = [];
-      const source = { ...stored, onMissing: (submission: string) => void missing.push(submission) };
+      const erased: string[] = [];
+      const onMissing = (submission: string, isErased: boolean): void => {
+        missing.push(submission);
+        if (isErased) erased.push(submission);
+      };
+      const source = { ...stored, onMissing };
       const { file, archive } = wanted;
       const bytes =
         archive === null
           ? await exportSubmissions(source, file, await namesIn(options))
           : await exportArchive(source, file, archive);
-      return { bytes, missing };
+      return { bytes, missing, erased };
     },
   );
 }

@@ -61,7 +61,7 @@ export interface ArchiveSource {
   /** The time of the export. The default is now. */
   readonly at?: number;
   /** Called for each source that this node lacks. The archive lists it as missing. */
-  readonly onMissing?: (submission: Hash) => void;
+  readonly onMissing?: (submission: Hash, isErased: boolean) => void;
   /** Colours, medals and team affiliations from contest.yaml. */
   readonly appearance?: () => Promise<Appearance | null>;
   /** A sage's root keys, which open encrypted sources and frozen verdicts. They never go into an archive. */
@@ -177,6 +177,15 @@ export async function sourceOf(
   return program && sourceFilesOf(program);
 }
 
+export async function isSourceErased(store: Store, id: Hash): Promise<boolean> {
+  return isErased(await valueOf(store, BODY_PREFIX + id));
+}
+
+/** An erased source is empty. */
+function isErased(stored: Uint8Array | undefined): boolean {
+  return stored?.length === 0;
+}
+
 export async function storedSubmission(
   store: Store,
   id: Hash,
@@ -218,9 +227,8 @@ async function* sourcesOf(
 ): AsyncGenerator<NewRecord> {
   for (const { id } of received) {
     const stored = await valueOf(store, BODY_PREFIX + id);
-    // An erased source is empty.
-    const payload = stored?.length === 0 ? undefined : stored;
-    if (payload === undefined) onMissing?.(id);
+    const payload = isErased(stored) ? undefined : stored;
+    if (payload === undefined) onMissing?.(id, isErased(stored));
     yield { name: "source", payload: payload ?? fromHex(id) };
   }
 }

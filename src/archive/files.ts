@@ -10,7 +10,7 @@ import {
 } from "../contest/export/index.ts";
 import type { Hash, Manifest, SourceFile } from "../model/index.ts";
 import { zipFiles, type ZipInput } from "../packages/archive/index.ts";
-import { type ArchiveParts, type ArchiveSource, contestIn, recordsOf, sourceOf } from "./collect.ts";
+import { type ArchiveParts, type ArchiveSource, contestIn, isSourceErased, recordsOf, sourceOf } from "./collect.ts";
 import { writeArchive } from "./format.ts";
 import { replaceFile } from "../files/index.ts";
 import { isFull, pointsOf, teamDetailsOf } from "../contest/index.ts";
@@ -50,7 +50,7 @@ export async function exportSubmissions(
   const named = new Map<Hash, readonly SourceFile[]>();
   for (const { id } of exported) {
     const files = await sourceOf(source.store, id, open);
-    if (files === undefined) source.onMissing?.(id);
+    if (files === undefined) source.onMissing?.(id, await isSourceErased(source.store, id));
     else named.set(id, files);
   }
   const places = submissionPlaces(

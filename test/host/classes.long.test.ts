@@ -4,6 +4,7 @@ import { mkdtemp, readdir, readFile, rm, stat, writeFile } from "node:fs/promise
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { test } from "node:test";
+import { readRegistry } from "../../src/node/classes/index.ts";
 import { contestsIn } from "../../src/node/config/index.ts";
 import { KEY_END, openStore } from "../../src/node/store/index.ts";
 import { command, contestFolder, freePort, guestAt, Machine, newStorage, programOf, until } from "./machine.ts";
@@ -34,6 +35,13 @@ async function solve(guest, salt = "") {
   const { submission } = await guest.call("submit", programOf("AC", salt));
   const isJudged = (each) => each.submission === submission && each.verdict === "AC";
   await until("it is judged", async () => (await guest.call("submissions", { of: null })).submissions.some(isJudged));
+}
+
+async function answerTo(browser) {
+  return await browser.call("problems").then(
+    () => "in",
+    ({ code }) => code,
+  );
 }
 
 /** Stores are compressed, so their records are searched too. */
@@ -204,6 +212,93 @@ test("classes: a term follows its people", async (t) => {
     // Grades are read only from an archive that passes the audit.
     assert.equal((await run("grades", at("erased"))).rows.length, 2);
   });
+});
+
+/** A running contest of the class 9A, whose pupils are Al and Bo. */
+async function lessonOf(t, settings = "") {
+  const machine = await laptop(t);
+  const { at, teacher, run, start } = machine;
+  const importList = async (name, ...rows) => {
+    await writeFile(at("list.csv"), `Name,Student ID\n${rows.join("\n")}`);
+    await run("class", "import", name, at("list.csv"), "--accept-suggestions");
+    return (await run("class", "list", name, "--passwords")).people;
+  };
+  await run("class", "create", "9A");
+  const people = await importList("9A", "Al Lee,S1001", "Bo Ray,S1002");
+  await start();
+  const folder = await contestFolder(at("lesson"), "Lesson", `class: 9A\nevaluators: organizers\n${settings}`);
+  await teacher.ask(null, "make", { folder });
+  await teacher.ask(null, "open-registration", { port: 0, announce: "", isNew: true });
+  const [{ contest }] = contestsIn(teacher.root);
+  const open = async () => {
+    await teacher.ask(contest, "open-contest", { inMs: 0 });
+    await until("it runs", async () => (await teacher.call(contest, "status")).status.phase === "running");
+  };
+  return { ...machine, contest, people, importList, open };
+}
+
+test("classes: wrong lists during an exam keep its pupils in, and strangers out", async (t) => {
+  const { run, signIn, contest, people, importList, open } = await lessonOf(t, "exam: true");
+  const own = ["Al Lee,S1001", "Bo Ray,S1002"];
+  const read = async (person) => await (await signIn(contest, person)).call("problem-page", { problem: "sum" });
+  await open();
+  const late = (await importList("9A", ...own, "Ed Poe,S1005")).find(({ name }) => name === "Ed Poe");
+  await until("the latecomer is in", async () => await read(late));
+  const stranger = (await importList("9A", "Cy Fox,S2001")).find(({ name }) => name === "Cy Fox");
+  await read(people[0]);
+  await read(late);
+  await importList("9A", ...own);
+  await read(people[1]);
+  await assert.rejects(read(stranger), /not taken this exam/);
+  await run("class", "move", stranger.username, "--to", "9A");
+  await read(stranger);
+});
+
+test("classes: a deleted contest is restored: the old logins are refused before it has a leader", async (t) => {
+  const { at, teacher, run, start, signIn, contest, people, importList, open } = await lessonOf(t);
+  const [al, bo] = people;
+  const own = ["Al Lee,S1001", "Bo Ray,S1002", "Cy Fox,S1003"];
+  const [, , cy, di] = await importList("9A", ...own, "Di Orr,S1004");
+  await t.test("a pupil who is removed before the start is told why", async () => {
+    const dropped = await signIn(contest, di);
+    await importList("9A", ...own);
+    await assert.rejects(dropped.register(di.name, null), { message: /^the organizers have reset or removed/ });
+  });
+  await open();
+  const browsers = [await signIn(contest, al), await signIn(contest, bo), await signIn(contest, cy)];
+  await solve(browsers[1]);
+  await run("backup", at("backup"));
+  await teacher.kill("SIGTERM");
+  await run("contest", "delete", contest, "--yes");
+  const { person } = await run("class", "reset", al.username);
+  await run("class", "erase", bo.username, "--yes");
+  await run("restore", at("backup"), "--contest", contest, "--continue");
+  await start();
+  await teacher.ask(null, "continue", { contest });
+  await until("the host answers", async () => (await answerTo(browsers[2])) === "in");
+  await t.test("only the reset and the erased pupil are signed out", async () => {
+    assert.deepEqual(await Promise.all(browsers.map(answerTo)), ["DIKAST_LOGIN_RESET", "DIKAST_LOGIN_RESET", "in"]);
+    assert.equal(await answerTo(await signIn(contest, person)), "in");
+  });
+  await t.test("the export says that a source was erased", async () => {
+    const { stdout } = await teacher.ok("export", "--archive", at("archive"), "--contest", contest);
+    assert.match(stdout, /1 source was left out/);
+    assert.doesNotMatch(stdout, /try again/);
+  });
+  await t.test("no other organizer's machine is missed", async () => {
+    assert.doesNotMatch((await teacher.ok("status", "--contest", contest)).stdout, /do not answer/);
+  });
+});
+
+test("classes: a lost store is repaired in two steps: the erasure waits for the second", async (t) => {
+  const { teacher, run, signIn, contest, people, open } = await lessonOf(t);
+  await open();
+  await solve(await signIn(contest, people[0]));
+  await teacher.kill("SIGTERM");
+  await run("class", "erase", people[0].username, "--yes");
+  await rm(path.join(teacher.known(contest).directory, "store"), { recursive: true });
+  assert.match((await teacher.command(["repair", "--contest", contest])).stdout, /asks the others/);
+  assert.deepEqual([...readRegistry(teacher.root).erasing], [contest]);
 });
 
 test("classes: the contests of 0.4.0 are grouped, and keep their grades", async () => {

@@ -35,6 +35,8 @@ export interface Written {
   readonly bytes: number;
   /** Submissions whose sources this node does not have. */
   readonly missing: readonly Hash[];
+  /** Those of `missing` that belonged to an erased person. A node of 0.5.0 does not say. */
+  readonly erased?: readonly Hash[];
   /** True if verdicts are left out because the scoreboard is frozen. */
   readonly isFrozen: boolean;
 }
@@ -115,12 +117,17 @@ export async function writeArchive(
 ): Promise<Omit<Written, "isFrozen">> {
   const { exportArchive, exportSubmissions } = await import("../../archive/index.ts");
   const missing: Hash[] = [];
-  const source = { ...archivedBy(node), onMissing: (submission: Hash): void => void missing.push(submission) };
+  const erased: Hash[] = [];
+  const onMissing = (submission: Hash, isErased: boolean): void => {
+    missing.push(submission);
+    if (isErased) erased.push(submission);
+  };
+  const source = { ...archivedBy(node), onMissing };
   const bytes =
     parts === null
       ? await exportSubmissions(source, target, (_team, name) => namedAt(node, name))
       : await exportArchive(source, target, parts);
-  return { bytes, missing };
+  return { bytes, missing, erased };
 }
 
 function isStandings(what: DownloadKind): what is keyof typeof STANDINGS {

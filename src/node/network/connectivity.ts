@@ -31,6 +31,7 @@ export interface Connectivity {
 
 type Peer = Pick<KnownPeer, "id" | "keep" | "lastRelay" | "dialFailures">;
 
+const RELAY_GONE = "the relay is gone";
 const ISOLATION_REMEDY =
   "use a cable or a phone's hotspot, or run the sage on a machine outside this network, such as a cloud VM";
 
@@ -47,7 +48,7 @@ export function troubleOf(
       ? "this network isolates its clients from each other"
       : "there is no direct path";
     return (
-      `the relay is gone: ${relay} connected this machine to ${counted(lost.length, "other")}, and ${cause}; ` +
+      `${RELAY_GONE}: ${relay} connected this machine to ${counted(lost.length, "other")}, and ${cause}; ` +
       (isAlone ? "check this machine's own connection first, and otherwise " : "") +
       "start the relay again, or connect to a node that has a public address with `dikast peers --connect ADDRESS`"
     );
@@ -63,6 +64,11 @@ export function troubleInContest(trouble: string | null, isSage: boolean): strin
   if (isSage) return "the organizers' other machines do not answer, and no other node is connected";
   const [cause, ...remedies] = trouble.split("; ");
   return [cause, "if another machine has taken over, run `dikast peers --connect ADDRESS`", ...remedies].join("; ");
+}
+
+/** The only sage keeps dialling the machines that it has replaced, but it does not expect them to answer. */
+export function troubleOfOnlySage(trouble: string | null): string | null {
+  return trouble?.startsWith(RELAY_GONE) === true ? trouble : null;
 }
 
 /** The most likely cause, from how each address of the sages has failed. */

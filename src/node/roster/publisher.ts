@@ -3,7 +3,7 @@
  * it sent, so it also finishes what a crash, a restart or another organizer's machine left undone.
  */
 import { setImmediate } from "node:timers/promises";
-import type { RegistrationView, SageCommand, SageReply } from "../../../sage/index.ts";
+import { LOGIN_DROPPED, type RegistrationView, type SageCommand, type SageReply } from "../../../sage/index.ts";
 import type { ParticipantCommand, ParticipantReply } from "../../../sessions/index.ts";
 import type { Appearance } from "../../contest/index.ts";
 import type { NodeMachine } from "../../core/index.ts";
@@ -48,7 +48,7 @@ export async function publishToSage(node: RosterNode, store: TeamStore): Promise
   for (const [id, { record }] of teams) {
     // A team that is already in the log would be disqualified by a ban.
     if (record !== null || !registered.has(id) || (ledger !== undefined && takesPart(ledger.maps, id))) continue;
-    await node.command({ type: "ban", node: id, reason: "the organizers have reset or removed this login" });
+    await node.command({ type: "ban", node: id, reason: LOGIN_DROPPED });
   }
   const due = teams.flatMap(([id, { record }]) => {
     const name = registered.get(id)?.displayName;

@@ -17,7 +17,7 @@ import { laneOf } from "./message-priority.ts";
 import type { Logger } from "./logging.ts";
 import { judgeWith } from "./judging.ts";
 import type { Authority, AuthorityReply } from "./authority.ts";
-import { troubleInContest } from "../network/connectivity.ts";
+import { troubleInContest, troubleOfOnlySage } from "../network/connectivity.ts";
 import { NetworkWatch } from "./network-watch.ts";
 import { inviteAddresses } from "../organizer/addresses.ts";
 import type { Practice } from "../practice/index.ts";
@@ -471,6 +471,8 @@ export class RunningNode {
     const network = this.#network.connectivity();
     const copy = this.#copies.warning();
     if (copy !== undefined) return { ...network, trouble: copy };
+    const [first, second] = this.organizing.organizers();
+    if (first === this.id && second === undefined) return { ...network, trouble: troubleOfOnlySage(network.trouble) };
     if (this.state.live === null) return network;
     return { ...network, trouble: troubleInContest(network.trouble, this.organized !== undefined) };
   }
