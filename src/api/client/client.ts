@@ -127,7 +127,8 @@ export class ApiClient {
     if (pending === undefined) return;
     if ("error" in response) {
       this.#pending.delete(response.id);
-      pending.onError(new ApiError(response.error.code, response.error.message));
+      const { code, message, details } = response.error;
+      pending.onError(new ApiError(code, message, { details }));
       return;
     }
     if (response.final) this.#pending.delete(response.id);

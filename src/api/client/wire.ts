@@ -7,7 +7,7 @@ import type { SageNotice } from "../../../sage/index.ts";
 import type { Notice } from "../../../sessions/index.ts";
 import type { NodeNotice } from "../../node/runtime/index.ts";
 import type { ProgressOf, OperationName, PageEvent, ReplyOf, RequestOf } from "../operations/types.ts";
-import type { Failed } from "./errors.ts";
+import type { errorBody, Failed } from "./errors.ts";
 
 /** Commands that concern the connection or the process. Every other command is an operation. */
 interface SocketCommands {
@@ -73,7 +73,7 @@ export interface OperationHooks<Progress = unknown> {
 
 export type ApiResponse =
   | { readonly id: number; readonly final: boolean; readonly body: unknown }
-  | { readonly id: number; readonly final: true; readonly error: { readonly code: string; readonly message: string } };
+  | { readonly id: number; readonly final: true; readonly error: ReturnType<typeof errorBody> };
 
 /** Fits 4 MiB of answers to an output-only problem in base64 with their envelope. */
 export const LINE_BYTES_MAX = 6 * 1024 * 1024;

@@ -70,15 +70,16 @@ export const CLASSROOM_HANDLERS: Handlers<typeof CLASSROOM_OPERATIONS, Context> 
         "DIKAST_CANNOT_SETTLE",
         `a contest from before dikast 0.5.0 cannot skip this: ${blockerText(blocker)}`,
       );
-    for (const command of settlingCommands(state, state.live, blocker))
-      await withMachineNames(
-        context.node,
-        askMachine(context, {
-          ...orderOf(command),
-          force: request.force,
-          ...(request.despite && { despite: request.despite }),
-        }),
-      );
+    const decision = { force: request.force, ...(request.despite && { despite: request.despite }) };
+    for (const command of settlingCommands(state, state.live, blocker)) {
+      try {
+        await withMachineNames(context.node, askMachine(context, { ...orderOf(command), ...decision }));
+      } catch (error) {
+        // Once one problem's final tests have begun, the organizer's machines start the others automatically.
+        if (command.type !== "final-tests" || context.signal.aborted || awaitsFinalTests(context, command.problem))
+          throw error;
+      }
+    }
   },
   "rejudge-and-apply": async ({ node }, request) => ({
     type: "rejudging-started",
@@ -140,3 +141,10 @@ export const CLASSROOM_HANDLERS: Handlers<typeof CLASSROOM_OPERATIONS, Context> 
     return { type: "team-times", windowMs, teams };
   },
 };
+
+function awaitsFinalTests({ node }: Context, problem: string): boolean {
+  const { state } = node;
+  return blockersAt(state, startedContest(state)).some(
+    ({ type, ids }) => type === "final-tests-due" && ids.includes(problem),
+  );
+}
