@@ -40,6 +40,8 @@ export interface ModelSubmission {
   signers: readonly NodeId[];
   /** The signers of each later attempt that a rejudging has logged. Its verdict is not modelled. */
   readonly rejudgedBy: Map<number, readonly NodeId[]>;
+  /** The digests of those attempts. On other tests they differ from the first verdict's, although no one has lied. */
+  readonly rejudgedDigests: Set<Statement["digest"]>;
   /** Evaluators whose logged results disagree. */
   readonly contradicting: NodeId[];
   /** The signers of the current verdict. */
@@ -123,6 +125,7 @@ export class LogModel {
       first: undefined,
       signers: [],
       rejudgedBy: new Map(),
+      rejudgedDigests: new Set(),
       contradicting: [],
       voters: [],
       perjurers: [],
@@ -149,8 +152,10 @@ export class LogModel {
     if (statement.cluster === DISPUTE_PANEL) return this.#recordPanelVerdict(entry, submission, committed);
     const signers = entry.certificate.votes.map((vote) => vote.evaluator);
     const isRejudged = submission?.settled === "verdict" && statement.attempt > submission.attempts.length;
-    if (isRejudged && !submission.rejudgedBy.has(statement.attempt))
+    if (isRejudged && !submission.rejudgedBy.has(statement.attempt)) {
       submission.rejudgedBy.set(statement.attempt, signers);
+      submission.rejudgedDigests.add(statement.digest);
+    }
     const { session } = statement;
     // The fold passes some assignments for trusted judges on to panels.
     const cluster = statement.cluster === PANEL ? TRUSTED : statement.cluster;
@@ -206,7 +211,8 @@ export class LogModel {
     const overturned = statement.digest !== before.digest || statement.verdict !== before.verdict;
     if (overturned) {
       // Trusted judges are never excluded, and their first verdict may have come from the pretests.
-      submission.perjurers = before.cluster === TRUSTED ? [] : submission.voters;
+      const isHonestChange = before.cluster === TRUSTED || submission.rejudgedDigests.has(statement.digest);
+      submission.perjurers = isHonestChange ? [] : submission.voters;
       submission.verdict = statement;
       submission.voters = votes.map(({ evaluator }) => evaluator);
     }
