@@ -60,9 +60,12 @@ export const anyOneMachine: CheckerMaker = ({ contest }) => {
       if (notice.type === "submission-refused" && LASTING_REFUSALS.has(notice.code)) refused.add(notice.submission);
       if (contest.stateOf(host)?.admission != null) registered.add(host.id);
     },
-    committed({ index, block }) {
+    committed({ index, block, message }) {
       const aheadMs = block.at - contestTime(world.now);
-      if (aheadMs > CLOCK_ERROR_MS) fail(`block ${index} is dated ${aheadMs} ms in the future`);
+      // A second fault can leave the machine without anyone who could correct its clock.
+      const mayBeAlone = scenario.faults.length > 0 && message.signer === contest.mishap.victim?.id;
+      const excusedMs = mayBeAlone && mishap.type === "wrong-clock" ? Math.max(0, mishap.byMs) : 0;
+      if (aheadMs > CLOCK_ERROR_MS + excusedMs) fail(`block ${index} is dated ${aheadMs} ms in the future`);
       if (aheadMs < -JUDGED_WITHIN_MS) fail(`block ${index} is dated ${-aheadMs} ms in the past`);
     },
     checkpoint() {

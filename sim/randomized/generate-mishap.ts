@@ -82,10 +82,19 @@ export function drawTwoMishapsScenario(seed: number): Scenario {
   return {
     ...scenario,
     timing: { ...scenario.timing, recoveryMs: 8000 },
-    mishap: { ...mishap, victim },
+    mishap: limitClockError({ ...mishap, victim }),
     faults: random.pick([[split], [split], powerCut, [{ type: "pause", atMs, node: other, forMs }]]),
     safetyMs: Math.max(scenario.safetyMs, atMs + forMs + 1000),
   };
+}
+
+/**
+ * The organizer's machine may date blocks by its wrong clock while no one can correct it. The log then waits until that
+ * time has come (troubleshooting.md, "Wrong clocks"), which must not outlast the run.
+ */
+function limitClockError(mishap: Mishap): Mishap {
+  if (mishap.type !== "wrong-clock" || (mishap.victim !== 0 && mishap.victim !== SPARE)) return mishap;
+  return { ...mishap, byMs: Math.min(mishap.byMs, ...CLOCK_ERRORS_MS) };
 }
 
 function drawMishap(type: Mishap["type"], hit: Pick<Mishap, "atMs" | "victim">, random: RandomStream): Mishap {
