@@ -5,9 +5,10 @@
 import { createSocket } from "node:dgram";
 import { once } from "node:events";
 import type { Connection, Stream } from "@libp2p/interface";
+import type { IceUdpMuxListener } from "node-datachannel";
 import { codec, type NodeId } from "../../model/index.ts";
 import { isOnOwnSubnet, ownInterfaces, scopeOf } from "./addresses.ts";
-import { type Candidate, Channel, type Description, description, loadRtc } from "./data-channel.ts";
+import { type Candidate, Channel, type Description, description, loadRtc, type Rtc } from "./data-channel.ts";
 import { type Frames, framesOf } from "./frames.ts";
 import type { Host } from "./host.ts";
 import { PEERS_KNOWN_MAX } from "./limits.ts";
@@ -32,7 +33,7 @@ export class HolePunching {
   readonly #channels = new Map<NodeId, Channel>();
   readonly #punching = new Set<NodeId>();
   readonly #isolated = new Set<NodeId>();
-  #port: Promise<number> | undefined;
+  #sharedPort: IceUdpMuxListener | undefined;
   #stun: { readonly atMs: number; readonly server: Promise<StunServer | undefined> } | undefined;
   /** The router's mapping of the shared port. Open channels keep it alive, so it outlives the last STUN server. */
   #mapped: Candidate | undefined;
@@ -79,6 +80,7 @@ export class HolePunching {
   stop(): void {
     this.#stopped = true;
     for (const channel of this.#channels.values()) channel.close();
+    this.#sharedPort?.stop();
   }
 
   async #answer(stream: Stream, connection: Connection): Promise<void> {
@@ -136,8 +138,7 @@ export class HolePunching {
       this.#obstacle = "library";
       throw rtc;
     }
-    this.#port ??= freeUdpPort();
-    const port = await this.#port;
+    const port = await this.#port(rtc);
     if (this.#stopped) throw new Error("the node has stopped");
     const channel = new Channel(rtc, {
       peer,
@@ -148,6 +149,17 @@ export class HolePunching {
     });
     this.#channels.set(peer, channel);
     return channel;
+  }
+
+  /**
+   * The port stays bound until the node stops. Otherwise the library would release it with its last channel, and abort
+   * the whole process if it cannot bind it again, as when a child process has inherited the socket.
+   */
+  async #port(rtc: Rtc): Promise<number> {
+    const port = this.#sharedPort?.port() ?? (await freeUdpPort());
+    if (this.#stopped) throw new Error("the node has stopped");
+    this.#sharedPort ??= new rtc.IceUdpMuxListener(port);
+    return this.#sharedPort.port();
   }
 
   async #describe(channel: Channel): Promise<Description> {

@@ -1,10 +1,14 @@
 /** The parts of connecting across the internet that need no namespaces. `test/internet/` has the whole. */
 import assert from "node:assert/strict";
 import { createSocket } from "node:dgram";
+import { once } from "node:events";
 import { test } from "node:test";
+import { setTimeout as delay } from "node:timers/promises";
 import { type ContestId, hashOf } from "../../../src/model/index.ts";
 import { scopeOf, websocketAddress, websocketUrl } from "../../../src/node/network/addresses.ts";
 import { troubleInContest, troubleOf, whySageIsUnreachable } from "../../../src/node/network/connectivity.ts";
+import { Channel } from "../../../src/node/network/data-channel.ts";
+import { HolePunching } from "../../../src/node/network/hole-punching.ts";
 import { proxyFor } from "../../../src/node/network/http-proxy.ts";
 import { createLibp2pNetwork } from "../../../src/node/network/index.ts";
 import { askStun, serveStun } from "../../../src/node/network/stun.ts";
@@ -40,6 +44,25 @@ test("STUN: garbage is ignored, and a request is answered with its sender's addr
   const at = { host: "127.0.0.1", port: server?.address().port ?? 0 };
   for (const length of [0, 3, 20, 900]) stranger.send(Buffer.alloc(length, 1), at.port, at.host);
   assert.partialDeepStrictEqual(await askStun([at]), [{ server: at, mapped: { host: "127.0.0.1" } }]);
+});
+
+test("hole punching: the last channel closes: the port stays bound, so that no one else can take it", async (t) => {
+  const server = await serveStun({ host: "127.0.0.1", port: 0 });
+  const host = { logger: { forComponent: () => ({}) } };
+  const punching = new HolePunching(host, () => [{ host: "127.0.0.1", port: server.address().port }]);
+  const rival = createSocket("udp4");
+  t.after(() => [server.close(), rival.close(), punching.stop()]);
+  let port;
+  const describe = Channel.prototype.describe;
+  t.mock.method(Channel.prototype, "describe", async function () {
+    port = (await describe.call(this)).candidates[0].port;
+    throw new Error("the relay is gone");
+  });
+
+  await punching.punch("peer", {});
+  // The library closes a channel on a thread of its own, and does not report when it is done.
+  await delay(200);
+  await assert.rejects(once(rival.bind(port), "listening"), { code: "EADDRINUSE" });
 });
 
 test("WebSocket: a node without a TCP port is reached by it", async (t) => {
