@@ -6,6 +6,7 @@ export { isVirtualAdapter } from "./adapters.ts";
 export { clockAdvice, deniedPortAdvice, localNetworkAdvice } from "./advice.ts";
 export { commandLine, quoted } from "./command-line.ts";
 export { type Confinement, confinedNodeArguments, confinement, type Visible } from "./confinement.ts";
+export { inheritedDescriptors } from "./descriptors.ts";
 export { jsonable } from "./json.ts";
 export { listenLocally, type LocalConnection } from "./listener.ts";
 export { isMemoryShort, type MemoryReading, readMemory } from "./memory.ts";

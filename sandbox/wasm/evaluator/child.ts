@@ -1,11 +1,11 @@
 /** Starts, monitors and stops one child process of the evaluator. */
-import { type ChildProcess, spawn } from "node:child_process";
-import { existsSync } from "node:fs";
+import { type ChildProcess, type IOType, spawn, type StdioOptions } from "node:child_process";
+import { existsSync, openSync } from "node:fs";
 import type { Socket } from "node:net";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { BROKER_VARIABLE, serveFiles } from "../../../src/files/index.ts";
-import { confinedNodeArguments, STACK_VARIABLE } from "../../../src/platform/index.ts";
+import { confinedNodeArguments, inheritedDescriptors, STACK_VARIABLE } from "../../../src/platform/index.ts";
 import { SandboxError } from "../../sandbox.ts";
 import { confinedPaths, sandboxConfinement } from "./confined.ts";
 
@@ -168,7 +168,15 @@ function start({ entry, execArgv, arguments: args, cacheDirectory, stackMibMax }
   const [program, ...wrapper] = ignoringTerminalSignals(system.program);
   const child = spawn(program, [...wrapper, "--info-fd", `${INFO_DESCRIPTOR}`, ...confined, ...command], {
     serialization: "advanced",
-    stdio: ["ignore", "ignore", "pipe", "ipc", "pipe", "pipe", system.filter === undefined ? "ignore" : "pipe"],
+    stdio: exactly([
+      "ignore",
+      "ignore",
+      "pipe",
+      "ipc",
+      "pipe",
+      "pipe",
+      system.filter === undefined ? "ignore" : "pipe",
+    ]),
     env: { ...env, NODE_COMPILE_CACHE: paths.modules, [BROKER_VARIABLE]: `${BROKER_DESCRIPTOR}` },
   });
   const pipe = (child.stdio as readonly unknown[] | undefined)?.[FILTER_DESCRIPTOR] as Socket | undefined;
@@ -177,6 +185,16 @@ function start({ entry, execArgv, arguments: args, cacheDirectory, stackMibMax }
   // It waits for the end of the filter, which would otherwise be sent only when this thread is next idle.
   if (pipe?.writableLength === 0) pipe.destroy();
   return child;
+}
+
+let nullDevice: number | undefined;
+
+/** Covers other descriptors with /dev/null. The hole punching library's socket would give the child a network. */
+function exactly(wanted: readonly (IOType | "ipc")[]): StdioOptions {
+  const unwanted = new Set(inheritedDescriptors());
+  const cover = (nullDevice ??= openSync("/dev/null", "r"));
+  const length = Math.max(wanted.length - 1, ...unwanted) + 1;
+  return Array.from({ length }, (_, at) => wanted[at] ?? (unwanted.has(at) ? cover : "ignore"));
 }
 
 /**

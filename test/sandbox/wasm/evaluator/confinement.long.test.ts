@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
+import { createSocket } from "node:dgram";
 import { once } from "node:events";
 import { existsSync, mkdirSync, readFileSync, readlinkSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
@@ -9,6 +10,7 @@ import path from "node:path";
 import { test } from "node:test";
 import { Child } from "../../../../sandbox/wasm/evaluator/child.ts";
 import { filesOf } from "../../../../sandbox/wasm/evaluator/confined.ts";
+import { loadRtc } from "../../../../src/node/network/data-channel.ts";
 import { confinement, probeConfinement } from "../../../../src/platform/confinement.ts";
 import { temporaryDirectory } from "../../../support/directories.ts";
 
@@ -64,6 +66,25 @@ test("confinement: an escaped program: no key, no socket, no process, and no las
   assert.ok(!existsSync(left));
   const free = await evaluate(attempts, {});
   assert.deepEqual(new Set(Object.values(free)), new Set(["allowed"]), JSON.stringify(free));
+});
+
+test("confinement: the node punches holes: the child does not inherit that socket", { skip }, async (t) => {
+  const free = createSocket("udp4");
+  await once(free.bind(0, "127.0.0.1"), "listening");
+  const { port } = free.address();
+  await once(free.close(), "close");
+  const listener = new (await loadRtc()).IceUdpMuxListener(port, "127.0.0.1");
+  t.after(() => listener.stop());
+  const row = readFileSync("/proc/net/udp", "utf8")
+    .split("\n")
+    .find((line) => line.includes(`0100007F:${port.toString(16).toUpperCase().padStart(4, "0")} `));
+  const socket = `socket:[${row.trim().split(/\s+/)[9]}]`;
+  const list = `return fs.readdirSync("/proc/self/fd").map((fd) => {
+    try { return fs.readlinkSync("/proc/self/fd/" + fd); } catch { return ""; }
+  });`;
+
+  assert.ok((await evaluate(list, {})).includes(socket));
+  assert.ok(!(await evaluate(list, { cacheDirectory: await temporaryDirectory(t) })).includes(socket));
 });
 
 test("confinement: a job: it can read the files that its problem names, and no others", { skip }, async (t) => {
