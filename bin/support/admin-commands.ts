@@ -86,7 +86,7 @@ export async function deliver(
   const stopShowing = whileWaiting?.();
   const timer = setTimeout(() => {
     // The node has not signed it yet. The timer starts again when it has.
-    if (last === undefined && whileWaiting !== undefined) return;
+    if (last === undefined) return;
     process.stderr.write("signed and queued; it takes effect as soon as the network has logged it\n");
     if (command.type === "order") process.stderr.write("if it fails, `dikast status` will say why\n");
     api.close();
