@@ -215,6 +215,8 @@ export function noticeLine(notice: Notice | SageNotice | DiskNotice, names: Noti
         `your queued command "${notice.command}" did not take effect: ${printable(notice.reason)}`,
       );
     case "order-void":
+      // The sage and its standbys each approve a new judge, and only the first approval is needed.
+      if (notice.fault === "unknown-judge") return undefined;
       return styled("yellow", `a command from ${name(notice.by)} was rejected: ${notice.action} (${notice.fault})`);
     case "rejudged":
       return `rejudged ${notice.submission.slice(0, 8)} ${verdictText(notice.before)} → ${verdictText(notice.after)}`;

@@ -150,3 +150,24 @@ test("window: the lines about a fork fit into 80 columns", () => {
   for (const line of notices.flatMap((notice) => noticeLine(notice, plainNames).split("\n")))
     assert.ok(line.length <= 80, line);
 });
+
+test("window: a standby that the invite names: it is not mistaken for the sage", async () => {
+  const peers = [{ peer: "16Uiu2HAmStandby", displayName: "sage" }];
+  const names = new NodeNames({ id: "self", command: (_body, reply) => reply({ peers }, true) ?? (() => {}) });
+  await new Promise((resolve) => setImmediate(resolve));
+  const notice = { type: "authority-passed", seat: "main", from: "main", to: peers[0].peer, standby: true };
+  names.onNotice(notice);
+  assert.match(noticeLine(notice, names), /…tandby is now a standby/);
+});
+
+test("window: a standby approves a judge that the sage has approved: nothing is reported as rejected", () => {
+  const notice = { type: "order-void", by: "standby", action: "judge" };
+  assert.equal(noticeLine({ ...notice, fault: "unknown-judge" }, plainNames), undefined);
+  assert.match(noticeLine({ ...notice, fault: "contestant" }, plainNames), /was rejected/);
+});
+
+test("window: an extension arrives after the old end: the contest continues, and does not start again", () => {
+  const extended = { ...RUNNING, endsAt: START + 130 * MINUTE };
+  const lines = told([121, { ...RUNNING, phase: "ended" }], [122, extended]);
+  assert.match(lines.at(-1), /Spring has been extended; it ends at .* \(8 min left\)/);
+});

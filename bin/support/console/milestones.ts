@@ -31,8 +31,8 @@ export function milestones(
   if (now.phase === "waiting" && now.startsAt !== null && now.startsAt !== before?.startsAt && atMs < now.startsAt)
     lines.push(`${name} starts at ${clock(now.startsAt, atMs)}, in ${formatDuration(now.startsAt - atMs)}`);
   const begins = now.phase === "running" && before?.phase !== "running";
-  if (begins)
-    lines.push(styled("bold", `${name} ${before === undefined ? "is running" : "has started"}${until(now, atMs)}`));
+  const change = before?.phase === "ended" ? "has been extended" : "has started";
+  if (begins) lines.push(styled("bold", `${name} ${before === undefined ? "is running" : change}${until(now, atMs)}`));
   if (before !== undefined && !begins && now.phase === "running") {
     if (now.paused !== before.paused)
       lines.push(styled("yellow", now.paused ? "the contest is paused" : `the contest has resumed${until(now, atMs)}`));

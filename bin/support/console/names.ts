@@ -17,7 +17,7 @@ export async function askNode<T>(node: ConsoleNode, body: { readonly type: strin
 }
 
 /** Names rarely change, so they are reloaded only when someone joins. */
-const COMING: ReadonlySet<string> = new Set(["roster", "latecomer", "registered"]);
+const COMING: ReadonlySet<string> = new Set(["roster", "latecomer", "registered", "authority-passed"]);
 
 export class NodeNames implements NoticeNames {
   readonly #node: ConsoleNode;
@@ -32,6 +32,9 @@ export class NodeNames implements NoticeNames {
   onNotice(notice: NodeNotice): void {
     const { type, node, displayName } = notice as Partial<Record<"node" | "displayName", string>> & NodeNotice;
     if (displayName !== undefined && node !== undefined) this.#names.set(node as NodeId, displayName);
+    // The invite does not say which machine is the standby, so it has been called "sage" so far.
+    const { to, standby } = notice as { readonly to?: NodeId; readonly standby?: boolean };
+    if (to !== undefined && standby === true) this.#names.delete(to);
     if (COMING.has(type)) void this.#read();
   }
 
