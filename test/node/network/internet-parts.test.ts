@@ -53,7 +53,7 @@ test("hole punching: the last channel closes: the port stays bound, so that no o
   const rival = createSocket("udp4");
   t.after(() => [server.close(), rival.close(), punching.stop()]);
   let port;
-  const describe = Channel.prototype.describe;
+  const describe = Reflect.get(Channel.prototype, "describe");
   t.mock.method(Channel.prototype, "describe", async function () {
     port = (await describe.call(this)).candidates[0].port;
     throw new Error("the relay is gone");
