@@ -181,7 +181,11 @@ function report(audited: AuditedArchive, tookMs: number, { json }: AuditCommandO
     `${counted(blocks, "block")} of ${counted(terms, "term")}, ${counted(signatures, "signature")}, ${counted(log.submissions.length, "submission")}, ${counted(sources, "source")}, ${counted(bundles, "bundle")}, ${opened} opened`,
   );
   print(confirmationsText(confirmations));
-  for (const [what, times] of Object.entries(voids)) print(`  void: ${what} (${times})`);
+  for (const [what, times] of Object.entries(voids)) {
+    // The sage and its standbys each approve a new judge, and only the first approval is needed.
+    const text = what === "order: unknown-judge" ? "repeated or outdated changes to the trusted judges" : what;
+    print(`  void: ${text} (${times})`);
+  }
   for (const remark of remarks) print(`  ${styled("yellow", remark)}`);
   for (const { submission, outcome, before, after, confirmedBy } of log.disputes) {
     const verdicts = [before, outcome === "overturned" ? after : null].flatMap((each) => each?.statement.verdict ?? []);

@@ -31,7 +31,7 @@ Examples:
     )
     .action(async (prefix: string | undefined, options: SharedOptions & { readonly reason: string }) => {
       await withApi(options, async (api) => {
-        if (prefix === undefined) show(await disputesOf(api), options);
+        if (prefix === undefined) await show(api, options);
         else await dispute(api, prefix, options);
       });
     });
@@ -48,20 +48,17 @@ async function dispute(
   await deliver(api, options, { type: "dispute", submission, reason: options.reason }, done);
 }
 
-async function disputesOf(api: ApiClient): Promise<Disputes> {
-  return checked(await api.request({ type: "disputes" }));
-}
-
-function show({ disputes, left }: Disputes, { json }: SharedOptions): void {
-  if (json === true) printJson({ type: "disputes", disputes, left });
-  else {
-    print(disputes.length === 0 ? "there are no disputes" : table(disputes.map(rowOf)));
-    print(`you have ${counted(left, "dispute", "disputes")} left`);
-  }
+async function show(api: ApiClient, { json }: SharedOptions): Promise<void> {
+  const { disputes, left }: Disputes = checked(await api.request({ type: "disputes" }));
+  if (json === true) return printJson({ type: "disputes", disputes, left });
+  print(disputes.length === 0 ? "there are no disputes" : table(disputes.map(rowOf)));
+  const { status } = checked(await api.request({ type: "status" }));
+  // An organizer rejudges instead.
+  if (status.role !== "sage") print(`you have ${counted(left, "dispute", "disputes")} left`);
 }
 
 function rowOf(view: DisputeView): string[] {
-  const { submission, displayName, problem, before, after, liars } = view;
+  const { submission, displayName, problem, before, after, liars, liarNames = liars.map(shortId) } = view;
   const verdicts = [before, after === before ? null : after].filter((verdict) => verdict !== null).map(verdictText);
   return [
     submission.slice(0, 8),
@@ -69,7 +66,7 @@ function rowOf(view: DisputeView): string[] {
     originOf(view),
     verdicts.join(" → "),
     stateText(view),
-    liars.length === 0 ? "" : styled("red", `excluded: ${liars.map(shortId).join(", ")}`),
+    liars.length === 0 ? "" : styled("red", `excluded: ${printable(liarNames.join(", "))}`),
   ];
 }
 

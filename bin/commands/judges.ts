@@ -3,7 +3,7 @@ import type { Command } from "commander";
 import type { JudgeView } from "../../sessions/index.ts";
 import { parseNodeId } from "../../src/model/ids.ts";
 import { commandLine } from "../../src/platform/index.ts";
-import { withApi } from "../support/api.ts";
+import { ask, withApi } from "../support/api.ts";
 import { oneNamed } from "../support/nodes.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { sendAdminCommand } from "../support/admin-commands.ts";
@@ -25,11 +25,13 @@ export function registerJudges(program: Command): void {
     .action(async (options: SharedOptions & { readonly all?: true }) => {
       const { invite: _secret, ...view } = await judgesOf(options);
       if (options.json === true) return printJson(view);
+      const { phase } = (await ask(options, { type: "status" })).status;
+      const noReport = phase === "running" || phase === "ended" ? "not reporting" : "unknown until the start";
       const header = ["name", "state", "slots", "id"].map((text) => styled("bold", text));
       const rows = view.judges.map(({ name, state, slots, node }) => [
         printable(name),
         STATES[state],
-        slots === null ? "not reporting" : `${slots}`,
+        slots === null ? noReport : `${slots}`,
         node,
       ]);
       const left = view.left.map(({ name, node }) => [printable(name), STATES.trusted, "has left", node]);

@@ -47,8 +47,11 @@ export function noticeLine(notice: Notice | SageNotice | DiskNotice, names: Noti
       return styled("yellow", `your name remains ${printable(notice.stays)}: ${printable(notice.reason)}`);
     case "registration-closed":
       return `registration closed: ${counted(notice.registered, "node")}`;
-    case "roster":
-      return `roster of ${counted(notice.members, "member")}; the contest starts at ${new Date(notice.startsAt).toLocaleTimeString()}`;
+    case "roster": {
+      // A restart or a recovery repeats this, perhaps days later. Guests are not on the member list.
+      const members = notice.members === 0 ? "" : `, with ${counted(notice.members, "node")} on the member list`;
+      return `start time: ${new Date(notice.startsAt).toLocaleString()}${members}`;
+    }
     case "keys-released":
       // A sage's own machine reports this too.
       return "keys" in notice ? "keys released; the problems are open" : undefined;
@@ -197,6 +200,8 @@ export function noticeLine(notice: Notice | SageNotice | DiskNotice, names: Noti
     case "question-answered":
       return `question ${notice.question.slice(0, 8)} answered${notice.toAll ? " publicly" : ""}`;
     case "contest-changed":
+      // A judge with the invite is approved automatically, so no person may have done this.
+      if (notice.change === "judge") return "the trusted judges have changed: dikast judges list";
       return styled("bold", `${name(notice.by)} changed the contest: ${notice.change}`);
     case "window-opened":
       return `${name(notice.team)} pressed Start`;

@@ -171,3 +171,38 @@ test("window: an extension arrives after the old end: the contest continues, and
   const lines = told([121, { ...RUNNING, phase: "ended" }], [122, extended]);
   assert.match(lines.at(-1), /Spring has been extended; it ends at .* \(8 min left\)/);
 });
+
+test("window: a sage and its standby both admit the node: it is reported once", async () => {
+  const output = new NodeConsole({
+    node: { ...node, status: () => ({ ...RUNNING, clock: { offsetMs: 0 } }) },
+    verbose: false,
+  });
+  const lines: string[] = [];
+  output.say = (text) => void lines.push(text);
+  for (const by of ["sage", "standby"]) output.onNotice({ type: "registered", by, name: "Spring", registered: 1 });
+  await new Promise((resolve) => setImmediate(resolve));
+  assert.deepEqual(lines, ["registered for Spring (1 registered so far)"]);
+});
+
+test("window: a program is accepted before the final tests: the line says which tests it passed", async () => {
+  const notice = { type: "verdict-settled", submission: SUBMISSION, submitter: ME, problem: "sum", verdict: "AC" };
+  for (const [secrecy, expected] of [
+    [undefined, /: AC /],
+    [{ pretests: ["other"] }, /: AC /],
+    [{ pretests: ["sum"] }, /: pretests passed /],
+    [{ pretests: ["sum"], samplesOnly: true }, /: samples passed /],
+  ]) {
+    const names = new NodeNames({ ...node, status: () => ({ secrecy }) });
+    assert.match(await personalLine(node, names, notice), expected);
+  }
+});
+
+test("window: a recovered contest had only guests: its start has a date, and no members are counted", () => {
+  const line = noticeLine({ type: "roster", members: 0, startsAt: START }, plainNames);
+  assert.equal(line, `start time: ${new Date(START).toLocaleString()}`);
+});
+
+test("window: a judge is approved automatically: no one is said to have changed the contest", () => {
+  const line = noticeLine({ type: "contest-changed", by: "sage", change: "judge" }, plainNames);
+  assert.match(line, /^the trusted judges have changed/);
+});

@@ -42,6 +42,7 @@ export class NodeConsole {
   #network: NetworkChanged | undefined;
   #troubleTimer: NodeJS.Timeout | undefined;
   readonly #offline = new Set<unknown>();
+  #isRegistered = false;
   #last: ClockReading | undefined;
   /** Keeps lines in the order of their notices, although some need a request to the node. */
   readonly #printLock = new Mutex();
@@ -81,7 +82,7 @@ export class NodeConsole {
     this.#names.onNotice(notice);
     if (isSilent?.(notice) === true) return;
     if (notice.type === "network-changed") return this.#onNetworkChanged(notice as NetworkChanged);
-    if (this.#isFalseAlarm(notice)) return;
+    if (this.#isFalseAlarm(notice) || this.#isRepeatedWelcome(notice)) return;
     if (this.#team?.isSignedIn === true && notice.type.startsWith("question-")) return;
     const own = line?.(notice);
     if (own !== undefined) return this.say(own);
@@ -109,6 +110,15 @@ export class NodeConsole {
   #isFalseAlarm({ type, peer }: NodeNotice & { readonly peer?: unknown }): boolean {
     if (type === "died") this.#offline.add(peer);
     return type === "suspected" || (type === "returned" && !this.#offline.delete(peer));
+  }
+
+  /** The sage and each of its standbys may admit this node. */
+  #isRepeatedWelcome({ type }: NodeNotice): boolean {
+    if (type === "registration-rejected") this.#isRegistered = false;
+    if (type !== "registered") return false;
+    const wasRegistered = this.#isRegistered;
+    this.#isRegistered = true;
+    return wasRegistered;
   }
 
   #checkClock(): void {

@@ -47,6 +47,13 @@ export class NodeNames implements NoticeNames {
     return problem === undefined ? id : `${problem.label} (${problem.name})`;
   }
 
+  /** The tests that a verdict on this problem is based on, as long as the final tests have not decided. */
+  provisionalTests(problem: string): "samples" | "pretests" | undefined {
+    const { secrecy } = this.#node.status();
+    if (secrecy?.pretests.includes(problem) !== true) return undefined;
+    return secrecy.samplesOnly === true ? "samples" : "pretests";
+  }
+
   async #read(): Promise<void> {
     const reply = await askNode<{ readonly peers?: readonly PeerView[] }>(this.#node, { type: "peers" });
     for (const { peer, displayName } of reply?.peers ?? []) if (displayName !== "") this.#names.set(peer, displayName);

@@ -78,7 +78,9 @@ export function verdictLine(
   { submission, problem, verdict }: Pick<NoticeOf<"verdict-settled">, "submission" | "problem" | "verdict">,
 ): string {
   const more = styled("dim", `  (dikast submissions ${submission.slice(0, 8)})`);
-  return `${names.problem(problem)}: ${verdictText(verdict)}${more}`;
+  const tests = verdict === "AC" ? names.provisionalTests(problem) : undefined;
+  const result = tests === undefined ? verdictText(verdict) : styled("green", `${tests} passed`);
+  return `${names.problem(problem)}: ${result}${more}`;
 }
 
 export function deadLetterLine(names: NodeNames, problem: string): string {

@@ -23,7 +23,7 @@ export class TeamConsole {
   readonly #source: TeamSource;
   readonly #names: NodeNames;
   readonly #say: Say;
-  /** The last line about each submission, question and answer. */
+  /** The last verdict or line about each submission, question and answer. */
   readonly #printed = new Map<string, string>();
   /** What happened before the node started or the team signed in is not printed. By the contest's clock. */
   #since = 0;
@@ -88,7 +88,9 @@ export class TeamConsole {
 
   #report(key: string, at: number, line: string, view?: SubmissionView): void {
     const before = this.#printed.get(key);
-    this.#printed.set(key, line);
-    if (before === undefined ? at >= this.#since : before !== line) this.#say(line, view);
+    // A verdict's wording changes after the final tests, which is no reason to repeat it.
+    const latest = view?.phase === "settled" ? (view.verdict ?? line) : line;
+    this.#printed.set(key, latest);
+    if (before === undefined ? at >= this.#since : before !== latest) this.#say(line, view);
   }
 }
