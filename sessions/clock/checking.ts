@@ -6,7 +6,7 @@ import { askTime, medianOffsetMs, readClock, recordSample, sampleOf } from "../l
 import { sourcesOf } from "../log/catch-up.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
-import { decideTime, isBeforeLog, otherSages } from "./decision.ts";
+import { type ClockDecision, decideTime, isBeforeLog, otherSages } from "./decision.ts";
 import { clockWarningOf, disputingMachinesMs } from "./doubt.ts";
 import { agree, CLOCK_TIMER, type ClockCheck, keepSample, STEP_MS } from "./state.ts";
 import { setOffset } from "./stepping.ts";
@@ -171,6 +171,7 @@ function settle(m: Machine): void {
   if (check !== null) {
     const isOverdue = !check.expectsOthers || clock.localMs - check.sinceMs >= WAIT * m.timing.deadMs;
     const decision = clock.isSage ? decideTime(m, check, isOverdue) : undefined;
+    if (decision !== undefined && givesWayTooSoon(m, check, decision)) return beginCheck(m, check, true);
     const isSeconded = [...clock.samples.values()].some(({ offsetMs }) => agree(offsetMs, clock.targetMs));
     if (isOverdue || decision !== undefined || isSeconded) check.isWaiting = false;
     if (decision?.basis === "outvoted") check.isOutvoted = true;
@@ -182,6 +183,15 @@ function settle(m: Machine): void {
   if (warning?.cause === clock.warning?.cause && agree(warning?.aheadMs ?? 0, clock.warning?.aheadMs ?? 0)) return;
   clock.warning = warning;
   notify(m, { type: "clock-changed", warning });
+}
+
+/**
+ * A sage that started before anyone registered has no time sources. It asks the nodes that have come since before it
+ * takes another sage's unconfirmed time, because a start that is set by a wrong clock cannot be corrected.
+ */
+function givesWayTooSoon({ clock, live }: Machine, check: ClockCheck, { basis, offsetMs }: ClockDecision): boolean {
+  if (live !== null || basis !== "provisional" || agree(offsetMs, clock.targetMs)) return false;
+  return check.timeSources.length === 0 && clock.registered.length > 0;
 }
 
 export function onTimeRequest(m: Machine, { at }: BodyOf<"time-request">, signer: NodeId): Validity {

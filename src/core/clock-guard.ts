@@ -74,7 +74,9 @@ export function withClockGuard(participant: ParticipantState, sageOf: () => Sage
     const { at } = event;
     const sage = sageOf();
     const isJump = hasJumped(participant, at);
-    if (sage !== null && (isJump || event.type === "started")) clock.registered = registeredAt(sage);
+    const isReport = event.type === "message-received" && event.message.kind === "clock-report";
+    const needsSources = isReport && participant.live === null && clock.registered.length === 0;
+    if (sage !== null && (isJump || event.type === "started" || needsSources)) clock.registered = registeredAt(sage);
     const before = isJump ? stepNow({ type: "timer-fired", at, timer: JUMP_TIMER }).effects : undefined;
     const result = isWaiting() && mustWait(event) ? postpone(event) : stepNow(event);
     if (before === undefined && steps === clock.steps && postponed.length === 0) return result;
