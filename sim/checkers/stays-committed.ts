@@ -2,17 +2,19 @@
  * Invariant 15: whatever an honest node saw committed still holds after every repair. It is stated over what users see
  * (submissions, the clock, rulings, logins, encryption, the final results), never over positions in the log.
  *
- * Four exceptions follow from the rules. Of two commands that set the same thing, the later one counts. A team that
+ * Five exceptions follow from the rules. Of two commands that set the same thing, the later one counts. A team that
  * started on both sides gets its first window. Once the final tests are out, an ended contest cannot be reopened, and
- * an earlier extension is lost only if a person overruled the guard. And a finalization prevails over whatever the
- * other side did without knowing of it: those submissions are kept, but as practice.
+ * an earlier extension is lost only if a person overruled the guard. A finalization prevails over whatever the other
+ * side did without knowing of it: those submissions are kept, but as practice. And a merged submission is judged again,
+ * which in the middle of an upgrade can end in a judging error that the organizer must retry or dismiss.
  */
+import { OTHER_SANDBOX } from "../../sessions/upgrades/own-sandbox.ts";
 import { isOverFor, isOverForAll, isPaused } from "../../src/contest/index.ts";
 import { hiddenFrom } from "../../src/ledger/administration/orders.ts";
 import type { LoggedAdminCommand } from "../../src/ledger/administration/state.ts";
 import { takesPart } from "../../src/ledger/clusters/history.ts";
 import type { Ledger } from "../../src/ledger/state.ts";
-import { isSealed } from "../../src/ledger/submission.ts";
+import { isSealed, type LedgerSubmission } from "../../src/ledger/submission.ts";
 import { type Action, decodeBody, type Hash, unreachable } from "../../src/model/index.ts";
 import type { ContestWorld } from "../contest/contest-world.ts";
 import { losesData } from "../faults/mishap.ts";
@@ -240,9 +242,15 @@ function* brokenSubmissions(seen: Sightings, ledger: Ledger, isInResults: IsBind
     else if (!isInResults(id)) continue;
     else if (now.at - at > TOLERANCE_MS && !areTimesFinal) yield `${name} counts ${now.at - at} ms later than it did`;
     else if (counted && now.practice && !isPastWindow) yield `${name} counted, and is now practice`;
+    else if (isStrandedByUpgrade(now)) continue;
     else if (verdict !== undefined && !isSealed(now) && now.verdict?.statement.verdict !== verdict)
       yield `${name} has lost its verdict ${verdict}`;
   }
+}
+
+/** It never had a verdict on this branch, because too many of its evaluators had another release. */
+function isStrandedByUpgrade({ phase, verdict, noVerdictReason }: LedgerSubmission): boolean {
+  return phase === "dead-letter" && verdict === null && noVerdictReason?.startsWith(OTHER_SANDBOX) === true;
 }
 
 /** What the command sets, if a later command can set it again. */

@@ -18,6 +18,7 @@ import { isSecretLevel } from "../../src/model/secrecy.ts";
 import type { IdealKeys } from "../crypto/ideal.ts";
 import type { RandomStream } from "../engine/random.ts";
 import { signRemoval } from "../faults/removal.ts";
+import { contestTime } from "../world/clock.ts";
 import type { Host } from "../world/host.ts";
 import type { World } from "../world/world.ts";
 import type { GuestCrowd } from "./guests.ts";
@@ -53,6 +54,8 @@ const OPEN_MICROS = 2_000_000;
 const TRIES_MAX = 16;
 /** After the last fault, the machines have met again by then. */
 const REUNION_MS = 10_000;
+/** Less than the smallest error of a wrong clock. */
+const WATCH_ERROR_MS = 10_000;
 const LOGIN_KEYS_FROM = 2 * GUEST_KEYS_FROM;
 export const SEAT_STEPS: ReadonlySet<string> = new Set(["transfer", "give-back", "reclaim"]);
 
@@ -183,6 +186,7 @@ export class Organizer {
       const reply = answer as ParticipantReply;
       if (reply.type === "failed" && reply.code === "cut-off" && this.#overrulesGuard())
         return this.#at.world.after(0, () => this.#issue(desk, command, onRefused, true));
+      if (reply.type === "failed" && reply.code === "clock-disputed") this.#settleClock(desk);
       if (reply.type === "failed") onRefused?.();
       if (reply.type === "ordered" && command.type === "restart-window") this.#at.startAgain(command.node);
       if (reply.type !== "ordered" || command.type !== "teams") return;
@@ -251,6 +255,15 @@ export class Organizer {
       if (state?.repair != null && statusOf(state).repair?.isIncomplete === true)
         world.command(host.index, { type: "accept-loss" });
     }
+  }
+
+  /** After two mishaps, too few machines may be left to outvote a wrong clock. The organizer then looks at a watch. */
+  #settleClock({ node, state }: Desk): void {
+    const { mishap, faults, safetyMs } = this.#at.scenario;
+    const { world } = this.#at;
+    if (mishap?.type !== "wrong-clock" || faults.length === 0 || world.now < (safetyMs + REUNION_MS) * 1000) return;
+    if (Math.abs(state.now - contestTime(world.now)) > WATCH_ERROR_MS) return;
+    world.after(0, () => world.command(node, { type: "trust-clock", clock: "contest" } as ParticipantCommand));
   }
 
   #removeIfDue({ node, state }: Desk): void {

@@ -52,6 +52,13 @@ export const ONE_MACHINE_MUTANTS: readonly (readonly [string, string, string, st
     'if (isOutvoted) return { offsetMs: 0, basis: "confirmed" }; if (false)',
   ],
   [
+    "trusted-clock-doubted",
+    "a dispute about the time continues after the organizer has settled it",
+    "sessions/clock/checking.ts",
+    "clock.check = null;\n  clock.isVouchedFor = true;",
+    "",
+  ],
+  [
     "leader-jump-unnoticed",
     "a leader whose clock jumps a little ahead dates its next block by it",
     "sessions/clock/checking.ts",

@@ -33,6 +33,14 @@ export const ORGANIZED_MUTANTS: readonly (readonly [
     "return [];",
   ],
   [
+    "merge-gives-up",
+    "a merged submission becomes a judging error instead of being judged again",
+    MERGE,
+    "draft.submissions.push(submission.id);",
+    `draft.submissions.push(submission.id); submission.phase = "dead-letter"; ledger.pending.delete(submission.id);
+    ledger.administration.waiting.delete(submission.id); ledger.administration.deadLetters.set(submission.id, submission);`,
+  ],
+  [
     "merge-wipes-scoreboard",
     "a merge takes every judged submission off the scoreboard",
     "src/ledger/merge/consequences.ts",

@@ -28,6 +28,8 @@ const ONLY_ORGANIZED = new Set([
   "removal-frees-final-tests",
   "replaced-council-forgotten",
   "lock-out-ends-removal",
+  "merge-gives-up",
+  "trusted-clock-doubted",
 ]);
 const WORLDS_MAX = 100;
 

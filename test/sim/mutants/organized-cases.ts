@@ -7,6 +7,7 @@ import { applyMutant } from "../../../bin/commands/sim/worker.ts";
 if (import.meta.main) await applyMutant(process.argv[2]);
 const { campaignScenario, plainScenario, runScenario } = await import("../../../sim/index.ts");
 const { CHECKERS } = await import("../../../sim/checkers/index.ts");
+const { RELEASED_PROFILE } = await import("../../../sim/faults/upgrade.ts");
 const { worldFor } = await import("./hunting-grounds.ts");
 
 const WORLDS_MAX = 16;
@@ -116,6 +117,28 @@ export const CASES = {
     (n, mutant) => ({
       ...usual(n, mutant),
       mishap: { type: "rolled-back", victim: 0, copiedMs: 0, atMs: 3000, downMs: 200 },
+    }),
+  ],
+  "merge-gives-up": [
+    "staysCommitted",
+    outage({
+      judgeProfile: RELEASED_PROFILE,
+      upgrades: [{ node: 4, atMs: 15_000, downMs: 200 }],
+      agenda: agendaOf(),
+      workload: [submission(3, 20_000), submission(2, 24_000)],
+    }),
+  ],
+  "trusted-clock-doubted": [
+    "liveness",
+    outage({
+      participants: 0,
+      joining: "sages",
+      appointed: { 1: "standby" },
+      guests: [{ comesMs: 0, enrolled: true, submissions: [] }],
+      // The standby goes before the two have compared their clocks.
+      faults: [{ type: "crash", atMs: 600, node: 1, downMs: 25_000 }],
+      mishap: { type: "wrong-clock", victim: 0, atMs: 3000, byMs: -3_600_000, downMs: null },
+      agenda: { ...agendaOf(), closesMs: 30_000 },
     }),
   ],
   "branch-forgotten": ["staysCommitted", outage(LOST_LAPTOP)],
