@@ -10,6 +10,7 @@ import type { FactStatus } from "../unlogged/rule.ts";
 import type { Clearance, UnloggedFact } from "../unlogged/state.ts";
 import { doubtsAbout } from "./doubts.ts";
 import { guardedStepIn } from "./expiry.ts";
+import { isMerging } from "./reports.ts";
 import { ask, ASK_AGAIN_MS, refusalOf, timeoutMs } from "./waiting.ts";
 
 /** Long enough to reconnect after a restart, and for other nodes to forget their copies before the author is told. */
@@ -29,7 +30,9 @@ export function guardQueued(m: Machine, live: Live, fact: UnloggedFact): FactSta
   if (step === undefined || isDecided(live, fact, step)) return "due";
   const clearance: Clearance = fact.clearance ?? { type: "cleared", at: openOrder(fact.message)?.at ?? 0 };
   if (clearance.type === "forced") return "due";
-  if (clearance.type === "cleared" && Math.abs(m.now - clearance.at) < timeoutMs(m)) return "due";
+  const isRecent = clearance.type === "cleared" && Math.abs(m.now - clearance.at) < timeoutMs(m);
+  // It was cleared on the branch that this machine is leaving, and would overtake that branch's commands.
+  if (isRecent && !isMerging(m, live)) return "due";
 
   // After a sleep or a jump of the clock, the other machines get their full time again.
   const isAsking = clearance.type === "asking" && Math.abs(m.now - clearance.askedAt) < TIMEOUT_MS / 3;
