@@ -28,6 +28,7 @@ import type { Live, Machine } from "../state.ts";
 import type { Attested } from "./state.ts";
 import { isPracticeFull, validateSubmission } from "./admissible.ts";
 import { believedCouncils, isBeingMerged } from "../log/merging.ts";
+import { cutOffTime, wasOnCutOffCouncil } from "./cut-off-council.ts";
 import { hasReminders, isRush, logShowsRush, remind, slowBackOff, SWEEP_MS, sweepWithin } from "./rush.ts";
 import { holdMsMax } from "./window.ts";
 
@@ -123,10 +124,12 @@ export function onAttestation(m: Machine, live: Live, { submission }: Attestatio
   const { signer } = message;
   const councils = [...recentCouncils(ledger, m.now), ...believedCouncils(m, live)];
   const wasOnCouncil = councils.some(({ council }) => council.includes(signer));
-  if (!isAttestor(live, signer) && !wasOnCouncil) return ignore("not-an-attestor");
+  if (!isAttestor(live, signer) && !wasOnCouncil && !wasOnCutOffCouncil(m, live, signer))
+    return ignore("not-an-attestor");
   const item = m.outbox.get(submission);
   if (item === undefined && live.attested.get(submission)?.submission == null) {
-    if (leading === null) return ignore("not-mine");
+    const isSage = ledger.administration.seats.isHolder(m.self);
+    if (leading === null && !(isSage && wasOnCutOffCouncil(m, live, signer))) return ignore("not-mine");
     merge(m, live, submission, [message]);
     adoptDroppedProof(m, live, submission);
     sweepWithin(m, live.attested, ATTESTED_TIMER, m.timing.retryMinMs);
@@ -150,8 +153,10 @@ export function onAttestation(m: Machine, live: Live, { submission }: Attestatio
   return ACCEPT;
 }
 
-/** A sage turns the proof of a losing branch's council into its own attestation, which the log can verify. */
+/** A sage turns the proof of a cut-off or a losing branch's council into its own, which the log can verify. */
 function adoptDroppedProof(m: Machine, live: Live, id: Hash): void {
+  const cutOffAt = live.ledger.administration.seats.isHolder(m.self) ? cutOffTime(m, live, id) : undefined;
+  if (cutOffAt !== undefined) hold(m, live, id, [signed(m, "attestation", { submission: id, at: cutOffAt })]);
   const councils = believedCouncils(m, live);
   const held = live.attested.get(id);
   if (councils.length === 0 || held === undefined) return;
@@ -264,6 +269,7 @@ function isLeftToHost(m: Machine, live: Live, id: Hash, { submission, since }: A
 function offerInRush(m: Machine, live: Live, id: Hash, held: Attested, reminders: Hash[]): void {
   held.attempts += 1;
   held.retryAt = later(m.now, rushWaitMs(m, live, id, held.attempts));
+  offerToSages(m, live, id, held);
   if (live.leader === null) return;
   if (held.loggedAt !== undefined) {
     // Later attestations add nothing to the proof, and every node would verify them.
@@ -286,9 +292,18 @@ function offer(m: Machine, live: Live, id: Hash, held: Attested): void {
   const messages = [...held.attestations.values(), ...(isLogged || held.submission === null ? [] : [held.submission])];
   if (live.leader !== null) for (const message of messages) forward(m, live.leader.leader, message);
   if (!isLogged && m.outbox.has(id) && provenTime(m, live, id) !== undefined) shareProof(m, live, held);
+  offerToSages(m, live, id, held);
   held.attempts += 1;
   if (isLogged || held.submission === null) held.offers += 1;
   held.retryAt = later(m.now, backOff(m, held.attempts));
+}
+
+/** The leader can do nothing with the proof of a council that was cut off for long. */
+function offerToSages(m: Machine, live: Live, id: Hash, { attestations }: Attested): void {
+  if (cutOffTime(m, live, id) === undefined) return;
+  const { seats } = live.ledger.administration;
+  if (seats.isHolder(m.self)) return adoptDroppedProof(m, live, id);
+  for (const sage of seats.holders()) for (const message of attestations.values()) forward(m, sage, message);
 }
 
 function isDone(m: Machine, live: Live, id: Hash, held: Attested): boolean {
@@ -303,6 +318,8 @@ function isDone(m: Machine, live: Live, id: Hash, held: Attested): boolean {
     if (refusal?.code === "not-in-roster") return live.ledger.administration.finalized !== null;
     return refusal?.retryMs === null;
   }
+  const cutOffAt = cutOffTime(m, live, id);
+  if (cutOffAt !== undefined && validateTime(live.ledger, logged, cutOffAt, "attested") === undefined) return false;
   // A proof is offered for as long as the log can take it, because the leader may be out of reach for any time.
   if (provenTime(m, live, id) !== undefined) return attestedEntry(live, id, logged.at, m.now) === undefined;
   const earliest = Math.min(...[...held.attestations.values()].map(timeOf));

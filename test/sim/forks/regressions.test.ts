@@ -2,6 +2,9 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { CENTRAL_ELECTION_TIMER } from "../../../sessions/index.ts";
+import { signAdminCommand } from "../../../sessions/administration/requests.ts";
+import { finalTestsOrder } from "../../../sessions/secrecy/automatic-orders.ts";
+import { keepFact } from "../../../sessions/unlogged/set.ts";
 import { keepDropped } from "../../../sessions/log/dropped.ts";
 import { GUEST_KEYS_FROM } from "../../../sim/contest/scenario.ts";
 import { plainScenario, runScenario } from "../../../sim/index.ts";
@@ -96,6 +99,46 @@ describe("simulator: faults that campaigns found", () => {
     s.until(130);
     assert.ok(s.notices.some(({ type, switched, seenBy }) => type === "fork" && switched && seenBy === member));
     assert.equal(s.describe(solution), "AC at 51 s");
+  });
+
+  it("times that a cut-off council attested still count if it returns over ten minutes after its replacement", () => {
+    const timing = { heartbeatMs: 4000, suspectMs: 10_000, deadMs: 15_000, recoveryMs: 60_000 };
+    const s = begin({ participants: 6, clusterSize: 3, councilSize: 3, durationMs: 1_200_000, timing });
+    const side = s.far.filter((node) => node !== s.leader()).slice(0, 2);
+    // Without a leader, that side has no branch that could be merged.
+    const inbound = (event) => (event.message?.kind === "vote" && s.world.now < 780e6 ? undefined : event);
+    for (const node of side) s.world.hosts[node].interceptors = [{ name: "no election", inbound }];
+    s.cutUntil(760, side);
+    s.until(30);
+    const draft = s.submit(side[0], "WA");
+    s.until(40);
+    const solution = s.submit(side[0]);
+    s.until(750);
+    assert.ok(s.seconds(s.ledger().history.recoveries[0].at) < 150);
+    s.until(820);
+    assert.deepEqual([s.describe(draft), s.describe(solution)], ["WA at 31 s", "AC at 41 s"]);
+  });
+
+  it("final tests that a sage signed just before it left its branch wait for that branch's extension", () => {
+    const s = begin({ finalTests: true, durationMs: 80_000, timing: TIMING });
+    const plannedEnd = s.end();
+    s.cutUntil(90);
+    s.submit(s.far[0]);
+    s.until(70);
+    s.submit(s.far[1]);
+    s.order({ type: "extend", byMs: 5000 });
+    const inbound = (event) => (event.message?.kind === "merge" ? undefined : event);
+    for (const node of s.far) s.world.hosts[node].interceptors = [{ name: "slow merge", inbound }];
+    const hasSwitched = () => s.notices.some(({ type, seenBy }) => type === "log-replaced" && seenBy === 0);
+    while (!hasSwitched() && s.world.now < 120e6) s.world.runUntil(s.world.now + 1e5);
+    const sage = { ...s.state(), effects: [] };
+    keepFact(sage, signAdminCommand(sage, finalTestsOrder(sage, sage.live, "p0")), { isAutomatic: true });
+    s.world.runUntil(s.world.now + 3e6);
+    for (const node of s.far) s.world.hosts[node].interceptors = [];
+    s.until(170);
+    s.assertRepaired();
+    assert.equal(s.end(), plannedEnd + 5);
+    assert.ok(s.ledger().secrecy.finalRuns.size > 0);
   });
 
   it("a leader that withholds a verdict is replaced even if the council's first objections are lost", () => {
