@@ -126,3 +126,4 @@ export { forgetDetail, restoreDetail } from "./submissions/details.ts";
 export { REPAIRING } from "./repair/repair.ts";
 export type { RepairView } from "./repair/state.ts";
 export { HAND_OVER_MS_MAX, type HandOverOutcome } from "./stopping/state.ts";
+export { OTHER_SANDBOX } from "./upgrades/own-sandbox.ts";

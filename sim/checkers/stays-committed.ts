@@ -8,7 +8,7 @@
  * side did without knowing of it: those submissions are kept, but as practice. And a merged submission is judged again,
  * which in the middle of an upgrade can end in a judging error that the organizer must retry or dismiss.
  */
-import { OTHER_SANDBOX } from "../../sessions/upgrades/own-sandbox.ts";
+import { OTHER_SANDBOX } from "../../sessions/index.ts";
 import { isOverFor, isOverForAll, isPaused } from "../../src/contest/index.ts";
 import { hiddenFrom } from "../../src/ledger/administration/orders.ts";
 import type { LoggedAdminCommand } from "../../src/ledger/administration/state.ts";
@@ -250,7 +250,7 @@ function* brokenSubmissions(seen: Sightings, ledger: Ledger, isInResults: IsBind
 
 /** It never had a verdict on this branch, because too many of its evaluators had another release. */
 function isStrandedByUpgrade({ phase, verdict, noVerdictReason }: LedgerSubmission): boolean {
-  return phase === "dead-letter" && verdict === null && noVerdictReason?.startsWith(OTHER_SANDBOX) === true;
+  return phase === "dead-letter" && verdict === null && noVerdictReason.startsWith(OTHER_SANDBOX);
 }
 
 /** What the command sets, if a later command can set it again. */

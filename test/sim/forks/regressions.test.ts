@@ -24,6 +24,8 @@ const TEAM_NODES = {
 };
 const ignoreVerdicts = (event) => (["result", "verdict"].includes(event.message?.kind) ? undefined : event);
 
+const withoutMerges = (event) => (event.message?.kind === "merge" ? undefined : event);
+
 describe("simulator: faults that campaigns found", () => {
   for (const protocol of [3, 4]) {
     it(`protocol ${protocol}: a late joiner's submission survives a fork that also drops its admission`, () => {
@@ -127,8 +129,7 @@ describe("simulator: faults that campaigns found", () => {
     s.until(70);
     s.submit(s.far[1]);
     s.order({ type: "extend", byMs: 5000 });
-    const inbound = (event) => (event.message?.kind === "merge" ? undefined : event);
-    for (const node of s.far) s.world.hosts[node].interceptors = [{ name: "slow merge", inbound }];
+    for (const node of s.far) s.world.hosts[node].interceptors = [{ name: "slow merge", inbound: withoutMerges }];
     const hasSwitched = () => s.notices.some(({ type, seenBy }) => type === "log-replaced" && seenBy === 0);
     while (!hasSwitched() && s.world.now < 120e6) s.world.runUntil(s.world.now + 1e5);
     const sage = { ...s.state(), effects: [] };
