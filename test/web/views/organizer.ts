@@ -27,7 +27,7 @@ test("page: dashboard: its old path, recent activity, Enter in a dialog, and the
   await page.getByRole("spinbutton").press("Enter");
   const sent = () => stage.asked.find(({ operation }) => operation === "order")?.request;
   await eventually("the command is sent", () => sent() !== undefined);
-  assert.deepEqual(sent(), { wish: { type: "extend", byMs: -420_000 }, force: false });
+  assert.deepEqual(sent(), { wish: { type: "extend", byMs: -420_000 } });
 
   stage.emit({ type: "status", status: { ...stage.status, phase: "ended" } as never });
   assert.equal(await page.locator(".toast-text").innerText(), "The contest is over");
@@ -118,7 +118,7 @@ test("page: results: everything that blocks finalizing has a button that settles
   await page.getByRole("dialog").getByRole("button", { name: "Close without a hearing" }).click();
   const sent = () => stage.asked.find(({ operation }) => operation === "settle")?.request;
   await eventually("the command is sent", () => sent() !== undefined);
-  assert.deepEqual(sent(), { blocker: "disputes", force: false });
+  assert.deepEqual(sent(), { blocker: "disputes" });
   blockers = [];
   stage.emit({ type: "changed", what: ["blockers"] });
   await eventually("it can be finalized", async () => await finalize.isEnabled());
