@@ -24,13 +24,13 @@ for (const release of RELEASED_COMMITS) {
   test(`upgrade: a contest that ${release} started: its upgraded nodes judge a new submission`, async () => {
     using sample = releasedSample(release);
     const at = (name: string) => ["--data-dir", path.join(sample.directory, name), "--json"];
-    const nodes = [
-      start(["sage", ...at("sage"), "--web", "off"], {}, 240_000),
-      ...["ada", "bob", "cleo"].map((name) =>
-        start(["join", ...at(name), "--web", "off", "--listen", "/ip4/127.0.0.1/tcp/0"], {}, 240_000),
-      ),
-    ];
+    // Other test files start copies of the same nodes, which would connect to a sage on the sample's own port.
+    const local = ["--web", "off", "--listen", "/ip4/127.0.0.1/tcp/0"];
+    const nodes = [start(["sage", ...at("sage"), ...local], {}, 240_000)];
     try {
+      const { invite } = await lineOf(nodes[0], "ready");
+      for (const name of ["ada", "bob", "cleo"])
+        nodes.push(start(["join", invite, ...at(name), ...local], {}, 240_000));
       for (const node of nodes) await lineOf(node, "ready");
       const source = path.join(sample.directory, "wrong.py");
       await writeFile(source, "print(-1)\n");
