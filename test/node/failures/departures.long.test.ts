@@ -35,6 +35,12 @@ test("real processes: a contest outlives all its contestants, and the organizer 
   await network.settled("sage", 2);
   assert.doesNotMatch(JSON.stringify(lastVerdict()?.["voters"]), new RegExp(eve));
 
+  // The sage cannot confirm a verdict whose source is only on machines that have crashed.
+  await eventually("the sage has collected both sources", async () => {
+    const { missing } = await atSage("export", "--archive", network.at("early.dikast"));
+    return missing.length === 0;
+  });
+
   // Everybody leaves, Ada right after her last submission. It counts at the time when the sage attested it.
   await Promise.all(["Bob", "Cyd", "Eve"].map((name) => network.kill(name)));
   await network.submit("Ada", "WA");
