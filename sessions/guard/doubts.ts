@@ -12,6 +12,7 @@ import type { Live, Machine } from "../state.ts";
 import {
   expectedMembers,
   hasAllReceipts,
+  mayHaveLostMostMembers,
   missingCouncil,
   openArrival,
   openRemovals,
@@ -28,7 +29,7 @@ export function doubtsAbout(m: Machine, live: Live, step: GuardedStep, since: nu
   if (isMerging(m, live)) doubts.push({ type: "merging" });
   doubts.push(...removalDoubts(m, live));
   if (!needsAllSubmissions(step)) return [...doubts, ...ownDoubts(m, live, undefined)];
-  const cutOff = cutOffOf(m, m.now - since);
+  const cutOff = cutOffOf(m, since);
   return [...doubts, ...councilDoubts(m, live, cutOff, m.now - since), ...ownDoubts(m, live, cutOff)];
 }
 
@@ -122,16 +123,28 @@ function latelyMs({ timing }: Machine): number {
   return Math.max(HEARD_WITHIN_MS, timing.deadMs, timing.recoveryMs / 8);
 }
 
-/** Undefined unless this node is an organizer's and most members are out of its reach. */
-export function cutOffOf(m: Machine, withinMs = latelyMs(m)): AdministrationView["cutOff"] {
+/**
+ * Undefined unless this node is an organizer's and most members are out of its reach.
+ * @param since is when the guard began to ask, if it has.
+ */
+export function cutOffOf(m: Machine, since?: number): AdministrationView["cutOff"] {
   if (m.live === null || !mayOrder(m.live.ledger, m.self)) return undefined;
-  const { ledger, chain } = m.live;
-  const { attendance } = ledger;
-  const isHeard = (node: NodeId): boolean => isHeardWithin(m, node, withinMs);
-  const { councils } = chain.committed;
-  // While the council answers, the log says who is present.
-  const hasCouncil = majorityOfEach(councils, new Set(councils.flat().filter(isHeard)));
-  const members = expectedMembers(ledger);
-  const reachable = members.filter((node) => (hasCouncil ? !attendance.absent.has(node) : isHeard(node))).length;
+  const members = expectedMembers(m.live.ledger);
+  const reachable = members.filter(reachabilityOf(m, m.live, since)).length;
   return 2 * reachable < members.length ? { reachable, members: members.length } : undefined;
+}
+
+function reachabilityOf(m: Machine, live: Live, since: number | undefined): (member: NodeId) => boolean {
+  const { ledger, chain } = live;
+  const isHeard = (node: NodeId): boolean => isHeardWithin(m, node, since === undefined ? latelyMs(m) : m.now - since);
+  const { councils } = chain.committed;
+  if (!majorityOfEach(councils, new Set(councils.flat().filter(isHeard)))) return isHeard;
+  // While the council answers, the log says who is present.
+  if (since === undefined || !mayHaveLostMostMembers(ledger)) return (node) => !ledger.attendance.absent.has(node);
+  // An answer is not enough, because the link may have just come back, and the member still follows the other council.
+  return (node) => {
+    const report = m.guard.reports.get(node);
+    if (report === undefined || report.askedAt < since) return node === m.self;
+    return isInOwnLog(live, report.head) && report.unlogged !== "commands";
+  };
 }

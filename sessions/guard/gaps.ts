@@ -5,7 +5,7 @@
 import { isOverForAll } from "../../src/contest/index.ts";
 import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
 import type { Ledger } from "../../src/ledger/state.ts";
-import { type NodeId, type Seats, supports } from "../../src/model/index.ts";
+import { LIVING_MAX, type NodeId, type Seats, supports } from "../../src/model/index.ts";
 import type { SeatChange } from "../../src/model/messages/authority.ts";
 import type { Live, Machine } from "../state.ts";
 
@@ -45,6 +45,16 @@ export function openGaps(m: Machine): readonly Gap[] {
 export function expectedMembers({ maps, attendance, excluded }: Ledger): readonly NodeId[] {
   const hasLeft = (node: NodeId): boolean => attendance.departed.has(node) && maps.members.get(node)?.role === "juror";
   return [...maps.members.keys()].filter((node) => !excluded.has(node) && !hasLeft(node));
+}
+
+/**
+ * A council can record fewer than half of the members as absent. So if a quarter are, it may be cut off together with
+ * this machine, and the others may have replaced it. A contest that is too large to ask relies on the log.
+ */
+export function mayHaveLostMostMembers(ledger: Ledger): boolean {
+  const members = expectedMembers(ledger);
+  const absent = members.filter((node) => ledger.attendance.absent.has(node));
+  return members.length <= LIVING_MAX && 4 * absent.length >= members.length;
 }
 
 /** After a rush at the end, the last receipts are logged within this time. */

@@ -9,7 +9,7 @@ import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
 import { awaitingReceipt, holdsEarlierTime } from "../submissions/attesting.ts";
 import { holdsDroppedFacts } from "../unlogged/branches.ts";
-import { lastTakeover, openArrival, openGaps } from "./gaps.ts";
+import { lastTakeover, mayHaveLostMostMembers, openArrival, openGaps } from "./gaps.ts";
 import { unloggedOf } from "../unlogged/set.ts";
 
 type Report = BodyOf<"sync-report">;
@@ -55,10 +55,14 @@ function followsSince(m: Machine): Report["followsSince"] {
 }
 
 export function onSyncReport(m: Machine, live: Live, report: Report, signer: NodeId): Validity {
-  const isWitness = live.ledger.maps.members.has(signer) && openGaps(m).length > 0;
+  const isWitness = live.ledger.maps.members.has(signer) && (openGaps(m).length > 0 || isAskingMembers(m, live));
   if (m.joining.seats?.wasSage(signer) !== true && !isWitness) return ignore("not-asked");
   m.guard.reports.set(signer, report);
   return ACCEPT;
+}
+
+function isAskingMembers(m: Machine, { ledger }: Live): boolean {
+  return m.joining.seats?.isHolder(m.self) === true && mayHaveLostMostMembers(ledger);
 }
 
 /** A contest from before protocol 6 may have nodes that send no reports, so the answer to a greeting stands for one. */

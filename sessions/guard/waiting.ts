@@ -6,6 +6,7 @@ import { notify, setTimer } from "../effects.ts";
 import { greet } from "../liveness/greeting.ts";
 import type { Live, Machine } from "../state.ts";
 import { doubtsAbout } from "./doubts.ts";
+import { expectedMembers, mayHaveLostMostMembers } from "./gaps.ts";
 import { otherOrganizers, requestReports } from "./reports.ts";
 import type { WaitingStep } from "./state.ts";
 import { askWitnesses, checkWitnesses } from "./restored.ts";
@@ -36,6 +37,7 @@ export function ask(m: Machine, live: Live, doubts: readonly Doubt[] = []): void
   requestReports(m, live, otherOrganizers(m));
   greet(m, live, live.chain.committed.councils.flat());
   askWitnesses(m, live);
+  if (mayHaveLostMostMembers(live.ledger)) requestReports(m, live, expectedMembers(live.ledger));
   // The council may be dead although most members are there.
   if (doubts.some(({ type }) => type === "members"))
     greet(m, live, [...live.ledger.maps.members.keys()].slice(0, LIVING_MAX));

@@ -80,6 +80,13 @@ export const GUARD_MUTANTS: readonly (readonly [string, string, string, string, 
     "",
   ],
   [
+    "attendance-believed",
+    "a sage that is cut off with the council finalizes, although most members have replaced that council",
+    "sessions/guard/doubts.ts",
+    "since === undefined || !mayHaveLostMostMembers(ledger)",
+    "true",
+  ],
+  [
     "silent-council-ignored",
     "a finalization is queued for the takeover from a silent council",
     "sessions/guard/doubts.ts",

@@ -27,6 +27,7 @@ const ONLY_ORGANIZED = new Set([
   "standby-believes-copy",
   "removal-frees-final-tests",
   "replaced-council-forgotten",
+  "attendance-believed",
   "lock-out-ends-removal",
   "merge-gives-up",
   "trusted-clock-doubted",

@@ -95,6 +95,16 @@ export const CASES = {
       safetyMs: 70_000,
     }),
   ],
+  "attendance-believed": [
+    "guardedSteps",
+    outage({
+      sages: 1,
+      faults: [{ type: "isolate-sages", atMs: 5000, seats: 1, members: 2, withCouncil: true, forMs: 60_000 }],
+      workload: [1, 2, 3, 4, 5, 6].map((node) => submission(node, 8000)),
+      agenda: { ...agendaOf(), closesMs: 50_000 },
+      safetyMs: 70_000,
+    }),
+  ],
   "overturned-stands": ["disputes", usual],
   "jury-of-its-own-case": ["disputes", usual],
   "barred-counts": ["quarantine", usual],
