@@ -22,6 +22,7 @@ import { Bans } from "./bans.ts";
 const NAME = "14-lots";
 
 const MOVE_AFTER_MS = 60_000;
+const ATTENDANCE_ENTRIES: ReadonlySet<string> = new Set(["absence", "departure", "presence", "team-seat"]);
 
 export const lots: CheckerMaker = ({ contest, isHonest, model }) => {
   if (!hasLots(contest.scenario)) return { name: NAME, kinds: [] };
@@ -140,7 +141,10 @@ export const lots: CheckerMaker = ({ contest, isHonest, model }) => {
         }
       }
       for (const id of unsettled) if (model.submissions.get(id)?.settled === "verdict") unsettled.delete(id);
-      if (block.entries.some(({ type }) => ["absence", "departure", "presence", "team-seat"].includes(type))) {
+      // A reset login ends its node's mandate, which makes that node absent.
+      const commands = block.entries.flatMap((entry) => [...commandsIn(entry, block.at)]);
+      const mayEndMandate = teamNodes.length > 0 && commands.some(({ action }) => action.type === "teams");
+      if (mayEndMandate || block.entries.some(({ type }) => ATTENDANCE_ENTRIES.has(type))) {
         homes.clear();
         stays.clear();
       }

@@ -66,6 +66,7 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
   /** A node that gets a seat gets all keys with it. */
   const holders = new Set<NodeId>();
   const frozen = new Set<Hash>();
+  const merged = new Set<Hash>();
   const unkeyedDigests = new Set<string>();
   const commands = new Set<Hash>();
   const lastSetAt = new Map<string, number>();
@@ -199,8 +200,13 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
           if (command.by !== removedMachine || isConfirmation(entry)) onOrder(command, index);
         if (removesMachine(entry))
           removedMachine = scenario.removal && contest.keys.signer(scenario.removal.removed).id;
-        for (const { submission, sealed } of mergedReceiptsIn(entry)) if (sealed === true) frozen.add(submission);
-        if (entry.type === "receipt" && freezeFrom !== null && entry.at >= freezeFrom) frozen.add(entry.submission);
+        for (const { submission, sealed } of mergedReceiptsIn(entry)) {
+          merged.add(submission);
+          if (sealed === true) frozen.add(submission);
+        }
+        // A receipt that follows the merged one is void, and its later time does not count.
+        const isNewReceipt = entry.type === "receipt" && !merged.has(entry.submission);
+        if (isNewReceipt && freezeFrom !== null && entry.at >= freezeFrom) frozen.add(entry.submission);
         for (const certificate of certificatesIn(entry)) onVerdict(certificate, index);
       }
       blocks = index + 1;

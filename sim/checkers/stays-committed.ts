@@ -199,7 +199,10 @@ function* brokenTimeline(seen: Sightings, ledger: Ledger, isBinding: IsBinding):
   const missedResume = ledger.administration.merges.some((merge) =>
     merge.commands.some(({ action, at }) => action.type === "resume" && at < lastAt && lastAt <= merge.at),
   );
-  const mayEndLater = endedTwice || wasRefused || missedResume || countOf("resume") > (timeline.pauses?.length ?? 0);
+  // And for one from a side that signed its own member list, with a later start.
+  const mayHaveStartedTwice = ledger.administration.merges.some(({ fork }) => fork === 0);
+  const hasExtraResume = countOf("resume") > (timeline.pauses?.length ?? 0);
+  const mayEndLater = endedTwice || wasRefused || missedResume || mayHaveStartedTwice || hasExtraResume;
   const mostMs = mayEndLater ? Math.max(durationMs, lastAt - timeline.startsAt + addedMs) : durationMs;
   if (timeline.durationMs < durationMs || timeline.durationMs > mostMs)
     yield `the contest lasts ${timeline.durationMs} ms instead of ${durationMs}`;

@@ -27,9 +27,11 @@ export function* wrongFreeze(ledger: Ledger, from: number | null, now: number): 
     yield "the scheduled freeze is missing";
   // The other side of a fork may have reached the scheduled freeze by its own timeline.
   if (from === null || (freezeMs !== null && ledger.administration.merges.length > 0)) return;
+  // A command from a branch that started earlier is merged at this branch's start.
+  const commandAt = Math.max(from, startsAt);
   // A removed machine's freeze stays although its command is held, because that room's verdicts were hidden.
   const held = ledger.administration.merges.flatMap((merge) => merge.held);
-  if (held.some(({ order }) => order.action.type === "freeze" && order.at === from)) return;
+  if (held.some(({ order }) => order.action.type === "freeze" && order.at === commandAt)) return;
   // An earlier end may move the scheduled freeze into the past only if a manual freeze has hidden that time.
   const isCovered = freezeMs !== null && new ContestClock(manifest, startsAt, commands).leftMs(from) <= freezeMs;
   const movedAt = commands.findLast(({ action }) => action.type === "extend")?.at ?? 0;
@@ -41,6 +43,6 @@ export function* wrongFreeze(ledger: Ledger, from: number | null, now: number): 
     freezeMs !== null && new ContestClock(manifest, startsAt, commands.slice(0, count)).leftMs(from) <= freezeMs;
   if (commands.some(({ at }, index) => at === from && isReachedAfter(index + 1))) return;
   const lastLift = switches.findLastIndex(({ action }) => action.type === "unfreeze");
-  if (!switches.slice(lastLift + 1).some(({ at }) => at === from) && !isScheduled(from))
+  if (!switches.slice(lastLift + 1).some(({ at }) => at === commandAt) && !isScheduled(from))
     yield "the freeze begins at a time that neither the schedule nor a command gives";
 }
