@@ -177,7 +177,7 @@ export const COMMANDS: Readonly<Record<OrganizerStep, Chooser>> = {
     })),
   finalize: ({ scenario, ledger, random }) => ({
     type: "finalize",
-    ...(lacksOnlyRejudging(ledger) ? { skipConfirmations: true } : {}),
+    ...(lacksOnlyRejudging(scenario, ledger) ? { skipConfirmations: true } : {}),
     ...(isSecretLevel(scenario) && random.chance(0.3) ? { withholdKeys: true } : {}),
   }),
   "publish-keys": () => ({ type: "publish-keys" }),
@@ -189,8 +189,10 @@ export const COMMANDS: Readonly<Record<OrganizerStep, Chooser>> = {
   reclaim: () => ({ type: "reclaim", addresses: [] }),
 };
 
-/** This organizer accepts verdicts on old tests, but never an unconfirmed one. */
-function lacksOnlyRejudging(ledger: Ledger): boolean {
+/** This organizer accepts verdicts on old tests, but never one that a sage has yet to confirm. */
+function lacksOnlyRejudging({ reruns }: Scenario, ledger: Ledger): boolean {
   if (missedByRejudgings(ledger).length === 0) return false;
+  // The sages of such a scenario confirm nothing.
+  if (reruns !== undefined) return true;
   return ![...ledger.submissions.values()].some((each) => awaitsConfirmation(ledger, each));
 }

@@ -56,6 +56,8 @@ const TRIES_MAX = 16;
 const REUNION_MS = 10_000;
 /** Less than the smallest error of a wrong clock. */
 const WATCH_ERROR_MS = 10_000;
+/** A machine that continued from its last block is behind by its downtime, which the organizer accepts. */
+const LOST_TIME_MS_MAX = 60_000;
 const LOGIN_KEYS_FROM = 2 * GUEST_KEYS_FROM;
 export const SEAT_STEPS: ReadonlySet<string> = new Set(["transfer", "give-back", "reclaim"]);
 
@@ -262,7 +264,8 @@ export class Organizer {
     const { mishap, faults, safetyMs } = this.#at.scenario;
     const { world } = this.#at;
     if (mishap?.type !== "wrong-clock" || faults.length === 0 || world.now < (safetyMs + REUNION_MS) * 1000) return;
-    if (Math.abs(state.now - contestTime(world.now)) > WATCH_ERROR_MS) return;
+    const aheadMs = state.now - contestTime(world.now);
+    if (aheadMs > WATCH_ERROR_MS || aheadMs < -LOST_TIME_MS_MAX) return;
     world.after(0, () => world.command(node, { type: "trust-clock", clock: "contest" } as ParticipantCommand));
   }
 

@@ -26,6 +26,8 @@ const CLOCK_ERRORS_MS = [20_000, 900_000, 3_600_000, 86_400_000];
 const SPARE = 1;
 /** Every node is switched on by then. */
 const REGISTERING_MS = 320;
+/** Until the sages have compared their clocks or a node has registered, nothing shows which clock is wrong. */
+const COMPARED_MS = 1500;
 /** A new standby has caught up after this long. */
 const CATCH_UP_MS = 5000;
 /** From the decision to end the contest until the keys are published, if there are no final tests. */
@@ -116,6 +118,7 @@ function drawMishap(type: Mishap["type"], hit: Pick<Mishap, "atMs" | "victim">, 
       return {
         type,
         ...hit,
+        atMs: Math.max(hit.atMs, COMPARED_MS),
         byMs: random.pick([-1, 1]) * random.pick(CLOCK_ERRORS_MS),
         downMs: random.pick([null, downMs]),
       };
