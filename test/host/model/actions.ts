@@ -177,6 +177,12 @@ const OF_CONTEST = {
       await writeFile(file, ROSTER.join("\n"));
       await world.run(contest, "roster", "import", file);
       contest.hasRoster = true;
+      if (!isRunning(contest)) return;
+      // Just after the start there may be no leader yet who could log the admissions.
+      await until("the pupils are in the contest", async () => {
+        const { teams } = await world.teacher.ask(contest.id, "team-times");
+        return Object.keys(PASSWORDS).every((user) => teams.some(({ displayName }) => displayName === user));
+      });
     },
   },
   start: {
