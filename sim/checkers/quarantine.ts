@@ -13,7 +13,7 @@ interface Resting {
   /** The block that assigned the task. */
   readonly assigned: number;
   readonly submitter: NodeId;
-  readonly statement: Pick<Statement, "session" | "cluster">;
+  readonly statement: Pick<Statement, "submission" | "attempt" | "session" | "cluster">;
   readonly voters: readonly NodeId[];
 }
 
@@ -25,6 +25,8 @@ export const quarantine: CheckerMaker = ({ contest, isHonest, maps, model }) => 
   const folding = new Map<number, number>();
   /** The block that assigned each attempt. */
   const assignedAt = new Map<string, number>();
+  /** The block that settled each attempt. An earlier certificate was void, because the fold had found it short. */
+  const settledAt = new Map<string, number>();
   const isPeaceful =
     Object.keys(scenario.evaluatorRoles).length === 0 &&
     Object.keys(scenario.liars).length === 0 &&
@@ -55,6 +57,10 @@ export const quarantine: CheckerMaker = ({ contest, isHonest, maps, model }) => 
     noticed(host, notice) {
       if (!isHonest(host.index)) return;
       if (notice.type === "block-committed") folding.set(host.index, notice.index);
+      if (notice.type === "verdict-settled") {
+        const verdict = contest.stateOf(host)?.live?.ledger.submissions.get(notice.submission)?.verdict;
+        if (verdict != null) settledAt.set(`${notice.submission}/${verdict.statement.attempt}`, verdict.block);
+      }
       if (notice.type !== "quarantined" && notice.type !== "released" && notice.type !== "excluded") return;
       if (isPeaceful) throw new Violation(NAME, `no node lies, but one is ${notice.type}`);
       // Blocks may be folded several at a time: an exclusion is no later than the last of them.
@@ -71,6 +77,7 @@ export const quarantine: CheckerMaker = ({ contest, isHonest, maps, model }) => 
     },
     settled() {
       for (const { index, assigned, submitter, statement, voters } of rests) {
+        if (index < (settledAt.get(`${statement.submission}/${statement.attempt}`) ?? index)) continue;
         const clusters = maps.clustersOf(statement.session, statement.cluster);
         const stands = clusters.some((cluster) => {
           const free = cluster.filter((node) => node !== submitter && !isBarred(node, assigned, index));
