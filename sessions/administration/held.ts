@@ -1,5 +1,5 @@
 /** The organizer confirms or discards the commands that a removed machine gave on a losing branch. */
-import { undecidedIn } from "../../src/ledger/merge/state.ts";
+import { type HeldCommand, undecidedIn } from "../../src/ledger/merge/state.ts";
 import type { Hash, SignedMessage } from "../../src/model/index.ts";
 import { type Decision, MERGE_KIND } from "../../src/model/messages/merge.ts";
 import { signed } from "../effects.ts";
@@ -9,11 +9,23 @@ import { type Failed, faulty } from "./faults.ts";
 /** A decision merges the command once more, on this machine's authority. Undefined if no such command is held. */
 export function signDecision(m: Machine, live: Live, command: Hash, decision: Decision): SignedMessage | undefined {
   for (const merge of live.ledger.administration.merges) {
-    const fact = undecidedIn(merge).find(({ order }) => order.id === command)?.fact;
-    if (fact !== undefined)
-      return signed(m, MERGE_KIND, { fork: merge.fork, at: m.now, part: 0, frozenFrom: null, facts: [fact], decision });
+    const facts = decidedTogether(undecidedIn(merge), command).map(({ fact }) => fact);
+    if (facts.length > 0)
+      return signed(m, MERGE_KIND, { fork: merge.fork, at: m.now, part: 0, frozenFrom: null, facts, decision });
   }
   return undefined;
+}
+
+/**
+ * A pause takes its `resume` along. Confirmed alone, it would reopen a contest that has ended, and the practice
+ * submissions since then would count for good.
+ */
+function decidedTogether(held: readonly HeldCommand[], command: Hash): readonly HeldCommand[] {
+  const named = held.find(({ order }) => order.id === command);
+  if (named === undefined) return [];
+  if (named.order.action.type !== "pause") return [named];
+  const resume = held.find(({ order }) => order.action.type === "resume" && order.at >= named.order.at);
+  return resume === undefined ? [named] : [named, resume];
 }
 
 /** Why a merged command could not be applied, if so. */

@@ -29,9 +29,17 @@ async function run(options: HeldOptions): Promise<void> {
     if (named === undefined) return list(commands, options);
     const decision = options.confirm === undefined ? "discard" : "confirm";
     const chosen = named === "all" ? commands : [byPrefix(commands, ({ id }) => id, named, "held command")];
-    for (const { id } of chosen) await api.call("decide-held", { command: id, decision });
-    if (options.json === true) printJson({ type: "decided", decision, commands: chosen.map(({ id }) => id) });
-    else print(`${counted(chosen.length, "command")} ${decision}ed`);
+    // A decision about a pause covers its `resume` too.
+    let held = commands;
+    const isHeld = (id: string): boolean => held.some((each) => each.id === id);
+    for (const { id } of chosen) {
+      if (!isHeld(id)) continue;
+      await api.call("decide-held", { command: id, decision });
+      held = (await api.call("held-commands", {})).commands;
+    }
+    const decided = commands.map(({ id }) => id).filter((id) => !isHeld(id));
+    if (options.json === true) printJson({ type: "decided", decision, commands: decided });
+    else print(`${counted(decided.length, "command")} ${decision}ed`);
   });
 }
 

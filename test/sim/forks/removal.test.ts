@@ -81,6 +81,21 @@ test("removal: the organizer confirms one held command and discards the other, a
   );
 });
 
+test("removal: a held pause is confirmed together with its resume", () => {
+  const s = cutOffStandby();
+  const end = s.end();
+  removeStandby(s);
+  const pause = s.order({ type: "pause", reason: "a power cut" }, 1);
+  s.until(s.world.now / 1e6 + 10);
+  s.order({ type: "resume" }, 1);
+  s.until(260);
+  assert.equal(heldCommandsOf(s.state()).length, 2);
+  s.command(0, { type: "decide-held", command: pause, decision: "confirm" });
+  s.until(270);
+  assert.deepEqual(heldCommandsOf(s.state()), []);
+  assert.ok(s.end() >= end + 10 && s.end() < end + 15, `it ends ${s.end() - end} s later`);
+});
+
 test("removal: a silent standby had a room of one: finalizing and unfreezing name it until that node has reported", () => {
   const s = begin(ROOMS);
   s.order({ type: "freeze" });
