@@ -311,8 +311,12 @@ function isInForce({ id, at, action }: LoggedAdminCommand, ledger: Ledger): bool
         administration.revisions.get(action.problem)?.findLast(({ sealedBundle }) => sealedBundle !== null)
           ?.sealedBundle === action.sealedBundle
       );
-    case "dismiss":
+    case "dismiss": {
+      // Like a ruling on practice, it may still have been waiting when the contest was finalized.
+      const wasWaiting = administration.finalized !== null && !administration.orders.some((each) => each.id === id);
+      if (wasWaiting && submissions.get(action.submission)?.practice === true) return true;
       return !administration.deadLetters.has(action.submission);
+    }
     case "rejudge-apply":
     case "rejudge-cancel":
       return !["judging", "judged"].includes(administration.rejudgings.get(action.rejudging)?.status ?? "");

@@ -1,6 +1,7 @@
 /** What the freeze must hide and may hide, according to the schedule and the admin commands (protocol.md §10). */
 import type { Ledger } from "../../../src/ledger/state.ts";
 import { supports } from "../../../src/model/index.ts";
+import type { LoggedCommand } from "../logged-facts.ts";
 import { commandsOf } from "./attempts.ts";
 import { ContestClock } from "./clock.ts";
 
@@ -32,15 +33,18 @@ export function* wrongFreeze(ledger: Ledger, from: number | null, now: number): 
   // A removed machine's freeze stays although its command is held, because that room's verdicts were hidden.
   const held = ledger.administration.merges.flatMap((merge) => merge.held);
   if (held.some(({ order }) => order.action.type === "freeze" && order.at === commandAt)) return;
-  // An earlier end may move the scheduled freeze into the past only if a manual freeze has hidden that time.
-  const isCovered = freezeMs !== null && new ContestClock(manifest, startsAt, commands).leftMs(from) <= freezeMs;
-  const movedAt = commands.findLast(({ action }) => action.type === "extend")?.at ?? 0;
-  const inForce = switches.findLast(({ at }) => at <= movedAt);
-  if (isCovered && isOlder) return;
-  if (isCovered && inForce?.action.type === "freeze" && inForce.at <= from) return;
-  // One command can bring the freeze on, and the next one in the same block extend the contest again.
   const isReachedAfter = (count: number): boolean =>
     freezeMs !== null && new ContestClock(manifest, startsAt, commands.slice(0, count)).leftMs(from) <= freezeMs;
+  if (isOlder && isReachedAfter(commands.length)) return;
+  // An earlier end may move the scheduled freeze into the past only if a manual freeze has hidden that time.
+  const isCoveredAt = (time: number): boolean => {
+    const inForce = switches.findLast(({ at }) => at <= time);
+    return inForce?.action.type === "freeze" && inForce.at <= from;
+  };
+  const isMovedBy = ({ action, at }: LoggedCommand, index: number): boolean =>
+    action.type === "extend" && isCoveredAt(at) && (isReachedAfter(index + 1) || isReachedAfter(commands.length));
+  if (commands.some(isMovedBy)) return;
+  // One command can bring the freeze on, and the next one in the same block extend the contest again.
   if (commands.some(({ at }, index) => at === from && isReachedAfter(index + 1))) return;
   const lastLift = switches.findLastIndex(({ action }) => action.type === "unfreeze");
   if (!switches.slice(lastLift + 1).some(({ at }) => at === commandAt) && !isScheduled(from))
