@@ -92,7 +92,9 @@ export class Referee {
     const memberList = notice.type === "roster" ? this.context.contest.stateOf(host)?.live?.basis : undefined;
     if (memberList !== undefined && supports(memberList.manifest, "standbys"))
       this.#memberLists.add(memberList.rosterHash);
-    fork.hasRecovery ||= notice.type === "recovery" || this.#memberLists.size > 1;
+    // A recovery that became durable just as its node died has no notice.
+    const knowsRecovery = this.context.contest.stateOf(host)?.live?.recovery.known != null;
+    fork.hasRecovery ||= notice.type === "recovery" || knowsRecovery || this.#memberLists.size > 1;
     if (notice.type === "block-committed") {
       this.#positions.set(host, notice);
       // A dishonest node's commit binds no one else, because it may never have published it.
