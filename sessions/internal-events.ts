@@ -171,7 +171,8 @@ function onMemberListKnown(m: Machine, live: Live): void {
 }
 
 function onNewCentralLeader(m: Machine, live: Live, certificate: LeaderCertificate, won: boolean): void {
-  if (live.leading !== null && live.leading.term < termOfCertificate(certificate)) standDown(m, live);
+  const isDeposed = live.leading !== null && live.leading.term < termOfCertificate(certificate);
+  if (isDeposed || (live.leading !== null && certificate.leader !== m.self)) standDown(m, live);
   if (won) {
     startBeating(m);
     learnLoggedLeaders(live);

@@ -316,7 +316,7 @@ export function learnCentralLeader(
 
 /** Acts on a checked certificate, received or won. Returns whether it is new. */
 export function onCentralLed(m: Machine, live: Live, certificate: LeaderCertificate, won: boolean): boolean {
-  if (live.leader !== null && termOfCertificate(certificate) <= termOfCertificate(live.leader)) return false;
+  if (!supersedesLeader(live, certificate)) return false;
   const isReelected = live.leader?.leader === certificate.leader && live.leader.session === certificate.session;
   if (!isReelected || !supports(live.basis.manifest, "leaderChecks"))
     live.distrust.tenure = termOfCertificate(certificate);
@@ -331,6 +331,14 @@ export function onCentralLed(m: Machine, live: Live, certificate: LeaderCertific
   });
   if (certificate.session === live.centralElection.session) settle(m, live, certificate, won);
   return true;
+}
+
+function supersedesLeader({ leader, ledger }: Live, certificate: LeaderCertificate): boolean {
+  if (leader === null) return true;
+  const term = termOfCertificate(certificate);
+  if (term !== termOfCertificate(leader)) return term > termOfCertificate(leader);
+  // A council and the one that replaced it can each elect a leader for the same term. The log decides between them.
+  return ledger.term === term && ledger.central?.leader === certificate.leader && leader.leader !== certificate.leader;
 }
 
 function settle(m: Machine, live: Live, certificate: LeaderCertificate, won: boolean): void {

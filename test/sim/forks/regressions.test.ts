@@ -84,6 +84,22 @@ describe("simulator: faults that campaigns found", () => {
     assert.equal(runScenario(scenario).failure, undefined);
   });
 
+  it("both sides elect a leader for the same term, and only one commits: all follow the log's leader", () => {
+    const s = begin({ participants: 8, councilSize: 3, timing: { ...TIMING, recoveryMs: 40_000 } });
+    const first = s.leader();
+    const side = [...s.far, ...s.near.slice(1)].filter((node) => node !== first);
+    const hasElected = () => side.some((node) => s.state(node).live.leader.round > 0);
+    const isLost = (kind) => hasElected() && ["ack", "vote-request"].includes(kind);
+    const inbound = (event) => (isLost(event.message?.kind) ? undefined : event);
+    for (const node of side) s.world.hosts[node].interceptors = [{ name: "one election, no commit", inbound }];
+    s.cutUntil(100, side);
+    s.until(99);
+    const [theirs, ours] = [side[0], 0].map((node) => s.state(node).live.leader);
+    assert.deepEqual([theirs.round === ours.round, theirs.leader === ours.leader], [true, false]);
+    s.until(130);
+    for (const node of side) assert.equal(s.state(node).live.leader.leader, s.state().live.leader.leader);
+  });
+
   it("a time that only the losing branch's council attested still counts", () => {
     const s = begin({ participants: 8, councilSize: 3, timing: { ...TIMING, recoveryMs: 40_000 } });
     const [replaced, member, last] = s.far;
