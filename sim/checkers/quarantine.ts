@@ -5,6 +5,7 @@
 import { type Block, DISPUTE_PANEL, type NodeId, type Statement } from "../../src/model/index.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 import { Bans } from "./bans.ts";
+import { commandsIn } from "./logged-facts.ts";
 
 const NAME = "9-quarantine";
 
@@ -35,6 +36,8 @@ export const quarantine: CheckerMaker = ({ contest, isHonest, maps, model }) => 
     !scenario.faults.some(({ type }) => type === "wipe");
   /** The block of each ban. It also concerns tasks that were assigned before. */
   const bannedAt = new Bans(contest);
+  /** The block of each merged ban. It may be held, so it only counts towards a cluster with too few members. */
+  const mergedBans = new Map<NodeId, number>();
   const isBarred = (node: NodeId, assigned: number, settled: number): boolean =>
     (bannedAt.get(node) ?? settled) < settled ||
     (suspended.get(node) ?? []).some(({ from, until }) => from < assigned && settled < until);
@@ -43,6 +46,9 @@ export const quarantine: CheckerMaker = ({ contest, isHonest, maps, model }) => 
     for (const entry of block.entries) {
       if (entry.type === "assignment") assignedAt.set(`${entry.submission}/${entry.attempt}`, index);
       bannedAt.see(entry, block);
+      for (const { action } of entry.type === "merge" ? commandsIn(entry, block.at) : [])
+        if (action.type === "disqualify" && action.out && !mergedBans.has(action.node))
+          mergedBans.set(action.node, index);
       if (entry.type !== "verdict" || entry.certificate.statement.cluster >= DISPUTE_PANEL) continue;
       const { statement, votes } = entry.certificate;
       const known = model.submissions.get(statement.submission);
@@ -82,7 +88,8 @@ export const quarantine: CheckerMaker = ({ contest, isHonest, maps, model }) => 
         const stands = clusters.some((cluster) => {
           const free = cluster.filter((node) => node !== submitter && !isBarred(node, assigned, index));
           const counted = voters.filter((voter) => free.includes(voter));
-          return free.length * 2 <= cluster.length || counted.length * 2 > cluster.length;
+          const surelyFree = free.filter((node) => (mergedBans.get(node) ?? index) >= index);
+          return surelyFree.length * 2 <= cluster.length || counted.length * 2 > cluster.length;
         });
         if (!stands) throw new Violation(NAME, `block ${index} counts results of nodes that were suspended`);
       }
