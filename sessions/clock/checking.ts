@@ -77,7 +77,11 @@ export function checkClockAtStart(m: Machine): void {
 /** A member follows its peers. Before it acts as a sage, it compares its clock as a sage does. */
 export function onSeatsChanged(m: Machine): void {
   const { clock } = m;
-  if (clock.isSage === holdsSeat(m)) return;
+  if (clock.isSage === holdsSeat(m)) {
+    // Until it has compared its clock with a new standby's, a restart of that one with a wrong clock would be a tie.
+    if (clock.isSage && clock.check !== null) askTime(m, otherSages(m));
+    return;
+  }
   clock.isSage = !clock.isSage;
   const earliestMs = clock.check?.earliestMs ?? clock.targetMs;
   if (clock.isSage) beginCheck(m, { earliestMs, confirmedMs: null }, true);

@@ -5,6 +5,24 @@ import { ContestWorld, EPOCH_MS, idealKeys, plainScenario } from "../../../sim/i
 
 const HOUR = 3_600_000;
 
+test("clocks: a sage compares its clock with a new standby's at once", () => {
+  for (const seed of [1, 2, 3, 4, 5, 6]) {
+    const scenario = plainScenario({
+      seed,
+      sages: 2,
+      participants: 0,
+      joining: "sages",
+      appointed: { 1: "standby" },
+      agenda: { steps: [], requests: [], closesMs: null },
+      mishap: { type: "wrong-clock", victim: 1, atMs: 1500, byMs: HOUR, downMs: 3000 },
+    });
+    const contest = new ContestWorld(scenario, idealKeys(seed), true);
+    contest.begin();
+    contest.world.runUntil(1e6);
+    assert.equal(contest.stateOf(contest.world.hosts[0]).clock.check, null, `seed ${seed}`);
+  }
+});
+
 for (const byMs of [HOUR, -HOUR]) {
   test(`clocks: a standby restarts ${byMs} ms off during the opening: the registered nodes break the tie`, () => {
     // The ids decide which sage gives way in a tie, and these seeds have both orders.
