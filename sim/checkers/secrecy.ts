@@ -205,8 +205,11 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
           if (sealed === true) frozen.add(submission);
         }
         // A receipt that follows the merged one is void, and its later time does not count.
-        const isNewReceipt = entry.type === "receipt" && !merged.has(entry.submission);
-        if (isNewReceipt && freezeFrom !== null && entry.at >= freezeFrom) frozen.add(entry.submission);
+        if (entry.type === "receipt" && !merged.has(entry.submission)) {
+          // Otherwise a second receipt follows a void one, for example from a pause.
+          frozen.delete(entry.submission);
+          if (freezeFrom !== null && entry.at >= freezeFrom) frozen.add(entry.submission);
+        }
         for (const certificate of certificatesIn(entry)) onVerdict(certificate, index);
       }
       blocks = index + 1;
