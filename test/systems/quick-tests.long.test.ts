@@ -27,7 +27,7 @@ const PORTABLE = [
   "sandbox/wasm/{evaluator/confinement,interpreter/interaction,interpreter/native-code,packages,solutions}",
   "sandbox/wasm/{javascript/engine,javascript/inspect,python/engine,runner/crafted}",
   "servers/integrations/node",
-  "setup/whole-packages",
+  "setup/{dropped,editor,replace-tests,whole-packages}",
   "site/publish",
   "web/guest-client/live",
 ];
