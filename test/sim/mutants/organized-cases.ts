@@ -145,9 +145,9 @@ export const CASES = {
       joining: "sages",
       appointed: { 1: "standby" },
       guests: [{ comesMs: 0, enrolled: true, submissions: [] }],
-      // The standby goes before the two have compared their clocks.
-      faults: [{ type: "crash", atMs: 600, node: 1, downMs: 25_000 }],
-      mishap: { type: "wrong-clock", victim: 0, atMs: 3000, byMs: -3_600_000, downMs: null },
+      // The laptop restarts while the standby is down, so neither clock is confirmed when they meet again.
+      faults: [{ type: "crash", atMs: 5000, node: 1, downMs: 25_000 }],
+      mishap: { type: "wrong-clock", victim: 0, atMs: 20_000, byMs: -3_600_000, downMs: 200 },
       agenda: { ...agendaOf(), closesMs: 30_000 },
     }),
   ],
