@@ -7,7 +7,16 @@ import { begin } from "./script.ts";
 for (const shower of ["the standby", "a node that outlives it"]) {
   test(`clean stops: the council moves to another room, and ${shower} shows the old one's log: its times count`, () => {
     const timing = { heartbeatMs: 1000, suspectMs: 3000, deadMs: 7500, recoveryMs: 30_000 };
-    const s = begin({ ...ROOMS, participants: 5, councilSize: 3, durationMs: 900_000, sessionMs: 40_000, timing });
+    // With this seed, the times count only if the sage's council is believed.
+    const s = begin({
+      ...ROOMS,
+      seed: 3,
+      participants: 5,
+      councilSize: 3,
+      durationMs: 900_000,
+      sessionMs: 40_000,
+      timing,
+    });
     const [first, staying] = s.near.slice(1);
     stopCleanly(s, [0, first]);
     stopCleanly(s, s.far);
