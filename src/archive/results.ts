@@ -28,7 +28,7 @@ import { type AuditedArchive, auditArchive, auditDirectory, type AuditOptions } 
 import { caveatText } from "./caveat-text.ts";
 import { type Spreadsheet, spreadsheetOf } from "./spreadsheet.ts";
 import { loginKeysOf, type RosterRow } from "../contest/roster/index.ts";
-import { resultsIn } from "../ledger/grading.ts";
+import { resultsIn } from "../contest/results/index.ts";
 import { bookOf, GRADES_FILE, isPseudonym, personBehind, readRegistry } from "../node/classes/index.ts";
 import { asGeneratedPassword } from "../model/login.ts";
 

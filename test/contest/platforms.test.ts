@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { bookOfContest, gradeSheet, isDue, platformSheet } from "../../src/contest/grades/index.ts";
-import { resultsIn } from "../../src/ledger/grading.ts";
+import { resultsIn } from "../../src/contest/results/index.ts";
 import { Assignment } from "./grade-book/assignment.ts";
 
 const cell = (points, possible, ...flags) => ({ points, possible, flags });

@@ -20,7 +20,8 @@ import {
   isDue,
   weightedTotal,
 } from "../../contest/grades/index.ts";
-import { boardFrom, isOnTime, resultsIn } from "../../ledger/grading.ts";
+import { boardFrom, isOnTime } from "../../ledger/grading.ts";
+import { resultsIn } from "../../contest/results/index.ts";
 import type { SavedGrades } from "../../node/classes/index.ts";
 import { RETIRED, type TeamRecord } from "../../node/roster/index.ts";
 import type { OwnGrade } from "../views/index.ts";

@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { RandomStream } from "../../../sim/engine/random.ts";
 import { contestGradesOf, decisionKey, gradeBookOf } from "../../../src/contest/grades/index.ts";
 import { caveatsOf } from "../../../src/ledger/administration/caveats.ts";
-import { resultsIn } from "../../../src/ledger/grading.ts";
+import { resultsIn } from "../../../src/contest/results/index.ts";
 import { Assignment, PROBLEMS, PUPILS } from "./assignment.ts";
 
 const SEEDS = Number(process.env.GRADE_SEEDS ?? 12);

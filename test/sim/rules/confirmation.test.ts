@@ -5,7 +5,7 @@ import { disputesOf } from "../../../sessions/disputes/command.ts";
 import { checkVerdict, confirmationProgress, submissionOf } from "../../../sessions/index.ts";
 import { claimOf } from "../../../sim/index.ts";
 import { applyConfirmation } from "../../../src/ledger/confirmation/fold.ts";
-import { resultsIn } from "../../../src/ledger/grading.ts";
+import { resultsIn } from "../../../src/contest/results/index.ts";
 import { certificatesIn } from "../../../src/model/messages/confirmation.ts";
 import { begin } from "../forks/script.ts";
 import { finalize, lie, range, rerunsAt, verdictOf, wait } from "./liars.ts";
