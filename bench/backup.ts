@@ -11,7 +11,7 @@ import { Readable } from "node:stream";
 import { chooseBackupFolder, refreshBackup } from "../src/host/backup/folder.ts";
 import { backupAt, generationsIn } from "../src/host/backup/read.ts";
 import { keyOf } from "../src/host/key.ts";
-import { type ContestId, hashOfText, STORED } from "../src/model/index.ts";
+import { type ContestId, hashOfText, STORED } from "../protocol/model/index.ts";
 import { BundleFiles } from "../src/node/bundles/index.ts";
 import { saveMembership } from "../src/node/config/index.ts";
 import { LOG_KEYS, MACHINE, openStore } from "../src/node/store/index.ts";

@@ -9,7 +9,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { createWasmSandbox } from "../sandbox/index.ts";
-import { readPackage } from "../src/packages/index.ts";
+import { readPackage } from "../problems/packages/index.ts";
 import { writeTree } from "../test/support/trees.ts";
 import { median } from "./support/statistics.ts";
 

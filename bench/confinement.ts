@@ -10,8 +10,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createWasmSandbox } from "../sandbox/wasm/evaluator/index.ts";
-import { readPackage } from "../src/packages/index.ts";
-import { confinement } from "../src/platform/index.ts";
+import { readPackage } from "../problems/packages/index.ts";
+import { confinement } from "../system/platform/index.ts";
 import { processorMs } from "./support/processes.ts";
 import { median } from "./support/statistics.ts";
 

@@ -16,7 +16,7 @@ import { dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { createWasmSandbox, type RunTask, type StressProgram } from "../sandbox/index.ts";
 import { explainRun, questionOf } from "../sandbox/judging/index.ts";
-import type { Language } from "../src/model/language.ts";
+import type { Language } from "../protocol/model/language.ts";
 import { median, round3 } from "./support/statistics.ts";
 
 const [part, folder = "."] = process.argv.slice(2);

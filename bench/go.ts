@@ -13,7 +13,7 @@ import { buildPack, openPack, recipeOf } from "../sandbox/packs/index.ts";
 import { GO } from "../sandbox/wasm/go/index.ts";
 import { COST_PER_VIRTUAL_MS } from "../sandbox/wasm/meter/index.ts";
 import type { ProgramOf } from "../sandbox/wasm/runner/index.ts";
-import { readPackage } from "../src/packages/index.ts";
+import { readPackage } from "../problems/packages/index.ts";
 import { corpus, medianAndRange, medianAndWorst, row, runNative } from "./support/interpreter-bench.ts";
 import { GO_WORK, openNativeGo } from "./support/native-go.ts";
 import { fastestRuns, median } from "./support/statistics.ts";

@@ -9,7 +9,7 @@
 import { statusOf } from "../sessions/index.ts";
 import { ContestWorld, plainScenario, type Scenario } from "../sim/index.ts";
 import { quantile } from "../sim/statistics/intervals.ts";
-import { nobleSigner, nobleVerifier, type Signer, type Verifier } from "../src/model/index.ts";
+import { nobleSigner, nobleVerifier, type Signer, type Verifier } from "../protocol/model/index.ts";
 import { fastSigner, fastVerifier, hasNativeCrypto } from "../src/node/identity/index.ts";
 import { secretKeyFor } from "../test/support/keys.ts";
 import { type Life, recordLife, relive, type Relived } from "./simulator/life.ts";

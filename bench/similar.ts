@@ -1,7 +1,7 @@
 /** `node bench/similar.ts [SOLUTIONS]`: the memory and time of ranking that many solutions of one problem. */
 import { globSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { rankSolutions, REPORT_PAIRS_MAX, type Solution } from "../src/similarity/index.ts";
+import { rankSolutions, REPORT_PAIRS_MAX, type Solution } from "../problems/similarity/index.ts";
 
 const LIMIT_MIB = 1024;
 

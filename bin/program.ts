@@ -1,7 +1,7 @@
 /** Parses the command line and runs the command. Both `main.ts` and the commands' bundles start here. */
 import process from "node:process";
 import { CommanderError } from "commander";
-import { unblockTerminal } from "../src/platform/index.ts";
+import { unblockTerminal } from "../system/platform/index.ts";
 import { createProgram, loadCommands } from "./commands/index.ts";
 import { keepBackupAfter } from "./support/keep-backup.ts";
 import { withCommandFirst } from "./support/leading-options.ts";

@@ -17,7 +17,7 @@ import {
   type SignedMessage,
   type Signer,
   signMessage,
-} from "../src/model/index.ts";
+} from "../protocol/model/index.ts";
 
 export interface Appointment {
   /** The recovery key or, for a takeover, also the seat's own key. */

@@ -18,7 +18,7 @@ import {
   EPOCH_SERIALS,
   type SignedMessage,
   TRANSFERS_MAX,
-} from "../src/model/index.ts";
+} from "../protocol/model/index.ts";
 import type { SageReply } from "./types.ts";
 import { sendAdmissions } from "./registration.ts";
 import { forward, isNode, type Sage, signed, store } from "./state.ts";

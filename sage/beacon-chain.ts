@@ -1,5 +1,5 @@
 /** A sage's hash chain (protocol.md §3): committed to by its tip, revealed backwards, one preimage per session. */
-import { fromHex, type Hash, hashOf } from "../src/model/index.ts";
+import { fromHex, type Hash, hashOf } from "../protocol/model/index.ts";
 
 /**
  * `chain[0]` is the tip; `chain[s + 1]` is revealed for session s, and `sha256(chain[s + 1]) = chain[s]`.

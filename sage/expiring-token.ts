@@ -4,7 +4,7 @@
  */
 import { hmac } from "@noble/hashes/hmac.js";
 import { sha256 } from "@noble/hashes/sha2.js";
-import { toHex } from "../src/model/index.ts";
+import { toHex } from "../protocol/model/index.ts";
 
 const FORM = /^([0-9a-z]{1,9})\.([0-9a-f]{32})$/;
 const DOMAIN = "dikast/1/expiring-token/";

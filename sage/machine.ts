@@ -17,7 +17,7 @@ import {
   type ValidityEffect,
   withValidityEffect,
   MemberListSpace,
-} from "../src/model/index.ts";
+} from "../protocol/model/index.ts";
 import type { SageCommand, SageConfig, SageEffect, SageEvent, SageReply } from "./types.ts";
 import { hasParticipants } from "./opening.ts";
 import {

@@ -30,7 +30,7 @@ import {
   memberListVote,
   signingDigest,
   supports,
-} from "../src/model/index.ts";
+} from "../protocol/model/index.ts";
 import { sendAdmissions } from "./registration.ts";
 import {
   type AcceptedMemberList,

@@ -1,5 +1,5 @@
 /** Whether enough people are registered to start the contest. */
-import { supports } from "../src/model/index.ts";
+import { supports } from "../protocol/model/index.ts";
 import { everybodyOf, presentOf, type Sage } from "./state.ts";
 
 /** Guests alone are enough if the sages may order and judge for them. Otherwise no one could lead the contest. */

@@ -28,9 +28,9 @@ import {
   utcText,
   supports,
   withoutJoiners,
-} from "../src/model/index.ts";
-import { mayContinue } from "../src/model/judge-profile.ts";
-import { isValidTeamProof, type TeamProof } from "../src/model/messages/mandates.ts";
+} from "../protocol/model/index.ts";
+import { mayContinue } from "../protocol/model/judge-profile.ts";
+import { isValidTeamProof, type TeamProof } from "../protocol/model/messages/mandates.ts";
 import { expiryOf } from "./expiring-token.ts";
 import {
   type Admitted,
@@ -45,8 +45,8 @@ import {
   signed,
   store,
 } from "./state.ts";
-import { statementKeyOf } from "../src/model/secrecy.ts";
-import { withholdsStatements } from "../src/model/messages/manifest.ts";
+import { statementKeyOf } from "../protocol/model/secrecy.ts";
+import { withholdsStatements } from "../protocol/model/messages/manifest.ts";
 
 export const ADMISSION_KEY_PREFIX = STORED.sageAdmission;
 export const REMOVAL_KEY_PREFIX = STORED.sageRemoval;

@@ -1,5 +1,5 @@
 /** The messages that a sage acts on, and who may send each. */
-import { isUnauthorizedStart } from "../src/ledger/certificates/member-list.ts";
+import { isUnauthorizedStart } from "../protocol/ledger/certificates/member-list.ts";
 import {
   AUTHORITIES_KIND,
   type NodeId,
@@ -12,7 +12,7 @@ import {
   isMessageKind,
   type MessageKind,
   MESSAGES,
-} from "../src/model/index.ts";
+} from "../protocol/model/index.ts";
 import { answerContest, merge, showOwn, onRegister, sendAdmissions } from "./registration.ts";
 import { learnMemberList, onPrepare, onPromise, onProposal, onVote } from "./member-list-agreement.ts";
 import { onAuthorities } from "./authority.ts";

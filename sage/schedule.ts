@@ -2,11 +2,11 @@
  * A sage's scheduled work: opening the contest, releasing keys at the start, and one reveal before each session
  * (protocol.md §2, §3).
  */
-import { revealLeadMs } from "../src/ledger/clusters/session-clock.ts";
-import { type Instant, later, supports } from "../src/model/index.ts";
+import { revealLeadMs } from "../protocol/ledger/clusters/session-clock.ts";
+import { type Instant, later, supports } from "../protocol/model/index.ts";
 import { keysMessage } from "./registration.ts";
 import { isSage, type Sage, setTimer, signed } from "./state.ts";
-import { withholdsStatements } from "../src/model/messages/manifest.ts";
+import { withholdsStatements } from "../protocol/model/messages/manifest.ts";
 
 export const OPEN_TIMER = "sage/open";
 export const REVEAL_TIMER = "sage/reveal";

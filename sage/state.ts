@@ -16,8 +16,8 @@ import type {
   BodyOf,
   MessageKind,
   MemberListSpace,
-} from "../src/model/index.ts";
-import { encodeBody, later, nextFraction, signMessage } from "../src/model/index.ts";
+} from "../protocol/model/index.ts";
+import { encodeBody, later, nextFraction, signMessage } from "../protocol/model/index.ts";
 import type { SageConfig, SageEffect, SageTiming } from "./types.ts";
 
 export interface Admitted {

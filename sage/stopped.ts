@@ -1,6 +1,6 @@
 /** Nodes that were stopped cleanly before the start. The member list has them as absent (protocol.md §2). */
-import { COUNCIL_MIN, hasFallback } from "../src/ledger/clusters/attendance.ts";
-import { type NodeId, supports } from "../src/model/index.ts";
+import { COUNCIL_MIN, hasFallback } from "../protocol/ledger/clusters/attendance.ts";
+import { type NodeId, supports } from "../protocol/model/index.ts";
 import type { Sage } from "./state.ts";
 
 export function onGoodbye(s: Sage, node: NodeId): void {

@@ -10,8 +10,8 @@ import type {
   SignedMessage,
   Signer,
   Verifier,
-} from "../src/model/index.ts";
-import type { LogHead } from "../src/model/messages/election.ts";
+} from "../protocol/model/index.ts";
+import type { LogHead } from "../protocol/model/messages/election.ts";
 
 export interface SageConfig {
   readonly signer: Signer;

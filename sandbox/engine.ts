@@ -2,9 +2,9 @@
  * Inside a sandbox: what toolchains produce and engines run. A toolchain turns sources into a `Program`; an engine
  * prepares a program once and runs it many times, each run in a fresh instance.
  */
-import type { Cause, SourceLine, StackFrame } from "../src/model/explanation.ts";
-import type { Language } from "../src/model/language.ts";
-import type { Communication, FileIo } from "../src/model/problem.ts";
+import type { Cause, SourceLine, StackFrame } from "../protocol/model/explanation.ts";
+import type { Language } from "../protocol/model/language.ts";
+import type { Communication, FileIo } from "../protocol/model/problem.ts";
 import type { Build, SourceFile, Turn } from "./sandbox.ts";
 
 /** A compiled submission, validator or interactor; plain data, so that it can cross a process border and be cached by hash. */

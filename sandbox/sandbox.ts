@@ -2,14 +2,14 @@
  * The one interface of all sandboxes: `wasm` (embedded, deterministic), `docker` (native toolchains), `fake` (a model).
  * One compliance suite (`test/compliance/sandbox`) runs against each. Contract: sandbox.md.
  */
-import type { CheckerMessage } from "../src/model/checker-messages.ts";
-import type { Explanation, StressFault } from "../src/model/explanation.ts";
-import type { JudgingPause, JudgingTurn } from "../src/model/judging-turn.ts";
-import type { Language } from "../src/model/language.ts";
-import type { LibraryFile, Problem } from "../src/model/problem.ts";
-import type { JudgeResult, Verdict } from "../src/model/verdict.ts";
+import type { CheckerMessage } from "../protocol/model/checker-messages.ts";
+import type { Explanation, StressFault } from "../protocol/model/explanation.ts";
+import type { JudgingPause, JudgingTurn } from "../protocol/model/judging-turn.ts";
+import type { Language } from "../protocol/model/language.ts";
+import type { LibraryFile, Problem } from "../protocol/model/problem.ts";
+import type { JudgeResult, Verdict } from "../protocol/model/verdict.ts";
 import type { EarlyStop } from "./judging/early-stop.ts";
-import type { CallReport } from "../src/model/functions/call-report.ts";
+import type { CallReport } from "../protocol/model/functions/call-report.ts";
 
 /**
  * A build that explains a run and is never judged. Each knows the line of every instruction. `lines` stops at the first

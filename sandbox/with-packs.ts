@@ -1,7 +1,7 @@
 /** Adds pack languages to a sandbox. The packs go with each job, so clients of one evaluator may use different ones. */
-import { languageProfileHash } from "../src/model/judge-profile.ts";
-import { type Language, LANGUAGES } from "../src/model/language-table.ts";
-import type { Problem } from "../src/model/problem.ts";
+import { languageProfileHash } from "../protocol/model/judge-profile.ts";
+import { type Language, LANGUAGES } from "../protocol/model/language-table.ts";
+import type { Problem } from "../protocol/model/problem.ts";
 import type { JudgeProfile, PackReference, RunTask, Sandbox } from "./sandbox.ts";
 
 /** The languages that a sandbox can judge once it has their packs. */

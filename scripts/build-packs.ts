@@ -6,7 +6,7 @@ import { copyFileSync, mkdirSync } from "node:fs";
 import path from "node:path";
 import { parseArgs } from "node:util";
 import { buildPack, PACK_EXTENSION, recipeOf } from "../sandbox/packs/index.ts";
-import { PACK_LANGUAGES, type PackLanguageId } from "../src/model/language-table.ts";
+import { PACK_LANGUAGES, type PackLanguageId } from "../protocol/model/language-table.ts";
 
 const { values, positionals } = parseArgs({ options: { out: { type: "string" } }, allowPositionals: true });
 for (const language of positionals.length > 0 ? (positionals as PackLanguageId[]) : PACK_LANGUAGES) {

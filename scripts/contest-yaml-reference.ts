@@ -8,8 +8,8 @@ import {
   SECTIONS,
   type Setting,
   settingsIn,
-} from "../src/contest/settings/index.ts";
-import { formatDurationText } from "../src/model/duration-text.ts";
+} from "../protocol/contest/settings/index.ts";
+import { formatDurationText } from "../protocol/model/duration-text.ts";
 
 export const REFERENCE_FILE = path.resolve(import.meta.dirname, "..", "docs", "reference", "contest-yaml.md");
 

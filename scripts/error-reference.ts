@@ -2,7 +2,7 @@
 import { globSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { EXIT_FAILURE, EXIT_INTERRUPTED, EXIT_NOT_ACCEPTED, EXIT_USAGE } from "../bin/support/output.ts";
-import { REJECTIONS } from "../src/model/messages/registration.ts";
+import { REJECTIONS } from "../protocol/model/messages/registration.ts";
 import { FAMILIES, MEANINGS } from "./error-reference/meanings.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "..");

@@ -1,6 +1,6 @@
 /** Dispatches the commands that a person or a tool sends to its own node. */
 import { setSlots } from "./evaluation/evaluator.ts";
-import { unreachable } from "../src/model/index.ts";
+import { unreachable } from "../protocol/model/index.ts";
 import { continueJoining, withdraw } from "./joining/joining.ts";
 import type { ParticipantCommand } from "./commands.ts";
 import { noteGuestClock, trustClock } from "./clock/checking.ts";

@@ -2,10 +2,10 @@
  * Commands that a person or a tool sends to its own node, and the replies (the bodies of `reply` effects, JSON except
  * for bytes).
  */
-import type { ErrorDetails } from "../src/model/error-details.ts";
-import type { TeamProof } from "../src/model/messages/mandates.ts";
-import type { Board } from "../src/contest/index.ts";
-import type { Hash, Language, NodeId, Rejection, SignedMessage, SourceFile } from "../src/model/index.ts";
+import type { ErrorDetails } from "../protocol/model/error-details.ts";
+import type { TeamProof } from "../protocol/model/messages/mandates.ts";
+import type { Board } from "../protocol/contest/index.ts";
+import type { Hash, Language, NodeId, Rejection, SignedMessage, SourceFile } from "../protocol/model/index.ts";
 import type { HandOverOutcome } from "./stopping/state.ts";
 import type { DisputeCommand, DisputeFailure, DisputeReply } from "./disputes/commands.ts";
 import type { AdministrationCommand, AdministrationFailure, AdministrationReply } from "./administration/commands.ts";

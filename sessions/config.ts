@@ -7,12 +7,12 @@ import type {
   SignedMessage,
   Signer,
   Verifier,
-} from "../src/model/index.ts";
-import type { PlacementRule } from "../src/ledger/scheduling/scheduler.ts";
+} from "../protocol/model/index.ts";
+import type { PlacementRule } from "../protocol/ledger/scheduling/scheduler.ts";
 import type { Folding } from "./log/folding.ts";
 import type { Timing } from "./timing.ts";
-import type { KeyAgreement } from "../src/model/secrecy.ts";
-import type { LanguageProfiles } from "../src/model/judge-profile.ts";
+import type { KeyAgreement } from "../protocol/model/secrecy.ts";
+import type { LanguageProfiles } from "../protocol/model/judge-profile.ts";
 
 /**
  * - participant: registers, submits and, if the manifest says so, evaluates.

@@ -11,12 +11,12 @@ import {
   signMessage,
   type StoreWrite,
   supports,
-} from "../src/model/index.ts";
+} from "../protocol/model/index.ts";
 import type { InternalEvent, Machine, Peer } from "./state.ts";
 import type { Notice } from "./notices.ts";
 import { isStillOnItsWay } from "./large-messages.ts";
-import { isOverFor } from "../src/contest/index.ts";
-import { COVERED, mayBeBatched, mayBeCovered, PART_BYTES_MAX } from "../src/model/messages/batch.ts";
+import { isOverFor } from "../protocol/contest/index.ts";
+import { COVERED, mayBeBatched, mayBeCovered, PART_BYTES_MAX } from "../protocol/model/messages/batch.ts";
 import { addLoad, CYCLE_TIMER, cycleMs } from "./batching/load.ts";
 
 /** Signs a message with this node's key. */

@@ -1,6 +1,6 @@
 /** Drops the state that a node needs only until a submission is settled. */
 import { dropTask } from "./evaluation/coordinator.ts";
-import type { LedgerSubmission } from "../src/ledger/submission.ts";
+import type { LedgerSubmission } from "../protocol/ledger/submission.ts";
 import type { Live, Machine } from "./state.ts";
 import { settleOutbox } from "./submissions/outbox.ts";
 import { objectIfInTime } from "./submissions/last-moment.ts";

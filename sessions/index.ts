@@ -23,7 +23,7 @@ export {
   type LogError,
   type ReadAccessError,
   validateReadAccess,
-} from "../src/ledger/audit.ts";
+} from "../protocol/ledger/audit.ts";
 export { hasJumped, TIME_SOURCES_MAX } from "./clock/checking.ts";
 export { startDoubtMs } from "./clock/doubt.ts";
 export { CLOCK_TIMER, type ClockWarning } from "./clock/state.ts";
@@ -32,7 +32,7 @@ export type { CommandFailure, ParticipantCommand, ParticipantReply } from "./com
 export type { Folding, Resumed } from "./log/folding.ts";
 export type { LetterBox, NodeRole, ParticipantConfig } from "./config.ts";
 export type { DisputeCommand, DisputeFailure, DisputeReply, DisputeView } from "./disputes/commands.ts";
-export type { Outcome } from "../src/ledger/disputes/state.ts";
+export type { Outcome } from "../protocol/ledger/disputes/state.ts";
 export { unloggedOf } from "./unlogged/set.ts";
 export { isBehindAcknowledged } from "./council/validate-block.ts";
 export { CENTRAL_ELECTION_TIMER } from "./election/central-scope.ts";
@@ -112,7 +112,7 @@ export {
   testsOf,
 } from "./view.ts";
 export type { PeerView, Phase, Status, SubmissionPhase, SubmissionView } from "./views.ts";
-export * from "../src/compat/sessions.ts";
+export * from "../compat/sessions.ts";
 export { holdRecoverySecret } from "./secrecy/approval.ts";
 export { holdRootKeys, lockedBundlesOf, type LockedBundleView } from "./secrecy/keyring.ts";
 export { finalTestsOrder } from "./secrecy/automatic-orders.ts";

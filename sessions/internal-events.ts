@@ -1,5 +1,11 @@
 /** Dispatches events between submodules. Within one event, the order of the calls matters. */
-import { type LeaderCertificate, type NodeId, termOfCertificate, unreachable, supports } from "../src/model/index.ts";
+import {
+  type LeaderCertificate,
+  type NodeId,
+  termOfCertificate,
+  unreachable,
+  supports,
+} from "../protocol/model/index.ts";
 import { notify, setTimer } from "./effects.ts";
 import {
   passRivalTerm,

@@ -1,6 +1,6 @@
 /** The invariants of one node's state. */
-import { termOfCertificate } from "../src/model/index.ts";
-import { endOf, TAIL_MAX } from "../src/ledger/chain.ts";
+import { termOfCertificate } from "../protocol/model/index.ts";
+import { endOf, TAIL_MAX } from "../protocol/ledger/chain.ts";
 import type { Live, Machine } from "./state.ts";
 import { PENDING_MAX } from "./submissions/admissible.ts";
 

@@ -2,7 +2,7 @@
  * The answers to an output-only problem can take seconds to send, and the protocol repeats messages after fractions of
  * a second. Repeating them that often would fill the link, so that even heartbeats no longer get through.
  */
-import { type NodeId, type SignedMessage, toHex } from "../src/model/index.ts";
+import { type NodeId, type SignedMessage, toHex } from "../protocol/model/index.ts";
 import type { Machine } from "./state.ts";
 
 /** As large as the usual limit for a program. */

@@ -1,5 +1,5 @@
 /** What a node does about each change that a committed block makes to its ledger. */
-import { unattestedClaim } from "../src/ledger/attestation.ts";
+import { unattestedClaim } from "../protocol/ledger/attestation.ts";
 import {
   type LeaderCertificate,
   type NodeId,
@@ -8,7 +8,7 @@ import {
   sessionOfTerm,
   unreachable,
   type Verdict,
-} from "../src/model/index.ts";
+} from "../protocol/model/index.ts";
 import { notify } from "./effects.ts";
 import { onConfirmed } from "./confirmation/duties.ts";
 import { enqueue, standDown } from "./council/leading.ts";
@@ -25,7 +25,7 @@ import { greetNextCluster } from "./liveness/heartbeats.ts";
 import { collects } from "./administration/collecting.ts";
 import { onOrdered, onQuestionLogged, onTransferLogged } from "./administration/logged.ts";
 import { onDeparturesLogged } from "./stopping/departures.ts";
-import type { LedgerChange, LedgerSubmission, LedgerVerdict } from "../src/ledger/state.ts";
+import type { LedgerChange, LedgerSubmission, LedgerVerdict } from "../protocol/ledger/state.ts";
 import type { Live, Machine } from "./state.ts";
 import { followEnd, onMapLogged } from "./session.ts";
 import { onGuestLogged } from "./guests/registering.ts";

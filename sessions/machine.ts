@@ -11,8 +11,8 @@ import {
   unreachable,
   type ValidityEffect,
   withValidityEffect,
-} from "../src/model/index.ts";
-import { type Batch, mayBeCovered, messageOf } from "../src/model/messages/batch.ts";
+} from "../protocol/model/index.ts";
+import { type Batch, mayBeCovered, messageOf } from "../protocol/model/messages/batch.ts";
 import { newBatching } from "./batching/load.ts";
 import { onCommand } from "./command.ts";
 import type { ParticipantConfig } from "./config.ts";

@@ -1,10 +1,10 @@
 /** Contest events for people and logs, as plain data that can be written as JSON (`notify` effects). */
-import type { Outcome } from "../src/ledger/disputes/state.ts";
-import type { Action, Hash, Instant, NodeId, Offence, Verdict } from "../src/model/index.ts";
+import type { Outcome } from "../protocol/ledger/disputes/state.ts";
+import type { Action, Hash, Instant, NodeId, Offence, Verdict } from "../protocol/model/index.ts";
 import type { MergeSummary } from "./administration/commands.ts";
 import type { ClockWarning } from "./clock/state.ts";
-import type { Choice } from "../src/ledger/submission.ts";
-import type { Doubt } from "../src/model/doubts.ts";
+import type { Choice } from "../protocol/ledger/submission.ts";
+import type { Doubt } from "../protocol/model/doubts.ts";
 import type { FactType, FailedCommand } from "./unlogged/state.ts";
 
 export type Notice =

@@ -1,18 +1,18 @@
 /** The organizers' view of the contest: the audit log and the members with their machines, as plain data. */
-import type { Action, Hash, Instant, NodeId, RegisteredRole } from "../src/model/index.ts";
-import type { LoggedAdminCommand } from "../src/ledger/administration/state.ts";
-import { displayNameOf } from "../src/ledger/clusters/history.ts";
-import { nodeOf } from "../src/ledger/clusters/mandates.ts";
-import { workOf } from "../src/ledger/scheduling/work.ts";
-import type { Ledger } from "../src/ledger/state.ts";
+import type { Action, Hash, Instant, NodeId, RegisteredRole } from "../protocol/model/index.ts";
+import type { LoggedAdminCommand } from "../protocol/ledger/administration/state.ts";
+import { displayNameOf } from "../protocol/ledger/clusters/history.ts";
+import { nodeOf } from "../protocol/ledger/clusters/mandates.ts";
+import { workOf } from "../protocol/ledger/scheduling/work.ts";
+import type { Ledger } from "../protocol/ledger/state.ts";
 import type { QuestionView } from "./administration/commands.ts";
 import { questionsOf } from "./administration/view.ts";
 import type { Machine } from "./state.ts";
-import type { Ruling } from "../src/model/messages/jury.ts";
-import { openRuling } from "../src/model/sealed-ruling.ts";
+import type { Ruling } from "../protocol/model/messages/jury.ts";
+import { openRuling } from "../protocol/model/sealed-ruling.ts";
 import { resultKeyFor } from "./secrecy/readable.ts";
 import { textOf } from "./administration/requests.ts";
-import { undecidedIn } from "../src/ledger/merge/state.ts";
+import { undecidedIn } from "../protocol/ledger/merge/state.ts";
 
 export interface AdminCommandView {
   readonly id: Hash;

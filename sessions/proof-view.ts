@@ -2,11 +2,11 @@
  * How a verdict was reached according to the log, and whether its certificate is valid. The certificate is always
  * checked again.
  */
-import { validateVerdict } from "../src/ledger/certificates/verdict.ts";
-import { majorityOf } from "../src/ledger/certificates/quorum.ts";
-import { mapOf } from "../src/ledger/clusters/history.ts";
-import { disputeQuorum } from "../src/ledger/disputes/panel.ts";
-import { electorate } from "../src/ledger/disputes/quarantine.ts";
+import { validateVerdict } from "../protocol/ledger/certificates/verdict.ts";
+import { majorityOf } from "../protocol/ledger/certificates/quorum.ts";
+import { mapOf } from "../protocol/ledger/clusters/history.ts";
+import { disputeQuorum } from "../protocol/ledger/disputes/panel.ts";
+import { electorate } from "../protocol/ledger/disputes/quarantine.ts";
 import {
   type Hash,
   type Instant,
@@ -15,12 +15,12 @@ import {
   TRUSTED,
   type VerdictCertificate,
   type Verifier,
-} from "../src/model/index.ts";
+} from "../protocol/model/index.ts";
 import type { Live, Machine } from "./state.ts";
 import { isHidden } from "./submissions/view.ts";
-import { isDecidedAlone } from "../src/ledger/secrecy/route.ts";
-import { wasTrustedJudge } from "../src/ledger/secrecy/judges.ts";
-import { isSecretLevel } from "../src/model/secrecy.ts";
+import { isDecidedAlone } from "../protocol/ledger/secrecy/route.ts";
+import { wasTrustedJudge } from "../protocol/ledger/secrecy/judges.ts";
+import { isSecretLevel } from "../protocol/model/secrecy.ts";
 
 export interface ProofView {
   readonly receipt: { readonly block: number; readonly at: Instant };

@@ -7,7 +7,7 @@ import {
   STORED,
   type StoredRecord,
   SUBMISSION_BYTES_MAX,
-} from "../src/model/index.ts";
+} from "../protocol/model/index.ts";
 import { restoreWithheld } from "./confirmation/withheld.ts";
 import { BODY_KEY_PREFIX } from "./council/bodies.ts";
 import { restorePromise } from "./election/central-scope.ts";

@@ -16,7 +16,7 @@ import {
   TRIAL_KIND,
   supports,
   VOTE_KIND,
-} from "../src/model/index.ts";
+} from "../protocol/model/index.ts";
 import { notify } from "./effects.ts";
 import { onRerunSources } from "./confirmation/duties.ts";
 import { onConfirmation } from "./confirmation/reporting.ts";
@@ -53,8 +53,8 @@ import { onStatusReply, onEcho, onHeartbeat, onHello } from "./liveness/heartbea
 import { answerBodies } from "./administration/background.ts";
 import { collect } from "./administration/collecting.ts";
 import { onRequest } from "./administration/requests.ts";
-import { mayOrder } from "../src/ledger/administration/authority.ts";
-import { takesPart } from "../src/ledger/clusters/history.ts";
+import { mayOrder } from "../protocol/ledger/administration/authority.ts";
+import { takesPart } from "../protocol/ledger/clusters/history.ts";
 import { onPartRequest } from "./log/branch-parts.ts";
 import { onDroppedPart } from "./log/review.ts";
 import { onLogRequest } from "./log/catch-up.ts";
@@ -67,7 +67,7 @@ import { logAttestations, onSubmission } from "./submissions/intake.ts";
 import { deliverNext, onRefusal } from "./submissions/outbox.ts";
 import { onReminder, onResend } from "./submissions/reminders.ts";
 import { notifyWatchers } from "./submissions/watches.ts";
-import { isTrustedJudge } from "../src/ledger/secrecy/judges.ts";
+import { isTrustedJudge } from "../protocol/ledger/secrecy/judges.ts";
 import { onAbsence, onPresence, onSuspects } from "./liveness/attendance.ts";
 import { mayExamine, onDroppedBlocks } from "./log/forks.ts";
 import { onDroppedLog, onRivalList } from "./joining/rival-list.ts";

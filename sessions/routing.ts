@@ -10,11 +10,11 @@ import {
   type Validity,
   type Verifier,
   verifyMessage,
-} from "../src/model/index.ts";
-import { hasBatchSignature } from "../src/model/batch-signature.ts";
+} from "../protocol/model/index.ts";
+import { hasBatchSignature } from "../protocol/model/batch-signature.ts";
 import type { Machine } from "./state.ts";
 
-export type { Validity } from "../src/model/index.ts";
+export type { Validity } from "../protocol/model/index.ts";
 
 export const ACCEPT: Validity = { outcome: "accept", code: "ok" };
 

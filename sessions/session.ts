@@ -1,8 +1,8 @@
 /** Entering sessions by the clock (protocol.md §3): the cluster map, the elections, the inputs of the next map. */
-import { DEAD_MAX, type Instant, type NodeId, supports } from "../src/model/index.ts";
-import { endOf } from "../src/contest/index.ts";
-import { sessionAt, sessionStart } from "../src/ledger/clusters/session-clock.ts";
-import { mapOf } from "../src/ledger/clusters/history.ts";
+import { DEAD_MAX, type Instant, type NodeId, supports } from "../protocol/model/index.ts";
+import { endOf } from "../protocol/contest/index.ts";
+import { sessionAt, sessionStart } from "../protocol/ledger/clusters/session-clock.ts";
+import { mapOf } from "../protocol/ledger/clusters/history.ts";
 import { clearTimer, emit, notify, setTimerAt } from "./effects.ts";
 import { isRevealDue } from "./council/ignored.ts";
 import { enqueue } from "./council/leading.ts";

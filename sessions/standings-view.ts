@@ -8,15 +8,15 @@ import {
   type Team,
   teamDetailsOf,
   withoutOwnTimes,
-} from "../src/contest/index.ts";
-import { hiddenFrom } from "../src/ledger/administration/orders.ts";
-import { judged, type LedgerSubmission } from "../src/ledger/submission.ts";
-import type { Hash, Instant, NodeId } from "../src/model/index.ts";
+} from "../protocol/contest/index.ts";
+import { hiddenFrom } from "../protocol/ledger/administration/orders.ts";
+import { judged, type LedgerSubmission } from "../protocol/ledger/submission.ts";
+import type { Hash, Instant, NodeId } from "../protocol/model/index.ts";
 import type { Machine } from "./state.ts";
 import { isHidden } from "./submissions/view.ts";
 import { readableSubmission } from "./secrecy/readable.ts";
 import { isClosed } from "./administration/windows.ts";
-import { submissionsBy } from "../src/ledger/submission-index.ts";
+import { submissionsBy } from "../protocol/ledger/submission-index.ts";
 
 export interface StandingsView {
   readonly rules: ScoringRules;

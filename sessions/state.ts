@@ -24,9 +24,9 @@ import type {
   Statement,
   StoredRecord,
   Vote,
-} from "../src/model/index.ts";
-import type { TeamProof } from "../src/model/messages/mandates.ts";
-import type { SessionMap } from "../src/ledger/clusters/history.ts";
+} from "../protocol/model/index.ts";
+import type { TeamProof } from "../protocol/model/messages/mandates.ts";
+import type { SessionMap } from "../protocol/ledger/clusters/history.ts";
 import type { ParticipantCommand, ParticipantReply } from "./commands.ts";
 import type { Batching } from "./batching/load.ts";
 import type { ClockState } from "./clock/state.ts";
@@ -35,11 +35,11 @@ import type { Confirming } from "./confirmation/state.ts";
 import type { Leading } from "./council/state.ts";
 import type { Election } from "./election/state.ts";
 import type { CoordinatedTask, Evaluator, DeputyTask } from "./evaluation/state.ts";
-import type { Chain } from "../src/ledger/chain.ts";
-import type { LogHistory } from "../src/ledger/forks.ts";
-import type { LinkedBlock, LogRules } from "../src/ledger/linked-block.ts";
+import type { Chain } from "../protocol/ledger/chain.ts";
+import type { LogHistory } from "../protocol/ledger/forks.ts";
+import type { LinkedBlock, LogRules } from "../protocol/ledger/linked-block.ts";
 import type { Stopping } from "./stopping/state.ts";
-import type { Ledger, LedgerBasis, LedgerChange } from "../src/ledger/state.ts";
+import type { Ledger, LedgerBasis, LedgerChange } from "../protocol/ledger/state.ts";
 import type { Guard } from "./guard/state.ts";
 import type { Guests } from "./guests/state.ts";
 import type { Folding } from "./log/folding.ts";

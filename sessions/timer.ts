@@ -1,5 +1,5 @@
 /** Dispatches each timer to its module. */
-import type { Hash } from "../src/model/index.ts";
+import type { Hash } from "../protocol/model/index.ts";
 import { CYCLE_TIMER } from "./batching/load.ts";
 import { endCycle } from "./batching/cycle.ts";
 import { onClockTimer } from "./clock/checking.ts";

@@ -1,5 +1,12 @@
 /** Builds the read-only views that `views.ts` declares. */
-import { type Board, boardOf as boardOfStandings, endOf, isOver, isPaused, ownTimeline } from "../src/contest/index.ts";
+import {
+  type Board,
+  boardOf as boardOfStandings,
+  endOf,
+  isOver,
+  isPaused,
+  ownTimeline,
+} from "../protocol/contest/index.ts";
 import { lastHeardAt } from "./effects.ts";
 import {
   type Hash,
@@ -8,14 +15,14 @@ import {
   type NodeId,
   termOfCertificate,
   type TestResult,
-} from "../src/model/index.ts";
-import { displayNameOf } from "../src/ledger/clusters/history.ts";
-import { sessionStart } from "../src/ledger/clusters/session-clock.ts";
-import { isQuarantined } from "../src/ledger/disputes/quarantine.ts";
+} from "../protocol/model/index.ts";
+import { displayNameOf } from "../protocol/ledger/clusters/history.ts";
+import { sessionStart } from "../protocol/ledger/clusters/session-clock.ts";
+import { isQuarantined } from "../protocol/ledger/disputes/quarantine.ts";
 import { sagesOf } from "./joining/joining.ts";
 import { readsAsOrganizer } from "./administration/reading.ts";
-import { hiddenFrom } from "../src/ledger/administration/orders.ts";
-import type { Ledger } from "../src/ledger/state.ts";
+import { hiddenFrom } from "../protocol/ledger/administration/orders.ts";
+import type { Ledger } from "../protocol/ledger/state.ts";
 import { uncertaintyMs } from "./liveness/clock.ts";
 import { leaderOf } from "./election/first-clusters.ts";
 import { leadsCluster } from "./liveness/heartbeats.ts";
@@ -29,7 +36,7 @@ import { currentTests } from "./submissions/details.ts";
 import { isClosed, timelineUntilEnd, windowView } from "./administration/windows.ts";
 import { repairView } from "./repair/view.ts";
 import { upgradeStatus } from "./upgrades/switching.ts";
-import { submissionsBy } from "../src/ledger/submission-index.ts";
+import { submissionsBy } from "../protocol/ledger/submission-index.ts";
 
 const SUBMISSIONS_SHOWN_MAX = 10_000;
 

@@ -1,7 +1,7 @@
 /** Read-only views of a node's state for people and tools, as plain data that can be written as JSON. */
-import type { Hash, Instant, Language, NodeId, TestResult, Verdict } from "../src/model/index.ts";
+import type { Hash, Instant, Language, NodeId, TestResult, Verdict } from "../protocol/model/index.ts";
 import type { NodeRole } from "./config.ts";
-import type { OverrideView } from "../src/contest/index.ts";
+import type { OverrideView } from "../protocol/contest/index.ts";
 import type { SecrecyStatus } from "./secrecy/status.ts";
 import type { RepairView } from "./repair/state.ts";
 import type { ClockWarning } from "./clock/state.ts";

@@ -2,7 +2,7 @@
  * A page lives under a sub-path: its contest's or the home page's, and before that a reverse proxy's. All other code
  * uses paths without that prefix.
  */
-import { HOME_PATH } from "../src/model/contest-path.ts";
+import { HOME_PATH } from "../protocol/model/contest-path.ts";
 import { addressOf, siteUrl } from "./site/addresses.ts";
 
 /** The prefix, such as `/c/5f0c19a2e7b4` or `/round1`. Empty at the root. */

@@ -1,5 +1,5 @@
 /** Says a failure in the reader's language. The node sends a code and parameters beside its English message. */
-import type { ErrorDetails } from "../src/model/error-details.ts";
+import type { ErrorDetails } from "../protocol/model/error-details.ts";
 import { bytes } from "./parts/quantity.ts";
 import { guest } from "./state/guest.ts";
 import type { errors } from "./texts/en/errors.ts";

@@ -1,6 +1,6 @@
 /** Encrypts the calls of a page that was opened with a helper's link (`src/model/sealed-call.ts`). */
-import { toHex } from "../src/model/bytes.ts";
-import { openCall, sealCall } from "../src/model/sealed-call.ts";
+import { toHex } from "../protocol/model/bytes.ts";
+import { openCall, sealCall } from "../protocol/model/sealed-call.ts";
 import { NodeError, UNREACHABLE } from "../src/guest-client/transport.ts";
 import type { ReplyOf, RequestOf } from "./transport.ts";
 

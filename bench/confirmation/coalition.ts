@@ -8,8 +8,8 @@ import {
   Randomness,
   type Scenario,
 } from "../../sim/index.ts";
-import type { LedgerSubmission } from "../../src/ledger/submission.ts";
-import type { Hash } from "../../src/model/index.ts";
+import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
+import type { Hash } from "../../protocol/model/index.ts";
 import { CORRECT_SHARE, defaultContest, FROM_MS, ledgerAt } from "./world.ts";
 
 const DURATION_MS = 1_800_000;

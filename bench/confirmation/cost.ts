@@ -2,7 +2,7 @@
 import type { Notice } from "../../sessions/index.ts";
 import { type PlannedSubmission, Randomness, type Scenario } from "../../sim/index.ts";
 import { CORRECT_SHARE, defaultContest, FROM_MS } from "./world.ts";
-import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
+import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
 
 const SUBMISSIONS = 200;
 /** Running times are exponentially distributed. */

@@ -1,7 +1,7 @@
 /** A simulated contest with the product's default settings. Node 0 is the sage. */
 import { ContestWorld, type Host, idealKeys, plainScenario, type Scenario } from "../../sim/index.ts";
-import { confirmationCounts } from "../../src/ledger/confirmation/status.ts";
-import type { Ledger } from "../../src/ledger/state.ts";
+import { confirmationCounts } from "../../protocol/ledger/confirmation/status.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
 
 /** The rules of dikast 0.5.0. */
 export const BEFORE: Partial<Scenario> = { protocol: 5, reruns: "none" };

@@ -8,12 +8,12 @@
  */
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
-import { boardOf, newStandings, record, type ScoringRules } from "../../src/contest/index.ts";
+import { boardOf, newStandings, record, type ScoringRules } from "../../protocol/contest/index.ts";
 import { HostConnection } from "../../src/guest-client/host.ts";
 import { openGuest } from "../../src/guest-client/index.ts";
 import { knownKey } from "../../src/guest-client/key.ts";
 import { checkProof } from "../../src/guest-client/proof-checker.ts";
-import type { Hash, Instant, NodeId } from "../../src/model/index.ts";
+import type { Hash, Instant, NodeId } from "../../protocol/model/index.ts";
 import { eventually } from "../../test/support/eventually.ts";
 import { crowdOf, fill } from "../../test/web/guests/crowd.ts";
 import { RIGHT, Room } from "../../test/web/guests/room.ts";

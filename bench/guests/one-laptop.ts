@@ -11,7 +11,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
 import { parseArgs } from "node:util";
-import { nextFraction, randomFrom } from "../../src/model/index.ts";
+import { nextFraction, randomFrom } from "../../protocol/model/index.ts";
 import { lineOf, run, start } from "../../test/support/command.ts";
 import { eventually } from "../../test/support/eventually.ts";
 import { writeTree } from "../../test/support/trees.ts";

@@ -4,7 +4,7 @@
  */
 import { PerformanceObserver } from "node:perf_hooks";
 import type { Host } from "../../sim/index.ts";
-import { decodeMessage, encodeMessage, type Event, SUBMISSION_BYTES_MAX } from "../../src/model/index.ts";
+import { decodeMessage, encodeMessage, type Event, SUBMISSION_BYTES_MAX } from "../../protocol/model/index.ts";
 import type { Blueprint, Boot, Machine } from "../../sim/world/machine.ts";
 
 type Heard = Extract<Event, { readonly type: "message-received" }>;

@@ -6,7 +6,7 @@
  */
 import { statusOf } from "../../sessions/index.ts";
 import { ContestWorld, type Host, plainScenario } from "../../sim/index.ts";
-import type { Event, Signer } from "../../src/model/index.ts";
+import type { Event, Signer } from "../../protocol/model/index.ts";
 import { fastSigner, fastVerifier } from "../../src/node/identity/index.ts";
 import { secretKeyFor } from "../../test/support/keys.ts";
 import { clockSteps } from "./step-clock.ts";

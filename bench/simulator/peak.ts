@@ -14,7 +14,7 @@ import type { Notice, ParticipantReply } from "../../sessions/index.ts";
 import { sourceOf } from "../../sim/contest/judge.ts";
 import { GUEST_KEYS_FROM } from "../../sim/contest/scenario.ts";
 import { ContestWorld, idealKeys, plainScenario, withShortCuts } from "../../sim/index.ts";
-import { encodeBody, signMessage } from "../../src/model/index.ts";
+import { encodeBody, signMessage } from "../../protocol/model/index.ts";
 import { percentile } from "../support/statistics.ts";
 import { measuredMicros } from "../../sim/laboratory/run/message-cost.ts";
 

@@ -10,7 +10,7 @@ import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { ContestWorld, idealKeys, plainScenario, V8_FLAGS, withShortCuts } from "../../sim/index.ts";
-import type { Event } from "../../src/model/index.ts";
+import type { Event } from "../../protocol/model/index.ts";
 
 /** When contests with a given member list begin. */
 const START_MS = 1500;

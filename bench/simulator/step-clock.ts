@@ -3,7 +3,7 @@
  * that another node has parsed or verified is at hand. No network and no disk.
  */
 import type { Host } from "../../sim/index.ts";
-import { decodeMessage, encodeMessage, type Event, SUBMISSION_BYTES_MAX } from "../../src/model/index.ts";
+import { decodeMessage, encodeMessage, type Event, SUBMISSION_BYTES_MAX } from "../../protocol/model/index.ts";
 
 /** `finished` gets this thread's processor time in microseconds, which a busy machine does not affect. */
 export function clockSteps(host: Host, finished: (event: Event, micros: number) => void): void {

@@ -2,7 +2,7 @@
 import { createReadStream } from "node:fs";
 import process from "node:process";
 import { type Command, InvalidArgumentError } from "commander";
-import { statOf } from "../../src/files/index.ts";
+import { statOf } from "../../system/files/index.ts";
 import type { JudgeProfile, Sandbox } from "../../sandbox/index.ts";
 import { withPacks } from "../../sandbox/packs/using/index.ts";
 import {
@@ -15,9 +15,9 @@ import {
   type Reexecuted,
   reproduces,
 } from "../../src/archive/index.ts";
-import { type Hash, parseHash } from "../../src/model/index.ts";
-import { type Language, LANGUAGE_NAMES } from "../../src/model/language-table.ts";
-import { profileOfRecord, releaseOfProfile } from "../../src/model/judge-profile.ts";
+import { type Hash, parseHash } from "../../protocol/model/index.ts";
+import { type Language, LANGUAGE_NAMES } from "../../protocol/model/language-table.ts";
+import { profileOfRecord, releaseOfProfile } from "../../protocol/model/judge-profile.ts";
 import { fastVerifier } from "../../src/node/identity/index.ts";
 import { boardText } from "../support/board.ts";
 import {
@@ -35,9 +35,9 @@ import {
 } from "../support/output.ts";
 import { openSandbox, type SandboxKind, sandboxOption } from "./judging/sandbox-choice.ts";
 import { keysIn } from "../support/key-file.ts";
-import { formatDuration } from "../../src/model/format.ts";
-import { confirmationCounts } from "../../src/ledger/confirmation/status.ts";
-import { confirmationsText } from "../../src/model/confirmation-counts.ts";
+import { formatDuration } from "../../protocol/model/format.ts";
+import { confirmationCounts } from "../../protocol/ledger/confirmation/status.ts";
+import { confirmationsText } from "../../protocol/model/confirmation-counts.ts";
 
 interface AuditCommandOptions {
   readonly contest?: Hash;

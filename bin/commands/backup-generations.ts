@@ -4,7 +4,7 @@ import path from "node:path";
 import type { Passphrase } from "../../src/host/backup/header.ts";
 import { backupAt, generationsIn } from "../../src/host/backup/read.ts";
 import { restoreContest } from "../../src/host/backup/restore.ts";
-import { findNamed } from "../../src/model/find-named.ts";
+import { findNamed } from "../../protocol/model/find-named.ts";
 import { contestsIn, type KnownContest } from "../../src/node/config/index.ts";
 import { CommandError, counted, printJson, printNote } from "../support/output.ts";
 import { readSecret } from "../support/secret.ts";

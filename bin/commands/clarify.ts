@@ -7,7 +7,7 @@ import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { byPrefix, deliver, textFrom } from "../support/admin-commands.ts";
 import { print, printable, printJson, styled } from "../support/output.ts";
 import { noteIfSlow } from "../support/slow.ts";
-import { orderOf } from "../../src/model/order-request.ts";
+import { orderOf } from "../../protocol/model/order-request.ts";
 
 type Clarifications = Extract<AdministrationReply, { readonly type: "clarifications" }>;
 

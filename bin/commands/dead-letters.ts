@@ -5,7 +5,7 @@ import { ask, checked, withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { byPrefix, deliver } from "../support/admin-commands.ts";
 import { CommandError, counted, EXIT_USAGE, print, printable, printJson, table } from "../support/output.ts";
-import { orderOf } from "../../src/model/order-request.ts";
+import { orderOf } from "../../protocol/model/order-request.ts";
 
 export function registerDeadLetters(program: Command): void {
   const letters = program.command("dead-letters").description("manage submissions that could not be judged (JE)");

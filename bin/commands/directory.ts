@@ -1,8 +1,8 @@
 /** `dikast directory`: publishes contests in a static JSON file, and lists the contests of such a file. */
 import process from "node:process";
 import type { Command } from "commander";
-import { writeAtomic } from "../../src/files/index.ts";
-import { formatDuration } from "../../src/model/format.ts";
+import { writeAtomic } from "../../system/files/index.ts";
+import { formatDuration } from "../../protocol/model/format.ts";
 import {
   DirectoryError,
   downloadDirectory,

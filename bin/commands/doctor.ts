@@ -14,7 +14,7 @@ import {
   transportsCheck,
 } from "../../src/node/readiness/index.ts";
 import { openSandbox, slotsFor } from "../../src/node/runtime/index.ts";
-import { LANGUAGES } from "../../src/model/index.ts";
+import { LANGUAGES } from "../../protocol/model/index.ts";
 import { ask } from "../support/api.ts";
 import { inviteText, openInvite } from "../support/invites.ts";
 import { type DaemonOptions, rootDirectory, settingsOf, withSharedOptions } from "../support/options.ts";

@@ -3,7 +3,7 @@ import { connect } from "node:net";
 import process from "node:process";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Command } from "commander";
-import { socketOf } from "../../src/platform/index.ts";
+import { socketOf } from "../../system/platform/index.ts";
 import {
   type EvaluatorRecord,
   readRecord,

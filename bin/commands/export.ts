@@ -10,7 +10,7 @@ import {
   standingsHtml,
   standingsJson,
   standingsTsv,
-} from "../../src/contest/export/index.ts";
+} from "../../protocol/contest/export/index.ts";
 import { API_VERSIONS, type ApiVersion } from "../../src/clics/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import type { ArchiveSource } from "../../src/archive/index.ts";
@@ -328,7 +328,7 @@ async function standings(options: ExportOptions): Promise<ExportedStandings> {
 
 /** A class's log has only pseudonyms. */
 async function namesIn(options: SharedOptions): Promise<(team: string, logged: string) => string> {
-  const { GRADES_FILE } = await import("../../src/node/classes/index.ts");
+  const { GRADES_FILE } = await import("../../src/classroom/store/index.ts");
   const teams = GRADES_FILE.read(dataDirectory(options))?.grades.teams ?? [];
   const names = new Map<string, string>(teams.map(({ team, name }) => [team, name]));
   return (team, logged) => names.get(team) ?? logged;

@@ -1,8 +1,8 @@
 /** `dikast begin`, `dikast team extra-time` and `restart-window`: individual windows and extra time. */
 import type { Command } from "commander";
 import type { ApiClient } from "../../src/api/client/index.ts";
-import { formatDuration } from "../../src/model/format.ts";
-import { orderOf } from "../../src/model/order-request.ts";
+import { formatDuration } from "../../protocol/model/format.ts";
+import { orderOf } from "../../protocol/model/order-request.ts";
 import { deliver } from "../support/admin-commands.ts";
 import { withApi } from "../support/api.ts";
 import { positiveDuration } from "../support/durations.ts";

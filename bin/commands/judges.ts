@@ -1,8 +1,8 @@
 /** `dikast judges …`: the machines that the organizer trusts with hidden tests and sources. */
 import type { Command } from "commander";
 import type { JudgeView } from "../../sessions/index.ts";
-import { parseNodeId } from "../../src/model/ids.ts";
-import { commandLine } from "../../src/platform/index.ts";
+import { parseNodeId } from "../../protocol/model/ids.ts";
+import { commandLine } from "../../system/platform/index.ts";
 import { ask, withApi } from "../support/api.ts";
 import { oneNamed } from "../support/nodes.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";

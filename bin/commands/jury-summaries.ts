@@ -1,7 +1,7 @@
 /** `dikast jury --summary` and `--similar`. */
 import type { ApiClient } from "../../src/api/client/index.ts";
 import type { ReplyOf, RequestOf } from "../../src/api/operations/index.ts";
-import { formatDuration } from "../../src/model/format.ts";
+import { formatDuration } from "../../protocol/model/format.ts";
 import { counted, print, printable, printJson, table } from "../support/output.ts";
 
 export async function showTeam(api: ApiClient, team: string, isJson: boolean): Promise<void> {

@@ -13,15 +13,15 @@ import {
   removePack,
   shippedPack,
 } from "../../sandbox/packs/index.ts";
-import { formatBytes } from "../../src/model/format.ts";
-import { languageNamed } from "../../src/model/language.ts";
+import { formatBytes } from "../../protocol/model/format.ts";
+import { languageNamed } from "../../protocol/model/language.ts";
 import {
   isPackLanguage,
   LANGUAGE_NAMES,
   LANGUAGES,
   PACK_LANGUAGES,
   type PackLanguageId,
-} from "../../src/model/language-table.ts";
+} from "../../protocol/model/language-table.ts";
 import { languageState } from "../support/languages.ts";
 import {
   columns,

@@ -5,7 +5,7 @@ import path from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout as delay } from "node:timers/promises";
 import { type Command, InvalidArgumentError, Option } from "commander";
-import { ifMissing, statOf } from "../../src/files/index.ts";
+import { ifMissing, statOf } from "../../system/files/index.ts";
 import { LOG_FILE } from "../../src/node/config/index.ts";
 import { isAtLeast, type Level, LEVEL_NAMES, type LogLine, logLineText, readLogLine } from "../support/log-lines.ts";
 import { dataDirectory, type SharedOptions, withSharedOptions } from "../support/options.ts";

@@ -1,7 +1,7 @@
 /** `dikast mark`: a teacher's marks, and what becomes of late work. */
 import { type Command, InvalidArgumentError } from "commander";
-import { plainNameOf } from "../../src/contest/roster/index.ts";
-import { nameKey } from "../../src/model/index.ts";
+import { plainNameOf } from "../../src/classroom/rules/roster/index.ts";
+import { nameKey } from "../../protocol/model/index.ts";
 import type { RequestOf } from "../../src/api/operations/index.ts";
 import { withReading } from "../support/api.ts";
 import { oneNamed } from "../support/nodes.ts";

@@ -1,6 +1,6 @@
 /** `dikast contest start`, or `dikast open`: an organizer starts a contest that has no start time. */
 import type { Command } from "commander";
-import { isSecretLevel } from "../../src/model/secrecy.ts";
+import { isSecretLevel } from "../../protocol/model/secrecy.ts";
 import { ask } from "../support/api.ts";
 import { secondsOrDuration } from "../support/durations.ts";
 import { registrationsOf } from "../support/nodes.ts";

@@ -1,7 +1,7 @@
 /** `dikast peers`: the participants, and the path from this node to each of them. */
 import type { Command } from "commander";
 import type { PeerView } from "../../sessions/index.ts";
-import type { NodeId } from "../../src/model/index.ts";
+import type { NodeId } from "../../protocol/model/index.ts";
 import type { PeerStatus } from "../../src/node/network/index.ts";
 import { withApi } from "../support/api.ts";
 import { dependentsWarning, pathText } from "../support/network.ts";

@@ -2,13 +2,13 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
 import type { Command } from "commander";
-import { exists } from "../../src/files/index.ts";
-import { keepingReplaced } from "../../src/files/replaced/index.ts";
+import { exists } from "../../system/files/index.ts";
+import { keepingReplaced } from "../../system/files/replaced/index.ts";
 import { folderOf, writeSamples, writeStatement } from "../support/sample-files.ts";
 import type { ProblemText, ProblemView } from "../../src/node/runtime/index.ts";
 import type { Sample } from "../../src/api/operations/index.ts";
-import { starterLanguageOf } from "../../src/model/starter-code.ts";
-import { statementFiles } from "../../src/model/statement-files.ts";
+import { starterLanguageOf } from "../../protocol/model/starter-code.ts";
+import { statementFiles } from "../../protocol/model/statement-files.ts";
 import { ask, checked, withApi } from "../support/api.ts";
 import { assertFolderIsFor, markProblemFolder } from "../support/problem-folder.ts";
 import { rootDirectory, type SharedOptions, withSharedOptions } from "../support/options.ts";

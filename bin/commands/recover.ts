@@ -3,11 +3,11 @@ import { createReadStream } from "node:fs";
 import process from "node:process";
 import { buffer } from "node:stream/consumers";
 import type { Command } from "commander";
-import { isFile } from "../../src/files/index.ts";
-import { RECOVERY_TEXT_MAX } from "../../src/model/recovery-key.ts";
-import { decodeText } from "../../src/model/text.ts";
+import { isFile } from "../../system/files/index.ts";
+import { RECOVERY_TEXT_MAX } from "../../protocol/model/recovery-key.ts";
+import { decodeText } from "../../protocol/model/text.ts";
 import { withApi, withReading } from "../support/api.ts";
-import { shortAddress } from "../../src/model/short-address.ts";
+import { shortAddress } from "../../protocol/model/short-address.ts";
 import {
   type DaemonOptions,
   settingsOf,

@@ -1,11 +1,18 @@
 /** `dikast rejudge`: judges submissions again, previews the changes, and applies them. */
 import { setTimeout as delay } from "node:timers/promises";
 import type { Command } from "commander";
-import { formatPoints } from "../../src/model/format.ts";
+import { formatPoints } from "../../protocol/model/format.ts";
 import type { RejudgingPreview, RejudgingView } from "../../sessions/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
-import { isLanguage, LANGUAGES, parseHash, type Selection, VERDICTS, type Verdict } from "../../src/model/index.ts";
-import { orderOf } from "../../src/model/order-request.ts";
+import {
+  isLanguage,
+  LANGUAGES,
+  parseHash,
+  type Selection,
+  VERDICTS,
+  type Verdict,
+} from "../../protocol/model/index.ts";
+import { orderOf } from "../../protocol/model/order-request.ts";
 import { checked, withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { byPrefix, deliver } from "../support/admin-commands.ts";

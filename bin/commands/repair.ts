@@ -2,7 +2,7 @@
 import path from "node:path";
 import process from "node:process";
 import type { Command } from "commander";
-import { exists } from "../../src/files/index.ts";
+import { exists } from "../../system/files/index.ts";
 import { repairStopped } from "../../src/host/damage/index.ts";
 import { contestsIn, membershipIn } from "../../src/node/config/index.ts";
 import { REPAIR_ADVICE } from "../../src/node/runtime/index.ts";

@@ -11,8 +11,8 @@ import {
   ROSTER_FILE,
   ROSTER_FILE_BYTES_MAX,
   type RosterColumn,
-} from "../../src/contest/roster/index.ts";
-import { statOf, writeAtomic } from "../../src/files/index.ts";
+} from "../../src/classroom/rules/roster/index.ts";
+import { statOf, writeAtomic } from "../../system/files/index.ts";
 import { withApi } from "../support/api.ts";
 import { oneNamed } from "../support/nodes.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";

@@ -2,12 +2,12 @@
 import { isUtf8 } from "node:buffer";
 import process from "node:process";
 import type { Command } from "commander";
-import { formatBytes, formatMs } from "../../src/model/format.ts";
+import { formatBytes, formatMs } from "../../protocol/model/format.ts";
 import type { RunResult, Sandbox } from "../../sandbox/index.ts";
 import { CHECKED_LANGUAGES, explainRun, PROFILED_LANGUAGES, questionOf } from "../../sandbox/judging/index.ts";
 import type { ExplainRequest } from "../../src/api/views/index.ts";
-import type { Language } from "../../src/model/language.ts";
-import type { LibraryFile } from "../../src/model/problem.ts";
+import type { Language } from "../../protocol/model/language.ts";
+import type { LibraryFile } from "../../protocol/model/problem.ts";
 import { CommandError, EXIT_NOT_ACCEPTED, EXIT_USAGE, printJson } from "../support/output.ts";
 import {
   languageOption,
@@ -178,7 +178,7 @@ async function runInSandbox(
 }
 
 async function readLibrary(folder: string): Promise<readonly LibraryFile[]> {
-  const { readLibraryFolder } = await import("../../src/packages/index.ts");
+  const { readLibraryFolder } = await import("../../problems/packages/index.ts");
   return await readLibraryFolder({ folder, name: folder }, (reason) => {
     throw new CommandError("DIKAST_BAD_LIBRARY", reason, EXIT_USAGE);
   });

@@ -5,8 +5,8 @@ import path from "node:path";
 import process from "node:process";
 import { type Command, InvalidArgumentError } from "commander";
 import { auditArchive, auditDirectory, type StoredSubmission } from "../../src/archive/index.ts";
-import { writeAtomic } from "../../src/files/index.ts";
-import { decodeText, languageOfFile } from "../../src/model/index.ts";
+import { writeAtomic } from "../../system/files/index.ts";
+import { decodeText, languageOfFile } from "../../protocol/model/index.ts";
 import { fastVerifier } from "../../src/node/identity/index.ts";
 import {
   type Ranking,
@@ -14,7 +14,7 @@ import {
   REPORT_PAIRS_MAX,
   similarityReport,
   type Solution,
-} from "../../src/similarity/index.ts";
+} from "../../problems/similarity/index.ts";
 import {
   CommandError,
   counted,
@@ -27,8 +27,8 @@ import {
 } from "../support/output.ts";
 import { keysIn } from "../support/key-file.ts";
 import { REPLACE_OPTION } from "../support/replacing.ts";
-import { isSecretLevel } from "../../src/model/secrecy.ts";
-import { SOURCE_BYTES_MAX } from "../../src/model/messages/evaluation.ts";
+import { isSecretLevel } from "../../protocol/model/secrecy.ts";
+import { SOURCE_BYTES_MAX } from "../../protocol/model/messages/evaluation.ts";
 
 interface SimilarOptions {
   readonly template: readonly string[];

@@ -3,16 +3,16 @@ import { rmSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 import { type Command, Option } from "commander";
-import { statOf } from "../../src/files/index.ts";
+import { statOf } from "../../system/files/index.ts";
 import { installedPacks } from "../../sandbox/packs/using/index.ts";
 import { auditDirectory } from "../../src/archive/index.ts";
 import { siteClient } from "../../src/host/page.ts";
 import { version } from "../../src/host/version.ts";
-import { formatBytes } from "../../src/model/format.ts";
-import { EMBEDDED_LANGUAGES, LANGUAGE_NAMES, LANGUAGE_TABLE, LANGUAGES } from "../../src/model/language-table.ts";
-import { everyoneIn, readRegistry } from "../../src/node/classes/index.ts";
-import { isZipFile, unpackPackageZip } from "../../src/packages/archive/index.ts";
-import { type Contest, readContest } from "../../src/packages/index.ts";
+import { formatBytes } from "../../protocol/model/format.ts";
+import { EMBEDDED_LANGUAGES, LANGUAGE_NAMES, LANGUAGE_TABLE, LANGUAGES } from "../../protocol/model/language-table.ts";
+import { everyoneIn, readRegistry } from "../../src/classroom/store/index.ts";
+import { isZipFile, unpackPackageZip } from "../../problems/packages/archive/index.ts";
+import { type Contest, readContest } from "../../problems/packages/index.ts";
 import {
   type ArchiveChoices,
   checkFolder,

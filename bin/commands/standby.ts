@@ -1,6 +1,6 @@
 /** `dikast standby …`: further machines of the organizer, any one of which can run the contest. */
 import type { Command } from "commander";
-import { commandLine } from "../../src/platform/index.ts";
+import { commandLine } from "../../system/platform/index.ts";
 import { withApi } from "../support/api.ts";
 import { oneNamed } from "../support/nodes.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";

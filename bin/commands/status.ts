@@ -1,10 +1,10 @@
 /** `dikast status`: the state of the contest and of this node. */
 import type { Command } from "commander";
-import { formatDuration } from "../../src/model/format.ts";
+import { formatDuration } from "../../protocol/model/format.ts";
 import type { Status } from "../../sessions/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import type { InChargeReply, NodeInfo } from "../../src/api/operations/index.ts";
-import { upgradedFrom } from "../../src/model/judge-profile.ts";
+import { upgradedFrom } from "../../protocol/model/judge-profile.ts";
 import type { Connectivity } from "../../src/node/network/index.ts";
 import { withApi } from "../support/api.ts";
 import { clockWarningText } from "../support/clock-warning.ts";
@@ -12,7 +12,7 @@ import { type Concealment, concealmentAt } from "../support/hidden-board.ts";
 import { dependentsWarning } from "../support/network.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { counted, print, printable, printJson, shortId, styled, table, widthOf } from "../support/output.ts";
-import { shortAddress } from "../../src/model/short-address.ts";
+import { shortAddress } from "../../protocol/model/short-address.ts";
 import { inChargeText, survivalText } from "../support/survival.ts";
 import { MANDATE_TEXTS } from "../support/mandate.ts";
 import { keptBackupIn, keptBackupText, rootOf } from "../../src/node/config/index.ts";

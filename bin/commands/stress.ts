@@ -5,7 +5,7 @@ import path from "node:path";
 import process from "node:process";
 import type { Command } from "commander";
 import type { StressView } from "../../src/api/views/index.ts";
-import type { Language } from "../../src/model/language.ts";
+import type { Language } from "../../protocol/model/language.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import {
   CommandError,

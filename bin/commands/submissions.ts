@@ -1,6 +1,6 @@
 /** `dikast submissions`: the user's own submissions and their verdicts. */
 import type { Command } from "commander";
-import { formatMs } from "../../src/model/format.ts";
+import { formatMs } from "../../protocol/model/format.ts";
 import type { Status, SubmissionView } from "../../sessions/index.ts";
 import type { NodeInfo } from "../../src/api/operations/index.ts";
 import { checked, withContestOf, withReading } from "../support/api.ts";

@@ -2,7 +2,7 @@
 import process from "node:process";
 import type { Command } from "commander";
 import type { SubmissionView } from "../../sessions/index.ts";
-import { type GivenFile, type Hash, type Language, LANGUAGES } from "../../src/model/index.ts";
+import { type GivenFile, type Hash, type Language, LANGUAGES } from "../../protocol/model/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import { checked, withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
@@ -22,7 +22,7 @@ import { noteIfSlow, SLOW_MS } from "../support/slow.ts";
 import { withFolderOptions } from "../support/problem-folder.ts";
 import { readProgramFiles } from "../support/program-files.ts";
 import { phaseText, verdictLines, withDetail } from "../support/submissions.ts";
-import { SOURCE_BYTES_MAX } from "../../src/model/messages/evaluation.ts";
+import { SOURCE_BYTES_MAX } from "../../protocol/model/messages/evaluation.ts";
 import { mayBeAnswers, packAnswers } from "../support/answer-files.ts";
 
 interface SubmitOptions extends SharedOptions {

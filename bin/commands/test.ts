@@ -1,10 +1,10 @@
 /** `dikast test FILE --problem P`: runs a solution on the samples, or against an interactor played by the user. */
 import process from "node:process";
 import { type Command, Option } from "commander";
-import { expandPatterns } from "../../src/platform/index.ts";
+import { expandPatterns } from "../../system/platform/index.ts";
 import { runOnEverySave } from "./judging/watch.ts";
 import type { TestRunResult } from "../../src/api/views/index.ts";
-import type { Language } from "../../src/model/language.ts";
+import type { Language } from "../../protocol/model/language.ts";
 import { withFolderOptions } from "../support/problem-folder.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { CommandError, EXIT_NOT_ACCEPTED, print, printJson, Progress, EXIT_USAGE } from "../support/output.ts";

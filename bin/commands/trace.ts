@@ -1,7 +1,7 @@
 /** `dikast trace`: the timeline of a submission. */
 import type { Command } from "commander";
 import type { Trace, TraceSpan } from "../../src/api/operations/index.ts";
-import { formatMs } from "../../src/model/format.ts";
+import { formatMs } from "../../protocol/model/format.ts";
 import { checked, withApi, withContestOf } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { byPrefix } from "../support/admin-commands.ts";

@@ -1,18 +1,18 @@
 /** `dikast verify PACKAGE…`: checks that every example submission gets the verdict that its folder or tag names. */
 import type { Command } from "commander";
-import { isFile, statOf } from "../../src/files/index.ts";
-import { formatBytes, formatMs, formatPoints } from "../../src/model/format.ts";
+import { isFile, statOf } from "../../system/files/index.ts";
+import { formatBytes, formatMs, formatPoints } from "../../protocol/model/format.ts";
 import {
   formatWarning,
   type ProblemPackage,
   readContest,
   readPackage,
   withContestPrompts,
-} from "../../src/packages/index.ts";
+} from "../../problems/packages/index.ts";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { isZipFile, unpackPackageZip } from "../../src/packages/archive/index.ts";
+import { isZipFile, unpackPackageZip } from "../../problems/packages/archive/index.ts";
 import {
   CommandError,
   counted,
@@ -37,7 +37,7 @@ import { generateAll } from "./judging/generation.ts";
 import { proposeTimeFactors } from "./judging/time-factors.ts";
 import { jobsFor, jobsOption, mapInParallel, type Turn, Workers } from "./judging/workers.ts";
 import type { Sandbox } from "../../sandbox/index.ts";
-import { expandPatterns } from "../../src/platform/index.ts";
+import { expandPatterns } from "../../system/platform/index.ts";
 
 interface VerifyOptions {
   readonly sandbox: SandboxKind;

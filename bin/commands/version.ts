@@ -1,7 +1,7 @@
 /** `dikast version`: the same as `--version`, and with `--json` the protocol's version too. */
 import type { Command } from "commander";
 import { version } from "../../src/host/version.ts";
-import { PROTOCOL } from "../../src/model/protocol-versions.ts";
+import { PROTOCOL } from "../../protocol/model/protocol-versions.ts";
 import { print, printJson } from "../support/output.ts";
 
 export function registerVersion(program: Command): void {

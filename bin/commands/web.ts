@@ -3,7 +3,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { Command } from "commander";
 import { askProcess } from "../../src/host/control-client.ts";
 import type { Host } from "../../src/host/host.ts";
-import { contestPath, HOME_PATH } from "../../src/model/contest-path.ts";
+import { contestPath, HOME_PATH } from "../../protocol/model/contest-path.ts";
 import type { Settings } from "../../src/node/config/index.ts";
 import { mayOpenBrowser, openBrowser } from "../../src/servers/page/index.ts";
 import { contestNamed } from "../support/contests.ts";

@@ -5,7 +5,7 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import process from "node:process";
-import { isAlive } from "../../src/platform/index.ts";
+import { isAlive } from "../../system/platform/index.ts";
 
 export interface ProcessFacts {
   readonly parent: number;

@@ -3,7 +3,7 @@ import { execFile } from "node:child_process";
 import process from "node:process";
 import { setTimeout as delay } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
-import type { Board } from "../../src/contest/index.ts";
+import type { Board } from "../../protocol/contest/index.ts";
 import { checked } from "../support/api.ts";
 import { counted, printable, styled } from "../support/output.ts";
 import { ChildError } from "./child.ts";

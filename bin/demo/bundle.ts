@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 import { pathToFileURL } from "node:url";
-import { cachedBuild } from "../../src/files/build-cache/index.ts";
+import { cachedBuild } from "../../system/files/build-cache/index.ts";
 
 /** Native, WebAssembly, or CommonJS that looks for files beside itself. */
 const EXTERNAL = [

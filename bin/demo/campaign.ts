@@ -3,12 +3,12 @@ import { readFile } from "node:fs/promises";
 import path from "node:path";
 import type { SubmissionView } from "../../sessions/index.ts";
 import { ApiError } from "../../src/api/client/index.ts";
-import { COMPANIONS_MAX, type Hash, type Language, type NodeId, type Verdict } from "../../src/model/index.ts";
-import type { Contest, Expectation } from "../../src/packages/index.ts";
+import { COMPANIONS_MAX, type Hash, type Language, type NodeId, type Verdict } from "../../protocol/model/index.ts";
+import type { Contest, Expectation } from "../../problems/packages/index.ts";
 import { checked } from "../support/api.ts";
 import type { DemoNetwork } from "./network.ts";
 import type { NodeProcess } from "./node-process.ts";
-import { canJudgeIn } from "../../src/model/language-table.ts";
+import { canJudgeIn } from "../../protocol/model/language-table.ts";
 
 export interface Attempt {
   readonly label: string;

@@ -2,7 +2,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import Mutex from "p-mutex";
 import type { Control, ControlOutcome, DemoState } from "../../src/api/operations/demo.ts";
-import type { Hash, NodeId, Verdict } from "../../src/model/index.ts";
+import type { Hash, NodeId, Verdict } from "../../protocol/model/index.ts";
 import { submit } from "./campaign.ts";
 import { deceive } from "./deception.ts";
 import { overviewOf, waitFor } from "./log-reader.ts";

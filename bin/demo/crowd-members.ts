@@ -1,7 +1,7 @@
 /** Participants that start in one process, each behind the interface of a separate process. */
 import type { SubmissionView } from "../../sessions/index.ts";
-import type { NodeId } from "../../src/model/index.ts";
-import type { Placed } from "../../src/ledger/scheduling/placement.ts";
+import type { NodeId } from "../../protocol/model/index.ts";
+import type { Placed } from "../../protocol/ledger/scheduling/placement.ts";
 import type { Child } from "./child.ts";
 import { KILLED, type ProcessHandle } from "./node-process.ts";
 

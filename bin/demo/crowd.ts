@@ -7,7 +7,7 @@
 import path from "node:path";
 import process from "node:process";
 import { createInterface } from "node:readline";
-import { isConcealed } from "../../src/model/sealed-verdict.ts";
+import { isConcealed } from "../../protocol/model/sealed-verdict.ts";
 import { serveApi } from "../../src/servers/socket/index.ts";
 import { loadSettings, saveMembership } from "../../src/node/config/index.ts";
 import { fastSigner, loadOrCreateKey } from "../../src/node/identity/index.ts";
@@ -16,8 +16,8 @@ import { lockDirectory, openStore } from "../../src/node/store/index.ts";
 import { openInvite } from "../support/invites.ts";
 import { printJson } from "../support/output.ts";
 import { version } from "../../src/host/version.ts";
-import { placeTask } from "../../src/ledger/scheduling/placement.ts";
-import type { NodeId } from "../../src/model/index.ts";
+import { placeTask } from "../../protocol/ledger/scheduling/placement.ts";
+import type { NodeId } from "../../protocol/model/index.ts";
 import type { CrowdRequest, KilledLeader } from "./crowd-members.ts";
 import { Liars } from "./lies.ts";
 

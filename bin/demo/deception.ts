@@ -1,9 +1,9 @@
 /** Submits a wrong solution, makes one of its judges or all of them accept it, and reads what the log made of that. */
 import type { ControlOutcome } from "../../src/api/operations/demo.ts";
 import type { NetworkCluster } from "../../src/api/views/index.ts";
-import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
-import { CLUSTER_SIZE_MIN } from "../../src/ledger/clusters/cluster-map.ts";
-import type { Hash, NodeId } from "../../src/model/index.ts";
+import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
+import { CLUSTER_SIZE_MIN } from "../../protocol/ledger/clusters/cluster-map.ts";
+import type { Hash, NodeId } from "../../protocol/model/index.ts";
 import { checked } from "../support/api.ts";
 import { type Attempt, submit } from "./campaign.ts";
 import { logged, overviewOf, waitFor } from "./log-reader.ts";

@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import path from "node:path";
 import process from "node:process";
-import { isAlive } from "../../src/platform/index.ts";
+import { isAlive } from "../../system/platform/index.ts";
 
 const PREFIX = "dikast-demo-";
 

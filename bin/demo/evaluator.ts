@@ -8,8 +8,8 @@ import process from "node:process";
 import { createInterface } from "node:readline";
 import { serveEvaluator } from "../../sandbox/index.ts";
 import { defaultCacheDirectory } from "../../sandbox/wasm/evaluator/index.ts";
-import { LANGUAGE_NAMES } from "../../src/model/language-table.ts";
-import type { Language } from "../../src/model/index.ts";
+import { LANGUAGE_NAMES } from "../../protocol/model/language-table.ts";
+import type { Language } from "../../protocol/model/index.ts";
 import { printJson } from "../support/output.ts";
 
 const STEP_POLL_MS = 500;

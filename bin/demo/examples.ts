@@ -1,5 +1,5 @@
 /** Chooses among the jury's solutions: a few for `--once`, and one at a time for the live demo. */
-import type { Language } from "../../src/model/index.ts";
+import type { Language } from "../../protocol/model/index.ts";
 import type { Attempt } from "./campaign.ts";
 
 /** Quick solutions of the demo contest. They need no compiler, whose first start takes longer than all of them. */

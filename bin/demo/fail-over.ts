@@ -1,7 +1,7 @@
 /** Kills the central leader during the campaign, times the election, and checks that nothing was lost. */
 import { setTimeout as delay } from "node:timers/promises";
-import { formatMs } from "../../src/model/format.ts";
-import type { Hash } from "../../src/model/index.ts";
+import { formatMs } from "../../protocol/model/format.ts";
+import type { Hash } from "../../protocol/model/index.ts";
 import { counted, styled } from "../support/output.ts";
 import { VERDICT_MS_MAX } from "./campaign.ts";
 import type { KilledLeader, LoggedSubmission } from "./crowd-members.ts";

@@ -1,6 +1,6 @@
 /** Makes the demo's nodes sign false results. No flag or setting of an ordinary node leads here. */
 import { resultDigest } from "../../sandbox/judging/index.ts";
-import type { EvaluationOutcome, EvaluationRequest } from "../../src/model/index.ts";
+import type { EvaluationOutcome, EvaluationRequest } from "../../protocol/model/index.ts";
 
 const FULL_SCORE_MICROS = 1_000_000;
 

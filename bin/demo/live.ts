@@ -2,7 +2,7 @@
 import { availableParallelism } from "node:os";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Status } from "../../sessions/index.ts";
-import { LANGUAGES, type NodeId } from "../../src/model/index.ts";
+import { LANGUAGES, type NodeId } from "../../protocol/model/index.ts";
 import { submit } from "./campaign.ts";
 import { Controls } from "./controls.ts";
 import { type Examples, randomOf } from "./examples.ts";

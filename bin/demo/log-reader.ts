@@ -1,7 +1,7 @@
 /** Reads the outcomes of the demo's experiments from the sage's log. The sage is never killed or cut off. */
 import { setTimeout as delay } from "node:timers/promises";
 import type { NetworkEvent, NetworkOverview } from "../../src/api/views/index.ts";
-import type { Hash } from "../../src/model/index.ts";
+import type { Hash } from "../../protocol/model/index.ts";
 import { checked } from "../support/api.ts";
 import type { DemoNetwork } from "./network.ts";
 

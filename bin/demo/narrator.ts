@@ -1,6 +1,6 @@
 /** Prints what happens in the network: each event once, however many nodes report it. */
 import process from "node:process";
-import { DISPUTE_PANEL, type NodeId } from "../../src/model/index.ts";
+import { DISPUTE_PANEL, type NodeId } from "../../protocol/model/index.ts";
 import { noticeLine, type NoticeNames } from "../support/notices.ts";
 import { counted, print, printJson, styled } from "../support/output.ts";
 import { wrapped } from "../support/paragraphs.ts";

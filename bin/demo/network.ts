@@ -5,9 +5,9 @@
 import { mkdirSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import path from "node:path";
-import type { Placed } from "../../src/ledger/scheduling/placement.ts";
-import { LANGUAGES, type NodeId } from "../../src/model/index.ts";
-import type { Contest } from "../../src/packages/index.ts";
+import type { Placed } from "../../protocol/ledger/scheduling/placement.ts";
+import { LANGUAGES, type NodeId } from "../../protocol/model/index.ts";
+import type { Contest } from "../../problems/packages/index.ts";
 import { CommandError } from "../support/output.ts";
 import { Child } from "./child.ts";
 import { Crowd, type CrowdRequest, type KilledLeader } from "./crowd-members.ts";

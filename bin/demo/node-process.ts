@@ -1,6 +1,6 @@
 /** One node of the demo: its process, restarted when it dies, and the connection to its API. */
 import { type AnswerTo, type ApiClient, type ApiCommand, ApiError, connectApi } from "../../src/api/client/index.ts";
-import type { NodeId } from "../../src/model/index.ts";
+import type { NodeId } from "../../protocol/model/index.ts";
 import type { Notice } from "../../sessions/index.ts";
 import type { SageNotice } from "../../sage/index.ts";
 import type { Child } from "./child.ts";

@@ -1,8 +1,8 @@
 /** `demo --once`: judges solutions, kills the leader meanwhile, makes a judge lie, and audits the archive. */
 import path from "node:path";
-import { formatMs } from "../../src/model/format.ts";
-import type { NodeId } from "../../src/model/index.ts";
-import type { Contest } from "../../src/packages/index.ts";
+import { formatMs } from "../../protocol/model/format.ts";
+import type { NodeId } from "../../protocol/model/index.ts";
+import type { Contest } from "../../problems/packages/index.ts";
 import { checked } from "../support/api.ts";
 import { boardText } from "../support/board.ts";
 import { printJson, styled } from "../support/output.ts";

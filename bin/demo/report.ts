@@ -1,7 +1,7 @@
 /** The results of `demo --once`: the table, the comparison of all nodes' scoreboards, and the summary line. */
-import { formatMs } from "../../src/model/format.ts";
+import { formatMs } from "../../protocol/model/format.ts";
 import type { ControlOutcome } from "../../src/api/operations/demo.ts";
-import type { Board } from "../../src/contest/index.ts";
+import type { Board } from "../../protocol/contest/index.ts";
 import type { NoticeNames } from "../support/notices.ts";
 import { fitted, printable, styled, table, verdictText, widthOf } from "../support/output.ts";
 import type { Attempt, AttemptResult } from "./campaign.ts";

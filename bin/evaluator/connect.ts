@@ -5,7 +5,7 @@ import process from "node:process";
 import { fileURLToPath } from "node:url";
 import type { Sandbox } from "../../sandbox/index.ts";
 import { connectEvaluator, defaultCacheDirectory } from "../../sandbox/wasm/evaluator/index.ts";
-import type { Language } from "../../src/model/language.ts";
+import type { Language } from "../../protocol/model/language.ts";
 import { keepWarmMs, readRecord, recordFile, registryDirectory, removeRecord } from "./registry.ts";
 
 /** An evaluator that does not answer in this time is stuck or suspended. */

@@ -10,9 +10,9 @@ import { availableParallelism } from "node:os";
 import path from "node:path";
 import process from "node:process";
 import { serveEvaluator } from "../../sandbox/wasm/evaluator/index.ts";
-import { stampOf } from "../../src/files/build-cache/index.ts";
+import { stampOf } from "../../system/files/build-cache/index.ts";
 import { version } from "../../src/host/version.ts";
-import type { Language } from "../../src/model/language.ts";
+import type { Language } from "../../protocol/model/language.ts";
 import { type EvaluatorRecord, readRecord, removeRecord } from "./registry.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "..", "..");

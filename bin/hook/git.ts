@@ -1,7 +1,7 @@
 /** The Git operations that the hook needs. */
 import { execFile } from "node:child_process";
 import path from "node:path";
-import { exists } from "../../src/files/index.ts";
+import { exists } from "../../system/files/index.ts";
 import { CommandError } from "../support/output.ts";
 
 const GIT_TIMEOUT_MS = 30_000;

@@ -6,7 +6,7 @@ import { CommandError } from "../support/output.ts";
 import type { GitRepository } from "./git.ts";
 import { setContest } from "./run.ts";
 import { STATE_FILE } from "./state.ts";
-import { replaceFile } from "../../src/files/index.ts";
+import { replaceFile } from "../../system/files/index.ts";
 
 export const HOOK_NAME = "post-commit";
 /** Identifies a hook that dikast installed. Released versions wrote this text, so it must not change. */

@@ -1,6 +1,6 @@
 /** Decides from a committed file's path whether it is a solution, and for which problem. */
-import { type Language, languageOfFile } from "../../src/model/index.ts";
-import { starterLanguageOf } from "../../src/model/starter-code.ts";
+import { type Language, languageOfFile } from "../../protocol/model/index.ts";
+import { starterLanguageOf } from "../../protocol/model/starter-code.ts";
 
 export interface HookProblem {
   readonly id: string;

@@ -1,7 +1,7 @@
 /** The hook's requests to a contest's node. */
 import path from "node:path";
 import type { ApiClient } from "../../src/api/client/index.ts";
-import { readProgram } from "../../src/model/index.ts";
+import { readProgram } from "../../protocol/model/index.ts";
 import { type KnownContest, rootOf } from "../../src/node/config/index.ts";
 import { checked, withApi } from "../support/api.ts";
 import type { SharedOptions } from "../support/options.ts";

@@ -2,8 +2,8 @@
 import { createHash } from "node:crypto";
 import { mkdir } from "node:fs/promises";
 import path from "node:path";
-import { type Language, languageOfFile } from "../../src/model/index.ts";
-import { SOURCE_BYTES_MAX } from "../../src/model/messages/evaluation.ts";
+import { type Language, languageOfFile } from "../../protocol/model/index.ts";
+import { SOURCE_BYTES_MAX } from "../../protocol/model/messages/evaluation.ts";
 import { contestsIn, type KnownContest } from "../../src/node/config/index.ts";
 import { lockSoon } from "../../src/node/store/index.ts";
 import { titleOf } from "../support/contests.ts";

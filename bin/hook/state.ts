@@ -1,6 +1,6 @@
 /** What the hook remembers in a repository's .git folder, and how a node finds the repositories that wait for it. */
 import * as v from "valibot";
-import { stateFile } from "../../src/files/index.ts";
+import { stateFile } from "../../system/files/index.ts";
 
 const hash = v.pipe(v.string(), v.regex(/^[0-9a-f]{40,64}$/));
 

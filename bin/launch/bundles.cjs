@@ -65,7 +65,7 @@ function withResolvers() {
 
 /** Starts the command. A checkout gives no `directory`. Returns false if the bundle is missing or out of date. */
 function runBundle(root, directory, name) {
-  directory ??= require("../../src/files/build-cache/current.cjs").currentBuild(root, `commands/${name}`);
+  directory ??= require("../../system/files/build-cache/current.cjs").currentBuild(root, `commands/${name}`);
   if (directory === undefined) return false;
   const filename = path.join(directory, `${name}.cjs`);
   let source;

@@ -1,10 +1,10 @@
 /** Sends organizer commands, questions and disputes to the contest log. */
 import process from "node:process";
 import type { ApiClient, ApiCommand } from "../../src/api/client/index.ts";
-import { type Overruling, overruling } from "../../src/model/doubts.ts";
-import type { ErrorDetails } from "../../src/model/error-details.ts";
-import type { Hash } from "../../src/model/index.ts";
-import { orderOf } from "../../src/model/order-request.ts";
+import { type Overruling, overruling } from "../../protocol/model/doubts.ts";
+import type { ErrorDetails } from "../../protocol/model/error-details.ts";
+import type { Hash } from "../../protocol/model/index.ts";
+import { orderOf } from "../../protocol/model/order-request.ts";
 import type { AdminCommand } from "../../sessions/index.ts";
 import { checked, withApi } from "./api.ts";
 import type { SharedOptions } from "./options.ts";

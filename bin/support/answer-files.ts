@@ -3,10 +3,15 @@ import { statSync } from "node:fs";
 import { readdir } from "node:fs/promises";
 import path from "node:path";
 import { deflateRawSync } from "node:zlib";
-import { ANSWERS_FILENAME, describeAnswersFault, matchAnswers, UNPACKED_BYTES_MAX } from "../../src/model/answers.ts";
-import { formatBytes } from "../../src/model/format.ts";
-import { zipOf } from "../../src/model/zip.ts";
-import { expandPatterns } from "../../src/platform/index.ts";
+import {
+  ANSWERS_FILENAME,
+  describeAnswersFault,
+  matchAnswers,
+  UNPACKED_BYTES_MAX,
+} from "../../protocol/model/answers.ts";
+import { formatBytes } from "../../protocol/model/format.ts";
+import { zipOf } from "../../protocol/model/zip.ts";
+import { expandPatterns } from "../../system/platform/index.ts";
 import { CommandError, EXIT_USAGE } from "./output.ts";
 import { readInput } from "./program-files.ts";
 

@@ -1,6 +1,6 @@
 /** Explains why a cluster got a task. */
-import type { Choice } from "../../src/ledger/submission.ts";
-import { formatMs } from "../../src/model/format.ts";
+import type { Choice } from "../../protocol/ledger/submission.ts";
+import { formatMs } from "../../protocol/model/format.ts";
 
 export function choiceText(cluster: number, { home, loadMs, homeLoadMs }: Choice): string {
   const load = loadMs === 0 ? "idle" : `${formatMs(loadMs)} of work`;

@@ -1,6 +1,6 @@
 /** A node's warning about its clock, in words. */
 import type { ClockWarning } from "../../sessions/index.ts";
-import { formatDuration } from "../../src/model/format.ts";
+import { formatDuration } from "../../protocol/model/format.ts";
 
 export function clockWarningText({ cause, aheadMs }: ClockWarning, advice = " See `dikast contest clock`."): string {
   const span = formatDuration(Math.abs(aheadMs));

@@ -8,7 +8,7 @@ import {
   likelyContests,
   rootOf,
 } from "../../src/node/config/index.ts";
-import { commandLine } from "../../src/platform/index.ts";
+import { commandLine } from "../../system/platform/index.ts";
 import { CommandError, EXIT_USAGE, printable } from "./output.ts";
 
 /** Matches the name or a prefix of the id. @throws CommandError that lists the available contests. */

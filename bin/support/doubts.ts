@@ -1,5 +1,5 @@
 /** What this machine has not heard, before a step that cannot be undone. */
-import { type Doubt, doubtText } from "../../src/model/doubts.ts";
+import { type Doubt, doubtText } from "../../protocol/model/doubts.ts";
 import { printable, styled } from "./output.ts";
 
 interface Doubts {

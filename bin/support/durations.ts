@@ -1,6 +1,6 @@
 /** Durations on the command line, in milliseconds. */
 import { InvalidArgumentError } from "commander";
-import { expectedDuration, numberWithoutUnit, parseDurationMs } from "../../src/model/duration-text.ts";
+import { expectedDuration, numberWithoutUnit, parseDurationMs } from "../../protocol/model/duration-text.ts";
 import { CommandError, EXIT_USAGE } from "./output.ts";
 
 /** For options where a plain number means seconds. */

@@ -1,6 +1,6 @@
 /** Prints the guests' address and its QR code. */
 import process from "node:process";
-import { entryCodeOf } from "../../src/model/entry-code.ts";
+import { entryCodeOf } from "../../protocol/model/entry-code.ts";
 import { endpointOf, isPublic, scopeOf } from "../../src/node/network/index.ts";
 import { isTerminal as writesToTerminal, print, styled } from "./output.ts";
 import { qrCode } from "./qr-code.ts";

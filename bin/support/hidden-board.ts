@@ -1,6 +1,6 @@
 /** A scoreboard that is hidden for the whole contest works like a freeze, but people do not call it one. */
 import type { ApiClient } from "../../src/api/client/index.ts";
-import { isHiddenFreeze } from "../../src/model/hidden-scoreboard.ts";
+import { isHiddenFreeze } from "../../protocol/model/hidden-scoreboard.ts";
 
 export type Concealment = "hidden" | "frozen";
 

@@ -1,8 +1,8 @@
 /** Reads invites from the command line or a file. */
 import { readFile } from "node:fs/promises";
-import { statOf } from "../../src/files/index.ts";
+import { statOf } from "../../system/files/index.ts";
 import { type Invite, parseInvite } from "../../src/node/config/index.ts";
-import { decodeText } from "../../src/model/text.ts";
+import { decodeText } from "../../protocol/model/text.ts";
 import { CommandError, EXIT_USAGE } from "./output.ts";
 
 /** Several times the size of the largest invite. */

@@ -1,5 +1,5 @@
 /** What this machine can do with each language in the embedded sandbox. */
-import { type Language, LANGUAGE_TABLE } from "../../src/model/language-table.ts";
+import { type Language, LANGUAGE_TABLE } from "../../protocol/model/language-table.ts";
 
 export type LanguageState = "built-in" | "installed" | "addable" | "docker";
 

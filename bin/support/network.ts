@@ -1,5 +1,5 @@
 /** Describes network paths for people. */
-import type { NodeId } from "../../src/model/index.ts";
+import type { NodeId } from "../../protocol/model/index.ts";
 import type { PeerPath } from "../../src/node/network/index.ts";
 import { counted } from "./output.ts";
 

@@ -1,7 +1,7 @@
 /** Finds a team or a machine by what the user typed. */
 import type { RegistrationView } from "../../sage/index.ts";
-import type { NodeId } from "../../src/model/index.ts";
-import { findNamed, type Named } from "../../src/model/find-named.ts";
+import type { NodeId } from "../../protocol/model/index.ts";
+import { findNamed, type Named } from "../../protocol/model/find-named.ts";
 import { ask } from "./api.ts";
 import type { SharedOptions } from "./options.ts";
 import { CommandError, EXIT_USAGE, printable } from "./output.ts";

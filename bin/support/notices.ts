@@ -1,8 +1,8 @@
 /** Turns the state machines' notices into lines of text. */
-import { DISPUTE_PANEL, type NodeId, PANEL, TRUSTED } from "../../src/model/index.ts";
+import { DISPUTE_PANEL, type NodeId, PANEL, TRUSTED } from "../../protocol/model/index.ts";
 import type { Notice } from "../../sessions/index.ts";
 import type { SageNotice } from "../../sage/index.ts";
-import { formatDuration } from "../../src/model/format.ts";
+import { formatDuration } from "../../protocol/model/format.ts";
 import { clockWarningText } from "./clock-warning.ts";
 import { counted, printable, shortId, styled, verdictText } from "./output.ts";
 import { refusalText } from "./refusal-text.ts";

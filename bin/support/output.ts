@@ -3,7 +3,7 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import process from "node:process";
 import { stripVTControlCharacters, styleText } from "node:util";
 import { eastAsianWidth } from "get-east-asian-width";
-import { jsonable } from "../../src/platform/index.ts";
+import { jsonable } from "../../system/platform/index.ts";
 
 export const EXIT_FAILURE = 1;
 export const EXIT_USAGE = 2;
@@ -75,7 +75,7 @@ export function jsonText(value: unknown): string {
   return JSON.stringify(value, jsonable);
 }
 
-export { counted } from "../../src/model/words.ts";
+export { counted } from "../../protocol/model/words.ts";
 
 export interface Terminal {
   readonly isTerminal: boolean;

@@ -2,8 +2,8 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { isFile } from "../../src/files/index.ts";
-import { isZipFile, unpackPackageZip } from "../../src/packages/archive/index.ts";
+import { isFile } from "../../system/files/index.ts";
+import { isZipFile, unpackPackageZip } from "../../problems/packages/archive/index.ts";
 import { CommandError } from "./output.ts";
 
 /** Calls `use` with the folder, unpacking an archive to a temporary one. @throws CommandError for any other file. */

@@ -2,7 +2,7 @@
 import { mkdir } from "node:fs/promises";
 import path from "node:path";
 import * as v from "valibot";
-import { stateFile } from "../../src/files/index.ts";
+import { stateFile } from "../../system/files/index.ts";
 import { contestsIn, hasLeft, isFinished } from "../../src/node/config/index.ts";
 import { contestNamed, titleOf } from "./contests.ts";
 import { rootDirectory, type SharedOptions } from "./options.ts";

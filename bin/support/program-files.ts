@@ -1,10 +1,10 @@
 /** Reads the programs and input files named on the command line. */
 import { readFileSync, statSync } from "node:fs";
 import path from "node:path";
-import { attempt, ifMissing } from "../../src/files/index.ts";
-import { type GivenFile, type Language, readProgram } from "../../src/model/index.ts";
-import { substitutionNote } from "../../src/model/language-table.ts";
-import { expandPatterns } from "../../src/platform/index.ts";
+import { attempt, ifMissing } from "../../system/files/index.ts";
+import { type GivenFile, type Language, readProgram } from "../../protocol/model/index.ts";
+import { substitutionNote } from "../../protocol/model/language-table.ts";
+import { expandPatterns } from "../../system/platform/index.ts";
 import { CommandError } from "./output.ts";
 
 /**

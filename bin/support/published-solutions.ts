@@ -1,6 +1,6 @@
 /** Adds a contest folder's reference solutions and editorials to an archive. */
 import { packageMaterials, setMaterials } from "../../src/archive/index.ts";
-import { readContest } from "../../src/packages/index.ts";
+import { readContest } from "../../problems/packages/index.ts";
 import { CommandError } from "./output.ts";
 import { withPackageFolder } from "./package-source.ts";
 

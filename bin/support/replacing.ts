@@ -30,7 +30,7 @@ export async function askBeforeReplacing(_program: Command, command: Command): P
     if (mayAsk && (await confirm(`${printable(file)} already exists. Replace it?`)) === false)
       throw new CommandError("DIKAST_EXISTS", `${file} was not replaced; choose another name`);
     try {
-      const { keepCopy } = await import("../../src/files/replaced/index.ts");
+      const { keepCopy } = await import("../../system/files/replaced/index.ts");
       const copy = await keepCopy(rootDirectory(command.optsWithGlobals()), file);
       if (!isJson) printNote(`note: a copy of the existing ${printable(file)} is kept as ${printable(copy)}\n`);
     } catch (error) {

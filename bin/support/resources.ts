@@ -1,6 +1,6 @@
 /** The rows of `dikast status` and `dikast limit` that show what a node uses, and what it may use. */
 import type { ResourceLimits, ResourceUse } from "../../src/api/views/index.ts";
-import { formatBytes } from "../../src/model/format.ts";
+import { formatBytes } from "../../protocol/model/format.ts";
 import { counted } from "./output.ts";
 
 export function resourceRows(use: ResourceUse | null, limits: ResourceLimits): string[][] {

@@ -1,10 +1,10 @@
 /** Statements and samples as files, in the layout that `oj test` of online-judge-tools reads. */
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { ifMissing } from "../../src/files/index.ts";
-import { keepOriginal } from "../../src/files/replaced/index.ts";
-import { languageOfFile } from "../../src/model/index.ts";
-import { statementFiles } from "../../src/model/statement-files.ts";
+import { ifMissing } from "../../system/files/index.ts";
+import { keepOriginal } from "../../system/files/replaced/index.ts";
+import { languageOfFile } from "../../protocol/model/index.ts";
+import { statementFiles } from "../../protocol/model/statement-files.ts";
 import { plainStatement } from "./statement-text.ts";
 
 /** A file of a problem's package, with its content in base64. */

@@ -1,6 +1,6 @@
 /** Statements for a terminal: the usual commands and formulas as plain text. Rarer commands stay as they are. */
 
-import type { StatementType } from "../../src/model/statement-files.ts";
+import type { StatementType } from "../../protocol/model/statement-files.ts";
 
 export function plainStatement(text: string, type: StatementType): string {
   const plain =

@@ -1,6 +1,6 @@
 /** Describes a submission's state and result. */
 import { setTimeout as delay } from "node:timers/promises";
-import { formatBytes, formatBytesBound, formatMs, formatMsBound, formatPoints } from "../../src/model/format.ts";
+import { formatBytes, formatBytesBound, formatMs, formatMsBound, formatPoints } from "../../protocol/model/format.ts";
 import type { Status, SubmissionView } from "../../sessions/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import type { NodeInfo } from "../../src/api/operations/index.ts";

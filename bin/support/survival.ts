@@ -1,5 +1,5 @@
 /** Says which machine a contest could not survive losing, and what to do about it. */
-import type { Precaution, Risk } from "../../src/model/survival.ts";
+import type { Precaution, Risk } from "../../protocol/model/survival.ts";
 import { printable, styled } from "./output.ts";
 import type { InChargeReply, StandbysReply } from "../../src/api/operations/index.ts";
 

@@ -27,4 +27,4 @@ export {
   type SealerOptions,
   SEALING_KEY_BYTES,
 } from "./stream.ts";
-export * from "../../src/compat/sage-sealing.ts";
+export * from "../../compat/sage-sealing.ts";

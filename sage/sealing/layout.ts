@@ -13,7 +13,7 @@
  *
  * Every chunk but the last holds the same number of plain bytes, so that its place follows from its index.
  */
-import { equalBytes } from "../../src/model/index.ts";
+import { equalBytes } from "../../protocol/model/index.ts";
 
 export const SEALED_HEADER_BYTES = 88;
 export const HEADER_TAGGED_BYTES = 72;

@@ -12,7 +12,7 @@
 import { xchacha20poly1305 } from "@noble/ciphers/chacha.js";
 import { hmac } from "@noble/hashes/hmac.js";
 import { sha256 } from "@noble/hashes/sha2.js";
-import { concat, equalBytes, invariant } from "../../src/model/index.ts";
+import { concat, equalBytes, invariant } from "../../protocol/model/index.ts";
 import {
   CHUNK_BYTES_DEFAULT,
   CHUNK_BYTES_MAX,

@@ -1,5 +1,5 @@
 /** What a browser downloads to run one language. */
-import type { Language } from "../../src/model/language.ts";
+import type { Language } from "../../protocol/model/language.ts";
 import type { JudgeProfile } from "../sandbox.ts";
 
 export interface ToolchainFile {

@@ -1,5 +1,5 @@
 /** Shell commands around a language's own, for libraries and for problems that name their input and output files. */
-import type { FileIo } from "../../src/model/problem.ts";
+import type { FileIo } from "../../protocol/model/problem.ts";
 import { LIBRARY_FOLDER } from "../judging/index.ts";
 import type { SourceFile } from "../sandbox.ts";
 

@@ -3,11 +3,11 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
-import { profileHash } from "../../src/model/judge-profile.ts";
-import type { Language } from "../../src/model/language.ts";
-import type { JudgeResult } from "../../src/model/verdict.ts";
+import { profileHash } from "../../protocol/model/judge-profile.ts";
+import type { Language } from "../../protocol/model/language.ts";
+import type { JudgeResult } from "../../protocol/model/verdict.ts";
 import type { CompileLimits, CompileOutcome } from "../engine.ts";
-import type { Problem } from "../../src/model/problem.ts";
+import type { Problem } from "../../protocol/model/problem.ts";
 import { judge, type JudgeEngine, JudgeError, prepare, runFreely } from "../judging/index.ts";
 import {
   type JudgeOptions,

@@ -3,8 +3,8 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { hostname } from "node:os";
 import type Docker from "dockerode";
-import { isAlive } from "../../src/platform/index.ts";
-import type { Language } from "../../src/model/language.ts";
+import { isAlive } from "../../system/platform/index.ts";
+import type { Language } from "../../protocol/model/language.ts";
 import { SandboxError } from "../sandbox.ts";
 import { isNativeLanguage } from "./languages.ts";
 

@@ -1,5 +1,5 @@
 /** How each language is compiled and run in the image; versions are the image's. */
-import type { Language } from "../../src/model/language.ts";
+import type { Language } from "../../protocol/model/language.ts";
 import { shell } from "./commands.ts";
 
 export interface NativeLanguage {

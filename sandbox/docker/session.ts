@@ -1,6 +1,6 @@
 /** One submission's containers: compiles, then runs every test in the same one. */
 import { createHash } from "node:crypto";
-import type { Language } from "../../src/model/language.ts";
+import type { Language } from "../../protocol/model/language.ts";
 import type {
   CompileLimits,
   CompileOutcome,

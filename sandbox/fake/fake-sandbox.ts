@@ -1,10 +1,10 @@
 /** The fake sandbox: the real judge on scripted programs. */
 import { setTimeout } from "node:timers/promises";
-import { profileHash } from "../../src/model/judge-profile.ts";
-import { LANGUAGES, type Language } from "../../src/model/language.ts";
-import type { JudgeResult } from "../../src/model/verdict.ts";
+import { profileHash } from "../../protocol/model/judge-profile.ts";
+import { LANGUAGES, type Language } from "../../protocol/model/language.ts";
+import type { JudgeResult } from "../../protocol/model/verdict.ts";
 import type { CompileOutcome } from "../engine.ts";
-import type { Problem } from "../../src/model/problem.ts";
+import type { Problem } from "../../protocol/model/problem.ts";
 import { judge, type JudgeEngine, JudgeError, prepare, runFreely } from "../judging/index.ts";
 import type { JudgeOptions, JudgeProfile, JudgeTask, RunResult, RunTask, Sandbox, SourceFile } from "../sandbox.ts";
 import { FakeRunner } from "./runner.ts";

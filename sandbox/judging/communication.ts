@@ -1,5 +1,5 @@
 /** Communication tasks: how a manager is called, what its report means, and how CMS adds up the instances. */
-import type { Communication, PackageProgram, Problem, TestCase, TestGroup } from "../../src/model/problem.ts";
+import type { Communication, PackageProgram, Problem, TestCase, TestGroup } from "../../protocol/model/problem.ts";
 import type { ProgramRun, RunInput, RunLimits, RunOutcome } from "../engine.ts";
 import { type JudgeEngine, JudgeError } from "./engine.ts";
 import { validatorLimits } from "./package-program.ts";

@@ -2,8 +2,8 @@
  * Graders of packages (legacy format, "Graders"): a program that reads a line `VERDICT SCORE` for each test or group
  * below, gets `grader_flags` as arguments, and writes one such line for the group itself.
  */
-import type { Problem } from "../../src/model/problem.ts";
-import type { Verdict } from "../../src/model/verdict.ts";
+import type { Problem } from "../../protocol/model/problem.ts";
+import type { Verdict } from "../../protocol/model/verdict.ts";
 import type { Program, RunLimits } from "../engine.ts";
 import { type JudgeEngine, JudgeError } from "./engine.ts";
 import { type GradedNode, worstVerdict } from "./grading.ts";

@@ -5,7 +5,7 @@
  *
  * Where the reference works on C strings, this works on bytes: a NUL is a character like any other.
  */
-import { type CheckerMessage, describeCheckerMessage } from "../../src/model/checker-messages.ts";
+import { type CheckerMessage, describeCheckerMessage } from "../../protocol/model/checker-messages.ts";
 import { isSpace, parseFloatToken } from "./tokens.ts";
 
 export interface ComparisonRules {

@@ -1,5 +1,5 @@
 /** What evaluators must agree upon, as one hash (protocol.md §7). */
-import type { JudgeResult } from "../../src/model/verdict.ts";
+import type { JudgeResult } from "../../protocol/model/verdict.ts";
 import { createSha256 } from "../wasm/host/index.ts";
 
 /**

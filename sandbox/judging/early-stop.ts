@@ -1,5 +1,5 @@
 /** Ends the verification of a package's own submission once its outcome is certain. */
-import type { TestResult, Verdict } from "../../src/model/verdict.ts";
+import type { TestResult, Verdict } from "../../protocol/model/verdict.ts";
 
 export interface EarlyStop {
   /** The outcome is certain once a test gets one of the verdicts that are listed under its id. */

@@ -1,5 +1,5 @@
 /** What the judge needs of the sandbox it runs in. */
-import type { Language } from "../../src/model/language.ts";
+import type { Language } from "../../protocol/model/language.ts";
 import type { Checksums, SourceFile } from "../sandbox.ts";
 import type { CompileLimits, CompileOutcome, Runner } from "../engine.ts";
 import type { DigestFields } from "./digest.ts";

@@ -1,12 +1,12 @@
 /** Explains one run from what it left behind: its status, its standard error, and what the engine observed. */
-import type { Cause, Explanation, StackFrame } from "../../src/model/explanation.ts";
-import type { Language } from "../../src/model/language.ts";
+import type { Cause, Explanation, StackFrame } from "../../protocol/model/explanation.ts";
+import type { Language } from "../../protocol/model/language.ts";
 import type { LineMaps, RunOutcome, RunStatus } from "../engine.ts";
 import type { SourceFile } from "../sandbox.ts";
 import { isLibraryFile } from "./libraries.ts";
 import { readTraceback } from "./tracebacks.ts";
 import { LAUNCHER_FILE } from "./quiet-input.ts";
-import { GRADER_NAME } from "../../src/model/functions/grader-contract.ts";
+import { GRADER_NAME } from "../../protocol/model/functions/grader-contract.ts";
 
 const FRAMES_MAX = 20;
 const PROFILE_LINES_MAX = 500;

@@ -2,7 +2,7 @@
  * A stress test's inputs. Resetting Python takes many times as long as a small generator, so one run serves many seeds.
  * A generator can tell if it keeps state in a module, so the last of them also gets a run of its own, which must agree.
  */
-import { equalBytes } from "../../src/model/bytes.ts";
+import { equalBytes } from "../../protocol/model/bytes.ts";
 import type { Program, RunLimits, RunOutcome, Runner } from "../engine.ts";
 
 const SEEDS_PER_RUN = 64;

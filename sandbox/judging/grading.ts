@@ -1,6 +1,6 @@
 /** How groups of tests become a verdict and points; pure. Points are integers in millionths. */
-import type { GraderScoring, PointsScoring, TestGroup } from "../../src/model/problem.ts";
-import { SCORED_GROUPS_MAX, type Verdict } from "../../src/model/verdict.ts";
+import type { GraderScoring, PointsScoring, TestGroup } from "../../protocol/model/problem.ts";
+import { SCORED_GROUPS_MAX, type Verdict } from "../../protocol/model/verdict.ts";
 
 export interface GradedNode {
   readonly verdict: Verdict;

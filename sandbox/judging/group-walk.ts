@@ -1,5 +1,5 @@
 /** Walks the test groups, runs the tests that the rules need, and grades the groups on the way back. */
-import { unreachable } from "../../src/model/errors.ts";
+import { unreachable } from "../../protocol/model/errors.ts";
 import {
   testsOf,
   type GraderScoring,
@@ -7,7 +7,7 @@ import {
   type Problem,
   type TestCase,
   type TestGroup,
-} from "../../src/model/problem.ts";
+} from "../../protocol/model/problem.ts";
 import type { CustomGrader } from "./custom-grader.ts";
 import { JudgeError } from "./engine.ts";
 import {

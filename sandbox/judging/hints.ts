@@ -1,5 +1,5 @@
 /** Explanations for failures whose cause a contestant cannot see in the program's own messages. */
-import type { FileIo } from "../../src/model/problem.ts";
+import type { FileIo } from "../../protocol/model/problem.ts";
 
 const MISSING_HEADER = /\b(atcoder|boost)\/[\w./]{1,99}(?:' file not found|: No such file)/;
 const KNOWN_LIBRARIES: Readonly<Record<string, string>> = { atcoder: "The AtCoder Library", boost: "Boost" };

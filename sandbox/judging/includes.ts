@@ -1,6 +1,6 @@
 /** Graders: the files of a package's `include/` folder, which are compiled or run together with a submission. */
-import { constantsInFile } from "../../src/model/constants.ts";
-import { LANGUAGE_TABLE } from "../../src/model/language-table.ts";
+import { constantsInFile } from "../../protocol/model/constants.ts";
+import { LANGUAGE_TABLE } from "../../protocol/model/language-table.ts";
 import type { JudgeTask, SourceFile } from "../sandbox.ts";
 import { readPackageFile } from "./files.ts";
 

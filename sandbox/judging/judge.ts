@@ -1,5 +1,5 @@
 /** Judges one submission: compile, run the tests that the rules need, grade, digest. */
-import type { Explanation } from "../../src/model/explanation.ts";
+import type { Explanation } from "../../protocol/model/explanation.ts";
 import {
   type Problem,
   type TestCase,
@@ -8,8 +8,8 @@ import {
   PASS_FAIL_SCORING,
   testsOf,
   timeLimitMsFor,
-} from "../../src/model/problem.ts";
-import { COMPILE_LOG_BYTES_MAX, type JudgeResult, type TestResult } from "../../src/model/verdict.ts";
+} from "../../protocol/model/problem.ts";
+import { COMPILE_LOG_BYTES_MAX, type JudgeResult, type TestResult } from "../../protocol/model/verdict.ts";
 import type { CompileOutcome, Program, RunLimits, RunOutcome } from "../engine.ts";
 import type { JudgeOptions, JudgeTask } from "../sandbox.ts";
 import { customGrader } from "./custom-grader.ts";
@@ -25,7 +25,7 @@ import { interrupting } from "./interruption.ts";
 import { withLibrary } from "./libraries.ts";
 import { TestRecorder, type TestOutcome } from "./report.ts";
 import { prepareValidator, runTest } from "./validation.ts";
-import { hiddenTestsOf } from "../../src/model/answers.ts";
+import { hiddenTestsOf } from "../../protocol/model/answers.ts";
 import { answerPoints, answerReport, checkAnswer, readAnswers, SKIPPED_SAMPLE } from "./answers.ts";
 import { gradeValues } from "./optimization.ts";
 import { withQuietInput } from "./quiet-input.ts";

@@ -1,6 +1,6 @@
 /** A contest's own headers and Python modules. A program gets the files that it can reach as additional sources. */
-import type { Language } from "../../src/model/language.ts";
-import type { LibraryFile } from "../../src/model/problem.ts";
+import type { Language } from "../../protocol/model/language.ts";
+import type { LibraryFile } from "../../protocol/model/problem.ts";
 import type { SourceFile } from "../sandbox.ts";
 
 /** Library files are named `library/PATH`. A submitted file has no `/` in its name, so the two cannot collide. */

@@ -1,6 +1,6 @@
 /** Optimization problems: the checker gives each test a value. The scoreboard compares them between teams. */
-import { averageOf, type JudgeResult } from "../../src/model/verdict.ts";
-import type { Optimization, TestCase } from "../../src/model/problem.ts";
+import { averageOf, type JudgeResult } from "../../protocol/model/verdict.ts";
+import type { Optimization, TestCase } from "../../protocol/model/problem.ts";
 import { JudgeError } from "./engine.ts";
 import { firstError } from "./grading.ts";
 import type { TestOutcome } from "./report.ts";

@@ -1,7 +1,7 @@
 /** A program in any language, reduced to its texts, names, calls and definitions. */
 import type { SyntaxNode } from "@lezer/common";
-import type { Language } from "../../src/model/language.ts";
-import { parserOf } from "../../src/syntax/index.ts";
+import type { Language } from "../../protocol/model/language.ts";
+import { parserOf } from "../../problems/syntax/index.ts";
 import { isWord, Source, type Token } from "./functions/source.ts";
 
 export type Outline =

@@ -4,11 +4,11 @@
  * It only ever explains a verdict.
  */
 import type { SourceFile } from "../sandbox.ts";
-import type { Language } from "../../src/model/language.ts";
+import type { Language } from "../../protocol/model/language.ts";
 import { outlineOf } from "./outline.ts";
 import { textsBeforeReads } from "./reading-order.ts";
 import type { TestOutcome } from "./report.ts";
-import { describeCheckerMessage } from "../../src/model/checker-messages.ts";
+import { describeCheckerMessage } from "../../protocol/model/checker-messages.ts";
 
 /** A prompt's fixed pieces. Values may stand between them, as in `Number {i}: `. */
 type Prompt = readonly string[];

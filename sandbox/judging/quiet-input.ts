@@ -6,7 +6,7 @@
  * Beginners end with `input("Press Enter")` to keep a window open, or with "Again?". If that raises an EOFError which
  * nothing catches, the launcher says so in its exit code, and the judge looks at the output.
  */
-import type { Language } from "../../src/model/language.ts";
+import type { Language } from "../../protocol/model/language.ts";
 import type { RunOutcome } from "../engine.ts";
 import type { SourceFile } from "../sandbox.ts";
 import { LIBRARY_FOLDER } from "./libraries.ts";

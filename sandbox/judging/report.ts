@@ -1,12 +1,12 @@
 /** Records what a submission did on one test, for the person who is trying it. It is never part of a result. */
-import type { CheckerMessage } from "../../src/model/checker-messages.ts";
-import type { Explanation } from "../../src/model/explanation.ts";
-import type { TestCase } from "../../src/model/problem.ts";
-import type { Verdict } from "../../src/model/verdict.ts";
+import type { CheckerMessage } from "../../protocol/model/checker-messages.ts";
+import type { Explanation } from "../../protocol/model/explanation.ts";
+import type { TestCase } from "../../protocol/model/problem.ts";
+import type { Verdict } from "../../protocol/model/verdict.ts";
 import type { RunOutcome } from "../engine.ts";
 import type { TestReport, Turn } from "../sandbox.ts";
 import type { TestScore } from "./grading.ts";
-import type { CallReport } from "../../src/model/functions/call-report.ts";
+import type { CallReport } from "../../protocol/model/functions/call-report.ts";
 
 /** The number of bytes of each stream that are shown. */
 export const SHOWN_BYTES_MAX = 64 * 1024;

@@ -2,10 +2,10 @@
  * Finds out more about a run by repeating it with other builds. Runs are deterministic, so the same mistake happens
  * again. The first run's verdict stands, whatever these find.
  */
-import type { Cause, Explanation } from "../../src/model/explanation.ts";
-import type { Language } from "../../src/model/language.ts";
-import { PASS_FAIL_SCORING, type Problem, type TestCase } from "../../src/model/problem.ts";
-import type { Verdict } from "../../src/model/verdict.ts";
+import type { Cause, Explanation } from "../../protocol/model/explanation.ts";
+import type { Language } from "../../protocol/model/language.ts";
+import { PASS_FAIL_SCORING, type Problem, type TestCase } from "../../protocol/model/problem.ts";
+import type { Verdict } from "../../protocol/model/verdict.ts";
 import type { Build, JudgeOptions, JudgeTask, RunTask, Sandbox, TestReport } from "../sandbox.ts";
 
 export const CHECKED_LANGUAGES: readonly Language[] = ["c", "cpp"];

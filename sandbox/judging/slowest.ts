@@ -1,5 +1,5 @@
 /** Measures the accepted submissions, to derive a time limit for a package that states none. */
-import type { JudgeResult } from "../../src/model/verdict.ts";
+import type { JudgeResult } from "../../protocol/model/verdict.ts";
 import type { JudgeTask, Sandbox } from "../sandbox.ts";
 
 /** No accepted submission of a sensible problem takes longer for one test; problemtools uses the same five minutes. */

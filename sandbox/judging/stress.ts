@@ -2,9 +2,9 @@
  * Stress testing: a generator makes an input for each seed, a brute force gives its answer, and the solution is judged
  * on it. One call does a batch of seeds, so that a long search never keeps the evaluator from other work.
  */
-import { equalBytes } from "../../src/model/bytes.ts";
-import type { StressFault } from "../../src/model/explanation.ts";
-import { type TestCase, testsOf } from "../../src/model/problem.ts";
+import { equalBytes } from "../../protocol/model/bytes.ts";
+import type { StressFault } from "../../protocol/model/explanation.ts";
+import { type TestCase, testsOf } from "../../protocol/model/problem.ts";
 import type { CompileOutcome, Program, RunLimits, RunOutcome } from "../engine.ts";
 import type { RunResult, RunTask, StressFailure, StressProgram, StressResult, StressTask } from "../sandbox.ts";
 import type { JudgeEngine } from "./engine.ts";
@@ -16,8 +16,8 @@ import { withLibrary } from "./libraries.ts";
 import { FREE_RUN_COMPILE_LIMITS, freeLimits } from "./limits.ts";
 import { SHOWN_BYTES_MAX, TestRecorder } from "./report.ts";
 import { type PreparedValidator, prepareValidator, runTest, statusVerdict } from "./validation.ts";
-import { describeCall } from "../../src/model/functions/call-report.ts";
-import { mistakeInArguments } from "../../src/model/functions/test-mistakes.ts";
+import { describeCall } from "../../protocol/model/functions/call-report.ts";
+import { mistakeInArguments } from "../../protocol/model/functions/test-mistakes.ts";
 import { endingOf } from "./quiet-input.ts";
 import { calleeOf, callFunction } from "./functions/call.ts";
 

@@ -1,7 +1,7 @@
 /** What a submission's run on one test needs, and the outcomes that every kind of problem shares. */
-import { describeCause } from "../../src/model/explanation.ts";
-import type { FileIo, TestCase } from "../../src/model/problem.ts";
-import type { Verdict } from "../../src/model/verdict.ts";
+import { describeCause } from "../../protocol/model/explanation.ts";
+import type { FileIo, TestCase } from "../../protocol/model/problem.ts";
+import type { Verdict } from "../../protocol/model/verdict.ts";
 import type { Program, RunLimits, RunOutcome, RunStatus } from "../engine.ts";
 import type { SubmittedCode } from "./prompts.ts";
 import { JudgeError } from "./engine.ts";

@@ -1,6 +1,6 @@
 /** Reads the cause and the call stack of a failure from what each language's runtime prints to standard error. */
-import type { Cause, StackFrame } from "../../src/model/explanation.ts";
-import type { Language } from "../../src/model/language.ts";
+import type { Cause, StackFrame } from "../../protocol/model/explanation.ts";
+import type { Language } from "../../protocol/model/language.ts";
 
 export interface Traceback {
   readonly cause: Cause;

@@ -1,7 +1,7 @@
 /** Runs a submission on one test, and judges its output. */
-import type { Problem, TestCase } from "../../src/model/problem.ts";
-import { markedToUtf8 } from "../../src/model/text.ts";
-import { VALUE_MICROS_MAX } from "../../src/model/verdict.ts";
+import type { Problem, TestCase } from "../../protocol/model/problem.ts";
+import { markedToUtf8 } from "../../protocol/model/text.ts";
+import { VALUE_MICROS_MAX } from "../../protocol/model/verdict.ts";
 import type { Program, RunInput, RunOutcome } from "../engine.ts";
 import { managerInput, managerLimits, runCommunication } from "./communication.ts";
 import { compareOutput, parseComparisonRules } from "./default-validator.ts";

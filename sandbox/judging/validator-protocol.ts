@@ -1,5 +1,5 @@
 /** Custom validators and interactors: how they are called, and what their exit code and files mean. */
-import type { Communication, OutputValidator, PackageProgram, Problem } from "../../src/model/problem.ts";
+import type { Communication, OutputValidator, PackageProgram, Problem } from "../../protocol/model/problem.ts";
 import type { InteractionOutcome, Program, RunInput, RunLimits, RunStatus, ValidatorOutcome } from "../engine.ts";
 import { JudgeError } from "./engine.ts";
 import type { TestScore } from "./grading.ts";

@@ -5,9 +5,9 @@ import { mkdir, open, readdir, rm } from "node:fs/promises";
 import type { IncomingMessage } from "node:http";
 import path from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { replaceFile, statOf } from "../../src/files/index.ts";
-import { ProxyError, reasonOf, request } from "../../src/http-client/index.ts";
-import { isAlive } from "../../src/platform/index.ts";
+import { replaceFile, statOf } from "../../system/files/index.ts";
+import { ProxyError, reasonOf, request } from "../../system/http-client/index.ts";
+import { isAlive } from "../../system/platform/index.ts";
 import { SandboxError } from "../sandbox.ts";
 import { CONDA_FORGE, type Download } from "./recipe.ts";
 

@@ -8,8 +8,8 @@
  */
 import { createHash } from "node:crypto";
 import { constants, zstdCompressSync, zstdDecompressSync } from "node:zlib";
-import { type FilePart, readPart } from "../../src/files/index.ts";
-import { PACK_LANGUAGES, type PackLanguageId } from "../../src/model/language-table.ts";
+import { type FilePart, readPart } from "../../system/files/index.ts";
+import { PACK_LANGUAGES, type PackLanguageId } from "../../protocol/model/language-table.ts";
 import { SandboxError } from "../sandbox.ts";
 
 export const PACK_EXTENSION = ".dikast-pack";

@@ -1,5 +1,5 @@
 /** What a recipe is: the steps that make a language pack from pinned packages. */
-import type { PackLanguageId } from "../../src/model/language-table.ts";
+import type { PackLanguageId } from "../../protocol/model/language-table.ts";
 import type { Pack } from "./format.ts";
 
 export interface Download {

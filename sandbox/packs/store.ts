@@ -5,8 +5,8 @@ import { copyFile, mkdir, rm } from "node:fs/promises";
 import { homedir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { replaceFile, replaceFileSync } from "../../src/files/index.ts";
-import { PACK_LANGUAGES, type PackLanguageId } from "../../src/model/language-table.ts";
+import { replaceFile, replaceFileSync } from "../../system/files/index.ts";
+import { PACK_LANGUAGES, type PackLanguageId } from "../../protocol/model/language-table.ts";
 import { openPack, PACK_EXTENSION, type PackFile, verifyPack } from "./format.ts";
 
 function userCache(): string {

@@ -5,8 +5,8 @@ import path from "node:path";
 import process from "node:process";
 import { createInterface } from "node:readline";
 import { type ApiClient, connectApi } from "../../src/api/client/index.ts";
-import { type Language, languageOfFile } from "../../src/model/index.ts";
-import { orderOf } from "../../src/model/order-request.ts";
+import { type Language, languageOfFile } from "../../protocol/model/index.ts";
+import { orderOf } from "../../protocol/model/order-request.ts";
 
 export const ROOT = path.resolve(import.meta.dirname, "../..");
 const EXAMPLES = path.join(ROOT, "examples", "demo");

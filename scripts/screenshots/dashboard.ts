@@ -1,7 +1,7 @@
 /** Fake dashboard data for the screenshots, with pending requests and warnings. */
-import { balloonsOf } from "../../src/contest/index.ts";
+import { balloonsOf } from "../../protocol/contest/index.ts";
 import type { MachineView } from "../../src/api/operations/index.ts";
-import type { Instant } from "../../src/model/index.ts";
+import type { Instant } from "../../protocol/model/index.ts";
 import { hashOf, fakeContest, nodeOf } from "../../test/web/contest.ts";
 import { answer, type Answers, openStage, type Stage } from "../../test/web/stage.ts";
 

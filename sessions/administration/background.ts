@@ -10,14 +10,14 @@ import {
   type StoredRecord,
   SUBMISSION_BYTES_MAX,
   SUBMISSIONS_ASKED_MAX,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { setTimer } from "../effects.ts";
 import { enqueue } from "../council/leading.ts";
 import { hearNow, pumpHearings } from "../disputes/hearing.ts";
 import { BODY_KEY_PREFIX, keepBodies, sendBodies, sendMessages } from "../council/bodies.ts";
 import { fetchBody, OWN_BODY_PREFIX } from "./sources.ts";
 import { sendAssignment } from "../evaluation/dispatch.ts";
-import type { LedgerSubmission } from "../../src/ledger/submission.ts";
+import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import type { Leading, Live, Machine } from "../state.ts";
 
 export const BACKGROUND_TIMER = "background";

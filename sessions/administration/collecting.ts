@@ -10,12 +10,12 @@ import {
   SUBMISSION_KIND,
   submissionIdOf,
   verifyMessage,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { send, setTimer, store } from "../effects.ts";
 import { noteCollected, noteUnanswered } from "../confirmation/withheld.ts";
 import { BODY_KEY_PREFIX } from "../council/bodies.ts";
 import type { Live, Machine } from "../state.ts";
-import { mayOrder } from "../../src/ledger/administration/authority.ts";
+import { mayOrder } from "../../protocol/ledger/administration/authority.ts";
 import { sourcesOf } from "./sources.ts";
 
 export const COLLECT_TIMER = "collect";

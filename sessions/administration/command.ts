@@ -1,10 +1,10 @@
 /** Handles local commands for contest administration. */
-import { isOverForAll, signedBoardOf } from "../../src/contest/index.ts";
-import { answerable } from "../../src/ledger/administration/comments.ts";
-import { type Action, fromHex, LETTER_CHARACTERS_MAX, type NodeId, unreachable } from "../../src/model/index.ts";
+import { isOverForAll, signedBoardOf } from "../../protocol/contest/index.ts";
+import { answerable } from "../../protocol/ledger/administration/comments.ts";
+import { type Action, fromHex, LETTER_CHARACTERS_MAX, type NodeId, unreachable } from "../../protocol/model/index.ts";
 import type { Live, Machine } from "../state.ts";
-import { readersOf } from "../../src/ledger/administration/authority.ts";
-import { displayNameOf, takesPart } from "../../src/ledger/clusters/history.ts";
+import { readersOf } from "../../protocol/ledger/administration/authority.ts";
+import { displayNameOf, takesPart } from "../../protocol/ledger/clusters/history.ts";
 import type { AdministrationCommand, AdministrationFailure, AdministrationReply, AdminCommand } from "./commands.ts";
 import { type Failed, failed, faulty } from "./faults.ts";
 import { letterFor, submitRequest, signAdminCommand, signQuestion, textOf } from "./requests.ts";
@@ -13,9 +13,9 @@ import {
   hasEncryptedVerdicts,
   validateAdminCommand,
   verdictsHashOf,
-} from "../../src/ledger/administration/orders.ts";
-import { hasConfirmations } from "../../src/ledger/confirmation/status.ts";
-import { validateQuestion } from "../../src/ledger/administration/questions.ts";
+} from "../../protocol/ledger/administration/orders.ts";
+import { hasConfirmations } from "../../protocol/ledger/confirmation/status.ts";
+import { validateQuestion } from "../../protocol/ledger/administration/questions.ts";
 import { notStartedMessage } from "../submissions/outbox.ts";
 import { mayAdministerSoon } from "./transfers.ts";
 import { administrationView, noticesOf, previewOf, questionsOf, rejudgingView } from "./view.ts";
@@ -23,14 +23,14 @@ import { planJudge } from "../secrecy/approval.ts";
 import { publication } from "../secrecy/automatic-orders.ts";
 import { readableLedger } from "../secrecy/readable.ts";
 import { cannotFinalizeText } from "./blocker-text.ts";
-import { validateStart } from "../../src/ledger/administration/windows.ts";
-import { START_KIND } from "../../src/model/messages/jury.ts";
+import { validateStart } from "../../protocol/ledger/administration/windows.ts";
+import { START_KIND } from "../../protocol/model/messages/jury.ts";
 import { undisputedNow } from "../clock/doubt.ts";
 import { signed } from "../effects.ts";
 import { overrideActionOf } from "./overriding.ts";
 import { blockersAt, isDelivering, shiftToEndNow } from "./finishing.ts";
 import { freezeBeforeShortening } from "./older-freezes.ts";
-import { isGuarded, type Overruling } from "../../src/model/doubts.ts";
+import { isGuarded, type Overruling } from "../../protocol/model/doubts.ts";
 import { holdForReports, releaseCommands } from "../guard/waiting.ts";
 import { objectionToFinalizing } from "../confirmation/progress.ts";
 import { QUOTAS, unloggedOf } from "../unlogged/set.ts";

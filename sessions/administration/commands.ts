@@ -1,14 +1,14 @@
 /** Commands for contest administration and their replies, as plain data that can be written as JSON. */
-import type { Overruling } from "../../src/model/doubts.ts";
-import type { Board } from "../../src/contest/index.ts";
-import type { Action, Hash, Instant, NodeId, Selection, Verdict } from "../../src/model/index.ts";
-import type { Unfinished } from "../../src/ledger/administration/orders.ts";
-import type { AdminCommandError, Freeze, Rejudging } from "../../src/ledger/administration/state.ts";
-import type { QuestionError } from "../../src/ledger/administration/questions.ts";
-import type { StartError } from "../../src/ledger/administration/windows.ts";
-import type { Ruling } from "../../src/model/messages/jury.ts";
+import type { Overruling } from "../../protocol/model/doubts.ts";
+import type { Board } from "../../protocol/contest/index.ts";
+import type { Action, Hash, Instant, NodeId, Selection, Verdict } from "../../protocol/model/index.ts";
+import type { Unfinished } from "../../protocol/ledger/administration/orders.ts";
+import type { AdminCommandError, Freeze, Rejudging } from "../../protocol/ledger/administration/state.ts";
+import type { QuestionError } from "../../protocol/ledger/administration/questions.ts";
+import type { StartError } from "../../protocol/ledger/administration/windows.ts";
+import type { Ruling } from "../../protocol/model/messages/jury.ts";
 import type { FailedCommand, QueuedCommand } from "../unlogged/state.ts";
-import type { Decision } from "../../src/model/messages/merge.ts";
+import type { Decision } from "../../protocol/model/messages/merge.ts";
 
 /** An admin command in plain text. The node encrypts answers and computes the scoreboard's hash. */
 export type AdminCommand =

@@ -1,11 +1,11 @@
 /** Error replies to administration commands. */
-import type { ErrorDetails } from "../../src/model/error-details.ts";
-import type { Action } from "../../src/model/index.ts";
-import type { Ledger } from "../../src/ledger/state.ts";
+import type { ErrorDetails } from "../../protocol/model/error-details.ts";
+import type { Action } from "../../protocol/model/index.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
 import type { AdministrationFailure } from "./commands.ts";
-import { blockersOf } from "../../src/ledger/administration/blockers.ts";
+import { blockersOf } from "../../protocol/ledger/administration/blockers.ts";
 import { cannotFinalizeText } from "./blocker-text.ts";
-import { LOGIN_RESET } from "../../src/ledger/administration/teams.ts";
+import { LOGIN_RESET } from "../../protocol/ledger/administration/teams.ts";
 
 export interface Failed {
   readonly type: "failed";

@@ -1,9 +1,9 @@
 /** What keeps this organizer from finalizing, and the admin commands that settle it (protocol.md §10). */
-import { elapsedMs, extraTimeFromNow, isPaused, pointsOf } from "../../src/contest/index.ts";
-import { type Blocker, blockersOf } from "../../src/ledger/administration/blockers.ts";
-import { problemOf } from "../../src/ledger/secrecy/tests.ts";
-import { judged, type LedgerSubmission } from "../../src/ledger/submission.ts";
-import type { Hash, NodeId } from "../../src/model/index.ts";
+import { elapsedMs, extraTimeFromNow, isPaused, pointsOf } from "../../protocol/contest/index.ts";
+import { type Blocker, blockersOf } from "../../protocol/ledger/administration/blockers.ts";
+import { problemOf } from "../../protocol/ledger/secrecy/tests.ts";
+import { judged, type LedgerSubmission } from "../../protocol/ledger/submission.ts";
+import type { Hash, NodeId } from "../../protocol/model/index.ts";
 import { nextMergePart } from "../log/merging.ts";
 import { finalTestsOrder } from "../secrecy/automatic-orders.ts";
 import { readableSubmission } from "../secrecy/readable.ts";

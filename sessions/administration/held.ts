@@ -1,7 +1,7 @@
 /** The organizer confirms or discards the commands that a removed machine gave on a losing branch. */
-import { type HeldCommand, undecidedIn } from "../../src/ledger/merge/state.ts";
-import type { Hash, SignedMessage } from "../../src/model/index.ts";
-import { type Decision, MERGE_KIND } from "../../src/model/messages/merge.ts";
+import { type HeldCommand, undecidedIn } from "../../protocol/ledger/merge/state.ts";
+import type { Hash, SignedMessage } from "../../protocol/model/index.ts";
+import { type Decision, MERGE_KIND } from "../../protocol/model/messages/merge.ts";
 import { signed } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 import { type Failed, faulty } from "./faults.ts";

@@ -1,6 +1,6 @@
 /** Ends the contest although the command to do so was queued for longer than the time that it left. */
-import { openOrder, validateAdminCommand } from "../../src/ledger/administration/orders.ts";
-import type { Hash } from "../../src/model/index.ts";
+import { openOrder, validateAdminCommand } from "../../protocol/ledger/administration/orders.ts";
+import type { Hash } from "../../protocol/model/index.ts";
 import type { Live, Machine } from "../state.ts";
 import { dropFact, keepFact } from "../unlogged/set.ts";
 import { shiftToEndNow } from "./finishing.ts";

@@ -1,15 +1,15 @@
 /** How a node reacts to committed administration entries. */
-import { AUTHORITY_BYTES_MAX, authority, codec, type SignedMessage } from "../../src/model/index.ts";
+import { AUTHORITY_BYTES_MAX, authority, codec, type SignedMessage } from "../../protocol/model/index.ts";
 import { settleDetail } from "../submissions/details.ts";
 import { notify } from "../effects.ts";
 import { assignUnassigned } from "../evaluation/dispatch.ts";
-import type { LedgerChange } from "../../src/ledger/state.ts";
+import type { LedgerChange } from "../../protocol/ledger/state.ts";
 import type { Live, Machine } from "../state.ts";
 import { followEnd } from "../session.ts";
 import { notifyWatchers } from "../submissions/watches.ts";
 import { pumpBackground } from "./background.ts";
 import { collects, keepOwnCopy, scheduleCollecting, startCollecting } from "./collecting.ts";
-import { readersOf } from "../../src/ledger/administration/authority.ts";
+import { readersOf } from "../../protocol/ledger/administration/authority.ts";
 import { faulty } from "./faults.ts";
 import { letterFor, submitRequest, signQuestion, textOf } from "./requests.ts";
 import { announceRevisions } from "../joining/keys.ts";

@@ -1,7 +1,7 @@
 /** Before protocol 5 the fold can lose or backdate the scheduled freeze. A sage prevents both with a `freeze`. */
-import { isOverForAll } from "../../src/contest/index.ts";
-import { hiddenFrom, scheduledSince } from "../../src/ledger/administration/hidden-from.ts";
-import { type Action, supports } from "../../src/model/index.ts";
+import { isOverForAll } from "../../protocol/contest/index.ts";
+import { hiddenFrom, scheduledSince } from "../../protocol/ledger/administration/hidden-from.ts";
+import { type Action, supports } from "../../protocol/model/index.ts";
 import type { Live, Machine } from "../state.ts";
 import { isCommandWaiting, signAdminCommand, submitRequest } from "./requests.ts";
 

@@ -1,11 +1,11 @@
 /** Turns the jury's command into an override: fills in what it left out, and encrypts the ruling during a freeze. */
-import { hasMaximum, pointsOf } from "../../src/contest/index.ts";
-import { type OverrideError, validateRuling } from "../../src/ledger/administration/overrides.ts";
-import { problemOf } from "../../src/ledger/secrecy/tests.ts";
-import { isSealed, judged, type LedgerSubmission } from "../../src/ledger/submission.ts";
-import type { Action } from "../../src/model/index.ts";
-import type { Ruling } from "../../src/model/messages/jury.ts";
-import { sealRuling } from "../../src/model/sealed-ruling.ts";
+import { hasMaximum, pointsOf } from "../../protocol/contest/index.ts";
+import { type OverrideError, validateRuling } from "../../protocol/ledger/administration/overrides.ts";
+import { problemOf } from "../../protocol/ledger/secrecy/tests.ts";
+import { isSealed, judged, type LedgerSubmission } from "../../protocol/ledger/submission.ts";
+import type { Action } from "../../protocol/model/index.ts";
+import type { Ruling } from "../../protocol/model/messages/jury.ts";
+import { sealRuling } from "../../protocol/model/sealed-ruling.ts";
 import { readableSubmission, resultKeyFor } from "../secrecy/readable.ts";
 import type { Live, Machine } from "../state.ts";
 import type { OverrideCommand } from "./commands.ts";

@@ -9,20 +9,20 @@ import {
   requestIdOf,
   type SignedMessage,
   supports,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { forward, signed } from "../effects.ts";
 import { enqueue } from "../council/leading.ts";
 import type { Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
-import { openOrder, validateAdminCommand } from "../../src/ledger/administration/orders.ts";
-import { openQuestion, validateQuestion } from "../../src/ledger/administration/questions.ts";
+import { openOrder, validateAdminCommand } from "../../protocol/ledger/administration/orders.ts";
+import { openQuestion, validateQuestion } from "../../protocol/ledger/administration/questions.ts";
 import { watchRequest } from "../council/ignored.ts";
 import { logTransfers, mayAdministerSoon, mayMerge } from "./transfers.ts";
-import { isCountersigned } from "../../src/ledger/administration/teams.ts";
-import { validateStartMessage } from "../../src/ledger/administration/windows.ts";
-import { START_KIND } from "../../src/model/messages/jury.ts";
-import { MERGE_KIND } from "../../src/model/messages/merge.ts";
-import { isIrreversible } from "../../src/model/messages/orders.ts";
+import { isCountersigned } from "../../protocol/ledger/administration/teams.ts";
+import { validateStartMessage } from "../../protocol/ledger/administration/windows.ts";
+import { START_KIND } from "../../protocol/model/messages/jury.ts";
+import { MERGE_KIND } from "../../protocol/model/messages/merge.ts";
+import { isIrreversible } from "../../protocol/model/messages/orders.ts";
 import { deliverFacts } from "../unlogged/delivery.ts";
 import { isAdministrative } from "../unlogged/requests.ts";
 import { keepFact } from "../unlogged/set.ts";

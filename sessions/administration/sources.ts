@@ -1,8 +1,8 @@
 /** Where a leader finds the source of a submission that it does not hold in memory. */
-import { type NodeId, SUBMISSION_BYTES_MAX } from "../../src/model/index.ts";
+import { type NodeId, SUBMISSION_BYTES_MAX } from "../../protocol/model/index.ts";
 import { send } from "../effects.ts";
 import { BODY_KEY_PREFIX } from "../council/bodies.ts";
-import type { LedgerSubmission } from "../../src/ledger/submission.ts";
+import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import type { Live, Machine } from "../state.ts";
 
 export const OWN_BODY_PREFIX = "body/own/";

@@ -1,8 +1,8 @@
 /** Gets seat transfers into the log (protocol.md §2). */
-import { requestIdOf, type NodeId } from "../../src/model/index.ts";
+import { requestIdOf, type NodeId } from "../../protocol/model/index.ts";
 import { enqueue } from "../council/leading.ts";
 import type { Live, Machine } from "../state.ts";
-import { keepsVouching, mayOrder, speaksFor } from "../../src/ledger/administration/authority.ts";
+import { keepsVouching, mayOrder, speaksFor } from "../../protocol/ledger/administration/authority.ts";
 import { signed } from "../effects.ts";
 import { keepFact } from "../unlogged/set.ts";
 

@@ -2,11 +2,11 @@
  * A sage that is cut off during a pause can resume the contest on its own. The clock then runs while the other nodes
  * still refuse submissions as paused (protocol.md §10).
  */
-import { isOver } from "../../src/contest/index.ts";
-import { validateAdminCommand } from "../../src/ledger/administration/orders.ts";
-import type { LoggedAdminCommand } from "../../src/ledger/administration/state.ts";
-import { councilBackAt } from "../../src/ledger/forks.ts";
-import type { Instant } from "../../src/model/index.ts";
+import { isOver } from "../../protocol/contest/index.ts";
+import { validateAdminCommand } from "../../protocol/ledger/administration/orders.ts";
+import type { LoggedAdminCommand } from "../../protocol/ledger/administration/state.ts";
+import { councilBackAt } from "../../protocol/ledger/forks.ts";
+import type { Instant } from "../../protocol/model/index.ts";
 import { notify } from "../effects.ts";
 import { nextMergePart } from "../log/merging.ts";
 import { cachingVerifierOf } from "../routing.ts";

@@ -8,11 +8,11 @@ import {
   newStandings,
   ownTimeline,
   record,
-} from "../../src/contest/index.ts";
-import type { Instant, NodeId, Verdict } from "../../src/model/index.ts";
-import { displayNameOf } from "../../src/ledger/clusters/history.ts";
-import type { Ledger } from "../../src/ledger/state.ts";
-import { judged } from "../../src/ledger/submission.ts";
+} from "../../protocol/contest/index.ts";
+import type { Instant, NodeId, Verdict } from "../../protocol/model/index.ts";
+import { displayNameOf } from "../../protocol/ledger/clusters/history.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
+import { judged } from "../../protocol/ledger/submission.ts";
 import type { Live, Machine } from "../state.ts";
 import type {
   AdministrationView,
@@ -24,19 +24,19 @@ import type {
 } from "./commands.ts";
 import { isHidden } from "../submissions/view.ts";
 import { textOf } from "./requests.ts";
-import { mayOrder } from "../../src/ledger/administration/authority.ts";
+import { mayOrder } from "../../protocol/ledger/administration/authority.ts";
 import { readsAsOrganizer } from "./reading.ts";
-import { hiddenFrom, teamsOf, unfinished } from "../../src/ledger/administration/orders.ts";
-import { changedBy } from "../../src/ledger/administration/rejudging.ts";
-import type { LoggedQuestion, Rejudging } from "../../src/ledger/administration/state.ts";
-import { timeToAccept } from "../../src/ledger/attestation.ts";
+import { hiddenFrom, teamsOf, unfinished } from "../../protocol/ledger/administration/orders.ts";
+import { changedBy } from "../../protocol/ledger/administration/rejudging.ts";
+import type { LoggedQuestion, Rejudging } from "../../protocol/ledger/administration/state.ts";
+import { timeToAccept } from "../../protocol/ledger/attestation.ts";
 import { readableLedger, readableRejudging } from "../secrecy/readable.ts";
 import { cutOffOf } from "../guard/doubts.ts";
 import { mergeViews } from "./merge-view.ts";
-import { isScheduled } from "../../src/ledger/administration/hidden-from.ts";
+import { isScheduled } from "../../protocol/ledger/administration/hidden-from.ts";
 import { unheardResume } from "./unheard-resume.ts";
-import { allowsExtraTime } from "../../src/ledger/administration/windows.ts";
-import { supports } from "../../src/model/protocol-versions.ts";
+import { allowsExtraTime } from "../../protocol/ledger/administration/windows.ts";
+import { supports } from "../../protocol/model/protocol-versions.ts";
 import { commandOutcomesOf } from "../unlogged/outcomes.ts";
 
 export function administrationView(m: Machine, live: Live): AdministrationView {

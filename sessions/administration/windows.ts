@@ -2,13 +2,13 @@
  * Individual windows at a node. Sages do not publish the statement keys of such a contest. A node asks for them once
  * the log entitles it, and a holder checks that in its own ledger before it answers (docs/guides/homework.md).
  */
-import { currentStart, endOf, ownTimeline, type Timeline, withOvertime } from "../../src/contest/index.ts";
-import { isClosedTo, isContestant, validateStart } from "../../src/ledger/administration/windows.ts";
-import { nodeOf } from "../../src/ledger/clusters/mandates.ts";
-import { isTrustedJudge, trustedJudges } from "../../src/ledger/secrecy/judges.ts";
-import type { LedgerChange } from "../../src/ledger/state.ts";
-import type { Instant, NodeId } from "../../src/model/index.ts";
-import { START_KIND } from "../../src/model/messages/jury.ts";
+import { currentStart, endOf, ownTimeline, type Timeline, withOvertime } from "../../protocol/contest/index.ts";
+import { isClosedTo, isContestant, validateStart } from "../../protocol/ledger/administration/windows.ts";
+import { nodeOf } from "../../protocol/ledger/clusters/mandates.ts";
+import { isTrustedJudge, trustedJudges } from "../../protocol/ledger/secrecy/judges.ts";
+import type { LedgerChange } from "../../protocol/ledger/state.ts";
+import type { Instant, NodeId } from "../../protocol/model/index.ts";
+import { START_KIND } from "../../protocol/model/messages/jury.ts";
 import { certainNow } from "../clock/doubt.ts";
 import { forward, notify, send, setTimer, setTimerAt } from "../effects.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
@@ -16,7 +16,7 @@ import type { Live, Machine } from "../state.ts";
 import type { WindowView } from "../views.ts";
 import { readsAsOrganizer } from "./reading.ts";
 import { dropFact } from "../unlogged/set.ts";
-import { withholdsStatements } from "../../src/model/messages/manifest.ts";
+import { withholdsStatements } from "../../protocol/model/messages/manifest.ts";
 
 export const STATEMENTS_TIMER = "statements";
 /** A contestant's clock is running, so the first requests follow each other quickly. */

@@ -1,6 +1,12 @@
 /** The end of a cycle: a busy node signs its results together, and sends each peer one batch (protocol.md §6.11). */
-import { type NodeId, type SignedMessage, signMessage } from "../../src/model/index.ts";
-import { BATCH_FULL_BYTES, BATCH_PARTS_MAX, COVERED, PART_BYTES_MAX, partOf } from "../../src/model/messages/batch.ts";
+import { type NodeId, type SignedMessage, signMessage } from "../../protocol/model/index.ts";
+import {
+  BATCH_FULL_BYTES,
+  BATCH_PARTS_MAX,
+  COVERED,
+  PART_BYTES_MAX,
+  partOf,
+} from "../../protocol/model/messages/batch.ts";
 import { hasBatches, signed } from "../effects.ts";
 import { signFinished } from "../evaluation/evaluator.ts";
 import type { Machine } from "../state.ts";

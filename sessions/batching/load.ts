@@ -1,6 +1,6 @@
 /** How busy a node is, and so how long it collects work before it sends it (protocol.md §6.11). */
-import type { Ledger } from "../../src/ledger/state.ts";
-import type { NodeId, SignedMessage } from "../../src/model/index.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
+import type { NodeId, SignedMessage } from "../../protocol/model/index.ts";
 import type { Timing } from "../timing.ts";
 
 export const CYCLE_TIMER = "cycle";

@@ -1,6 +1,6 @@
 /** Checks a clock against other machines after a start or a jump (protocol.md §8, "Clocks"). */
-import { lotOrder } from "../../src/ledger/clusters/history.ts";
-import { type BodyOf, type Instant, type NodeId, sessionOfTerm } from "../../src/model/index.ts";
+import { lotOrder } from "../../protocol/ledger/clusters/history.ts";
+import { type BodyOf, type Instant, type NodeId, sessionOfTerm } from "../../protocol/model/index.ts";
 import { notify, send, setTimer } from "../effects.ts";
 import { askTime, medianOffsetMs, readClock, recordSample, sampleOf } from "../liveness/clock.ts";
 import { sourcesOf } from "../log/catch-up.ts";

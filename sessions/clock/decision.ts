@@ -2,8 +2,8 @@
  * Whose time a sage takes while its clock is being checked (protocol.md §8, "Clocks"). Once the clock is confirmed, no
  * message moves it.
  */
-import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
-import type { NodeId } from "../../src/model/index.ts";
+import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
+import type { NodeId } from "../../protocol/model/index.ts";
 import type { Machine } from "../state.ts";
 import { agree, type ClockCheck, freshOf, largestGroup, readingsOf, type SageSample, STEP_MS } from "./state.ts";
 

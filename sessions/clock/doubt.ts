@@ -1,6 +1,6 @@
 /** What a node holds back while the time is in doubt, and what it tells its owner (protocol.md §8, "Clocks"). */
-import { isOverForAll } from "../../src/contest/index.ts";
-import type { Instant } from "../../src/model/index.ts";
+import { isOverForAll } from "../../protocol/contest/index.ts";
+import type { Instant } from "../../protocol/model/index.ts";
 import type { Machine } from "../state.ts";
 import { agree, type ClockState, type ClockWarning, freshOf, largestGroup, readingsOf, STEP_MS } from "./state.ts";
 

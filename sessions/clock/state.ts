@@ -2,7 +2,7 @@
  * What a node knows about its clock (protocol.md §8, "Clocks"). Every offset is added to the machine's own clock, so an
  * offset of 0 stands for that clock.
  */
-import type { NodeId } from "../../src/model/index.ts";
+import type { NodeId } from "../../protocol/model/index.ts";
 
 export const CLOCK_TIMER = "clock";
 /** Clocks that are closer than this agree, and are corrected gradually. A larger error is corrected in one step. */

@@ -1,6 +1,6 @@
 /** Moves a node's corrected clock, and brings along everything that was timed by it. */
-import { sessionStart } from "../../src/ledger/clusters/session-clock.ts";
-import { instant, sessionOfTerm, STORED } from "../../src/model/index.ts";
+import { sessionStart } from "../../protocol/ledger/clusters/session-clock.ts";
+import { instant, sessionOfTerm, STORED } from "../../protocol/model/index.ts";
 import { standDown } from "../council/leading.ts";
 import { emit, store } from "../effects.ts";
 import { newLive } from "../joining/new-contest.ts";

@@ -1,11 +1,11 @@
 /** Which verdicts this node runs again, and in what order. */
-import { boardOf } from "../../src/contest/index.ts";
-import { teamOf } from "../../src/ledger/clusters/history.ts";
-import { awaitsConfirmation, mayScore } from "../../src/ledger/confirmation/status.ts";
-import { trustedJudges } from "../../src/ledger/secrecy/judges.ts";
-import type { LedgerSubmission } from "../../src/ledger/submission.ts";
-import type { Hash, NodeId } from "../../src/model/index.ts";
-import { canJudgeIn } from "../../src/model/language-table.ts";
+import { boardOf } from "../../protocol/contest/index.ts";
+import { teamOf } from "../../protocol/ledger/clusters/history.ts";
+import { awaitsConfirmation, mayScore } from "../../protocol/ledger/confirmation/status.ts";
+import { trustedJudges } from "../../protocol/ledger/secrecy/judges.ts";
+import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
+import type { Hash, NodeId } from "../../protocol/model/index.ts";
+import { canJudgeIn } from "../../protocol/model/language-table.ts";
 import type { Live, Machine } from "../state.ts";
 import { hasUsableSandbox } from "../upgrades/own-sandbox.ts";
 import { needsCrossCheck } from "./cross-check.ts";

@@ -1,8 +1,8 @@
 /** Compares this node's own run with the verdict in force. */
-import { restsOnFalseReceipt } from "../../src/ledger/confirmation/amendment.ts";
-import { sameFinding } from "../../src/ledger/disputes/finding.ts";
-import type { LedgerSubmission, LedgerVerdict } from "../../src/ledger/submission.ts";
-import { type EvaluationOutcome, parseHash, type Statement } from "../../src/model/index.ts";
+import { restsOnFalseReceipt } from "../../protocol/ledger/confirmation/amendment.ts";
+import { sameFinding } from "../../protocol/ledger/disputes/finding.ts";
+import type { LedgerSubmission, LedgerVerdict } from "../../protocol/ledger/submission.ts";
+import { type EvaluationOutcome, parseHash, type Statement } from "../../protocol/model/index.ts";
 import { statementOf } from "../evaluation/statement.ts";
 import { NO_KEY, protectStatement } from "../secrecy/judging.ts";
 import { readableVerdict } from "../secrecy/readable.ts";

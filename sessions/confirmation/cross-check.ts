@@ -2,11 +2,11 @@
  * The whole cluster judges: members that did not sign a verdict that won points run it too, and dispute a difference.
  * They learn of it from the log and get the source from the council, so their cluster's leader has no say in it.
  */
-import { isConfirmed, isReviewable, mayScore } from "../../src/ledger/confirmation/status.ts";
-import { decisionOn } from "../../src/ledger/disputes/challenges.ts";
-import type { Ledger } from "../../src/ledger/state.ts";
-import type { LedgerSubmission } from "../../src/ledger/submission.ts";
-import { type NodeId, RESULT_KIND, supports } from "../../src/model/index.ts";
+import { isConfirmed, isReviewable, mayScore } from "../../protocol/ledger/confirmation/status.ts";
+import { decisionOn } from "../../protocol/ledger/disputes/challenges.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
+import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
+import { type NodeId, RESULT_KIND, supports } from "../../protocol/model/index.ts";
 import { challengeVerdict } from "../disputes/challenge.ts";
 import { signed } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";

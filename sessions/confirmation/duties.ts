@@ -1,7 +1,7 @@
 /** Connects the reruns to the machine's events. Its timer runs only at nodes that have a verdict to check. */
-import { hasConfirmations } from "../../src/ledger/confirmation/status.ts";
-import { isTrustedJudge } from "../../src/ledger/secrecy/judges.ts";
-import type { Ledger, LedgerChange, LedgerSubmission } from "../../src/ledger/state.ts";
+import { hasConfirmations } from "../../protocol/ledger/confirmation/status.ts";
+import { isTrustedJudge } from "../../protocol/ledger/secrecy/judges.ts";
+import type { Ledger, LedgerChange, LedgerSubmission } from "../../protocol/ledger/state.ts";
 import {
   decodeMessage,
   type EvaluationOutcome,
@@ -12,7 +12,7 @@ import {
   type StoredRecord,
   SUBMISSION_BYTES_MAX,
   type TaskId,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { notify, setTimer } from "../effects.ts";
 import { sendDetail } from "../evaluation/evaluator.ts";
 import { stopIdleRun } from "../evaluation/idle.ts";

@@ -1,9 +1,9 @@
 /** What an organizer's machine reports about a verdict whose source does not match its receipt. */
-import { mayAmend } from "../../src/ledger/confirmation/amendment.ts";
-import { keepsSecrets } from "../../src/ledger/secrecy/judges.ts";
-import type { LedgerSubmission } from "../../src/ledger/submission.ts";
-import type { NodeId, Submission } from "../../src/model/index.ts";
-import { INVALID_SUBMISSION } from "../../src/model/messages/confirmation.ts";
+import { mayAmend } from "../../protocol/ledger/confirmation/amendment.ts";
+import { keepsSecrets } from "../../protocol/ledger/secrecy/judges.ts";
+import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
+import type { NodeId, Submission } from "../../protocol/model/index.ts";
+import { INVALID_SUBMISSION } from "../../protocol/model/messages/confirmation.ts";
 import { FALSE_RECEIPT, hasLoginOf } from "../evaluation/false-receipt.ts";
 import type { Live, Machine } from "../state.ts";
 import { findingOf } from "./comparing.ts";

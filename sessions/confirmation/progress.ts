@@ -1,17 +1,17 @@
 /** How far the confirmations are, and whether finalizing should wait for them. */
-import { missedByRejudgings } from "../../src/ledger/administration/rejudging.ts";
-import { teamOf } from "../../src/ledger/clusters/history.ts";
+import { missedByRejudgings } from "../../protocol/ledger/administration/rejudging.ts";
+import { teamOf } from "../../protocol/ledger/clusters/history.ts";
 import {
   awaitsConfirmation,
   confirmationCounts,
   hasConfirmations,
   isConfirmed,
-} from "../../src/ledger/confirmation/status.ts";
-import { isTrustedJudge } from "../../src/ledger/secrecy/judges.ts";
-import { costOf } from "../../src/ledger/state.ts";
-import type { LedgerSubmission } from "../../src/ledger/submission.ts";
-import type { ConfirmationCounts } from "../../src/model/confirmation-counts.ts";
-import { counted, type Hash } from "../../src/model/index.ts";
+} from "../../protocol/ledger/confirmation/status.ts";
+import { isTrustedJudge } from "../../protocol/ledger/secrecy/judges.ts";
+import { costOf } from "../../protocol/ledger/state.ts";
+import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
+import type { ConfirmationCounts } from "../../protocol/model/confirmation-counts.ts";
+import { counted, type Hash } from "../../protocol/model/index.ts";
 import { FALSE_RECEIPT } from "../evaluation/false-receipt.ts";
 import { canJudge, type Judge, onlineJudges } from "../secrecy/online-judges.ts";
 import type { Live, Machine } from "../state.ts";
@@ -24,7 +24,7 @@ import {
   isTryingToFinalize,
 } from "./backlog.ts";
 import { NO_SOURCE } from "./sources.ts";
-import { isRuledOn } from "../../src/ledger/administration/settling.ts";
+import { isRuledOn } from "../../protocol/ledger/administration/settling.ts";
 import { type Failed, failed, faulty } from "../administration/faults.ts";
 import { completeBacklog } from "./duties.ts";
 import { sourcesOf } from "../administration/sources.ts";

@@ -1,8 +1,8 @@
 /** Gets the findings of an organizer's machine into the log. The leader's side is here too. */
-import { isOverForAll } from "../../src/contest/index.ts";
-import { mayAmend } from "../../src/ledger/confirmation/amendment.ts";
-import { effectiveParts, isEffective } from "../../src/ledger/confirmation/fold.ts";
-import type { LedgerSubmission } from "../../src/ledger/submission.ts";
+import { isOverForAll } from "../../protocol/contest/index.ts";
+import { mayAmend } from "../../protocol/ledger/confirmation/amendment.ts";
+import { effectiveParts, isEffective } from "../../protocol/ledger/confirmation/fold.ts";
+import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import {
   type Hash,
   type NodeId,
@@ -12,13 +12,13 @@ import {
   type SignedMessage,
   TRUSTED,
   type VerdictCertificate,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import {
   type CheckedVerdict,
   CONFIRMATION_KIND,
   CONFIRMED_AT_ONCE_MAX,
-} from "../../src/model/messages/confirmation.ts";
-import { ATTEMPTS_MAX } from "../../src/model/messages/evaluation.ts";
+} from "../../protocol/model/messages/confirmation.ts";
+import { ATTEMPTS_MAX } from "../../protocol/model/messages/evaluation.ts";
 import { watchRequest } from "../council/ignored.ts";
 import { enqueue } from "../council/leading.ts";
 import { backOff, forward, signed } from "../effects.ts";

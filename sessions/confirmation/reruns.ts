@@ -1,8 +1,8 @@
 /** Runs verdicts again in the sandbox's idle slots. */
-import { judgedRevision } from "../../src/ledger/secrecy/tests.ts";
-import type { LedgerSubmission, LedgerVerdict } from "../../src/ledger/submission.ts";
-import type { EvaluationOutcome, Hash, TaskId } from "../../src/model/index.ts";
-import { CONFIRMED_AT_ONCE_MAX } from "../../src/model/messages/confirmation.ts";
+import { judgedRevision } from "../../protocol/ledger/secrecy/tests.ts";
+import type { LedgerSubmission, LedgerVerdict } from "../../protocol/ledger/submission.ts";
+import type { EvaluationOutcome, Hash, TaskId } from "../../protocol/model/index.ts";
+import { CONFIRMED_AT_ONCE_MAX } from "../../protocol/model/messages/confirmation.ts";
 import { hasIdleSlot, startIdleRun, stopIdleRun } from "../evaluation/idle.ts";
 import { evaluationOf } from "../secrecy/judging.ts";
 import type { Live, Machine } from "../state.ts";

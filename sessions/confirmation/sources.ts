@@ -1,6 +1,6 @@
 /** Gets the source of a verdict that is run again: from this node's store, or else from the nodes that keep it. */
-import { isTrustedJudge } from "../../src/ledger/secrecy/judges.ts";
-import type { LedgerSubmission } from "../../src/ledger/submission.ts";
+import { isTrustedJudge } from "../../protocol/ledger/secrecy/judges.ts";
+import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import {
   decodeBody,
   type Hash,
@@ -11,7 +11,7 @@ import {
   SUBMISSION_KIND,
   submissionIdOf,
   verifyMessage,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { sourcesOf } from "../administration/sources.ts";
 import { sendAll } from "../effects.ts";
 import { matchesReceipt } from "../evaluation/false-receipt.ts";

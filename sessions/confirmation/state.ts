@@ -10,8 +10,8 @@ import type {
   SignedMessage,
   Statement,
   Submission,
-} from "../../src/model/index.ts";
-import type { Amendment } from "../../src/model/messages/confirmation.ts";
+} from "../../protocol/model/index.ts";
+import type { Amendment } from "../../protocol/model/messages/confirmation.ts";
 
 export interface Confirming {
   /** Whether this node confirms as one of the organizer's machines. Otherwise it checks its own cluster's verdicts. */

@@ -2,9 +2,9 @@
  * A sage remembers the sources that it could not get while their keepers were online. After a restart it could
  * not tell those from sources that went home with their owners while it was offline.
  */
-import { hasConfirmations } from "../../src/ledger/confirmation/status.ts";
-import type { LedgerSubmission } from "../../src/ledger/submission.ts";
-import { type Hash, STORED } from "../../src/model/index.ts";
+import { hasConfirmations } from "../../protocol/ledger/confirmation/status.ts";
+import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
+import { type Hash, STORED } from "../../protocol/model/index.ts";
 import { store } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 

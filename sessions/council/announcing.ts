@@ -3,11 +3,11 @@
  * every node must check and forward each message and one proof covers a whole batch. A node that waits for a block gets
  * it at once.
  */
-import { type Committed, type LogEntry, type NodeId, type SignedMessage, TRUSTED } from "../../src/model/index.ts";
-import type { LinkedBlock } from "../../src/ledger/linked-block.ts";
+import { type Committed, type LogEntry, type NodeId, type SignedMessage, TRUSTED } from "../../protocol/model/index.ts";
+import type { LinkedBlock } from "../../protocol/ledger/linked-block.ts";
 import { clearTimer, forward, publish, setTimer, signed } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
-import { signersOf } from "../../src/ledger/secrecy/route.ts";
+import { signersOf } from "../../protocol/ledger/secrecy/route.ts";
 
 export const ANNOUNCE_TIMER = "leading/announce";
 /** The maximum number of blocks per announcement. A council member keeps up to 64 whose commit it has not seen. */

@@ -13,11 +13,11 @@ import {
   SUBMISSIONS_ASKED_MAX,
   SUBMISSIONS_BYTES_MAX,
   submissionIdOf,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { emit, send, sendAll, store } from "../effects.ts";
-import { mayOrder } from "../../src/ledger/administration/authority.ts";
-import { endOf } from "../../src/ledger/chain.ts";
-import type { LinkedBlock } from "../../src/ledger/linked-block.ts";
+import { mayOrder } from "../../protocol/ledger/administration/authority.ts";
+import { endOf } from "../../protocol/ledger/chain.ts";
+import type { LinkedBlock } from "../../protocol/ledger/linked-block.ts";
 import type { Live, Machine } from "../state.ts";
 import { ACCEPT, type Validity } from "../routing.ts";
 

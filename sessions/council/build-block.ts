@@ -1,5 +1,5 @@
 /** Builds a block from as much of the leader's queue as fits, with the resulting assignments (protocol.md §6.3). */
-import { CLAIM_MIN_MS } from "../../src/ledger/attestation.ts";
+import { CLAIM_MIN_MS } from "../../protocol/ledger/attestation.ts";
 import {
   APPEND_BODIES_MAX,
   BLOCK_BYTES_MAX,
@@ -13,22 +13,22 @@ import {
   type Statement,
   supports,
   TRUSTED,
-} from "../../src/model/index.ts";
-import { chooseCluster, planAssigned } from "../../src/ledger/scheduling/scheduler.ts";
-import { isOverFor } from "../../src/contest/index.ts";
-import { endOf } from "../../src/ledger/chain.ts";
-import { councilByLot } from "../../src/ledger/clusters/attendance.ts";
-import { RECEIPT_AGE_MAX_MS } from "../../src/ledger/receipts.ts";
-import { costOf, type LedgerSubmission } from "../../src/ledger/state.ts";
+} from "../../protocol/model/index.ts";
+import { chooseCluster, planAssigned } from "../../protocol/ledger/scheduling/scheduler.ts";
+import { isOverFor } from "../../protocol/contest/index.ts";
+import { endOf } from "../../protocol/ledger/chain.ts";
+import { councilByLot } from "../../protocol/ledger/clusters/attendance.ts";
+import { RECEIPT_AGE_MAX_MS } from "../../protocol/ledger/receipts.ts";
+import { costOf, type LedgerSubmission } from "../../protocol/ledger/state.ts";
 import { type Leading, type Live, type Machine, type Proposal } from "../state.ts";
-import { countReceipt, limitFault } from "../../src/ledger/scheduling/limits.ts";
-import type { Placed } from "../../src/ledger/scheduling/placement.ts";
-import { reservedClusterFor } from "../../src/ledger/secrecy/route.ts";
+import { countReceipt, limitFault } from "../../protocol/ledger/scheduling/limits.ts";
+import type { Placed } from "../../protocol/ledger/scheduling/placement.ts";
+import { reservedClusterFor } from "../../protocol/ledger/secrecy/route.ts";
 import { clusterFor, mayFallBack } from "../evaluation/fallback.ts";
 import { deadLetterFor, proofOfDecline } from "../evaluation/no-verdict-reason.ts";
 import { attestedEntry } from "../submissions/attesting.ts";
-import { isSealedAsRequired } from "../../src/ledger/secrecy/freeze.ts";
-import { RESULT_BYTES_MAX } from "../../src/model/messages/evaluation.ts";
+import { isSealedAsRequired } from "../../protocol/ledger/secrecy/freeze.ts";
+import { RESULT_BYTES_MAX } from "../../protocol/model/messages/evaluation.ts";
 
 /** The maximum size of the bodies that are sent with one block. */
 const BODIES_BYTES_MAX = 1024 * 1024;

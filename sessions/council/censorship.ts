@@ -3,8 +3,8 @@
  * Members that see no receipt in time stop following the leader and ask for another one. Submitters that an honest
  * leader would also refuse are not watched, or they could depose leaders at will.
  */
-import type { NodeId, SignedMessage } from "../../src/model/index.ts";
-import { submissionIdOf } from "../../src/model/index.ts";
+import type { NodeId, SignedMessage } from "../../protocol/model/index.ts";
+import { submissionIdOf } from "../../protocol/model/index.ts";
 import { forward, setTimer } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 import { giveUpLeader } from "./distrust.ts";

@@ -2,9 +2,9 @@
  * The council's members (protocol.md §5): the leader, then cluster leaders by lot, then other nodes by lot if clusters
  * are few.
  */
-import type { NodeId } from "../../src/model/index.ts";
-import { bySortition } from "../../src/ledger/clusters/cluster-map.ts";
-import { absentIn, beaconOf } from "../../src/ledger/clusters/history.ts";
+import type { NodeId } from "../../protocol/model/index.ts";
+import { bySortition } from "../../protocol/ledger/clusters/cluster-map.ts";
+import { absentIn, beaconOf } from "../../protocol/ledger/clusters/history.ts";
 import type { Live, Machine, SessionView } from "../state.ts";
 
 /** A smaller council would not survive a single failure. */

@@ -5,10 +5,10 @@
  * Once a majority of the council has sent it, the leader can no longer commit and also loses its cluster: if that is
  * the only cluster, another member must win there before it can be a candidate.
  */
-import { type Heartbeat, type NodeId, termOfCertificate, supports } from "../../src/model/index.ts";
-import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
-import { endOf } from "../../src/ledger/chain.ts";
-import { councilByLot } from "../../src/ledger/clusters/attendance.ts";
+import { type Heartbeat, type NodeId, termOfCertificate, supports } from "../../protocol/model/index.ts";
+import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
+import { endOf } from "../../protocol/ledger/chain.ts";
+import { councilByLot } from "../../protocol/ledger/clusters/attendance.ts";
 import { sendAll } from "../effects.ts";
 import { deposeCentralLeader } from "../election/central-election.ts";
 import { leadersOf } from "../election/central-scope.ts";

@@ -3,18 +3,18 @@
  * as its own ban (protocol.md §9). Council members pass them on and give up a leader that does not log them. Sages
  * watch the council in the same way.
  */
-import { validateAdmission, openAdmission } from "../../src/ledger/administration/late-admission.ts";
-import { mayOrder } from "../../src/ledger/administration/authority.ts";
-import { REQUESTS_MAX } from "../../src/ledger/administration/state.ts";
-import { endsAbsence } from "../../src/ledger/clusters/attendance.ts";
-import { isRevealLogged } from "../../src/ledger/clusters/next-draw.ts";
-import { sessionAt } from "../../src/ledger/clusters/session-clock.ts";
-import { openMandateClaim, validateMandateClaim } from "../../src/ledger/clusters/mandates.ts";
-import { decodeBody, requestIdOf, type Reveal, type SignedMessage, supports } from "../../src/model/index.ts";
+import { validateAdmission, openAdmission } from "../../protocol/ledger/administration/late-admission.ts";
+import { mayOrder } from "../../protocol/ledger/administration/authority.ts";
+import { REQUESTS_MAX } from "../../protocol/ledger/administration/state.ts";
+import { endsAbsence } from "../../protocol/ledger/clusters/attendance.ts";
+import { isRevealLogged } from "../../protocol/ledger/clusters/next-draw.ts";
+import { sessionAt } from "../../protocol/ledger/clusters/session-clock.ts";
+import { openMandateClaim, validateMandateClaim } from "../../protocol/ledger/clusters/mandates.ts";
+import { decodeBody, requestIdOf, type Reveal, type SignedMessage, supports } from "../../protocol/model/index.ts";
 import { forward, setTimer } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 import { giveUpLeader } from "./distrust.ts";
-import { effectiveParts } from "../../src/ledger/confirmation/fold.ts";
+import { effectiveParts } from "../../protocol/ledger/confirmation/fold.ts";
 import { expiryOf } from "../guard/expiry.ts";
 
 export const IGNORED_TIMER = "ignored";

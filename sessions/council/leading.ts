@@ -25,18 +25,18 @@ import {
   submissionIdOf,
   termOfCertificate,
   supports,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { addLoad, cycleMs } from "../batching/load.ts";
 import { buggify, clearTimer, emit, forward, notify, setTimer, signed } from "../effects.ts";
 import { justificationFor } from "../evidence/justification.ts";
 import { deadNodes } from "../liveness/dead-nodes.ts";
 import { nextRound } from "../election/central-election.ts";
 import { roundBound } from "../election/intervals.ts";
-import { endOf, moveCommitted } from "../../src/ledger/chain.ts";
-import { linked } from "../../src/ledger/linked-block.ts";
+import { endOf, moveCommitted } from "../../protocol/ledger/chain.ts";
+import { linked } from "../../protocol/ledger/linked-block.ts";
 import { applyCommitted, keepTail } from "../log/following.ts";
 import type { InFlight, Leading, Live, Machine, Proposal, Rival } from "../state.ts";
-import { majorityOfEach } from "../../src/ledger/certificates/quorum.ts";
+import { majorityOfEach } from "../../protocol/ledger/certificates/quorum.ts";
 import { councilsInForce, pendingRecovery } from "../recovery/councils.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import { overallBucket } from "../submissions/rate.ts";
@@ -46,7 +46,7 @@ import { buildBlock } from "./build-block.ts";
 import { BODY_KEY_PREFIX, receiptsIn, requestBodies, sendBodies } from "./bodies.ts";
 import { CLOCK_SKEW_MAX_MS } from "./validate-block.ts";
 import { acknowledge } from "./member.ts";
-import { hasRecovery } from "../../src/ledger/forks.ts";
+import { hasRecovery } from "../../protocol/ledger/forks.ts";
 import { dropExpiredSteps } from "../guard/expiry.ts";
 
 export const APPEND_TIMER = "leading/append";

@@ -7,12 +7,12 @@ import {
   type SignedMessage,
   termOfCertificate,
   supports,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { emit, send, signed } from "../effects.ts";
 import { accuse } from "../evidence/accusation.ts";
 import { noteHead } from "../log/catch-up.ts";
-import { endOf, forksTerm, linkTail, supersedes } from "../../src/ledger/chain.ts";
-import { ackOf, type LinkedBlock, type ParsedBlock, parseBlocks } from "../../src/ledger/linked-block.ts";
+import { endOf, forksTerm, linkTail, supersedes } from "../../protocol/ledger/chain.ts";
+import { ackOf, type LinkedBlock, type ParsedBlock, parseBlocks } from "../../protocol/ledger/linked-block.ts";
 import { keepTail } from "../log/following.ts";
 import { checkHead } from "../log/forks.ts";
 import { keepBodies, requestBodies, withoutBody } from "./bodies.ts";

@@ -1,9 +1,9 @@
 /** When the central leader draws the clusters again without waiting for the next session (protocol.md §3). */
-import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
-import { CLUSTER_SIZE_MIN, evaluatorsOf } from "../../src/ledger/clusters/cluster-map.ts";
-import { isDeserted } from "../../src/ledger/clusters/departures.ts";
-import { mapOf } from "../../src/ledger/clusters/history.ts";
-import type { Ledger } from "../../src/ledger/state.ts";
+import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
+import { CLUSTER_SIZE_MIN, evaluatorsOf } from "../../protocol/ledger/clusters/cluster-map.ts";
+import { isDeserted } from "../../protocol/ledger/clusters/departures.ts";
+import { mapOf } from "../../protocol/ledger/clusters/history.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
 
 export function needsRedraw(ledger: Ledger): boolean {
   return isDeserted(ledger) || isOnlyClusterShort(ledger);

@@ -10,8 +10,8 @@ import type {
   SignedMessage,
   Submission,
   VerdictCertificate,
-} from "../../src/model/index.ts";
-import type { LinkedBlock } from "../../src/ledger/linked-block.ts";
+} from "../../protocol/model/index.ts";
+import type { LinkedBlock } from "../../protocol/ledger/linked-block.ts";
 import type { Departures } from "../stopping/state.ts";
 import type { Bucket } from "../submissions/rate.ts";
 

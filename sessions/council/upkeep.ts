@@ -1,6 +1,6 @@
 /** What a central leader looks after between blocks, from protocol 3 on: the council, attendance and waiting tasks. */
-import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
-import { councilByLot } from "../../src/ledger/clusters/attendance.ts";
+import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
+import { councilByLot } from "../../protocol/ledger/clusters/attendance.ts";
 import { assignUnassigned, moveStrandedTasks } from "../evaluation/dispatch.ts";
 import { reportSilentMembers } from "../liveness/attendance.ts";
 import { isHeardWithin } from "../liveness/dead-nodes.ts";

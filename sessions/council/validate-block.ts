@@ -1,6 +1,6 @@
 /** What a council member checks from protocol 3 on that the fold cannot: clocks and sources (protocol.md §5). */
-import { compareHeads, type LinkedBlock } from "../../src/ledger/linked-block.ts";
-import { endOf } from "../../src/ledger/chain.ts";
+import { compareHeads, type LinkedBlock } from "../../protocol/ledger/linked-block.ts";
+import { endOf } from "../../protocol/ledger/chain.ts";
 import {
   codec,
   countersignatureHolds,
@@ -13,8 +13,8 @@ import {
   submissionIdOf,
   verifyMessage,
   supports,
-} from "../../src/model/index.ts";
-import { logHead } from "../../src/model/messages/election.ts";
+} from "../../protocol/model/index.ts";
+import { logHead } from "../../protocol/model/messages/election.ts";
 import { store } from "../effects.ts";
 import { cachingVerifierOf } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";

@@ -2,16 +2,22 @@
  * Distrust on their way into the log: an outvoted evaluator's own, those that a leader saw, and those that people have
  * (protocol.md §7).
  */
-import { DISPUTE_KIND, type Hash, requestIdOf, type SignedMessage, type Statement } from "../../src/model/index.ts";
+import {
+  DISPUTE_KIND,
+  type Hash,
+  requestIdOf,
+  type SignedMessage,
+  type Statement,
+} from "../../protocol/model/index.ts";
 import { signed } from "../effects.ts";
-import { isCountersigned } from "../../src/ledger/administration/teams.ts";
+import { isCountersigned } from "../../protocol/ledger/administration/teams.ts";
 import { enqueue } from "../council/leading.ts";
 import { submitRequest } from "../administration/requests.ts";
-import type { LedgerSubmission } from "../../src/ledger/submission.ts";
+import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import type { Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
-import { sameFinding } from "../../src/ledger/disputes/finding.ts";
-import { validateChallenge, openChallenge } from "../../src/ledger/disputes/challenges.ts";
+import { sameFinding } from "../../protocol/ledger/disputes/finding.ts";
+import { validateChallenge, openChallenge } from "../../protocol/ledger/disputes/challenges.ts";
 import { changedLanguages } from "../upgrades/own-sandbox.ts";
 import { hasRoomForRequest } from "../unlogged/set.ts";
 

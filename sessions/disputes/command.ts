@@ -5,18 +5,18 @@ import {
   type Hash,
   requestIdOf,
   type NodeId,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { submitRequest } from "../administration/requests.ts";
 import type { AdministrationReply } from "../administration/commands.ts";
-import { displayNameOf } from "../../src/ledger/clusters/history.ts";
-import type { Ledger } from "../../src/ledger/state.ts";
+import { displayNameOf } from "../../protocol/ledger/clusters/history.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
 import type { Live, Machine } from "../state.ts";
 import { isHidden } from "../submissions/view.ts";
 import type { DisputeCommand, DisputeReply, DisputeView } from "./commands.ts";
 import { signDispute } from "./challenge.ts";
 import { type DisputeFailed, disputeFailed } from "./faults.ts";
-import { validateChallenge, openChallenge } from "../../src/ledger/disputes/challenges.ts";
-import { DISPUTES_LOST_MAX, type Heard, type Hearing } from "../../src/ledger/disputes/state.ts";
+import { validateChallenge, openChallenge } from "../../protocol/ledger/disputes/challenges.ts";
+import { DISPUTES_LOST_MAX, type Heard, type Hearing } from "../../protocol/ledger/disputes/state.ts";
 import { readableVerdict } from "../secrecy/readable.ts";
 import { hasRoomForRequest } from "../unlogged/set.ts";
 

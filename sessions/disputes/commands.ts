@@ -1,7 +1,7 @@
 /** Commands about disputes and their replies, as plain data that can be written as JSON. */
-import type { Hash, Instant, NodeId, Verdict } from "../../src/model/index.ts";
-import type { DisputeError } from "../../src/ledger/disputes/challenges.ts";
-import type { Outcome } from "../../src/ledger/disputes/state.ts";
+import type { Hash, Instant, NodeId, Verdict } from "../../protocol/model/index.ts";
+import type { DisputeError } from "../../protocol/ledger/disputes/challenges.ts";
+import type { Outcome } from "../../protocol/ledger/disputes/state.ts";
 
 export type DisputeCommand =
   /** Replies `sent` at once and `disputed` when it is logged, or `failed`. Members only. */

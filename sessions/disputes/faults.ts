@@ -1,9 +1,9 @@
 /** Error replies to dispute commands. */
-import type { ErrorDetails } from "../../src/model/error-details.ts";
-import { DISPUTE_REASON_CHARACTERS_MAX } from "../../src/model/index.ts";
+import type { ErrorDetails } from "../../protocol/model/error-details.ts";
+import { DISPUTE_REASON_CHARACTERS_MAX } from "../../protocol/model/index.ts";
 import type { DisputeFailure } from "./commands.ts";
-import { DISPUTES_LOST_MAX } from "../../src/ledger/disputes/state.ts";
-import { LOGIN_RESET } from "../../src/ledger/administration/teams.ts";
+import { DISPUTES_LOST_MAX } from "../../protocol/ledger/disputes/state.ts";
+import { LOGIN_RESET } from "../../protocol/ledger/administration/teams.ts";
 
 export interface DisputeFailed {
   readonly type: "failed";

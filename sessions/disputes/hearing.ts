@@ -3,14 +3,14 @@
  * every panel member, freezes their commitments and gathers their results (protocol.md §6.5, §7). A new leader starts
  * over, and the members resend their results.
  */
-import { DISPUTE_PANEL } from "../../src/model/index.ts";
-import { ATTEMPTS_MAX } from "../../src/model/messages/evaluation.ts";
+import { DISPUTE_PANEL } from "../../protocol/model/index.ts";
+import { ATTEMPTS_MAX } from "../../protocol/model/messages/evaluation.ts";
 import { coordinateMembers } from "../evaluation/coordinator.ts";
 import { taskId } from "../evaluation/task.ts";
 import { fetchBody } from "../administration/sources.ts";
 import type { Live, Machine } from "../state.ts";
-import type { Hearing } from "../../src/ledger/disputes/state.ts";
-import { keepsSecrets } from "../../src/ledger/secrecy/judges.ts";
+import type { Hearing } from "../../protocol/ledger/disputes/state.ts";
+import { keepsSecrets } from "../../protocol/ledger/secrecy/judges.ts";
 
 /** Called when a term opens, a panel is drawn, or a source arrives. */
 export function pumpHearings(m: Machine, live: Live): void {

@@ -1,11 +1,11 @@
 /** How a node reacts to committed dispute entries. */
-import type { Hash } from "../../src/model/index.ts";
+import type { Hash } from "../../protocol/model/index.ts";
 import { notify } from "../effects.ts";
 import { onTaskLogged, onSettledAtEvaluator } from "../evaluation/evaluator.ts";
 import { forget } from "../forgetting.ts";
-import type { LedgerSubmission } from "../../src/ledger/submission.ts";
+import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import type { Live, Machine } from "../state.ts";
-import type { Heard, Hearing, DisputePanel } from "../../src/ledger/disputes/state.ts";
+import type { Heard, Hearing, DisputePanel } from "../../protocol/ledger/disputes/state.ts";
 import { settleDetail } from "../submissions/details.ts";
 import { readableVerdict } from "../secrecy/readable.ts";
 import { dropFact } from "../unlogged/set.ts";

@@ -8,12 +8,12 @@ import {
   type SignedMessage,
   TRIAL_KIND,
   type Trial,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { send, signed } from "../effects.ts";
 import { enqueue } from "../council/leading.ts";
 import type { Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
-import { validateTrial } from "../../src/ledger/disputes/quarantine.ts";
+import { validateTrial } from "../../protocol/ledger/disputes/quarantine.ts";
 
 /** After the verdict is logged, reports a quarantined member's matching result, best effort. */
 export function reportTrial(m: Machine, live: Live, frozen: CommitmentSet, result: SignedMessage): void {

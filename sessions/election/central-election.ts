@@ -22,15 +22,15 @@ import {
   supports,
   VOTE_KIND,
   type Vote,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { forward, emit, notify, publish, sendAll, setTimer, signed } from "../effects.ts";
 import { accuse } from "../evidence/accusation.ts";
 import { countsDropped } from "../evidence/justification.ts";
-import { endOf } from "../../src/ledger/chain.ts";
-import { compareHeads } from "../../src/ledger/linked-block.ts";
+import { endOf } from "../../protocol/ledger/chain.ts";
+import { compareHeads } from "../../protocol/ledger/linked-block.ts";
 import { requestTail, noteHead } from "../log/catch-up.ts";
 import type { CastVote, Live, Machine } from "../state.ts";
-import { majorityOf, majorityOfEach } from "../../src/ledger/certificates/quorum.ts";
+import { majorityOf, majorityOfEach } from "../../protocol/ledger/certificates/quorum.ts";
 import { committedCouncils, councilsInForce } from "../recovery/councils.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import {
@@ -43,7 +43,7 @@ import {
   votersOf,
 } from "./central-scope.ts";
 import { firstLeaders, isReserve, standsFirst } from "./first-clusters.ts";
-import { validateCentralCertificate } from "../../src/ledger/certificates/leader.ts";
+import { validateCentralCertificate } from "../../protocol/ledger/certificates/leader.ts";
 import { candidacyWait, electionTimeout, requestRetry, reserveWait, roundBound } from "./intervals.ts";
 import { centralTimeoutMs, missedIn, noteHeartbeat, noteNewLeader, waitOn } from "./timeouts.ts";
 

@@ -13,10 +13,10 @@ import {
   supports,
   type Vote,
   vote,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { emit, notify, store } from "../effects.ts";
 import { isDistrusted } from "../evidence/accusation.ts";
-import { endOf } from "../../src/ledger/chain.ts";
+import { endOf } from "../../protocol/ledger/chain.ts";
 import { isBehindAcknowledged } from "../council/validate-block.ts";
 import type { Election, Live, Machine, SessionView } from "../state.ts";
 import { councilsInForce, isInForce, pendingRecovery } from "../recovery/councils.ts";

@@ -8,11 +8,11 @@ import {
   type Vote,
   VOTE_KIND,
   type VoteRequest,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { send, setTimer } from "../effects.ts";
 import { isDistrusted } from "../evidence/accusation.ts";
 import { justificationOf } from "../evidence/justification.ts";
-import { endOf } from "../../src/ledger/chain.ts";
+import { endOf } from "../../protocol/ledger/chain.ts";
 import type { Election, Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import {
@@ -26,7 +26,7 @@ import {
   standsAsSage,
   votersOf,
 } from "./central-scope.ts";
-import { validateClusterCertificate } from "../../src/ledger/certificates/leader.ts";
+import { validateClusterCertificate } from "../../protocol/ledger/certificates/leader.ts";
 import { announcementWait, electionTimeout, goesBefore, roundBound } from "./intervals.ts";
 
 export function onCentralVoteRequest(m: Machine, live: Live, body: VoteRequest, signer: NodeId): Validity {

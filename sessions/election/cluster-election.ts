@@ -7,15 +7,15 @@ import {
   type SignedMessage,
   VOTE_KIND,
   type Vote,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { forward, emit, notify, publish, send, sendAll, setTimer, signed } from "../effects.ts";
 import type { Election, Live, Machine, SessionView } from "../state.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import { accuse, accuseDoubleVoters } from "../evidence/accusation.ts";
 import { hasRetired, isAbandoned } from "./central-scope.ts";
 import { clusterTiming, isResting, standsFirst } from "./first-clusters.ts";
-import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
-import { validateClusterCertificate } from "../../src/ledger/certificates/leader.ts";
+import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
+import { validateClusterCertificate } from "../../protocol/ledger/certificates/leader.ts";
 import { ballotOf, castFor, CLUSTER_ELECTION_TIMER, mayVote } from "./cluster-scope.ts";
 import { candidacyWait, electionTimeout, requestRetry } from "./intervals.ts";
 import { missedIn, noteHeartbeat, noteNewLeader, leaderTimeoutMs, waitOn } from "./timeouts.ts";

@@ -1,5 +1,5 @@
 /** What candidates and voters of a cluster's election share (protocol.md §4, cluster scope). */
-import { STORED, codec, ELECTION_BYTES_MAX, type NodeId, type Vote, vote } from "../../src/model/index.ts";
+import { STORED, codec, ELECTION_BYTES_MAX, type NodeId, type Vote, vote } from "../../protocol/model/index.ts";
 import { notify, store } from "../effects.ts";
 import type { Election, Machine, SessionView } from "../state.ts";
 import type { Ballot } from "./intervals.ts";

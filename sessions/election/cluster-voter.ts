@@ -1,6 +1,6 @@
 /** A cluster member casts at most one vote per round (protocol.md §4, cluster scope). */
-import { later, type NodeId, VOTE_KIND, type Vote, type VoteRequest } from "../../src/model/index.ts";
-import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
+import { later, type NodeId, VOTE_KIND, type Vote, type VoteRequest } from "../../protocol/model/index.ts";
+import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
 import { send, setTimer } from "../effects.ts";
 import { isDistrusted } from "../evidence/accusation.ts";
 import type { Election, Live, Machine, SessionView } from "../state.ts";

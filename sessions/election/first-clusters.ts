@@ -2,8 +2,8 @@
  * In a network of many clusters, the leaders of a few are the first candidates in the central election
  * (`standingClusters`, protocol.md §4). The others are in reserve, so heartbeats within their clusters can be slower.
  */
-import type { ClusterMap } from "../../src/ledger/clusters/cluster-map.ts";
-import type { LeaderCertificate, NodeId } from "../../src/model/index.ts";
+import type { ClusterMap } from "../../protocol/ledger/clusters/cluster-map.ts";
+import type { LeaderCertificate, NodeId } from "../../protocol/model/index.ts";
 import type { Live, Machine, SessionView } from "../state.ts";
 import type { Timing } from "../timing.ts";
 

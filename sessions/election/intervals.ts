@@ -3,12 +3,12 @@
  * order of candidates in a round is drawn by lot from the session's beacon and the round, so two candidates rarely
  * collide and a failed candidate comes later in the next round.
  */
-import { sessionStart } from "../../src/ledger/clusters/session-clock.ts";
-import { compareText, sortitionRank } from "../../src/ledger/clusters/cluster-map.ts";
-import { beaconOf } from "../../src/ledger/clusters/history.ts";
+import { sessionStart } from "../../protocol/ledger/clusters/session-clock.ts";
+import { compareText, sortitionRank } from "../../protocol/ledger/clusters/cluster-map.ts";
+import { beaconOf } from "../../protocol/ledger/clusters/history.ts";
 import { buggify, randomWait } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
-import { type Hash, type NodeId, ROUNDS_MAX } from "../../src/model/index.ts";
+import { type Hash, type NodeId, ROUNDS_MAX } from "../../protocol/model/index.ts";
 import type { ElectionScope } from "../notices.ts";
 
 /** For `electionOrder: "random"`: the spread in round trips, so that two candidates rarely start within one of them. */

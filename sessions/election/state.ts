@@ -1,5 +1,5 @@
 /** What one node knows of an election (protocol.md §4). */
-import type { Instant, LeaderCertificate, LogHead, NodeId } from "../../src/model/index.ts";
+import type { Instant, LeaderCertificate, LogHead, NodeId } from "../../protocol/model/index.ts";
 
 /** One scope's election at one node (protocol.md §4). */
 export interface Election {

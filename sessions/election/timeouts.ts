@@ -3,7 +3,7 @@
  * shorter after the connection closed, because the operating system closes the connections of a dead process. A false
  * suspicion is harmless: a leader is replaced only if a majority of the voters suspects it.
  */
-import type { Instant, NodeId } from "../../src/model/index.ts";
+import type { Instant, NodeId } from "../../protocol/model/index.ts";
 import type { Election, Live, Machine } from "../state.ts";
 import { councilsInForce } from "../recovery/councils.ts";
 import { type ClusterTiming, isReserve } from "./first-clusters.ts";

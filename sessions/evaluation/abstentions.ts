@@ -3,16 +3,16 @@
  * before its timeout (protocol.md §6.8). Each abstention is signed by its member, so a cluster leader cannot give up a
  * task alone.
  */
-import { type BodyOf, type SignedMessage, supports } from "../../src/model/index.ts";
-import { judgesOf } from "../../src/ledger/clusters/history.ts";
+import { type BodyOf, type SignedMessage, supports } from "../../protocol/model/index.ts";
+import { judgesOf } from "../../protocol/ledger/clusters/history.ts";
 import { setTimer } from "../effects.ts";
-import { electorate } from "../../src/ledger/disputes/quarantine.ts";
-import type { LedgerSubmission } from "../../src/ledger/submission.ts";
+import { electorate } from "../../protocol/ledger/disputes/quarantine.ts";
+import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import type { Live, Machine } from "../state.ts";
-import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
-import { placeTask } from "../../src/ledger/scheduling/placement.ts";
+import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
+import { placeTask } from "../../protocol/ledger/scheduling/placement.ts";
 import { ASSIGNMENT_TIMER_PREFIX, onAssignmentTimer } from "./dispatch.ts";
-import { chooseCluster } from "../../src/ledger/scheduling/scheduler.ts";
+import { chooseCluster } from "../../protocol/ledger/scheduling/scheduler.ts";
 import { canJudge } from "./task.ts";
 import { enqueue } from "../council/leading.ts";
 import { OTHER_SANDBOX } from "../upgrades/own-sandbox.ts";

@@ -1,5 +1,5 @@
 /** Groups evaluators by the result that they agree on. */
-import { codec, type Hash, hashOf, memo, type NodeId, type Statement, statement } from "../../src/model/index.ts";
+import { codec, type Hash, hashOf, memo, type NodeId, type Statement, statement } from "../../protocol/model/index.ts";
 
 /** The largest group of statements with identical signed bytes. The first group wins a tie. */
 export function largestAgreement<R extends { readonly statement: Statement }>(

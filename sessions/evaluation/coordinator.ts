@@ -24,18 +24,18 @@ import {
   type Task,
   type VerdictCertificate,
   supports,
-} from "../../src/model/index.ts";
-import { teamOf } from "../../src/ledger/clusters/history.ts";
+} from "../../protocol/model/index.ts";
+import { teamOf } from "../../protocol/ledger/clusters/history.ts";
 import { challengeVerdict } from "../disputes/challenge.ts";
-import { electorsOf, isQuarantined } from "../../src/ledger/disputes/quarantine.ts";
+import { electorsOf, isQuarantined } from "../../protocol/ledger/disputes/quarantine.ts";
 import { reportTrial } from "../disputes/trial.ts";
-import { sameFinding } from "../../src/ledger/disputes/finding.ts";
-import type { DisputePanel } from "../../src/ledger/disputes/state.ts";
+import { sameFinding } from "../../protocol/ledger/disputes/finding.ts";
+import type { DisputePanel } from "../../protocol/ledger/disputes/state.ts";
 import { clearTimer, forward, buggify, notify, send, sendAll, setTimer } from "../effects.ts";
-import type { LedgerSubmission } from "../../src/ledger/submission.ts";
+import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import type { CoordinatedTask, Live, Machine, SessionView, SignedStatement } from "../state.ts";
 import { accuse } from "../evidence/accusation.ts";
-import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
+import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import { largestAgreement } from "./agreement.ts";
 import { openAssignment } from "./evaluator.ts";

@@ -9,11 +9,11 @@ import {
   type SignedMessage,
   type Statement,
   type Task,
-} from "../../src/model/index.ts";
-import { electorsOf } from "../../src/ledger/disputes/quarantine.ts";
+} from "../../protocol/model/index.ts";
+import { electorsOf } from "../../protocol/ledger/disputes/quarantine.ts";
 import { clearTimer, buggify, send, setTimer } from "../effects.ts";
 import type { Live, Machine, SessionView, DeputyTask } from "../state.ts";
-import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
+import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
 import { askingOrder, taskId } from "./task.ts";
 import { largestAgreement } from "./agreement.ts";
 import { logShowsRush } from "../submissions/rush.ts";

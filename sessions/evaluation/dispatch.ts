@@ -14,26 +14,26 @@ import {
   TRUSTED,
   type VerdictCertificate,
   supports,
-} from "../../src/model/index.ts";
-import { judgesOf, mapOf } from "../../src/ledger/clusters/history.ts";
+} from "../../protocol/model/index.ts";
+import { judgesOf, mapOf } from "../../protocol/ledger/clusters/history.ts";
 import { clearTimer, send, setTimer } from "../effects.ts";
 import { enqueue, pump } from "../council/leading.ts";
-import { electorate } from "../../src/ledger/disputes/quarantine.ts";
-import { validateDisputeVerdict } from "../../src/ledger/disputes/fold.ts";
+import { electorate } from "../../protocol/ledger/disputes/quarantine.ts";
+import { validateDisputeVerdict } from "../../protocol/ledger/disputes/fold.ts";
 import { hearNow } from "../disputes/hearing.ts";
-import type { LedgerChange, LedgerSubmission } from "../../src/ledger/state.ts";
+import type { LedgerChange, LedgerSubmission } from "../../protocol/ledger/state.ts";
 import { type Leading, type Live, type Machine } from "../state.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import { lookAgainMs, waitsForMachines, watchMachines } from "./shortage.ts";
-import { validateVerdict } from "../../src/ledger/certificates/verdict.ts";
-import { isSealedAsRequired } from "../../src/ledger/secrecy/freeze.ts";
-import { isReservedCluster, validateReservedVerdict } from "../../src/ledger/secrecy/route.ts";
+import { validateVerdict } from "../../protocol/ledger/certificates/verdict.ts";
+import { isSealedAsRequired } from "../../protocol/ledger/secrecy/freeze.ts";
+import { isReservedCluster, validateReservedVerdict } from "../../protocol/ledger/secrecy/route.ts";
 import { clusterFor, isShort, mayFallBack } from "./fallback.ts";
-import { namesItsBlock } from "../../src/ledger/forks.ts";
-import { ASSIGNMENTS_FULL_BYTES } from "../../src/model/messages/evaluation.ts";
-import { fitsProblem } from "../../src/ledger/disputes/finding.ts";
-import { problemOf } from "../../src/ledger/secrecy/tests.ts";
-import { hasAllowedProfile } from "../../src/ledger/profiles.ts";
+import { namesItsBlock } from "../../protocol/ledger/forks.ts";
+import { ASSIGNMENTS_FULL_BYTES } from "../../protocol/model/messages/evaluation.ts";
+import { fitsProblem } from "../../protocol/ledger/disputes/finding.ts";
+import { problemOf } from "../../protocol/ledger/secrecy/tests.ts";
+import { hasAllowedProfile } from "../../protocol/ledger/profiles.ts";
 
 export const ASSIGNMENT_TIMER_PREFIX = "assignment/";
 /** The most bytes that an assignment adds to its submission. */

@@ -2,8 +2,8 @@
  * Before protocol 4 a result does not name its branch. If the same task is assigned again after a fork, with other
  * tests or encryption, a second result would be evidence against an honest evaluator. It abstains instead.
  */
-import { sameFinding } from "../../src/ledger/disputes/finding.ts";
-import { type Block, type Statement, supports } from "../../src/model/index.ts";
+import { sameFinding } from "../../protocol/ledger/disputes/finding.ts";
+import { type Block, type Statement, supports } from "../../protocol/model/index.ts";
 import type { Live, Machine } from "../state.ts";
 import { taskId } from "./task.ts";
 

@@ -26,15 +26,15 @@ import {
   type Task,
   verifyMessage,
   supports,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { challengeVerdict } from "../disputes/challenge.ts";
-import { sameFinding } from "../../src/ledger/disputes/finding.ts";
-import type { LedgerSubmission, LedgerVerdict } from "../../src/ledger/submission.ts";
+import { sameFinding } from "../../protocol/ledger/disputes/finding.ts";
+import type { LedgerSubmission, LedgerVerdict } from "../../protocol/ledger/submission.ts";
 import { taskId } from "./task.ts";
 import { clearTimer, emit, hasBatches, isBusy, notify, openCycle, send, sendAll, setTimer } from "../effects.ts";
 import type { EvaluationDone, EvaluationJob, Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, reject, cachingVerifierOf, type Validity } from "../routing.ts";
-import { isDecidedAlone, isReservedCluster } from "../../src/ledger/secrecy/route.ts";
+import { isDecidedAlone, isReservedCluster } from "../../protocol/ledger/secrecy/route.ts";
 import {
   evaluationOf,
   mayAskDirectly,
@@ -45,15 +45,15 @@ import {
   hidesTests,
 } from "../secrecy/judging.ts";
 import type { UnsignedResult } from "./state.ts";
-import { keepsSecrets } from "../../src/ledger/secrecy/judges.ts";
-import { hashIn } from "../../src/ledger/forks.ts";
+import { keepsSecrets } from "../../protocol/ledger/secrecy/judges.ts";
+import { hashIn } from "../../protocol/ledger/forks.ts";
 import { contradictsDroppedResult } from "./dropped-results.ts";
 import { timeLeftMs } from "./hung-judges.ts";
 import { signResults } from "./signing.ts";
 import { statementOf } from "./statement.ts";
 import { addJob } from "./task-order.ts";
 import { nextTurn, quickLaneOpensInMs } from "./turns.ts";
-import type { JudgingPause } from "../../src/model/judging-turn.ts";
+import type { JudgingPause } from "../../protocol/model/judging-turn.ts";
 import { changedLanguages, mustAbstain, OTHER_SANDBOX, profileField } from "../upgrades/own-sandbox.ts";
 import { PENDING_MAX } from "../submissions/admissible.ts";
 import { makeRoomForTask, stopIdleRun } from "./idle.ts";

@@ -1,9 +1,9 @@
 /** The central leader turns to the organizer's machines when the clusters cannot judge a task (protocol.md §6.8). */
-import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
-import { hasFallback } from "../../src/ledger/clusters/attendance.ts";
-import { mapOf } from "../../src/ledger/clusters/history.ts";
-import { type Placed, placeTask, presentJudges } from "../../src/ledger/scheduling/placement.ts";
-import { TRUSTED } from "../../src/model/index.ts";
+import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
+import { hasFallback } from "../../protocol/ledger/clusters/attendance.ts";
+import { mapOf } from "../../protocol/ledger/clusters/history.ts";
+import { type Placed, placeTask, presentJudges } from "../../protocol/ledger/scheduling/placement.ts";
+import { TRUSTED } from "../../protocol/model/index.ts";
 import { isClusterLost } from "../liveness/dead-nodes.ts";
 import { hasJudgeFor } from "../secrecy/online-judges.ts";
 import type { Live, Machine } from "../state.ts";

@@ -2,9 +2,9 @@
  * The scoreboard goes by the receipt, and the sandbox by the source. A leader and a council of liars can make the two
  * differ, for example to have the solution of an easy problem count for a hard one.
  */
-import { isFiledAs } from "../../src/ledger/confirmation/amendment.ts";
-import type { LedgerSubmission } from "../../src/ledger/submission.ts";
-import { countersignatureHolds, type NodeId, type Submission, submission } from "../../src/model/index.ts";
+import { isFiledAs } from "../../protocol/ledger/confirmation/amendment.ts";
+import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
+import { countersignatureHolds, type NodeId, type Submission, submission } from "../../protocol/model/index.ts";
 import { cachingVerifierOf } from "../routing.ts";
 import type { Machine } from "../state.ts";
 

@@ -2,9 +2,9 @@
  * Notices an evaluator whose node answers while its sandbox does not (protocol.md §6.8). It cannot be told from a slow
  * one, so it keeps its task, and another machine is asked as well.
  */
-import { isDecidedAlone } from "../../src/ledger/secrecy/route.ts";
-import { costOf, firstGuess } from "../../src/ledger/state.ts";
-import { type NodeId, PANEL } from "../../src/model/index.ts";
+import { isDecidedAlone } from "../../protocol/ledger/secrecy/route.ts";
+import { costOf, firstGuess } from "../../protocol/ledger/state.ts";
+import { type NodeId, PANEL } from "../../protocol/model/index.ts";
 import type { CoordinatedTask, EvaluationJob, Live, Machine } from "../state.ts";
 
 /** The log's average includes waiting, so after an outage it says nothing. It counts up to this many time limits. */

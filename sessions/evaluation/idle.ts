@@ -2,7 +2,7 @@
  * Idle work runs in the sandbox's free slots, outside the evaluator's queue. It is stopped as soon as a task needs its
  * slot, and its owner starts it again later.
  */
-import type { EvaluationRequest, TaskId } from "../../src/model/index.ts";
+import type { EvaluationRequest, TaskId } from "../../protocol/model/index.ts";
 import type { Live, Machine } from "../state.ts";
 import { isHostInRush } from "../submissions/rush.ts";
 

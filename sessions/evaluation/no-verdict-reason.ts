@@ -1,8 +1,8 @@
 /** Why a submission has no verdict (protocol.md §6.8). Cluster leaders report the reason, and dead letters show it. */
-import { FREE_ATTEMPTS_MAX, isOutOfAttempts } from "../../src/ledger/attempts.ts";
-import { hasConfirmations } from "../../src/ledger/confirmation/status.ts";
-import { isDeclined } from "../../src/ledger/scheduling/placement.ts";
-import type { LedgerSubmission } from "../../src/ledger/state.ts";
+import { FREE_ATTEMPTS_MAX, isOutOfAttempts } from "../../protocol/ledger/attempts.ts";
+import { hasConfirmations } from "../../protocol/ledger/confirmation/status.ts";
+import { isDeclined } from "../../protocol/ledger/scheduling/placement.ts";
+import type { LedgerSubmission } from "../../protocol/ledger/state.ts";
 import {
   type abstention,
   type codec,
@@ -11,7 +11,7 @@ import {
   type SignedMessage,
   TRUSTED,
   supports,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import type { CoordinatedTask, Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 

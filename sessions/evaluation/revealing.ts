@@ -6,8 +6,8 @@ import {
   type NodeId,
   PANEL,
   type Task,
-} from "../../src/model/index.ts";
-import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
+} from "../../protocol/model/index.ts";
+import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
 import { actAsDeputy, deputiesOf } from "./deputy.ts";
 import { taskId } from "./task.ts";
 import { forward } from "../effects.ts";

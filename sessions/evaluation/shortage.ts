@@ -3,11 +3,11 @@
  * another attempt would fail like the last one. The submission waits and keeps its attempts, and its submitter learns
  * why. The cluster leader asks members that come back, and a later session draws clusters from the live nodes.
  */
-import { type codec, type NodeId, type shortage, TRUSTED, supports } from "../../src/model/index.ts";
-import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
-import { mapOf } from "../../src/ledger/clusters/history.ts";
-import { electorate } from "../../src/ledger/disputes/quarantine.ts";
-import type { LedgerSubmission } from "../../src/ledger/submission.ts";
+import { type codec, type NodeId, type shortage, TRUSTED, supports } from "../../protocol/model/index.ts";
+import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
+import { mapOf } from "../../protocol/ledger/clusters/history.ts";
+import { electorate } from "../../protocol/ledger/disputes/quarantine.ts";
+import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import { notify, send, setTimer } from "../effects.ts";
 import { deadNodes, isDead } from "../liveness/dead-nodes.ts";
 import type { Live, Machine } from "../state.ts";

@@ -6,8 +6,8 @@ import {
   type SignedMessage,
   signingDigest,
   type Statement,
-} from "../../src/model/index.ts";
-import { LEAVES_MAX, signTogether } from "../../src/model/batch-signature.ts";
+} from "../../protocol/model/index.ts";
+import { LEAVES_MAX, signTogether } from "../../protocol/model/batch-signature.ts";
 import { signed } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 

@@ -3,10 +3,10 @@
  * central leader leaves out those that are not needed to reach three: they would outvote the others, or form a cluster
  * without an eligible leader.
  */
-import { bySortition, CLUSTER_SIZE_MIN, evaluatorsOf } from "../../src/ledger/clusters/cluster-map.ts";
-import { beaconOf } from "../../src/ledger/clusters/history.ts";
-import type { Ledger } from "../../src/ledger/state.ts";
-import type { NodeId } from "../../src/model/index.ts";
+import { bySortition, CLUSTER_SIZE_MIN, evaluatorsOf } from "../../protocol/ledger/clusters/cluster-map.ts";
+import { beaconOf } from "../../protocol/ledger/clusters/history.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
+import type { NodeId } from "../../protocol/model/index.ts";
 
 /**
  * The nodes that a session's map leaves out, sorted: the given dead members, and the excluded nodes that are not

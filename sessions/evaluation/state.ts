@@ -12,8 +12,8 @@ import type {
   Task,
   TestResult,
   VerdictCertificate,
-} from "../../src/model/index.ts";
-import type { MeterLimits } from "../../src/model/sealed-verdict.ts";
+} from "../../protocol/model/index.ts";
+import type { MeterLimits } from "../../protocol/model/sealed-verdict.ts";
 
 /** At the leader of the cluster that a task was assigned to. */
 export interface CoordinatedTask {

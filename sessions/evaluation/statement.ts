@@ -6,8 +6,8 @@ import {
   DISPUTE_PANEL,
   type Statement,
   type Task,
-} from "../../src/model/index.ts";
-import { signedScoreOf } from "../../src/model/signed-score.ts";
+} from "../../protocol/model/index.ts";
+import { signedScoreOf } from "../../protocol/model/signed-score.ts";
 
 /** The statement that an evaluator signs. Measured time and memory differ between machines, so they are left out. */
 export function statementOf(task: Task, result: JudgeResult, digest: Hash, deterministic: boolean): Statement {

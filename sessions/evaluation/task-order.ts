@@ -1,6 +1,6 @@
 /** Which of the new tasks an evaluator starts next. `turns.ts` orders those that have paused. */
-import { type Instant, DISPUTE_PANEL, type NodeId } from "../../src/model/index.ts";
-import { isInDebt } from "../../src/ledger/scheduling/work.ts";
+import { type Instant, DISPUTE_PANEL, type NodeId } from "../../protocol/model/index.ts";
+import { isInDebt } from "../../protocol/ledger/scheduling/work.ts";
 import type { EvaluationJob, Live } from "../state.ts";
 
 /** A low-priority task waits at most this long for live tasks. After that it would be reassigned needlessly. */

@@ -1,8 +1,8 @@
 /** A task's id and member order, which every member of the cluster computes alike. */
-import { type Hash, memo, type NodeId, type Task } from "../../src/model/index.ts";
-import { hashOfJoined } from "../../src/model/hashing.ts";
+import { type Hash, memo, type NodeId, type Task } from "../../protocol/model/index.ts";
+import { hashOfJoined } from "../../protocol/model/hashing.ts";
 import type { Live, SessionView } from "../state.ts";
-import { canJudgeIn } from "../../src/model/language-table.ts";
+import { canJudgeIn } from "../../protocol/model/language-table.ts";
 
 /** Session and cluster follow from the attempt: the log assigns each attempt once. */
 export function taskId(task: Task): string {

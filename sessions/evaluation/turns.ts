@@ -3,9 +3,9 @@
  * least time continues. A running test cannot be paused, so while long work holds every slot, one more evaluation runs
  * in the *quick lane*, which interrupts long tests.
  */
-import { isDecidedAlone } from "../../src/ledger/secrecy/route.ts";
-import { DISPUTE_PANEL, type Instant, type NodeId } from "../../src/model/index.ts";
-import type { JudgingTurn } from "../../src/model/judging-turn.ts";
+import { isDecidedAlone } from "../../protocol/ledger/secrecy/route.ts";
+import { DISPUTE_PANEL, type Instant, type NodeId } from "../../protocol/model/index.ts";
+import type { JudgingTurn } from "../../protocol/model/judging-turn.ts";
 import type { EvaluationJob, Live, Machine } from "../state.ts";
 import { fairest, type Waiting } from "./task-order.ts";
 

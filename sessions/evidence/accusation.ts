@@ -11,12 +11,12 @@ import {
   type SignedMessage,
   VOTE_KIND,
   vote,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { emit, publish, signed } from "../effects.ts";
-import { voteIn } from "../../src/ledger/certificates/leader.ts";
+import { voteIn } from "../../protocol/ledger/certificates/leader.ts";
 import type { Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
-import { evidenceHolds } from "../../src/ledger/certificates/evidence.ts";
+import { evidenceHolds } from "../../protocol/ledger/certificates/evidence.ts";
 import { keepJustification } from "./justification.ts";
 import { keepFact } from "../unlogged/set.ts";
 

@@ -1,6 +1,6 @@
 /** Two branches of the log without a recovery need a node that signed for both (protocol.md §5, "Forks"). */
-import { ackOf, linked, parseBlocks, type ParsedBlock } from "../../src/ledger/linked-block.ts";
-import { type Committed, encodeBody, type SignedMessage } from "../../src/model/index.ts";
+import { ackOf, linked, parseBlocks, type ParsedBlock } from "../../protocol/ledger/linked-block.ts";
+import { type Committed, encodeBody, type SignedMessage } from "../../protocol/model/index.ts";
 import type { Live, Machine } from "../state.ts";
 import { accuse, voteMessage } from "./accusation.ts";
 

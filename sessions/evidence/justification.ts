@@ -3,8 +3,8 @@
  * evidence against the leader or another council member (protocol.md §5, "Forks"). This module keeps that evidence,
  * also after the log has excluded the liar.
  */
-import { endOf } from "../../src/ledger/chain.ts";
-import { isInOffice, justifies } from "../../src/ledger/linked-block.ts";
+import { endOf } from "../../protocol/ledger/chain.ts";
+import { isInOffice, justifies } from "../../protocol/ledger/linked-block.ts";
 import {
   decodeBody,
   encodeBody,
@@ -13,7 +13,7 @@ import {
   type LogEntry,
   type NodeId,
   STORED,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { store } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 

@@ -1,11 +1,11 @@
 /** The one guard for steps that no merge can undo (protocol.md §10, "The guard"). */
-import { isOverForAll } from "../../src/contest/index.ts";
-import { mayOrder } from "../../src/ledger/administration/authority.ts";
-import { majorityOf, majorityOfEach } from "../../src/ledger/certificates/quorum.ts";
-import { displayNameOf } from "../../src/ledger/clusters/history.ts";
-import { undecidedIn } from "../../src/ledger/merge/state.ts";
-import type { Doubt, GuardedStep } from "../../src/model/doubts.ts";
-import { type NodeId, supports } from "../../src/model/index.ts";
+import { isOverForAll } from "../../protocol/contest/index.ts";
+import { mayOrder } from "../../protocol/ledger/administration/authority.ts";
+import { majorityOf, majorityOfEach } from "../../protocol/ledger/certificates/quorum.ts";
+import { displayNameOf } from "../../protocol/ledger/clusters/history.ts";
+import { undecidedIn } from "../../protocol/ledger/merge/state.ts";
+import type { Doubt, GuardedStep } from "../../protocol/model/doubts.ts";
+import { type NodeId, supports } from "../../protocol/model/index.ts";
 import type { AdministrationView } from "../administration/commands.ts";
 import { isHeardWithin } from "../liveness/dead-nodes.ts";
 import type { Live, Machine } from "../state.ts";

@@ -2,9 +2,9 @@
  * Only the signer of an irreversible step can tell whether it is still safe. Other nodes therefore forget their copies
  * unless the signer keeps offering it (`queued.ts`).
  */
-import { openOrder } from "../../src/ledger/administration/orders.ts";
-import { type GuardedStep, isGuarded } from "../../src/model/doubts.ts";
-import { requestIdOf, type SignedMessage } from "../../src/model/index.ts";
+import { openOrder } from "../../protocol/ledger/administration/orders.ts";
+import { type GuardedStep, isGuarded } from "../../protocol/model/doubts.ts";
+import { requestIdOf, type SignedMessage } from "../../protocol/model/index.ts";
 import type { Leading, Machine } from "../state.ts";
 
 export const OFFER_INTERVAL_MAX_MS = 5000;

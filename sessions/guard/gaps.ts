@@ -2,11 +2,11 @@
  * When the organizer's machines change without a hand-over, the log may have a gap: what only others knew. A machine
  * assumes so at every start, until it has stored that witnesses have closed the gap (`restored.ts`).
  */
-import { isOverForAll } from "../../src/contest/index.ts";
-import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
-import type { Ledger } from "../../src/ledger/state.ts";
-import { LIVING_MAX, type NodeId, type Seats, supports } from "../../src/model/index.ts";
-import type { SeatChange } from "../../src/model/messages/authority.ts";
+import { isOverForAll } from "../../protocol/contest/index.ts";
+import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
+import { LIVING_MAX, type NodeId, type Seats, supports } from "../../protocol/model/index.ts";
+import type { SeatChange } from "../../protocol/model/messages/authority.ts";
 import type { Live, Machine } from "../state.ts";
 
 /** copy: `node` has continued with its own key from a copy of its store, or without data that it had lost. */

@@ -2,9 +2,9 @@
  * A signed step can wait for minutes, for example until a dead council is replaced. The contest may be extended
  * elsewhere meanwhile, so the step is offered only while the guard keeps letting it pass.
  */
-import { openOrder } from "../../src/ledger/administration/orders.ts";
-import { areAccepted, type GuardedStep, type Overruling } from "../../src/model/doubts.ts";
-import type { Hash } from "../../src/model/index.ts";
+import { openOrder } from "../../protocol/ledger/administration/orders.ts";
+import { areAccepted, type GuardedStep, type Overruling } from "../../protocol/model/doubts.ts";
+import type { Hash } from "../../protocol/model/index.ts";
 import type { Live, Machine } from "../state.ts";
 import type { FactStatus } from "../unlogged/rule.ts";
 import type { Clearance, UnloggedFact } from "../unlogged/state.ts";

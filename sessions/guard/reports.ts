@@ -1,6 +1,6 @@
 /** An organizer's machine asks other machines whether they have anything that its log lacks. */
-import { hashIn } from "../../src/ledger/forks.ts";
-import { type BodyOf, type LogHead, type NodeId, ORDER_KIND, supports } from "../../src/model/index.ts";
+import { hashIn } from "../../protocol/ledger/forks.ts";
+import { type BodyOf, type LogHead, type NodeId, ORDER_KIND, supports } from "../../protocol/model/index.ts";
 import { send, sendAll } from "../effects.ts";
 import { greet } from "../liveness/greeting.ts";
 import { isFetchingBranch } from "../log/branch-parts.ts";

@@ -1,7 +1,7 @@
 /** Who can confirm this machine's log after the organizer's machines have changed (protocol.md §10, "The guard"). */
-import { electorsAfter } from "../../src/ledger/clusters/electors.ts";
-import { type NodeId, STORED } from "../../src/model/index.ts";
-import { ELECTORS_MAX } from "../../src/model/messages/recovery.ts";
+import { electorsAfter } from "../../protocol/ledger/clusters/electors.ts";
+import { type NodeId, STORED } from "../../protocol/model/index.ts";
+import { ELECTORS_MAX } from "../../protocol/model/messages/recovery.ts";
 import { store } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 import { expectedMembers, type Gap, gapId, lastTakeover, openGaps } from "./gaps.ts";

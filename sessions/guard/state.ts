@@ -1,5 +1,5 @@
-import type { GuardedStep } from "../../src/model/doubts.ts";
-import type { BodyOf, Instant, NodeId } from "../../src/model/index.ts";
+import type { GuardedStep } from "../../protocol/model/doubts.ts";
+import type { BodyOf, Instant, NodeId } from "../../protocol/model/index.ts";
 import type { AdminCommand } from "../administration/commands.ts";
 
 export interface Guard {

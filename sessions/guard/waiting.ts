@@ -1,6 +1,6 @@
 /** An irreversible step waits a few seconds for the other machines' reports. Then it is taken, or left to a person. */
-import { areAccepted, type Doubt, type GuardedStep, refusalText } from "../../src/model/doubts.ts";
-import { LIVING_MAX } from "../../src/model/index.ts";
+import { areAccepted, type Doubt, type GuardedStep, refusalText } from "../../protocol/model/doubts.ts";
+import { LIVING_MAX } from "../../protocol/model/index.ts";
 import { type Failed, failed } from "../administration/faults.ts";
 import { notify, setTimer } from "../effects.ts";
 import { greet } from "../liveness/greeting.ts";

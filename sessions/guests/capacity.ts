@@ -1,6 +1,6 @@
 /** How many of its guests' submissions a host holds. Beyond that, browsers keep theirs and try again. */
-import { isOverFor } from "../../src/contest/index.ts";
-import type { NodeId, SignedMessage } from "../../src/model/index.ts";
+import { isOverFor } from "../../protocol/contest/index.ts";
+import type { NodeId, SignedMessage } from "../../protocol/model/index.ts";
 import type { Machine } from "../state.ts";
 import { verdictsPerSecond } from "../submissions/window.ts";
 

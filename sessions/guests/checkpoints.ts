@@ -2,11 +2,11 @@
  * A host asks the sages to sign the root of the tree of verdicts, and gives each guest a path to it (protocol.md §2
  * "Checkpoints"). The tree is built on demand, so a contest without guests pays nothing for it.
  */
-import type { Ledger } from "../../src/ledger/state.ts";
-import type { LedgerVerdict } from "../../src/ledger/submission.ts";
-import { type NodeId, type SignedMessage, supports, toHex } from "../../src/model/index.ts";
-import { MerkleLog } from "../../src/model/merkle-log.ts";
-import { type Checkpoint, verdictLeaf, type VerdictProof } from "../../src/model/messages/checkpoint.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
+import type { LedgerVerdict } from "../../protocol/ledger/submission.ts";
+import { type NodeId, type SignedMessage, supports, toHex } from "../../protocol/model/index.ts";
+import { MerkleLog } from "../../protocol/model/merkle-log.ts";
+import { type Checkpoint, verdictLeaf, type VerdictProof } from "../../protocol/model/messages/checkpoint.ts";
 import { send, sendAll } from "../effects.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Machine } from "../state.ts";

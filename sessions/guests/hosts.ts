@@ -10,8 +10,8 @@ import {
   ADMISSION_KIND,
   decodeBody,
   supports,
-} from "../../src/model/index.ts";
-import { isTrustedJudge } from "../../src/ledger/secrecy/judges.ts";
+} from "../../protocol/model/index.ts";
+import { isTrustedJudge } from "../../protocol/ledger/secrecy/judges.ts";
 import { publish, setTimer, signed } from "../effects.ts";
 import { isSage } from "../joining/joining.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";

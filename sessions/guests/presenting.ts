@@ -13,10 +13,10 @@ import {
   SUBMISSION_KIND,
   submissionIdOf,
   verifyMessage,
-} from "../../src/model/index.ts";
-import { validateQuestion } from "../../src/ledger/administration/questions.ts";
-import { nodeOf } from "../../src/ledger/clusters/mandates.ts";
-import { validateChallenge, openChallenge } from "../../src/ledger/disputes/challenges.ts";
+} from "../../protocol/model/index.ts";
+import { validateQuestion } from "../../protocol/ledger/administration/questions.ts";
+import { nodeOf } from "../../protocol/ledger/clusters/mandates.ts";
+import { validateChallenge, openChallenge } from "../../protocol/ledger/disputes/challenges.ts";
 import { faulty } from "../administration/faults.ts";
 import { submitRequest } from "../administration/requests.ts";
 import type { CommandFailure, ParticipantReply } from "../commands.ts";
@@ -24,9 +24,9 @@ import { disputeFailed } from "../disputes/faults.ts";
 import type { Live, Machine } from "../state.ts";
 import { validateNewSubmission, keepSubmission, notStartedMessage } from "../submissions/outbox.ts";
 import { reply } from "../submissions/watches.ts";
-import { isCountersigned, isCurrentLogin, LOGIN_RESET } from "../../src/ledger/administration/teams.ts";
-import { loggedStart, validateStartMessage } from "../../src/ledger/administration/windows.ts";
-import { START_KIND } from "../../src/model/messages/jury.ts";
+import { isCountersigned, isCurrentLogin, LOGIN_RESET } from "../../protocol/ledger/administration/teams.ts";
+import { loggedStart, validateStartMessage } from "../../protocol/ledger/administration/windows.ts";
+import { START_KIND } from "../../protocol/model/messages/jury.ts";
 import { unloggedOf } from "../unlogged/set.ts";
 import { hasRoomFor } from "./capacity.ts";
 

@@ -11,8 +11,8 @@ import {
   requestIdOf,
   type SignedMessage,
   verifyMessage,
-} from "../../src/model/index.ts";
-import { displayNameOf } from "../../src/ledger/clusters/history.ts";
+} from "../../protocol/model/index.ts";
+import { displayNameOf } from "../../protocol/ledger/clusters/history.ts";
 import { notify } from "../effects.ts";
 import { isSage, sagesOf } from "../joining/joining.ts";
 import type { Machine } from "../state.ts";

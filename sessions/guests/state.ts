@@ -1,7 +1,7 @@
 /** A node's state about guests and their hosts. */
-import type { Hash, Instant, NodeId, SignedMessage } from "../../src/model/index.ts";
-import type { MerkleLog } from "../../src/model/merkle-log.ts";
-import type { Ledger } from "../../src/ledger/state.ts";
+import type { Hash, Instant, NodeId, SignedMessage } from "../../protocol/model/index.ts";
+import type { MerkleLog } from "../../protocol/model/merkle-log.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
 
 export interface Guests {
   /** The addresses where guests open this node's page. Empty if it serves no guests. */

@@ -9,9 +9,9 @@ import {
   SUBMISSION_KIND,
   submissionIdOf,
   verifyMessage,
-} from "../../src/model/index.ts";
-import { VOUCHER_BYTES_MAX, VOUCHER_KIND, type Voucher, voucherShape } from "../../src/model/messages/voucher.ts";
-import { START_KIND } from "../../src/model/messages/jury.ts";
+} from "../../protocol/model/index.ts";
+import { VOUCHER_BYTES_MAX, VOUCHER_KIND, type Voucher, voucherShape } from "../../protocol/model/messages/voucher.ts";
+import { START_KIND } from "../../protocol/model/messages/jury.ts";
 import { collect, lacksSource } from "../administration/collecting.ts";
 import type { ParticipantCommand, ParticipantReply } from "../commands.ts";
 import { onBodies } from "../council/bodies.ts";

@@ -1,6 +1,6 @@
 /** The contest as a guest sees it: its own submissions, and the freeze as it applies to that guest. */
-import { readersOf } from "../../src/ledger/administration/authority.ts";
-import { type Hash, type NodeId, toHex } from "../../src/model/index.ts";
+import { readersOf } from "../../protocol/ledger/administration/authority.ts";
+import { type Hash, type NodeId, toHex } from "../../protocol/model/index.ts";
 import type { AdministrationView, NoticeView, QuestionView } from "../administration/commands.ts";
 import { administrationView, noticesOf, questionsOf } from "../administration/view.ts";
 import { disputesOf } from "../disputes/command.ts";

@@ -2,11 +2,18 @@
  * A sage gives each guest signed vouchers. If a backup takes the log back, the browsers return them with their
  * submissions, and the sage merges those as it would the losing branch of a fork (protocol.md §2 "Guests").
  */
-import { mayOrder } from "../../src/ledger/administration/authority.ts";
-import { receiptOf } from "../../src/ledger/merge/facts.ts";
-import type { Ledger } from "../../src/ledger/state.ts";
-import { codec, type Hash, type NodeId, type SignedMessage, signMessage, supports } from "../../src/model/index.ts";
-import { VOUCHER_KIND, voucherShape } from "../../src/model/messages/voucher.ts";
+import { mayOrder } from "../../protocol/ledger/administration/authority.ts";
+import { receiptOf } from "../../protocol/ledger/merge/facts.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
+import {
+  codec,
+  type Hash,
+  type NodeId,
+  type SignedMessage,
+  signMessage,
+  supports,
+} from "../../protocol/model/index.ts";
+import { VOUCHER_KIND, voucherShape } from "../../protocol/model/messages/voucher.ts";
 import { lacksSource } from "../administration/collecting.ts";
 import { mayAdministerSoon } from "../administration/transfers.ts";
 import type { Live, Machine } from "../state.ts";

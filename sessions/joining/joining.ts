@@ -33,10 +33,10 @@ import {
   verifyMessage,
   welcome,
   type MessageKind,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { watchRequest } from "../council/ignored.ts";
-import { revealFits } from "../../src/ledger/clusters/beacon.ts";
-import { takesPart } from "../../src/ledger/clusters/history.ts";
+import { revealFits } from "../../protocol/ledger/clusters/beacon.ts";
+import { takesPart } from "../../protocol/ledger/clusters/history.ts";
 import { backOff, forward, emit, notify, randomWait, send, setTimer, signed, store } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, reject, type Route, route, type Validity } from "../routing.ts";
@@ -51,10 +51,10 @@ import {
   isUnauthorizedStart,
   openMemberList,
   parseMemberList,
-} from "../../src/ledger/certificates/member-list.ts";
+} from "../../protocol/ledger/certificates/member-list.ts";
 import { dropPlannedApprovals } from "../secrecy/lock-out.ts";
 import { isClosed } from "../administration/windows.ts";
-import { withholdsStatements } from "../../src/model/messages/manifest.ts";
+import { withholdsStatements } from "../../protocol/model/messages/manifest.ts";
 
 export const JOIN_TIMER = "join";
 const MANIFEST_KEY = STORED.manifest;

@@ -1,8 +1,8 @@
 /** The keys of the sealed problems, for the driver that opens them. */
-import { codec, problemKeys, toHex } from "../../src/model/index.ts";
+import { codec, problemKeys, toHex } from "../../protocol/model/index.ts";
 import { notify } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
-import { revisedKeyOf } from "../../src/model/secrecy.ts";
+import { revisedKeyOf } from "../../protocol/model/secrecy.ts";
 
 /** Announces the keys to the driver again, also after a restart. */
 export function announceKeys(m: Machine): void {

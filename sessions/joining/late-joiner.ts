@@ -2,13 +2,13 @@
  * A node that joins a running contest (protocol.md §2 "Late joiners") shows a sage's admission to the leader until it
  * is logged.
  */
-import { isOver } from "../../src/contest/index.ts";
-import { type Admission, requestIdOf, type SignedMessage, type NodeId, supports } from "../../src/model/index.ts";
+import { isOver } from "../../protocol/contest/index.ts";
+import { type Admission, requestIdOf, type SignedMessage, type NodeId, supports } from "../../protocol/model/index.ts";
 import { send } from "../effects.ts";
 import { enqueue } from "../council/leading.ts";
 import type { Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
-import { validateAdmission, openAdmission } from "../../src/ledger/administration/late-admission.ts";
+import { validateAdmission, openAdmission } from "../../protocol/ledger/administration/late-admission.ts";
 import { keepFact } from "../unlogged/set.ts";
 
 /** Whether this node can still join as a member. */

@@ -9,9 +9,9 @@ import {
   type MandateClaimError,
   mandateOf,
   validateMandateClaim,
-} from "../../src/ledger/clusters/mandates.ts";
-import { type Hash, type LogEntry, type NodeId, type SignedMessage, supports } from "../../src/model/index.ts";
-import { isValidTeamProof, MANDATE_KIND, type TeamProof } from "../../src/model/messages/mandates.ts";
+} from "../../protocol/ledger/clusters/mandates.ts";
+import { type Hash, type LogEntry, type NodeId, type SignedMessage, supports } from "../../protocol/model/index.ts";
+import { isValidTeamProof, MANDATE_KIND, type TeamProof } from "../../protocol/model/messages/mandates.ts";
 import { watchRequest } from "../council/ignored.ts";
 import { enqueue } from "../council/leading.ts";
 import { forward, send, signed } from "../effects.ts";

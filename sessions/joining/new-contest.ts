@@ -1,8 +1,8 @@
 /** A node's initial contest state, once the member list has opened the contest. */
-import { memberListHashOf } from "../../src/ledger/certificates/member-list.ts";
-import { cachingVerifier } from "../../src/ledger/certificates/caching-verifier.ts";
-import { genesisOf } from "../../src/ledger/genesis.ts";
-import type { Instant, Manifest, MemberList, MemberListCertificate } from "../../src/model/index.ts";
+import { memberListHashOf } from "../../protocol/ledger/certificates/member-list.ts";
+import { cachingVerifier } from "../../protocol/ledger/certificates/caching-verifier.ts";
+import { genesisOf } from "../../protocol/ledger/genesis.ts";
+import type { Instant, Manifest, MemberList, MemberListCertificate } from "../../protocol/model/index.ts";
 import { OWN_LEDGER } from "../log/folding.ts";
 import type { Live, Machine } from "../state.ts";
 import { Backlog } from "../submissions/backlog.ts";

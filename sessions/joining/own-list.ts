@@ -1,5 +1,5 @@
 /** Shows this node's member list to a peer whose log starts from another one (protocol.md §2, "Two member lists"). */
-import { type NodeId, supports } from "../../src/model/index.ts";
+import { type NodeId, supports } from "../../protocol/model/index.ts";
 import { send } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 

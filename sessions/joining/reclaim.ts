@@ -2,10 +2,15 @@
  * After a sage has reclaimed its seat from a lost node (protocol.md §2), this node shows it what only the lost node had
  * signed: its own admission, and the member list if it has one.
  */
-import { AUTHORITIES_KIND, type Authority, type NodeId, type MemberListCertificate } from "../../src/model/index.ts";
+import {
+  AUTHORITIES_KIND,
+  type Authority,
+  type NodeId,
+  type MemberListCertificate,
+} from "../../protocol/model/index.ts";
 import { notify, send } from "../effects.ts";
 import type { Machine } from "../state.ts";
-import { openMemberList, memberListHashOf } from "../../src/ledger/certificates/member-list.ts";
+import { openMemberList, memberListHashOf } from "../../protocol/ledger/certificates/member-list.ts";
 
 /** @returns whether this node should now present its admission. */
 export function onReclaimed(m: Machine, { seat, roster: memberList }: Authority): boolean {

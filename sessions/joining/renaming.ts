@@ -1,5 +1,5 @@
 /** Renaming before the start: the node registers again with its new name, and its old admission stands until then. */
-import type { Admission, Rejection } from "../../src/model/index.ts";
+import type { Admission, Rejection } from "../../protocol/model/index.ts";
 import { notify } from "../effects.ts";
 import type { Machine } from "../state.ts";
 

@@ -2,8 +2,8 @@
  * Repairs a contest that two of the organizer's machines started while they could not reach each other (protocol.md §2,
  * "Two member lists"). It is a fork at the first block: the side with fewer submissions gives way, and is merged.
  */
-import { memberListHashOf, openMemberList } from "../../src/ledger/certificates/member-list.ts";
-import { newLogHistory } from "../../src/ledger/forks.ts";
+import { memberListHashOf, openMemberList } from "../../protocol/ledger/certificates/member-list.ts";
+import { newLogHistory } from "../../protocol/ledger/forks.ts";
 import {
   type BodyOf,
   type Hash,
@@ -13,7 +13,7 @@ import {
   type NodeId,
   roundOfTerm,
   supports,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { OPEN_ROUNDS_MAX, passTerm, standDown } from "../council/leading.ts";
 import { notify } from "../effects.ts";
 import { OWN_LEDGER } from "../log/folding.ts";

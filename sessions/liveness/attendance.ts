@@ -2,8 +2,13 @@
  * Keeps the log's record of who is present up to date (protocol.md §8). The central leader only suspects a member. The
  * council members contact it themselves, so its answer never passes through the leader.
  */
-import { absenceAllowance, confirmedAbsent, councilByLot, endsAbsence } from "../../src/ledger/clusters/attendance.ts";
-import { hasLostMandate, mayBeMarkedSilent, missingSince } from "../../src/ledger/clusters/mandates.ts";
+import {
+  absenceAllowance,
+  confirmedAbsent,
+  councilByLot,
+  endsAbsence,
+} from "../../protocol/ledger/clusters/attendance.ts";
+import { hasLostMandate, mayBeMarkedSilent, missingSince } from "../../protocol/ledger/clusters/mandates.ts";
 import {
   type BodyOf,
   type Instant,
@@ -12,7 +17,7 @@ import {
   requestIdOf,
   type SignedMessage,
   termOfCertificate,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { giveUpLeader } from "../council/distrust.ts";
 import { watchRequest } from "../council/ignored.ts";
 import { enqueue } from "../council/leading.ts";

@@ -2,7 +2,7 @@
  * The nodes that the central leader believes dead: those that cluster leaders reported, and silent nodes without a
  * leader to report on them.
  */
-import type { NodeId } from "../../src/model/index.ts";
+import type { NodeId } from "../../protocol/model/index.ts";
 import { lastHeardAt } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 

@@ -1,5 +1,5 @@
 /** A `hello` to many nodes under one signature. Each of them answers with its leaders and the end of its log. */
-import type { NodeId } from "../../src/model/index.ts";
+import type { NodeId } from "../../protocol/model/index.ts";
 import { sendAll } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 

@@ -14,8 +14,8 @@ import {
   termOf,
   termOfCertificate,
   supports,
-} from "../../src/model/index.ts";
-import { mapOf } from "../../src/ledger/clusters/history.ts";
+} from "../../protocol/model/index.ts";
+import { mapOf } from "../../protocol/ledger/clusters/history.ts";
 import { emit, notify, peerOf, randomWait, send, sendAll, setTimer } from "../effects.ts";
 import { watchProgress } from "../council/distrust.ts";
 import { replaceDeadMembers } from "../council/leading.ts";

@@ -2,7 +2,7 @@
  * A dropped branch can be longer than a message. Its receiver then asks for one part after another, so that no queue
  * overflows, and so that the branch is fetched only a few times although every node on it offers it.
  */
-import type { BodyOf, NodeId } from "../../src/model/index.ts";
+import type { BodyOf, NodeId } from "../../protocol/model/index.ts";
 import { mayAdministerSoon } from "../administration/transfers.ts";
 import { send } from "../effects.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";

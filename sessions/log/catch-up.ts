@@ -16,7 +16,7 @@ import {
   signMessage,
   supports,
   type StoredRecord,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { forward, notify, send, setTimer } from "../effects.ts";
 import { receiptsIn, sendBodies } from "../council/bodies.ts";
 import { announceMs } from "../council/announcing.ts";

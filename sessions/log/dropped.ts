@@ -1,5 +1,5 @@
 /** Adds the branch that a node leaves to its unlogged facts (protocol.md §5, "Unlogged facts"). */
-import { parseBlocks } from "../../src/ledger/linked-block.ts";
+import { parseBlocks } from "../../protocol/ledger/linked-block.ts";
 import {
   type Committed,
   encodeBody,
@@ -9,9 +9,9 @@ import {
   type LogEntry,
   type SignedMessage,
   supports,
-} from "../../src/model/index.ts";
-import { type Fact, FACTS_MAX } from "../../src/model/messages/merge.ts";
-import { encodeCertificate } from "../../src/ledger/certificates/member-list.ts";
+} from "../../protocol/model/index.ts";
+import { type Fact, FACTS_MAX } from "../../protocol/model/messages/merge.ts";
+import { encodeCertificate } from "../../protocol/ledger/certificates/member-list.ts";
 import { buggify, notify, signed } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 import { turnAt } from "../unlogged/branches.ts";

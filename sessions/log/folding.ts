@@ -1,8 +1,8 @@
 /** How a node advances its ledger: by folding blocks into it, unless the driver supplies a faster way. */
-import { applyBlock } from "../../src/ledger/fold.ts";
-import type { LinkedBlock } from "../../src/ledger/linked-block.ts";
-import { type Ledger, type LedgerBasis, type LedgerChange, newLedger } from "../../src/ledger/state.ts";
-import type { StoredRecord, Verifier } from "../../src/model/index.ts";
+import { applyBlock } from "../../protocol/ledger/fold.ts";
+import type { LinkedBlock } from "../../protocol/ledger/linked-block.ts";
+import { type Ledger, type LedgerBasis, type LedgerChange, newLedger } from "../../protocol/ledger/state.ts";
+import type { StoredRecord, Verifier } from "../../protocol/model/index.ts";
 
 export interface Folding {
   /** Before the first block. */

@@ -14,16 +14,16 @@ import {
   type SignedMessage,
   type StoreWrite,
   type Verifier,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { emit, store } from "../effects.ts";
 import { accuseForkers } from "../evidence/forkers.ts";
 import { requestBodies, withoutBody } from "../council/bodies.ts";
 import type { InternalEvent, Live, Machine, ParticipantEffect } from "../state.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import { awaitBlocks, encodingOf, logKey, noteHead, onProgress, remember } from "./catch-up.ts";
-import { commit, linkCommitted, linkTail, moveCommitted, supersedes } from "../../src/ledger/chain.ts";
-import type { LedgerChange } from "../../src/ledger/state.ts";
-import { type LinkedBlock, type LogView, parseBlocks } from "../../src/ledger/linked-block.ts";
+import { commit, linkCommitted, linkTail, moveCommitted, supersedes } from "../../protocol/ledger/chain.ts";
+import type { LedgerChange } from "../../protocol/ledger/state.ts";
+import { type LinkedBlock, type LogView, parseBlocks } from "../../protocol/ledger/linked-block.ts";
 import { isBehindAcknowledged, objectionTo, storeAcknowledged } from "../council/validate-block.ts";
 import { checkHead, onProbeAnswer, suspectFork } from "./forks.ts";
 

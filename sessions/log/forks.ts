@@ -2,8 +2,8 @@
  * Finds out whether a peer is on another branch of the log, and which branch counts (protocol.md §5, "Forks"). A claim
  * proves nothing: the peer must show committed blocks, starting from the last block that both logs share.
  */
-import { type Chain, commit, linkTail, newChain } from "../../src/ledger/chain.ts";
-import { chooseBranch } from "../../src/ledger/fork-choice.ts";
+import { type Chain, commit, linkTail, newChain } from "../../protocol/ledger/chain.ts";
+import { chooseBranch } from "../../protocol/ledger/fork-choice.ts";
 import {
   type Branch,
   branchOf,
@@ -14,9 +14,9 @@ import {
   type LogHistory,
   newLogHistory,
   recordBlock,
-} from "../../src/ledger/forks.ts";
-import { parseBlocks, type ParsedBlock } from "../../src/ledger/linked-block.ts";
-import type { Ledger } from "../../src/ledger/state.ts";
+} from "../../protocol/ledger/forks.ts";
+import { parseBlocks, type ParsedBlock } from "../../protocol/ledger/linked-block.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
 import {
   type BodyOf,
   type Committed,
@@ -27,7 +27,7 @@ import {
   type Recovery,
   STORED,
   supports,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { isInFuture } from "../clock/doubt.ts";
 import { emit, notify, send, setTimer, store } from "../effects.ts";
 import { showOwnList } from "../joining/own-list.ts";

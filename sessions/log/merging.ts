@@ -1,7 +1,7 @@
 /** A sage signs the facts of a losing branch, and gets them into the log (protocol.md §5, "Forks"). */
-import type { LogHistory } from "../../src/ledger/forks.ts";
-import { codec, decodeBody, type Hash, type Instant, type SignedMessage } from "../../src/model/index.ts";
-import { type Fact, fact, FACTS_MAX, MERGE_BYTES_MAX, MERGE_KIND } from "../../src/model/messages/merge.ts";
+import type { LogHistory } from "../../protocol/ledger/forks.ts";
+import { codec, decodeBody, type Hash, type Instant, type SignedMessage } from "../../protocol/model/index.ts";
+import { type Fact, fact, FACTS_MAX, MERGE_BYTES_MAX, MERGE_KIND } from "../../protocol/model/messages/merge.ts";
 import type { Live, Machine } from "../state.ts";
 import { signed } from "../effects.ts";
 

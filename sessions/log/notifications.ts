@@ -2,14 +2,14 @@
  * A node's notices about submissions in the log. They are the same on every node, so a simulation builds them once.
  * Most blocks of a large contest concern other nodes and need no further work.
  */
-import { type Hash, memo, type NodeId } from "../../src/model/index.ts";
-import type { LedgerChange } from "../../src/ledger/state.ts";
+import { type Hash, memo, type NodeId } from "../../protocol/model/index.ts";
+import type { LedgerChange } from "../../protocol/ledger/state.ts";
 import { collects } from "../administration/collecting.ts";
 import { submissionIn } from "../evaluation/task.ts";
 import type { Notice } from "../notices.ts";
 import type { Live, Machine, ParticipantEffect } from "../state.ts";
 import { readableVerdict } from "../secrecy/readable.ts";
-import { openedVerdict } from "../../src/ledger/submission.ts";
+import { openedVerdict } from "../../protocol/ledger/submission.ts";
 
 export type ChangeOf<Type extends LedgerChange["type"]> = Extract<LedgerChange, { readonly type: Type }>;
 /** The ordinary changes in a submission's life. */

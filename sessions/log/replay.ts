@@ -2,7 +2,12 @@
  * Folds the stored log again up to a fork, because a ledger cannot be rolled back. A node does that to switch to the
  * other branch, or to find out what was valid on it (protocol.md §5, "Forks").
  */
-import { type Committed, decodeBody, type MemberListCertificate, type StoredRecord } from "../../src/model/index.ts";
+import {
+  type Committed,
+  decodeBody,
+  type MemberListCertificate,
+  type StoredRecord,
+} from "../../protocol/model/index.ts";
 import { newLive } from "../joining/new-contest.ts";
 import type { Live, Machine, Replay, Rival } from "../state.ts";
 import { LOG_KEY_PREFIX, logKey } from "./catch-up.ts";

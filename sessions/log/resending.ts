@@ -2,10 +2,10 @@
  * Before protocol 4 the log cannot take a command at its original time. The sage sends the dropped commands again, and
  * makes up for those whose meaning depended on their time.
  */
-import { elapsedMs } from "../../src/contest/index.ts";
-import { openOrder } from "../../src/ledger/administration/orders.ts";
-import type { SignedFact } from "../../src/model/messages/merge.ts";
-import { requestIdOf } from "../../src/model/index.ts";
+import { elapsedMs } from "../../protocol/contest/index.ts";
+import { openOrder } from "../../protocol/ledger/administration/orders.ts";
+import type { SignedFact } from "../../protocol/model/messages/merge.ts";
+import { requestIdOf } from "../../protocol/model/index.ts";
 import { signAdminCommand, submitRequest } from "../administration/requests.ts";
 import type { Live, Machine } from "../state.ts";
 

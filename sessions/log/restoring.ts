@@ -1,8 +1,8 @@
 /** Restores the log from the store at start-up. */
-import { codec, committed, LOG_RANGE_BYTES_MAX, type StoredRecord, type Verifier } from "../../src/model/index.ts";
-import { moveCommitted } from "../../src/ledger/chain.ts";
-import { needsSignatures } from "../../src/ledger/fold.ts";
-import { linked, parseBlocks } from "../../src/ledger/linked-block.ts";
+import { codec, committed, LOG_RANGE_BYTES_MAX, type StoredRecord, type Verifier } from "../../protocol/model/index.ts";
+import { moveCommitted } from "../../protocol/ledger/chain.ts";
+import { needsSignatures } from "../../protocol/ledger/fold.ts";
+import { linked, parseBlocks } from "../../protocol/ledger/linked-block.ts";
 import type { Live, Machine } from "../state.ts";
 import { remember } from "./catch-up.ts";
 

@@ -2,12 +2,12 @@
  * Sages and council members fold a losing branch that they are shown, before they believe anything in it (protocol.md
  * §5, "Forks"). A block that a council acknowledged can still hold void entries, such as a receipt with a false time.
  */
-import { commit, linkTail } from "../../src/ledger/chain.ts";
-import { applyBlock } from "../../src/ledger/fold.ts";
-import { forkWindowMs, hasCouncilOf, isFresh, type LogHistory } from "../../src/ledger/forks.ts";
-import { genesisOf } from "../../src/ledger/genesis.ts";
-import { parseBlocks } from "../../src/ledger/linked-block.ts";
-import type { Block, BodyOf, Committed, Hash, NodeId, StoredRecord } from "../../src/model/index.ts";
+import { commit, linkTail } from "../../protocol/ledger/chain.ts";
+import { applyBlock } from "../../protocol/ledger/fold.ts";
+import { forkWindowMs, hasCouncilOf, isFresh, type LogHistory } from "../../protocol/ledger/forks.ts";
+import { genesisOf } from "../../protocol/ledger/genesis.ts";
+import { parseBlocks } from "../../protocol/ledger/linked-block.ts";
+import type { Block, BodyOf, Committed, Hash, NodeId, StoredRecord } from "../../protocol/model/index.ts";
 import { mayAdministerSoon, mayMerge } from "../administration/transfers.ts";
 import { accuseForkers } from "../evidence/forkers.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
@@ -17,7 +17,7 @@ import { bytesOfGroups, DROPPED_BYTES_MAX, endOfGroups } from "./dropped.ts";
 import { decideAfterFold, forkAt } from "./forks.ts";
 import { beginReplay, continueReplay } from "./replay.ts";
 import { salvage } from "./salvage.ts";
-import { mayOrder } from "../../src/ledger/administration/authority.ts";
+import { mayOrder } from "../../protocol/ledger/administration/authority.ts";
 
 /** Many nodes show the same branch, and each of them several times. */
 const REVIEWED_MAX = 1000;

@@ -1,9 +1,9 @@
 /** Carries what matters from the losing branch of a fork into the log that counts (protocol.md §5, "Forks"). */
-import { hiddenFrom } from "../../src/ledger/administration/orders.ts";
-import { recentCouncils } from "../../src/ledger/attestation.ts";
-import { takesPart } from "../../src/ledger/clusters/history.ts";
-import { factsOf, isAutomatic, missingFacts } from "../../src/ledger/merge/facts.ts";
-import type { Ledger } from "../../src/ledger/state.ts";
+import { hiddenFrom } from "../../protocol/ledger/administration/orders.ts";
+import { recentCouncils } from "../../protocol/ledger/attestation.ts";
+import { takesPart } from "../../protocol/ledger/clusters/history.ts";
+import { factsOf, isAutomatic, missingFacts } from "../../protocol/ledger/merge/facts.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
 import {
   ADMISSION_KIND,
   type Block,
@@ -22,9 +22,9 @@ import {
   supports,
   verifyMessage,
   QUESTION_KIND,
-} from "../../src/model/index.ts";
-import { START_KIND } from "../../src/model/messages/jury.ts";
-import type { Fact, ReceiptFact, SignedFact } from "../../src/model/messages/merge.ts";
+} from "../../protocol/model/index.ts";
+import { START_KIND } from "../../protocol/model/messages/jury.ts";
+import type { Fact, ReceiptFact, SignedFact } from "../../protocol/model/messages/merge.ts";
 import { collect } from "../administration/collecting.ts";
 import { submitRequest } from "../administration/requests.ts";
 import { mayAdministerSoon, mayMerge } from "../administration/transfers.ts";

@@ -1,8 +1,8 @@
 /** Switches to the other branch of a fork, and continues as after a restart (protocol.md §5, "Forks"). */
-import { encodeCertificate } from "../../src/ledger/certificates/member-list.ts";
-import { hasCouncilOf, hasRecovery, isFresh } from "../../src/ledger/forks.ts";
-import { parseBlocks } from "../../src/ledger/linked-block.ts";
-import { STORED, type StoredRecord } from "../../src/model/index.ts";
+import { encodeCertificate } from "../../protocol/ledger/certificates/member-list.ts";
+import { hasCouncilOf, hasRecovery, isFresh } from "../../protocol/ledger/forks.ts";
+import { parseBlocks } from "../../protocol/ledger/linked-block.ts";
+import { STORED, type StoredRecord } from "../../protocol/model/index.ts";
 import { mayMerge } from "../administration/transfers.ts";
 import { dropFuturePromise } from "../clock/stepping.ts";
 import { standDown } from "../council/leading.ts";

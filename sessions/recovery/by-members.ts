@@ -3,10 +3,10 @@
  * a proposer would pick its friends. In each poll, every elector votes for the first members of the lot that answer
  * it.
  */
-import { isElectorMajority } from "../../src/ledger/certificates/recovery.ts";
-import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
-import { COUNCIL_MIN } from "../../src/ledger/clusters/attendance.ts";
-import { electorsAfter } from "../../src/ledger/clusters/electors.ts";
+import { isElectorMajority } from "../../protocol/ledger/certificates/recovery.ts";
+import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
+import { COUNCIL_MIN } from "../../protocol/ledger/clusters/attendance.ts";
+import { electorsAfter } from "../../protocol/ledger/clusters/electors.ts";
 import {
   later,
   type NodeId,
@@ -14,8 +14,8 @@ import {
   type Recovery,
   type RecoveryStatement,
   supports,
-} from "../../src/model/index.ts";
-import { MEMBER_ATTEMPTS_MAX } from "../../src/model/messages/recovery.ts";
+} from "../../protocol/model/index.ts";
+import { MEMBER_ATTEMPTS_MAX } from "../../protocol/model/messages/recovery.ts";
 import { notify, sendAll, setTimerAt } from "../effects.ts";
 import { isHeardWithin } from "../liveness/dead-nodes.ts";
 import { greet } from "../liveness/greeting.ts";

@@ -10,7 +10,7 @@ import {
   recovery as recoveryShape,
   type RecoveryStatement,
   recoveryStatement,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { send } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 

@@ -20,8 +20,8 @@ import {
   recoveryStatement,
   supports,
   termOfCertificate,
-} from "../../src/model/index.ts";
-import { bySortition } from "../../src/ledger/clusters/cluster-map.ts";
+} from "../../protocol/model/index.ts";
+import { bySortition } from "../../protocol/ledger/clusters/cluster-map.ts";
 import { lastHeardAt, notify, publish, sendAll, setTimer, signed, store } from "../effects.ts";
 import { standDown } from "../council/leading.ts";
 import { deposeCentralLeader, watchOrStand } from "../election/central-election.ts";
@@ -29,8 +29,8 @@ import { isSage, sagesOf } from "../joining/joining.ts";
 import { sayHello } from "../liveness/heartbeats.ts";
 import { noteHead } from "../log/catch-up.ts";
 import type { Live, Machine } from "../state.ts";
-import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
-import { isByFormerSages } from "../../src/ledger/certificates/recovery.ts";
+import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
+import { isByFormerSages } from "../../protocol/ledger/certificates/recovery.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import { checkReplacement, countMemberVote, hearsCouncil, scheduleMemberPoll } from "./by-members.ts";
 import { councilsInForce, isInForce, isNewRecovery, RECOVERY_KEY, sameStatement, SIGNED_KEY } from "./councils.ts";

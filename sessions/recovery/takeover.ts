@@ -1,9 +1,15 @@
 /** When the sages step in, from protocol 3 on, and what they then sign (protocol.md §5, "Recovery"). */
-import { isOverForAll } from "../../src/contest/index.ts";
-import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
-import { COUNCIL_MIN, councilByLot, hasFallback } from "../../src/ledger/clusters/attendance.ts";
-import { sessionStart } from "../../src/ledger/clusters/session-clock.ts";
-import { LIVING_MAX, nextInteger, type NodeId, type RecoveryStatement, sessionOfTerm } from "../../src/model/index.ts";
+import { isOverForAll } from "../../protocol/contest/index.ts";
+import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
+import { COUNCIL_MIN, councilByLot, hasFallback } from "../../protocol/ledger/clusters/attendance.ts";
+import { sessionStart } from "../../protocol/ledger/clusters/session-clock.ts";
+import {
+  LIVING_MAX,
+  nextInteger,
+  type NodeId,
+  type RecoveryStatement,
+  sessionOfTerm,
+} from "../../protocol/model/index.ts";
 import { isLongBreakUnverified, mayBeAhead, mayOverrule } from "../clock/doubt.ts";
 import { lastHeardAt } from "../effects.ts";
 import { isHeardWithin } from "../liveness/dead-nodes.ts";

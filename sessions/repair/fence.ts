@@ -2,8 +2,8 @@
  * The fence is the highest term in which a node may have signed something that it has forgotten. The node acts as if it
  * had voted in that term, so it cannot vote, acknowledge or lead twice in any term (protocol.md §8, "Lost data").
  */
-import { endOf } from "../../src/ledger/chain.ts";
-import { codec, roundOfTerm, ROUNDS_MAX, sessionOfTerm, STORED, termOf } from "../../src/model/index.ts";
+import { endOf } from "../../protocol/ledger/chain.ts";
+import { codec, roundOfTerm, ROUNDS_MAX, sessionOfTerm, STORED, termOf } from "../../protocol/model/index.ts";
 import { store } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 

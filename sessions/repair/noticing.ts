@@ -1,7 +1,13 @@
 /** A node finds out that it runs from an old copy when it meets a signature of its own that it does not remember. */
-import { endOf } from "../../src/ledger/chain.ts";
-import { ackOf, compareHeads, linked, parseBlocks } from "../../src/ledger/linked-block.ts";
-import { type Committed, encodeBody, type LeaderCertificate, termOf, verifyMessage } from "../../src/model/index.ts";
+import { endOf } from "../../protocol/ledger/chain.ts";
+import { ackOf, compareHeads, linked, parseBlocks } from "../../protocol/ledger/linked-block.ts";
+import {
+  type Committed,
+  encodeBody,
+  type LeaderCertificate,
+  termOf,
+  verifyMessage,
+} from "../../protocol/model/index.ts";
 import { emit } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 import { lastClusterVote } from "./fence.ts";

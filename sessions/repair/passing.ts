@@ -2,7 +2,7 @@
  * A council member behind its fence cannot vote, so a council of three could not replace its leader. While that leader
  * lives, it therefore begins a term above the fence (protocol.md §8, "Lost data").
  */
-import { type BodyOf, type NodeId, roundOfTerm, sessionOfTerm } from "../../src/model/index.ts";
+import { type BodyOf, type NodeId, roundOfTerm, sessionOfTerm } from "../../protocol/model/index.ts";
 import { passTerm } from "../council/leading.ts";
 import { send } from "../effects.ts";
 import { votersOf } from "../election/central-scope.ts";

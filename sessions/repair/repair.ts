@@ -2,11 +2,18 @@
  * A node that has lost data follows the log, but decides nothing until it has caught up (protocol.md §8, "Lost data").
  * It then takes part again behind a fence.
  */
-import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
-import { sessionAt } from "../../src/ledger/clusters/session-clock.ts";
-import { hashIn } from "../../src/ledger/forks.ts";
-import { forgottenRecord, readForgotten } from "../../src/model/forgotten.ts";
-import { decodeBody, nextInteger, type NodeId, type SignedMessage, STORED, termOf } from "../../src/model/index.ts";
+import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
+import { sessionAt } from "../../protocol/ledger/clusters/session-clock.ts";
+import { hashIn } from "../../protocol/ledger/forks.ts";
+import { forgottenRecord, readForgotten } from "../../protocol/model/forgotten.ts";
+import {
+  decodeBody,
+  nextInteger,
+  type NodeId,
+  type SignedMessage,
+  STORED,
+  termOf,
+} from "../../protocol/model/index.ts";
 import { standDown } from "../council/leading.ts";
 import { notify, sendAll, setTimer, store } from "../effects.ts";
 import { beginCentralElection } from "../election/central-election.ts";

@@ -1,5 +1,5 @@
-import type { Forgotten } from "../../src/model/forgotten.ts";
-import type { LogHead, NodeId } from "../../src/model/index.ts";
+import type { Forgotten } from "../../protocol/model/forgotten.ts";
+import type { LogHead, NodeId } from "../../protocol/model/index.ts";
 
 /** A node that may have forgotten what it signed, until it has caught up. */
 export interface Repair {

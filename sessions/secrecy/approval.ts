@@ -1,9 +1,9 @@
 /** A machine that joined with the judges' invite asks the sages to trust it, and a sage logs the order for it. */
-import { type Action, type BodyOf, type Hash, type NodeId, supports } from "../../src/model/index.ts";
-import { recoveryKeyFor } from "../../src/model/recovery-key.ts";
-import { isJudgeToken, judgeProofOf, judgeTokenOf, publicIdOf } from "../../src/model/secrecy.ts";
-import { openOrder } from "../../src/ledger/administration/orders.ts";
-import { isDecidedJudge } from "../../src/ledger/secrecy/judges.ts";
+import { type Action, type BodyOf, type Hash, type NodeId, supports } from "../../protocol/model/index.ts";
+import { recoveryKeyFor } from "../../protocol/model/recovery-key.ts";
+import { isJudgeToken, judgeProofOf, judgeTokenOf, publicIdOf } from "../../protocol/model/secrecy.ts";
+import { openOrder } from "../../protocol/ledger/administration/orders.ts";
+import { isDecidedJudge } from "../../protocol/ledger/secrecy/judges.ts";
 import { signAdminCommand, submitRequest } from "../administration/requests.ts";
 import { notify, send } from "../effects.ts";
 import { sagesOf } from "../joining/joining.ts";

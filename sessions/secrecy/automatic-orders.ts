@@ -1,12 +1,12 @@
 /** Orders that a sage gives without being asked: final tests after the end, and keys when they are no longer secret. */
-import { endOf, withOvertime } from "../../src/contest/index.ts";
-import { type Action, ORDER_KIND } from "../../src/model/index.ts";
-import { OPENED_VERDICTS_MAX } from "../../src/model/messages/secrecy.ts";
-import { resultKeyOf } from "../../src/model/sealed-verdict.ts";
-import { isSecretLevel } from "../../src/model/secrecy.ts";
-import { hiddenFrom, validateAdminCommand } from "../../src/ledger/administration/orders.ts";
-import { finalRunsOf, problemsWithPretests } from "../../src/ledger/secrecy/final-tests.ts";
-import { testsAt } from "../../src/ledger/secrecy/tests.ts";
+import { endOf, withOvertime } from "../../protocol/contest/index.ts";
+import { type Action, ORDER_KIND } from "../../protocol/model/index.ts";
+import { OPENED_VERDICTS_MAX } from "../../protocol/model/messages/secrecy.ts";
+import { resultKeyOf } from "../../protocol/model/sealed-verdict.ts";
+import { isSecretLevel } from "../../protocol/model/secrecy.ts";
+import { hiddenFrom, validateAdminCommand } from "../../protocol/ledger/administration/orders.ts";
+import { finalRunsOf, problemsWithPretests } from "../../protocol/ledger/secrecy/final-tests.ts";
+import { testsAt } from "../../protocol/ledger/secrecy/tests.ts";
 import { signAdminCommand, submitRequest } from "../administration/requests.ts";
 import { certainNow } from "../clock/doubt.ts";
 import type { Live, Machine } from "../state.ts";

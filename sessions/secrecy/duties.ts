@@ -1,10 +1,10 @@
 /** One timer drives all that secrecy asks of a node. It runs only at nodes that have something to do. */
-import { type Hash, supports } from "../../src/model/index.ts";
-import { JUDGE_TASKS_MAX } from "../../src/model/messages/secrecy.ts";
-import { nodeOf } from "../../src/ledger/clusters/mandates.ts";
-import { isTrustedJudge, keepsSecrets } from "../../src/ledger/secrecy/judges.ts";
-import { isReservedCluster } from "../../src/ledger/secrecy/route.ts";
-import type { LedgerChange } from "../../src/ledger/state.ts";
+import { type Hash, supports } from "../../protocol/model/index.ts";
+import { JUDGE_TASKS_MAX } from "../../protocol/model/messages/secrecy.ts";
+import { nodeOf } from "../../protocol/ledger/clusters/mandates.ts";
+import { isTrustedJudge, keepsSecrets } from "../../protocol/ledger/secrecy/judges.ts";
+import { isReservedCluster } from "../../protocol/ledger/secrecy/route.ts";
+import type { LedgerChange } from "../../protocol/ledger/state.ts";
 import { freezeOnSchedule } from "../administration/older-freezes.ts";
 import { hasWorkInHand } from "../confirmation/state.ts";
 import { sendAll, setTimer } from "../effects.ts";

@@ -11,11 +11,11 @@ import {
   type SignedMessage,
   type Task,
   TRUSTED,
-} from "../../src/model/index.ts";
-import { JUDGE_TASKS_MAX } from "../../src/model/messages/secrecy.ts";
-import { isTrustedJudge, keepsSecrets } from "../../src/ledger/secrecy/judges.ts";
-import { isDecidedAlone, reservedClusterFor } from "../../src/ledger/secrecy/route.ts";
-import type { LedgerSubmission } from "../../src/ledger/submission.ts";
+} from "../../protocol/model/index.ts";
+import { JUDGE_TASKS_MAX } from "../../protocol/model/messages/secrecy.ts";
+import { isTrustedJudge, keepsSecrets } from "../../protocol/ledger/secrecy/judges.ts";
+import { isDecidedAlone, reservedClusterFor } from "../../protocol/ledger/secrecy/route.ts";
+import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import { enqueue } from "../council/leading.ts";
 import { notify, send } from "../effects.ts";
 import { judgingTimeoutMs, noteJudgingTime, noteWork } from "../evaluation/hung-judges.ts";

@@ -1,6 +1,6 @@
 /** The central leader logs which trusted judges have left, so that they free their places (protocol.md §11). */
-import { type NodeId, supports } from "../../src/model/index.ts";
-import { JUDGE_ROLL_MAX } from "../../src/model/messages/secrecy.ts";
+import { type NodeId, supports } from "../../protocol/model/index.ts";
+import { JUDGE_ROLL_MAX } from "../../protocol/model/messages/secrecy.ts";
 import { enqueue } from "../council/leading.ts";
 import type { Leading, Live, Machine } from "../state.ts";
 import { onlineJudges } from "./online-judges.ts";

@@ -8,8 +8,8 @@ import {
   type Statement,
   type Submission,
   type Task,
-} from "../../src/model/index.ts";
-import { blurStatement, type MeterLimits, resultKeyOf, sealStatement } from "../../src/model/sealed-verdict.ts";
+} from "../../protocol/model/index.ts";
+import { blurStatement, type MeterLimits, resultKeyOf, sealStatement } from "../../protocol/model/sealed-verdict.ts";
 import {
   type Detail,
   isSecretLevel,
@@ -18,19 +18,19 @@ import {
   type Program,
   sealDetail,
   sealProgram,
-} from "../../src/model/secrecy.ts";
-import { isTrustedJudge, keepsSecrets } from "../../src/ledger/secrecy/judges.ts";
-import { isSolver } from "../../src/ledger/secrecy/solvers.ts";
-import { currentSourceKey } from "../../src/ledger/secrecy/source-keys.ts";
-import { testsAt } from "../../src/ledger/secrecy/tests.ts";
-import type { LedgerSubmission } from "../../src/ledger/submission.ts";
+} from "../../protocol/model/secrecy.ts";
+import { isTrustedJudge, keepsSecrets } from "../../protocol/ledger/secrecy/judges.ts";
+import { isSolver } from "../../protocol/ledger/secrecy/solvers.ts";
+import { currentSourceKey } from "../../protocol/ledger/secrecy/source-keys.ts";
+import { testsAt } from "../../protocol/ledger/secrecy/tests.ts";
+import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import { ignore, type Validity } from "../routing.ts";
 import type { EvaluationJob, Live, Machine } from "../state.ts";
 import { channelFor, entryOf, sourceKeyFor, testsKeyFor } from "./keyring.ts";
 import { awaitsMerge } from "../log/merging.ts";
-import { isFull } from "../../src/contest/index.ts";
-import { hasTestValues } from "../../src/model/messages/manifest.ts";
-import { verdictAlone } from "../../src/model/feedback.ts";
+import { isFull } from "../../protocol/contest/index.ts";
+import { hasTestValues } from "../../protocol/model/messages/manifest.ts";
+import { verdictAlone } from "../../protocol/model/feedback.ts";
 
 /** This node's own submission as it travels: encrypted for the problem's judges, if it has any. */
 export function sealOwnSubmission(m: Machine, plain: Submission): Submission {

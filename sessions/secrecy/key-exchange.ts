@@ -2,13 +2,13 @@
  * Trusted judges and solvers ask for the keys that the log entitles them to. Any holder answers, after checking the
  * entitlement in its own ledger. The log names the hash of every key, so a wrong key is never accepted.
  */
-import { type BodyOf, concat, type Hash, hashOf, type NodeId, STORED, toHex } from "../../src/model/index.ts";
-import { KEYS_SENT_MAX } from "../../src/model/messages/secrecy.ts";
-import { decryptOnce, deriveKey, encryptOnce, sourceKeysOf } from "../../src/model/secrecy.ts";
-import { isTrustedJudge, trustedJudges } from "../../src/ledger/secrecy/judges.ts";
-import { isSolver, solversOf } from "../../src/ledger/secrecy/solvers.ts";
-import { currentSourceKey } from "../../src/ledger/secrecy/source-keys.ts";
-import { testRevisions, testsAt } from "../../src/ledger/secrecy/tests.ts";
+import { type BodyOf, concat, type Hash, hashOf, type NodeId, STORED, toHex } from "../../protocol/model/index.ts";
+import { KEYS_SENT_MAX } from "../../protocol/model/messages/secrecy.ts";
+import { decryptOnce, deriveKey, encryptOnce, sourceKeysOf } from "../../protocol/model/secrecy.ts";
+import { isTrustedJudge, trustedJudges } from "../../protocol/ledger/secrecy/judges.ts";
+import { isSolver, solversOf } from "../../protocol/ledger/secrecy/solvers.ts";
+import { currentSourceKey } from "../../protocol/ledger/secrecy/source-keys.ts";
+import { testRevisions, testsAt } from "../../protocol/ledger/secrecy/tests.ts";
 import { notify, send, store } from "../effects.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";

@@ -1,8 +1,14 @@
 /** Looks up the keys that this node holds or can derive. */
-import { type Hash, invariant, type NodeId, type ProblemEntry } from "../../src/model/index.ts";
-import type { LockedBundle } from "../../src/model/messages/manifest.ts";
-import { channelKeyOf, type KeyAgreement, sourceKeyOf, sourceKeysOf, testsKeyOf } from "../../src/model/secrecy.ts";
-import { type LockedTests, testRevisions } from "../../src/ledger/secrecy/tests.ts";
+import { type Hash, invariant, type NodeId, type ProblemEntry } from "../../protocol/model/index.ts";
+import type { LockedBundle } from "../../protocol/model/messages/manifest.ts";
+import {
+  channelKeyOf,
+  type KeyAgreement,
+  sourceKeyOf,
+  sourceKeysOf,
+  testsKeyOf,
+} from "../../protocol/model/secrecy.ts";
+import { type LockedTests, testRevisions } from "../../protocol/ledger/secrecy/tests.ts";
 import type { Machine } from "../state.ts";
 
 /** Called when the node starts as a sage, or becomes one. */

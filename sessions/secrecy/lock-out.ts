@@ -1,5 +1,5 @@
 /** A new recovery key ends the approvals in the log (`lockOutJudges`). This ends those that wait for the start. */
-import { openOrder } from "../../src/ledger/administration/orders.ts";
+import { openOrder } from "../../protocol/ledger/administration/orders.ts";
 import { notify } from "../effects.ts";
 import type { Machine } from "../state.ts";
 import { dropFact } from "../unlogged/set.ts";

@@ -1,10 +1,10 @@
 /** The trusted judges that have reported to this node lately. */
-import { isTrustedJudge } from "../../src/ledger/secrecy/judges.ts";
-import type { LedgerSubmission } from "../../src/ledger/submission.ts";
-import type { NodeId } from "../../src/model/index.ts";
+import { isTrustedJudge } from "../../protocol/ledger/secrecy/judges.ts";
+import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
+import type { NodeId } from "../../protocol/model/index.ts";
 import type { Live, Machine } from "../state.ts";
 import type { JudgeReport } from "./state.ts";
-import { canJudgeIn } from "../../src/model/language-table.ts";
+import { canJudgeIn } from "../../protocol/model/language-table.ts";
 
 /** A judge is offline after this many `deadMs` without a report. Its machine is busy, so it gets more time. */
 const OFFLINE_AFTER = 2;

@@ -2,9 +2,9 @@
  * The central leader coordinates panels of solvers as it does dispute panels: commit, reveal, majority. A panel gets
  * one attempt. If it cannot agree in time, the task goes to the trusted judges.
  */
-import { PANEL } from "../../src/model/index.ts";
-import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
-import type { LedgerSubmission } from "../../src/ledger/submission.ts";
+import { PANEL } from "../../protocol/model/index.ts";
+import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
+import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import { enqueue } from "../council/leading.ts";
 import { coordinateMembers } from "../evaluation/coordinator.ts";
 import { isStalled } from "../evaluation/hung-judges.ts";

@@ -2,21 +2,21 @@
  * The ledger is the same on every node, so frozen verdicts stay encrypted in it. A submitter decrypts its own for its
  * user here, and a sage decrypts all of them. Nothing in this file may feed back into the fold.
  */
-import { newStandings, recordTeam, setRules, setTeams, type Standings } from "../../src/contest/index.ts";
-import { isConcealed, resultKeyOf } from "../../src/model/sealed-verdict.ts";
+import { newStandings, recordTeam, setRules, setTeams, type Standings } from "../../protocol/contest/index.ts";
+import { isConcealed, resultKeyOf } from "../../protocol/model/sealed-verdict.ts";
 import { readsAsOrganizer } from "../administration/reading.ts";
-import type { Ledger } from "../../src/ledger/state.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
 import {
   isSealed,
   judged,
   type LedgerSubmission,
   type LedgerVerdict,
   openedVerdict,
-} from "../../src/ledger/submission.ts";
+} from "../../protocol/ledger/submission.ts";
 import type { Live, Machine } from "../state.ts";
 import { channelFor } from "./keyring.ts";
-import type { Rejudging } from "../../src/ledger/administration/state.ts";
-import { openedOverride } from "../../src/ledger/administration/overrides.ts";
+import type { Rejudging } from "../../protocol/ledger/administration/state.ts";
+import { openedOverride } from "../../protocol/ledger/administration/overrides.ts";
 import { MappedView } from "./mapped-view.ts";
 import type { StandingsCopy } from "./state.ts";
 

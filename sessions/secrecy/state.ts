@@ -1,8 +1,8 @@
 /** The keys that a node holds, and the central leader's view of the trusted judges (docs/guides/secrecy.md). */
-import type { BodyOf, Hash, Instant, NodeId } from "../../src/model/index.ts";
-import type { Ledger } from "../../src/ledger/state.ts";
-import type { LedgerVerdict } from "../../src/ledger/submission.ts";
-import type { Standings } from "../../src/contest/index.ts";
+import type { BodyOf, Hash, Instant, NodeId } from "../../protocol/model/index.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
+import type { LedgerVerdict } from "../../protocol/ledger/submission.ts";
+import type { Standings } from "../../protocol/contest/index.ts";
 import type { WaitingLine } from "./waiting-line.ts";
 
 export interface Secrets {

@@ -1,5 +1,5 @@
 /** The part of a node's status that is about secrecy. */
-import type { Manifest } from "../../src/model/index.ts";
+import type { Manifest } from "../../protocol/model/index.ts";
 
 export interface SecrecyStatus {
   readonly level: Manifest["evaluators"];

@@ -1,10 +1,10 @@
 /** What people see of a contest's secrecy: the level, the trusted judges, and which results are provisional. */
-import type { Manifest, NodeId } from "../../src/model/index.ts";
-import { isJudgeToken, isSecretLevel } from "../../src/model/secrecy.ts";
-import { displayNameOf } from "../../src/ledger/clusters/history.ts";
-import { isTrustedJudge } from "../../src/ledger/secrecy/judges.ts";
-import { problemsWithPretests } from "../../src/ledger/secrecy/final-tests.ts";
-import { solversOf } from "../../src/ledger/secrecy/solvers.ts";
+import type { Manifest, NodeId } from "../../protocol/model/index.ts";
+import { isJudgeToken, isSecretLevel } from "../../protocol/model/secrecy.ts";
+import { displayNameOf } from "../../protocol/ledger/clusters/history.ts";
+import { isTrustedJudge } from "../../protocol/ledger/secrecy/judges.ts";
+import { problemsWithPretests } from "../../protocol/ledger/secrecy/final-tests.ts";
+import { solversOf } from "../../protocol/ledger/secrecy/solvers.ts";
 import type { Machine } from "../state.ts";
 import { hasDisconnected, judgeTokenFor, plannedJudges } from "./approval.ts";
 import { onlineJudges } from "./online-judges.ts";

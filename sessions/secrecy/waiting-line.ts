@@ -2,7 +2,7 @@
  * The order in which trusted judges get their tasks. Submitters take turns, and one that has not been served lately
  * goes first, so that a flood from one contestant delays no other.
  */
-import type { Hash, NodeId } from "../../src/model/index.ts";
+import type { Hash, NodeId } from "../../protocol/model/index.ts";
 
 /** An overdue task has had its turn already. Rejudgings, practice and disputes are background tasks. */
 export type Priority = "overdue" | "live" | "background";

@@ -2,11 +2,11 @@
  * The central leader's side of a clean stop. It logs departures only if the council that they lead to answers.
  * Otherwise the log stays as it is, so a network that is switched off as a whole starts again with the same council.
  */
-import { majorityOf, majorityOfEach } from "../../src/ledger/certificates/quorum.ts";
-import { COUNCIL_MIN, councilByLot, presentCount } from "../../src/ledger/clusters/attendance.ts";
-import { isDueDeparture } from "../../src/ledger/clusters/departures.ts";
-import type { NodeId, SignedMessage } from "../../src/model/index.ts";
-import { DEPARTURES_MAX } from "../../src/model/messages/attendance.ts";
+import { majorityOf, majorityOfEach } from "../../protocol/ledger/certificates/quorum.ts";
+import { COUNCIL_MIN, councilByLot, presentCount } from "../../protocol/ledger/clusters/attendance.ts";
+import { isDueDeparture } from "../../protocol/ledger/clusters/departures.ts";
+import type { NodeId, SignedMessage } from "../../protocol/model/index.ts";
+import { DEPARTURES_MAX } from "../../protocol/model/messages/attendance.ts";
 import { onCollectTimer } from "../administration/collecting.ts";
 import { enqueue } from "../council/leading.ts";
 import { sendAll } from "../effects.ts";

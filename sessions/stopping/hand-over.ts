@@ -3,9 +3,9 @@
  * driver (protocol.md §8, "Clean stops"). It does all of its work until then, so being killed halfway is an ordinary
  * crash.
  */
-import { councilByLot } from "../../src/ledger/clusters/attendance.ts";
-import { mayDepart } from "../../src/ledger/clusters/departures.ts";
-import { type NodeId, supports } from "../../src/model/index.ts";
+import { councilByLot } from "../../protocol/ledger/clusters/attendance.ts";
+import { mayDepart } from "../../protocol/ledger/clusters/departures.ts";
+import { type NodeId, supports } from "../../protocol/model/index.ts";
 import { standDown } from "../council/leading.ts";
 import { sendAll, setTimer } from "../effects.ts";
 import { hasRetired, standsAsSage, votersOf } from "../election/central-scope.ts";

@@ -1,5 +1,5 @@
 /** The state of a clean stop (protocol.md §8, "Clean stops"). */
-import type { Instant, NodeId, SignedMessage } from "../../src/model/index.ts";
+import type { Instant, NodeId, SignedMessage } from "../../protocol/model/index.ts";
 
 /** With the time to close its store, a node stops within the 30 s that Kubernetes gives a pod. */
 export const HAND_OVER_MS_MAX = 20_000;

@@ -1,6 +1,6 @@
 /** A node that stops finishes the tasks that it has begun, because another would start over, and returns the rest. */
-import { isDecidedAlone } from "../../src/ledger/secrecy/route.ts";
-import { DISPUTE_PANEL, type Task } from "../../src/model/index.ts";
+import { isDecidedAlone } from "../../protocol/ledger/secrecy/route.ts";
+import { DISPUTE_PANEL, type Task } from "../../protocol/model/index.ts";
 import { send } from "../effects.ts";
 import { hasRetired } from "../election/central-scope.ts";
 import type { Live, Machine } from "../state.ts";

@@ -1,6 +1,6 @@
 /** Whether the contest takes a submission now. The leader, the council and the sages all apply the same rules. */
-import { isOverFor, isPaused } from "../../src/contest/index.ts";
-import { limitFault } from "../../src/ledger/scheduling/limits.ts";
+import { isOverFor, isPaused } from "../../protocol/contest/index.ts";
+import { limitFault } from "../../protocol/ledger/scheduling/limits.ts";
 import {
   countersignatureHolds,
   submission,
@@ -10,12 +10,12 @@ import {
   sourceBytesOf,
   type Submission,
   supports,
-} from "../../src/model/index.ts";
-import { keyIndexOf, sentBytesMax, sourceKeysOf } from "../../src/model/secrecy.ts";
+} from "../../protocol/model/index.ts";
+import { keyIndexOf, sentBytesMax, sourceKeysOf } from "../../protocol/model/secrecy.ts";
 import type { Live, Machine } from "../state.ts";
-import { isCurrentLogin } from "../../src/ledger/administration/teams.ts";
+import { isCurrentLogin } from "../../protocol/ledger/administration/teams.ts";
 import { cachingVerifierOf } from "../routing.ts";
-import { isBeforeWindow, isContestant } from "../../src/ledger/administration/windows.ts";
+import { isBeforeWindow, isContestant } from "../../protocol/ledger/administration/windows.ts";
 
 /** The maximum number of submissions without a verdict. Beyond it, submitters are told to retry later. */
 export const PENDING_MAX = 20_000;

@@ -3,9 +3,9 @@
  * without a receipt signs the time, stores both, and delivers them itself: the submitter may leave, and cannot take an
  * attested submission back.
  */
-import { isOverFor } from "../../src/contest/index.ts";
-import { keepsVouching } from "../../src/ledger/administration/authority.ts";
-import { attestedTime, recentCouncils, validateTime } from "../../src/ledger/attestation.ts";
+import { isOverFor } from "../../protocol/contest/index.ts";
+import { keepsVouching } from "../../protocol/ledger/administration/authority.ts";
+import { attestedTime, recentCouncils, validateTime } from "../../protocol/ledger/attestation.ts";
 import {
   type Attestation,
   ATTESTATIONS_MAX,
@@ -20,7 +20,7 @@ import {
   STORED,
   submissionIdOf,
   supports,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { isTimeSuspect } from "../clock/doubt.ts";
 import { backOff, forward, notify, signed, store } from "../effects.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";

@@ -1,5 +1,5 @@
 /** Submissions that a node holds, indexed by submitter, so that admitting one more needs no scan of the others. */
-import type { Hash, NodeId, SignedMessage } from "../../src/model/index.ts";
+import type { Hash, NodeId, SignedMessage } from "../../protocol/model/index.ts";
 
 const NONE: ReadonlyMap<Hash, never> = new Map<Hash, never>();
 

@@ -2,9 +2,9 @@
  * A council that was replaced during an outage keeps attesting, and the log accepts its word for only ten minutes
  * (protocol.md §6.2). After that, a sage believes its times for as long as it would believe a branch of that council.
  */
-import { attestedTime, recentCouncils } from "../../src/ledger/attestation.ts";
-import { isFresh, type LogHistory } from "../../src/ledger/forks.ts";
-import { type Hash, type Instant, type NodeId, supports } from "../../src/model/index.ts";
+import { attestedTime, recentCouncils } from "../../protocol/ledger/attestation.ts";
+import { isFresh, type LogHistory } from "../../protocol/ledger/forks.ts";
+import { type Hash, type Instant, type NodeId, supports } from "../../protocol/model/index.ts";
 import { forkAt } from "../log/forks.ts";
 import type { Live, Machine } from "../state.ts";
 

@@ -1,6 +1,6 @@
 /** Evaluators' reports on this node's submissions, beyond the log. Only the most recent ones are stored. */
-import type { Hash, NodeId } from "../../src/model/index.ts";
-import type { LedgerVerdict } from "../../src/ledger/submission.ts";
+import type { Hash, NodeId } from "../../protocol/model/index.ts";
+import type { LedgerVerdict } from "../../protocol/ledger/submission.ts";
 import type { Machine } from "../state.ts";
 import type { DetailUsage, SubmissionDetail, EvaluatorReport } from "./state.ts";
 

@@ -1,5 +1,5 @@
 /** Filters out the notices that would reveal a verdict hidden by the freeze. */
-import type { Hash } from "../../src/model/index.ts";
+import type { Hash } from "../../protocol/model/index.ts";
 import type { Machine } from "../state.ts";
 import type { Notice } from "../notices.ts";
 import { isHidden } from "./view.ts";

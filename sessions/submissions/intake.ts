@@ -6,8 +6,8 @@ import {
   type SignedMessage,
   type Submission,
   submissionIdOf,
-} from "../../src/model/index.ts";
-import { nodeOf } from "../../src/ledger/clusters/mandates.ts";
+} from "../../protocol/model/index.ts";
+import { nodeOf } from "../../protocol/ledger/clusters/mandates.ts";
 import { forward, send, store } from "../effects.ts";
 import { keepBodies } from "../council/bodies.ts";
 import { watchPresented } from "../council/censorship.ts";

@@ -2,11 +2,11 @@
  * A guest's submission that reached its host before the end counts, even if it reaches the attestors only afterwards
  * (protocol.md §6.2). A host can be a contestant's machine, so its word is taken for only a few seconds.
  */
-import { endOf, isOverFor, ownTimelineAt } from "../../src/contest/index.ts";
-import { countReceipt, limitFault } from "../../src/ledger/scheduling/limits.ts";
-import type { Ledger, LedgerSubmission } from "../../src/ledger/state.ts";
-import { submissionsBy } from "../../src/ledger/submission-index.ts";
-import { decodeBody, type Hash, type NodeId, supports } from "../../src/model/index.ts";
+import { endOf, isOverFor, ownTimelineAt } from "../../protocol/contest/index.ts";
+import { countReceipt, limitFault } from "../../protocol/ledger/scheduling/limits.ts";
+import type { Ledger, LedgerSubmission } from "../../protocol/ledger/state.ts";
+import { submissionsBy } from "../../protocol/ledger/submission-index.ts";
+import { decodeBody, type Hash, type NodeId, supports } from "../../protocol/model/index.ts";
 import { forward, sendAll, signed } from "../effects.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";

@@ -5,7 +5,7 @@
  * The fold could not repair the order afterwards. A team would then hold back its first program, see the second one
  * fail, and release the first without a penalty.
  */
-import type { Hash } from "../../src/model/index.ts";
+import type { Hash } from "../../protocol/model/index.ts";
 import type { Live, Machine } from "../state.ts";
 import { validateSubmission } from "./admissible.ts";
 import { provenTime } from "./attesting.ts";

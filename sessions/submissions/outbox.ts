@@ -25,10 +25,10 @@ import {
   submissionIdOf,
   utcText,
   supports,
-} from "../../src/model/index.ts";
-import type { ErrorDetails } from "../../src/model/error-details.ts";
-import { isOverFor, isPaused } from "../../src/contest/index.ts";
-import { mustStartFirst } from "../../src/ledger/administration/windows.ts";
+} from "../../protocol/model/index.ts";
+import type { ErrorDetails } from "../../protocol/model/error-details.ts";
+import { isOverFor, isPaused } from "../../protocol/contest/index.ts";
+import { mustStartFirst } from "../../protocol/ledger/administration/windows.ts";
 import type { CommandFailure, ParticipantCommand } from "../commands.ts";
 import { BODY_KEY_PREFIX } from "../council/bodies.ts";
 import { backOff, forward, notify, signed, store } from "../effects.ts";
@@ -36,12 +36,12 @@ import type { Live, Machine } from "../state.ts";
 import { OUTBOX_TIMER, type OutboxItem } from "./state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import { beginDetail } from "./details.ts";
-import { takesPart } from "../../src/ledger/clusters/history.ts";
-import { countOf } from "../../src/ledger/scheduling/limits.ts";
-import { sentBytesMax } from "../../src/model/secrecy.ts";
+import { takesPart } from "../../protocol/ledger/clusters/history.ts";
+import { countOf } from "../../protocol/ledger/scheduling/limits.ts";
+import { sentBytesMax } from "../../protocol/model/secrecy.ts";
 import { sealOwnSubmission } from "../secrecy/judging.ts";
 import { isBeingMerged } from "../log/merging.ts";
-import { LANGUAGE_NAMES } from "../../src/model/language-table.ts";
+import { LANGUAGE_NAMES } from "../../protocol/model/language-table.ts";
 import { transferMs } from "../large-messages.ts";
 import { holdBack, ORDER_GAP_MS, queueOf } from "./ordering.ts";
 import { provenTime } from "./attesting.ts";

@@ -2,7 +2,7 @@
  * Token buckets (protocol.md §6.2): a burst, then one submission for each refill; one for each submitter, one for all
  * together.
  */
-import { type Instant, later, type NodeId } from "../../src/model/index.ts";
+import { type Instant, later, type NodeId } from "../../protocol/model/index.ts";
 import type { Timing } from "../timing.ts";
 
 export interface Bucket {

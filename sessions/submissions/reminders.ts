@@ -1,5 +1,5 @@
 /** A retry in a rush carries only ids, and the leader asks for what it lacks (protocol.md §6.2). */
-import type { Hash, NodeId } from "../../src/model/index.ts";
+import type { Hash, NodeId } from "../../protocol/model/index.ts";
 import { forward, send } from "../effects.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";

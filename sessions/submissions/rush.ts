@@ -2,8 +2,8 @@
  * How a node retries during a rush (protocol.md §6.2). On a quiet network a late receipt means that something is lost,
  * so copies go to everyone at once. In a rush it means a queue, which every copy would make longer.
  */
-import { type Hash, supports } from "../../src/model/index.ts";
-import { SUBMISSIONS_ASKED_MAX } from "../../src/model/messages/evaluation.ts";
+import { type Hash, supports } from "../../protocol/model/index.ts";
+import { SUBMISSIONS_ASKED_MAX } from "../../protocol/model/messages/evaluation.ts";
 import { RUSH_LASTS_MS } from "../batching/load.ts";
 import { backOff, send, setTimer } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";

@@ -1,5 +1,5 @@
 /** What a node keeps about its own and its guests' submissions, beside the log. */
-import type { Hash, Instant, NodeId, SignedMessage, Submission, TestResult } from "../../src/model/index.ts";
+import type { Hash, Instant, NodeId, SignedMessage, Submission, TestResult } from "../../protocol/model/index.ts";
 import { Backlog } from "./backlog.ts";
 
 export const OUTBOX_TIMER = "outbox";

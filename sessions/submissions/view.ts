@@ -1,25 +1,25 @@
 /** One submission as its own node sees it: the log, the outbox and the evaluators' reports. */
-import { type Hash, type Instant, DISPUTE_PANEL, toHex, supports } from "../../src/model/index.ts";
+import { type Hash, type Instant, DISPUTE_PANEL, toHex, supports } from "../../protocol/model/index.ts";
 import { readsAsOrganizer } from "../administration/reading.ts";
-import { majorityOfEach } from "../../src/ledger/certificates/quorum.ts";
-import { hiddenFrom } from "../../src/ledger/administration/orders.ts";
-import { unattestedClaim } from "../../src/ledger/attestation.ts";
-import type { LedgerSubmission } from "../../src/ledger/state.ts";
+import { majorityOfEach } from "../../protocol/ledger/certificates/quorum.ts";
+import { hiddenFrom } from "../../protocol/ledger/administration/orders.ts";
+import { unattestedClaim } from "../../protocol/ledger/attestation.ts";
+import type { LedgerSubmission } from "../../protocol/ledger/state.ts";
 import { isDead } from "../liveness/dead-nodes.ts";
 import type { Machine } from "../state.ts";
 import type { OutboxItem, SubmissionDetail } from "./state.ts";
 import { LEADERLESS, shortageText, shortageMessage } from "../evaluation/shortage.ts";
 import type { SubmissionView } from "../views.ts";
 import { ownOutbox } from "./outbox.ts";
-import { isSealed } from "../../src/ledger/submission.ts";
+import { isSealed } from "../../protocol/ledger/submission.ts";
 import { readableSubmission } from "../secrecy/readable.ts";
 import { provenTime } from "./attesting.ts";
 import { logShowsRush } from "./rush.ts";
 import { currentTests } from "./details.ts";
 import { isClosed } from "../administration/windows.ts";
-import { withOverride } from "../../src/contest/index.ts";
-import { hasBecomePunctual } from "../../src/ledger/grading.ts";
-import { hasConfirmations, isConfirmed, wasRerun } from "../../src/ledger/confirmation/status.ts";
+import { withOverride } from "../../protocol/contest/index.ts";
+import { hasBecomePunctual } from "../../protocol/ledger/grading.ts";
+import { hasConfirmations, isConfirmed, wasRerun } from "../../protocol/ledger/confirmation/status.ts";
 
 export function submissionView(m: Machine, id: Hash): SubmissionView | undefined {
   const logged = m.live?.ledger.submissions.get(id);

@@ -1,5 +1,5 @@
 /** The people and tools that watch a submission's progress. */
-import type { Hash } from "../../src/model/index.ts";
+import type { Hash } from "../../protocol/model/index.ts";
 import type { ParticipantReply } from "../commands.ts";
 import type { Machine } from "../state.ts";
 import { submissionView } from "./view.ts";

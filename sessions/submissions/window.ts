@@ -2,8 +2,8 @@
  * A host passes its guests' submissions on about as fast as verdicts come back (protocol.md §6.2). The rest wait in
  * its outbox with an attested time, where they cost the leader, the council and the judges nothing.
  */
-import { isOverFor } from "../../src/contest/index.ts";
-import { type Hash, supports } from "../../src/model/index.ts";
+import { isOverFor } from "../../protocol/contest/index.ts";
+import { type Hash, supports } from "../../protocol/model/index.ts";
 import type { Live, Machine } from "../state.ts";
 import type { OutboxItem, SendWindow } from "./state.ts";
 

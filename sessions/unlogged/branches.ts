@@ -2,12 +2,12 @@
  * A node that has left a branch shows its blocks to the sages and the council, who may never have seen them, and who
  * alone can save what is in them (protocol.md §5, "Unlogged facts").
  */
-import { loggedStart } from "../../src/ledger/administration/windows.ts";
-import { missingFacts } from "../../src/ledger/merge/facts.ts";
-import type { Ledger } from "../../src/ledger/state.ts";
-import { type Instant, later, type NodeId, requestIdOf, supports } from "../../src/model/index.ts";
-import { START_KIND } from "../../src/model/messages/jury.ts";
-import type { Fact } from "../../src/model/messages/merge.ts";
+import { loggedStart } from "../../protocol/ledger/administration/windows.ts";
+import { missingFacts } from "../../protocol/ledger/merge/facts.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
+import { type Instant, later, type NodeId, requestIdOf, supports } from "../../protocol/model/index.ts";
+import { START_KIND } from "../../protocol/model/messages/jury.ts";
+import type { Fact } from "../../protocol/model/messages/merge.ts";
 import { isBehindAcknowledged } from "../council/validate-block.ts";
 import { forward, randomWait } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";

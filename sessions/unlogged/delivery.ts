@@ -1,7 +1,7 @@
 /** Offers the unlogged facts until the log has settled them (protocol.md §5, "Unlogged facts"). */
-import { openAdmission, validateAdmission } from "../../src/ledger/administration/late-admission.ts";
-import { validateAccusation } from "../../src/ledger/fold.ts";
-import { decodeBody, type Hash, later } from "../../src/model/index.ts";
+import { openAdmission, validateAdmission } from "../../protocol/ledger/administration/late-admission.ts";
+import { validateAccusation } from "../../protocol/ledger/fold.ts";
+import { decodeBody, type Hash, later } from "../../protocol/model/index.ts";
 import { mayAdministerSoon } from "../administration/transfers.ts";
 import { backOff, forward } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";

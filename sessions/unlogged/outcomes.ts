@@ -2,9 +2,9 @@
  * A queued command takes effect, or its author is told. The terminal and the page wait only for seconds, so a later
  * failure is stored, and shown with the contest's state.
  */
-import { openOrder } from "../../src/ledger/administration/orders.ts";
-import { type Action, codec, type Hash, type Order, STORED } from "../../src/model/index.ts";
-import { INSTANT_MAX } from "../../src/model/messages/manifest.ts";
+import { openOrder } from "../../protocol/ledger/administration/orders.ts";
+import { type Action, codec, type Hash, type Order, STORED } from "../../protocol/model/index.ts";
+import { INSTANT_MAX } from "../../protocol/model/messages/manifest.ts";
 import type { AdministrationReply, AdministrationView } from "../administration/commands.ts";
 import { type Failed, faulty } from "../administration/faults.ts";
 import type { DisputeFailed } from "../disputes/faults.ts";
@@ -12,7 +12,7 @@ import { notify, store } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 import { dropFact } from "./set.ts";
 import type { FailedCommand, QueuedCommand } from "./state.ts";
-import { isGuarded } from "../../src/model/doubts.ts";
+import { isGuarded } from "../../protocol/model/doubts.ts";
 
 /** No client stops waiting sooner than this. */
 const ATTENDED_MS = 3000;

@@ -1,5 +1,5 @@
 /** How unlogged facts are stored: the message in one record, and what belongs to it in others. */
-import { openOrder } from "../../src/ledger/administration/orders.ts";
+import { openOrder } from "../../protocol/ledger/administration/orders.ts";
 import {
   codec,
   type Committed,
@@ -13,11 +13,11 @@ import {
   type SignedMessage,
   STORED,
   type StoredRecord,
-} from "../../src/model/index.ts";
-import { BLOCKS_MAX } from "../../src/model/messages/election.ts";
-import { VOUCHER_BYTES_MAX, VOUCHER_KIND, voucherShape } from "../../src/model/messages/voucher.ts";
-import { fact, FACTS_MAX } from "../../src/model/messages/merge.ts";
-import { signedMessage } from "../../src/model/signing.ts";
+} from "../../protocol/model/index.ts";
+import { BLOCKS_MAX } from "../../protocol/model/messages/election.ts";
+import { VOUCHER_BYTES_MAX, VOUCHER_KIND, voucherShape } from "../../protocol/model/messages/voucher.ts";
+import { fact, FACTS_MAX } from "../../protocol/model/messages/merge.ts";
+import { signedMessage } from "../../protocol/model/signing.ts";
 import type { DroppedBranch, UnloggedFact } from "./state.ts";
 
 type StoredFact = Pick<UnloggedFact, "message" | "branch" | "returned" | "isReleasedRecord">;

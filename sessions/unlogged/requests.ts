@@ -1,20 +1,20 @@
 /** When a command, merge, question, start or dispute is sent, and to whom (protocol.md §5, "Unlogged facts"). */
-import { type Hash, ORDER_KIND, requestIdOf, type SignedMessage, supports } from "../../src/model/index.ts";
+import { type Hash, ORDER_KIND, requestIdOf, type SignedMessage, supports } from "../../protocol/model/index.ts";
 import { backOff, forward } from "../effects.ts";
 import { type DisputeFailed, disputeFailed } from "../disputes/faults.ts";
-import { validateChallenge, openChallenge } from "../../src/ledger/disputes/challenges.ts";
+import { validateChallenge, openChallenge } from "../../protocol/ledger/disputes/challenges.ts";
 import type { Live, Machine } from "../state.ts";
-import { mayOrder } from "../../src/ledger/administration/authority.ts";
+import { mayOrder } from "../../protocol/ledger/administration/authority.ts";
 import type { AdministrationFailure } from "../administration/commands.ts";
 import { type Failed, faulty } from "../administration/faults.ts";
-import { openOrder, validateAdminCommand } from "../../src/ledger/administration/orders.ts";
-import { openQuestion, validateQuestion } from "../../src/ledger/administration/questions.ts";
+import { openOrder, validateAdminCommand } from "../../protocol/ledger/administration/orders.ts";
+import { openQuestion, validateQuestion } from "../../protocol/ledger/administration/questions.ts";
 import { watchRequest } from "../council/ignored.ts";
 import { mayAdministerSoon, mayMerge } from "../administration/transfers.ts";
 import { sendTransfers } from "../log/catch-up.ts";
-import { validateStartMessage } from "../../src/ledger/administration/windows.ts";
-import { START_KIND } from "../../src/model/messages/jury.ts";
-import { MERGE_KIND } from "../../src/model/messages/merge.ts";
+import { validateStartMessage } from "../../protocol/ledger/administration/windows.ts";
+import { START_KIND } from "../../protocol/model/messages/jury.ts";
+import { MERGE_KIND } from "../../protocol/model/messages/merge.ts";
 import { nextMergePart } from "../log/merging.ts";
 import type { DeliveryRule, FactStatus } from "./rule.ts";
 import type { UnloggedFact } from "./state.ts";

@@ -9,8 +9,8 @@ import {
   requestIdOf,
   type SignedMessage,
   type StoredRecord,
-} from "../../src/model/index.ts";
-import { VOUCHER_KIND } from "../../src/model/messages/voucher.ts";
+} from "../../protocol/model/index.ts";
+import { VOUCHER_KIND } from "../../protocol/model/messages/voucher.ts";
 import { notify, store } from "../effects.ts";
 import type { Machine } from "../state.ts";
 import { sweepWithin } from "../submissions/rush.ts";

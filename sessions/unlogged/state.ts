@@ -1,7 +1,7 @@
 /** The signed facts that this node has, and the log does not (protocol.md §5, "Unlogged facts"). */
-import type { Action, Committed, Hash, Instant, SignedMessage } from "../../src/model/index.ts";
-import type { Voucher } from "../../src/model/messages/voucher.ts";
-import type { Fact } from "../../src/model/messages/merge.ts";
+import type { Action, Committed, Hash, Instant, SignedMessage } from "../../protocol/model/index.ts";
+import type { Voucher } from "../../protocol/model/messages/voucher.ts";
+import type { Fact } from "../../protocol/model/messages/merge.ts";
 import { Backlog } from "../submissions/backlog.ts";
 
 /** A request is a command, merge, question, start or dispute. A voucher is one that a guest's browser has returned. */

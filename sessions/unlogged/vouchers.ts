@@ -1,7 +1,7 @@
 /** A sage merges the vouchers that guests' browsers have returned (protocol.md §5, "Unlogged facts"). */
-import { missingFacts } from "../../src/ledger/merge/facts.ts";
-import { ADMISSION_KIND, later, requestIdOf } from "../../src/model/index.ts";
-import type { Fact } from "../../src/model/messages/merge.ts";
+import { missingFacts } from "../../protocol/ledger/merge/facts.ts";
+import { ADMISSION_KIND, later, requestIdOf } from "../../protocol/model/index.ts";
+import type { Fact } from "../../protocol/model/messages/merge.ts";
 import { signed } from "../effects.ts";
 import { lacks } from "../guests/vouchers.ts";
 import { nextMergePart, signMerge } from "../log/merging.ts";

@@ -1,8 +1,8 @@
 /** What a node may judge while its sandbox is not the contest's (protocol.md §7, "Upgrades"). */
-import { profilesAt } from "../../src/ledger/profiles.ts";
-import { isDecidedAlone } from "../../src/ledger/secrecy/route.ts";
-import { type Statement, supports, type Task } from "../../src/model/index.ts";
-import { mayContinue, profileFor, type SandboxProfiles } from "../../src/model/judge-profile.ts";
+import { profilesAt } from "../../protocol/ledger/profiles.ts";
+import { isDecidedAlone } from "../../protocol/ledger/secrecy/route.ts";
+import { type Statement, supports, type Task } from "../../protocol/model/index.ts";
+import { mayContinue, profileFor, type SandboxProfiles } from "../../protocol/model/judge-profile.ts";
 import type { Live, Machine } from "../state.ts";
 
 /** The reason of an abstention. The central leader recognizes it, and moves the task at once. */

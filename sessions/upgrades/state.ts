@@ -1,5 +1,5 @@
 /** What a node knows about the other machines' sandboxes while they are being upgraded. */
-import type { Hash, Instant, NodeId } from "../../src/model/index.ts";
+import type { Hash, Instant, NodeId } from "../../protocol/model/index.ts";
 
 export interface Upgrades {
   /** The members that have reported a sandbox other than the contest's. The member list bounds it. */

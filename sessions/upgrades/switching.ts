@@ -1,10 +1,10 @@
 /** Moves a contest to a new sandbox once enough machines have it (protocol.md §7, "Upgrades"). */
-import { validateAdminCommand } from "../../src/ledger/administration/orders.ts";
-import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
-import { evaluatorsOf } from "../../src/ledger/clusters/cluster-map.ts";
-import { profilesAt } from "../../src/ledger/profiles.ts";
-import { isTrustedJudge } from "../../src/ledger/secrecy/judges.ts";
-import { type BodyOf, type NodeId, ORDER_KIND, supports } from "../../src/model/index.ts";
+import { validateAdminCommand } from "../../protocol/ledger/administration/orders.ts";
+import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
+import { evaluatorsOf } from "../../protocol/ledger/clusters/cluster-map.ts";
+import { profilesAt } from "../../protocol/ledger/profiles.ts";
+import { isTrustedJudge } from "../../protocol/ledger/secrecy/judges.ts";
+import { type BodyOf, type NodeId, ORDER_KIND, supports } from "../../protocol/model/index.ts";
 import { signAdminCommand, submitRequest } from "../administration/requests.ts";
 import { publish, sendAll, setTimer, signed } from "../effects.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";

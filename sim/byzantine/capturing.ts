@@ -15,7 +15,7 @@ import {
   type Signer,
   signMessage,
   submissionIdOf,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import type { RandomStream } from "../engine/random.ts";
 import type { Interceptor } from "../world/machine.ts";
 

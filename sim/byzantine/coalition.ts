@@ -10,8 +10,8 @@
  * - attack the confirmations whenever they hold the leader and the council (`corrupt-council.ts`).
  */
 import { askingOrder } from "../../sessions/index.ts";
-import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
-import { decodeBody, type Event, type Hash, type NodeId } from "../../src/model/index.ts";
+import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
+import { decodeBody, type Event, type Hash, type NodeId } from "../../protocol/model/index.ts";
 import type { ContestWorld } from "../contest/contest-world.ts";
 import { claimOf, sourceOf, wrongVerdict } from "../contest/judge.ts";
 import { problemId } from "../contest/manifest.ts";

@@ -2,11 +2,11 @@
  * What the coalition does while it has the central leader, a majority of the council and a majority of the cluster that
  * is next. It shares its keys, so the leader signs the acknowledgements and the false verdict for everyone.
  */
-import { majorityOf, majorityOfEach } from "../../src/ledger/certificates/quorum.ts";
-import { hashIn } from "../../src/ledger/forks.ts";
-import { ackOf } from "../../src/ledger/linked-block.ts";
-import { keepsSecrets } from "../../src/ledger/secrecy/judges.ts";
-import type { Ledger, LedgerSubmission } from "../../src/ledger/state.ts";
+import { majorityOf, majorityOfEach } from "../../protocol/ledger/certificates/quorum.ts";
+import { hashIn } from "../../protocol/ledger/forks.ts";
+import { ackOf } from "../../protocol/ledger/linked-block.ts";
+import { keepsSecrets } from "../../protocol/ledger/secrecy/judges.ts";
+import type { Ledger, LedgerSubmission } from "../../protocol/ledger/state.ts";
 import {
   type BodyOf,
   decodeBody,
@@ -23,8 +23,8 @@ import {
   type Submission,
   submissionIdOf,
   type Verdict,
-} from "../../src/model/index.ts";
-import { ATTEMPTS_MAX } from "../../src/model/messages/evaluation.ts";
+} from "../../protocol/model/index.ts";
+import { ATTEMPTS_MAX } from "../../protocol/model/messages/evaluation.ts";
 import type { ContestWorld } from "../contest/contest-world.ts";
 import { nextJudgesOf } from "../contest/next-judges.ts";
 import type { Host } from "../world/host.ts";

@@ -1,7 +1,7 @@
 /** A central leader that assigns tasks to a cluster of its choice. */
 import type { ParticipantState } from "../../sessions/index.ts";
-import { addLoad } from "../../src/ledger/scheduling/scheduler.ts";
-import type { Event } from "../../src/model/index.ts";
+import { addLoad } from "../../protocol/ledger/scheduling/scheduler.ts";
+import type { Event } from "../../protocol/model/index.ts";
 import type { RandomStream } from "../engine/random.ts";
 import type { Interceptor } from "../world/machine.ts";
 

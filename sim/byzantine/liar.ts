@@ -23,7 +23,7 @@ import {
   VOTE_KIND,
   vote,
   voteRequest,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import type { RandomStream } from "../engine/random.ts";
 import type { ParticipantState } from "../../sessions/index.ts";
 import type { Interceptor } from "../world/machine.ts";

@@ -19,7 +19,7 @@ import {
   type Vote,
   vote,
   voteRequest,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import type { Interceptor } from "../world/machine.ts";
 
 export interface TwoFaced {

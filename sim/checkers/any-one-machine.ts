@@ -5,7 +5,7 @@
  * the failed machine contradicts nothing that it has signed.
  */
 import type { ParticipantState } from "../../sessions/index.ts";
-import type { Hash, NodeId } from "../../src/model/index.ts";
+import type { Hash, NodeId } from "../../protocol/model/index.ts";
 import { contestTime } from "../world/clock.ts";
 import type { Host } from "../world/host.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";

@@ -2,7 +2,7 @@
  * No task goes to a busy cluster while another suitable one is idle (protocol.md §6.3, §9 "favouring a cluster"). This
  * is weaker than the scheduling rule, but does not depend on how costs are counted.
  */
-import { type Block, type EntryOf, type Hash, type NodeId, TRUSTED } from "../../src/model/index.ts";
+import { type Block, type EntryOf, type Hash, type NodeId, TRUSTED } from "../../protocol/model/index.ts";
 import { hasLots } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 

@@ -1,5 +1,5 @@
 /** The nodes that one branch of the log has banned for good, each with the block of its ban. */
-import type { Block, Hash, LogEntry, NodeId } from "../../src/model/index.ts";
+import type { Block, Hash, LogEntry, NodeId } from "../../protocol/model/index.ts";
 import type { ContestWorld } from "../contest/contest-world.ts";
 import { commandsIn } from "./logged-facts.ts";
 

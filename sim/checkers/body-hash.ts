@@ -1,5 +1,5 @@
 /** Caches the hash of a block's body, which several checkers need. */
-import { type Hash, hashOf, memo } from "../../src/model/index.ts";
+import { type Hash, hashOf, memo } from "../../protocol/model/index.ts";
 
 const hashes = memo<Uint8Array, Hash>();
 

@@ -4,8 +4,8 @@
  * This needs its own check, because the next session's election would hide one that never ends.
  */
 import { CENTRAL_ELECTION_TIMER, DEFAULT_TIMING, type ParticipantState, type Timing } from "../../sessions/index.ts";
-import type { NodeId } from "../../src/model/index.ts";
-import { CLUSTER_SIZE_MIN } from "../../src/ledger/clusters/cluster-map.ts";
+import type { NodeId } from "../../protocol/model/index.ts";
+import { CLUSTER_SIZE_MIN } from "../../protocol/ledger/clusters/cluster-map.ts";
 import { nodeCount } from "../contest/scenario.ts";
 import type { Host } from "../world/host.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";

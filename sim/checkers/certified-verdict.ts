@@ -13,15 +13,15 @@ import {
   statement,
   type Statement,
   TRUSTED,
-} from "../../src/model/index.ts";
-import { hashIn } from "../../src/ledger/forks.ts";
+} from "../../protocol/model/index.ts";
+import { hashIn } from "../../protocol/ledger/forks.ts";
 import type { ContestWorld } from "../contest/contest-world.ts";
 import { nodeCount } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 import type { CommittedBlock, ModelSubmission } from "./log-model.ts";
 import type { SeenMaps } from "./seen-maps.ts";
-import { isSecretLevel } from "../../src/model/secrecy.ts";
-import { verifyResult } from "../../src/model/signing.ts";
+import { isSecretLevel } from "../../protocol/model/secrecy.ts";
+import { verifyResult } from "../../protocol/model/signing.ts";
 
 const NAME = "4-certified-verdict";
 

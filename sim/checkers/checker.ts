@@ -1,6 +1,6 @@
 /** The interface of an invariant checker: it observes the run, and throws when its invariant is violated. */
 import type { Notice } from "../../sessions/index.ts";
-import type { Effect, Event, SignedMessage } from "../../src/model/index.ts";
+import type { Effect, Event, SignedMessage } from "../../protocol/model/index.ts";
 import type { ContestWorld } from "../contest/contest-world.ts";
 import type { Host } from "../world/host.ts";
 import type { CommittedLog } from "./committed-log.ts";

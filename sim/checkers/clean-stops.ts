@@ -9,8 +9,8 @@ import {
   type ParticipantReply,
   type ParticipantState,
 } from "../../sessions/index.ts";
-import { isTrustedJudge } from "../../src/ledger/secrecy/judges.ts";
-import { type NodeId, supports } from "../../src/model/index.ts";
+import { isTrustedJudge } from "../../protocol/ledger/secrecy/judges.ts";
+import { type NodeId, supports } from "../../protocol/model/index.ts";
 import type { Scenario } from "../contest/scenario.ts";
 import type { Host } from "../world/host.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";

@@ -1,5 +1,5 @@
 /** Every block that an honest node has committed. After a fork the blocks form a tree. */
-import { BLOCK_BYTES_MAX, block, codec, decodeBody, type SignedMessage, STORED } from "../../src/model/index.ts";
+import { BLOCK_BYTES_MAX, block, codec, decodeBody, type SignedMessage, STORED } from "../../protocol/model/index.ts";
 import type { VirtualDisk } from "../world/disk.ts";
 import { bodyHash } from "./body-hash.ts";
 import type { CommittedBlock } from "./log-model.ts";

@@ -2,7 +2,7 @@
  * Invariant 2: a committed entry is in every later committed log, at the same index. That all nodes agree on each index
  * is checked where the log is gathered; here, that no node goes back or leaves a gap, and that the chain is one.
  */
-import type { Block } from "../../src/model/index.ts";
+import type { Block } from "../../protocol/model/index.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 
 const NAME = "2-committed-log";

@@ -4,10 +4,10 @@
  * was outvoted gets a review.
  */
 import { peersOf, statusOf, submissionOf } from "../../sessions/index.ts";
-import type { Hash, NodeId } from "../../src/model/index.ts";
+import type { Hash, NodeId } from "../../protocol/model/index.ts";
 import type { Host } from "../world/host.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
-import { isSecretLevel } from "../../src/model/secrecy.ts";
+import { isSecretLevel } from "../../protocol/model/secrecy.ts";
 import { openedStatement } from "../contest/secrets.ts";
 
 const NAME = "8-disputes";

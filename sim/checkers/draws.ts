@@ -3,7 +3,7 @@
  * once the beacon may be known. A dispute panel checks every verdict whose task was held up.
  */
 import type { SageNotice } from "../../sage/index.ts";
-import { decodeBody, type Hash, DISPUTE_PANEL, type NodeId, sessionOfTerm } from "../../src/model/index.ts";
+import { decodeBody, type Hash, DISPUTE_PANEL, type NodeId, sessionOfTerm } from "../../protocol/model/index.ts";
 import { hasLots, type Scenario } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 

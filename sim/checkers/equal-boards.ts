@@ -1,6 +1,6 @@
 /** Invariant 5: boards of nodes with equal logs are equal. */
 import { boardOf } from "../../sessions/index.ts";
-import { hiddenFrom } from "../../src/ledger/administration/orders.ts";
+import { hiddenFrom } from "../../protocol/ledger/administration/orders.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 
 const NAME = "5-equal-boards";

@@ -2,7 +2,7 @@
  * Part of invariant 11: with `feedback: verdict`, no result in the log says how many tests ran or what they cost, and
  * no judge reports on a hidden test before the results are final. `feedback: samples` is checked as final tests are.
  */
-import { decodeBody, type SignedMessage } from "../../src/model/index.ts";
+import { decodeBody, type SignedMessage } from "../../protocol/model/index.ts";
 import { openedStatement } from "../contest/secrets.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 

@@ -2,17 +2,24 @@
  * Part of invariant 11: the key of the final tests reaches no node before the end, and afterwards those tests decide
  * every submission that passed the pretests.
  */
-import { decodeBody, type Hash, hashOf, type NodeId, ORDER_KIND, type SignedMessage } from "../../src/model/index.ts";
+import {
+  decodeBody,
+  type Hash,
+  hashOf,
+  type NodeId,
+  ORDER_KIND,
+  type SignedMessage,
+} from "../../protocol/model/index.ts";
 import { clockSpreadMs, nodesFrom } from "../contest/scenario.ts";
 import { keysIn, secretsOfProblem } from "../contest/secrets.ts";
 import type { Host } from "../world/host.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
-import type { LedgerSubmission } from "../../src/ledger/submission.ts";
+import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import { kindOf, objectiveOf } from "../contest/kinds.ts";
 import { contestTime } from "../world/clock.ts";
 import { commandsOf } from "./scoreboard/attempts.ts";
 import { ContestClock } from "./scoreboard/clock.ts";
-import type { Ledger } from "../../src/ledger/state.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
 
 const NAME = "11-final-tests";
 /** The end is logged by the leader's clock, and the node's own may be behind. */

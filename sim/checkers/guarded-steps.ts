@@ -4,10 +4,10 @@
  * extension that most members have or a removed machine has signed, or finalize without a cut-off council's receipts.
  */
 import type { ParticipantState } from "../../sessions/index.ts";
-import { openOrder } from "../../src/ledger/administration/orders.ts";
-import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
-import { hashIn } from "../../src/ledger/forks.ts";
-import type { Action, Hash, NodeId } from "../../src/model/index.ts";
+import { openOrder } from "../../protocol/ledger/administration/orders.ts";
+import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
+import { hashIn } from "../../protocol/ledger/forks.ts";
+import type { Action, Hash, NodeId } from "../../protocol/model/index.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 
 const NAME = "15-guarded-steps";

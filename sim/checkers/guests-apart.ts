@@ -2,7 +2,7 @@
  * Invariant for guests (protocol.md §2): their submissions are judged once, even if their hosts die, and they never
  * vote, lead, judge or sit on a council.
  */
-import type { LogEntry, NodeId } from "../../src/model/index.ts";
+import type { LogEntry, NodeId } from "../../protocol/model/index.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 
 const NAME = "12-guests-apart";

@@ -28,9 +28,9 @@ import {
   VOTE_KIND,
   type Vote,
   vote,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import type { SageNotice } from "../../sage/index.ts";
-import { voteIn } from "../../src/ledger/certificates/leader.ts";
+import { voteIn } from "../../protocol/ledger/certificates/leader.ts";
 import { bodyHash } from "./body-hash.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 import { isBelow, Pledges } from "./pledges.ts";

@@ -2,8 +2,8 @@
  * Invariant 10 from protocol 5 on: no new task goes to a cluster with work while another one has none (protocol.md
  * §6.3). It counts tasks itself, and does not depend on how the scheduler estimates costs and capacities.
  */
-import { DISPUTE_PANEL, type Hash, type LogEntry, sessionOfTerm } from "../../src/model/index.ts";
-import { certificatesIn } from "../../src/model/messages/confirmation.ts";
+import { DISPUTE_PANEL, type Hash, type LogEntry, sessionOfTerm } from "../../protocol/model/index.ts";
+import { certificatesIn } from "../../protocol/model/messages/confirmation.ts";
 import { assignsByLoad } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 

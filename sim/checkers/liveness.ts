@@ -9,9 +9,9 @@ import {
   submissionOf,
   unloggedOf,
 } from "../../sessions/index.ts";
-import { mayHaveDisputePanel } from "../../src/ledger/disputes/panel.ts";
-import { HEARINGS_MAX } from "../../src/ledger/disputes/state.ts";
-import { supports } from "../../src/model/index.ts";
+import { mayHaveDisputePanel } from "../../protocol/ledger/disputes/panel.ts";
+import { HEARINGS_MAX } from "../../protocol/ledger/disputes/state.ts";
+import { supports } from "../../protocol/model/index.ts";
 import type { Host } from "../world/host.ts";
 import { type CheckerContext, type CheckerMaker, Violation } from "./checker.ts";
 import { divergence } from "./one-log.ts";

@@ -16,9 +16,9 @@ import {
   type SignedMessage,
   statement as statementShape,
   TRUSTED,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { commandsIn, mergedReceiptsIn } from "./logged-facts.ts";
-import { openConfirmation } from "../../src/model/messages/confirmation.ts";
+import { openConfirmation } from "../../protocol/model/messages/confirmation.ts";
 
 export interface ModelSubmission {
   readonly id: Hash;

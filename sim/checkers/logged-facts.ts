@@ -1,6 +1,13 @@
 /** Reads receipts and admin commands from an entry, including those that it merges from another branch. */
-import { type Action, decodeBody, type Hash, type LogEntry, type NodeId, requestIdOf } from "../../src/model/index.ts";
-import type { Fact, ReceiptFact } from "../../src/model/messages/merge.ts";
+import {
+  type Action,
+  decodeBody,
+  type Hash,
+  type LogEntry,
+  type NodeId,
+  requestIdOf,
+} from "../../protocol/model/index.ts";
+import type { Fact, ReceiptFact } from "../../protocol/model/messages/merge.ts";
 
 export interface LoggedCommand {
   readonly id: Hash;

@@ -12,8 +12,8 @@ import {
   DISPUTE_PANEL,
   type NodeId,
   sessionOfTerm,
-} from "../../src/model/index.ts";
-import { beaconOf } from "../../src/ledger/clusters/history.ts";
+} from "../../protocol/model/index.ts";
+import { beaconOf } from "../../protocol/ledger/clusters/history.ts";
 import { assignsByLoad, hasLots } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 import { commandsIn } from "./logged-facts.ts";

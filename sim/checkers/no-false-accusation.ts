@@ -1,5 +1,5 @@
 /** Invariant 6: no honest node is ever the subject of valid evidence. */
-import { DISPUTE_PANEL, type NodeId } from "../../src/model/index.ts";
+import { DISPUTE_PANEL, type NodeId } from "../../protocol/model/index.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 
 const NAME = "6-nobody-framed";

@@ -1,7 +1,7 @@
 /**
  * Invariant 1: at most one leader certificate per (scope, session, round); at most one central leader commits per term.
  */
-import { codec, ELECTION_BYTES_MAX, type NodeId, VOTE_KIND, vote } from "../../src/model/index.ts";
+import { codec, ELECTION_BYTES_MAX, type NodeId, VOTE_KIND, vote } from "../../protocol/model/index.ts";
 import { hasLots } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 

@@ -3,7 +3,7 @@
  * submission that had a receipt or an attestation on any branch is in that log, and counts no later than it did then.
  */
 import type { ParticipantState } from "../../sessions/index.ts";
-import type { Hash } from "../../src/model/index.ts";
+import type { Hash } from "../../protocol/model/index.ts";
 import type { ContestWorld } from "../contest/contest-world.ts";
 import { hasLots } from "../contest/scenario.ts";
 import { losesData } from "../faults/mishap.ts";

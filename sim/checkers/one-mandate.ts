@@ -3,7 +3,7 @@
  * panel has two of them, and none of them decides its own team's verdict. In the end one with the current login has the
  * mandate.
  */
-import type { NodeId } from "../../src/model/index.ts";
+import type { NodeId } from "../../protocol/model/index.ts";
 import { GUEST_KEYS_FROM } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 import { longest } from "./one-log.ts";

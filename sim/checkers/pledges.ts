@@ -2,7 +2,7 @@
  * Tracks what a dishonest node has signed about the log, to detect contradictions. In any order, an acknowledged block
  * must not be missing from a log head that it reported for a higher term.
  */
-import { type LogHead, type Vote, termOf } from "../../src/model/index.ts";
+import { type LogHead, type Vote, termOf } from "../../protocol/model/index.ts";
 
 type LogPosition = Pick<LogHead, "term" | "index">;
 

@@ -2,7 +2,7 @@
  * Invariant 9: while enough other nodes are present, no verdict rests on a node that was quarantined or excluded before
  * its task was assigned. If no node lies, none is quarantined.
  */
-import { type Block, DISPUTE_PANEL, type NodeId, type Statement } from "../../src/model/index.ts";
+import { type Block, DISPUTE_PANEL, type NodeId, type Statement } from "../../protocol/model/index.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 import { Bans } from "./bans.ts";
 import { commandsIn } from "./logged-facts.ts";

@@ -2,8 +2,8 @@
  * Invariant 2 at its root: an honest leader calls a block committed only with the acknowledgements of a majority of
  * the council before the block, and of the council after it.
  */
-import { parseBlock } from "../../src/ledger/linked-block.ts";
-import { decodeBody, type Hash, type NodeId, type SignedMessage } from "../../src/model/index.ts";
+import { parseBlock } from "../../protocol/ledger/linked-block.ts";
+import { decodeBody, type Hash, type NodeId, type SignedMessage } from "../../protocol/model/index.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 
 const NAME = "2-quorums";

@@ -3,7 +3,7 @@
  * which first replays the common past. What a node does is shown to the branches that contain its last block.
  */
 import type { Notice } from "../../sessions/index.ts";
-import { type Effect, type Event, type SignedMessage, supports, verifyMessage } from "../../src/model/index.ts";
+import { type Effect, type Event, type SignedMessage, supports, verifyMessage } from "../../protocol/model/index.ts";
 import type { ContestWorld } from "../contest/contest-world.ts";
 import { hasLots, isHonest, nodeCount, nodesFrom } from "../contest/scenario.ts";
 import type { Host } from "../world/host.ts";

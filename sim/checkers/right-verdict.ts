@@ -2,9 +2,9 @@
  * No honest evaluator signs a false verdict. And while one honest machine of the organizer's works, no false verdict
  * lasts and no honest evaluator stays excluded, however many contestants lie. Both hold in the final results.
  */
-import type { Ledger } from "../../src/ledger/state.ts";
-import { type NodeId, supports } from "../../src/model/index.ts";
-import { certificatesIn } from "../../src/model/messages/confirmation.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
+import { type NodeId, supports } from "../../protocol/model/index.ts";
+import { certificatesIn } from "../../protocol/model/messages/confirmation.ts";
 import { openedStatement } from "../contest/secrets.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 

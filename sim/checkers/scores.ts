@@ -2,10 +2,10 @@
  * Invariant 17: on every branch of the log, each node's scoreboard equals the one that the model in `scoreboard/`
  * computes, both with the freeze and without it.
  */
-import { type Board, type BoardCell, boardOf } from "../../src/contest/index.ts";
-import { hiddenFrom } from "../../src/ledger/administration/orders.ts";
-import type { Ledger } from "../../src/ledger/state.ts";
-import { type Hash, type Manifest, type NodeId, PANEL } from "../../src/model/index.ts";
+import { type Board, type BoardCell, boardOf } from "../../protocol/contest/index.ts";
+import { hiddenFrom } from "../../protocol/ledger/administration/orders.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
+import { type Hash, type Manifest, type NodeId, PANEL } from "../../protocol/model/index.ts";
 import { kindOf, objectiveOf } from "../contest/kinds.ts";
 import type { Scenario } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";

@@ -2,10 +2,10 @@
  * The parts of invariant 11 that hold on every branch of the log and under any admin command: sources travel encrypted,
  * no report names a hidden test, and keys go only to an organizer's judge or to a team that has solved the problem.
  */
-import { teamOf } from "../../src/ledger/clusters/history.ts";
-import type { Ledger } from "../../src/ledger/state.ts";
-import { decodeBody, type NodeId, type SignedMessage } from "../../src/model/index.ts";
-import { isSecretLevel } from "../../src/model/secrecy.ts";
+import { teamOf } from "../../protocol/ledger/clusters/history.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
+import { decodeBody, type NodeId, type SignedMessage } from "../../protocol/model/index.ts";
+import { isSecretLevel } from "../../protocol/model/secrecy.ts";
 import type { Host } from "../world/host.ts";
 import { type Checker, type CheckerMaker, Violation } from "./checker.ts";
 

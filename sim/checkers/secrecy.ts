@@ -14,8 +14,8 @@ import {
   type ProblemEntry,
   type SignedMessage,
   TRUSTED,
-} from "../../src/model/index.ts";
-import { isSecretLevel, keyIndexOf, sourceKeysOf } from "../../src/model/secrecy.ts";
+} from "../../protocol/model/index.ts";
+import { isSecretLevel, keyIndexOf, sourceKeysOf } from "../../protocol/model/secrecy.ts";
 import { claimOf, METER_LIMITS } from "../contest/judge.ts";
 import { GUEST_KEYS_FROM, nodesFrom } from "../contest/scenario.ts";
 import { keysIn, openedStatement, rootKeysOf, secretsOfProblem } from "../contest/secrets.ts";
@@ -30,7 +30,7 @@ import {
   newHoldersIn,
 } from "./logged-facts.ts";
 import { kindOf, objectiveOf } from "../contest/kinds.ts";
-import { certificatesIn } from "../../src/model/messages/confirmation.ts";
+import { certificatesIn } from "../../protocol/model/messages/confirmation.ts";
 
 const NAME = "11-secrecy";
 

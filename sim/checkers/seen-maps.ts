@@ -1,5 +1,5 @@
 /** The clusters and dispute panels that the nodes of a run have drawn. */
-import type { NodeId, Hash } from "../../src/model/ids.ts";
+import type { NodeId, Hash } from "../../protocol/model/ids.ts";
 
 /** All maps of a session that some node entered it with; usually one. */
 export class SeenMaps {

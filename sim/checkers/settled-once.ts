@@ -3,7 +3,7 @@
  * All nodes must agree on it, and a submission that its own node accepted is never lost, even if all nodes are killed
  * at once.
  */
-import { decodeBody, type Hash, type Statement } from "../../src/model/index.ts";
+import { decodeBody, type Hash, type Statement } from "../../protocol/model/index.ts";
 import { hasLots } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 import { commandsIn, mergedReceiptsIn } from "./logged-facts.ts";

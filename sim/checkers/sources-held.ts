@@ -11,7 +11,7 @@ import {
   type Hash,
   MESSAGE_BYTES_MAX,
   type SignedMessage,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import type { Host } from "../world/host.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 

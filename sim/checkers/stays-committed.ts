@@ -9,13 +9,13 @@
  * which in the middle of an upgrade can end in a judging error that the organizer must retry or dismiss.
  */
 import { OTHER_SANDBOX } from "../../sessions/index.ts";
-import { isOverFor, isOverForAll, isPaused } from "../../src/contest/index.ts";
-import { hiddenFrom } from "../../src/ledger/administration/orders.ts";
-import type { LoggedAdminCommand } from "../../src/ledger/administration/state.ts";
-import { takesPart } from "../../src/ledger/clusters/history.ts";
-import type { Ledger } from "../../src/ledger/state.ts";
-import { isSealed, type LedgerSubmission } from "../../src/ledger/submission.ts";
-import { type Action, decodeBody, type Hash, unreachable } from "../../src/model/index.ts";
+import { isOverFor, isOverForAll, isPaused } from "../../protocol/contest/index.ts";
+import { hiddenFrom } from "../../protocol/ledger/administration/orders.ts";
+import type { LoggedAdminCommand } from "../../protocol/ledger/administration/state.ts";
+import { takesPart } from "../../protocol/ledger/clusters/history.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
+import { isSealed, type LedgerSubmission } from "../../protocol/ledger/submission.ts";
+import { type Action, decodeBody, type Hash, unreachable } from "../../protocol/model/index.ts";
 import type { ContestWorld } from "../contest/contest-world.ts";
 import { losesData } from "../faults/mishap.ts";
 import type { Host } from "../world/host.ts";

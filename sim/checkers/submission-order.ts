@@ -1,8 +1,8 @@
 /** Invariant 19: a node's submissions to one problem count in the order in which they were made. */
-import { isPaused } from "../../src/contest/index.ts";
-import { isBeforeWindow } from "../../src/ledger/administration/windows.ts";
-import type { Ledger, LedgerSubmission } from "../../src/ledger/state.ts";
-import { type Hash, PROTOCOL, supports } from "../../src/model/index.ts";
+import { isPaused } from "../../protocol/contest/index.ts";
+import { isBeforeWindow } from "../../protocol/ledger/administration/windows.ts";
+import type { Ledger, LedgerSubmission } from "../../protocol/ledger/state.ts";
+import { type Hash, PROTOCOL, supports } from "../../protocol/model/index.ts";
 import { clockSpreadMs } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 import { LASTING_REFUSALS } from "./liveness.ts";

@@ -1,8 +1,8 @@
 /** Invariant 12: the proof that an honest host would give a guest leads to the root that each sage has signed. */
 import { inclusionOf, type ParticipantState } from "../../sessions/index.ts";
-import { decodeBody, toHex } from "../../src/model/index.ts";
-import { rootFrom } from "../../src/model/merkle-log.ts";
-import { verdictLeaf } from "../../src/model/messages/checkpoint.ts";
+import { decodeBody, toHex } from "../../protocol/model/index.ts";
+import { rootFrom } from "../../protocol/model/merkle-log.ts";
+import { verdictLeaf } from "../../protocol/model/messages/checkpoint.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 
 const NAME = "12-verdict-proofs";

@@ -1,6 +1,6 @@
 /** Lets checkers and liars see the messages inside a batch. */
-import { decodeBody, type Effect, type SignedMessage } from "../../src/model/index.ts";
-import { messageOf } from "../../src/model/messages/batch.ts";
+import { decodeBody, type Effect, type SignedMessage } from "../../protocol/model/index.ts";
+import { messageOf } from "../../protocol/model/messages/batch.ts";
 import type { Interceptor } from "../world/machine.ts";
 
 /** Empty unless the message is a batch. */

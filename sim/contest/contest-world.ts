@@ -1,7 +1,7 @@
 /** A whole simulated contest: the world, its nodes, the submissions people make. */
 import type { Notice, ParticipantReply, ParticipantState } from "../../sessions/index.ts";
-import { type ContestId, type Hash, type NodeId, type SignedMessage } from "../../src/model/index.ts";
-import { contestIdOf, STORED } from "../../src/model/index.ts";
+import { type ContestId, type Hash, type NodeId, type SignedMessage } from "../../protocol/model/index.ts";
+import { contestIdOf, STORED } from "../../protocol/model/index.ts";
 import { liar } from "../byzantine/liar.ts";
 import type { IdealKeys } from "../crypto/ideal.ts";
 import { Randomness } from "../engine/random.ts";

@@ -16,8 +16,8 @@ import {
   submission as submissionShape,
   submissionIdOf,
   type Verdict,
-} from "../../src/model/index.ts";
-import { start } from "../../src/model/messages/jury.ts";
+} from "../../protocol/model/index.ts";
+import { start } from "../../protocol/model/messages/jury.ts";
 import type { IdealKeys } from "../crypto/ideal.ts";
 import { losesData } from "../faults/mishap.ts";
 import type { Host } from "../world/host.ts";
@@ -35,7 +35,7 @@ import {
   type PlannedSubmission,
   type Scenario,
 } from "./scenario.ts";
-import { sealProgram } from "../../src/model/secrecy.ts";
+import { sealProgram } from "../../protocol/model/secrecy.ts";
 import { channelIn } from "./secrets.ts";
 import { languageOf } from "./kinds.ts";
 

@@ -6,7 +6,7 @@ import {
   type JudgeResult,
   VERDICTS,
   type Verdict,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import type { EvaluatorModel } from "../world/evaluator.ts";
 import type { EvaluatorRole, Scenario } from "./scenario.ts";
 import { kindOf, withValues } from "./kinds.ts";

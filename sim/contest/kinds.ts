@@ -1,9 +1,9 @@
 /** Output-only and optimization problems in a simulated contest. A result's digest gives its values. */
-import { hashBytesOf, type JudgeResult, type Language, type ProblemEntry } from "../../src/model/index.ts";
-import { averageOf } from "../../src/model/verdict.ts";
+import { hashBytesOf, type JudgeResult, type Language, type ProblemEntry } from "../../protocol/model/index.ts";
+import { averageOf } from "../../protocol/model/verdict.ts";
 import type { ProblemKind, Scenario } from "./scenario.ts";
 import { problemId } from "./secrets.ts";
-import { SUBMITTED_BYTES_MAX } from "../../src/model/messages/manifest.ts";
+import { SUBMITTED_BYTES_MAX } from "../../protocol/model/messages/manifest.ts";
 
 /** The first test is worth 40 % and the worse of the other two 60 %. */
 export const ANSWER_GROUPS = [1, 2] as const;

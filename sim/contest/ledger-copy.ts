@@ -2,11 +2,11 @@
  * An independent copy of a ledger. Immutable values (verdicts, certificates, commands) are shared, and whatever a later
  * block may change is copied. A test continues the fold on both and compares them.
  */
-import type { Heard } from "../../src/ledger/disputes/state.ts";
-import type { Ledger, LedgerChange } from "../../src/ledger/state.ts";
-import type { LedgerSubmission, LedgerVerdict } from "../../src/ledger/submission.ts";
-import { Seats } from "../../src/model/index.ts";
-import { copyOfSecrecyBook } from "../../src/ledger/secrecy/state.ts";
+import type { Heard } from "../../protocol/ledger/disputes/state.ts";
+import type { Ledger, LedgerChange } from "../../protocol/ledger/state.ts";
+import type { LedgerSubmission, LedgerVerdict } from "../../protocol/ledger/submission.ts";
+import { Seats } from "../../protocol/model/index.ts";
+import { copyOfSecrecyBook } from "../../protocol/ledger/secrecy/state.ts";
 
 /** Returns the same copy each time for the same object. */
 function copying<T extends object>(copy: (original: T) => T): (original: T) => T {

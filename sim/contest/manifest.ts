@@ -11,7 +11,7 @@ import {
   type SignedMessage,
   type Signer,
   signManifest,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { Randomness } from "../engine/random.ts";
 import { EPOCH_MS } from "../world/clock.ts";
 import { plainManifest, plainProblem } from "./plain-manifest.ts";

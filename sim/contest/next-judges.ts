@@ -1,8 +1,8 @@
 /** What a submitter can work out from the log before it submits. */
-import { mapOf } from "../../src/ledger/clusters/history.ts";
-import { placeTask } from "../../src/ledger/scheduling/placement.ts";
-import type { Ledger } from "../../src/ledger/state.ts";
-import type { NodeId } from "../../src/model/index.ts";
+import { mapOf } from "../../protocol/ledger/clusters/history.ts";
+import { placeTask } from "../../protocol/ledger/scheduling/placement.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
+import type { NodeId } from "../../protocol/model/index.ts";
 
 /** The members of the cluster that would get its submission now. */
 export function nextJudgesOf(ledger: Ledger, submitter: NodeId): readonly NodeId[] {

@@ -9,7 +9,7 @@ import {
   type ParticipantConfig,
   type ParticipantState,
 } from "../../sessions/index.ts";
-import { type NodeMachine, nodeMachine, SAGE_STARTED } from "../../src/core/index.ts";
+import { type NodeMachine, nodeMachine, SAGE_STARTED } from "../../sessions/core/index.ts";
 import {
   contestIdOf,
   type Event,
@@ -21,10 +21,10 @@ import {
   type Signer,
   type StepResult,
   type Verifier,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { Randomness } from "../engine/random.ts";
 import type { Blueprint, Boot, Machine } from "../world/machine.ts";
-import { judgeTokenOf } from "../../src/model/secrecy.ts";
+import { judgeTokenOf } from "../../protocol/model/secrecy.ts";
 import { beaconLinks, beaconSecret, capabilitiesOf } from "./manifest.ts";
 import type { SharedLedgers } from "./shared-ledgers.ts";
 import { isSage, nodesFrom, regionOf, type Scenario } from "./scenario.ts";

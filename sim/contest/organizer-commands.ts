@@ -1,12 +1,12 @@
 /** Turns each step of an agenda into a command, as an organizer would from what the dashboard shows. */
 import type { SageCommand } from "../../sage/index.ts";
 import type { AdminCommand } from "../../sessions/index.ts";
-import { elapsedMs } from "../../src/contest/index.ts";
-import { missedByRejudgings } from "../../src/ledger/administration/rejudging.ts";
-import { unansweredOf } from "../../src/ledger/administration/state.ts";
-import { rankedOf } from "../../src/ledger/clusters/history.ts";
-import { awaitsConfirmation } from "../../src/ledger/confirmation/status.ts";
-import type { Ledger } from "../../src/ledger/state.ts";
+import { elapsedMs } from "../../protocol/contest/index.ts";
+import { missedByRejudgings } from "../../protocol/ledger/administration/rejudging.ts";
+import { unansweredOf } from "../../protocol/ledger/administration/state.ts";
+import { rankedOf } from "../../protocol/ledger/clusters/history.ts";
+import { awaitsConfirmation } from "../../protocol/ledger/confirmation/status.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
 import {
   type Hash,
   hashOf,
@@ -15,8 +15,8 @@ import {
   type Signer,
   toHex,
   type TeamEntry,
-} from "../../src/model/index.ts";
-import { isSecretLevel, testsKeyOf } from "../../src/model/secrecy.ts";
+} from "../../protocol/model/index.ts";
+import { isSecretLevel, testsKeyOf } from "../../protocol/model/secrecy.ts";
 import type { RandomStream } from "../engine/random.ts";
 import type { OrganizerStep, Scenario } from "./scenario.ts";
 import { rootKeysOf } from "./secrets.ts";

@@ -10,11 +10,11 @@ import {
   statusOf,
   unloggedOf,
 } from "../../sessions/index.ts";
-import { isPaused } from "../../src/contest/index.ts";
-import { hiddenFrom, unfinished } from "../../src/ledger/administration/orders.ts";
-import type { Ledger } from "../../src/ledger/state.ts";
-import type { NodeId, Signer, TeamEntry } from "../../src/model/index.ts";
-import { isSecretLevel } from "../../src/model/secrecy.ts";
+import { isPaused } from "../../protocol/contest/index.ts";
+import { hiddenFrom, unfinished } from "../../protocol/ledger/administration/orders.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
+import type { NodeId, Signer, TeamEntry } from "../../protocol/model/index.ts";
+import { isSecretLevel } from "../../protocol/model/secrecy.ts";
 import type { IdealKeys } from "../crypto/ideal.ts";
 import type { RandomStream } from "../engine/random.ts";
 import { signRemoval } from "../faults/removal.ts";
@@ -25,7 +25,7 @@ import type { GuestCrowd } from "./guests.ts";
 import { COMMANDS } from "./organizer-commands.ts";
 import { GUEST_KEYS_FROM, nodesFrom, type OrganizerStep, type PlannedStep, type Scenario } from "./scenario.ts";
 import { recoveryKeyOf } from "./standbys.ts";
-import { problemsWithPretests } from "../../src/ledger/secrecy/final-tests.ts";
+import { problemsWithPretests } from "../../protocol/ledger/secrecy/final-tests.ts";
 
 interface OrganizedWorld {
   readonly scenario: Scenario;

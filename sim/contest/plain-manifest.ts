@@ -1,5 +1,5 @@
 /** A default manifest for simulated contests and tests, which override what they need. */
-import { hashOf, type Manifest, type NodeId, type ProblemEntry, PROTOCOL } from "../../src/model/index.ts";
+import { hashOf, type Manifest, type NodeId, type ProblemEntry, PROTOCOL } from "../../protocol/model/index.ts";
 
 const NONCE_BYTES = 32;
 

@@ -1,7 +1,7 @@
 /** Everything that decides one run, as plain data: printed, stored, shrunk and replayed. */
 import type { Timing } from "../../sessions/index.ts";
-import type { PlacementRule } from "../../src/ledger/scheduling/scheduler.ts";
-import type { Action, Manifest, Verdict } from "../../src/model/index.ts";
+import type { PlacementRule } from "../../protocol/ledger/scheduling/scheduler.ts";
+import type { Action, Manifest, Verdict } from "../../protocol/model/index.ts";
 import type { LiarRole } from "../byzantine/liar.ts";
 import type { Fault } from "../faults/fault.ts";
 import type { Mishap } from "../faults/mishap.ts";

@@ -15,9 +15,9 @@ import {
   signMessage,
   type Statement,
   toHex,
-} from "../../src/model/index.ts";
-import { SPARE_SOURCE_KEYS } from "../../src/model/messages/manifest.ts";
-import { openFinding, resultKeyOf } from "../../src/model/sealed-verdict.ts";
+} from "../../protocol/model/index.ts";
+import { SPARE_SOURCE_KEYS } from "../../protocol/model/messages/manifest.ts";
+import { openFinding, resultKeyOf } from "../../protocol/model/sealed-verdict.ts";
 import {
   channelKeyOf,
   decryptOnce,
@@ -27,7 +27,7 @@ import {
   namedSourceKeys,
   sourceKeyOf,
   testsKeyOf,
-} from "../../src/model/secrecy.ts";
+} from "../../protocol/model/secrecy.ts";
 import type { IdealKeys } from "../crypto/ideal.ts";
 import { Randomness } from "../engine/random.ts";
 import type { Host } from "../world/host.ts";

@@ -5,10 +5,10 @@
  * observe the difference, and a test checks that.
  */
 import type { Folding, Resumed } from "../../sessions/index.ts";
-import { applyBlock } from "../../src/ledger/fold.ts";
-import type { LinkedBlock } from "../../src/ledger/linked-block.ts";
-import { type Ledger, type LedgerBasis, type LedgerChange, newLedger } from "../../src/ledger/state.ts";
-import { type Hash, InvariantError, type StoredRecord, type Verifier } from "../../src/model/index.ts";
+import { applyBlock } from "../../protocol/ledger/fold.ts";
+import type { LinkedBlock } from "../../protocol/ledger/linked-block.ts";
+import { type Ledger, type LedgerBasis, type LedgerChange, newLedger } from "../../protocol/ledger/state.ts";
+import { type Hash, InvariantError, type StoredRecord, type Verifier } from "../../protocol/model/index.ts";
 import { copyOfLedger } from "./ledger-copy.ts";
 import { groupsOf } from "./stored-log.ts";
 

@@ -8,8 +8,8 @@ import {
   type SignedMessage,
   supports,
   PROTOCOL,
-} from "../../src/model/index.ts";
-import type { Signer } from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
+import type { Signer } from "../../protocol/model/index.ts";
 import { EPOCH_MS } from "../world/clock.ts";
 import type { Scenario } from "./scenario.ts";
 

@@ -1,6 +1,13 @@
 /** Reads the log's extent from a simulated disk, without decoding it again for each node. */
-import { parseBlock } from "../../src/ledger/linked-block.ts";
-import { codec, committed, type Hash, LOG_RANGE_BYTES_MAX, memo, type StoredRecord } from "../../src/model/index.ts";
+import { parseBlock } from "../../protocol/ledger/linked-block.ts";
+import {
+  codec,
+  committed,
+  type Hash,
+  LOG_RANGE_BYTES_MAX,
+  memo,
+  type StoredRecord,
+} from "../../protocol/model/index.ts";
 
 interface Span {
   readonly first: number;

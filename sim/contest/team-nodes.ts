@@ -1,7 +1,7 @@
 /** Nodes on which a team of the roster signs in, as with `dikast login`. */
 import type { ParticipantState } from "../../sessions/index.ts";
-import type { ContestId } from "../../src/model/index.ts";
-import { proveTeamNode } from "../../src/model/messages/mandates.ts";
+import type { ContestId } from "../../protocol/model/index.ts";
+import { proveTeamNode } from "../../protocol/model/messages/mandates.ts";
 import type { IdealKeys } from "../crypto/ideal.ts";
 import type { Host } from "../world/host.ts";
 import type { World } from "../world/world.ts";

@@ -11,7 +11,7 @@ import {
   SIGNATURE_BYTES,
   type Signer,
   type Verifier,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { Randomness } from "../engine/random.ts";
 
 export interface IdealKeys {

@@ -1,5 +1,5 @@
 /** Real signatures for simulated nodes. They are slow, but the same as those of real nodes. */
-import { nobleSigner, nobleVerifier, type Signer, type Verifier } from "../../src/model/index.ts";
+import { nobleSigner, nobleVerifier, type Signer, type Verifier } from "../../protocol/model/index.ts";
 import { Randomness } from "../engine/random.ts";
 import type { IdealKeys } from "./ideal.ts";
 

@@ -2,7 +2,7 @@
  * Shortcuts that are possible because all simulated nodes share a process: decoding returns the value that was encoded,
  * and an ideal signature's digest need not be SHA-256. Nodes cannot observe the difference, and a test checks that.
  */
-import { codec, useSigningDigest } from "../../src/model/index.ts";
+import { codec, useSigningDigest } from "../../protocol/model/index.ts";
 import { idealDigest } from "./ideal.ts";
 
 export interface ShortCutOptions {

@@ -7,7 +7,7 @@ import {
   unreachable,
   vote,
   voteRequest,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import type { Host } from "../world/host.ts";
 import type { World } from "../world/world.ts";
 import type { Fault, FaultType, Word } from "./fault.ts";

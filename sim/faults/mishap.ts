@@ -1,6 +1,6 @@
 /** The failure of one machine, which a contest must survive. Unlike a fault, it does not end with the safety phase. */
-import { forgottenRecord } from "../../src/model/forgotten.ts";
-import { STORED, type StoredRecord, unreachable } from "../../src/model/index.ts";
+import { forgottenRecord } from "../../protocol/model/forgotten.ts";
+import { STORED, type StoredRecord, unreachable } from "../../protocol/model/index.ts";
 import type { Host } from "../world/host.ts";
 import type { World } from "../world/world.ts";
 

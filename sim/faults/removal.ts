@@ -1,7 +1,7 @@
 /** The organizer takes the authority from one of two machines, which keeps running (protocol.md §2, "Removal"). */
 import { signKeyReplacement, signStandby } from "../../sage/index.ts";
 import type { ParticipantState } from "../../sessions/index.ts";
-import { encodeBody, type Signer, signMessage } from "../../src/model/index.ts";
+import { encodeBody, type Signer, signMessage } from "../../protocol/model/index.ts";
 import type { IdealKeys } from "../crypto/ideal.ts";
 import type { Host } from "../world/host.ts";
 

@@ -1,6 +1,6 @@
 /** Restarts a machine with a later release, whose sandbox gives other results (protocol.md §7, "Upgrades"). */
 import type { ParticipantState } from "../../sessions/index.ts";
-import { type Event, hashOfText } from "../../src/model/index.ts";
+import { type Event, hashOfText } from "../../protocol/model/index.ts";
 import type { Host } from "../world/host.ts";
 import type { World } from "../world/world.ts";
 

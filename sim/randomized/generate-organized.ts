@@ -2,7 +2,7 @@
  * Generates contests that people run: organizers issue every kind of command, teams sign in, start and ask, and most of
  * it happens while the sages are cut off for long enough to take over. Heartbeats are slow, to keep a seed cheap.
  */
-import { isSecretLevel } from "../../src/model/secrecy.ts";
+import { isSecretLevel } from "../../protocol/model/secrecy.ts";
 import { LIAR_ROLES, type LiarRole } from "../byzantine/liar.ts";
 import { SEAT_STEPS } from "../contest/organizer.ts";
 import { plainScenario } from "../contest/plain.ts";

@@ -1,5 +1,5 @@
 /** Some seeds get output-only or optimization problems, other ways to score and rank, or a feedback level. */
-import { supports } from "../../src/model/index.ts";
+import { supports } from "../../protocol/model/index.ts";
 import { nodesFrom, type ProblemKind, type Scenario, type Scoring } from "../contest/scenario.ts";
 import { Randomness } from "../engine/random.ts";
 

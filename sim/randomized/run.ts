@@ -1,7 +1,7 @@
 /** One run: a safety phase under faults, then a liveness phase in which everything must settle. */
 import type { Notice } from "../../sessions/index.ts";
 import type { SageNotice } from "../../sage/index.ts";
-import { InvariantError, type NodeId } from "../../src/model/index.ts";
+import { InvariantError, type NodeId } from "../../protocol/model/index.ts";
 import { CHECKERS } from "../checkers/index.ts";
 import { type CheckerMaker, Violation } from "../checkers/checker.ts";
 import { Referee } from "../checkers/referee.ts";

@@ -1,6 +1,6 @@
 /** A readable transcript of a run, for debugging. */
 import type { Notice } from "../../sessions/index.ts";
-import type { Effect, Event, Validity } from "../../src/model/index.ts";
+import type { Effect, Event, Validity } from "../../protocol/model/index.ts";
 import type { Host } from "../world/host.ts";
 
 export interface Narrator {

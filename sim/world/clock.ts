@@ -1,5 +1,5 @@
 /** A node's own clock: what it believes the time to be, from an offset and a drift against virtual time. */
-import { type Instant, instant } from "../../src/model/index.ts";
+import { type Instant, instant } from "../../protocol/model/index.ts";
 
 /** Virtual time 0 in contest time: 2027-01-01T00:00:00Z, so that instants look like those of a real contest. */
 export const EPOCH_MS = 1_798_761_600_000;

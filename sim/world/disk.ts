@@ -1,5 +1,5 @@
 /** A node's disk. Synced writes survive a crash, and so does a random prefix of the pending ones. */
-import type { StoredRecord, StoreWrite } from "../../src/model/index.ts";
+import type { StoredRecord, StoreWrite } from "../../protocol/model/index.ts";
 import type { RandomStream } from "../engine/random.ts";
 import { byKey, type CommonRecords, Records } from "./records.ts";
 

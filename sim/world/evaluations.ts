@@ -1,6 +1,6 @@
 /** A virtual node's evaluations, limited to its evaluator's concurrency. */
-import type { EvaluationRequest, Event, TaskId } from "../../src/model/index.ts";
-import type { JudgingPause, JudgingTurn } from "../../src/model/judging-turn.ts";
+import type { EvaluationRequest, Event, TaskId } from "../../protocol/model/index.ts";
+import type { JudgingPause, JudgingTurn } from "../../protocol/model/judging-turn.ts";
 import type { RandomStream } from "../engine/random.ts";
 import type { EvaluatorModel } from "./evaluator.ts";
 

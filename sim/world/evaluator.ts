@@ -1,5 +1,5 @@
 /** Modelled sandboxes: what evaluating costs and what comes out, without running anything. */
-import type { EvaluationOutcome, EvaluationRequest } from "../../src/model/index.ts";
+import type { EvaluationOutcome, EvaluationRequest } from "../../protocol/model/index.ts";
 import type { RandomStream } from "../engine/random.ts";
 
 export interface EvaluatorModel {

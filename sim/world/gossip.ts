@@ -2,7 +2,7 @@
  * Gossip over the overlay, as gossipsub does it: validate before forwarding, deliver once, drop what was seen lately,
  * fetch later what a lossy edge swallowed.
  */
-import type { SignedMessage } from "../../src/model/index.ts";
+import type { SignedMessage } from "../../protocol/model/index.ts";
 
 /** Gossipsub's `seenTTL`: the same bytes published again within it go nowhere. */
 export const SEEN_MICROS = 120_000_000;

@@ -11,7 +11,7 @@ import {
   type TimerKey,
   unreachable,
   type Validity,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import type { RandomStream } from "../engine/random.ts";
 import type { VirtualClock } from "./clock.ts";
 import type { VirtualDisk } from "./disk.ts";

@@ -1,5 +1,5 @@
 /** One-way latencies between nodes, as plain data, and how one is drawn. */
-import { unreachable } from "../../src/model/index.ts";
+import { unreachable } from "../../protocol/model/index.ts";
 import type { RandomStream } from "../engine/random.ts";
 
 export type LatencyModel =

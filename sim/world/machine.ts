@@ -2,7 +2,7 @@
  * What the world needs of a machine, whichever it is: the production ones of `sessions/` and `sage/`, or a toy in a
  * test.
  */
-import type { Effect, Event, NodeId, StepResult } from "../../src/model/index.ts";
+import type { Effect, Event, NodeId, StepResult } from "../../protocol/model/index.ts";
 
 export interface Machine {
   /** The only entry point. The effects must be carried out in order. */

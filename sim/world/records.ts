@@ -2,7 +2,7 @@
  * The records on one node's disk. Ten thousand nodes store the same log, so such records are kept once, with a
  * reference count, and each disk stores only their indexes.
  */
-import { equalBytes, memo } from "../../src/model/index.ts";
+import { equalBytes, memo } from "../../protocol/model/index.ts";
 import { Places } from "./places.ts";
 import { SortedKeys } from "./sorted-keys.ts";
 

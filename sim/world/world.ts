@@ -6,7 +6,7 @@ import {
   type NodeId,
   type SignedMessage,
   type Validity,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import type { QueueEntry } from "../engine/queue.ts";
 import { hashText, Randomness } from "../engine/random.ts";
 import { fingerprint, TraceHash } from "../engine/trace.ts";

@@ -1,1 +1,1 @@
-export * from "../compat/api.ts";
+export * from "../../compat/api.ts";

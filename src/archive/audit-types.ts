@@ -1,12 +1,12 @@
 /** What an audit takes and returns. */
 import type { PackReference } from "../../sandbox/index.ts";
 import type { AuditedContest, AuditedSubmission, LogAudit } from "../../sessions/index.ts";
-import type { Hash, Manifest, Verifier } from "../model/index.ts";
-import type { JudgeRecord } from "../model/judge-profile.ts";
+import type { Hash, Manifest, Verifier } from "../../protocol/model/index.ts";
+import type { JudgeRecord } from "../../protocol/model/judge-profile.ts";
 import type { ProblemKeys } from "../node/packing/index.ts";
 import type { AuditFault } from "./fault.ts";
 import type { StoredMaterial } from "./materials.ts";
-import type { Measure } from "../model/messages/manifest.ts";
+import type { Measure } from "../../protocol/model/messages/manifest.ts";
 
 export interface AuditedArchive {
   readonly contest: Hash;

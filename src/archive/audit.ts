@@ -43,26 +43,26 @@ import {
   verifyMessage,
   sourceFilesOf,
   toHex,
-} from "../model/index.ts";
+} from "../../protocol/model/index.ts";
 import {
   JUDGE_RECORD_BYTES_MAX,
   type JudgeRecord,
   judgeRecord,
   profileHash,
   profileOfRecord,
-} from "../model/judge-profile.ts";
+} from "../../protocol/model/judge-profile.ts";
 import { BundleAudit, problemDirectory } from "./bundle-audit.ts";
 import { bundlesIn, packBundlesIn } from "./collect.ts";
 import { Fault } from "./fault.ts";
 import { ArchiveError, type ArchiveRecord, readArchive, RECORD, type RecordName } from "./format.ts";
 import { MaterialAudit } from "./materials.ts";
-import { isConcealed } from "../model/sealed-verdict.ts";
-import { isSecretLevel } from "../model/secrecy.ts";
+import { isConcealed } from "../../protocol/model/sealed-verdict.ts";
+import { isSecretLevel } from "../../protocol/model/secrecy.ts";
 import { ContestSecrets } from "./secrets.ts";
 import type { AuditedArchive, AuditOptions, AuditResult, StoredSubmission } from "./audit-types.ts";
-import { isFull } from "../contest/index.ts";
-import { hasTestValues, measureOf } from "../model/messages/manifest.ts";
-import { supports } from "../model/protocol-versions.ts";
+import { isFull } from "../../protocol/contest/index.ts";
+import { hasTestValues, measureOf } from "../../protocol/model/messages/manifest.ts";
+import { supports } from "../../protocol/model/protocol-versions.ts";
 
 export type { AuditedArchive, AuditOptions, AuditResult, StoredSubmission };
 

@@ -9,14 +9,14 @@ import path from "node:path";
 import type { PackReference } from "../../sandbox/index.ts";
 import { openPack } from "../../sandbox/packs/using/index.ts";
 import type { AuditedContest } from "../../sessions/index.ts";
-import type { Manifest } from "../model/index.ts";
-import type { PackEntry } from "../model/messages/manifest.ts";
+import type { Manifest } from "../../protocol/model/index.ts";
+import type { PackEntry } from "../../protocol/model/messages/manifest.ts";
 import { chunkLength, openIndex } from "../node/bundles/index.ts";
 import { openSealed } from "../node/packing/index.ts";
 import type { WantedBundle } from "./collect.ts";
 import { Fault } from "./fault.ts";
 import type { ContestSecrets } from "./secrets.ts";
-import { revisedKeyOf } from "../model/secrecy.ts";
+import { revisedKeyOf } from "../../protocol/model/secrecy.ts";
 
 export interface BundleAuditOptions {
   /** Where bundles are opened. */

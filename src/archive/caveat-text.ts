@@ -1,6 +1,6 @@
 /** Says why results may still change, for the command line and for `warnings` in a spreadsheet's reply. */
-import type { Caveat } from "../ledger/administration/caveats.ts";
-import { counted } from "../model/words.ts";
+import type { Caveat } from "../../protocol/ledger/administration/caveats.ts";
+import { counted } from "../../protocol/model/words.ts";
 
 export function caveatText(
   caveat: Caveat,

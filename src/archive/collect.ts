@@ -1,5 +1,5 @@
 /** Turns a node's store and bundles into the records of an archive. */
-import type { Appearance } from "../contest/index.ts";
+import type { Appearance } from "../../protocol/contest/index.ts";
 import {
   authorities,
   AUTHORITIES_BYTES_MAX,
@@ -26,7 +26,7 @@ import {
   submission,
   type Submission,
   SUBMISSION_BYTES_MAX,
-} from "../model/index.ts";
+} from "../../protocol/model/index.ts";
 import {
   auditCommitted,
   type AuditedContest,
@@ -39,8 +39,8 @@ import type { BundleFiles } from "../node/bundles/index.ts";
 import { fastVerifier } from "../node/identity/index.ts";
 import { KEY_END, type Store } from "../node/store/index.ts";
 import { ArchiveError, type ArchiveRecord } from "./format.ts";
-import type { LockedBundle, PackEntry } from "../model/messages/manifest.ts";
-import { keyIndexOf } from "../model/secrecy.ts";
+import type { LockedBundle, PackEntry } from "../../protocol/model/messages/manifest.ts";
+import { keyIndexOf } from "../../protocol/model/secrecy.ts";
 import type { ProblemKeys } from "../node/packing/index.ts";
 import { ContestSecrets, type SourceOpener } from "./secrets.ts";
 

@@ -17,10 +17,10 @@ import {
   submissionIdOf,
   viewOf,
 } from "../clics/index.ts";
-import { ifMissing, move } from "../files/index.ts";
-import { mayOrder } from "../ledger/administration/authority.ts";
-import type { Hash } from "../model/index.ts";
-import { zipFiles } from "../packages/archive/index.ts";
+import { ifMissing, move } from "../../system/files/index.ts";
+import { mayOrder } from "../../protocol/ledger/administration/authority.ts";
+import type { Hash } from "../../protocol/model/index.ts";
+import { zipFiles } from "../../problems/packages/archive/index.ts";
 import { type ArchiveSource, readableLogIn, sourceOf } from "./collect.ts";
 import type { ExportedFeed } from "./feed.ts";
 import { ArchiveError } from "./format.ts";

@@ -1,6 +1,6 @@
 /** The contest as an event feed of the CLICS Contest API, in one file, for the ICPC resolver and other tools. */
 import { type ApiVersion, type FeedEvent, NO_KNOWLEDGE, resolverFeedOf, viewOf } from "../clics/index.ts";
-import { mayOrder } from "../ledger/administration/authority.ts";
+import { mayOrder } from "../../protocol/ledger/administration/authority.ts";
 import { writeStream } from "./files.ts";
 import { type ArchiveSource, readableLogIn } from "./collect.ts";
 

@@ -7,14 +7,14 @@ import {
   type SubmissionPlace,
   submissionPlaces,
   submissionsCsv,
-} from "../contest/export/index.ts";
-import type { Hash, Manifest, SourceFile } from "../model/index.ts";
-import { zipFiles, type ZipInput } from "../packages/archive/index.ts";
+} from "../../protocol/contest/export/index.ts";
+import type { Hash, Manifest, SourceFile } from "../../protocol/model/index.ts";
+import { zipFiles, type ZipInput } from "../../problems/packages/archive/index.ts";
 import { type ArchiveParts, type ArchiveSource, contestIn, isSourceErased, recordsOf, sourceOf } from "./collect.ts";
 import { writeArchive } from "./format.ts";
-import { replaceFile } from "../files/index.ts";
-import { isFull, pointsOf, teamDetailsOf } from "../contest/index.ts";
-import type { AuditedContest } from "../ledger/audit.ts";
+import { replaceFile } from "../../system/files/index.ts";
+import { isFull, pointsOf, teamDetailsOf } from "../../protocol/contest/index.ts";
+import type { AuditedContest } from "../../protocol/ledger/audit.ts";
 
 /** In bytes. @throws ArchiveError when the node lacks something that belongs in it; errors of the disk. */
 export async function exportArchive(source: ArchiveSource, file: string, parts: ArchiveParts): Promise<number> {

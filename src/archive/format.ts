@@ -20,8 +20,8 @@
  * writes version 1. So a release can read the archive of a contest that it started, even if the nodes were upgraded.
  */
 import { createHash } from "node:crypto";
-import { LOG_RANGE_BYTES_MAX, MESSAGE_BYTES_MAX, SUBMISSION_BYTES_MAX } from "../model/index.ts";
-import { JUDGE_RECORD_BYTES_MAX } from "../model/judge-profile.ts";
+import { LOG_RANGE_BYTES_MAX, MESSAGE_BYTES_MAX, SUBMISSION_BYTES_MAX } from "../../protocol/model/index.ts";
+import { JUDGE_RECORD_BYTES_MAX } from "../../protocol/model/judge-profile.ts";
 
 export const ARCHIVE_LINE = "dikast contest archive, version 1\n";
 const ARCHIVE_LINE_2 = "dikast contest archive, version 2\n";

@@ -38,4 +38,4 @@ export { type Comparison, reexecute, type Reexecuted, type ReexecutionOutcome, r
 export { combineArchives, gradesInArchive, gradesOf, platformSpreadsheet } from "./results.ts";
 export { type Spreadsheet, spreadsheetOf } from "./spreadsheet.ts";
 export type { SourceOpener } from "./secrets.ts";
-export * from "../compat/archive.ts";
+export * from "../../compat/archive.ts";

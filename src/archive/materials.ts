@@ -2,7 +2,7 @@
 import { createReadStream } from "node:fs";
 import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { codec, decodeMessage, MANIFEST_BYTES_MAX, manifest as manifestShape } from "../model/index.ts";
+import { codec, decodeMessage, MANIFEST_BYTES_MAX, manifest as manifestShape } from "../../protocol/model/index.ts";
 import { Fault } from "./fault.ts";
 import { writeStream } from "./files.ts";
 import { type ArchiveRecord, MATERIAL_BYTES_MAX, readArchive, writeArchive } from "./format.ts";

@@ -1,7 +1,7 @@
 /** Reads the editorials and reference solutions of problem packages. */
 import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
-import type { Contest } from "../packages/index.ts";
+import type { Contest } from "../../problems/packages/index.ts";
 import { MATERIAL_FILE_BYTES_MAX, type Material, type StoredMaterial } from "./materials.ts";
 
 /** The folders of a package that become public. The legacy format has its editorial beside the statement. */
@@ -11,7 +11,7 @@ const LEGACY_EDITORIAL = /^problem_statement\/solution(\.[\w-]+)?\.(tex|md|pdf)$
 /** @throws PackageError */
 export async function* packageMaterials(directory: string): AsyncGenerator<Omit<Material, "problem">> {
   // An audit does not need the package readers.
-  const { scanPackage } = await import("../packages/index.ts");
+  const { scanPackage } = await import("../../problems/packages/index.ts");
   const tree = await scanPackage(directory);
   const editorials = tree.below("problem_statement").filter((each) => LEGACY_EDITORIAL.test(each.path));
   for (const { path: file } of [...PUBLISHED.flatMap((each) => tree.below(each)), ...editorials])

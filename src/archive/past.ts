@@ -1,8 +1,8 @@
 /** The contest at an earlier point: a node's own log, folded up to a block. */
-import { codec, committed, type Hash, LOG_RANGE_BYTES_MAX, STORED, type Verifier } from "../model/index.ts";
-import { applyBlock, needsSignatures } from "../ledger/fold.ts";
-import { parseBlocks } from "../ledger/linked-block.ts";
-import type { Ledger } from "../ledger/state.ts";
+import { codec, committed, type Hash, LOG_RANGE_BYTES_MAX, STORED, type Verifier } from "../../protocol/model/index.ts";
+import { applyBlock, needsSignatures } from "../../protocol/ledger/fold.ts";
+import { parseBlocks } from "../../protocol/ledger/linked-block.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
 import { fastVerifier } from "../node/identity/index.ts";
 import { KEY_END, type Store } from "../node/store/index.ts";
 import { beginningIn, valuesFrom } from "./collect.ts";

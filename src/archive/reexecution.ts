@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import type { JudgeTask, Sandbox } from "../../sandbox/index.ts";
-import type { Language, Problem } from "../model/index.ts";
+import type { Language, Problem } from "../../protocol/model/index.ts";
 import { PROBLEM_FILE } from "../node/packing/index.ts";
 import type { StoredSubmission } from "./audit.ts";
 import { type Comparison, type Rerun, rerun } from "./rerun/index.ts";

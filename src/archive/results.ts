@@ -1,7 +1,7 @@
 /** Grades and combined standings as spreadsheets, from a running contest or from archives. */
 import { createReadStream } from "node:fs";
 import path from "node:path";
-import { isFile } from "../files/index.ts";
+import { isFile } from "../../system/files/index.ts";
 import {
   bookSheet,
   type CombinedContest,
@@ -19,18 +19,18 @@ import {
   platformSheet,
   mergedBy,
   pointsFrom,
-} from "../contest/grades/index.ts";
-import { type Caveat, caveatsOf } from "../ledger/administration/caveats.ts";
-import { counted } from "../model/words.ts";
+} from "../classroom/rules/grades/index.ts";
+import { type Caveat, caveatsOf } from "../../protocol/ledger/administration/caveats.ts";
+import { counted } from "../../protocol/model/words.ts";
 import { contestsIn } from "../node/config/index.ts";
 import { fastVerifier } from "../node/identity/index.ts";
 import { type AuditedArchive, auditArchive, auditDirectory, type AuditOptions } from "./audit.ts";
 import { caveatText } from "./caveat-text.ts";
 import { type Spreadsheet, spreadsheetOf } from "./spreadsheet.ts";
-import { loginKeysOf, type RosterRow } from "../contest/roster/index.ts";
-import { resultsIn } from "../contest/results/index.ts";
-import { bookOf, GRADES_FILE, isPseudonym, personBehind, readRegistry } from "../node/classes/index.ts";
-import { asGeneratedPassword } from "../model/login.ts";
+import { loginKeysOf, type RosterRow } from "../classroom/rules/roster/index.ts";
+import { resultsIn } from "../classroom/rules/results/index.ts";
+import { bookOf, GRADES_FILE, isPseudonym, personBehind, readRegistry } from "../classroom/store/index.ts";
+import { asGeneratedPassword } from "../../protocol/model/login.ts";
 
 /** A contest on every school day of a year. */
 const ARCHIVES_MAX = 200;
@@ -59,7 +59,7 @@ async function withAddedTeams(results: ContestResults): Promise<ContestResults> 
   const added = [...(results.usernames ?? [])].filter(([name]) => (classList.get(name)?.rows.length ?? 0) === 0);
   const headings = [...classList.values()].find(({ rows }) => rows.length > 0)?.headings;
   if (headings === undefined || added.length === 0) return results;
-  const columns = (await import("../packages/roster/index.ts")).columnsOfHeadings(headings);
+  const columns = (await import("../classroom/lists/index.ts")).columnsOfHeadings(headings);
   const nameAt = columns.indexOf(columns.includes("team") ? "team" : "person");
   // The sheet then adds a column for the name.
   if (nameAt < 0) return results;

@@ -1,10 +1,10 @@
 /** Decrypts a contest's sources and frozen verdicts for exports and audits, with the problems' root keys. */
-import { openVerdicts } from "../ledger/secrecy/freeze.ts";
-import { problemOf } from "../ledger/secrecy/tests.ts";
-import type { Ledger } from "../ledger/state.ts";
-import { type Hash, hashOf, type NodeId, type Submission } from "../model/index.ts";
-import type { LockedBundle } from "../model/messages/manifest.ts";
-import { resultKeyOf } from "../model/sealed-verdict.ts";
+import { openVerdicts } from "../../protocol/ledger/secrecy/freeze.ts";
+import { problemOf } from "../../protocol/ledger/secrecy/tests.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
+import { type Hash, hashOf, type NodeId, type Submission } from "../../protocol/model/index.ts";
+import type { LockedBundle } from "../../protocol/model/messages/manifest.ts";
+import { resultKeyOf } from "../../protocol/model/sealed-verdict.ts";
 import {
   channelKeyOf,
   keyIndexOf,
@@ -13,7 +13,7 @@ import {
   sharedSecret,
   sourceKeyOf,
   testsKeyOf,
-} from "../model/secrecy.ts";
+} from "../../protocol/model/secrecy.ts";
 import { fastSharedPoint } from "../node/identity/index.ts";
 import type { ProblemKeys } from "../node/packing/index.ts";
 

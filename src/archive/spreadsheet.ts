@@ -3,9 +3,9 @@
  * `1-2` or `=A1` stays text, and a number is a number in every locale.
  */
 import { buffer } from "node:stream/consumers";
-import { csvFile, escapeHtml, fileNameOf } from "../contest/export/index.ts";
-import type { Sheet } from "../contest/grades/index.ts";
-import { zipFiles } from "../packages/archive/index.ts";
+import { csvFile, escapeHtml, fileNameOf } from "../../protocol/contest/export/index.ts";
+import type { Sheet } from "../classroom/rules/grades/index.ts";
+import { zipFiles } from "../../problems/packages/archive/index.ts";
 
 const SCHEMAS = "http://schemas.openxmlformats.org";
 const MAIN = `xmlns="${SCHEMAS}/spreadsheetml/2006/main"`;

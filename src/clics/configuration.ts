@@ -2,11 +2,11 @@
  * The configuration endpoints, from the manifest and the roster: contest, judgement types, languages, problems, groups
  * and teams.
  */
-import { elapsedMs } from "../contest/index.ts";
-import { fileNameOf } from "../contest/export/index.ts";
-import { UNKNOWN_START } from "../ledger/planned.ts";
-import { type Verdict, VERDICTS } from "../model/index.ts";
-import { LANGUAGE_TABLE } from "../model/language-table.ts";
+import { elapsedMs } from "../../protocol/contest/index.ts";
+import { fileNameOf } from "../../protocol/contest/export/index.ts";
+import { UNKNOWN_START } from "../../protocol/ledger/planned.ts";
+import { type Verdict, VERDICTS } from "../../protocol/model/index.ts";
+import { LANGUAGE_TABLE } from "../../protocol/model/language-table.ts";
 import { type ApiObject, type ContestView, freezeOf, showsProblems } from "./view.ts";
 import { durationOf, hashIdOf, idOf, minutesOf, pointsOf, timeOf } from "./values.ts";
 import { RANKED } from "./teams.ts";

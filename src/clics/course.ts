@@ -1,7 +1,7 @@
 /** The live endpoints: state, submissions, judgements, runs and clarifications. */
-import { cellOf, elapsedMs, endOf, ownElapsedMs, withOvertime } from "../contest/index.ts";
-import type { Hash, Instant } from "../model/index.ts";
-import { judged, type LedgerSubmission, type LedgerVerdict } from "../ledger/submission.ts";
+import { cellOf, elapsedMs, endOf, ownElapsedMs, withOvertime } from "../../protocol/contest/index.ts";
+import type { Hash, Instant } from "../../protocol/model/index.ts";
+import { judged, type LedgerSubmission, type LedgerVerdict } from "../../protocol/ledger/submission.ts";
 import { judgementTypeOf } from "./configuration.ts";
 import { durationOf, hashIdOf, idOf, pointsOf, teamIdOf, timeOf, timeOrNull } from "./values.ts";
 import { type ApiObject, type ContestView, freezeOf, isWithheld, type Knowledge, showsProblems } from "./view.ts";

@@ -6,7 +6,7 @@ import {
   type BoardRow,
   boardOf,
   elapsedMs,
-} from "../contest/index.ts";
+} from "../../protocol/contest/index.ts";
 import { stateOf } from "./course.ts";
 import { durationOf, idOf, minutesOf, pointsOf, teamIdOf, timeOf } from "./values.ts";
 import { type ApiObject, type ContestView, showsProblems } from "./view.ts";

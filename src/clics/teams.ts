@@ -1,6 +1,6 @@
 /** Teams, groups and organizations, from the log and from the patterns of contest.yaml. */
-import { isAmongTeams, type TeamGroup } from "../contest/index.ts";
-import { hashOfText, type NodeId } from "../model/index.ts";
+import { isAmongTeams, type TeamGroup } from "../../protocol/contest/index.ts";
+import { hashOfText, type NodeId } from "../../protocol/model/index.ts";
 import { teamIdOf } from "./values.ts";
 import type { ApiObject, ContestView } from "./view.ts";
 

@@ -1,5 +1,5 @@
 /** The API's value types: identifiers, times and scores. */
-import { hashOf, type Hash, type NodeId } from "../model/index.ts";
+import { hashOf, type Hash, type NodeId } from "../../protocol/model/index.ts";
 
 const ID_CHARACTERS_MAX = 36;
 const MINUTE_MS = 60_000;

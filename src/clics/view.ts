@@ -1,11 +1,11 @@
 /** A view of the contest: for which role, at what time, and in which version of the API. */
-import { type Appearance, endOf, isOver, isOverForAll } from "../contest/index.ts";
-import { hiddenFrom } from "../ledger/administration/orders.ts";
-import type { Freeze } from "../ledger/administration/state.ts";
-import { rankedOf } from "../ledger/clusters/history.ts";
-import type { Ledger } from "../ledger/state.ts";
-import type { LedgerSubmission } from "../ledger/submission.ts";
-import type { Hash, Instant, NodeId, ProblemLimits, ListedGuest, TestResult } from "../model/index.ts";
+import { type Appearance, endOf, isOver, isOverForAll } from "../../protocol/contest/index.ts";
+import { hiddenFrom } from "../../protocol/ledger/administration/orders.ts";
+import type { Freeze } from "../../protocol/ledger/administration/state.ts";
+import { rankedOf } from "../../protocol/ledger/clusters/history.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
+import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
+import type { Hash, Instant, NodeId, ProblemLimits, ListedGuest, TestResult } from "../../protocol/model/index.ts";
 import type { ApiVersion } from "./versions/index.ts";
 
 export { API_VERSIONS, type ApiVersion } from "./versions/index.ts";

@@ -1,1 +1,1 @@
-export * from "../compat/contest-api.ts";
+export * from "../../compat/contest-api.ts";

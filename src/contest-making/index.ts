@@ -1,1 +1,1 @@
-export * from "../compat/contest-making.ts";
+export * from "../../compat/contest-making.ts";

@@ -1,7 +1,7 @@
 /** A browser's copies of its logged submissions, with their vouchers, for a host that has lost its log. */
 import type { HeldCopy } from "../../sessions/index.ts";
 import type { GuestMemory } from "./memory.ts";
-import { COPIES_MAX } from "../model/messages/guests.ts";
+import { COPIES_MAX } from "../../protocol/model/messages/guests.ts";
 
 const NAME = "dikast/guest-copies";
 /** For all contests together. Most of a browser's storage must stay free for drafts and waiting submissions. */

@@ -3,7 +3,7 @@
  * the courier enters each host with a key of its own and learns nothing about the results.
  */
 import type { GuestHost } from "../api/operations/guests.ts";
-import { fromBase64 } from "../model/base64.ts";
+import { fromBase64 } from "../../protocol/model/base64.ts";
 import { allCopies, Copies } from "./copies.ts";
 import { DRAFTS } from "./drafts.ts";
 import { returnSources } from "./giving-back.ts";

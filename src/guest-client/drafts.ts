@@ -2,8 +2,8 @@
  * One guest's drafts in one contest. The browser stores them as the host does, encrypted and signed, so they are
  * unreadable once the key has left the browser, and can still be delivered.
  */
-import { toBase64 } from "../model/base64.ts";
-import { toHex } from "../model/bytes.ts";
+import { toBase64 } from "../../protocol/model/base64.ts";
+import { toHex } from "../../protocol/model/bytes.ts";
 import {
   type Edits,
   editsAfter,
@@ -11,11 +11,11 @@ import {
   guestDraft,
   includesEdits,
   parseDraft,
-} from "../model/guest-draft.ts";
-import type { ContestId } from "../model/ids.ts";
-import { contestOfKey } from "../model/page-storage.ts";
-import { decryptDeterministic, deriveKey, encryptDeterministic } from "../model/secrecy.ts";
-import { encodeMessage, signMessage } from "../model/signing.ts";
+} from "../../protocol/model/guest-draft.ts";
+import type { ContestId } from "../../protocol/model/ids.ts";
+import { contestOfKey } from "../../protocol/model/page-storage.ts";
+import { decryptDeterministic, deriveKey, encryptDeterministic } from "../../protocol/model/secrecy.ts";
+import { encodeMessage, signMessage } from "../../protocol/model/signing.ts";
 import { type GuestKey, keyIn, secretBytes } from "./key.ts";
 import { type GuestMemory, nameIn } from "./memory.ts";
 import { countersigned } from "./messages.ts";

@@ -2,11 +2,11 @@
 import { computed, type ReadonlySignal, signal } from "@preact/signals-core";
 import type { GuestHost, OwnGrade } from "../api/operations/guests.ts";
 import type { LoginRefusal, PageEvent } from "../api/operations/index.ts";
-import { encodePrintRequest, packed, unpacked } from "../contest/index.ts";
-import { fromHex } from "../model/bytes.ts";
-import type { Hash, NodeId } from "../model/ids.ts";
-import { openPayload } from "../model/sealed-box.ts";
-import { encodeMessage } from "../model/signing.ts";
+import { encodePrintRequest, packed, unpacked } from "../../protocol/contest/index.ts";
+import { fromHex } from "../../protocol/model/bytes.ts";
+import type { Hash, NodeId } from "../../protocol/model/ids.ts";
+import { openPayload } from "../../protocol/model/sealed-box.ts";
+import { encodeMessage } from "../../protocol/model/signing.ts";
 import type { GuestClarifications, SubmissionView } from "../../sessions/index.ts";
 import {
   isUnreachable,
@@ -19,7 +19,7 @@ import {
   UNREACHABLE,
 } from "./transport.ts";
 import { takeKeyFromAddress } from "./address.ts";
-import { fromBase64 } from "../model/base64.ts";
+import { fromBase64 } from "../../protocol/model/base64.ts";
 import type { Checked } from "./log-checker.ts";
 import type { HostConnection } from "./host.ts";
 import { type HostStatus, Hosts } from "./hosts.ts";
@@ -31,7 +31,7 @@ import { withReports } from "./reports.ts";
 import { type GuestStorage, GuestStore } from "./store.ts";
 import { CheckedVerdicts } from "./verdicts.ts";
 import { openedFiles, openedView, type SecretContext, withOwnVerdicts } from "./secrets.ts";
-import { isSecretLevel } from "../model/secrecy.ts";
+import { isSecretLevel } from "../../protocol/model/secrecy.ts";
 import { unlockKey } from "./login.ts";
 import { Drafts } from "./drafts.ts";
 import type { Login } from "./memory.ts";

@@ -1,14 +1,14 @@
 /** A guest's session with one host. */
 import type { GuestOperations, GuestReplyOf, GuestRequestOf } from "../api/operations/guests.ts";
 import type { LoginRefusal, PageEvent } from "../api/operations/index.ts";
-import { type ContestId, type NodeId, parseHash } from "../model/ids.ts";
-import { sealPayload } from "../model/sealed-box.ts";
-import { authority, AUTHORITY_BYTES_MAX, Seats } from "../model/messages/authority.ts";
-import { decode } from "../model/codec.ts";
-import { type Manifest, openManifest } from "../model/messages/manifest.ts";
-import { decodeMessage, encodeMessage, nobleVerifier, type SignedMessage } from "../model/signing.ts";
+import { type ContestId, type NodeId, parseHash } from "../../protocol/model/ids.ts";
+import { sealPayload } from "../../protocol/model/sealed-box.ts";
+import { authority, AUTHORITY_BYTES_MAX, Seats } from "../../protocol/model/messages/authority.ts";
+import { decode } from "../../protocol/model/codec.ts";
+import { type Manifest, openManifest } from "../../protocol/model/messages/manifest.ts";
+import { decodeMessage, encodeMessage, nobleVerifier, type SignedMessage } from "../../protocol/model/signing.ts";
 import { answerIn, UNREACHABLE, linesOf, NodeError, reading } from "./transport.ts";
-import { fromBase64, toBase64 } from "../model/base64.ts";
+import { fromBase64, toBase64 } from "../../protocol/model/base64.ts";
 import { type GuestKey, secretBytes } from "./key.ts";
 import { entryTo } from "./messages.ts";
 

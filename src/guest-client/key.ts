@@ -1,8 +1,8 @@
 /** A guest's key is generated and stored in the browser. Anyone who has it can act as that guest. */
-import { sealedBox, type SealingBox } from "../model/sealed-box.ts";
-import { nobleSigner, type Signer } from "../model/signing.ts";
+import { sealedBox, type SealingBox } from "../../protocol/model/sealed-box.ts";
+import { nobleSigner, type Signer } from "../../protocol/model/signing.ts";
 import { NodeError } from "./transport.ts";
-import { fromHex } from "../model/bytes.ts";
+import { fromHex } from "../../protocol/model/bytes.ts";
 
 export interface GuestKey {
   /** The secret key in hex. After a reset, a dot and the login key follow. */

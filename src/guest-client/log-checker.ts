@@ -5,17 +5,17 @@
  */
 import Mutex from "p-mutex";
 import type { GuestReplyOf } from "../api/operations/guests.ts";
-import { auditCommitted, beginLogAudit, type LogAudit } from "../ledger/audit.ts";
-import { judgesOf } from "../ledger/clusters/history.ts";
-import { parseBlocks } from "../ledger/linked-block.ts";
-import { decode } from "../model/codec.ts";
-import type { Hash, NodeId, Statement } from "../model/index.ts";
-import { type Committed, committed, LOG_RANGE_BYTES_MAX } from "../model/messages/log.ts";
-import { MEMBER_LIST_BYTES_MAX, memberListCertificate } from "../model/messages/member-list.ts";
-import { nobleVerifier, type Verifier } from "../model/signing.ts";
-import { fromBase64 } from "../model/base64.ts";
+import { auditCommitted, beginLogAudit, type LogAudit } from "../../protocol/ledger/audit.ts";
+import { judgesOf } from "../../protocol/ledger/clusters/history.ts";
+import { parseBlocks } from "../../protocol/ledger/linked-block.ts";
+import { decode } from "../../protocol/model/codec.ts";
+import type { Hash, NodeId, Statement } from "../../protocol/model/index.ts";
+import { type Committed, committed, LOG_RANGE_BYTES_MAX } from "../../protocol/model/messages/log.ts";
+import { MEMBER_LIST_BYTES_MAX, memberListCertificate } from "../../protocol/model/messages/member-list.ts";
+import { nobleVerifier, type Verifier } from "../../protocol/model/signing.ts";
+import { fromBase64 } from "../../protocol/model/base64.ts";
 import { type Contest, seatsOf } from "./host.ts";
-import { certificatesIn } from "../model/messages/confirmation.ts";
+import { certificatesIn } from "../../protocol/model/messages/confirmation.ts";
 
 export interface Checked {
   /** The number of cluster members that signed the result. */

@@ -1,10 +1,16 @@
 /** Trades a username and a password for the team's keys. The password is sealed for the organizers, not the host. */
-import { toHex } from "../model/bytes.ts";
-import { decode, encode } from "../model/codec.ts";
-import { asGeneratedPassword, LOGIN_BYTES_MAX, loginRequest, teamSecrets, vaultKeysOf } from "../model/login.ts";
-import { decryptDeterministic } from "../model/secrecy.ts";
+import { toHex } from "../../protocol/model/bytes.ts";
+import { decode, encode } from "../../protocol/model/codec.ts";
+import {
+  asGeneratedPassword,
+  LOGIN_BYTES_MAX,
+  loginRequest,
+  teamSecrets,
+  vaultKeysOf,
+} from "../../protocol/model/login.ts";
+import { decryptDeterministic } from "../../protocol/model/secrecy.ts";
 import { NodeError } from "./transport.ts";
-import { fromBase64, toBase64 } from "../model/base64.ts";
+import { fromBase64, toBase64 } from "../../protocol/model/base64.ts";
 import type { HostConnection } from "./host.ts";
 import { type GuestKey, knownKey, secretBytes } from "./key.ts";
 

@@ -3,10 +3,10 @@
  * messages, so that one contest never disturbs another.
  */
 import type { SubmissionView } from "../../sessions/index.ts";
-import type { Hash, NodeId } from "../model/ids.ts";
-import { asGeneratedPassword, usernameKey } from "../model/login.ts";
+import type { Hash, NodeId } from "../../protocol/model/ids.ts";
+import { asGeneratedPassword, usernameKey } from "../../protocol/model/login.ts";
 import { keyIn, secretBytes } from "./key.ts";
-import { toHex } from "../model/bytes.ts";
+import { toHex } from "../../protocol/model/bytes.ts";
 
 /** The part of a browser's `Storage` that the client uses. */
 export interface GuestStorage {

@@ -1,22 +1,22 @@
 /** Builds and signs a guest's messages (`src/model/messages`). */
-import { encode, type Shape } from "../model/codec.ts";
-import type { ContestId, Hash, NodeId } from "../model/ids.ts";
-import { parseHash } from "../model/ids.ts";
-import type { Language } from "../model/language.ts";
-import { DISPUTE_KIND, dispute } from "../model/messages/disputes.ts";
-import { FILENAME, type Submission, SUBMISSION_KIND, submission } from "../model/messages/evaluation.ts";
-import { GUEST_ENTRY_KIND, guestEntry } from "../model/messages/guests.ts";
-import { start, START_KIND } from "../model/messages/jury.ts";
-import type { Manifest } from "../model/messages/manifest.ts";
-import { QUESTION_KIND, question } from "../model/messages/orders.ts";
-import { register } from "../model/messages/registration.ts";
-import { type SignedMessage, signMessage } from "../model/signing.ts";
+import { encode, type Shape } from "../../protocol/model/codec.ts";
+import type { ContestId, Hash, NodeId } from "../../protocol/model/ids.ts";
+import { parseHash } from "../../protocol/model/ids.ts";
+import type { Language } from "../../protocol/model/language.ts";
+import { DISPUTE_KIND, dispute } from "../../protocol/model/messages/disputes.ts";
+import { FILENAME, type Submission, SUBMISSION_KIND, submission } from "../../protocol/model/messages/evaluation.ts";
+import { GUEST_ENTRY_KIND, guestEntry } from "../../protocol/model/messages/guests.ts";
+import { start, START_KIND } from "../../protocol/model/messages/jury.ts";
+import type { Manifest } from "../../protocol/model/messages/manifest.ts";
+import { QUESTION_KIND, question } from "../../protocol/model/messages/orders.ts";
+import { register } from "../../protocol/model/messages/registration.ts";
+import { type SignedMessage, signMessage } from "../../protocol/model/signing.ts";
 import type { SubmissionView } from "../../sessions/index.ts";
 import { NodeError } from "./transport.ts";
-import { fromBase64 } from "../model/base64.ts";
+import { fromBase64 } from "../../protocol/model/base64.ts";
 import { type GuestKey, secretBytes } from "./key.ts";
 import { sealedSubmission } from "./secrets.ts";
-import { countersign, type Countersigned } from "../model/messages/countersignature.ts";
+import { countersign, type Countersigned } from "../../protocol/model/messages/countersignature.ts";
 
 const NONCE_BYTES = 16;
 /** Guests do not judge, so they have no judge profile. */

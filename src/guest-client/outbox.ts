@@ -1,12 +1,12 @@
 /** Stores a guest's signed messages until the log has them, and sends them to every host that the guest enters. */
 import type { QuestionView, SubmissionView } from "../../sessions/index.ts";
 import type { PageEvent } from "../api/operations/index.ts";
-import type { Hash, NodeId } from "../model/ids.ts";
-import { submissionIdOf } from "../model/messages/evaluation.ts";
-import { requestIdOf } from "../model/messages/orders.ts";
-import { encodeMessage, type SignedMessage } from "../model/signing.ts";
+import type { Hash, NodeId } from "../../protocol/model/ids.ts";
+import { submissionIdOf } from "../../protocol/model/messages/evaluation.ts";
+import { requestIdOf } from "../../protocol/model/messages/orders.ts";
+import { encodeMessage, type SignedMessage } from "../../protocol/model/signing.ts";
 import { isUnreachable, NodeError, type ReplyOf, type RequestOf } from "./transport.ts";
-import { fromBase64, toBase64 } from "../model/base64.ts";
+import { fromBase64, toBase64 } from "../../protocol/model/base64.ts";
 import type { HostConnection } from "./host.ts";
 import type { Hosts } from "./hosts.ts";
 import {

@@ -2,20 +2,20 @@
  * Verifies one verdict without the log. The evaluators' signatures prove the result, and the sages' checkpoint proves
  * that those evaluators were the right ones and that the verdict was committed.
  */
-import { validateVerdict } from "../ledger/certificates/verdict.ts";
-import { fromBase64 } from "../model/base64.ts";
-import { toHex } from "../model/bytes.ts";
-import { decode } from "../model/codec.ts";
-import type { Hash, NodeId, Statement } from "../model/index.ts";
-import { rootFrom } from "../model/merkle-log.ts";
+import { validateVerdict } from "../../protocol/ledger/certificates/verdict.ts";
+import { fromBase64 } from "../../protocol/model/base64.ts";
+import { toHex } from "../../protocol/model/bytes.ts";
+import { decode } from "../../protocol/model/codec.ts";
+import type { Hash, NodeId, Statement } from "../../protocol/model/index.ts";
+import { rootFrom } from "../../protocol/model/merkle-log.ts";
 import {
   checkpoint,
   CHECKPOINT_BYTES_MAX,
   VERDICT_PROOF_BYTES_MAX,
   verdictLeaf,
   verdictProof,
-} from "../model/messages/checkpoint.ts";
-import { nobleVerifier, verifyMessage } from "../model/signing.ts";
+} from "../../protocol/model/messages/checkpoint.ts";
+import { nobleVerifier, verifyMessage } from "../../protocol/model/signing.ts";
 import { type Contest, seatsOf } from "./host.ts";
 import type { Checked } from "./log-checker.ts";
 

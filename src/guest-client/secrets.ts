@@ -1,16 +1,23 @@
 /** At a secret level the host may be a rival's machine, so the browser encrypts and decrypts for the guest. */
 import type { SubmissionView } from "../../sessions/index.ts";
-import { fromHex } from "../model/bytes.ts";
-import type { ContestId } from "../model/ids.ts";
-import { sourceBytesOf, sourceFilesOf, type Submission } from "../model/messages/evaluation.ts";
-import type { Manifest } from "../model/messages/manifest.ts";
-import { openFinding, resultKeyOf } from "../model/sealed-verdict.ts";
-import { channelKeyOf, openDetail, openProgram, sealProgram, sharedSecret, sourceKeysOf } from "../model/secrecy.ts";
+import { fromHex } from "../../protocol/model/bytes.ts";
+import type { ContestId } from "../../protocol/model/ids.ts";
+import { sourceBytesOf, sourceFilesOf, type Submission } from "../../protocol/model/messages/evaluation.ts";
+import type { Manifest } from "../../protocol/model/messages/manifest.ts";
+import { openFinding, resultKeyOf } from "../../protocol/model/sealed-verdict.ts";
+import {
+  channelKeyOf,
+  openDetail,
+  openProgram,
+  sealProgram,
+  sharedSecret,
+  sourceKeysOf,
+} from "../../protocol/model/secrecy.ts";
 import { NodeError, type ReplyOf } from "./transport.ts";
 import type { GuestKey } from "./key.ts";
-import { type JudgedSubmission, withOverride } from "../contest/index.ts";
-import { openRuling } from "../model/sealed-ruling.ts";
-import { previewOfAnswers } from "../model/answers.ts";
+import { type JudgedSubmission, withOverride } from "../../protocol/contest/index.ts";
+import { openRuling } from "../../protocol/model/sealed-ruling.ts";
+import { previewOfAnswers } from "../../protocol/model/answers.ts";
 
 export interface SecretContext {
   readonly key: GuestKey;

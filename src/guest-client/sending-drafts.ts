@@ -1,6 +1,6 @@
 /** Sends a browser's drafts to the organizer's host. They are signed already, so this needs no key. */
 import type { GuestHost } from "../api/operations/guests.ts";
-import { DRAFT_CHARACTERS_MAX, DRAFTS_AT_ONCE } from "../model/guest-draft.ts";
+import { DRAFT_CHARACTERS_MAX, DRAFTS_AT_ONCE } from "../../protocol/model/guest-draft.ts";
 import { type DraftRecord, recordIn } from "./drafts.ts";
 import { ENTER_MS_MAX, HostConnection } from "./host.ts";
 import type { GuestKey } from "./key.ts";

@@ -1,9 +1,9 @@
 /** Hands a browser on to the next person. It needs no host, and keeps whatever has not been delivered. */
-import { fromBase64, toBase64 } from "../model/base64.ts";
-import type { ContestId } from "../model/ids.ts";
-import { vaultKeysOf } from "../model/login.ts";
-import { contestOfKey } from "../model/page-storage.ts";
-import { decryptDeterministic, encryptDeterministic } from "../model/secrecy.ts";
+import { fromBase64, toBase64 } from "../../protocol/model/base64.ts";
+import type { ContestId } from "../../protocol/model/ids.ts";
+import { vaultKeysOf } from "../../protocol/model/login.ts";
+import { contestOfKey } from "../../protocol/model/page-storage.ts";
+import { decryptDeterministic, encryptDeterministic } from "../../protocol/model/secrecy.ts";
 import { DRAFTS, migrateDrafts, recordIn } from "./drafts.ts";
 import { type GuestKey, keyIn } from "./key.ts";
 import { type GuestMemory, LATEST_KEY, type Login, nameIn, passwordKey } from "./memory.ts";

@@ -1,7 +1,7 @@
 /** A guest's storage for one contest: the key, the hosts, the unlogged messages and copies of logged ones. */
 import { signal } from "@preact/signals-core";
 import type { GuestHost } from "../api/operations/guests.ts";
-import type { Hash } from "../model/ids.ts";
+import type { Hash } from "../../protocol/model/ids.ts";
 import { Copies } from "./copies.ts";
 import { type GuestKey, keyIn, newKey } from "./key.ts";
 import { type Field, GuestMemory, type GuestStorage, LATEST_KEY, nameIn, type Unlogged } from "./memory.ts";

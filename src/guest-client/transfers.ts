@@ -2,9 +2,9 @@
  * A browser remembers every transfer of a seat that it has seen. A former holder that hosts guests could otherwise
  * leave out the one that ended its authority, and vouch for verdicts of its own making.
  */
-import { fromBase64, toBase64 } from "../model/base64.ts";
-import { AUTHORITIES_MAX } from "../model/messages/authority.ts";
-import { decodeMessage, encodeMessage } from "../model/signing.ts";
+import { fromBase64, toBase64 } from "../../protocol/model/base64.ts";
+import { AUTHORITIES_MAX } from "../../protocol/model/messages/authority.ts";
+import { decodeMessage, encodeMessage } from "../../protocol/model/signing.ts";
 import { type Contest, seatsOf } from "./host.ts";
 import { type GuestMemory, nameIn } from "./memory.ts";
 

@@ -1,6 +1,6 @@
 /** The interface for requests and events, and the parsing of HTTP replies. Nodes' pages and guests share both. */
 import type { Operations, PageEvent } from "../api/operations/index.ts";
-import type { ErrorDetails } from "../model/error-details.ts";
+import type { ErrorDetails } from "../../protocol/model/error-details.ts";
 
 export type Name = keyof Operations;
 export type RequestOf<N extends Name> = Operations[N]["request"];

@@ -2,12 +2,12 @@
 import Mutex from "p-mutex";
 import { signal } from "@preact/signals-core";
 import type { SubmissionView } from "../../sessions/index.ts";
-import type { Hash, NodeId, Statement } from "../model/index.ts";
+import type { Hash, NodeId, Statement } from "../../protocol/model/index.ts";
 import type { Checked, LogChecker } from "./log-checker.ts";
 import type { Hosts } from "./hosts.ts";
 import type { Proven } from "./proof-checker.ts";
-import { toHex } from "../model/bytes.ts";
-import { supports } from "../model/protocol-versions.ts";
+import { toHex } from "../../protocol/model/bytes.ts";
+import { supports } from "../../protocol/model/protocol-versions.ts";
 
 /** Many guests get verdicts at once, so each waits a random time before asking. */
 const WITHIN_MS = 3_000;

@@ -5,10 +5,10 @@
 import path from "node:path";
 import { Devices } from "../api/classes/index.ts";
 import { ApiError } from "../api/client/index.ts";
-import { ROSTER_FILE } from "../contest/roster/index.ts";
-import { isFile, isFolder, writeAtomic } from "../files/index.ts";
-import { keepCopy } from "../files/replaced/index.ts";
-import { readRegistry } from "../node/classes/index.ts";
+import { ROSTER_FILE } from "../classroom/rules/roster/index.ts";
+import { isFile, isFolder, writeAtomic } from "../../system/files/index.ts";
+import { keepCopy } from "../../system/files/replaced/index.ts";
+import { readRegistry } from "../classroom/store/index.ts";
 import type { KnownContest } from "../node/config/index.ts";
 import type { RunningNode } from "../node/runtime/index.ts";
 import type { Opener } from "./opener.ts";

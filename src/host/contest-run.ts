@@ -5,7 +5,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { Sandbox } from "../../sandbox/index.ts";
 import { Activity, type NodeService, type TeamLogin } from "../api/service/index.ts";
 import { type ApiServer, serveApi } from "../servers/socket/index.ts";
-import type { Signer } from "../model/index.ts";
+import type { Signer } from "../../protocol/model/index.ts";
 import {
   markForGuests,
   markLeft,

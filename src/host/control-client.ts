@@ -5,7 +5,7 @@ import { ANSWER_BYTES_MAX, errorBody, otherRelease, receiveLines } from "../api/
 import type { HOME_OPERATIONS } from "../api/operations/home.ts";
 import type { TypesOf } from "../api/operations/operation.ts";
 import type { PROCESS_OPERATIONS, RunProgress } from "../api/operations/process.ts";
-import { socketIn } from "../platform/index.ts";
+import { socketIn } from "../../system/platform/index.ts";
 import type { CLASS_OPERATIONS } from "../api/operations/classes.ts";
 
 type Offered = TypesOf<

@@ -2,8 +2,8 @@
 import { createHash, randomBytes } from "node:crypto";
 import { ApiError } from "../api/client/index.ts";
 import type { NodeService } from "../api/service/index.ts";
-import type { NodeId } from "../model/index.ts";
-import { publicIdOf } from "../model/secrecy.ts";
+import type { NodeId } from "../../protocol/model/index.ts";
+import { publicIdOf } from "../../protocol/model/secrecy.ts";
 import { formatInvite, parseInvite, SettingsError } from "../node/config/index.ts";
 import { createSecretIfMissing, type Enroller, readSecret, requestInvite } from "../node/enrollment/index.ts";
 import { withoutPeer } from "../node/network/index.ts";

@@ -4,7 +4,7 @@ import path from "node:path";
 import { createSecureContext } from "node:tls";
 import { GuestService } from "../api/service/index.ts";
 import type { ServiceOptions } from "../api/service/index.ts";
-import { isJudgeToken } from "../model/secrecy.ts";
+import { isJudgeToken } from "../../protocol/model/secrecy.ts";
 import { contestsIn, GUESTS_PORT, type GuestsAddress, rootOf, type Settings } from "../node/config/index.ts";
 import { DOWNLOADS_FOLDER, Guests, type GuestServers, loadGuests, type SavedGuests } from "../servers/guests/index.ts";
 import type { PageBackend } from "../servers/page/index.ts";

@@ -3,7 +3,7 @@ import { ApiError } from "../api/client/index.ts";
 import { HOME_OPERATIONS } from "../api/operations/home.ts";
 import type { PageEvent } from "../api/operations/index.ts";
 import { implement, route, type Routes } from "../api/operations/router.ts";
-import { HOME_PATH } from "../model/contest-path.ts";
+import { HOME_PATH } from "../../protocol/model/contest-path.ts";
 import { type KnownContest, markLeft } from "../node/config/index.ts";
 import { FirstPage, type FirstPageOptions, type PageFile } from "../servers/page/index.ts";
 import { BACKUP_HANDLERS, backupNamed } from "./backup/operations.ts";
@@ -13,7 +13,7 @@ import { deleteContest, lossesOf } from "./removal.ts";
 import { historyIn } from "./summary.ts";
 import { TAKEOVER_HANDLERS } from "./takeover/operations.ts";
 import { version } from "./version.ts";
-import { CLASS_ROUTES } from "./classes/operations.ts";
+import { CLASS_ROUTES } from "../classroom/operations/operations.ts";
 import { backToDraft } from "./back-to-draft.ts";
 
 const OWN_ROUTES: Routes<{ readonly host: PageHost }> = implement(HOME_OPERATIONS, {

@@ -3,7 +3,7 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import { mkdir, rm, rmdir } from "node:fs/promises";
 import path from "node:path";
 import process from "node:process";
-import { InvariantError } from "../model/index.ts";
+import { InvariantError } from "../../protocol/model/index.ts";
 import { hasLeft, isFinished, type Settings } from "../node/config/index.ts";
 import { type Lock, LockError, lockDirectory } from "../node/store/index.ts";
 import type { GuestServers } from "../servers/guests/index.ts";

@@ -1,8 +1,8 @@
 /** Reads the roster that a sage keeps in its data directory, whether or not the sage is running. */
 import { readFile } from "node:fs/promises";
 import path from "node:path";
-import { ifMissing } from "../files/index.ts";
-import { ROSTER_FILE } from "../contest/roster/index.ts";
+import { ifMissing } from "../../system/files/index.ts";
+import { ROSTER_FILE } from "../classroom/rules/roster/index.ts";
 import { contestsIn } from "../node/config/index.ts";
 
 /** The text of roster.csv, or undefined if the contest has no roster. */

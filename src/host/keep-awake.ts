@@ -2,7 +2,7 @@
 import process from "node:process";
 import type { Status } from "../../sessions/index.ts";
 import type { Log, RunningNode } from "../node/runtime/index.ts";
-import { preventSleep } from "../platform/index.ts";
+import { preventSleep } from "../../system/platform/index.ts";
 
 const POLL_INTERVAL_MS = 30_000;
 

@@ -1,6 +1,6 @@
 /** Contests on the local network: a sage advertises its contest, and the start page discovers it. */
 import process from "node:process";
-import { protocolOf } from "../model/index.ts";
+import { protocolOf } from "../../protocol/model/index.ts";
 import type { Settings } from "../node/config/index.ts";
 import type { MdnsResponder } from "../node/nearby/index.ts";
 import type { Log, RunningNode } from "../node/runtime/index.ts";

@@ -1,5 +1,5 @@
 /** Opens a data directory's stored contests when the process starts, or when a page or a guest asks for one. */
-import { contestPath } from "../model/contest-path.ts";
+import { contestPath } from "../../protocol/model/contest-path.ts";
 import {
   contestsIn,
   hasLeft,

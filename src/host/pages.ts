@@ -1,5 +1,5 @@
 /** The owner's one address: the home page, and a page for each contest below it. */
-import { contestPath, HOME_PATH } from "../model/contest-path.ts";
+import { contestPath, HOME_PATH } from "../../protocol/model/contest-path.ts";
 import { isFinished, membershipIn } from "../node/config/index.ts";
 import { loadAccess, type PageBackend, type PageServer, type Site } from "../servers/page/index.ts";
 import { ContestPage } from "./contest-page.ts";

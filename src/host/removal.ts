@@ -2,9 +2,9 @@
 import { readdir, rm } from "node:fs/promises";
 import path from "node:path";
 import type { ContestLosses } from "../api/operations/home.ts";
-import { ROSTER_FILE } from "../contest/roster/index.ts";
-import { exists, ifMissing } from "../files/index.ts";
-import { forgottenRecord } from "../model/forgotten.ts";
+import { ROSTER_FILE } from "../classroom/rules/roster/index.ts";
+import { exists, ifMissing } from "../../system/files/index.ts";
+import { forgottenRecord } from "../../protocol/model/forgotten.ts";
 import { deletedIn, isFinished, type KnownContest, markLeft, noteDeleted, rootOf } from "../node/config/index.ts";
 import { lockSoon, section, type Store } from "../node/store/index.ts";
 import { historyIn } from "./summary.ts";

@@ -5,8 +5,8 @@ import type { Socket } from "node:net";
 import { availableParallelism } from "node:os";
 import path from "node:path";
 import type { ResourceUse } from "../api/views/index.ts";
-import { ifUnreadable } from "../files/index.ts";
-import { type ProcessTree, processTree } from "../platform/index.ts";
+import { ifUnreadable } from "../../system/files/index.ts";
+import { type ProcessTree, processTree } from "../../system/platform/index.ts";
 
 /** Rates compare with an earlier reading, so that no one has to wait for a second one. */
 const READ_EVERY_MS = 20_000;

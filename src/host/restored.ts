@@ -4,7 +4,7 @@
  */
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { writeAtomic } from "../files/index.ts";
+import { writeAtomic } from "../../system/files/index.ts";
 
 export const READ_ONLY_FILE = "read-only";
 /** In the data directory. The page restores generations here, each as a data directory of its own. */

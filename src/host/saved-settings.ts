@@ -2,7 +2,7 @@
 import path from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import * as v from "valibot";
-import { stateFile } from "../files/index.ts";
+import { stateFile } from "../../system/files/index.ts";
 import { dashed, GUESTS_PORT, hasAutomaticSlots, SETTINGS, type Settings } from "../node/config/index.ts";
 
 const FILE = stateFile("resume.json", v.record(v.string(), v.unknown()));

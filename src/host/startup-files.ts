@@ -3,7 +3,7 @@
  */
 import { mkdir, readdir, rm, rmdir } from "node:fs/promises";
 import path from "node:path";
-import { ifMissing } from "../files/index.ts";
+import { ifMissing } from "../../system/files/index.ts";
 
 /** The node's files. Anything else in a data directory belongs to the user. */
 const OURS =

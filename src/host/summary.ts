@@ -4,11 +4,11 @@ import Mutex from "p-mutex";
 import * as v from "valibot";
 import { gradesAt, gradesRevision } from "../api/classes/index.ts";
 import type { NodeService } from "../api/service/index.ts";
-import { endOf, type PastSubmission, pastSubmissionOf, withOvertime } from "../contest/index.ts";
-import { stateFile, type StateFile } from "../files/index.ts";
+import { endOf, type PastSubmission, pastSubmissionOf, withOvertime } from "../../protocol/contest/index.ts";
+import { stateFile, type StateFile } from "../../system/files/index.ts";
 import { type Schedule, SCHEDULE_FILE } from "../node/config/index.ts";
 import type { RunningNode } from "../node/runtime/index.ts";
-import { GRADES_FILE } from "../node/classes/index.ts";
+import { GRADES_FILE } from "../classroom/store/index.ts";
 
 const pastSubmission = v.custom<PastSubmission>((value) => v.is(v.object({ problem: v.string() }), value));
 const HISTORY_FILE = stateFile("history.json", v.array(pastSubmission), { hasSpare: false });

@@ -9,9 +9,9 @@ import { hostsOf } from "../../sessions/index.ts";
 import { ApiError } from "../api/client/index.ts";
 import { askMachine, type ServiceNode, type TeamClient, type TeamLogin } from "../api/service/index.ts";
 import type { Guest } from "../guest-client/index.ts";
-import { stateFile } from "../files/index.ts";
-import type { NodeId } from "../model/index.ts";
-import { proveTeamNode, type TeamProof } from "../model/messages/mandates.ts";
+import { stateFile } from "../../system/files/index.ts";
+import type { NodeId } from "../../protocol/model/index.ts";
+import { proveTeamNode, type TeamProof } from "../../protocol/model/messages/mandates.ts";
 import type { OwnHost } from "./own-host.ts";
 import { version } from "./version.ts";
 

@@ -1,6 +1,6 @@
 /** Starts the server for other tools, if the node's owner has enabled it. */
 import type { NodeService } from "../api/service/index.ts";
-import { contestPath } from "../model/contest-path.ts";
+import { contestPath } from "../../protocol/model/contest-path.ts";
 import { isFinished, type ToolsAddress } from "../node/config/index.ts";
 import type { Logger, RunningNode } from "../node/runtime/index.ts";
 import { NodeBackend, serveTools, TokenBook, type ToolsServer } from "../servers/integrations/index.ts";

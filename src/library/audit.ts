@@ -1,8 +1,8 @@
 /** The audit of an archive, with a result that hides the ledger. */
 import { createReadStream } from "node:fs";
 import { auditArchive, auditDirectory } from "../archive/index.ts";
-import type { Board } from "../contest/index.ts";
-import { parseHash } from "../model/index.ts";
+import type { Board } from "../../protocol/contest/index.ts";
+import { parseHash } from "../../protocol/model/index.ts";
 import { fastVerifier } from "../node/identity/index.ts";
 
 export type AuditReport =

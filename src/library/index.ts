@@ -17,9 +17,9 @@ export type {
   OwnScheduler as StudyScheduler,
 } from "../../sim/laboratory/index.ts";
 export { type ApiClient, ApiError } from "../api/client/index.ts";
-export type { Board } from "../contest/index.ts";
-export type { JudgeResult, Language, Problem, Verdict } from "../model/index.ts";
-export { PackageError, type ProblemPackage, readPackage } from "../packages/index.ts";
+export type { Board } from "../../protocol/contest/index.ts";
+export type { JudgeResult, Language, Problem, Verdict } from "../../protocol/model/index.ts";
+export { PackageError, type ProblemPackage, readPackage } from "../../problems/packages/index.ts";
 export { audit, type AuditReport } from "./audit.ts";
 export { connectApi } from "./connect.ts";
 export { simulate, type SimulationReport } from "./simulate.ts";

@@ -1,6 +1,6 @@
 /** For each rule of the check: how the page can fix it, or what the organizer has to do. */
 import type { Fix } from "../api/operations/types.ts";
-import type { Finding } from "../packages/check/index.ts";
+import type { Finding } from "../../problems/packages/check/index.ts";
 
 const BUTTON: Fix = { type: "button" };
 const TEXT: Fix = { type: "text" };

@@ -2,10 +2,10 @@
 import { constants } from "node:fs";
 import { cp, mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { ROSTER_FILE } from "../contest/roster/index.ts";
-import { ifMissing, writeAtomic } from "../files/index.ts";
-import { CONTEST_KEYS } from "../packages/contest-yaml/index.ts";
-import { readContest, readContestFile } from "../packages/index.ts";
+import { ROSTER_FILE } from "../classroom/rules/roster/index.ts";
+import { ifMissing, writeAtomic } from "../../system/files/index.ts";
+import { CONTEST_KEYS } from "../../problems/packages/contest-yaml/index.ts";
+import { readContest, readContestFile } from "../../problems/packages/index.ts";
 import { withProblems } from "./problem-list.ts";
 import { withValue, writtenIn } from "./yaml-edit.ts";
 

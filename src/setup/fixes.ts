@@ -3,10 +3,10 @@ import { randomUUID } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdir, readFile, stat, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { move as movePath, writeAtomic } from "../files/index.ts";
-import { keepOriginal } from "../files/replaced/index.ts";
-import { testsOf } from "../model/problem.ts";
-import { toUtf8 } from "../model/text.ts";
+import { move as movePath, writeAtomic } from "../../system/files/index.ts";
+import { keepOriginal } from "../../system/files/replaced/index.ts";
+import { testsOf } from "../../protocol/model/problem.ts";
+import { toUtf8 } from "../../protocol/model/text.ts";
 import {
   IMAGE,
   type Move,
@@ -16,13 +16,13 @@ import {
   straySolutions,
   strayStatement,
   validatePath,
-} from "../packages/index.ts";
+} from "../../problems/packages/index.ts";
 import { LICENSES } from "./advice.ts";
 import { cannotFix } from "./errors.ts";
-import { USUAL_TOLERANCE } from "../model/tolerance.ts";
+import { USUAL_TOLERANCE } from "../../protocol/model/tolerance.ts";
 import { setTolerance, addCheckerFlag } from "./package-edits.ts";
 import { editedYaml, withValue } from "./yaml-edit.ts";
-import { promptsInAnswers } from "../packages/check/index.ts";
+import { promptsInAnswers } from "../../problems/packages/check/index.ts";
 
 export interface FixInput {
   /** What was chosen or typed. */

@@ -1,17 +1,17 @@
 /** Creates contest folders, and remembers those that were opened in this data directory. */
 import { mkdir, readdir, realpath, rm, stat } from "node:fs/promises";
 import path from "node:path";
-import { exists, ifMissing, isFile, writeAtomic } from "../files/index.ts";
-import { CONTEST_KEYS } from "../packages/contest-yaml/index.ts";
-import { readContestFile } from "../packages/index.ts";
-import { shortName } from "../packages/import/index.ts";
-import { contestYaml, presetLines } from "../packages/template/index.ts";
+import { exists, ifMissing, isFile, writeAtomic } from "../../system/files/index.ts";
+import { CONTEST_KEYS } from "../../problems/packages/contest-yaml/index.ts";
+import { readContestFile } from "../../problems/packages/index.ts";
+import { shortName } from "../../problems/packages/import/index.ts";
+import { contestYaml, presetLines } from "../../problems/packages/template/index.ts";
 import { copyContest, type CopyOptions } from "./copy.ts";
 import { SetupError } from "./errors.ts";
 import { withValue, writtenIn } from "./yaml-edit.ts";
 import { DRAFTS_FILE } from "./drafts/index.ts";
 import { classOfFolder } from "../api/classes/index.ts";
-import { type Preset, presetOf } from "../contest/settings/index.ts";
+import { type Preset, presetOf } from "../../protocol/contest/settings/index.ts";
 import { settingsIn } from "./settings.ts";
 
 const MADE_FOLDER = "made";

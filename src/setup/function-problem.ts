@@ -1,9 +1,9 @@
 /** Checks the signature and the tests of a function problem in the editor. */
-import type { FunctionTask } from "../model/functions/grader-contract.ts";
-import { NotationError, orMistake } from "../model/functions/signature.ts";
-import { mistakeInArguments, mistakeInResult } from "../model/functions/test-mistakes.ts";
-import { functionTaskOf } from "../packages/functions/index.ts";
-import type { ProblemPackage } from "../packages/index.ts";
+import type { FunctionTask } from "../../protocol/model/functions/grader-contract.ts";
+import { NotationError, orMistake } from "../../protocol/model/functions/signature.ts";
+import { mistakeInArguments, mistakeInResult } from "../../protocol/model/functions/test-mistakes.ts";
+import { functionTaskOf } from "../../problems/packages/functions/index.ts";
+import type { ProblemPackage } from "../../problems/packages/index.ts";
 import { SetupError } from "./errors.ts";
 
 /** Undefined for a problem without a function. `old` may limit the languages. @throws SetupError */

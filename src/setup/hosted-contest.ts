@@ -7,9 +7,9 @@ import { EDITOR_OPERATIONS, type SavedChange } from "../api/operations/editor.ts
 import type { TypesOf } from "../api/operations/operation.ts";
 import { implement, route, type Routes } from "../api/operations/router.ts";
 import type { ProblemBasics, TestChanges } from "../api/operations/setup.ts";
-import { isFolder } from "../files/index.ts";
-import { STATEMENT_ONLY } from "../model/statement-only.ts";
-import { type Contest, type ProblemPackage, readContest } from "../packages/index.ts";
+import { isFolder } from "../../system/files/index.ts";
+import { STATEMENT_ONLY } from "../../protocol/model/statement-only.ts";
+import { type Contest, type ProblemPackage, readContest } from "../../problems/packages/index.ts";
 import type { CopyOptions } from "./copy.ts";
 import { EDITOR_HANDLERS, type EditorTarget, type TestReplacement, UPLOAD_HANDLERS } from "./editor-operations.ts";
 import { SetupError } from "./errors.ts";

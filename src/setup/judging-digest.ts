@@ -2,8 +2,8 @@
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import path from "node:path";
-import type { TestGroup } from "../model/problem.ts";
-import type { ProblemPackage } from "../packages/index.ts";
+import type { TestGroup } from "../../protocol/model/problem.ts";
+import type { ProblemPackage } from "../../problems/packages/index.ts";
 
 export async function judgingDigestOf({ directory, problem }: ProblemPackage): Promise<string> {
   const hash = createHash("sha256").update(

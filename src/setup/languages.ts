@@ -1,6 +1,6 @@
 /** Which languages a contest from this machine can offer, and the language packs that are being built. */
 import type { SetupLanguage } from "../api/operations/types.ts";
-import { EMBEDDED_LANGUAGES, type Language, LANGUAGE_NAMES, LANGUAGES } from "../model/language-table.ts";
+import { EMBEDDED_LANGUAGES, type Language, LANGUAGE_NAMES, LANGUAGES } from "../../protocol/model/language-table.ts";
 import { SetupError } from "./errors.ts";
 import type { LanguageTools } from "./tools.ts";
 

@@ -2,8 +2,8 @@
 import { readdir, readFile, stat } from "node:fs/promises";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { ifUnreadable } from "../files/index.ts";
-import { parseYamlText } from "../yaml/index.ts";
+import { ifUnreadable } from "../../system/files/index.ts";
+import { parseYamlText } from "../../system/yaml/index.ts";
 
 export interface LibraryProblem {
   /** The package's folder. With `unpack` it only identifies the problem, and ends with its id. */

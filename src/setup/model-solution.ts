@@ -2,13 +2,13 @@
 import { isUtf8 } from "node:buffer";
 import type { Sandbox, TestReport } from "../../sandbox/index.ts";
 import type { ModelSolution } from "../api/operations/types.ts";
-import { LANGUAGE_TABLE } from "../model/language-table.ts";
-import { PASS_FAIL_SCORING, type Problem } from "../model/problem.ts";
-import { Generation, shellWords } from "../packages/generate/index.ts";
-import { plainTestData } from "../packages/import/index.ts";
-import { DEFAULT_LIMITS, PackageError } from "../packages/index.ts";
+import { LANGUAGE_TABLE } from "../../protocol/model/language-table.ts";
+import { PASS_FAIL_SCORING, type Problem } from "../../protocol/model/problem.ts";
+import { Generation, shellWords } from "../../problems/packages/generate/index.ts";
+import { plainTestData } from "../../problems/packages/import/index.ts";
+import { DEFAULT_LIMITS, PackageError } from "../../problems/packages/index.ts";
 import { SetupError } from "./errors.ts";
-import type { FunctionTask } from "../model/functions/grader-contract.ts";
+import type { FunctionTask } from "../../protocol/model/functions/grader-contract.ts";
 import { checkTest } from "./function-problem.ts";
 
 /** Generous, because the time limit is usually derived from this solution later. */

@@ -1,11 +1,11 @@
 /** Small changes to a package of any format, made in place. Each returns a function that takes it back. */
 import { readFile, rm } from "node:fs/promises";
 import path from "node:path";
-import { ifMissing, writeAtomic } from "../files/index.ts";
-import { keepOriginal } from "../files/replaced/index.ts";
-import { type TestCase, testsOf } from "../model/problem.ts";
-import { toUtf8 } from "../model/text.ts";
-import { type ProblemPackage, readPackage, scanPackage } from "../packages/index.ts";
+import { ifMissing, writeAtomic } from "../../system/files/index.ts";
+import { keepOriginal } from "../../system/files/replaced/index.ts";
+import { type TestCase, testsOf } from "../../protocol/model/problem.ts";
+import { toUtf8 } from "../../protocol/model/text.ts";
+import { type ProblemPackage, readPackage, scanPackage } from "../../problems/packages/index.ts";
 import { cannotFix } from "./errors.ts";
 import { entryIn, withValue } from "./yaml-edit.ts";
 

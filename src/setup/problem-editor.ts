@@ -9,7 +9,7 @@ import type {
   ProblemPage,
   TestFileReference,
 } from "../api/operations/types.ts";
-import { testsOf } from "../model/problem.ts";
+import { testsOf } from "../../protocol/model/problem.ts";
 import {
   type Contest,
   DEFAULT_LIMITS,
@@ -17,19 +17,19 @@ import {
   readPackage,
   TIME_LIMIT_DEFAULT_MS,
   contestIgnoresPrompts,
-} from "../packages/index.ts";
-import { shownFiles } from "../packages/shown/index.ts";
-import { renderProblem } from "../statements/index.ts";
+} from "../../problems/packages/index.ts";
+import { shownFiles } from "../../problems/packages/shown/index.ts";
+import { renderProblem } from "../../problems/statements/index.ts";
 import { SetupError } from "./errors.ts";
 import { type Answerer, answererOf, callerOf, generatedInput } from "./model-solution.ts";
 import { basicsOf } from "./problem-basics.ts";
 import { formOf, shownText, statementOf } from "./problem-form.ts";
 import type { Uploads } from "./uploads.ts";
 import { NEW_STATEMENT, writeProblem } from "./write-problem.ts";
-import type { FunctionTask } from "../model/functions/grader-contract.ts";
-import type { Language } from "../model/language.ts";
+import type { FunctionTask } from "../../protocol/model/functions/grader-contract.ts";
+import type { Language } from "../../protocol/model/language.ts";
 import { taskOf } from "./function-problem.ts";
-import { formatSignature } from "../model/functions/signature.ts";
+import { formatSignature } from "../../protocol/model/functions/signature.ts";
 
 interface EditorParts {
   readonly uploads: Uploads;

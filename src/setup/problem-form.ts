@@ -1,15 +1,15 @@
 /** Reads a package into the form of the page's problem editor. */
 import { FORM_TESTS_MAX, SOURCE_CHARACTERS_MAX, TYPED_BYTES_MAX } from "../api/operations/editor.ts";
 import type { ProblemForm, StoredTestFile } from "../api/operations/types.ts";
-import { languageOfFile } from "../model/language.ts";
-import { type TestCase, type TestGroup, testsOf } from "../model/problem.ts";
-import { starterLanguageOf } from "../model/starter-code.ts";
-import { toUtf8 } from "../model/text.ts";
-import { GENERATION_RECORD } from "../packages/generate/index.ts";
-import { DEFAULT_LIMITS, type ProblemPackage, scanPackage } from "../packages/index.ts";
+import { languageOfFile } from "../../protocol/model/language.ts";
+import { type TestCase, type TestGroup, testsOf } from "../../protocol/model/problem.ts";
+import { starterLanguageOf } from "../../protocol/model/starter-code.ts";
+import { toUtf8 } from "../../protocol/model/text.ts";
+import { GENERATION_RECORD } from "../../problems/packages/generate/index.ts";
+import { DEFAULT_LIMITS, type ProblemPackage, scanPackage } from "../../problems/packages/index.ts";
 import { SetupError } from "./errors.ts";
-import { RESULT_ORDERS } from "../model/functions/comparison.ts";
-import { formatSignature } from "../model/functions/signature.ts";
+import { RESULT_ORDERS } from "../../protocol/model/functions/comparison.ts";
+import { formatSignature } from "../../protocol/model/functions/signature.ts";
 
 export type Comparison = Pick<ProblemForm, "tolerance" | "isCaseSensitive" | "comparesLines" | "order">;
 

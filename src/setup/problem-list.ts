@@ -1,6 +1,6 @@
 /** Edits the problem list of contest.yaml entry by entry, and keeps everything else that people wrote there. */
 import { type Document, isMap, isScalar, isSeq, type Scalar, type YAMLMap, type YAMLSeq } from "yaml";
-import { CONTEST_KEYS } from "../packages/contest-yaml/index.ts";
+import { CONTEST_KEYS } from "../../problems/packages/contest-yaml/index.ts";
 import type { ProblemChange } from "../api/operations/types.ts";
 import { editedYaml, entryIn } from "./yaml-edit.ts";
 import { SetupError } from "./errors.ts";

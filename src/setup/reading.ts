@@ -8,8 +8,8 @@ import {
   type CheckedPackage,
   type CheckOptions,
   checkPackage,
-} from "../packages/check/index.ts";
-import { readContestFile } from "../packages/index.ts";
+} from "../../problems/packages/check/index.ts";
+import { readContestFile } from "../../problems/packages/index.ts";
 import { isEditable } from "./problem-form.ts";
 
 export interface Reading extends CheckedContest {

@@ -3,7 +3,7 @@ import { cp, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import type { Rehearsal } from "../api/operations/types.ts";
-import { CONTEST_KEYS } from "../packages/contest-yaml/index.ts";
+import { CONTEST_KEYS } from "../../problems/packages/contest-yaml/index.ts";
 import { SetupError } from "./errors.ts";
 import { editSettings } from "./settings.ts";
 import type { SetupTools, RehearsalEvent } from "./tools.ts";

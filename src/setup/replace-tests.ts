@@ -3,12 +3,12 @@ import { hash } from "node:crypto";
 import { lstat, mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import path from "node:path";
 import type { TestChanges } from "../api/operations/types.ts";
-import { ifMissing, move } from "../files/index.ts";
-import { testsOf } from "../model/problem.ts";
-import { isSampleName, pairFiles, testFileOf } from "../model/test-file-names.ts";
-import { isZipFile, PACKAGE_ZIP, unpackZip } from "../packages/archive/index.ts";
-import { plainTestData } from "../packages/import/index.ts";
-import { type ProblemPackage, readPackage, scanPackage } from "../packages/index.ts";
+import { ifMissing, move } from "../../system/files/index.ts";
+import { testsOf } from "../../protocol/model/problem.ts";
+import { isSampleName, pairFiles, testFileOf } from "../../protocol/model/test-file-names.ts";
+import { isZipFile, PACKAGE_ZIP, unpackZip } from "../../problems/packages/archive/index.ts";
+import { plainTestData } from "../../problems/packages/import/index.ts";
+import { type ProblemPackage, readPackage, scanPackage } from "../../problems/packages/index.ts";
 import { SetupError } from "./errors.ts";
 import { backupFolderIn } from "./replaced.ts";
 

@@ -1,7 +1,7 @@
 /** Keeps the files of a contest folder that the page replaces or deletes. */
 import { copyFile, mkdir, mkdtemp } from "node:fs/promises";
 import path from "node:path";
-import { isFile } from "../files/index.ts";
+import { isFile } from "../../system/files/index.ts";
 import { REPLACED_FOLDER } from "./drafts/index.ts";
 
 export async function backupFolderIn(contest: string, name: string): Promise<string> {

@@ -2,8 +2,8 @@
 import { rm } from "node:fs/promises";
 import path from "node:path";
 import { previewOf, readFolderRoster, readUpload, type RosterUpload, rowsToImport } from "../api/service/index.ts";
-import { loginKeysOf, matchPeople, ROSTER_FILE, rosterCsv, type RosterRow } from "../contest/roster/index.ts";
-import { writeAtomic } from "../files/index.ts";
+import { loginKeysOf, matchPeople, ROSTER_FILE, rosterCsv, type RosterRow } from "../classroom/rules/roster/index.ts";
+import { writeAtomic } from "../../system/files/index.ts";
 import type { ContestSetup } from "./contest-setup.ts";
 import { SetupError } from "./errors.ts";
 import { keepCopyOf } from "./replaced.ts";

@@ -1,10 +1,10 @@
 /** Edits contest.yaml, and never writes anything that `dikast contest check` could not read. */
 import path from "node:path";
-import { writeAtomic } from "../files/index.ts";
-import { keepOriginal } from "../files/replaced/index.ts";
-import type { Finding } from "../packages/check/index.ts";
-import { CONTEST_KEYS, type ContestYaml, readContestYaml } from "../packages/contest-yaml/index.ts";
-import { parseDurationMs, readContestFile } from "../packages/index.ts";
+import { writeAtomic } from "../../system/files/index.ts";
+import { keepOriginal } from "../../system/files/replaced/index.ts";
+import type { Finding } from "../../problems/packages/check/index.ts";
+import { CONTEST_KEYS, type ContestYaml, readContestYaml } from "../../problems/packages/contest-yaml/index.ts";
+import { parseDurationMs, readContestFile } from "../../problems/packages/index.ts";
 import { SetupError } from "./errors.ts";
 import { withValue, writtenIn } from "./yaml-edit.ts";
 

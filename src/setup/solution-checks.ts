@@ -1,7 +1,7 @@
 /** Judges the packages' reference solutions in the background, one package at a time, and caches the results. */
 import type { Sandbox } from "../../sandbox/index.ts";
-import type { Finding } from "../packages/check/index.ts";
-import type { ProblemPackage } from "../packages/index.ts";
+import type { Finding } from "../../problems/packages/check/index.ts";
+import type { ProblemPackage } from "../../problems/packages/index.ts";
 import type { SetupTools } from "./tools.ts";
 
 export interface Judged {

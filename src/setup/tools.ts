@@ -1,8 +1,8 @@
 /** What contest setup needs from the command that runs it. */
 import type { Sandbox } from "../../sandbox/index.ts";
-import type { Language } from "../model/language-table.ts";
-import type { CheckOptions, Finding } from "../packages/check/index.ts";
-import type { ProblemPackage } from "../packages/index.ts";
+import type { Language } from "../../protocol/model/language-table.ts";
+import type { CheckOptions, Finding } from "../../problems/packages/check/index.ts";
+import type { ProblemPackage } from "../../problems/packages/index.ts";
 import type { HostedSource } from "./library.ts";
 
 export interface Registration {

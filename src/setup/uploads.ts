@@ -5,8 +5,8 @@
 import { randomUUID } from "node:crypto";
 import { mkdir, open, readdir, rm } from "node:fs/promises";
 import path from "node:path";
-import { validatePath, PathSet } from "../packages/index.ts";
-import { ifMissing, writeAll } from "../files/index.ts";
+import { validatePath, PathSet } from "../../problems/packages/index.ts";
+import { ifMissing, writeAll } from "../../system/files/index.ts";
 import type { UploadPiece } from "../api/operations/types.ts";
 import { SetupError } from "./errors.ts";
 

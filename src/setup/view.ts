@@ -1,18 +1,18 @@
 /** The folder as the page shows it: each problem with its findings and their fixes. */
 import path from "node:path";
 import type { Setup, SetupFinding, SetupProblem, Rehearsal } from "../api/operations/types.ts";
-import { counted } from "../model/words.ts";
-import { testsOf } from "../model/problem.ts";
-import type { Finding } from "../packages/check/index.ts";
-import { CONTEST_DURATION_DEFAULT_MS, CONTEST_KEYS } from "../packages/contest-yaml/index.ts";
-import { type ContestProblem, parseInstantMs, type ProblemPackage } from "../packages/index.ts";
+import { counted } from "../../protocol/model/words.ts";
+import { testsOf } from "../../protocol/model/problem.ts";
+import type { Finding } from "../../problems/packages/check/index.ts";
+import { CONTEST_DURATION_DEFAULT_MS, CONTEST_KEYS } from "../../problems/packages/contest-yaml/index.ts";
+import { type ContestProblem, parseInstantMs, type ProblemPackage } from "../../problems/packages/index.ts";
 import { adviceFor, fixOf, isStyle } from "./advice.ts";
 import type { Judged, SolutionVerifier } from "./solution-checks.ts";
 import { type NamedProblem, namedProblems } from "./problem-list.ts";
 import type { Reading } from "./reading.ts";
 import { settingsIn } from "./settings.ts";
 import { writtenIn } from "./yaml-edit.ts";
-import { presetOf } from "../contest/settings/index.ts";
+import { presetOf } from "../../protocol/contest/settings/index.ts";
 
 const NOT_READ: Judged = { state: "done", text: "", findings: [], proposal: null };
 /** The drop zone already says that a new contest needs problems. */

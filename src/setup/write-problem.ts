@@ -2,13 +2,13 @@
 import { cp, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import type { ProblemForm } from "../api/operations/types.ts";
-import { Draft, type DraftTest, shortName, writeDraft } from "../packages/import/index.ts";
-import { type ProblemPackage, readPackage } from "../packages/index.ts";
+import { Draft, type DraftTest, shortName, writeDraft } from "../../problems/packages/import/index.ts";
+import { type ProblemPackage, readPackage } from "../../problems/packages/index.ts";
 import { SetupError } from "./errors.ts";
 import { type Answerer, generatorFileName, solutionFileName } from "./model-solution.ts";
 import { generatorOf, solutionOf, starterOf, statementOf, validatorArgsOf } from "./problem-form.ts";
 import { editedYaml, entryIn, withValue } from "./yaml-edit.ts";
-import { formatSignature } from "../model/functions/signature.ts";
+import { formatSignature } from "../../protocol/model/functions/signature.ts";
 import { checkTest, taskOf } from "./function-problem.ts";
 
 export const NEW_STATEMENT = "statement/problem.en.md";

@@ -3,7 +3,7 @@
  * keys. People write these files by hand, too.
  */
 import { type Document, isMap, isScalar, parseDocument, type Scalar } from "yaml";
-import { cleanYaml, YAML_OPTIONS } from "../yaml/index.ts";
+import { cleanYaml, YAML_OPTIONS } from "../../system/yaml/index.ts";
 
 interface YamlRange {
   /** As the file spells it. */

@@ -14,9 +14,9 @@ import {
   textOf,
 } from "../api/archive/index.ts";
 import type { ProblemPage } from "../api/views/index.ts";
-import { toBase64 } from "../model/base64.ts";
+import { toBase64 } from "../../protocol/model/base64.ts";
 import type { OpenProblem } from "../node/practice/index.ts";
-import type { ShownFile } from "../packages/shown/index.ts";
+import type { ShownFile } from "../../problems/packages/shown/index.ts";
 import type { DataFolder } from "./data-folder.ts";
 import type {
   DataName,

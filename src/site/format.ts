@@ -15,8 +15,8 @@ import type { ContestRecord, Solution } from "../api/archive/index.ts";
 import type { SiteKind } from "../api/operations/website.ts";
 import type { ProblemPage } from "../api/views/index.ts";
 import type { StoredSubmission } from "../archive/index.ts";
-import type { Language, NodeId, Problem, Verdict } from "../model/index.ts";
-import type { JudgeRecord } from "../model/judge-profile.ts";
+import type { Language, NodeId, Problem, Verdict } from "../../protocol/model/index.ts";
+import type { JudgeRecord } from "../../protocol/model/judge-profile.ts";
 
 /** A file below `data/`. */
 export type DataName = string;

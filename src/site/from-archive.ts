@@ -12,10 +12,10 @@ import {
 } from "../api/archive/index.ts";
 import type { SiteRemark, SOURCE_CHOICES } from "../api/operations/website.ts";
 import { readArchive, type StoredSubmission, storePackageMaterials } from "../archive/index.ts";
-import { isOverForAll } from "../contest/index.ts";
-import { hiddenFrom } from "../ledger/administration/orders.ts";
-import { parseBlocks } from "../ledger/linked-block.ts";
-import { toBase64 } from "../model/base64.ts";
+import { isOverForAll } from "../../protocol/contest/index.ts";
+import { hiddenFrom } from "../../protocol/ledger/administration/orders.ts";
+import { parseBlocks } from "../../protocol/ledger/linked-block.ts";
+import { toBase64 } from "../../protocol/model/base64.ts";
 import {
   codec,
   committed,
@@ -29,10 +29,10 @@ import {
   SUBMISSION_BYTES_MAX,
   submissionIdOf,
   type VerdictCertificate,
-} from "../model/index.ts";
-import { toUtf8 } from "../model/text.ts";
+} from "../../protocol/model/index.ts";
+import { toUtf8 } from "../../protocol/model/text.ts";
 import type { ProblemKeys } from "../node/packing/index.ts";
-import type { Contest } from "../packages/index.ts";
+import type { Contest } from "../../problems/packages/index.ts";
 import { SiteError } from "./errors.ts";
 import { practiceSetOf } from "./from-packages.ts";
 import { type NameFinder, Pseudonyms } from "./names.ts";

@@ -3,12 +3,19 @@ import { randomBytes } from "node:crypto";
 import path from "node:path";
 import { problemIn, recordOfProblems, type UnpackedProblems } from "../api/archive/index.ts";
 import { storePackageMaterials } from "../archive/index.ts";
-import { type Hash, hashOf, type Instant, type Language, type Manifest, type ProblemEntry } from "../model/index.ts";
+import {
+  type Hash,
+  hashOf,
+  type Instant,
+  type Language,
+  type Manifest,
+  type ProblemEntry,
+} from "../../protocol/model/index.ts";
 import { BundleFiles } from "../node/bundles/index.ts";
 import { manifestSettings } from "../node/organizer/index.ts";
 import { openSealed, packContestProblem } from "../node/packing/index.ts";
 import type { OpenProblem } from "../node/practice/index.ts";
-import { type Contest, CONTEST_PROBLEMS_MAX, labelAt } from "../packages/index.ts";
+import { type Contest, CONTEST_PROBLEMS_MAX, labelAt } from "../../problems/packages/index.ts";
 import { SiteError } from "./errors.ts";
 import { type Publication, usualLanguage } from "./plan.ts";
 

@@ -1,8 +1,8 @@
 /** Replaces the contestants' names and keys, and finds their names in sources and announcements. */
 import { createHash } from "node:crypto";
 import type { ArchivedContest, ContestRecord } from "../api/archive/index.ts";
-import type { NodeId } from "../model/index.ts";
-import { isPseudonym } from "../node/classes/index.ts";
+import type { NodeId } from "../../protocol/model/index.ts";
+import { isPseudonym } from "../classroom/store/index.ts";
 import { fastSigner } from "../node/identity/index.ts";
 
 /** Shorter parts of a name, such as Max, are common in programs. They count only where they are capitalized. */

@@ -1,15 +1,15 @@
 /** Decides what a site publishes. Nothing is written before the organizer has seen this. */
 import path from "node:path";
-import { statOf } from "../files/index.ts";
+import { statOf } from "../../system/files/index.ts";
 import type { PackReference } from "../../sandbox/index.ts";
 import { programLanguagesOf } from "../../sandbox/packs/using/index.ts";
 import { type ContestRecord, editorialOf, referenceSolutionsOf, type UnpackedProblems } from "../api/archive/index.ts";
 import type { ContestSummary, ProblemSummary, SiteKind, SiteRemark } from "../api/operations/website.ts";
 import type { StoredSubmission } from "../archive/index.ts";
-import { fileNameOf } from "../contest/export/index.ts";
-import type { JudgeRecord } from "../model/judge-profile.ts";
-import { type Language, LANGUAGE_TABLE, LANGUAGES } from "../model/language-table.ts";
-import { testsOf } from "../model/problem.ts";
+import { fileNameOf } from "../../protocol/contest/export/index.ts";
+import type { JudgeRecord } from "../../protocol/model/judge-profile.ts";
+import { type Language, LANGUAGE_TABLE, LANGUAGES } from "../../protocol/model/language-table.ts";
+import { testsOf } from "../../protocol/model/problem.ts";
 import { SiteError } from "./errors.ts";
 import type { SiteSubmission } from "./format.ts";
 

@@ -5,9 +5,9 @@ import { buffer } from "node:stream/consumers";
 import { editorialOf, filesOf, openedIn, pageOf, referenceSolutionsOf, textOf } from "../api/archive/index.ts";
 import type { SiteRemark } from "../api/operations/website.ts";
 import type { ProblemPage } from "../api/views/index.ts";
-import { ifMissing } from "../files/index.ts";
-import { testsOf } from "../model/problem.ts";
-import { toUtf8 } from "../model/text.ts";
+import { ifMissing } from "../../system/files/index.ts";
+import { testsOf } from "../../protocol/model/problem.ts";
+import { toUtf8 } from "../../protocol/model/text.ts";
 import type { NameFinder } from "./names.ts";
 import type { Publication } from "./plan.ts";
 

@@ -2,7 +2,7 @@
 import { createReadStream } from "node:fs";
 import { readdir } from "node:fs/promises";
 import path from "node:path";
-import { type Problem, type TestGroup, type TestNode, testsOf } from "../model/problem.ts";
+import { type Problem, type TestGroup, type TestNode, testsOf } from "../../protocol/model/problem.ts";
 import type { OpenProblem } from "../node/practice/index.ts";
 import type { DataFolder } from "./data-folder.ts";
 import type { DataName, SiteTests, Slice } from "./format.ts";

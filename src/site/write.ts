@@ -1,11 +1,11 @@
 /** Writes a planned site into a folder, and replaces an earlier site there. */
 import { copyFile, lstat, mkdir, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { decodeState, ifMissing, move, statOf } from "../files/index.ts";
+import { decodeState, ifMissing, move, statOf } from "../../system/files/index.ts";
 import { type JudgeProfile, toolchainFiles } from "../../sandbox/index.ts";
 import { writeLicenses } from "../licenses/index.ts";
-import { supports } from "../model/protocol-versions.ts";
-import type { Language } from "../model/index.ts";
+import { supports } from "../../protocol/model/protocol-versions.ts";
+import type { Language } from "../../protocol/model/index.ts";
 import type { ClientFiles } from "../servers/page/index.ts";
 import { writeContest } from "./contest-files.ts";
 import { DataFolder } from "./data-folder.ts";

@@ -1,1 +1,1 @@
-export * from "../compat/tools.ts";
+export * from "../../compat/tools.ts";

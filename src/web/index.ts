@@ -1,1 +1,1 @@
-export * from "../compat/web.ts";
+export * from "../../compat/web.ts";

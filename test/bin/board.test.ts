@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { boardText } from "../../bin/support/board.ts";
 import { fitted, widthOf } from "../../bin/support/output.ts";
-import type { Board } from "../../src/contest/index.ts";
-import type { NodeId } from "../../src/model/index.ts";
+import type { Board } from "../../protocol/contest/index.ts";
+import type { NodeId } from "../../protocol/model/index.ts";
 
 const TEAMS = ["Universität Heidelberg – Die Unbesiegbaren 3", "東京大学プログラミングチーム", "Ada", "👩‍💻 & friends"];
 

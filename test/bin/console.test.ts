@@ -7,7 +7,7 @@ import { NodeNames, type ConsoleNode } from "../../bin/support/console/names.ts"
 import { personalLine } from "../../bin/support/console/people.ts";
 import { noticeLine, plainNames } from "../../bin/support/notices.ts";
 import type { Notice } from "../../sessions/index.ts";
-import { hashOf, type Instant, type NodeId } from "../../src/model/index.ts";
+import { hashOf, type Instant, type NodeId } from "../../protocol/model/index.ts";
 
 const START = 1_800_000_000_000;
 const MINUTE = 60_000;

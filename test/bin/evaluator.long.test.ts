@@ -7,7 +7,7 @@ import process from "node:process";
 import { test, type TestContext } from "node:test";
 import { keepWarmMs } from "../../bin/evaluator/registry.ts";
 import { cachedBundle } from "../../bin/launch/checkout/make-bundle.ts";
-import { replaceFile } from "../../src/files/index.ts";
+import { replaceFile } from "../../system/files/index.ts";
 import { start } from "../support/command.ts";
 import { dikast } from "../support/dikast.ts";
 import { temporaryDirectory } from "../support/directories.ts";

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import path from "node:path";
 import { test } from "node:test";
 import { DemoNetwork } from "../../bin/demo/network.ts";
-import { readContest } from "../../src/packages/index.ts";
+import { readContest } from "../../problems/packages/index.ts";
 import { run } from "../support/command.ts";
 import { eventually } from "../support/eventually.ts";
 import { writeFolder } from "../support/folders.ts";

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
-import { contestFolder, Machine, programOf, until } from "../host/machine.ts";
+import { contestFolder, Machine, programOf, until } from "../src/host/machine.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { dikast } from "../support/in-process.ts";
 

@@ -5,7 +5,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import { contestFolder, SOURCES, until } from "../host/machine.ts";
+import { contestFolder, SOURCES, until } from "../src/host/machine.ts";
 import { start } from "../support/command.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { dikast } from "../support/in-process.ts";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { areAboutSubtasks, earlyStopFor, lacksRequiredVerdict } from "../../bin/commands/judging/deciding-tests.ts";
 import { progressLine, Workers } from "../../bin/commands/judging/workers.ts";
-import { readPackage } from "../../src/packages/index.ts";
+import { readPackage } from "../../problems/packages/index.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { writeTree } from "../support/trees.ts";
 

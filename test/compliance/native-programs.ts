@@ -1,5 +1,5 @@
 /** The compliance suite's programs in languages that need a language pack or Docker. */
-import type { Language } from "../../src/model/language.ts";
+import type { Language } from "../../protocol/model/language.ts";
 
 type Sources = Partial<Record<Language, string>>;
 

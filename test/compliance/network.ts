@@ -1,7 +1,7 @@
 /** What every `Network` must do; run on libp2p and on the in-memory one. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type NodeId, nobleSigner, type SignedMessage, signMessage } from "../../src/model/index.ts";
+import { type NodeId, nobleSigner, type SignedMessage, signMessage } from "../../protocol/model/index.ts";
 import type { GossipValidity, Network, NetworkHandlers } from "../../src/node/network/index.ts";
 import { eventually } from "../support/eventually.ts";
 

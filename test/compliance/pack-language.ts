@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 import { createWasmSandbox } from "../../sandbox/index.ts";
-import { readPackage } from "../../src/packages/index.ts";
+import { readPackage } from "../../problems/packages/index.ts";
 import { testPack } from "../sandbox/packs/test-pack.ts";
 import { writeFolder } from "../support/folders.ts";
 import { PACK_PROGRAMS } from "./pack-programs.ts";

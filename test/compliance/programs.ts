@@ -2,7 +2,7 @@
  * The programs of the sandbox's compliance suite, in several languages. Each also carries what the fake is to do
  * (`@FAKE@`), so that one suite runs on the real sandboxes and on the fake.
  */
-import type { Language } from "../../src/model/language.ts";
+import type { Language } from "../../protocol/model/language.ts";
 import { ALLOCATE, CRASH, EXIT_3, FLOOD, GUESS, LOOP, REJECT, SUM, WRONG } from "./native-programs.ts";
 import { PEEK_AT_HOST } from "./pack-programs.ts";
 

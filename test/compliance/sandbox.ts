@@ -9,9 +9,9 @@
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 import type { JudgeTask, Sandbox, TestReport } from "../../sandbox/sandbox.ts";
-import type { Language } from "../../src/model/language.ts";
-import type { JudgeResult, Verdict } from "../../src/model/verdict.ts";
-import { readPackage } from "../../src/packages/index.ts";
+import type { Language } from "../../protocol/model/language.ts";
+import type { JudgeResult, Verdict } from "../../protocol/model/verdict.ts";
+import { readPackage } from "../../problems/packages/index.ts";
 import { type TemporaryFolder, writeFolder } from "../support/folders.ts";
 import { type Behaviour, INTERACTORS, PROGRAMS, VALIDATORS } from "./programs.ts";
 

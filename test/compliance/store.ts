@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { fc } from "../support/properties.ts";
-import type { StoreWrite } from "../../src/model/index.ts";
+import type { StoreWrite } from "../../protocol/model/index.ts";
 import { KEY_END, section, type Store } from "../../src/node/store/index.ts";
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);

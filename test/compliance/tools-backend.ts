@@ -1,6 +1,6 @@
 /** What the server for tools may rely on; run on a running node and on a contest that tests make up. */
 import assert from "node:assert/strict";
-import { boardOf } from "../../src/contest/index.ts";
+import { boardOf } from "../../protocol/contest/index.ts";
 import type { ToolsBackend } from "../../src/servers/integrations/index.ts";
 import { eventually } from "../support/eventually.ts";
 

@@ -9,7 +9,7 @@ import { installPlan } from "../../bin/launch/checkout/install-plan.mjs";
 import { npmPackage } from "../../scripts/release/system-folder.ts";
 import { ROOT, tool } from "../../scripts/release/tools.ts";
 import { temporaryDirectory } from "../support/directories.ts";
-import { startWith, succeeds } from "../systems/machines.ts";
+import { startWith, succeeds } from "../deployment/machines.ts";
 import { NPM_SETTINGS } from "./npm-settings.ts";
 
 const version = "1.0.0";

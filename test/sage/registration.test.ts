@@ -32,7 +32,7 @@ import {
   signMessage,
   WELCOME_BYTES_MAX,
   welcome,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { manifestOf, PROFILE, signerOf, STARTS_AT } from "../sessions/support/contest.ts";
 
 const SAGE = signerOf(1000);

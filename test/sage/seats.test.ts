@@ -18,7 +18,7 @@ import {
   Seats,
   type SignedMessage,
   signMessage,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { secretKeyFor } from "../support/keys.ts";
 
 const contest = hashOf(new TextEncoder().encode("seats")) as ContestId;

@@ -52,7 +52,7 @@ test("tidy: aliases: importing one is reported, but not the same name from anoth
     ["src/other/index.ts", "export const writeWhole = 1;"],
     ["bin/a.ts", `import { replaceFile, writeWhole } from "../src/files/index.ts";`],
     ["bin/b.ts", `import { writeWhole } from "../src/other/index.ts";`],
-    ["test/released/a.test.ts", `import { writeWhole } from "../../src/files/index.ts";`],
+    ["test/released/a.test.ts", `import { writeWhole } from "../../system/files/index.ts";`],
   ]);
   assert.deepEqual(aliasProblems(texts), [
     "bin/a.ts: writeWhole is an alias for released programs; use the current name",

@@ -12,7 +12,7 @@ import {
   codec,
   type NodeId,
   SUBMISSION_BYTES_MAX,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 
 const SENT_AT_MS = 8000;
 const SUBMISSIONS = 30;

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ContestWorld, idealKeys, plainScenario, runScenario } from "../../sim/index.ts";
-import { linkBlock, parseBlock } from "../../src/ledger/linked-block.ts";
-import { hasBatchSignature } from "../../src/model/batch-signature.ts";
-import { decodeBody, encodeBody, signMessage } from "../../src/model/index.ts";
+import { linkBlock, parseBlock } from "../../protocol/ledger/linked-block.ts";
+import { hasBatchSignature } from "../../protocol/model/batch-signature.ts";
+import { decodeBody, encodeBody, signMessage } from "../../protocol/model/index.ts";
 
 const FROM_MS = 5000;
 

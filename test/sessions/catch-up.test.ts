@@ -11,7 +11,7 @@ import {
   logRange,
   type NodeId,
   signMessage,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 
 const RUN_MICROS = 12_000_000;
 

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { mapOf, recordInputs } from "../../src/ledger/clusters/history.ts";
+import { mapOf, recordInputs } from "../../protocol/ledger/clusters/history.ts";
 import { type ParticipantState, step } from "../../sessions/index.ts";
 import { ContestWorld, idealKeys, plainScenario } from "../../sim/index.ts";
-import { codec, type Instant, signMessage, timeAnswer } from "../../src/model/index.ts";
+import { codec, type Instant, signMessage, timeAnswer } from "../../protocol/model/index.ts";
 
 /** A contest with a given member list begins 1.5 s after virtual time 0. */
 const BEFORE_START_MICROS = 400_000;

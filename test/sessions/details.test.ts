@@ -5,7 +5,7 @@ import { submissionsOf } from "../../sessions/index.ts";
 import { beginDetail, heardDetail, settleDetail } from "../../sessions/submissions/details.ts";
 import { ContestWorld, idealKeys, plainScenario } from "../../sim/index.ts";
 import type { EvaluatorReport } from "../../sessions/submissions/state.ts";
-import { hashOf, type NodeId } from "../../src/model/index.ts";
+import { hashOf, type NodeId } from "../../protocol/model/index.ts";
 
 const SUBMISSIONS = 24;
 

@@ -1,12 +1,18 @@
 /** Who reviews a dispute, and whose results count (protocol.md §7, §9). */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { mapOf } from "../../src/ledger/clusters/history.ts";
-import { validateChallenge, type SignedChallenge } from "../../src/ledger/disputes/challenges.ts";
-import { drawDisputePanel, disputeQuorum } from "../../src/ledger/disputes/panel.ts";
-import { addFault, suspendVotes, clearFault, electorate, isQuarantined } from "../../src/ledger/disputes/quarantine.ts";
-import { type Ledger, type LedgerSubmission, newLedger } from "../../src/ledger/state.ts";
-import { type Hash, hashOf, type Instant, type NodeId, type Statement } from "../../src/model/index.ts";
+import { mapOf } from "../../protocol/ledger/clusters/history.ts";
+import { validateChallenge, type SignedChallenge } from "../../protocol/ledger/disputes/challenges.ts";
+import { drawDisputePanel, disputeQuorum } from "../../protocol/ledger/disputes/panel.ts";
+import {
+  addFault,
+  suspendVotes,
+  clearFault,
+  electorate,
+  isQuarantined,
+} from "../../protocol/ledger/disputes/quarantine.ts";
+import { type Ledger, type LedgerSubmission, newLedger } from "../../protocol/ledger/state.ts";
+import { type Hash, hashOf, type Instant, type NodeId, type Statement } from "../../protocol/model/index.ts";
 import { contestOf, STARTS_AT } from "./support/contest.ts";
 
 function ledgerOf(nodes: number): Ledger {

@@ -14,7 +14,7 @@ import {
   type Vote,
   vote,
   voteRequest,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { contestOf, STARTS_AT } from "./support/contest.ts";
 import { configOf } from "./support/network.ts";
 

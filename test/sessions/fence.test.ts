@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { isBehindFence, lastClusterVote, raiseFence, restoreFence } from "../../sessions/repair/fence.ts";
-import { STORED, termOf } from "../../src/model/index.ts";
+import { STORED, termOf } from "../../protocol/model/index.ts";
 import { loneNode, MEMBERS, SAGES } from "./support/lone-node.ts";
 
 const bounds = ({ m, live }) => [m.fence, live.promised, lastClusterVote(m)];

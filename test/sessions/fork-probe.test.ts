@@ -12,9 +12,9 @@ import {
   suspectFork,
 } from "../../sessions/log/forks.ts";
 import { ACCEPT, ignore } from "../../sessions/routing.ts";
-import { recordBlock } from "../../src/ledger/forks.ts";
-import { parseBlock } from "../../src/ledger/linked-block.ts";
-import { STORED } from "../../src/model/index.ts";
+import { recordBlock } from "../../protocol/ledger/forks.ts";
+import { parseBlock } from "../../protocol/ledger/linked-block.ts";
+import { STORED } from "../../protocol/model/index.ts";
 import { contest, forged, sign, verifier } from "../support/signers.ts";
 import { memberListOf, STARTS_AT } from "./support/contest.ts";
 import { certificateOf, loneNode, MEMBERS, SAGES } from "./support/lone-node.ts";

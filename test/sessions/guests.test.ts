@@ -10,7 +10,7 @@ import {
   type Signer,
   signMessage,
   submissionIdOf,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { AdministeredContest } from "./administration/network.ts";
 
 const PAGE = "http://192.168.1.7:8080";

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { addJob, fairest } from "../../sessions/evaluation/task-order.ts";
 import { type Bucket, hasRoomOverall, overallBucket, takeToken } from "../../sessions/submissions/rate.ts";
 import type { Live } from "../../sessions/state.ts";
-import { hashOf, type Instant, DISPUTE_PANEL, type NodeId } from "../../src/model/index.ts";
+import { hashOf, type Instant, DISPUTE_PANEL, type NodeId } from "../../protocol/model/index.ts";
 
 const at = (ms: number): Instant => ms as Instant;
 const [ADA, BOB] = ["ada", "bob"] as unknown as readonly [NodeId, NodeId];

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ContestWorld, idealKeys, plainScenario } from "../../sim/index.ts";
-import { decodeMessage, encodeMessage, signMessage } from "../../src/model/index.ts";
+import { decodeMessage, encodeMessage, signMessage } from "../../protocol/model/index.ts";
 
 for (const kind of ["of-a-later-version", "constructor"]) {
   test(`routing: a stranger's message of the kind "${kind}": sages and participants ignore it`, () => {

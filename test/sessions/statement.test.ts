@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { statementOf } from "../../sessions/evaluation/statement.ts";
-import { hashOf, type JudgeResult } from "../../src/model/index.ts";
+import { hashOf, type JudgeResult } from "../../protocol/model/index.ts";
 
 test("statement: time and memory are part of it where they are counted, and not where each machine measures its own", () => {
   const digest = hashOf(new Uint8Array([1]));

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { statusOf } from "../../sessions/index.ts";
-import { forgottenRecord } from "../../src/model/forgotten.ts";
-import { decodeBody, STORED, termOf } from "../../src/model/index.ts";
+import { forgottenRecord } from "../../protocol/model/forgotten.ts";
+import { decodeBody, STORED, termOf } from "../../protocol/model/index.ts";
 import { begin } from "./forks/script.ts";
 
 const copyOf = (s, node) => s.world.hosts[node].disk.read().map(([key, value]) => ({ key, value }));

@@ -2,13 +2,13 @@
  * A whole contest as its log would be, made without machines: real keys, real signatures, real certificates. For
  * audits: thousands of submissions in seconds.
  */
-import { planAssigned } from "../../src/ledger/scheduling/scheduler.ts";
-import { mapOf } from "../../src/ledger/clusters/history.ts";
+import { planAssigned } from "../../protocol/ledger/scheduling/scheduler.ts";
+import { mapOf } from "../../protocol/ledger/clusters/history.ts";
 import { auditCommitted, beginLogAudit, type LogAudit } from "../../sessions/index.ts";
-import { boardHashOf } from "../../src/ledger/administration/orders.ts";
-import { costOf } from "../../src/ledger/state.ts";
-import { majorityOf } from "../../src/ledger/certificates/quorum.ts";
-import { endOf, signedBoardOf } from "../../src/contest/index.ts";
+import { boardHashOf } from "../../protocol/ledger/administration/orders.ts";
+import { costOf } from "../../protocol/ledger/state.ts";
+import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
+import { endOf, signedBoardOf } from "../../protocol/contest/index.ts";
 import {
   ACK_KIND,
   ack,
@@ -53,12 +53,12 @@ import {
   VOTE_KIND,
   vote,
   supports,
-} from "../../src/model/index.ts";
+} from "../../protocol/model/index.ts";
 import { plainManifest, plainProblem } from "../../sim/contest/plain-manifest.ts";
-import { placeTask } from "../../src/ledger/scheduling/placement.ts";
+import { placeTask } from "../../protocol/ledger/scheduling/placement.ts";
 import { fastSigner } from "../../src/node/identity/index.ts";
 import { secretKeyFor } from "./keys.ts";
-import { hashIn } from "../../src/ledger/forks.ts";
+import { hashIn } from "../../protocol/ledger/forks.ts";
 
 export const MADE_STARTS_AT = 1_800_000_000_000;
 const PROFILE = hashOf(new TextEncoder().encode("made profile"));

@@ -1,5 +1,5 @@
 /** Seeded choices for tests that draw their own steps. */
-import { nextInteger, randomFrom } from "../../src/model/random.ts";
+import { nextInteger, randomFrom } from "../../protocol/model/random.ts";
 
 export function dice(seed) {
   const state = randomFrom(BigInt(seed));

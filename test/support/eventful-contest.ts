@@ -1,7 +1,7 @@
 /** A contest in which much happens, as its log would be. */
 import assert from "node:assert/strict";
 import { plainProblem } from "../../sim/contest/plain-manifest.ts";
-import { LANGUAGES, type Manifest } from "../../src/model/index.ts";
+import { LANGUAGES, type Manifest } from "../../protocol/model/index.ts";
 import { ContestLogBuilder, MADE_STARTS_AT } from "./contest-maker.ts";
 
 export const HOUR_MS = 3_600_000;

@@ -4,8 +4,8 @@ import path from "node:path";
 import { pino } from "pino";
 import type { Sandbox } from "../../sandbox/index.ts";
 import type { SubmissionView, Timing } from "../../sessions/index.ts";
-import type { Board } from "../../src/contest/index.ts";
-import type { Hash, Language, NodeId, SignedMessage, StoredRecord } from "../../src/model/index.ts";
+import type { Board } from "../../protocol/contest/index.ts";
+import type { Hash, Language, NodeId, SignedMessage, StoredRecord } from "../../protocol/model/index.ts";
 import { BundleFiles } from "../../src/node/bundles/index.ts";
 import { loadSettings } from "../../src/node/config/index.ts";
 import { fastSigner } from "../../src/node/identity/index.ts";
@@ -18,7 +18,7 @@ import {
 } from "../../src/node/organizer/index.ts";
 import { type NodeNotice, type RunningNode, startNode } from "../../src/node/runtime/index.ts";
 import { KEY_END, openStore, type Store } from "../../src/node/store/index.ts";
-import { readContest } from "../../src/packages/index.ts";
+import { readContest } from "../../problems/packages/index.ts";
 import { eventually, within } from "./eventually.ts";
 import { secretKeyFor } from "./keys.ts";
 

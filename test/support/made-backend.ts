@@ -1,9 +1,9 @@
 /** What the server for tools knows of a contest that a test makes up, block by block. */
 import type { NodeService } from "../../src/api/service/index.ts";
 import { pastIn, storedSource } from "../../src/archive/index.ts";
-import type { Appearance } from "../../src/contest/index.ts";
+import type { Appearance } from "../../protocol/contest/index.ts";
 import type { Knowledge, Role } from "../../src/clics/index.ts";
-import type { Hash, ProblemLimits, SourceFile } from "../../src/model/index.ts";
+import type { Hash, ProblemLimits, SourceFile } from "../../protocol/model/index.ts";
 import type { Status } from "../../sessions/index.ts";
 import type { NodeNotice } from "../../src/node/runtime/index.ts";
 import type { ContestNow, NodeReadings, ToolsBackend } from "../../src/servers/integrations/index.ts";

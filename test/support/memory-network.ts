@@ -1,7 +1,7 @@
 /**
  * An in-memory network for tests; passes the same compliance suite as libp2p. Delivery is asynchronous and in order.
  */
-import { decodeMessage, encodeMessage, type NodeId, type SignedMessage } from "../../src/model/index.ts";
+import { decodeMessage, encodeMessage, type NodeId, type SignedMessage } from "../../protocol/model/index.ts";
 import type { Network, NetworkCounters, NetworkHandlers, PeerStatus } from "../../src/node/network/index.ts";
 
 export class MemoryHub {

@@ -1,5 +1,5 @@
 /** A store in memory; passes the same compliance suite as Level. */
-import type { StoredRecord, StoreWrite } from "../../src/model/index.ts";
+import type { StoredRecord, StoreWrite } from "../../protocol/model/index.ts";
 import type { RecordRange, Store } from "../../src/node/store/index.ts";
 
 export class MemoryStore implements Store {

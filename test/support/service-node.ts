@@ -1,7 +1,7 @@
 /** A node for the API without answers of its own. Each test supplies the ones that it needs. */
 import { FakeSandbox } from "../../sandbox/index.ts";
 import type { ServiceNode } from "../../src/api/service/index.ts";
-import { type ContestId, hashOf, nobleSigner } from "../../src/model/index.ts";
+import { type ContestId, hashOf, nobleSigner } from "../../protocol/model/index.ts";
 import { secretKeyFor } from "./keys.ts";
 
 export function serviceNode(given: Partial<ServiceNode> = {}): ServiceNode {

@@ -1,5 +1,5 @@
 /** Named keys, and messages that they sign in one made-up contest. */
-import { encodeBody, hashOfText, signMessage } from "../../src/model/index.ts";
+import { encodeBody, hashOfText, signMessage } from "../../protocol/model/index.ts";
 import { fastSigner } from "../../src/node/identity/index.ts";
 import { secretKeyFor } from "./keys.ts";
 

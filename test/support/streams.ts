@@ -1,5 +1,5 @@
 /** Byte streams from and to plain bytes. */
-import { concat } from "../../src/model/index.ts";
+import { concat } from "../../protocol/model/index.ts";
 
 export async function collect(source: AsyncIterable<Uint8Array>): Promise<Uint8Array> {
   const pieces: Uint8Array[] = [];

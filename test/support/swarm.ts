@@ -3,7 +3,7 @@ import { randomBytes } from "node:crypto";
 import { mkdir } from "node:fs/promises";
 import path from "node:path";
 import { type BundleCounters, BundleFiles, fetchBundle, serveBundles } from "../../src/node/bundles/index.ts";
-import { type ContestId, type Hash, hashOf } from "../../src/model/index.ts";
+import { type ContestId, type Hash, hashOf } from "../../protocol/model/index.ts";
 import { createLibp2pNetwork, type Libp2pNetwork } from "../../src/node/network/index.ts";
 import { Recorder } from "../compliance/network.ts";
 import { eventually } from "./eventually.ts";

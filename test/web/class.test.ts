@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { compareOutput, parseComparisonRules } from "../../sandbox/judging/default-validator.ts";
-import { endOf, extraTimeFromNow, ownTimeline } from "../../src/contest/index.ts";
+import { endOf, extraTimeFromNow, ownTimeline } from "../../protocol/contest/index.ts";
 import { seemsStuck } from "../../web/organizer/class/progress.ts";
 import { withoutCommands } from "../../web/without-commands.ts";
 

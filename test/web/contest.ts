@@ -7,9 +7,9 @@ import {
   record,
   type ScoringRules,
   type Team,
-} from "../../src/contest/index.ts";
+} from "../../protocol/contest/index.ts";
 import type { PageEvent } from "../../src/api/operations/index.ts";
-import type { Hash, Instant, NodeId, Verdict } from "../../src/model/index.ts";
+import type { Hash, Instant, NodeId, Verdict } from "../../protocol/model/index.ts";
 import { answer, type Answers } from "./stage.ts";
 
 const MINUTE_MS = 60_000;

@@ -1,8 +1,13 @@
 /** The dashboard's warnings, statistics, balloons and print requests. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { balloonsOf, decodePrintRequest, PRINTED_CHARACTERS_MAX, encodePrintRequest } from "../../src/contest/index.ts";
-import { type Instant, LETTER_CHARACTERS_MAX } from "../../src/model/index.ts";
+import {
+  balloonsOf,
+  decodePrintRequest,
+  PRINTED_CHARACTERS_MAX,
+  encodePrintRequest,
+} from "../../protocol/contest/index.ts";
+import { type Instant, LETTER_CHARACTERS_MAX } from "../../protocol/model/index.ts";
 import type { MachineView } from "../../src/api/operations/index.ts";
 import { bucketsOf } from "../../web/organizer/dashboard/buckets.ts";
 import { warningsOf } from "../../web/organizer/dashboard/warnings.ts";

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { parseRequest } from "../../src/api/operations/schemas.ts";
 import { testRunRequest } from "../../src/api/operations/requests.ts";
 import { testRun } from "../../src/node/test-runs/index.ts";
-import { readPackage } from "../../src/packages/index.ts";
+import { readPackage } from "../../problems/packages/index.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { writeTree } from "../support/trees.ts";
 import { violations } from "./accessibility.ts";

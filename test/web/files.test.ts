@@ -1,7 +1,7 @@
 /** Files that are dropped onto the editor. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { COMPANIONS_MAX, FILENAME, SOURCE_BYTES_MAX as BYTES_MAX } from "../../src/model/messages/evaluation.ts";
+import { COMPANIONS_MAX, FILENAME, SOURCE_BYTES_MAX as BYTES_MAX } from "../../protocol/model/messages/evaluation.ts";
 import {
   base64Of,
   FILE_NAME,

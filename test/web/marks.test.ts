@@ -1,7 +1,7 @@
 /** Finding a draft's lines in each compiler's output, and the page's sentences for the causes of failures. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { describeCause } from "../../src/model/explanation.ts";
+import { describeCause } from "../../protocol/model/explanation.ts";
 import { compilerMarks } from "../../web/run/places.ts";
 import { explanationTexts } from "../../web/texts/en/explanations.ts";
 

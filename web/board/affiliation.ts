@@ -1,5 +1,5 @@
 /** A team's category and organization in words. */
-import type { TeamDetails } from "../../src/contest/index.ts";
+import type { TeamDetails } from "../../protocol/contest/index.ts";
 import { boardTexts } from "../texts/en/board.ts";
 
 /** For example `Unofficial · Northfield University · Year 9`. Empty if the team has no details. */

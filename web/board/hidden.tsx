@@ -1,6 +1,6 @@
 /** A hidden scoreboard is one that is frozen for longer than any contest lasts. */
 import { computed } from "@preact/signals";
-import { isHiddenFreeze } from "../../src/model/hidden-scoreboard.ts";
+import { isHiddenFreeze } from "../../protocol/model/hidden-scoreboard.ts";
 import { hello, status } from "../state/contest.ts";
 import { rules } from "../state/rules.ts";
 import { boardTexts } from "../texts/en/board.ts";

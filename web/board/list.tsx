@@ -3,7 +3,7 @@
  * `transform` and animate when their rank changes.
  */
 import { useLayoutEffect, useRef } from "preact/hooks";
-import type { BoardPart, BoardRow } from "../../src/contest/index.ts";
+import type { BoardPart, BoardRow } from "../../protocol/contest/index.ts";
 import { sideOutOfView, useVisibleRows } from "../parts/visible-rows.ts";
 import { favourites, ownTeam, showRows } from "./state.ts";
 import { Row } from "./row.tsx";

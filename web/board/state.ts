@@ -17,7 +17,7 @@ import {
   PART_ROWS_MAX,
   partOf,
   type Standings,
-} from "../../src/contest/index.ts";
+} from "../../protocol/contest/index.ts";
 import { resource } from "../resource.ts";
 import { hello } from "../state/contest.ts";
 import { stored } from "../state/settings.ts";

@@ -1,5 +1,5 @@
 /** A team's attempts. */
-import type { Board, BoardRow } from "../../src/contest/index.ts";
+import type { Board, BoardRow } from "../../protocol/contest/index.ts";
 import { Dialog } from "../parts/dialog.tsx";
 import { points } from "../parts/quantity.ts";
 import { Table } from "../parts/table.tsx";

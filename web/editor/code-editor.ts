@@ -28,7 +28,7 @@ import {
   rectangularSelection,
 } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
-import type { Language } from "../../src/model/language.ts";
+import type { Language } from "../../protocol/model/language.ts";
 import { grammarOf, indentationOf } from "./languages.ts";
 import { MarkFollower, markView } from "./mark-view.ts";
 import type { Workbench } from "./workbench.ts";

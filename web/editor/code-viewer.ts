@@ -2,7 +2,7 @@
 import { unifiedMergeView } from "@codemirror/merge";
 import { EditorState } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
-import type { Language } from "../../src/model/language.ts";
+import type { Language } from "../../protocol/model/language.ts";
 import { codeLook } from "./code-editor.ts";
 import { grammarOf } from "./languages.ts";
 

@@ -1,6 +1,6 @@
 /** Drafts are stored in the browser for each contest, problem and language. */
 import type { Signal } from "@preact/signals";
-import { isLanguage, type Language } from "../../src/model/language.ts";
+import { isLanguage, type Language } from "../../protocol/model/language.ts";
 import { personalTemplates } from "../state/editor-settings.ts";
 import { read, requestPersistence, stored, write } from "../state/settings.ts";
 import { isSame, type SourceFile } from "./files.ts";

@@ -1,5 +1,5 @@
 /** Reads source files that are dropped or pasted. */
-import { isLanguage, type Language, languageOfFile } from "../../src/model/language.ts";
+import { isLanguage, type Language, languageOfFile } from "../../protocol/model/language.ts";
 
 export interface SourceFile {
   readonly name: string;

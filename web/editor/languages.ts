@@ -1,7 +1,7 @@
 /** Each grammar is loaded when its language is chosen. */
 import { type LanguageSupport, indentUnit } from "@codemirror/language";
 import type { Extension } from "@codemirror/state";
-import type { Language } from "../../src/model/language.ts";
+import type { Language } from "../../protocol/model/language.ts";
 
 const GRAMMARS: Readonly<Record<Language, () => Promise<LanguageSupport | Extension>>> = {
   c: async () => (await import("@codemirror/lang-cpp")).cpp(),

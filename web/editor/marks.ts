@@ -1,6 +1,6 @@
 /** What the last run has to say about the lines of a draft. The results write it, and the editor shows it. */
 import { signal } from "@preact/signals";
-import type { Explanation, SourceLine } from "../../src/model/explanation.ts";
+import type { Explanation, SourceLine } from "../../protocol/model/explanation.ts";
 import type { SourceFile } from "./files.ts";
 
 export interface Mark extends SourceLine {

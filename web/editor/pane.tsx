@@ -1,6 +1,6 @@
 /** The editor with its toolbar and file tabs. */
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { Language } from "../../src/model/language.ts";
+import type { Language } from "../../protocol/model/language.ts";
 import { Icon } from "../parts/icon.tsx";
 import { toast } from "../parts/announce.tsx";
 import { lazy } from "../parts/lazy.tsx";
@@ -9,7 +9,7 @@ import { fontSize, keyBindings } from "../state/editor-settings.ts";
 import { clock } from "../state/time.ts";
 import { t } from "../texts/index.ts";
 import type { CodeEditor } from "./code-editor.ts";
-import { otherLanguageOfFile } from "../../src/model/other-languages.ts";
+import { otherLanguageOfFile } from "../../protocol/model/other-languages.ts";
 import { FILES_MAX, languageOf, plainName, SOURCE_BYTES_MAX, type SourceFile, textOf } from "./files.ts";
 import { takeSource } from "./open-source.ts";
 import type { Workbench } from "./workbench.ts";

@@ -1,5 +1,5 @@
 /** Keeps the work that another device's has replaced. */
-import { isLanguage } from "../../src/model/language.ts";
+import { isLanguage } from "../../protocol/model/language.ts";
 import { customTestsOf } from "../run/custom-tests.tsx";
 import type { CustomTest } from "../run/runner.ts";
 import { keepStoredVersion, keepVersion, type Version, VERSIONS_MAX, versionsOf } from "./drafts.ts";

@@ -1,6 +1,6 @@
 /** The editor's section of the settings dialog. */
 import { useState } from "preact/hooks";
-import { LANGUAGES, type Language } from "../../src/model/language.ts";
+import { LANGUAGES, type Language } from "../../protocol/model/language.ts";
 import { Choices } from "../parts/choices.tsx";
 import { FONT_SIZES, fontSize, keyBindings, personalTemplates } from "../state/editor-settings.ts";
 import { t } from "../texts/index.ts";

@@ -1,5 +1,5 @@
 /** Finds the characters that slides and word processors put into code, and that look like ordinary ones. */
-import type { Language } from "../../src/model/language.ts";
+import type { Language } from "../../protocol/model/language.ts";
 
 export interface StrayCharacter {
   readonly at: number;

@@ -1,7 +1,7 @@
 /** Highlights stray characters in the editor, and offers to replace them. */
 import { type Extension, StateField } from "@codemirror/state";
 import { Decoration, EditorView, type Panel, showPanel } from "@codemirror/view";
-import type { Language } from "../../src/model/language.ts";
+import type { Language } from "../../protocol/model/language.ts";
 import { workTexts } from "../texts/en/work.ts";
 import { type StrayCharacter, strayCharacters } from "./stray-characters.ts";
 

@@ -1,5 +1,5 @@
 /** The built-in templates. Each one has fast input and compiles unchanged. */
-import type { Language } from "../../src/model/language.ts";
+import type { Language } from "../../protocol/model/language.ts";
 import c from "./templates/main.c.txt";
 import cpp from "./templates/main.cpp.txt";
 import go from "./templates/main.go.txt";

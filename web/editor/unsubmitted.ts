@@ -1,5 +1,5 @@
 /** Finds work that was never submitted. Each draft records this itself, so it follows a login to other devices. */
-import { LANGUAGES } from "../../src/model/language.ts";
+import { LANGUAGES } from "../../protocol/model/language.ts";
 
 /** A draft has none if it is empty, is still the template, or was saved by an earlier release. */
 export type Progress = "submitted" | "unsubmitted";

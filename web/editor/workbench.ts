@@ -1,6 +1,6 @@
 /** The draft for one problem: its language, its files and the open file. */
 import { computed, type Signal, signal } from "@preact/signals";
-import { LANGUAGES, type Language } from "../../src/model/language.ts";
+import { LANGUAGES, type Language } from "../../protocol/model/language.ts";
 import { read, write } from "../state/settings.ts";
 import {
   type DraftId,

@@ -1,6 +1,6 @@
 /** The buttons that create a lesson, homework, an exam or a contest. */
 import type { ClassView } from "../../src/api/operations/index.ts";
-import type { Preset } from "../../src/contest/settings/index.ts";
+import type { Preset } from "../../protocol/contest/settings/index.ts";
 import { ActionButton } from "../organizer/action-button.tsx";
 import { isChoosing } from "../state/setup.ts";
 import { homeTexts } from "../texts/en/home.ts";

@@ -1,8 +1,8 @@
 /** A contestant's submissions and solved problems in all contests. */
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { contestPath } from "../../src/model/contest-path.ts";
-import { LANGUAGE_NAMES } from "../../src/model/language-table.ts";
+import { contestPath } from "../../protocol/model/contest-path.ts";
+import { LANGUAGE_NAMES } from "../../protocol/model/language-table.ts";
 import { urlAt } from "../base.ts";
 import { call, type ReplyOf } from "../node.ts";
 import { points } from "../parts/quantity.ts";

@@ -1,7 +1,7 @@
 /** Restores a backup on a machine that has no contests yet. */
 import { useSignal } from "@preact/signals";
 import type { BackupGenerations } from "../../src/api/operations/home.ts";
-import { toBase64 } from "../../src/model/base64.ts";
+import { toBase64 } from "../../protocol/model/base64.ts";
 import { call } from "../node.ts";
 import { homeTexts } from "../texts/en/home.ts";
 import { GenerationChoice } from "./generations.tsx";

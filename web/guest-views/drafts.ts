@@ -1,6 +1,6 @@
 /** Stores a guest's work under their key, and keeps it in step with the copy at the organizer's host. */
 import type { DraftChange, Drafts, Guest } from "../../src/guest-client/index.ts";
-import { contestOfKey } from "../../src/model/page-storage.ts";
+import { contestOfKey } from "../../protocol/model/page-storage.ts";
 import { GUEST_CONTEST } from "../base.ts";
 import { keepReplaced } from "../editor/replaced.ts";
 import { onEvent } from "../events.ts";

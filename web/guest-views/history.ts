@@ -1,6 +1,6 @@
 /** A guest's submissions in all contests of this address. The browser keeps them for contests that are offline. */
 import { signal } from "@preact/signals";
-import { pastSubmissionOf } from "../../src/contest/index.ts";
+import { pastSubmissionOf } from "../../protocol/contest/index.ts";
 import type { Guest } from "../../src/guest-client/index.ts";
 import type { ListedContest } from "../../src/servers/guests/index.ts";
 import type { Past } from "../first-page/history.tsx";

@@ -1,7 +1,7 @@
 /** The state of the guests' home page. It asks the host again and again, so a new lesson appears without a reload. */
 import { signal } from "@preact/signals";
 import type { Guest } from "../../src/guest-client/index.ts";
-import { contestPath } from "../../src/model/contest-path.ts";
+import { contestPath } from "../../protocol/model/contest-path.ts";
 import type { ListedContest } from "../../src/servers/guests/index.ts";
 import { urlAt, withoutBase } from "../base.ts";
 import { errorText } from "../error-text.ts";

@@ -1,6 +1,6 @@
 /** The downloads that this host offers. Most hosts have none, and then nothing is shown. */
 import { useEffect, useState } from "preact/hooks";
-import { formatBytes } from "../../src/model/format.ts";
+import { formatBytes } from "../../protocol/model/format.ts";
 import type { OfferedFile } from "../../src/servers/guests/index.ts";
 import { PROXY_BASE } from "../base.ts";
 import { installTexts } from "../texts/en/install.ts";

@@ -1,7 +1,7 @@
 /** The form for a login of the organizer's roster, and the link on a login card. */
 import { effect, signal, useSignal } from "@preact/signals";
 import type { Guest } from "../../src/guest-client/index.ts";
-import { contestPath } from "../../src/model/contest-path.ts";
+import { contestPath } from "../../protocol/model/contest-path.ts";
 import { GUEST_CONTEST, urlAt } from "../base.ts";
 import { errorText } from "../error-text.ts";
 import { toast } from "../parts/announce.tsx";

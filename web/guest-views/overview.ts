@@ -1,6 +1,6 @@
 /** A guest's name, deadline and points in one contest. The browser keeps them for when the contest is offline. */
 import type { OwnGrade } from "../../src/api/views/index.ts";
-import { boardOf, hasMaximum, newStandings, record, unpacked } from "../../src/contest/index.ts";
+import { boardOf, hasMaximum, newStandings, record, unpacked } from "../../protocol/contest/index.ts";
 import { type Guest, nameIn } from "../../src/guest-client/index.ts";
 import { memory } from "./contests.ts";
 import { unreadComments } from "./reminders.ts";

@@ -1,6 +1,6 @@
 /** Changing the problems before the start makes a new contest. A guest who waits for the old one is taken there. */
 import type { Guest } from "../../src/guest-client/index.ts";
-import { contestPath } from "../../src/model/contest-path.ts";
+import { contestPath } from "../../protocol/model/contest-path.ts";
 import { GUEST_CONTEST, urlAt } from "../base.ts";
 import { status } from "../state/contest.ts";
 import { listContests } from "./contests.ts";

@@ -3,7 +3,7 @@
  * them.
  */
 import type { OwnGrade } from "../../src/api/views/index.ts";
-import { SOLVED_POINTS } from "../../src/contest/grades/index.ts";
+import { SOLVED_POINTS } from "../../src/classroom/rules/grades/index.ts";
 
 export interface TermTotal {
   readonly name: string;

@@ -1,6 +1,6 @@
 /** The path from this machine to each connected one. */
 import { useEffect } from "preact/hooks";
-import { shortAddress } from "../../src/model/short-address.ts";
+import { shortAddress } from "../../protocol/model/short-address.ts";
 import { milliseconds } from "../parts/quantity.ts";
 import { resource } from "../resource.ts";
 import { nodeInfo, status } from "../state/contest.ts";

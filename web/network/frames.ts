@@ -1,6 +1,6 @@
 /** Turns a submission's events into the frames of its animation. The log is far too fast for the eye. */
 import type { SignedResult, SubmissionStep } from "../../src/api/views/index.ts";
-import type { Verdict } from "../../src/model/index.ts";
+import type { Verdict } from "../../protocol/model/index.ts";
 
 export interface Vote {
   readonly node: string;

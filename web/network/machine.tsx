@@ -1,5 +1,5 @@
 /** One machine of the network diagram, with its vote. */
-import type { Verdict } from "../../src/model/index.ts";
+import type { Verdict } from "../../protocol/model/index.ts";
 import { toneOf } from "../parts/verdict.tsx";
 import { networkTexts } from "../texts/en/network.ts";
 import type { Vote } from "./frames.ts";

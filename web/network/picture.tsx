@@ -1,8 +1,8 @@
 /** The network diagram, in which submissions travel and votes become verdicts. */
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { NetworkCluster } from "../../src/api/views/index.ts";
-import type { Verdict } from "../../src/model/index.ts";
-import { DISPUTE_PANEL, TRUSTED } from "../../src/model/messages/evaluation.ts";
+import type { Verdict } from "../../protocol/model/index.ts";
+import { DISPUTE_PANEL, TRUSTED } from "../../protocol/model/messages/evaluation.ts";
 import { milliseconds } from "../parts/quantity.ts";
 import { toneOf } from "../parts/verdict.tsx";
 import { labelOf } from "../state/contest.ts";

@@ -1,7 +1,7 @@
 /** Shows how a verdict was reached: received, assigned, judged and verified. */
 import type { ComponentChildren } from "preact";
 import type { Proof } from "../../src/api/operations/index.ts";
-import { PANEL, TRUSTED } from "../../src/model/messages/evaluation.ts";
+import { PANEL, TRUSTED } from "../../protocol/model/messages/evaluation.ts";
 import { Icon } from "../parts/icon.tsx";
 import { ContestTime } from "../parts/time.tsx";
 import { ResultBadge } from "../submissions/badge.tsx";

@@ -1,7 +1,7 @@
 /** Replays one submission's path slowly. */
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { NetworkEvent, Proof, SubmissionEvent, SubmissionStep } from "../../src/api/views/index.ts";
-import { DISPUTE_PANEL, TRUSTED } from "../../src/model/messages/evaluation.ts";
+import { DISPUTE_PANEL, TRUSTED } from "../../protocol/model/messages/evaluation.ts";
 import { Icon } from "../parts/icon.tsx";
 import { networkTexts } from "../texts/en/network.ts";
 import { framesOf } from "./frames.ts";

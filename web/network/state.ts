@@ -1,7 +1,7 @@
 /** The network's overview, and the names of its machines and clusters. */
 import { computed } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { DISPUTE_PANEL, PANEL, TRUSTED } from "../../src/model/messages/evaluation.ts";
+import { DISPUTE_PANEL, PANEL, TRUSTED } from "../../protocol/model/messages/evaluation.ts";
 import { resource } from "../resource.ts";
 import { hello } from "../state/contest.ts";
 import { guest } from "../state/guest.ts";

@@ -1,5 +1,5 @@
 /** The head of the scoreboard, beside the network. */
-import type { Board, BoardCell } from "../../src/contest/index.ts";
+import type { Board, BoardCell } from "../../protocol/contest/index.ts";
 import { points } from "../parts/quantity.ts";
 import { networkTexts } from "../texts/en/network.ts";
 import { isSelf } from "./state.ts";

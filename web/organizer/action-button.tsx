@@ -1,8 +1,8 @@
 /** A button for an organizer's action. It shows a busy state and reports errors. */
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { type Overruling, overruling } from "../../src/model/doubts.ts";
-import type { ErrorDetails } from "../../src/model/error-details.ts";
+import { type Overruling, overruling } from "../../protocol/model/doubts.ts";
+import type { ErrorDetails } from "../../protocol/model/error-details.ts";
 import { toast } from "../parts/announce.tsx";
 import { Dialog } from "../parts/dialog.tsx";
 import { t } from "../texts/index.ts";

@@ -2,7 +2,7 @@
 import { call } from "../node.ts";
 import { status } from "../state/contest.ts";
 import { now } from "../state/time.ts";
-import { formatDuration } from "../../src/model/format.ts";
+import { formatDuration } from "../../protocol/model/format.ts";
 import { dashboardTexts } from "../texts/en/organizer/dashboard.ts";
 import { ActionButton } from "./action-button.tsx";
 

@@ -1,7 +1,7 @@
 /** Sends admin commands. The node signs them, and they take effect when they are logged. */
 import type { AdminCommand } from "../../sessions/index.ts";
-import type { Overruling } from "../../src/model/doubts.ts";
-import type { Hash } from "../../src/model/index.ts";
+import type { Overruling } from "../../protocol/model/doubts.ts";
+import type { Hash } from "../../protocol/model/index.ts";
 import { stream } from "../node.ts";
 import { isJuryLink } from "../state/contest.ts";
 

@@ -1,5 +1,5 @@
 /** What this machine has not heard, before a step that cannot be undone. */
-import type { Doubt } from "../../src/model/doubts.ts";
+import type { Doubt } from "../../protocol/model/doubts.ts";
 import { mergeTexts } from "../texts/en/organizer/merges.ts";
 
 export function doubtsText(doubts: readonly Doubt[]): string {

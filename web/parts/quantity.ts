@@ -1,5 +1,5 @@
 /** The shared formatters, in the reader's language. */
-import { formatBytes, formatMeasured, formatMs, formatPoints } from "../../src/model/format.ts";
+import { formatBytes, formatMeasured, formatMs, formatPoints } from "../../protocol/model/format.ts";
 import { locale } from "../texts/index.ts";
 
 export function bytes(count: number): string {

@@ -1,5 +1,5 @@
 /** Formats times and durations. */
-import type { NodeId } from "../../src/model/index.ts";
+import type { NodeId } from "../../protocol/model/index.ts";
 import { isArchived } from "../state/contest.ts";
 import { contestTimeOf, now, timeline } from "../state/time.ts";
 import { humanLanguage, locale } from "../texts/index.ts";

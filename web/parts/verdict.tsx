@@ -1,5 +1,5 @@
 /** The coloured badge of a verdict. */
-import type { Verdict } from "../../src/model/index.ts";
+import type { Verdict } from "../../protocol/model/index.ts";
 import { t } from "../texts/index.ts";
 
 export type Tone = "good" | "bad" | "slow" | "memory" | "crash" | "quiet" | "pending";

@@ -6,8 +6,8 @@ import {
   INPUTS_FOLDER,
   matchAnswers,
   UNPACKED_BYTES_MAX,
-} from "../../src/model/answers.ts";
-import { zipOf } from "../../src/model/zip.ts";
+} from "../../protocol/model/answers.ts";
+import { zipOf } from "../../protocol/model/zip.ts";
 import { withBase } from "../base.ts";
 import { call } from "../node.ts";
 import { bytes as sizeText } from "../parts/quantity.ts";

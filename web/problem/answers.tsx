@@ -2,7 +2,7 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import type { ProblemPage } from "../../src/api/operations/index.ts";
-import { SUBMITTED_BYTES_MAX } from "../../src/model/messages/manifest.ts";
+import { SUBMITTED_BYTES_MAX } from "../../protocol/model/messages/manifest.ts";
 import { announce, toast } from "../parts/announce.tsx";
 import { Icon } from "../parts/icon.tsx";
 import { bytes } from "../parts/quantity.ts";

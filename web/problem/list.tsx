@@ -1,5 +1,12 @@
 /** The problem list. Before the start it shows the countdown and the download progress. */
-import { boardOf, type BoardPart, hasMaximum, newStandings, partOf, record } from "../../src/contest/scoring/index.ts";
+import {
+  boardOf,
+  type BoardPart,
+  hasMaximum,
+  newStandings,
+  partOf,
+  record,
+} from "../../protocol/contest/scoring/index.ts";
 import type { ProblemView } from "../../src/api/operations/index.ts";
 import { computed, signal } from "@preact/signals";
 import { bytes, milliseconds, points } from "../parts/quantity.ts";

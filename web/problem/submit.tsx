@@ -1,7 +1,7 @@
 /** The Submit action, with the checks that save a contestant from a needless penalty. */
 import type { ComponentChildren } from "preact";
 import { useRef, useState } from "preact/hooks";
-import type { Language } from "../../src/model/language.ts";
+import type { Language } from "../../protocol/model/language.ts";
 import { mistakenLanguage } from "../editor/files.ts";
 import { TEMPLATES } from "../editor/templates.ts";
 import type { Workbench } from "../editor/workbench.ts";

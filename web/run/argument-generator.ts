@@ -1,5 +1,5 @@
 /** The generator that a function's stress test starts with. It prints small random arguments. */
-import { elementOf, parseSignature, type ValueType } from "../../src/model/functions/signature.ts";
+import { elementOf, parseSignature, type ValueType } from "../../protocol/model/functions/signature.ts";
 
 const SCALARS = {
   int: "random.randint(1, 10)",

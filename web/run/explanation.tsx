@@ -1,6 +1,6 @@
 /** Why a run failed: the cause, the call stack and the profile. This module is loaded on demand. */
 import { useEffect } from "preact/hooks";
-import type { Cause, Explanation, SourceLine, StackFrame } from "../../src/model/explanation.ts";
+import type { Cause, Explanation, SourceLine, StackFrame } from "../../protocol/model/explanation.ts";
 import type { SourceFile } from "../editor/files.ts";
 import { type Mark, marks } from "../editor/marks.ts";
 import { milliseconds, percent } from "../parts/quantity.ts";

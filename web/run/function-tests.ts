@@ -1,8 +1,8 @@
 /** Compares a custom test of a function problem with its expected result, by the problem's own rules. */
-import { isSameResult, parseResultRules } from "../../src/model/functions/comparison.ts";
-import { NotationError, orMistake, parseSignature } from "../../src/model/functions/signature.ts";
-import { formatBriefly } from "../../src/model/functions/formatting.ts";
-import { parseArguments, parseValue } from "../../src/model/functions/values.ts";
+import { isSameResult, parseResultRules } from "../../protocol/model/functions/comparison.ts";
+import { NotationError, orMistake, parseSignature } from "../../protocol/model/functions/signature.ts";
+import { formatBriefly } from "../../protocol/model/functions/formatting.ts";
+import { parseArguments, parseValue } from "../../protocol/model/functions/values.ts";
 import type { FunctionView, TestRun } from "../../src/api/views/index.ts";
 import { t } from "../texts/index.ts";
 

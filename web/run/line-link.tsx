@@ -1,6 +1,6 @@
 /** Places in a draft, which lead to their line in the editor. */
 import type { ComponentChildren } from "preact";
-import type { SourceLine } from "../../src/model/explanation.ts";
+import type { SourceLine } from "../../protocol/model/explanation.ts";
 import type { SourceFile } from "../editor/files.ts";
 import { wantedLine } from "../editor/marks.ts";
 import { placesIn } from "./places.ts";

@@ -1,5 +1,5 @@
 /** Finds the lines of a draft in a compiler's output or a traceback. */
-import type { SourceLine } from "../../src/model/explanation.ts";
+import type { SourceLine } from "../../protocol/model/explanation.ts";
 import type { SourceFile } from "../editor/files.ts";
 import type { Mark } from "../editor/marks.ts";
 

@@ -14,7 +14,7 @@ import { withLinks } from "./line-link.tsx";
 import { compilerMarks } from "./places.ts";
 import { SandboxNote } from "./sandbox-note.tsx";
 import type { Runner, RunState, TestRun } from "./runner.ts";
-import { type CallReport, describeCall } from "../../src/model/functions/call-report.ts";
+import { type CallReport, describeCall } from "../../protocol/model/functions/call-report.ts";
 import { functionTexts } from "../texts/en/functions.ts";
 import { workTexts } from "../texts/en/work.ts";
 

@@ -1,6 +1,6 @@
 /** Runs a draft in the node's sandbox without submitting it. */
 import { signal } from "@preact/signals";
-import type { Language, Verdict } from "../../src/model/index.ts";
+import type { Language, Verdict } from "../../protocol/model/index.ts";
 import type { ProgressOf, ReplyOf, RequestOf } from "../node.ts";
 import { errorText } from "../error-text.ts";
 import { stream } from "../node.ts";

@@ -2,7 +2,7 @@
 import type { Signal } from "@preact/signals";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { StressView } from "../../src/api/views/index.ts";
-import { isLanguage, type Language } from "../../src/model/language.ts";
+import { isLanguage, type Language } from "../../protocol/model/language.ts";
 import { CodeEditor } from "../editor/code-editor.ts";
 import { TEMPLATES } from "../editor/templates.ts";
 import type { Workbench } from "../editor/workbench.ts";

@@ -16,9 +16,9 @@ import {
   type ToolchainManifest,
 } from "../../sandbox/browser/index.ts";
 import { resultDigest } from "../../sandbox/judging/index.ts";
-import type { Language } from "../../src/model/language.ts";
-import type { Problem } from "../../src/model/problem.ts";
-import type { JudgeResult } from "../../src/model/verdict.ts";
+import type { Language } from "../../protocol/model/language.ts";
+import type { Problem } from "../../protocol/model/problem.ts";
+import type { JudgeResult } from "../../protocol/model/verdict.ts";
 import { Compiler } from "./compiler.ts";
 import { ConfinedWorker } from "./confined-worker.ts";
 import { isSupported } from "./features.ts";

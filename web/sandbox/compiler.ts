@@ -1,7 +1,7 @@
 /** Compiles in a worker of its own, which outlives a stopped run. */
 import { sha256 } from "@noble/hashes/sha2.js";
 import type { CompileReply, CompileRequest, ToolchainManifest } from "../../sandbox/browser/index.ts";
-import { toHex } from "../../src/model/bytes.ts";
+import { toHex } from "../../protocol/model/bytes.ts";
 import { ConfinedWorker } from "./confined-worker.ts";
 import type { Toolchains } from "./toolchains.ts";
 

@@ -1,6 +1,6 @@
 /** A worker that can reach neither the page's storage nor the network (`src/model/sandbox-frame.ts`). */
 import type { FromWorker, ToolchainFile, ToWorker } from "../../sandbox/browser/index.ts";
-import { FRAME_HTML } from "../../src/model/sandbox-frame.ts";
+import { FRAME_HTML } from "../../protocol/model/sandbox-frame.ts";
 import type { Toolchains } from "./toolchains.ts";
 
 export class ConfinedWorker {

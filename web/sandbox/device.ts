@@ -1,5 +1,5 @@
 /** Whether this device should run programs on its own, when a host could do it instead. */
-import type { Language } from "../../src/model/language.ts";
+import type { Language } from "../../protocol/model/language.ts";
 import { isStorageBlocked } from "../state/settings.ts";
 
 /** Their compilers need about a gigabyte. */

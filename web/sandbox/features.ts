@@ -1,6 +1,6 @@
 /** Which languages this browser's WebAssembly can run. */
-import { fromHex } from "../../src/model/bytes.ts";
-import type { Language } from "../../src/model/language.ts";
+import { fromHex } from "../../protocol/model/bytes.ts";
+import type { Language } from "../../protocol/model/language.ts";
 
 /** The sections of a small module that needs the feature. */
 const PROBES = {

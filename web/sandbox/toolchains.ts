@@ -3,8 +3,8 @@ import Mutex from "p-mutex";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { signal } from "@preact/signals";
 import { SandboxError, type ToolchainFile, type ToolchainManifest } from "../../sandbox/browser/index.ts";
-import { toHex } from "../../src/model/bytes.ts";
-import type { Language } from "../../src/model/language.ts";
+import { toHex } from "../../protocol/model/bytes.ts";
+import type { Language } from "../../protocol/model/language.ts";
 import { LargeStorage } from "./storage.ts";
 
 export interface Download {

@@ -1,7 +1,7 @@
 /** The operation `try`, carried out in this browser by the code that a node uses for it. */
 import type { Sandbox } from "../../sandbox/browser/index.ts";
-import { fromBase64 } from "../../src/model/base64.ts";
-import type { Problem } from "../../src/model/problem.ts";
+import { fromBase64 } from "../../protocol/model/base64.ts";
+import type { Problem } from "../../protocol/model/problem.ts";
 import { type TestRunRequest, testRun } from "../../src/node/test-runs/index.ts";
 import type { ProgressOf, ReplyOf, RequestOf } from "../node.ts";
 

@@ -1,8 +1,8 @@
 /** What the Practice view has only on a static website: the visitor's progress, and saving for offline use. */
 import { useRef, useState } from "preact/hooks";
 import { programLanguagesOf } from "../../sandbox/packs/profiles/index.ts";
-import { fileNameOf } from "../../src/contest/export/index.ts";
-import type { Language } from "../../src/model/index.ts";
+import { fileNameOf } from "../../protocol/contest/export/index.ts";
+import type { Language } from "../../protocol/model/index.ts";
 import type { SiteSolutions, SiteStatement, SiteTests } from "../../src/site/index.ts";
 import { lastLanguage } from "../editor/drafts.ts";
 import { errorText } from "../error-text.ts";

@@ -1,5 +1,5 @@
 /** Loads the files below the site's `data/` folder. */
-import { concat } from "../../src/model/bytes.ts";
+import { concat } from "../../protocol/model/bytes.ts";
 import type { DataName, SiteTests } from "../../src/site/index.ts";
 import { siteTexts } from "../texts/en/site.ts";
 import { loadTexts } from "../texts/index.ts";

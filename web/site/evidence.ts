@@ -1,7 +1,7 @@
 /** Decodes a published submission. */
 import type { Evidence } from "../../src/archive/rerun/index.ts";
-import { fromBase64 } from "../../src/model/base64.ts";
-import type { Hash, SourceFile } from "../../src/model/index.ts";
+import { fromBase64 } from "../../protocol/model/base64.ts";
+import type { Hash, SourceFile } from "../../protocol/model/index.ts";
 import type { SiteContest, SiteSource, SiteSubmission } from "../../src/site/index.ts";
 
 export function sourcesOf(files: readonly SiteSource[]): readonly SourceFile[] {

@@ -1,6 +1,6 @@
 /** The components that only a static website has. Its entry fills them in, so the usual page never imports them. */
 import type { ComponentType } from "preact";
-import type { Language } from "../../src/model/language.ts";
+import type { Language } from "../../protocol/model/language.ts";
 
 interface SiteParts {
   List: ComponentType;

@@ -1,8 +1,8 @@
 /** A visitor's progress in one contest as a file: submissions, the virtual participation, drafts and custom tests. */
 import * as v from "valibot";
-import { VERDICTS } from "../../src/model/index.ts";
-import { SUBMISSION_LANGUAGES } from "../../src/model/language-table.ts";
-import { isKeptFor, PREFERENCES } from "../../src/model/page-storage.ts";
+import { VERDICTS } from "../../protocol/model/index.ts";
+import { SUBMISSION_LANGUAGES } from "../../protocol/model/language-table.ts";
+import { isKeptFor, PREFERENCES } from "../../protocol/model/page-storage.ts";
 import { keepStoredVersion } from "../editor/drafts.ts";
 import { read, write } from "../state/settings.ts";
 import { siteTexts } from "../texts/en/site.ts";

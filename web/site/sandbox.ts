@@ -1,7 +1,7 @@
 /** The site's sandbox. Its script and its compilers load when the first program runs. */
 import { signal } from "@preact/signals";
 import type { JudgeProfile, Sandbox } from "../../sandbox/index.ts";
-import type { Language } from "../../src/model/index.ts";
+import type { Language } from "../../protocol/model/index.ts";
 import type { BrowserSandbox } from "../sandbox/index.ts";
 import { siteUrl } from "./addresses.ts";
 import { readTestFile } from "./data.ts";

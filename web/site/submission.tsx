@@ -9,7 +9,7 @@ import {
   type Signatures,
   statementOf,
 } from "../../src/archive/rerun/index.ts";
-import type { Hash } from "../../src/model/index.ts";
+import type { Hash } from "../../protocol/model/index.ts";
 import type { SiteContest, SiteSubmission, SiteTests } from "../../src/site/index.ts";
 import { errorText } from "../error-text.ts";
 import { Icon } from "../parts/icon.tsx";

@@ -1,7 +1,7 @@
 /** Reads a part of the scoreboard from a guest's host, for as long as a view shows it. */
 import { effect, type ReadonlySignal, type Signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import type { BoardPart } from "../../src/contest/index.ts";
+import type { BoardPart } from "../../protocol/contest/index.ts";
 import type { RequestOf } from "../node.ts";
 import { resource } from "../resource.ts";
 import { isPaged } from "./standings.ts";

@@ -6,7 +6,7 @@ import { errorText } from "../error-text.ts";
 import { onEvent } from "../events.ts";
 import { resource } from "../resource.ts";
 import { guest } from "./guest.ts";
-import { isFull } from "../../src/contest/scoring/index.ts";
+import { isFull } from "../../protocol/contest/scoring/index.ts";
 
 type Hello = Extract<PageEvent, { readonly type: "hello" }>;
 

@@ -1,5 +1,5 @@
 /** The user's editor preferences. */
-import type { Language } from "../../src/model/language.ts";
+import type { Language } from "../../protocol/model/language.ts";
 import { stored } from "./settings.ts";
 
 export const FONT_SIZES: readonly number[] = [11, 12, 13, 14, 16, 18, 20, 24];

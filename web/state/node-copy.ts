@@ -2,7 +2,7 @@
  * Keeps the owner's drafts, custom tests and preferences on the node too, so that they follow to another port or
  * browser. For each key the later change wins, and a draft that loses stays among the earlier versions.
  */
-import { isKeptFor } from "../../src/model/page-storage.ts";
+import { isKeptFor } from "../../protocol/model/page-storage.ts";
 import { keepStoredVersion } from "../editor/drafts.ts";
 import { call } from "../node.ts";
 import { loadTexts } from "../texts/index.ts";

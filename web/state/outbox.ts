@@ -3,7 +3,7 @@
  * queues it until a leader accepts it.
  */
 import { signal } from "@preact/signals";
-import type { Hash, Language } from "../../src/model/index.ts";
+import type { Hash, Language } from "../../protocol/model/index.ts";
 import { base64Of, isSame, type SourceFile } from "../editor/files.ts";
 import { onEvent } from "../events.ts";
 import { call, isUnreachable } from "../node.ts";

@@ -1,6 +1,6 @@
 /** Names a verdict for the user. In a scored contest, `AC` without the full score is only a partial solution. */
-import { isFull, pointsOf, scoreFor } from "../../src/contest/scoring/index.ts";
-import type { Verdict } from "../../src/model/index.ts";
+import { isFull, pointsOf, scoreFor } from "../../protocol/contest/scoring/index.ts";
+import type { Verdict } from "../../protocol/model/index.ts";
 import { points } from "../parts/quantity.ts";
 import { type Tone, toneOf } from "../parts/verdict.tsx";
 import { t } from "../texts/index.ts";

@@ -1,6 +1,6 @@
 /** The contest's rules and each problem's limits. */
 import { computed } from "@preact/signals";
-import { isHiddenFreeze } from "../../src/model/hidden-scoreboard.ts";
+import { isHiddenFreeze } from "../../protocol/model/hidden-scoreboard.ts";
 import { resource } from "../resource.ts";
 
 export const rules = resource("rules", {});

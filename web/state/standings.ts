@@ -1,6 +1,13 @@
 /** The data behind the scoreboard: the logged submissions, updated by events. */
 import { computed, effect, type ReadonlySignal, signal } from "@preact/signals";
-import { boardOf, newStandings, packedOne, record, type Standings, unpacked } from "../../src/contest/scoring/index.ts";
+import {
+  boardOf,
+  newStandings,
+  packedOne,
+  record,
+  type Standings,
+  unpacked,
+} from "../../protocol/contest/scoring/index.ts";
 import { onEvent } from "../events.ts";
 import type { ReplyOf } from "../node.ts";
 import { type Resource, resource } from "../resource.ts";

@@ -1,7 +1,7 @@
 /** The contest clock. */
 import { computed, effect, signal } from "@preact/signals";
-import { elapsedMs, ownTimeline, ownTimelineAt, type Timeline } from "../../src/contest/scoring/index.ts";
-import type { NodeId } from "../../src/model/index.ts";
+import { elapsedMs, ownTimeline, ownTimelineAt, type Timeline } from "../../protocol/contest/scoring/index.ts";
+import type { NodeId } from "../../protocol/model/index.ts";
 import { contestNow, life, status } from "./contest.ts";
 import { ownStandings } from "./standings.ts";
 

@@ -1,6 +1,6 @@
 /** A submission's time, running time and memory, none of which claims to be more exact than it is. */
 import type { SubmissionView } from "../../sessions/index.ts";
-import { formatBytesBound, formatMsBound } from "../../src/model/format.ts";
+import { formatBytesBound, formatMsBound } from "../../protocol/model/format.ts";
 import { bytes, milliseconds } from "../parts/quantity.ts";
 import { ContestTime, wallTime } from "../parts/time.tsx";
 import { status, virtualMs } from "../state/contest.ts";

@@ -1,7 +1,7 @@
 /** The details of one of the user's submissions. */
 import { useState } from "preact/hooks";
 import type { SubmissionView } from "../../sessions/index.ts";
-import { pointsOf } from "../../src/contest/index.ts";
+import { pointsOf } from "../../protocol/contest/index.ts";
 import { openSourceNext } from "../editor/open-source.ts";
 import { afterEnd, isAfterEnd, classroom, isClass } from "../state/classroom.ts";
 import { describeResult } from "../state/results.ts";

@@ -9,7 +9,7 @@ import { Difference } from "../run/difference.tsx";
 import { ExplainedTest } from "../run/explained.tsx";
 import { CallLine, CallOutput, Output } from "../run/results.tsx";
 import { t } from "../texts/index.ts";
-import { describeCall } from "../../src/model/functions/call-report.ts";
+import { describeCall } from "../../protocol/model/functions/call-report.ts";
 
 interface TestDetailProps {
   readonly submission: SubmissionView["submission"];

@@ -1,6 +1,6 @@
 /** What each test of an output-only or optimization problem has given. */
 import type { SubmissionView } from "../../sessions/index.ts";
-import { pointsOf } from "../../src/contest/index.ts";
+import { pointsOf } from "../../protocol/contest/index.ts";
 import { points } from "../parts/quantity.ts";
 import { nodeInfo } from "../state/contest.ts";
 import { kindsTexts } from "../texts/en/kinds.ts";

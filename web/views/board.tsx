@@ -1,6 +1,6 @@
 /** `/board`: the scoreboard, live or at a past time, with layouts for phones and projectors. */
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
-import type { Board, BoardPart, BoardRow } from "../../src/contest/index.ts";
+import type { Board, BoardPart, BoardRow } from "../../protocol/contest/index.ts";
 import { Freeze } from "../board/freeze.tsx";
 import { HiddenBoard, isHiddenFromViewer } from "../board/hidden.tsx";
 import { List } from "../board/list.tsx";

@@ -1,6 +1,6 @@
 /** The guests' home page: the contests at this address, the guest's own first. */
 import { useEffect, useState } from "preact/hooks";
-import { contestPath } from "../../src/model/contest-path.ts";
+import { contestPath } from "../../protocol/model/contest-path.ts";
 import type { ListedContest } from "../../src/servers/guests/index.ts";
 import { urlAt } from "../base.ts";
 import { History } from "../first-page/history.tsx";

@@ -1,6 +1,6 @@
 /** `/network` shows the network at work, and `/network/SUBMISSION` the proof of a verdict. */
 import { useEffect } from "preact/hooks";
-import type { Hash } from "../../src/model/index.ts";
+import type { Hash } from "../../protocol/model/index.ts";
 import { lazy } from "../parts/lazy.tsx";
 import { Connections } from "../network/connections.tsx";
 import { isHiddenFromViewer } from "../board/hidden.tsx";

@@ -1,7 +1,7 @@
 /** A contestant's form for printing a submission or a text, and the state of earlier requests. */
 import { computed } from "@preact/signals";
 import { useState } from "preact/hooks";
-import { decodePrintRequest, PRINTED_CHARACTERS_MAX } from "../../src/contest/index.ts";
+import { decodePrintRequest, PRINTED_CHARACTERS_MAX } from "../../protocol/contest/index.ts";
 import { call } from "../node.ts";
 import { announce, toast } from "../parts/announce.tsx";
 import { ContestTime, duration } from "../parts/time.tsx";

@@ -2,7 +2,7 @@
 import { computed, signal, useSignal } from "@preact/signals";
 import type { NoticeView, QuestionView } from "../../sessions/index.ts";
 import { useMemo } from "preact/hooks";
-import { decodePrintRequest } from "../../src/contest/index.ts";
+import { decodePrintRequest } from "../../protocol/contest/index.ts";
 import { call, isUnreachable } from "../node.ts";
 import { announce } from "../parts/announce.tsx";
 import { Icon } from "../parts/icon.tsx";

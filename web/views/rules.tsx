@@ -1,5 +1,5 @@
 /** The contest's scoring, limits and compilers. */
-import { isHiddenFreeze } from "../../src/model/hidden-scoreboard.ts";
+import { isHiddenFreeze } from "../../protocol/model/hidden-scoreboard.ts";
 import { hiddenText } from "../board/hidden.tsx";
 import type { ReplyOf } from "../node.ts";
 import { bytes, milliseconds } from "../parts/quantity.ts";

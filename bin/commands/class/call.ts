@@ -1,6 +1,6 @@
 /** Runs an operation on classes: in the data directory's process if there is one, and otherwise here. */
-import type { ClassOperations as Operations } from "../../../src/host/classes/operations.ts";
-import type { ClassHost } from "../../../src/host/classes/contests.ts";
+import type { ClassOperations as Operations } from "../../../src/classroom/operations/operations.ts";
+import type { ClassHost } from "../../../src/classroom/operations/contests.ts";
 import { askProcess, type ControlRequest } from "../../../src/host/control-client.ts";
 import { rootDirectory, settingsOf, type SharedOptions } from "../../support/options.ts";
 import { CommandError, printable, printNote } from "../../support/output.ts";
@@ -21,14 +21,14 @@ export async function callClasses<Name extends keyof Operations>(
 
 /** Removes what a restore or a repair has brought back of erased people. */
 export async function eraseAgain(root: string, contest: string): Promise<void> {
-  const { readRegistry } = await import("../../../src/node/classes/index.ts");
+  const { readRegistry } = await import("../../../src/classroom/store/index.ts");
   if (!readRegistry(root).erasing.has(contest)) return;
   const { warnings } = await callClasses({ dataDir: root }, "finish-erasing", {});
   for (const warning of warnings) printNote(`warning: ${printable(warning)}\n`);
 }
 
 async function runHere(root: string, name: string, request: object): Promise<unknown> {
-  const { callClassOperation } = await import("../../../src/host/classes/operations.ts");
+  const { callClassOperation } = await import("../../../src/classroom/operations/operations.ts");
   const withNode: ClassHost["opener"]["withNode"] = async (known, use) => {
     const { whileReading } = await import("../../../src/host/reading.ts");
     return await whileReading(known, await settingsOf({ dataDir: root }), use);

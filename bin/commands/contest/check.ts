@@ -2,8 +2,8 @@
 import { realpath } from "node:fs/promises";
 import { type Command, InvalidArgumentError } from "commander";
 import type { Sandbox } from "../../../sandbox/index.ts";
-import { checkContest, type Finding, formatFinding } from "../../../src/packages/check/index.ts";
-import type { ProblemPackage } from "../../../src/packages/index.ts";
+import { checkContest, type Finding, formatFinding } from "../../../problems/packages/check/index.ts";
+import type { ProblemPackage } from "../../../problems/packages/index.ts";
 import { counted, EXIT_FAILURE, print, printJson, printable, styled } from "../../support/output.ts";
 import { withPackageFolder } from "../../support/package-source.ts";
 import { withGeneration } from "../judging/generation.ts";

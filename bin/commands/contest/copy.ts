@@ -2,7 +2,7 @@
 import { readdir } from "node:fs/promises";
 import path from "node:path";
 import type { Command } from "commander";
-import { ifMissing } from "../../../src/files/index.ts";
+import { ifMissing } from "../../../system/files/index.ts";
 import { rootDirectory, type SharedOptions, withSharedOptions } from "../../support/options.ts";
 import { CommandError, print, printJson } from "../../support/output.ts";
 
@@ -36,7 +36,7 @@ Example:
       if ((await readdir(to).catch(ifMissing([]))).length > 0)
         throw new CommandError("DIKAST_CONTEST_NOT_EMPTY", `${to} is not empty; choose a new folder`);
       const roster = await rosterOfFolder(rootDirectory(options), path.resolve(from));
-      const { classOfFolder } = await import("../../../src/node/classes/index.ts");
+      const { classOfFolder } = await import("../../../src/classroom/store/index.ts");
       const classId = classOfFolder(rootDirectory(options), path.resolve(from));
       const name = options.name ?? path.basename(path.resolve(to));
       await copyContest(from, to, { name, keepsProblems: options.problems, roster, classId });

@@ -2,8 +2,8 @@
 import process from "node:process";
 import type { Command } from "commander";
 import type { ConfirmationProgress } from "../../../sessions/index.ts";
-import { confirmationsText } from "../../../src/model/confirmation-counts.ts";
-import { formatDuration } from "../../../src/model/format.ts";
+import { confirmationsText } from "../../../protocol/model/confirmation-counts.ts";
+import { formatDuration } from "../../../protocol/model/format.ts";
 import { FORCE_HELP, sendIrreversibleCommand } from "../../support/admin-commands.ts";
 import { ask, withApi } from "../../support/api.ts";
 import { canAsk, confirm } from "../../support/confirm.ts";

@@ -1,7 +1,7 @@
 /** `dikast contest held`: the commands of removed machines, which take effect only if the organizer confirms them. */
 import { type Command, Option } from "commander";
 import type { AdminCommandView } from "../../../sessions/index.ts";
-import { formatDuration } from "../../../src/model/format.ts";
+import { formatDuration } from "../../../protocol/model/format.ts";
 import { byPrefix } from "../../support/admin-commands.ts";
 import { withApi } from "../../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";

@@ -1,8 +1,8 @@
 /** `dikast contest import SOURCE DIR` */
 import process from "node:process";
 import type { Command } from "commander";
-import { summaryRows } from "../../../src/model/problem-summary.ts";
-import { commandLine } from "../../../src/platform/index.ts";
+import { summaryRows } from "../../../protocol/model/problem-summary.ts";
+import { commandLine } from "../../../system/platform/index.ts";
 import { withGeneration } from "../judging/generation.ts";
 import { jobsOption } from "../judging/workers.ts";
 import { counted, print, printJson, printable, styled } from "../../support/output.ts";
@@ -36,7 +36,7 @@ Tests that the source lacks are made by its generators and its model solution, w
     .option("--dry-run", "show the summary without saving anything")
     .option("--json", "print JSON Lines")
     .action(async (source: string, directory: string, options: Options) => {
-      const { importProblems, listed } = await import("../../../src/packages/import/index.ts");
+      const { importProblems, listed } = await import("../../../problems/packages/import/index.ts");
       const isDryRun = options.dryRun === true;
       const { imported, leftOut, unused } = await withGeneration(
         options,
@@ -81,7 +81,7 @@ Tests that the source lacks are made by its generators and its model solution, w
 }
 
 async function nextStep(directory: string, ids: readonly string[]): Promise<string> {
-  const { listedProblems } = await import("../../../src/packages/index.ts");
+  const { listedProblems } = await import("../../../problems/packages/index.ts");
   // The check explains what is wrong with the settings, and the import has succeeded regardless.
   const listed = await listedProblems(directory).catch(() => undefined);
   const missing = ids.filter((id) => listed?.includes(id) === false);

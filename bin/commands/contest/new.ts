@@ -2,9 +2,9 @@
 import { fileURLToPath } from "node:url";
 import { type Command, Option } from "commander";
 import { installedPacks } from "../../../sandbox/packs/index.ts";
-import { createContest, readExample } from "../../../src/packages/template/index.ts";
+import { createContest, readExample } from "../../../problems/packages/template/index.ts";
 import { print, printJson } from "../../support/output.ts";
-import { type Preset, PRESET_NAMES } from "../../../src/contest/settings/index.ts";
+import { type Preset, PRESET_NAMES } from "../../../protocol/contest/settings/index.ts";
 
 export function registerNew(contest: Command): void {
   contest

@@ -9,15 +9,15 @@ import {
   type ProblemKeys,
   saveKeys,
 } from "../../../src/node/packing/index.ts";
-import type { ProblemEntry } from "../../../src/model/index.ts";
-import { packBundle, planBundle } from "../../../src/packages/bundle/index.ts";
-import { checkContest, formatFinding } from "../../../src/packages/check/index.ts";
-import { type Contest, packSettings, readContest } from "../../../src/packages/index.ts";
+import type { ProblemEntry } from "../../../protocol/model/index.ts";
+import { packBundle, planBundle } from "../../../problems/packages/bundle/index.ts";
+import { checkContest, formatFinding } from "../../../problems/packages/check/index.ts";
+import { type Contest, packSettings, readContest } from "../../../problems/packages/index.ts";
 import { type SandboxKind, sandboxOption, withSandbox } from "../judging/sandbox-choice.ts";
 import { settleContest } from "../judging/verification.ts";
 import { CommandError, counted, print, printJson, Progress } from "../../support/output.ts";
-import { exists, replaceFile } from "../../../src/files/index.ts";
-import { isSecretLevel } from "../../../src/model/secrecy.ts";
+import { exists, replaceFile } from "../../../system/files/index.ts";
+import { isSecretLevel } from "../../../protocol/model/secrecy.ts";
 
 interface Options {
   readonly out: string;

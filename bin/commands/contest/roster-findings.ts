@@ -1,8 +1,8 @@
 /** What `dikast contest check` says about a folder's roster.csv, which is imported without a preview. */
-import { ROSTER_FILE } from "../../../src/contest/roster/index.ts";
+import { ROSTER_FILE } from "../../../src/classroom/rules/roster/index.ts";
 import { readFolderRoster } from "../../../src/node/roster/index.ts";
-import type { Finding, Severity } from "../../../src/packages/check/index.ts";
-import { RosterError } from "../../../src/packages/roster/index.ts";
+import type { Finding, Severity } from "../../../problems/packages/check/index.ts";
+import { RosterError } from "../../../src/classroom/lists/index.ts";
 
 export async function rosterFindings(directory: string): Promise<readonly Finding[]> {
   try {

@@ -1,8 +1,8 @@
 /** The sandboxes' capabilities, which the package check needs. */
 import { parseComparisonRules } from "../../../sandbox/judging/index.ts";
 import { installedPacks } from "../../../sandbox/packs/using/index.ts";
-import type { CheckOptions } from "../../../src/packages/check/index.ts";
-import { EMBEDDED_LANGUAGES } from "../../../src/model/language-table.ts";
+import type { CheckOptions } from "../../../problems/packages/check/index.ts";
+import { EMBEDDED_LANGUAGES } from "../../../protocol/model/language-table.ts";
 
 export function checkRules(): CheckOptions {
   return {

@@ -1,9 +1,9 @@
 /** What `dikast contest check` says about secrecy, and `dikast contest keys`. */
 import type { Command } from "commander";
-import { coresNeeded, describeCores, describeLevel } from "../../../src/contest/index.ts";
-import { fromHex } from "../../../src/model/index.ts";
-import { testsOf } from "../../../src/model/problem.ts";
-import type { Contest, ContestProblem } from "../../../src/packages/index.ts";
+import { coresNeeded, describeCores, describeLevel } from "../../../protocol/contest/index.ts";
+import { fromHex } from "../../../protocol/model/index.ts";
+import { testsOf } from "../../../protocol/model/problem.ts";
+import type { Contest, ContestProblem } from "../../../problems/packages/index.ts";
 import { withApi } from "../../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
 import { FORCE_HELP, sendIrreversibleCommand } from "../../support/admin-commands.ts";

@@ -1,6 +1,6 @@
 /** `dikast contest settle`: removes what blocks finalizing. */
 import { Argument, type Command } from "commander";
-import { SETTLED_TYPES, type SettledType, SETTLEMENTS } from "../../../src/model/blocker-types.ts";
+import { SETTLED_TYPES, type SettledType, SETTLEMENTS } from "../../../protocol/model/blocker-types.ts";
 import { withApi } from "../../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
 import { print, printJson } from "../../support/output.ts";

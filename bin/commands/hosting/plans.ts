@@ -2,7 +2,7 @@
 import type { ContestPlan } from "../../../src/host/contest-run.ts";
 import { keptSettings, optionsFor } from "../../../src/host/saved-settings.ts";
 import { contestsIn, rootOf, type Settings } from "../../../src/node/config/index.ts";
-import { commandLine } from "../../../src/platform/index.ts";
+import { commandLine } from "../../../system/platform/index.ts";
 import { sendWaitingCommits } from "../../hook/sender.ts";
 import { printNote } from "../../support/output.ts";
 import type { JoinOptions } from "../join/plan.ts";

@@ -1,5 +1,5 @@
 /** Joining with a standby's invite makes this machine a sage. */
-import { standbyProofIn } from "../../../src/model/recovery-key.ts";
+import { standbyProofIn } from "../../../protocol/model/recovery-key.ts";
 import { parseInvite, type Settings } from "../../../src/node/config/index.ts";
 
 /** Returns the contest once it is set up, or undefined if the text is no such invite. */

@@ -1,6 +1,6 @@
 /** How `dikast join` chooses its contest, and what it prints. */
 import path from "node:path";
-import { exists } from "../../../src/files/index.ts";
+import { exists } from "../../../system/files/index.ts";
 import { claimedExpiryOf } from "../../../sage/index.ts";
 import type { ProblemStatus, RunningNode } from "../../../src/node/runtime/index.ts";
 import { setTimeout as delay } from "node:timers/promises";
@@ -15,8 +15,8 @@ import { NodeConsole } from "../../support/console/index.ts";
 import { followAsJson } from "../../support/console/json.ts";
 import type { DaemonOptions } from "../../support/options.ts";
 import { CommandError, EXIT_USAGE, print, printable, printJson, Progress, styled } from "../../support/output.ts";
-import { standbyProofIn } from "../../../src/model/recovery-key.ts";
-import { isJudgeToken } from "../../../src/model/secrecy.ts";
+import { standbyProofIn } from "../../../protocol/model/recovery-key.ts";
+import { isJudgeToken } from "../../../protocol/model/secrecy.ts";
 
 export interface JoinOptions extends DaemonOptions {
   readonly role?: Membership["role"];

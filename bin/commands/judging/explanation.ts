@@ -1,6 +1,11 @@
 /** Explanations in the terminal: the cause, the call stack with the source's lines, and the profile. */
-import { describeCause, type Explanation, type SourceLine, type StackFrame } from "../../../src/model/explanation.ts";
-import { formatMs } from "../../../src/model/format.ts";
+import {
+  describeCause,
+  type Explanation,
+  type SourceLine,
+  type StackFrame,
+} from "../../../protocol/model/explanation.ts";
+import { formatMs } from "../../../protocol/model/format.ts";
 import type { SourceFile } from "../../../sandbox/index.ts";
 import { fitted, printable } from "../../support/output.ts";
 

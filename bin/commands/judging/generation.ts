@@ -1,7 +1,7 @@
 /** Generated tests, for the commands that read packages. */
 import path from "node:path";
 import type { Sandbox } from "../../../sandbox/index.ts";
-import type { GenerationOptions } from "../../../src/packages/generate/index.ts";
+import type { GenerationOptions } from "../../../problems/packages/generate/index.ts";
 import { printable, Progress } from "../../support/output.ts";
 import { openSandbox } from "./sandbox-choice.ts";
 import { jobsFor } from "./workers.ts";
@@ -32,8 +32,8 @@ export async function generateAll(
   signal: AbortSignal,
 ): Promise<string> {
   const [{ packageFolders }, { generateTests, MAY_DIFFER }] = await Promise.all([
-    import("../../../src/packages/check/index.ts"),
-    import("../../../src/packages/generate/index.ts"),
+    import("../../../problems/packages/check/index.ts"),
+    import("../../../problems/packages/generate/index.ts"),
   ]);
   await withGeneration(options, async (generation) => {
     for (const each of await packageFolders(folder))

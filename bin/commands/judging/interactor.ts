@@ -6,7 +6,7 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import type { Sandbox, TestReport } from "../../../sandbox/index.ts";
-import { readPackage } from "../../../src/packages/index.ts";
+import { readPackage } from "../../../problems/packages/index.ts";
 import type { Program } from "./test-run.ts";
 
 /**

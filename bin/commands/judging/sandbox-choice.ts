@@ -1,9 +1,9 @@
 /** What `run`, `test` and `verify` share: opening the sandbox, and reading sources from disk. */
 import { InvalidArgumentError, Option } from "commander";
 import { connectBackgroundEvaluator } from "../../evaluator/connect.ts";
-import { type Language, languageNamed, LANGUAGES } from "../../../src/model/language.ts";
-import { LANGUAGE_NAMES, LANGUAGE_TABLE, substitutionNote } from "../../../src/model/language-table.ts";
-import { SUPPORTED_LANGUAGES } from "../../../src/model/other-languages.ts";
+import { type Language, languageNamed, LANGUAGES } from "../../../protocol/model/language.ts";
+import { LANGUAGE_NAMES, LANGUAGE_TABLE, substitutionNote } from "../../../protocol/model/language-table.ts";
+import { SUPPORTED_LANGUAGES } from "../../../protocol/model/other-languages.ts";
 import type { Sandbox, SourceFile } from "../../../sandbox/index.ts";
 import { packLanguagesOf, withInstalledPacks } from "../../../sandbox/packs/using/index.ts";
 import { CommandError, EXIT_INTERRUPTED } from "../../support/output.ts";

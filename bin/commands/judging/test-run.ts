@@ -1,11 +1,11 @@
 /** Test runs without submitting: in the running node's warm sandbox, or in the command's own. */
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { isFolder } from "../../../src/files/index.ts";
+import { isFolder } from "../../../system/files/index.ts";
 import type { SourceFile } from "../../../sandbox/index.ts";
 import { type ApiClient, ApiError, connectApi } from "../../../src/api/client/index.ts";
 import type { ExplainRequest, TestRunProgress, TestRunResult } from "../../../src/api/views/index.ts";
-import type { Language } from "../../../src/model/index.ts";
+import type { Language } from "../../../protocol/model/index.ts";
 import type { TestRunRequest } from "../../../src/node/test-runs/index.ts";
 import { wake } from "../../support/api.ts";
 import { contestNamed, notRunningText } from "../../support/contests.ts";
@@ -130,7 +130,7 @@ async function withOwnTester<T>(
   const found =
     folder === undefined
       ? undefined
-      : await import("../../../src/packages/index.ts").then(
+      : await import("../../../problems/packages/index.ts").then(
           async ({ readPackage, withContestPrompts }) =>
             await withContestPrompts(await readPackage(path.resolve(folder))),
         );

@@ -1,9 +1,9 @@
 /** Proposes a time factor for a language whose accepted solutions are too slow for the problem's time limit. */
 import { virtualMsMax } from "../../../sandbox/judging/index.ts";
-import { type Language, LANGUAGE_TABLE } from "../../../src/model/language-table.ts";
-import { TIME_FACTOR_MAX } from "../../../src/model/problem.ts";
-import type { JudgeResult } from "../../../src/model/verdict.ts";
-import type { PackageSubmission, ProblemPackage } from "../../../src/packages/index.ts";
+import { type Language, LANGUAGE_TABLE } from "../../../protocol/model/language-table.ts";
+import { TIME_FACTOR_MAX } from "../../../protocol/model/problem.ts";
+import type { JudgeResult } from "../../../protocol/model/verdict.ts";
+import type { PackageSubmission, ProblemPackage } from "../../../problems/packages/index.ts";
 import { FAILURES, stopAt } from "./deciding-tests.ts";
 import { type Outcome, taskOf } from "./verification.ts";
 import { type Judge, mapInParallel } from "./workers.ts";

@@ -1,11 +1,11 @@
 /** Prints the result of a test run, as text or as JSON Lines. */
 import process from "node:process";
-import { formatBytes, formatExactPoints, formatMs } from "../../../src/model/format.ts";
+import { formatBytes, formatExactPoints, formatMs } from "../../../protocol/model/format.ts";
 import type { TestRun } from "../../../src/api/operations/index.ts";
 import type { TestRunResult } from "../../../src/api/views/index.ts";
 import { type Column, formatHeader, formatRow } from "../../support/figures.ts";
 import { print, printable, printJson, styled } from "../../support/output.ts";
-import { type CallReport, describeCall } from "../../../src/model/functions/call-report.ts";
+import { type CallReport, describeCall } from "../../../protocol/model/functions/call-report.ts";
 
 const LINES_SHOWN_MAX = 20;
 const TURNS_SHOWN_MAX = 40;

@@ -4,11 +4,11 @@ import { readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { measuringTask, slowestAcceptedMs, virtualMsMax } from "../../../sandbox/judging/index.ts";
 import type { JudgeOptions, JudgeTask, SourceFile, TestReport } from "../../../sandbox/index.ts";
-import { constantsInFile } from "../../../src/model/constants.ts";
-import type { Language } from "../../../src/model/language.ts";
-import { toUtf8 } from "../../../src/model/text.ts";
-import { groupOf, type TestGroup, timeLimitMsFor } from "../../../src/model/problem.ts";
-import type { JudgeResult, Verdict } from "../../../src/model/verdict.ts";
+import { constantsInFile } from "../../../protocol/model/constants.ts";
+import type { Language } from "../../../protocol/model/language.ts";
+import { toUtf8 } from "../../../protocol/model/text.ts";
+import { groupOf, type TestGroup, timeLimitMsFor } from "../../../protocol/model/problem.ts";
+import type { JudgeResult, Verdict } from "../../../protocol/model/verdict.ts";
 import {
   brokenTestRule,
   type Contest,
@@ -17,10 +17,10 @@ import {
   type PackageSubmission,
   type ProblemPackage,
   timeLimitFrom,
-} from "../../../src/packages/index.ts";
+} from "../../../problems/packages/index.ts";
 import { areAboutSubtasks, earlyStopFor, lacksRequiredVerdict, stopAt } from "./deciding-tests.ts";
 import { type Judge, mapInParallel } from "./workers.ts";
-import { canJudgeIn } from "../../../src/model/language-table.ts";
+import { canJudgeIn } from "../../../protocol/model/language-table.ts";
 
 export interface SettledPackage {
   readonly package: ProblemPackage;

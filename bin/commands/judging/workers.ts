@@ -2,9 +2,9 @@
 import { availableParallelism, totalmem } from "node:os";
 import { Option } from "commander";
 import type { JudgeOptions, Sandbox } from "../../../sandbox/index.ts";
-import { formatDuration } from "../../../src/model/format.ts";
-import { testsOf } from "../../../src/model/problem.ts";
-import type { ProblemPackage } from "../../../src/packages/index.ts";
+import { formatDuration } from "../../../protocol/model/format.ts";
+import { testsOf } from "../../../protocol/model/problem.ts";
+import type { ProblemPackage } from "../../../problems/packages/index.ts";
 import { Progress } from "../../support/output.ts";
 import { positiveNumber, type SandboxKind } from "./sandbox-choice.ts";
 

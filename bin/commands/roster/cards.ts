@@ -1,8 +1,8 @@
 /** Login cards as one HTML page for printing, without scripts or anything from elsewhere. */
 import { encodeQR } from "qr";
 import type { RosterTeam } from "../../../src/api/operations/index.ts";
-import { escapeHtml } from "../../../src/contest/export/index.ts";
-import { loginLinkOf, namesakeLabeler } from "../../../src/contest/roster/index.ts";
+import { escapeHtml } from "../../../protocol/contest/export/index.ts";
+import { loginLinkOf, namesakeLabeler } from "../../../src/classroom/rules/roster/index.ts";
 
 const STYLE = `
 body { margin: 0; font: 10pt/1.25 system-ui, sans-serif; }

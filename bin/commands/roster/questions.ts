@@ -9,7 +9,7 @@ import {
   NEW_PERSON,
   QUESTION_REASONS,
   questionText,
-} from "../../../src/contest/roster/index.ts";
+} from "../../../src/classroom/rules/roster/index.ts";
 import type { SharedOptions } from "../../support/options.ts";
 import { printable, printNote } from "../../support/output.ts";
 

@@ -1,11 +1,11 @@
 /** Decides which contest in a data directory a sage serves, and in which folder. */
 import path from "node:path";
-import { statOf } from "../../../src/files/index.ts";
-import { openManifest } from "../../../src/model/index.ts";
+import { statOf } from "../../../system/files/index.ts";
+import { openManifest } from "../../../protocol/model/index.ts";
 import { contestsIn, contestsNamed, freePlace, type Invite, placeOfContest } from "../../../src/node/config/index.ts";
 import { fastVerifier } from "../../../src/node/identity/index.ts";
 import { loadOrganized } from "../../../src/node/organizer/index.ts";
-import { readContest } from "../../../src/packages/index.ts";
+import { readContest } from "../../../problems/packages/index.ts";
 import { contestNamed, contestToResume } from "../../support/contests.ts";
 
 export interface SageFolder {

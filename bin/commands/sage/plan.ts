@@ -3,9 +3,9 @@ import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import path from "node:path";
 import { inviteOf } from "../../../src/api/service/index.ts";
-import { type Manifest, openManifest } from "../../../src/model/index.ts";
+import { type Manifest, openManifest } from "../../../protocol/model/index.ts";
 import { packLanguagesOf } from "../../../sandbox/packs/using/index.ts";
-import { LANGUAGE_NAMES } from "../../../src/model/language-table.ts";
+import { LANGUAGE_NAMES } from "../../../protocol/model/language-table.ts";
 import { BundleFiles } from "../../../src/node/bundles/index.ts";
 import { fastVerifier } from "../../../src/node/identity/index.ts";
 import { type Invite, membershipIn, rootOf, type Settings } from "../../../src/node/config/index.ts";
@@ -19,8 +19,8 @@ import {
   type OrganizedContest,
 } from "../../../src/node/organizer/index.ts";
 import type { RunningNode } from "../../../src/node/runtime/index.ts";
-import { formatWarning, readContest, type Warning } from "../../../src/packages/index.ts";
-import { commandLine } from "../../../src/platform/index.ts";
+import { formatWarning, readContest, type Warning } from "../../../problems/packages/index.ts";
+import { commandLine } from "../../../system/platform/index.ts";
 import type { ContestPlan, DaemonContext, Prepared, Served } from "../../../src/host/contest-run.ts";
 import type { Follow } from "../../../src/host/follow.ts";
 import { noticeLine } from "../../support/notices.ts";
@@ -34,9 +34,9 @@ import { openInvite } from "../../support/invites.ts";
 import { settleContest } from "../judging/verification.ts";
 import { sageFolder } from "./place.ts";
 import { withRequestedAddresses, reportChanges } from "./restart.ts";
-import { describeLevel } from "../../../src/contest/index.ts";
+import { describeLevel } from "../../../protocol/contest/index.ts";
 import { keepInitialRoster } from "../../../src/node/roster/index.ts";
-import { keepInitialClass } from "../../../src/node/classes/index.ts";
+import { keepInitialClass } from "../../../src/classroom/store/index.ts";
 import { precautionsOf } from "../../../src/api/service/index.ts";
 import { PRECAUTION_ADVICE } from "../../support/survival.ts";
 

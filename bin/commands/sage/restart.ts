@@ -1,7 +1,7 @@
 /** Handles what has changed since a sage's first start, on the command line and in the contest's folder. */
 import { rm } from "node:fs/promises";
 import path from "node:path";
-import { openManifest } from "../../../src/model/index.ts";
+import { openManifest } from "../../../protocol/model/index.ts";
 import { SETTINGS, type Settings } from "../../../src/node/config/index.ts";
 import { fastVerifier } from "../../../src/node/identity/index.ts";
 import {
@@ -13,7 +13,7 @@ import {
   type OrganizedContest,
 } from "../../../src/node/organizer/index.ts";
 import type { RunningNode } from "../../../src/node/runtime/index.ts";
-import { readContest } from "../../../src/packages/index.ts";
+import { readContest } from "../../../problems/packages/index.ts";
 import { printable, printJson, printNote, styled } from "../../support/output.ts";
 
 /** Applies `--listen` and `--announce` on every start. Port 0 keeps the port that was picked the first time. */

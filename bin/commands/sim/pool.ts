@@ -1,7 +1,7 @@
 /** A pool of worker processes, and a progress line. */
 import { type ChildProcess, fork } from "node:child_process";
 import { fileURLToPath } from "node:url";
-import { formatDuration } from "../../../src/model/format.ts";
+import { formatDuration } from "../../../protocol/model/format.ts";
 
 export interface Work<Task, Answer> {
   /** The name of the worker's module in this folder. It sends "ready", then one answer per task. */

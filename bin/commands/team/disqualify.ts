@@ -1,6 +1,6 @@
 /** `dikast team disqualify` */
 import type { Command } from "commander";
-import type { NodeId } from "../../../src/model/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import { sendAdminCommand } from "../../support/admin-commands.ts";
 import { withApi } from "../../support/api.ts";
 import { oneNamed } from "../../support/nodes.ts";

@@ -1,5 +1,5 @@
 /** `dikast web FILE`: serves an archived contest for training, until the command is interrupted. */
-import { isFile } from "../../../src/files/index.ts";
+import { isFile } from "../../../system/files/index.ts";
 import { withPacks } from "../../../sandbox/packs/using/index.ts";
 import { rmSync } from "node:fs";
 import { mkdir } from "node:fs/promises";

@@ -3,7 +3,7 @@ import { claimedExpiryOf } from "../../../sage/index.ts";
 import { Home } from "../../../src/host/home.ts";
 import { discoversNearby } from "../../../src/host/nearby.ts";
 import type { HomeBackend, PageHost } from "../../../src/host/pages.ts";
-import { contestPath } from "../../../src/model/contest-path.ts";
+import { contestPath } from "../../../protocol/model/contest-path.ts";
 import { SETTINGS } from "../../../src/node/config/index.ts";
 import type { Choice, FirstPageOptions } from "../../../src/servers/page/index.ts";
 import { openInvite } from "../../support/invites.ts";

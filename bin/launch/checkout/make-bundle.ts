@@ -3,8 +3,8 @@ import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { build, type Plugin } from "esbuild";
-import { cachedBuild } from "../../../src/files/build-cache/index.ts";
-import { writeAtomic } from "../../../src/files/index.ts";
+import { cachedBuild } from "../../../system/files/build-cache/index.ts";
+import { writeAtomic } from "../../../system/files/index.ts";
 import { BUNDLED, PORTABLE } from "../bundles.cjs";
 
 export interface BundleOptions {

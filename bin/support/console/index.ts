@@ -1,7 +1,7 @@
 /** The console output of a running node: event lines and, on a terminal, the time left below them. */
 import { stripVTControlCharacters } from "node:util";
 import Mutex from "p-mutex";
-import { formatDuration } from "../../../src/model/format.ts";
+import { formatDuration } from "../../../protocol/model/format.ts";
 import type { NetworkChanged, NodeNotice } from "../../../src/node/runtime/index.ts";
 import { concealmentOf } from "../hidden-board.ts";
 import { dependentsWarning } from "../network.ts";

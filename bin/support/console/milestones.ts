@@ -1,5 +1,5 @@
 /** Contest milestones. They are found by comparing two readings of the clock, because most of them send no message. */
-import { formatDuration } from "../../../src/model/format.ts";
+import { formatDuration } from "../../../protocol/model/format.ts";
 import type { Status } from "../../../sessions/index.ts";
 import type { Concealment } from "../hidden-board.ts";
 import { styled } from "../output.ts";

@@ -1,6 +1,6 @@
 /** Display names of nodes and problems. */
 import type { PeerView } from "../../../sessions/index.ts";
-import type { NodeId } from "../../../src/model/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import type { NodeNotice, RunningNode } from "../../../src/node/runtime/index.ts";
 import { type NoticeNames, plainNames } from "../notices.ts";
 

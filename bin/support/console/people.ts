@@ -3,7 +3,7 @@
  * submissions appear only with `--verbose` and in the log.
  */
 import type { AdministrationReply, Notice, QuestionView } from "../../../sessions/index.ts";
-import type { Hash } from "../../../src/model/index.ts";
+import type { Hash } from "../../../protocol/model/index.ts";
 import type { NodeNotice } from "../../../src/node/runtime/index.ts";
 import { noticeLine } from "../notices.ts";
 import { printable, styled, verdictText } from "../output.ts";

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import type { Plugin } from "esbuild";
-import { NativeCodeError } from "../../../src/platform/index.ts";
+import { NativeCodeError } from "../../../system/platform/index.ts";
 
 const SANDBOX = path.join(import.meta.dirname, "..", "..");
 

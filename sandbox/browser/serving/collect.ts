@@ -1,5 +1,5 @@
 /** Finds what a language needs by starting its engine and its compiler, and recording what they read. */
-import type { Language } from "../../../src/model/language.ts";
+import type { Language } from "../../../protocol/model/language.ts";
 import { FREE_RUN_COMPILE_LIMITS } from "../../judging/index.ts";
 import type { Pack } from "../../packs/format.ts";
 import { SandboxError } from "../../sandbox.ts";

@@ -3,7 +3,7 @@ import { execFile } from "node:child_process";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import type { Language } from "../../../src/model/language.ts";
+import type { Language } from "../../../protocol/model/language.ts";
 import { type PackReference, SandboxError } from "../../sandbox.ts";
 import { defaultCacheDirectory } from "../../wasm/evaluator/options.ts";
 import type { ToolchainManifest } from "../manifest.ts";

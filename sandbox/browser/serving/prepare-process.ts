@@ -7,7 +7,7 @@ import { constants, setPriority } from "node:os";
 import path from "node:path";
 import { isMainThread, Worker, workerData } from "node:worker_threads";
 import { gzipSync } from "node:zlib";
-import { writeAtomic } from "../../../src/files/index.ts";
+import { writeAtomic } from "../../../system/files/index.ts";
 import { openPack } from "../../packs/format.ts";
 import type { JudgeProfile } from "../../sandbox.ts";
 import { judgeProfile } from "../../wasm/evaluator/profile.ts";

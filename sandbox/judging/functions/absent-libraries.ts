@@ -2,7 +2,7 @@
  * Imports that the compiler cannot resolve. Often only the trial code needs them, so they are taken out together with
  * `main` and the tests. Python and JavaScript skip such an import while they run.
  */
-import { isNode } from "../../../src/model/functions/signature.ts";
+import { isNode } from "../../../protocol/model/functions/signature.ts";
 import { declarationsOf, startInKotlin, withInherited } from "./declarations.ts";
 import { blank, type Edit, edited, fileOf, has, isWord, Source, type Token } from "./source.ts";
 

@@ -1,6 +1,6 @@
 /** What the languages share when they join a submission and its grader. */
-import { BINDING, CALLEE, type FunctionCode, GRADER_NAME } from "../../../src/model/functions/grader-contract.ts";
-import { NODE_TYPES, nodesOf, type NodeType, type Signature } from "../../../src/model/functions/signature.ts";
+import { BINDING, CALLEE, type FunctionCode, GRADER_NAME } from "../../../protocol/model/functions/grader-contract.ts";
+import { NODE_TYPES, nodesOf, type NodeType, type Signature } from "../../../protocol/model/functions/signature.ts";
 import type { CompileOutcome } from "../../engine.ts";
 import type { SourceFile } from "../../sandbox.ts";
 import { isLibraryFile } from "../libraries.ts";

@@ -1,23 +1,23 @@
 /** Calls a contestant's function on one test, and judges the result. The expected result stays in the judge. */
-import type { CallAdvice, CallReport } from "../../../src/model/functions/call-report.ts";
+import type { CallAdvice, CallReport } from "../../../protocol/model/functions/call-report.ts";
 import {
   firstDifference,
   freeLevelsOf,
   isSameResult,
   parseResultRules,
-} from "../../../src/model/functions/comparison.ts";
-import { type FunctionTask, GRADER_NAME } from "../../../src/model/functions/grader-contract.ts";
-import { formatType, NotationError, orMistake, type Signature } from "../../../src/model/functions/signature.ts";
+} from "../../../protocol/model/functions/comparison.ts";
+import { type FunctionTask, GRADER_NAME } from "../../../protocol/model/functions/grader-contract.ts";
+import { formatType, NotationError, orMistake, type Signature } from "../../../protocol/model/functions/signature.ts";
 import {
   formatArguments,
   formatBriefly,
   formatCall,
   formatValue,
   shortened,
-} from "../../../src/model/functions/formatting.ts";
-import type { Value } from "../../../src/model/functions/encoding.ts";
-import { parseArguments, parseValue } from "../../../src/model/functions/values.ts";
-import type { Language } from "../../../src/model/language.ts";
+} from "../../../protocol/model/functions/formatting.ts";
+import type { Value } from "../../../protocol/model/functions/encoding.ts";
+import { parseArguments, parseValue } from "../../../protocol/model/functions/values.ts";
+import type { Language } from "../../../protocol/model/language.ts";
 import type { ProgramRun, Runner, RunOutcome } from "../../engine.ts";
 import { JudgeError } from "../engine.ts";
 import { SHOWN_BYTES_MAX } from "../report.ts";

@@ -1,8 +1,8 @@
 /** Compiles a function with its grader. The contestant sees errors in their own files, or a plain sentence. */
-import { CALL_SENTENCES } from "../../../src/model/functions/call-report.ts";
-import { type FunctionTask, GRADER_NAME } from "../../../src/model/functions/grader-contract.ts";
-import { type Language, LANGUAGE_NAMES } from "../../../src/model/language-table.ts";
-import { nearestOf } from "../../../src/model/nearest.ts";
+import { CALL_SENTENCES } from "../../../protocol/model/functions/call-report.ts";
+import { type FunctionTask, GRADER_NAME } from "../../../protocol/model/functions/grader-contract.ts";
+import { type Language, LANGUAGE_NAMES } from "../../../protocol/model/language-table.ts";
+import { nearestOf } from "../../../protocol/model/nearest.ts";
 import type { CompileOutcome } from "../../engine.ts";
 import type { SourceFile } from "../../sandbox.ts";
 import { explainMissingLibrary } from "../hints.ts";

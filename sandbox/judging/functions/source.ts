@@ -2,8 +2,8 @@
  * A submission as tokens, grouped by brackets. That is enough to find declarations, and unlike a grammar it is not
  * thrown off by macros or by new syntax inside a function. The compiler then confirms what was found.
  */
-import type { Language } from "../../../src/model/language.ts";
-import { toUtf8 } from "../../../src/model/text.ts";
+import type { Language } from "../../../protocol/model/language.ts";
+import { toUtf8 } from "../../../protocol/model/text.ts";
 import type { SourceFile } from "../../sandbox.ts";
 
 export interface Token {

@@ -1,7 +1,7 @@
 /** The judge's side of src/model/functions/grader-contract.ts. A reply comes from the contestant's program. */
-import { concat } from "../../../src/model/bytes.ts";
-import { REPLY, REPLY_MARK } from "../../../src/model/functions/grader-contract.ts";
-import { FIXED_BYTES, LENGTH_BYTES, Value, ValueWriter } from "../../../src/model/functions/encoding.ts";
+import { concat } from "../../../protocol/model/bytes.ts";
+import { REPLY, REPLY_MARK } from "../../../protocol/model/functions/grader-contract.ts";
+import { FIXED_BYTES, LENGTH_BYTES, Value, ValueWriter } from "../../../protocol/model/functions/encoding.ts";
 import {
   elementOf,
   isNode,
@@ -9,8 +9,8 @@ import {
   NotationError,
   orMistake,
   type ValueType,
-} from "../../../src/model/functions/signature.ts";
-import { CycleError, parseReturned, parseValue } from "../../../src/model/functions/values.ts";
+} from "../../../protocol/model/functions/signature.ts";
+import { CycleError, parseReturned, parseValue } from "../../../protocol/model/functions/values.ts";
 
 const STRING: ValueType = { scalar: "string", depth: 0 };
 

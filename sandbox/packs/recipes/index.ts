@@ -1,5 +1,5 @@
 /** The recipe of each language pack. A recipe is loaded only when its pack is built. */
-import type { PackLanguageId } from "../../../src/model/language-table.ts";
+import type { PackLanguageId } from "../../../protocol/model/language-table.ts";
 import type { Recipe } from "../recipe.ts";
 
 export const RECIPES: Readonly<Partial<Record<PackLanguageId, () => Promise<Recipe>>>> = {

@@ -1,5 +1,5 @@
 /** The compiler's messages as the contestant sees them. */
-import { COMPILE_LOG_BYTES_MAX } from "../../../src/model/verdict.ts";
+import { COMPILE_LOG_BYTES_MAX } from "../../../protocol/model/verdict.ts";
 
 const CUT = "\n[cut]\n";
 

@@ -4,8 +4,8 @@ import { existsSync, openSync } from "node:fs";
 import type { Socket } from "node:net";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { BROKER_VARIABLE, serveFiles } from "../../../src/files/index.ts";
-import { confinedNodeArguments, inheritedDescriptors, STACK_VARIABLE } from "../../../src/platform/index.ts";
+import { BROKER_VARIABLE, serveFiles } from "../../../system/files/index.ts";
+import { confinedNodeArguments, inheritedDescriptors, STACK_VARIABLE } from "../../../system/platform/index.ts";
 import { SandboxError } from "../../sandbox.ts";
 import { confinedPaths, sandboxConfinement } from "./confined.ts";
 

@@ -1,11 +1,11 @@
 /** A `Sandbox` whose evaluator is another process's: `serveEvaluator` on the same machine. */
 import { createConnection, type Socket } from "node:net";
-import type { Language } from "../../../src/model/language.ts";
-import type { Problem } from "../../../src/model/problem.ts";
-import type { JudgeResult } from "../../../src/model/verdict.ts";
+import type { Language } from "../../../protocol/model/language.ts";
+import type { Problem } from "../../../protocol/model/problem.ts";
+import type { JudgeResult } from "../../../protocol/model/verdict.ts";
 import type { JudgeOptions, JudgeProfile, JudgeTask, RunResult, RunTask, Sandbox } from "../../sandbox.ts";
 import { SandboxError } from "../../sandbox.ts";
-import { socketOf } from "../../../src/platform/index.ts";
+import { socketOf } from "../../../system/platform/index.ts";
 import { receiveFrames, sendFrame } from "./framing.ts";
 import type { HostReply, HostRequest } from "./host.ts";
 

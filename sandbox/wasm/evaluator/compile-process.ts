@@ -1,7 +1,7 @@
 /** Entry of a compile process: like a run process, with compilers instead of programs. */
 import { flushCompileCache } from "node:module";
 import { Worker } from "node:worker_threads";
-import { lowerBackgroundPriority, threadStackMib, lowerProcessPriority } from "../../../src/platform/index.ts";
+import { lowerBackgroundPriority, threadStackMib, lowerProcessPriority } from "../../../system/platform/index.ts";
 import type { FromCompileProcess, ToCompileProcess } from "./messages.ts";
 
 /** More than clang can need. Endless recursion hits its own stack or the depth counter first. */

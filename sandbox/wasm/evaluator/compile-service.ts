@@ -2,7 +2,7 @@
  * Compiles in processes of their own, so that a compilation never holds up a run; equal requests share one compilation.
  */
 import { createHash } from "node:crypto";
-import type { Language } from "../../../src/model/language.ts";
+import type { Language } from "../../../protocol/model/language.ts";
 import type { Program } from "../../engine.ts";
 import type { PackReference } from "../../sandbox.ts";
 import { Child } from "./child.ts";

@@ -2,7 +2,7 @@
 import { flushCompileCache } from "node:module";
 import { parentPort, workerData } from "node:worker_threads";
 import type { Toolchain } from "../../engine.ts";
-import type { Language } from "../../../src/model/language.ts";
+import type { Language } from "../../../protocol/model/language.ts";
 import type { PackReference } from "../../sandbox.ts";
 import { OpenPacks } from "../runner/index.ts";
 import type { CompileReply, CompileRequest, FromCompileProcess, ToCompileProcess } from "./messages.ts";

@@ -1,7 +1,7 @@
 /** What a process of the evaluator can see where the system confines it: our code, the sandbox's cache and its job. */
 import { mkdirSync } from "node:fs";
 import path from "node:path";
-import { type Confinement, confinement, type Visible } from "../../../src/platform/index.ts";
+import { type Confinement, confinement, type Visible } from "../../../system/platform/index.ts";
 import type { PackReference } from "../../sandbox.ts";
 import type { Job } from "./messages.ts";
 

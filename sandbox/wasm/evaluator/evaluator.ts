@@ -1,10 +1,10 @@
 /** Dispatches jobs to run processes, one at a time each, and manages those processes. */
 import { availableParallelism } from "node:os";
-import { isMemoryShort } from "../../../src/platform/index.ts";
-import { isPackLanguage, type Language } from "../../../src/model/language-table.ts";
+import { isMemoryShort } from "../../../system/platform/index.ts";
+import { isPackLanguage, type Language } from "../../../protocol/model/language-table.ts";
 import { SandboxError } from "../../sandbox.ts";
 import type { JudgeOptions, PackReference } from "../../sandbox.ts";
-import { testsOf } from "../../../src/model/problem.ts";
+import { testsOf } from "../../../protocol/model/problem.ts";
 import { isJudged } from "../../judging/index.ts";
 import { Child } from "./child.ts";
 import { CompileService } from "./compile-service.ts";

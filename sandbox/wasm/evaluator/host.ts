@@ -1,7 +1,7 @@
 import { createConnection } from "node:net";
-import type { Language } from "../../../src/model/language.ts";
-import type { Problem } from "../../../src/model/problem.ts";
-import { listenLocally, type LocalConnection, socketOf } from "../../../src/platform/index.ts";
+import type { Language } from "../../../protocol/model/language.ts";
+import type { Problem } from "../../../protocol/model/problem.ts";
+import { listenLocally, type LocalConnection, socketOf } from "../../../system/platform/index.ts";
 import {
   type JudgeOptions,
   type JudgeProfile,

@@ -1,5 +1,5 @@
 /** Carries out jobs in the calling thread: Node's run thread, or a browser's worker. */
-import type { Language } from "../../../src/model/language.ts";
+import type { Language } from "../../../protocol/model/language.ts";
 import type { CompileOutcome, Runner, Toolchain } from "../../engine.ts";
 import {
   FREE_RUN_COMPILE_LIMITS,

@@ -1,7 +1,7 @@
 /** A `Sandbox` over an evaluator in this process (its programs run in child processes). */
-import type { Language } from "../../../src/model/language.ts";
-import type { Problem } from "../../../src/model/problem.ts";
-import type { JudgeResult } from "../../../src/model/verdict.ts";
+import type { Language } from "../../../protocol/model/language.ts";
+import type { Problem } from "../../../protocol/model/problem.ts";
+import type { JudgeResult } from "../../../protocol/model/verdict.ts";
 import { resultDigest } from "../../judging/index.ts";
 import type { JudgeOptions, JudgeProfile, JudgeTask, RunResult, RunTask, Sandbox, TurnResult } from "../../sandbox.ts";
 import { type Evaluator, JobLost } from "./evaluator.ts";

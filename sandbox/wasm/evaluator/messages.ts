@@ -1,6 +1,6 @@
 /** Messages between the evaluator and its processes. They are plain data, sent by structured clone. */
-import type { Language } from "../../../src/model/language.ts";
-import type { Problem } from "../../../src/model/problem.ts";
+import type { Language } from "../../../protocol/model/language.ts";
+import type { Problem } from "../../../protocol/model/problem.ts";
 import type { TestOutcome } from "../../judging/index.ts";
 import type { CompileLimits, CompileOutcome } from "../../engine.ts";
 import type {

@@ -1,8 +1,8 @@
 /** Options of the embedded sandbox and what they default to. */
 import { homedir, availableParallelism } from "node:os";
 import { join, resolve } from "node:path";
-import type { Language } from "../../../src/model/language.ts";
-import { usualStackMib } from "../../../src/platform/index.ts";
+import type { Language } from "../../../protocol/model/language.ts";
+import { usualStackMib } from "../../../system/platform/index.ts";
 import type { EvaluatorOptions } from "./evaluator.ts";
 
 export interface WasmSandboxOptions {

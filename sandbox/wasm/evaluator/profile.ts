@@ -1,6 +1,6 @@
 /** Everything that decides a run of the embedded sandbox, and its hash (protocol.md §7). */
-import { profileHash } from "../../../src/model/judge-profile.ts";
-import { EMBEDDED_LANGUAGES, type Language } from "../../../src/model/language-table.ts";
+import { profileHash } from "../../../protocol/model/judge-profile.ts";
+import { EMBEDDED_LANGUAGES, type Language } from "../../../protocol/model/language-table.ts";
 import type { JudgeProfile } from "../../sandbox.ts";
 import {
   COST_PER_VIRTUAL_MS,

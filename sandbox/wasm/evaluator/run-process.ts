@@ -5,7 +5,7 @@
 import { flushCompileCache } from "node:module";
 import { Worker } from "node:worker_threads";
 import { COST_PER_VIRTUAL_MS } from "../meter/index.ts";
-import { threadStackMib, lowerProcessPriority } from "../../../src/platform/index.ts";
+import { threadStackMib, lowerProcessPriority } from "../../../system/platform/index.ts";
 import { ENGINE_STACK_MIB } from "../wasi/index.ts";
 import type { FromRunProcess, ToRunProcess } from "./messages.ts";
 import { RUN_THREAD_HEAP_MIB } from "./process-flags.ts";

@@ -2,8 +2,8 @@
 import { flushCompileCache } from "node:module";
 import path from "node:path";
 import { parentPort, workerData } from "node:worker_threads";
-import { expectFiles } from "../../../src/files/index.ts";
-import { testsOf } from "../../../src/model/problem.ts";
+import { expectFiles } from "../../../system/files/index.ts";
+import { testsOf } from "../../../protocol/model/problem.ts";
 import { WasmRunner } from "../runner/index.ts";
 import { JobRunner } from "./jobs.ts";
 import type { FromRunProcess, Job, ToRunProcess } from "./messages.ts";

@@ -3,8 +3,8 @@
  * in the usual order, and takes from here what has already run. If the test that it needs is running elsewhere, it runs
  * a later one meanwhile. So whichever finishes first has the result that one process would have found alone.
  */
-import type { JudgingPause, JudgingTurn } from "../../../src/model/judging-turn.ts";
-import type { Verdict } from "../../../src/model/verdict.ts";
+import type { JudgingPause, JudgingTurn } from "../../../protocol/model/judging-turn.ts";
+import type { Verdict } from "../../../protocol/model/verdict.ts";
 import type { FinishedTest, TestReply, TestRequest } from "./messages.ts";
 
 /** A process that works on the tests. */

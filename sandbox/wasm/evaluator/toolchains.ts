@@ -1,5 +1,5 @@
 /** The toolchains that run in compile processes; interpreted languages are checked where they run. */
-import type { Language } from "../../../src/model/language.ts";
+import type { Language } from "../../../protocol/model/language.ts";
 import type { Toolchain } from "../../engine.ts";
 import type { SourceFile } from "../../sandbox.ts";
 import { createClangToolchain, SAMPLES } from "../clang/index.ts";

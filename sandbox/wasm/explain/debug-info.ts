@@ -1,5 +1,5 @@
 /** Says which lines of a C or C++ program an offset in its module belongs to. */
-import type { SourceLine, StackFrame } from "../../../src/model/explanation.ts";
+import type { SourceLine, StackFrame } from "../../../protocol/model/explanation.ts";
 import { SECTION, sectionsOf } from "../binary/module.ts";
 import { Reader } from "../binary/reader.ts";
 import type { EngineFrame } from "./engine-stack.ts";

@@ -1,5 +1,5 @@
 /** A C or C++ program that was built to explain a run. Its end and its cost lead back to lines. */
-import type { Cause, StackFrame } from "../../../src/model/explanation.ts";
+import type { Cause, StackFrame } from "../../../protocol/model/explanation.ts";
 import type { Observation } from "../../engine.ts";
 import type { Build } from "../../sandbox.ts";
 import { NULL_BYTES, STACK_BYTES } from "../clang/index.ts";

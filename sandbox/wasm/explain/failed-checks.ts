@@ -2,7 +2,7 @@
  * The functions that a checked build calls when a check fails. Those of clang's sanitizer get the address of a source
  * location, which is followed by the types of their other arguments (compiler-rt's `ubsan_handlers.h`).
  */
-import type { Cause } from "../../../src/model/explanation.ts";
+import type { Cause } from "../../../protocol/model/explanation.ts";
 import type { GuestMemory } from "../wasi/index.ts";
 
 type Handler = (memory: GuestMemory, ...args: readonly [number, number, number]) => Cause;

@@ -1,5 +1,5 @@
 /** Finds the calls that the compiler has inlined, in a module's debugging information (DWARF 4, §3.3.8 and §7.5). */
-import type { SourceLine } from "../../../src/model/explanation.ts";
+import type { SourceLine } from "../../../protocol/model/explanation.ts";
 import { Reader } from "../binary/reader.ts";
 import { DROPPED, DWARF_VERSION, fixed, type LineTable, terminatedText } from "./line-table.ts";
 

@@ -1,5 +1,5 @@
 /** Gives each line of a program's sources an account in the meter's profile. */
-import type { SourceLine } from "../../../src/model/explanation.ts";
+import type { SourceLine } from "../../../protocol/model/explanation.ts";
 import type { LineCost } from "../../engine.ts";
 
 export class LineAccounts {

@@ -2,7 +2,7 @@
  * The stack traces of a submission's exceptions. The host records them and writes them to standard error. The program
  * never sees these, so its cost does not depend on what the engine reports.
  */
-import type { StackFrame } from "../../../src/model/explanation.ts";
+import type { StackFrame } from "../../../protocol/model/explanation.ts";
 import { framesOf } from "../explain/engine-stack.ts";
 import { lastAtMost } from "../meter/index.ts";
 import { SUBMISSION_MODULE } from "./code/module-writer.ts";

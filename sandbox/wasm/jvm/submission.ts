@@ -1,5 +1,5 @@
 /** Translates a submission's classes into a small module that is linked to a library image. */
-import type { SourceLine } from "../../../src/model/explanation.ts";
+import type { SourceLine } from "../../../protocol/model/explanation.ts";
 import { LineAccounts } from "../explain/line-accounts.ts";
 import { type CostTable, lastAtMost, MeterError, meterModule } from "../meter/index.ts";
 import { ACCESS, type ClassFile, readClassFile } from "./classes/class-file.ts";

@@ -2,7 +2,7 @@
  * Finds the cost of each line of a Python program. `sys.monitoring` tells the host about every line, call and return
  * through a system call. What that costs is measured first, and given back to the program each time.
  */
-import type { StackFrame } from "../../../src/model/explanation.ts";
+import type { StackFrame } from "../../../protocol/model/explanation.ts";
 import type { Observation } from "../../engine.ts";
 import type { SourceFile } from "../../sandbox.ts";
 import type { RunAccount } from "../interpreter/run-account.ts";

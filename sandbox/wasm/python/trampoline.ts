@@ -4,7 +4,7 @@
  * and calls it with as many arguments as it takes (CPython 3.14, Python/emscripten_trampoline.c). These are that
  * module's bytes without its custom sections; without it, CPython would make each such call by way of JavaScript.
  */
-import { fromHex } from "../../../src/model/bytes.ts";
+import { fromHex } from "../../../protocol/model/bytes.ts";
 
 const MODULE = fromHex(
   "0061736d0100000001200560037f7f7f017f60027f7f017f60017f017f6000017f60057f7f7f7f7f017f02310203656e76066d65" +

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { resourceLimits, Worker } from "node:worker_threads";
 import type { CommunicationOutcome, CommunicationRun, InteractionOutcome, ValidatorOutcome } from "../../engine.ts";
 import type { PackReference } from "../../sandbox.ts";
-import { threadStackMib } from "../../../src/platform/index.ts";
+import { threadStackMib } from "../../../system/platform/index.ts";
 import { ENGINE_STACK_MIB } from "../wasi/index.ts";
 import { communicationOutcome, type PartyResult } from "./communication.ts";
 import type { EngineOptions } from "./engines.ts";

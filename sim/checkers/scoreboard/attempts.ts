@@ -2,10 +2,10 @@
  * Which submissions count, and with what result. From a node it takes only what other invariants check: the receipts,
  * the certified verdicts, the starts and the list of commands. What those commands mean is worked out here.
  */
-import type { Ledger, LedgerSubmission } from "../../../src/ledger/state.ts";
-import type { NodeId } from "../../../src/model/index.ts";
-import type { Ruling } from "../../../src/model/messages/jury.ts";
-import { openRuling } from "../../../src/model/sealed-ruling.ts";
+import type { Ledger, LedgerSubmission } from "../../../protocol/ledger/state.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
+import type { Ruling } from "../../../protocol/model/messages/jury.ts";
+import { openRuling } from "../../../protocol/model/sealed-ruling.ts";
 import type { LoggedCommand } from "../logged-facts.ts";
 import { ContestClock } from "./clock.ts";
 import type { Attempt } from "./formulas.ts";

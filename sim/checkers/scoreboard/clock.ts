@@ -1,5 +1,5 @@
 /** The contest's clock and its freeze, worked out from the admin commands alone (protocol.md §10). */
-import { type Manifest, type NodeId, supports } from "../../../src/model/index.ts";
+import { type Manifest, type NodeId, supports } from "../../../protocol/model/index.ts";
 import type { LoggedCommand } from "../logged-facts.ts";
 import { sum } from "./formulas.ts";
 

@@ -1,5 +1,5 @@
 /** The published scoring rules, written out plainly and in floating point. It shares no code with `src/contest`. */
-import type { Manifest, NodeId, Verdict } from "../../../src/model/index.ts";
+import type { Manifest, NodeId, Verdict } from "../../../protocol/model/index.ts";
 import { objectiveOf } from "../../contest/kinds.ts";
 import type { ProblemKind } from "../../contest/scenario.ts";
 

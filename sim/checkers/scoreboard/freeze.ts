@@ -1,6 +1,6 @@
 /** What the freeze must hide and may hide, according to the schedule and the admin commands (protocol.md §10). */
-import type { Ledger } from "../../../src/ledger/state.ts";
-import { supports } from "../../../src/model/index.ts";
+import type { Ledger } from "../../../protocol/ledger/state.ts";
+import { supports } from "../../../protocol/model/index.ts";
 import type { LoggedCommand } from "../logged-facts.ts";
 import { commandsOf } from "./attempts.ts";
 import { ContestClock } from "./clock.ts";

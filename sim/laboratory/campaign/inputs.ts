@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, realpathSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { decodeText } from "../../../src/model/text.ts";
+import { decodeText } from "../../../protocol/model/text.ts";
 import type { Extension, Surroundings } from "../run/index.ts";
 import { NO_EXTENSION } from "../run/index.ts";
 import {

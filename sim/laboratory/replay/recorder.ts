@@ -1,6 +1,6 @@
 /** Records a run for the replay in the browser: clusters, votes, leaders, submissions and messages on their way. */
 import type { Notice } from "../../../sessions/index.ts";
-import type { Event, Hash, NodeId, SignedMessage } from "../../../src/model/index.ts";
+import type { Event, Hash, NodeId, SignedMessage } from "../../../protocol/model/index.ts";
 import { type ContestWorld, type Host, narrate } from "../../index.ts";
 
 /** Times are virtual milliseconds, and nodes are indexes. A cluster of −1 means the central scope. */

@@ -1,5 +1,5 @@
 /** Nodes with a laboratory role or a custom one. The simulator's own roles are in its scenario. */
-import type { EvaluationOutcome, EvaluationRequest, Hash } from "../../../src/model/index.ts";
+import type { EvaluationOutcome, EvaluationRequest, Hash } from "../../../protocol/model/index.ts";
 import { claimOf, type ContestWorld, type EvaluatorModel, type Host, truthOf, wrongVerdict } from "../../index.ts";
 import type { Behaviour, OwnRole, Task } from "./extension.ts";
 import { type Gauge, shareOf } from "./gauge.ts";

@@ -1,5 +1,5 @@
 /** A coalition that exploits the scheduler. It lies only for its own members, and only where it has a majority. */
-import type { Hash } from "../../../src/model/index.ts";
+import type { Hash } from "../../../protocol/model/index.ts";
 import {
   claimOf,
   clusterMatesOf,

@@ -1,5 +1,5 @@
 /** What the measured submissions cost. A run counts for its submission however late it starts, or queues look cheap. */
-import type { Hash } from "../../../src/model/index.ts";
+import type { Hash } from "../../../protocol/model/index.ts";
 import { type Gauge, isMeasured, type Reading, type Watched } from "./gauge.ts";
 import type { SubmissionBook } from "./submission-book.ts";
 

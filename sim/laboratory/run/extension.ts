@@ -1,6 +1,6 @@
 /** Custom roles, measures and schedulers, which a file next to the scenario exports. */
 import type { Notice } from "../../../sessions/index.ts";
-import type { Effect, Event, Verdict } from "../../../src/model/index.ts";
+import type { Effect, Event, Verdict } from "../../../protocol/model/index.ts";
 import type { RandomStream } from "../../index.ts";
 import type { Point, Unit } from "../scenario/index.ts";
 

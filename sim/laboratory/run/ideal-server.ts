@@ -3,7 +3,7 @@
  * dikast. It is an ideal one. It restarts at once, and its clients retry tirelessly.
  */
 import { drawLatency, type Host, type PlannedSubmission, type RandomStream } from "../../index.ts";
-import type { Verdict } from "../../../src/model/index.ts";
+import type { Verdict } from "../../../protocol/model/index.ts";
 import type { Watched } from "./gauge.ts";
 import type { OpenRecord, SubmissionBook } from "./submission-book.ts";
 

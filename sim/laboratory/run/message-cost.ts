@@ -3,7 +3,7 @@
  * measured with `node bench/simulator/message-cost.ts 1600` on a shared two-thread virtual machine (EPYC), with
  * libsecp256k1, and excludes libp2p's own cost.
  */
-import type { Event, SignedMessage } from "../../../src/model/index.ts";
+import type { Event, SignedMessage } from "../../../protocol/model/index.ts";
 import type { Point } from "../scenario/index.ts";
 import { partsOf } from "../../index.ts";
 

@@ -1,5 +1,5 @@
 /** The number of submissions that wait in the log, and Little's law as a check of the measuring itself. */
-import type { Hash } from "../../../src/model/index.ts";
+import type { Hash } from "../../../protocol/model/index.ts";
 import { type Gauge, meanOf, type Watched } from "./gauge.ts";
 
 const SAMPLE_MS = 50;

@@ -1,7 +1,7 @@
 /** A point of a study as a simulated contest. */
 import type { Timing } from "../../../sessions/index.ts";
 import { DEFAULT_TIMING } from "../../../sessions/index.ts";
-import type { Verdict } from "../../../src/model/index.ts";
+import type { Verdict } from "../../../protocol/model/index.ts";
 import {
   type EvaluatorRole,
   type LatencyModel,

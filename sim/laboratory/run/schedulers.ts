@@ -1,5 +1,5 @@
 /** Schedulers that exist only in studies. `least-loaded` and `lot` are the product's own code. */
-import type { NodeId } from "../../../src/model/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import { loadMsOf, Randomness, type Scenario } from "../../index.ts";
 import type { Point } from "../scenario/index.ts";
 import type { ClusterLoad, Extension, OwnScheduler } from "./extension.ts";

@@ -2,7 +2,7 @@
  * The baseline without redundancy, for `clusterSize: 1`. A server gives each submission to one free node other than its
  * submitter, and believes the answer. dikast itself never does that, so this is a model and not the production code.
  */
-import { type EvaluationRequest, hashOfText } from "../../../src/model/index.ts";
+import { type EvaluationRequest, hashOfText } from "../../../protocol/model/index.ts";
 import { type Host, type PlannedSubmission, problemId, sourceOf } from "../../index.ts";
 import type { Gauge, Watched } from "./gauge.ts";
 import { IdealServer } from "./ideal-server.ts";

@@ -1,6 +1,6 @@
 /** Follows submissions through a simulated contest, and enters their verdicts in the book. */
 import type { Notice } from "../../../sessions/index.ts";
-import type { Hash } from "../../../src/model/index.ts";
+import type { Hash } from "../../../protocol/model/index.ts";
 import type { Host } from "../../index.ts";
 import { type Gauge, isMeasured, type Watched } from "./gauge.ts";
 import type { OpenRecord, SubmissionBook } from "./submission-book.ts";

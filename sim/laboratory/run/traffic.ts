@@ -1,5 +1,5 @@
 /** What each node sends, and what messages cost its processor: by node and kind. */
-import type { Event } from "../../../src/model/index.ts";
+import type { Event } from "../../../protocol/model/index.ts";
 import { OVERHEAD_BYTES } from "../../index.ts";
 import { type Gauge, isMeasured, meanOf, type Watched } from "./gauge.ts";
 

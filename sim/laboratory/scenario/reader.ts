@@ -1,6 +1,6 @@
 /** Reads a scenario file, and reports all mistakes at once, each with its line and column. */
 import { isSeq, type Node } from "yaml";
-import { nearestOf } from "../../../src/model/index.ts";
+import { nearestOf } from "../../../protocol/model/index.ts";
 import { failureConflict } from "./failure-keys.ts";
 import type { Key, Section, Value } from "./key.ts";
 import { MEASURE_OF, MEASURES } from "./measures.ts";

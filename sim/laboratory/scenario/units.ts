@@ -1,5 +1,5 @@
 /** Amounts as people write them, and the one unit that the laboratory computes in. */
-import { numberWithoutUnit, parseDurationMs } from "../../../src/model/duration-text.ts";
+import { numberWithoutUnit, parseDurationMs } from "../../../protocol/model/duration-text.ts";
 
 /** Milliseconds · fraction of 1 · per second · bits per second · whole number · any number. */
 export type Unit = "duration" | "share" | "rate" | "bandwidth" | "count" | "number";

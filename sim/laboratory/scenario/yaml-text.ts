@@ -1,6 +1,6 @@
 /** A scenario's YAML with the position of every node, and the mistakes found in it. */
 import { isMap, isScalar, LineCounter, type Node, type YAMLMap } from "yaml";
-import { parseYamlText } from "../../../src/yaml/index.ts";
+import { parseYamlText } from "../../../system/yaml/index.ts";
 
 export interface Problem {
   readonly line: number;

@@ -2,11 +2,11 @@
 import { createReadStream } from "node:fs";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
-import { ifMissing } from "../../files/index.ts";
+import { ifMissing } from "../../../system/files/index.ts";
 import { type AuditedArchive, auditArchive, problemDirectory } from "../../archive/index.ts";
-import type { JudgedSubmission } from "../../contest/index.ts";
-import { judged } from "../../ledger/submission.ts";
-import type { Problem } from "../../model/index.ts";
+import type { JudgedSubmission } from "../../../protocol/contest/index.ts";
+import { judged } from "../../../protocol/ledger/submission.ts";
+import type { Problem } from "../../../protocol/model/index.ts";
 import { fastVerifier } from "../../node/identity/index.ts";
 import { PROBLEM_FILE, type ProblemKeys } from "../../node/packing/index.ts";
 import type { OpenProblem } from "../../node/practice/index.ts";

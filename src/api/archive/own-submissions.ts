@@ -1,7 +1,7 @@
 /** What the person who opens an archive submitted in its contest. */
 import type { SubmissionView } from "../../../sessions/index.ts";
-import { judged } from "../../ledger/submission.ts";
-import type { NodeId } from "../../model/index.ts";
+import { judged } from "../../../protocol/ledger/submission.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import type { ArchivedContest } from "./archived-contest.ts";
 
 /** Newest first. They are shown as `shownAs`'s, which is the id that the archive's page has. */

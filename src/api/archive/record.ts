@@ -1,5 +1,5 @@
 /** What training needs to know of an archived contest. */
-import { teamDetailsOf } from "../../contest/index.ts";
+import { teamDetailsOf } from "../../../protocol/contest/index.ts";
 import { pointsOf } from "../handlers/node-info.ts";
 import type { ArchivedContest, UnpackedProblems } from "./archived-contest.ts";
 import { editorialOf, openedIn, pageOf } from "./problem-pages.ts";

@@ -1,6 +1,6 @@
 /** Serves the page of an archive that is unpacked on this machine. */
 import process from "node:process";
-import type { ShownFile } from "../../packages/shown/index.ts";
+import type { ShownFile } from "../../../problems/packages/shown/index.ts";
 import { sendToEditors } from "../handlers/editor.ts";
 import { EDITORIAL, textOf } from "./problem-pages.ts";
 import { editorialFiles } from "./solutions.ts";

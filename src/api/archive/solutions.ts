@@ -4,8 +4,8 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path/posix";
 import type { AuditedSubmission } from "../../../sessions/index.ts";
-import { languageOfFile, type SourceFile } from "../../model/index.ts";
-import type { ShownFile } from "../../packages/shown/index.ts";
+import { languageOfFile, type SourceFile } from "../../../protocol/model/index.ts";
+import type { ShownFile } from "../../../problems/packages/shown/index.ts";
 import type { ArchivedContest, UnpackedProblems } from "./archived-contest.ts";
 import type { Solution } from "./training/index.ts";
 

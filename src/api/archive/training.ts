@@ -1,5 +1,5 @@
 /** Training on an archive that is unpacked on this machine. */
-import type { NodeId } from "../../model/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import { folderStore, type LocalJudge } from "../../node/practice/index.ts";
 import type { ArchivedContest } from "./archived-contest.ts";
 import { submissionsIn } from "./own-submissions.ts";

@@ -1,5 +1,5 @@
 /** What the host and the setup page use of a contest's grades and class, outside of its operations. */
-export { classOfFolder } from "../../node/classes/index.ts";
+export { classOfFolder } from "../../classroom/store/index.ts";
 export { Devices } from "../handlers/devices.ts";
 export { gradesAt } from "../handlers/grades.ts";
 export { assertComplete } from "../handlers/machine.ts";

@@ -1,5 +1,5 @@
 /** The one error class of the API: handlers throw it, servers send it, and the socket client throws it again. */
-import type { ErrorDetails } from "../../model/error-details.ts";
+import type { ErrorDetails } from "../../../protocol/model/error-details.ts";
 
 export interface ApiErrorOptions extends ErrorOptions {
   /** The HTTP status, if it does not follow from the code. */

@@ -1,5 +1,5 @@
 /** The path of a node's socket. */
-import { socketIn } from "../../platform/index.ts";
+import { socketIn } from "../../../system/platform/index.ts";
 
 /** Depends only on the data directory, so that the node and its clients agree on it. */
 export function socketPathOf(dataDirectory: string, platform: NodeJS.Platform = process.platform): string {

@@ -1,1 +1,1 @@
-export * from "../../compat/api-guests.ts";
+export * from "../../../compat/api-guests.ts";

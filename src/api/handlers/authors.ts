@@ -3,8 +3,8 @@
  * so the person's name is kept on the organizers' desk.
  */
 import { type AdminCommand, type AdminCommandView, ordersOf } from "../../../sessions/index.ts";
-import type { Hash } from "../../model/index.ts";
-import { orderOf } from "../../model/order-request.ts";
+import type { Hash } from "../../../protocol/model/index.ts";
+import { orderOf } from "../../../protocol/model/order-request.ts";
 import { askMachine, type MachineReply, type Sent } from "./machine.ts";
 import type { ServiceNode } from "./node-info.ts";
 

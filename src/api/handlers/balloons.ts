@@ -1,8 +1,8 @@
 /** Balloons follow from the standings. The organizers' shared map stores their colours and deliveries. */
 import { standingsView } from "../../../sessions/index.ts";
-import { balloonsOf } from "../../contest/index.ts";
-import type { NodeId } from "../../model/index.ts";
-import { BALLOON_COLOUR } from "../../model/messages/manifest.ts";
+import { balloonsOf } from "../../../protocol/contest/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
+import { BALLOON_COLOUR } from "../../../protocol/model/messages/manifest.ts";
 import type { BalloonView } from "../views/index.ts";
 import type { ServiceNode } from "./node-info.ts";
 import { placeOf } from "./machines.ts";

@@ -1,11 +1,11 @@
 /** What a teacher decides for a class beyond the contest's rules, and the failed test that a pupil may then see. */
 import Mutex from "p-mutex";
 import * as v from "valibot";
-import { isOverForAll } from "../../contest/index.ts";
-import { stateFile } from "../../files/index.ts";
-import { judgedRevision } from "../../ledger/secrecy/tests.ts";
-import { isHiddenFreeze } from "../../model/hidden-scoreboard.ts";
-import type { Hash, Language, NodeId } from "../../model/index.ts";
+import { isOverForAll } from "../../../protocol/contest/index.ts";
+import { stateFile } from "../../../system/files/index.ts";
+import { judgedRevision } from "../../../protocol/ledger/secrecy/tests.ts";
+import { isHiddenFreeze } from "../../../protocol/model/hidden-scoreboard.ts";
+import type { Hash, Language, NodeId } from "../../../protocol/model/index.ts";
 import { membershipIn } from "../../node/config/index.ts";
 import type { TestDetail } from "../../node/practice/index.ts";
 import { ApiError } from "../client/errors.ts";
@@ -13,7 +13,7 @@ import { logged, rerun, testOf } from "./jury.ts";
 import { FAILED_TESTS } from "../views/index.ts";
 import type { ServiceNode, ServiceOptions } from "./node-info.ts";
 import { testsHidden } from "./upsolving.ts";
-import { type Preset, presetOf } from "../../contest/settings/index.ts";
+import { type Preset, presetOf } from "../../../protocol/contest/settings/index.ts";
 
 export type FailedTests = (typeof FAILED_TESTS)[number];
 
@@ -79,7 +79,7 @@ export async function classroomOf({ node, dataDirectory }: ServiceOptions): Prom
 async function readFolder(dataDirectory: string): Promise<FolderFacts | undefined> {
   const source = membershipIn(dataDirectory)?.source;
   if (source == null) return undefined;
-  const { readContest } = await import("../../packages/index.ts");
+  const { readContest } = await import("../../../problems/packages/index.ts");
   const { settings, problems } = await readContest(source);
   const models = problems
     .flatMap((each) => each.package.submissions)

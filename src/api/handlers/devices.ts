@@ -3,13 +3,13 @@
  * are on the organizers' desk, so their other hosts, standbys and backups have them too.
  */
 import { guestNameOf } from "../../../sessions/index.ts";
-import { isOverFor, isOverForAll } from "../../contest/index.ts";
-import type { NodeId } from "../../model/index.ts";
-import { ADDRESS_RANGES_SYNTAX, AddressRanges } from "../../platform/index.ts";
+import { isOverFor, isOverForAll } from "../../../protocol/contest/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
+import { ADDRESS_RANGES_SYNTAX, AddressRanges } from "../../../system/platform/index.ts";
 import { ApiError, malformed } from "../client/errors.ts";
 import { type DevicesView, isProxyAddress, type Refusal, type Visit } from "../views/index.ts";
 import type { ServiceNode } from "./node-info.ts";
-import { submissionsBy } from "../../ledger/submission-index.ts";
+import { submissionsBy } from "../../../protocol/ledger/submission-index.ts";
 
 /** For each team. */
 const REFUSALS_MAX = 5;

@@ -8,15 +8,15 @@ import {
   standingsHtml,
   standingsJson,
   standingsTsv,
-} from "../../contest/export/index.ts";
+} from "../../../protocol/contest/export/index.ts";
 import { API_VERSIONS } from "../../clics/index.ts";
-import { ifMissing, statOf, writeAtomic } from "../../files/index.ts";
-import type { Hash } from "../../model/index.ts";
+import { ifMissing, statOf, writeAtomic } from "../../../system/files/index.ts";
+import type { Hash } from "../../../protocol/model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { DownloadKind } from "../views/index.ts";
 import { askMachine } from "./machine.ts";
 import { namedAt, archivedBy, type ServiceNode, type ServiceOptions } from "./node-info.ts";
-import { confirmationCounts } from "../../ledger/confirmation/status.ts";
+import { confirmationCounts } from "../../../protocol/ledger/confirmation/status.ts";
 
 const FOLDER = "downloads";
 const STANDINGS = { html: standingsHtml, csv: standingsCsv, json: standingsJson, tsv: standingsTsv } as const;

@@ -1,7 +1,7 @@
 /** Removes what some contestants wrote from this machine. The log has only hashes of programs, so it still verifies. */
 import { setTimeout as delay } from "node:timers/promises";
 import { forgetDetail } from "../../../sessions/index.ts";
-import { type Hash, type NodeId, STORED } from "../../model/index.ts";
+import { type Hash, type NodeId, STORED } from "../../../protocol/model/index.ts";
 import { RESULTS_PREFIX } from "../../node/runtime/index.ts";
 import { ApiError } from "../client/errors.ts";
 import { removeDownloads } from "./downloads.ts";

@@ -1,8 +1,8 @@
 /** The machine refuses to finalize while verdicts are being confirmed. Callers of the API get a wait instead. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { type AdminCommand, isConfirming, leftOnOldTests } from "../../../sessions/index.ts";
-import { confirmationCounts } from "../../ledger/confirmation/status.ts";
-import { counted } from "../../model/index.ts";
+import { confirmationCounts } from "../../../protocol/ledger/confirmation/status.ts";
+import { counted } from "../../../protocol/model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import { startedContest } from "./machine.ts";
 import type { ServiceNode } from "./node-info.ts";

@@ -1,14 +1,14 @@
 /** The grades of a live contest. */
 import { setTimeout as delay } from "node:timers/promises";
 import { logOf } from "../../../sessions/index.ts";
-import { type Board, endOf, type JudgedSubmission, ownTimeline } from "../../contest/index.ts";
-import type { Ledger } from "../../ledger/state.ts";
-import { judged, type LedgerSubmission } from "../../ledger/submission.ts";
-import type { Hash, NodeId } from "../../model/index.ts";
+import { type Board, endOf, type JudgedSubmission, ownTimeline } from "../../../protocol/contest/index.ts";
+import type { Ledger } from "../../../protocol/ledger/state.ts";
+import { judged, type LedgerSubmission } from "../../../protocol/ledger/submission.ts";
+import type { Hash, NodeId } from "../../../protocol/model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import { judgeHere, loggedSubmissions } from "./jury.ts";
 import type { ServiceNode } from "./node-info.ts";
-import { caveatsOf } from "../../ledger/administration/caveats.ts";
+import { caveatsOf } from "../../../protocol/ledger/administration/caveats.ts";
 import {
   type ContestResults,
   contestGradesOf,
@@ -19,10 +19,10 @@ import {
   pointsFrom,
   isDue,
   weightedTotal,
-} from "../../contest/grades/index.ts";
-import { boardFrom, isOnTime } from "../../ledger/grading.ts";
-import { resultsIn } from "../../contest/results/index.ts";
-import type { SavedGrades } from "../../node/classes/index.ts";
+} from "../../classroom/rules/grades/index.ts";
+import { boardFrom, isOnTime } from "../../../protocol/ledger/grading.ts";
+import { resultsIn } from "../../classroom/rules/results/index.ts";
+import type { SavedGrades } from "../../classroom/store/index.ts";
 import { RETIRED, type TeamRecord } from "../../node/roster/index.ts";
 import type { OwnGrade } from "../views/index.ts";
 import { assertComplete } from "./machine.ts";

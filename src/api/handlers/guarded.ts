@@ -1,5 +1,5 @@
 /** Gives the guard's doubts the names that the organizers chose for their machines, which the core does not know. */
-import { type Doubt, refusalText } from "../../model/doubts.ts";
+import { type Doubt, refusalText } from "../../../protocol/model/doubts.ts";
 import { ApiError, refused } from "../client/errors.ts";
 import { nameOf } from "./machines.ts";
 import type { ServiceNode } from "./node-info.ts";

@@ -1,9 +1,9 @@
 /** What a host does for its guests: it opens their messages, relays registrations, and serves the log. */
 import { hostsOf } from "../../../sessions/index.ts";
-import { isOver } from "../../contest/index.ts";
-import { encodeCertificate } from "../../ledger/certificates/member-list.ts";
-import { displayNameOf } from "../../ledger/clusters/history.ts";
-import { decodeMessage, type NodeId, openPayload, type SignedMessage, STORED } from "../../model/index.ts";
+import { isOver } from "../../../protocol/contest/index.ts";
+import { encodeCertificate } from "../../../protocol/ledger/certificates/member-list.ts";
+import { displayNameOf } from "../../../protocol/ledger/clusters/history.ts";
+import { decodeMessage, type NodeId, openPayload, type SignedMessage, STORED } from "../../../protocol/model/index.ts";
 import { ApiError, malformed, refused } from "../client/errors.ts";
 import type { GuestHost } from "../views/index.ts";
 import { askMachine } from "./machine.ts";

@@ -1,8 +1,8 @@
 /** Similar solutions during a contest. `dikast similar` compares a whole archive afterwards. */
 import { setImmediate } from "node:timers/promises";
-import { judged, type LedgerSubmission } from "../../ledger/submission.ts";
-import type { Hash, NodeId } from "../../model/index.ts";
-import type { Solution } from "../../similarity/index.ts";
+import { judged, type LedgerSubmission } from "../../../protocol/ledger/submission.ts";
+import type { Hash, NodeId } from "../../../protocol/model/index.ts";
+import type { Solution } from "../../../problems/similarity/index.ts";
 import { type JurySubmission, logged, loggedSubmissions, viewOf } from "./jury.ts";
 import type { ServiceNode } from "./node-info.ts";
 import { sourceFiles } from "./source.ts";
@@ -58,7 +58,7 @@ async function compare(
   groupOf: (submission: LedgerSubmission) => string,
   signal: AbortSignal,
 ): Promise<Similar> {
-  const { rankSolutions } = await import("../../similarity/index.ts");
+  const { rankSolutions } = await import("../../../problems/similarity/index.ts");
   const solutions: Solution[] = [];
   for (const each of submissions.slice(0, TEAMS_MAX)) {
     const files = await sourceFiles(node, each.id).catch(() => []);

@@ -1,9 +1,16 @@
 /** The jury's page for a team and for a problem. Both look behind the freeze. */
 import { boardOf } from "../../../sessions/index.ts";
-import { type BoardCell, type BoardRow, currentStart, endOf, ownTimeline, type Timeline } from "../../contest/index.ts";
-import { rankedOf } from "../../ledger/clusters/history.ts";
-import type { Instant, NodeId } from "../../model/index.ts";
-import { findNamed } from "../../model/find-named.ts";
+import {
+  type BoardCell,
+  type BoardRow,
+  currentStart,
+  endOf,
+  ownTimeline,
+  type Timeline,
+} from "../../../protocol/contest/index.ts";
+import { rankedOf } from "../../../protocol/ledger/clusters/history.ts";
+import type { Instant, NodeId } from "../../../protocol/model/index.ts";
+import { findNamed } from "../../../protocol/model/find-named.ts";
 import { ApiError } from "../client/errors.ts";
 import { loggedSubmissions, nameOf, verdictOf } from "./jury.ts";
 import type { ServiceNode } from "./node-info.ts";

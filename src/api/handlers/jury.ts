@@ -1,11 +1,11 @@
 /** The jury's view of submissions. Nodes store no outputs, so tests are shown by running the program again. */
 import { logOf, submissionOf, type SubmissionView } from "../../../sessions/index.ts";
-import { isFull, ownElapsedMs, pointsOf } from "../../contest/index.ts";
-import { displayNameOf } from "../../ledger/clusters/history.ts";
-import { currentRevision, judgedRevision, testsAt } from "../../ledger/secrecy/tests.ts";
-import { judged, type LedgerSubmission } from "../../ledger/submission.ts";
-import type { Hash, Language, NodeId, Verdict } from "../../model/index.ts";
-import { testsOf } from "../../model/problem.ts";
+import { isFull, ownElapsedMs, pointsOf } from "../../../protocol/contest/index.ts";
+import { displayNameOf } from "../../../protocol/ledger/clusters/history.ts";
+import { currentRevision, judgedRevision, testsAt } from "../../../protocol/ledger/secrecy/tests.ts";
+import { judged, type LedgerSubmission } from "../../../protocol/ledger/submission.ts";
+import type { Hash, Language, NodeId, Verdict } from "../../../protocol/model/index.ts";
+import { testsOf } from "../../../protocol/model/problem.ts";
 import { inspectTest, type TestDetail } from "../../node/practice/index.ts";
 import { ApiError } from "../client/errors.ts";
 import { namedAt, type ServiceNode } from "./node-info.ts";

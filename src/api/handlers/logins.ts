@@ -1,5 +1,5 @@
 /** Signs a browser in with a login of the roster (`src/model/login.ts`). */
-import { counted, type Hash, type NodeId } from "../../model/index.ts";
+import { counted, type Hash, type NodeId } from "../../../protocol/model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { ServiceNode } from "./node-info.ts";
 

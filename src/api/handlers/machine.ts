@@ -6,7 +6,7 @@ import {
   type ParticipantReply,
   type ParticipantState,
 } from "../../../sessions/index.ts";
-import type { Hash } from "../../model/index.ts";
+import type { Hash } from "../../../protocol/model/index.ts";
 import { ApiError, refused } from "../client/errors.ts";
 import type { ServiceNode } from "./node-info.ts";
 

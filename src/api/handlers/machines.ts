@@ -1,7 +1,7 @@
 /** Lists participants and organizers, with the state of their machines. */
 import type { RegistrationView } from "../../../sage/index.ts";
 import { membersOf, peersOf } from "../../../sessions/index.ts";
-import type { NodeId } from "../../model/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import type { MachineView, OrganizerView } from "../views/index.ts";
 import { askMachine } from "./machine.ts";
 import type { ServiceNode } from "./node-info.ts";

@@ -1,7 +1,7 @@
 /** A teacher's decisions are kept in the organizers' shared map, so they stay private and reach the standbys. */
-import { type Decision, decisionKey, type Marks, MICROS } from "../../contest/grades/index.ts";
-import type { Hash, NodeId } from "../../model/index.ts";
-import type { SavedGrades } from "../../node/classes/index.ts";
+import { type Decision, decisionKey, type Marks, MICROS } from "../../classroom/rules/grades/index.ts";
+import type { Hash, NodeId } from "../../../protocol/model/index.ts";
+import type { SavedGrades } from "../../classroom/store/index.ts";
 import { conflictsIn, EDIT_PREFIX, writeTracked } from "../../node/desk/index.ts";
 import { ApiError, malformed } from "../client/errors.ts";
 import type { ServiceNode } from "./node-info.ts";

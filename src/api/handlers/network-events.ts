@@ -1,10 +1,15 @@
 /** Reads the Network page's timeline from the end of the log, so that it survives a restart and follows a fork. */
 import { setTimeout as delay } from "node:timers/promises";
 import type { ParticipantState } from "../../../sessions/index.ts";
-import { hiddenFrom } from "../../ledger/administration/hidden-from.ts";
-import { openChallenge } from "../../ledger/disputes/challenges.ts";
-import type { Ledger } from "../../ledger/state.ts";
-import { isSealed, type LedgerSubmission, type LedgerVerdict, openedVerdict } from "../../ledger/submission.ts";
+import { hiddenFrom } from "../../../protocol/ledger/administration/hidden-from.ts";
+import { openChallenge } from "../../../protocol/ledger/disputes/challenges.ts";
+import type { Ledger } from "../../../protocol/ledger/state.ts";
+import {
+  isSealed,
+  type LedgerSubmission,
+  type LedgerVerdict,
+  openedVerdict,
+} from "../../../protocol/ledger/submission.ts";
 import {
   type Block,
   DISPUTE_PANEL,
@@ -14,7 +19,7 @@ import {
   type LogHead,
   type NodeId,
   sessionOfTerm,
-} from "../../model/index.ts";
+} from "../../../protocol/model/index.ts";
 import type { MachineEvent, NetworkEvent, SignedResult, SubmissionStep } from "../views/index.ts";
 import type { ServiceNode } from "./node-info.ts";
 import { StoredBlocks } from "./proof.ts";

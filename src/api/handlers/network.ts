@@ -1,11 +1,11 @@
 /** Builds the Network page's overview. */
 import { boardOf, isClosed, type ParticipantState } from "../../../sessions/index.ts";
-import { hiddenFrom } from "../../ledger/administration/hidden-from.ts";
-import { displayNameOf, mapOf } from "../../ledger/clusters/history.ts";
-import { isQuarantined } from "../../ledger/disputes/quarantine.ts";
-import { loadMsOf } from "../../ledger/scheduling/scheduler.ts";
-import type { Ledger } from "../../ledger/state.ts";
-import type { NodeId } from "../../model/index.ts";
+import { hiddenFrom } from "../../../protocol/ledger/administration/hidden-from.ts";
+import { displayNameOf, mapOf } from "../../../protocol/ledger/clusters/history.ts";
+import { isQuarantined } from "../../../protocol/ledger/disputes/quarantine.ts";
+import { loadMsOf } from "../../../protocol/ledger/scheduling/scheduler.ts";
+import type { Ledger } from "../../../protocol/ledger/state.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import type { NetworkCluster, NetworkEvent, NetworkMachine, NetworkOverview } from "../views/index.ts";
 import { recentEvents } from "./network-events.ts";
 import type { ServiceNode } from "./node-info.ts";

@@ -1,14 +1,14 @@
 /** Describes a node, and defines what handlers need from it. */
 import { mandateStatus } from "../../../sessions/index.ts";
 import { expiringToken } from "../../../sage/index.ts";
-import { hasFallback } from "../../ledger/clusters/attendance.ts";
-import { type Manifest, type NodeId, protocolOf } from "../../model/index.ts";
+import { hasFallback } from "../../../protocol/ledger/clusters/attendance.ts";
+import { type Manifest, type NodeId, protocolOf } from "../../../protocol/model/index.ts";
 import { formatInvite } from "../../node/config/index.ts";
 import type { RunningNode, TestRunHooks, TestRunRequest } from "../../node/runtime/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { NodeInfo, ResourceUse } from "../views/index.ts";
 import type { Activity } from "./activity.ts";
-import { countsLast } from "../../contest/index.ts";
+import { countsLast } from "../../../protocol/contest/index.ts";
 
 export type ServiceNode = Pick<
   RunningNode,

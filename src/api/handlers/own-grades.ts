@@ -1,5 +1,5 @@
 /** A guest's points for the home page: in this contest, and in the closed contests of their classes. */
-import type { NodeId } from "../../model/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import {
   type ClassRecord,
   GRADES_FILE,
@@ -7,7 +7,7 @@ import {
   readRegistry,
   type Registry,
   type SavedGrades,
-} from "../../node/classes/index.ts";
+} from "../../classroom/store/index.ts";
 import { contestsIn, rootOf } from "../../node/config/index.ts";
 import type { OwnGrade } from "../views/index.ts";
 import { ownGrade, pointsIn } from "./grades.ts";

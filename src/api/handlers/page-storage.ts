@@ -7,8 +7,8 @@ import { mkdir, readdir } from "node:fs/promises";
 import path from "node:path";
 import Mutex from "p-mutex";
 import * as v from "valibot";
-import { ifMissing, stateFile } from "../../files/index.ts";
-import { PREFERENCES } from "../../model/page-storage.ts";
+import { ifMissing, stateFile } from "../../../system/files/index.ts";
+import { PREFERENCES } from "../../../protocol/model/page-storage.ts";
 import { rootOf } from "../../node/config/index.ts";
 import { ApiError } from "../client/errors.ts";
 

@@ -1,5 +1,5 @@
 /** Which of a contest's guests have been at this host since it started, and which are there now. */
-import type { NodeId } from "../../model/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 
 /** An open page asks its host for something more often than this. */
 const ONLINE_MS = 120_000;

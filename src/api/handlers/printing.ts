@@ -1,8 +1,8 @@
 /** Print requests. Each travels to the organizers as a question, and is answered when the printout is ready. */
 import { readableQuestionsOf } from "../../../sessions/index.ts";
-import { decodePrintRequest, encodePrintRequest, PRINTED_CHARACTERS_MAX } from "../../contest/index.ts";
-import type { Hash } from "../../model/index.ts";
-import { orderOf } from "../../model/order-request.ts";
+import { decodePrintRequest, encodePrintRequest, PRINTED_CHARACTERS_MAX } from "../../../protocol/contest/index.ts";
+import type { Hash } from "../../../protocol/model/index.ts";
+import { orderOf } from "../../../protocol/model/order-request.ts";
 import { ApiError, malformed } from "../client/errors.ts";
 import type { PrintView } from "../views/index.ts";
 import { sendToLog } from "./machine.ts";

@@ -1,6 +1,6 @@
 /** Renders a problem's files for the page. */
-import { concat, hashOf, type Language, type NodeId } from "../../model/index.ts";
-import { startersIn } from "../../model/starter-code.ts";
+import { concat, hashOf, type Language, type NodeId } from "../../../protocol/model/index.ts";
+import { startersIn } from "../../../protocol/model/starter-code.ts";
 import type { ProblemText } from "../../node/runtime/index.ts";
 import type { ProblemPage } from "../views/index.ts";
 import type { ServiceNode } from "./node-info.ts";
@@ -13,7 +13,7 @@ export async function renderPage(
   folder?: string,
 ): Promise<ProblemPage> {
   // The renderers are 300 kB of code, so they load on first use.
-  const { renderProblem } = await import("../../statements/index.ts");
+  const { renderProblem } = await import("../../../problems/statements/index.ts");
   const rendered = renderProblem({ id: folder ?? text.id, name: text.name, files });
   const starters = startersIn(files);
   return {

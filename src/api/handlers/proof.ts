@@ -13,13 +13,13 @@ import {
   type SignedMessage,
   toHex,
   verifyMessage,
-} from "../../model/index.ts";
+} from "../../../protocol/model/index.ts";
 import { fastVerifier } from "../../node/identity/index.ts";
 import type { Store } from "../../node/store/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { ServiceNode } from "./node-info.ts";
 import type { Proof } from "../views/index.ts";
-import { certificatesIn } from "../../model/messages/confirmation.ts";
+import { certificatesIn } from "../../../protocol/model/messages/confirmation.ts";
 
 type State = ServiceNode["state"];
 

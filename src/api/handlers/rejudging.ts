@@ -1,9 +1,9 @@
 /** The steps around a rejudging that the organizer need not take: waiting before it, and applying it. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { isJudgingOnOldTests } from "../../ledger/administration/rejudging.ts";
-import type { Rejudging } from "../../ledger/administration/state.ts";
-import type { Hash, Selection } from "../../model/index.ts";
-import { orderOf } from "../../model/order-request.ts";
+import { isJudgingOnOldTests } from "../../../protocol/ledger/administration/rejudging.ts";
+import type { Rejudging } from "../../../protocol/ledger/administration/state.ts";
+import type { Hash, Selection } from "../../../protocol/model/index.ts";
+import { orderOf } from "../../../protocol/model/order-request.ts";
 import { sendToLog } from "./machine.ts";
 import type { ServiceNode } from "./node-info.ts";
 

@@ -1,6 +1,6 @@
 /** Reads uploaded rosters, and describes teams. */
-import type { RosterRow } from "../../contest/roster/index.ts";
-import type { ReadRoster, RosterFile, RosterOptions } from "../../packages/roster/index.ts";
+import type { RosterRow } from "../../classroom/rules/roster/index.ts";
+import type { ReadRoster, RosterFile, RosterOptions } from "../../classroom/lists/index.ts";
 import {
   type ImportPlan,
   lookAlikesAmong,
@@ -12,7 +12,7 @@ import {
 import { ApiError } from "../client/errors.ts";
 import type { RosterPreview, RosterTeam } from "../views/index.ts";
 import type { ServiceNode } from "./node-info.ts";
-import type { RosterEditor } from "../../node/classes/editing/index.ts";
+import type { RosterEditor } from "../../classroom/store/editing/index.ts";
 
 export type RosterUpload = RosterOptions & { readonly files: readonly RosterFile[] };
 
@@ -26,12 +26,12 @@ export function rosterOf({ organizing }: ServiceNode): Roster {
 export async function editorOf({ organizing: { roster, classLink } }: ServiceNode): Promise<RosterEditor> {
   const { record } = classLink;
   if (record === undefined) return roster;
-  return (await import("../../node/classes/editing/index.ts")).classRoster(roster, classLink, record);
+  return (await import("../../classroom/store/editing/index.ts")).classRoster(roster, classLink, record);
 }
 
 /** The spreadsheet readers load on first use. @throws RosterError */
 export async function readUpload({ files, ...options }: RosterUpload): Promise<ReadRoster> {
-  const { readRoster } = await import("../../packages/roster/index.ts");
+  const { readRoster } = await import("../../classroom/lists/index.ts");
   return await readRoster(files, options);
 }
 

@@ -1,5 +1,5 @@
 /** The rules that a contestant needs to know: scoring, limits and compilers. */
-import type { Language, Problem } from "../../model/index.ts";
+import type { Language, Problem } from "../../../protocol/model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { ContestRulesView, PublicManifest } from "../views/index.ts";
 import type { ServiceNode } from "./node-info.ts";

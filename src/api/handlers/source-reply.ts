@@ -1,6 +1,6 @@
 /** The files of a submission as the page shows them. Browsers load this file too. */
-import type { SourceFile } from "../../model/index.ts";
-import { previewOfAnswers } from "../../model/answers.ts";
+import type { SourceFile } from "../../../protocol/model/index.ts";
+import { previewOfAnswers } from "../../../protocol/model/answers.ts";
 
 export interface SourceReply {
   readonly type: "source";

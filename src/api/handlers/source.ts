@@ -1,6 +1,13 @@
 /** Reads the files of a submission. */
 import { setTimeout as delay } from "node:timers/promises";
-import { type Hash, type NodeId, type SourceFile, sourceFilesOf, type Submission, toHex } from "../../model/index.ts";
+import {
+  type Hash,
+  type NodeId,
+  type SourceFile,
+  sourceFilesOf,
+  type Submission,
+  toHex,
+} from "../../../protocol/model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { ServiceNode } from "./node-info.ts";
 import { sourceReply, type SourceReply } from "./source-reply.ts";

@@ -1,6 +1,6 @@
 /** One test of a submission, with its input and answer. Browsers load this file too. */
 import type { SubmissionView } from "../../../sessions/index.ts";
-import type { SourceFile } from "../../model/index.ts";
+import type { SourceFile } from "../../../protocol/model/index.ts";
 import { inspectTest, type LocalJudge, type TestDetail } from "../../node/practice/queue/index.ts";
 import { ApiError } from "../client/errors.ts";
 

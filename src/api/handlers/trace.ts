@@ -1,8 +1,8 @@
 /** Builds a submission's timeline from the log and from what the nodes involved remember. */
 import { logOf } from "../../../sessions/index.ts";
-import { displayNameOf } from "../../ledger/clusters/history.ts";
-import { nodeOf } from "../../ledger/clusters/mandates.ts";
-import type { Hash, NodeId } from "../../model/index.ts";
+import { displayNameOf } from "../../../protocol/ledger/clusters/history.ts";
+import { nodeOf } from "../../../protocol/ledger/clusters/mandates.ts";
+import type { Hash, NodeId } from "../../../protocol/model/index.ts";
 import type { Step } from "../../node/tracing/index.ts";
 import type { ServiceNode } from "./node-info.ts";
 import type { Proof, Trace, TraceSpan } from "../views/index.ts";

@@ -1,7 +1,7 @@
 /** The results that a contestant's node can compute when the organizer's machines are lost for good. */
 import type { ParticipantState } from "../../../sessions/index.ts";
-import { type Board, boardOf, isOverForAll } from "../../contest/index.ts";
-import { keepsSecrets } from "../../ledger/secrecy/judges.ts";
+import { type Board, boardOf, isOverForAll } from "../../../protocol/contest/index.ts";
+import { keepsSecrets } from "../../../protocol/ledger/secrecy/judges.ts";
 import { ApiError } from "../client/errors.ts";
 import { startedContest } from "./machine.ts";
 import { organizersOf } from "./machines.ts";

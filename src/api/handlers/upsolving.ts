@@ -1,6 +1,6 @@
 /** Shows a test to a contestant once the tests are public. */
 import { submissionOf, type SubmissionView } from "../../../sessions/index.ts";
-import type { Hash, NodeId } from "../../model/index.ts";
+import type { Hash, NodeId } from "../../../protocol/model/index.ts";
 import type { LocalSubmissions } from "../../node/practice/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { ServiceNode } from "./node-info.ts";

@@ -1,14 +1,14 @@
 /** Gives a guest's browser what it needs to verify one verdict: the certificate, and its path to a checkpoint. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { CHECKPOINT_INTERVAL_MS, inclusionOf } from "../../../sessions/index.ts";
-import { codec, type Hash, type NodeId, supports } from "../../model/index.ts";
-import { verdictProof } from "../../model/messages/checkpoint.ts";
+import { codec, type Hash, type NodeId, supports } from "../../../protocol/model/index.ts";
+import { verdictProof } from "../../../protocol/model/messages/checkpoint.ts";
 import { ApiError } from "../client/errors.ts";
 import { toBase64 } from "./guests.ts";
 import { askMachine } from "./machine.ts";
 import type { ServiceNode } from "./node-info.ts";
 import { StoredBlocks } from "./proof.ts";
-import { certificatesIn } from "../../model/messages/confirmation.ts";
+import { certificatesIn } from "../../../protocol/model/messages/confirmation.ts";
 
 /** A sage that is online answers the first request. */
 const REQUESTS_MAX = 4;

@@ -7,14 +7,14 @@ import {
   settlingCommands,
   confirmationProgress,
 } from "../../../sessions/index.ts";
-import { extraTimeFromNow, isOver } from "../../contest/index.ts";
-import { type Caveat, caveatsOf } from "../../ledger/administration/caveats.ts";
-import { hasFallback } from "../../ledger/clusters/attendance.ts";
-import { rankedOf } from "../../ledger/clusters/history.ts";
-import { DURATION_MS_MAX } from "../../model/messages/manifest.ts";
-import { orderOf } from "../../model/order-request.ts";
+import { extraTimeFromNow, isOver } from "../../../protocol/contest/index.ts";
+import { type Caveat, caveatsOf } from "../../../protocol/ledger/administration/caveats.ts";
+import { hasFallback } from "../../../protocol/ledger/clusters/attendance.ts";
+import { rankedOf } from "../../../protocol/ledger/clusters/history.ts";
+import { DURATION_MS_MAX } from "../../../protocol/model/messages/manifest.ts";
+import { orderOf } from "../../../protocol/model/order-request.ts";
 import { keptBackupIn, rootOf } from "../../node/config/index.ts";
-import { contestGradesOf, lateWorkWarnings } from "../../contest/grades/index.ts";
+import { contestGradesOf, lateWorkWarnings } from "../../classroom/rules/grades/index.ts";
 import { conflictWarnings } from "../handlers/marks.ts";
 import { ApiError } from "../client/errors.ts";
 import { classroomOf, failedTestOf, setFailedTests } from "../handlers/classroom.ts";

@@ -11,7 +11,7 @@ import {
   type Status,
   statusOf,
 } from "../../../sessions/index.ts";
-import { filterChoicesOf, packed, partOf } from "../../contest/index.ts";
+import { filterChoicesOf, packed, partOf } from "../../../protocol/contest/index.ts";
 import { askMachine, type MachineReply, problemId, startedContest } from "../handlers/machine.ts";
 import { guestFolderOf, renderPage } from "../handlers/problem-page.ts";
 import { rulesOf } from "../handlers/rules.ts";

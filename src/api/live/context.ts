@@ -1,6 +1,6 @@
 /** What the handlers of a live contest work on. */
 import type { ParticipantState } from "../../../sessions/index.ts";
-import type { NodeId } from "../../model/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import type { ServiceOptions } from "../handlers/node-info.ts";
 import type { LoginRefusal } from "../views/index.ts";
 

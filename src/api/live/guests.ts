@@ -1,6 +1,6 @@
 /** Handlers for the operations that only guests use. */
 import { compareCopies, wantedSources, guestNameOf, type ParticipantCommand } from "../../../sessions/index.ts";
-import { LOGIN_RESET } from "../../ledger/administration/teams.ts";
+import { LOGIN_RESET } from "../../../protocol/ledger/administration/teams.ts";
 import {
   decodeBody,
   decodeMessage,
@@ -9,8 +9,8 @@ import {
   type SignedMessage,
   SUBMISSION_KIND,
   submissionIdOf,
-} from "../../model/index.ts";
-import { START_KIND } from "../../model/messages/jury.ts";
+} from "../../../protocol/model/index.ts";
+import { START_KIND } from "../../../protocol/model/messages/jury.ts";
 import { ApiError, malformed } from "../client/errors.ts";
 import { authorOf, draftsOf, saveDrafts } from "../handlers/guest-drafts.ts";
 import {

@@ -1,5 +1,5 @@
 /** Handlers for the node itself, its exports, and its copy of the owner's drafts and preferences. */
-import { isKeptFor } from "../../model/page-storage.ts";
+import { isKeptFor } from "../../../protocol/model/page-storage.ts";
 import { malformed } from "../client/errors.ts";
 import { askMachine } from "../handlers/machine.ts";
 import { archivedBy, nodeInfo } from "../handlers/node-info.ts";

@@ -8,9 +8,9 @@ import {
   logOf,
   standingDoubts,
 } from "../../../sessions/index.ts";
-import { rejudgeable } from "../../ledger/administration/rejudging.ts";
-import { type NodeId, protocolOf, toHex } from "../../model/index.ts";
-import { orderOf } from "../../model/order-request.ts";
+import { rejudgeable } from "../../../protocol/ledger/administration/rejudging.ts";
+import { type NodeId, protocolOf, toHex } from "../../../protocol/model/index.ts";
+import { orderOf } from "../../../protocol/model/order-request.ts";
 import { BundleFiles } from "../../node/bundles/index.ts";
 import { formatInvite, membershipIn } from "../../node/config/index.ts";
 import { ApiError, refused } from "../client/errors.ts";

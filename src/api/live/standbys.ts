@@ -1,11 +1,11 @@
 /** Handlers for standbys and the recovery key. */
 import { statSync } from "node:fs";
 import path from "node:path";
-import { COUNCIL_MIN, presentCount } from "../../ledger/clusters/attendance.ts";
-import { isTrustedJudge, keepsSecrets } from "../../ledger/secrecy/judges.ts";
-import { type NodeId, protocolOf, supports } from "../../model/index.ts";
-import { formatRecoveryKey } from "../../model/recovery-key.ts";
-import { type Precaution, riskOf } from "../../model/survival.ts";
+import { COUNCIL_MIN, presentCount } from "../../../protocol/ledger/clusters/attendance.ts";
+import { isTrustedJudge, keepsSecrets } from "../../../protocol/ledger/secrecy/judges.ts";
+import { type NodeId, protocolOf, supports } from "../../../protocol/model/index.ts";
+import { formatRecoveryKey } from "../../../protocol/model/recovery-key.ts";
+import { type Precaution, riskOf } from "../../../protocol/model/survival.ts";
 import { formatInvite, lastBackupAt, rootOf } from "../../node/config/index.ts";
 import { ApiError, malformed } from "../client/errors.ts";
 import { nodeAddresses } from "../handlers/addresses.ts";

@@ -1,6 +1,6 @@
 /** Handlers for submissions: submit, test, follow, inspect, dispute, print and upsolve. */
 import { disputesOf, submissionOf, submissionsOf } from "../../../sessions/index.ts";
-import { validateChallenge } from "../../ledger/disputes/challenges.ts";
+import { validateChallenge } from "../../../protocol/ledger/disputes/challenges.ts";
 import { refused } from "../client/errors.ts";
 import { sendToEditors } from "../handlers/editor.ts";
 import { askMachine, assertOnline, problemId, startedContest } from "../handlers/machine.ts";

@@ -1,8 +1,8 @@
 /** Operations on the classes of a data directory (docs/guides/classes.md). */
 import * as v from "valibot";
 import type { Spreadsheet } from "../../archive/index.ts";
-import type { GradeBook } from "../../contest/grades/index.ts";
-import { USERNAME_CHARACTERS_MAX } from "../../contest/roster/index.ts";
+import type { GradeBook } from "../../classroom/rules/grades/index.ts";
+import { USERNAME_CHARACTERS_MAX } from "../../classroom/rules/roster/index.ts";
 import type { ClassImport, ClassView, ContestGroup, Erasure, PersonView, UndoableChange } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { line, name, password, rosterUpload, teamChange } from "./roster.ts";

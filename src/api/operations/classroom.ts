@@ -1,18 +1,18 @@
 /** Operations for a class: the teacher's choices, grades, individual windows and extra time. */
 import * as v from "valibot";
 import type { Spreadsheet } from "../../archive/index.ts";
-import type { Caveat } from "../../ledger/administration/caveats.ts";
-import type { Hash, NodeId } from "../../model/index.ts";
-import { DURATION_MS_MAX } from "../../model/messages/manifest.ts";
+import type { Caveat } from "../../../protocol/ledger/administration/caveats.ts";
+import type { Hash, NodeId } from "../../../protocol/model/index.ts";
+import { DURATION_MS_MAX } from "../../../protocol/model/messages/manifest.ts";
 import type { Classroom, FailedTest } from "../handlers/classroom.ts";
 import type { TeamTime } from "../handlers/jury-summaries.ts";
 import type { MachineReply, Sent } from "../handlers/machine.ts";
 import { FAILED_TESTS } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { integer, nodeId, ofSubmission, overruling, problem, text } from "./schemas.ts";
-import type { Blocker } from "../../ledger/administration/blockers.ts";
+import type { Blocker } from "../../../protocol/ledger/administration/blockers.ts";
 import type { ConfirmationProgress } from "../../../sessions/index.ts";
-import { SETTLED_TYPES } from "../../model/blocker-types.ts";
+import { SETTLED_TYPES } from "../../../protocol/model/blocker-types.ts";
 import type { KeptBackup } from "./home.ts";
 
 type NamedTime = TeamTime & { readonly team: NodeId; readonly displayName: string };

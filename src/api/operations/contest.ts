@@ -9,8 +9,8 @@ import {
   type Medals,
   type Packed,
   PART_ROWS_MAX,
-} from "../../contest/index.ts";
-import type { Hash } from "../../model/index.ts";
+} from "../../../protocol/contest/index.ts";
+import type { Hash } from "../../../protocol/model/index.ts";
 import type { ProblemText } from "../../node/runtime/index.ts";
 import type { MachineReply, Sent } from "../handlers/machine.ts";
 import type { ContestRulesView, ProblemPage, ProblemView, Standings } from "../views/index.ts";

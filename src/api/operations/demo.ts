@@ -1,6 +1,6 @@
 /** The demo's controls. Only the page of `dikast demo` has them; no node does. */
 import * as v from "valibot";
-import type { Hash, NodeId, Verdict } from "../../model/index.ts";
+import type { Hash, NodeId, Verdict } from "../../../protocol/model/index.ts";
 import { type Contracts, typed } from "./operation.ts";
 
 export const CONTROLS = ["submit", "kill-leader", "lying-judge", "lying-cluster", "split", "heal"] as const;

@@ -1,14 +1,14 @@
 /** Operations on a contest's folder: while it is a draft, and while this node hosts the contest. */
 import * as v from "valibot";
-import { LANGUAGES } from "../../model/language-table.ts";
-import { TIME_LIMIT_MS_MAX } from "../../model/problem.ts";
+import { LANGUAGES } from "../../../protocol/model/language-table.ts";
+import { TIME_LIMIT_MS_MAX } from "../../../protocol/model/problem.ts";
 import type { ProblemPage, RosterPreview } from "../views/index.ts";
 import { EDITOR_OPERATIONS, line, UPLOAD_OPERATIONS, whole } from "./editor.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { rosterUpload } from "./roster.ts";
 import { base64, flag } from "./schemas.ts";
 import type { Setup, Taken } from "./setup.ts";
-import { type Preset, PRESET_NAMES } from "../../contest/settings/index.ts";
+import { type Preset, PRESET_NAMES } from "../../../protocol/contest/settings/index.ts";
 
 const ITEMS_MAX = 1_000;
 

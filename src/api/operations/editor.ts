@@ -1,13 +1,13 @@
 /** Uploads and the problem editor, which the page offers both for a draft and during a contest. */
 import * as v from "valibot";
 import type { Spreadsheet } from "../../archive/index.ts";
-import { TIME_LIMIT_MS_MAX } from "../../model/problem.ts";
-import { STARTER_BYTES_MAX } from "../../model/starter-code.ts";
+import { TIME_LIMIT_MS_MAX } from "../../../protocol/model/problem.ts";
+import { STARTER_BYTES_MAX } from "../../../protocol/model/starter-code.ts";
 import type { ProblemPage } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { flag, integer, language, text } from "./schemas.ts";
 import type { ProblemBasics, ProblemForm, TestChanges } from "./setup.ts";
-import { RESULT_ORDERS } from "../../model/functions/comparison.ts";
+import { RESULT_ORDERS } from "../../../protocol/model/functions/comparison.ts";
 
 export const FORM_TESTS_MAX = 500;
 /** A larger test is listed with its size, and can be replaced but not typed into. */

@@ -4,16 +4,16 @@
  * row of `table.ts` that allows them.
  */
 import * as v from "valibot";
-import type { Hash, Instant, Problem } from "../../model/index.ts";
-import { DRAFT_CHARACTERS_MAX, DRAFTS_AT_ONCE } from "../../model/guest-draft.ts";
-import { LOGIN_BYTES_MAX } from "../../model/login.ts";
+import type { Hash, Instant, Problem } from "../../../protocol/model/index.ts";
+import { DRAFT_CHARACTERS_MAX, DRAFTS_AT_ONCE } from "../../../protocol/model/guest-draft.ts";
+import { LOGIN_BYTES_MAX } from "../../../protocol/model/login.ts";
 import type { LogReply } from "../handlers/guests.ts";
 import type { MachineReply, Sent } from "../handlers/machine.ts";
 import type { GuestHost, LoginRefusal, OwnGrade, TestRunProgress, TestRunResult } from "../views/index.ts";
 import { type Contracts, typed, type TypesOf } from "./operation.ts";
 import { base64, hash, integer, ofSubmission, problem, text } from "./schemas.ts";
 import type { IssuedVoucher } from "../../../sessions/index.ts";
-import { COPIES_MAX } from "../../model/messages/guests.ts";
+import { COPIES_MAX } from "../../../protocol/model/messages/guests.ts";
 import type { VerdictProofReply } from "../handlers/verdict-proof.ts";
 
 export type { GuestHost, OwnGrade };

@@ -1,6 +1,6 @@
 /** The home page's operations: the contests of a data directory, and what spans them. */
 import * as v from "valibot";
-import type { PastSubmission } from "../../contest/index.ts";
+import type { PastSubmission } from "../../../protocol/contest/index.ts";
 import type { KeptBackup } from "../../node/config/index.ts";
 import type { ListedContest } from "../../node/directory/index.ts";
 import { type Contracts, typed } from "./operation.ts";

@@ -1,6 +1,6 @@
 /** The jury's view of all submissions. The admin commands `rejudge` and `override` change their results. */
 import * as v from "valibot";
-import { VERDICTS } from "../../model/index.ts";
+import { VERDICTS } from "../../../protocol/model/index.ts";
 import type { Similar } from "../handlers/jury-similar.ts";
 import type { ProblemSummary, TeamSummary } from "../handlers/jury-summaries.ts";
 import type { JuryDetails, JurySubmission, Rerun } from "../handlers/jury.ts";

@@ -1,6 +1,6 @@
 /** A teacher's marks and decisions about late work. They change the grades, and never the log or the scoreboard. */
 import * as v from "valibot";
-import type { SavedGrades } from "../../node/classes/index.ts";
+import type { SavedGrades } from "../../classroom/store/index.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { hash, integer, nodeId, problem } from "./schemas.ts";
 

@@ -1,9 +1,9 @@
 /** Operations for running the contest: registration, admin commands, rejudging, authority and trusted judges. */
 import * as v from "valibot";
 import type { AdminCommand, AdminCommandView, JudgesView } from "../../../sessions/index.ts";
-import type { rejudgeable } from "../../ledger/administration/rejudging.ts";
-import { action, fromHex } from "../../model/index.ts";
-import { OVERRIDE_VERDICTS, REASON_CHARACTERS_MAX } from "../../model/messages/jury.ts";
+import type { rejudgeable } from "../../../protocol/ledger/administration/rejudging.ts";
+import { action, fromHex } from "../../../protocol/model/index.ts";
+import { OVERRIDE_VERDICTS, REASON_CHARACTERS_MAX } from "../../../protocol/model/messages/jury.ts";
 import type { Check } from "../../node/readiness/index.ts";
 import type { AuthorityReply } from "../../node/runtime/index.ts";
 import type { MachineReply, Sent } from "../handlers/machine.ts";
@@ -11,8 +11,8 @@ import type { MachineView, OrganizerView } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { absolutePath, anyText, flag, hash, integer, nodeId, overruling, problem, text } from "./schemas.ts";
 import type { AuditEntry } from "../handlers/authors.ts";
-import type { Doubt } from "../../model/doubts.ts";
-import { DECISIONS } from "../../model/messages/merge.ts";
+import type { Doubt } from "../../../protocol/model/doubts.ts";
+import { DECISIONS } from "../../../protocol/model/messages/merge.ts";
 
 export const REASON_LENGTH_MAX = 200;
 

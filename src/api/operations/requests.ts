@@ -1,7 +1,7 @@
 /** The requests that a live node, an archive and a static website all accept. Browsers load this file too. */
 import * as v from "valibot";
-import { COMPANIONS_MAX, FILENAME, VERDICTS } from "../../model/index.ts";
-import { SOURCE_BYTES_MAX, SUBMITTED_BYTES_MAX } from "../../model/messages/evaluation.ts";
+import { COMPANIONS_MAX, FILENAME, VERDICTS } from "../../../protocol/model/index.ts";
+import { SOURCE_BYTES_MAX, SUBMITTED_BYTES_MAX } from "../../../protocol/model/messages/evaluation.ts";
 import { base64, hash, integer, language, nodeId, problem, submissionLanguage, text } from "./schemas.ts";
 
 /** A seed must fit into the `int` that a generator reads it into. */

@@ -7,13 +7,13 @@ import {
   ROSTER_ENCODINGS,
   ROSTER_TEAMS_MAX,
   USERNAME_CHARACTERS_MAX,
-} from "../../contest/roster/index.ts";
+} from "../../classroom/rules/roster/index.ts";
 import {
   DISPLAY_NAME,
   DISPLAY_NAME_CHARACTERS_MAX,
   TEAM_LABEL_CHARACTERS_MAX,
   TEAM_MEMBERS_MAX,
-} from "../../model/index.ts";
+} from "../../../protocol/model/index.ts";
 import type { RosterPreview, RosterTeam } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { base64, nodeId, text } from "./schemas.ts";

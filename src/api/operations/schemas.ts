@@ -1,9 +1,9 @@
 /** The field types that requests share, and the one place where a request is validated. */
 import * as v from "valibot";
-import { fromBase64 } from "../../model/base64.ts";
-import { type Hash, LANGUAGES, type NodeId, parseHash, parseNodeId } from "../../model/index.ts";
+import { fromBase64 } from "../../../protocol/model/base64.ts";
+import { type Hash, LANGUAGES, type NodeId, parseHash, parseNodeId } from "../../../protocol/model/index.ts";
 import { malformed } from "../client/errors.ts";
-import { SUBMISSION_LANGUAGES } from "../../model/language-table.ts";
+import { SUBMISSION_LANGUAGES } from "../../../protocol/model/language-table.ts";
 
 /** @throws ApiError that names the first invalid field */
 export function parseRequest<Schema extends v.GenericSchema>(schema: Schema, request: unknown): v.InferOutput<Schema> {

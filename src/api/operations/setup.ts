@@ -1,8 +1,8 @@
 /** What the page sees of a contest that is being set up. The operations are in `draft.ts` and `editor.ts`. */
 
-import type { ImportSummary } from "../../model/problem-summary.ts";
-import type { Language } from "../../model/index.ts";
-import type { ResultOrder } from "../../model/functions/comparison.ts";
+import type { ImportSummary } from "../../../protocol/model/problem-summary.ts";
+import type { Language } from "../../../protocol/model/index.ts";
+import type { ResultOrder } from "../../../protocol/model/functions/comparison.ts";
 
 /** How a finding can be fixed on the page. */
 export type Fix =

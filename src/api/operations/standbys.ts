@@ -1,11 +1,11 @@
 /** Operations that let a contest outlive the organizer's machine. */
 import * as v from "valibot";
-import type { NodeId } from "../../model/index.ts";
-import type { Precaution, Risk, SageMachine } from "../../model/survival.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
+import type { Precaution, Risk, SageMachine } from "../../../protocol/model/survival.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { nodeId, text } from "./schemas.ts";
 import type { OrganizerView } from "../views/index.ts";
-import type { Board } from "../../contest/index.ts";
+import type { Board } from "../../../protocol/contest/index.ts";
 
 export interface StandbyView extends SageMachine {
   readonly node: NodeId;

@@ -1,6 +1,6 @@
 /** Operations for submissions: submit, test, follow, inspect, dispute, print and upsolve. */
 import * as v from "valibot";
-import type { Hash } from "../../model/index.ts";
+import type { Hash } from "../../../protocol/model/index.ts";
 import type { MachineReply, Sent } from "../handlers/machine.ts";
 import type { SourceReply } from "../handlers/source-reply.ts";
 import type { TestDetailReply } from "../handlers/test-detail.ts";

@@ -1,7 +1,7 @@
 /** The types of all operations, for clients. They are derived from `table.ts`; this file has no code. */
 import type { Notice, Status, SubmissionView } from "../../../sessions/index.ts";
-import type { JudgedSubmission } from "../../contest/index.ts";
-import type { Instant, NodeId } from "../../model/index.ts";
+import type { JudgedSubmission } from "../../../protocol/contest/index.ts";
+import type { Instant, NodeId } from "../../../protocol/model/index.ts";
 import type { TypesOf } from "./operation.ts";
 import type { OPERATIONS, OperationName } from "./table.ts";
 

@@ -1,6 +1,6 @@
 /** Operations for an on-site contest: locations, devices, balloons and printing. */
 import * as v from "valibot";
-import { BALLOON_COLOUR, LOGIN_ADDRESSES_CHARACTERS_MAX } from "../../model/messages/manifest.ts";
+import { BALLOON_COLOUR, LOGIN_ADDRESSES_CHARACTERS_MAX } from "../../../protocol/model/messages/manifest.ts";
 import type { BalloonView, DevicesView, PrintView } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { flag, hash, name, nodeId, problem, text } from "./schemas.ts";

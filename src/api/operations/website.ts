@@ -1,6 +1,6 @@
 /** The operations that publish a contest as a static website. */
 import * as v from "valibot";
-import type { Language } from "../../model/index.ts";
+import type { Language } from "../../../protocol/model/index.ts";
 import { type Contracts, typed } from "./operation.ts";
 
 export type SiteKind = "archive" | "problems";

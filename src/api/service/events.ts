@@ -3,7 +3,7 @@
  * viewers is computed once and is one object, so that servers can also encode it once.
  */
 import { isClosed, type Notice, standingsChange, type Status, submissionOf } from "../../../sessions/index.ts";
-import type { Hash, NodeId } from "../../model/index.ts";
+import type { Hash, NodeId } from "../../../protocol/model/index.ts";
 import type { ServiceNode } from "../handlers/node-info.ts";
 import { submitterOf } from "../handlers/source.ts";
 import type { OperationName, PageEvent } from "../operations/types.ts";

@@ -2,8 +2,8 @@
  * The exams that this process serves. While a pupil takes one, the data directory's other contests are closed to
  * them.
  */
-import { awaitsStart, isOverFor, isOverForAll } from "../../contest/index.ts";
-import type { NodeId } from "../../model/index.ts";
+import { awaitsStart, isOverFor, isOverForAll } from "../../../protocol/contest/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import { Devices, isExam } from "../handlers/devices.ts";
 import type { ServiceNode } from "../handlers/node-info.ts";
 

@@ -2,7 +2,7 @@
  * Queues guests' test runs. The host runs one at a time, each guest can have one waiting or running, and runs wait for
  * a limited time while the node is judging.
  */
-import type { NodeId } from "../../model/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import { ApiError } from "../client/errors.ts";
 
 /** After this time a run starts even if the node is still judging. */

@@ -5,8 +5,8 @@
 import Mutex from "p-mutex";
 import type { ToolchainFiles } from "../../../sandbox/index.ts";
 import { guestNameOf, isClosed, isLastMinuteFor, statusOf } from "../../../sessions/index.ts";
-import { LOGIN_RESET } from "../../ledger/administration/teams.ts";
-import type { Language, NodeId } from "../../model/index.ts";
+import { LOGIN_RESET } from "../../../protocol/ledger/administration/teams.ts";
+import type { Language, NodeId } from "../../../protocol/model/index.ts";
 import { fastVerifier } from "../../node/identity/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { OperationHooks } from "../client/wire.ts";

@@ -12,7 +12,7 @@ import {
   type SignedMessage,
   type Verifier,
   verifyMessage,
-} from "../../model/index.ts";
+} from "../../../protocol/model/index.ts";
 import { ApiError, malformed } from "../client/errors.ts";
 import { isReplacedLogin } from "../handlers/logins.ts";
 import type { ServiceNode } from "../handlers/node-info.ts";

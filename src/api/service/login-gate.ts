@@ -1,7 +1,7 @@
 /** Applies a contest's limits on logins to the requests of its guests. */
 import { isClosed, seenBy } from "../../../sessions/index.ts";
-import { LOGIN_RESET } from "../../ledger/administration/teams.ts";
-import type { NodeId } from "../../model/index.ts";
+import { LOGIN_RESET } from "../../../protocol/ledger/administration/teams.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import { Devices, isExam, type Origin } from "../handlers/devices.ts";
 import type { ServiceNode, ServiceOptions } from "../handlers/node-info.ts";

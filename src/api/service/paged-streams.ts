@@ -2,8 +2,8 @@
  * A paged stream leaves out other teams' submissions, and tells its page to read the visible rows again instead. Pages
  * are told in turn, so the host's work has a bound however many guests and verdicts there are.
  */
-import type { JudgedSubmission } from "../../contest/index.ts";
-import type { NodeId } from "../../model/index.ts";
+import type { JudgedSubmission } from "../../../protocol/contest/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import type { PageEvent } from "../operations/types.ts";
 
 type Listener = (event: PageEvent) => void;

@@ -1,6 +1,6 @@
 /** A live contest as the node's owner uses it. */
 import { seenBy } from "../../../sessions/index.ts";
-import type { NodeId } from "../../model/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import type { OperationHooks } from "../client/wire.ts";
 import { assertComplete, assertOnline } from "../handlers/machine.ts";
 import { namedAt, type ServiceNode, type ServiceOptions } from "../handlers/node-info.ts";

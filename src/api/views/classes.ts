@@ -1,5 +1,5 @@
 /** Classes, their people and their marks. */
-import type { ListedRows } from "../../contest/roster/index.ts";
+import type { ListedRows } from "../../classroom/rules/roster/index.ts";
 import type { RosterPreview } from "./roster.ts";
 
 export interface ClassView {

@@ -1,5 +1,5 @@
 /** Where teams have signed in, in a contest that limits its logins. */
-import type { NodeId } from "../../model/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 
 export interface Visit {
   /** A hash of the browser's random id. */

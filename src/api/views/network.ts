@@ -1,6 +1,6 @@
 /** What the Network page shows: the machines as they are now, and the latest events of the log. */
-import type { Board } from "../../contest/index.ts";
-import type { Hash, NodeId, Verdict } from "../../model/index.ts";
+import type { Board } from "../../../protocol/contest/index.ts";
+import type { Hash, NodeId, Verdict } from "../../../protocol/model/index.ts";
 
 export interface NetworkMachine {
   readonly name: string;

@@ -1,4 +1,4 @@
-import type { NodeId } from "../../model/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import type { MandateStatus } from "../../../sessions/index.ts";
 
 /** Describes a node and its judge. */

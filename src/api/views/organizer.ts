@@ -1,5 +1,5 @@
 import type { PeerView } from "../../../sessions/index.ts";
-import type { Hash, NodeId } from "../../model/index.ts";
+import type { Hash, NodeId } from "../../../protocol/model/index.ts";
 
 /** A participant and the state of their machine. */
 export interface MachineView

@@ -1,4 +1,4 @@
-import type { Instant, Manifest } from "../../model/index.ts";
+import type { Instant, Manifest } from "../../../protocol/model/index.ts";
 
 export interface VirtualParticipation {
   /** The user's name on the scoreboard. */

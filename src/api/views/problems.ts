@@ -1,5 +1,5 @@
-import type { Language, Manifest, Problem, ProblemLimits } from "../../model/index.ts";
-import type { Sample } from "../../model/sample.ts";
+import type { Language, Manifest, Problem, ProblemLimits } from "../../../protocol/model/index.ts";
+import type { Sample } from "../../../protocol/model/sample.ts";
 
 export type ProblemState =
   /** No peer that has any part of it has been found. */

@@ -1,6 +1,6 @@
 /** The organizer's roster. */
-import type { ImportQuestion, ListedRows, RosterColumn, RosterRow } from "../../contest/roster/index.ts";
-import type { NodeId } from "../../model/index.ts";
+import type { ImportQuestion, ListedRows, RosterColumn, RosterRow } from "../../classroom/rules/roster/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 
 export interface RosterTeam {
   readonly id: NodeId;

@@ -1,8 +1,8 @@
 import type { StandingsView, SubmissionView } from "../../../sessions/index.ts";
-import type { CheckerMessage } from "../../model/checker-messages.ts";
-import type { Explanation, StressFault } from "../../model/explanation.ts";
-import type { Hash, NodeId, Verdict } from "../../model/index.ts";
-import type { CallReport } from "../../model/functions/call-report.ts";
+import type { CheckerMessage } from "../../../protocol/model/checker-messages.ts";
+import type { Explanation, StressFault } from "../../../protocol/model/explanation.ts";
+import type { Hash, NodeId, Verdict } from "../../../protocol/model/index.ts";
+import type { CallReport } from "../../../protocol/model/functions/call-report.ts";
 
 /** One run of the operation `try`. */
 export interface TestRun {

@@ -4,15 +4,15 @@
  */
 import type { JudgeOptions, JudgeProfile, JudgeTask, Sandbox } from "../../../sandbox/index.ts";
 import { packProfileOf, programLanguagesOf } from "../../../sandbox/packs/profiles/index.ts";
-import type { JudgeResult, Language, Manifest, Statement } from "../../model/index.ts";
+import type { JudgeResult, Language, Manifest, Statement } from "../../../protocol/model/index.ts";
 import {
   type JudgeRecord,
   languageProfileHash,
   languageProfilesOf,
   profileOfRecord,
-} from "../../model/judge-profile.ts";
-import { keyedDigest } from "../../model/sealed-verdict.ts";
-import { signedScoreOf } from "../../model/signed-score.ts";
+} from "../../../protocol/model/judge-profile.ts";
+import { keyedDigest } from "../../../protocol/model/sealed-verdict.ts";
+import { signedScoreOf } from "../../../protocol/model/signed-score.ts";
 import type { StoredSubmission } from "../audit-types.ts";
 
 export type Comparison = "bits" | "verdicts";

@@ -2,7 +2,7 @@
  * Verifies the signatures on one submission and its result, without the contest's log. Whether the signers were the
  * judges that the lot gave is a question for `dikast audit`.
  */
-import type { JudgedSubmission } from "../../contest/index.ts";
+import type { JudgedSubmission } from "../../../protocol/contest/index.ts";
 import {
   codec,
   type ContestId,
@@ -24,11 +24,11 @@ import {
   submissionIdOf,
   type VerdictCertificate,
   verifyMessage,
-} from "../../model/index.ts";
-import { RESULT_BYTES_MAX } from "../../model/messages/evaluation.ts";
-import { isConcealed, openFinding } from "../../model/sealed-verdict.ts";
-import { channelKeyOf, openProgram, sharedSecret } from "../../model/secrecy.ts";
-import { verifyResult } from "../../model/signing.ts";
+} from "../../../protocol/model/index.ts";
+import { RESULT_BYTES_MAX } from "../../../protocol/model/messages/evaluation.ts";
+import { isConcealed, openFinding } from "../../../protocol/model/sealed-verdict.ts";
+import { channelKeyOf, openProgram, sharedSecret } from "../../../protocol/model/secrecy.ts";
+import { verifyResult } from "../../../protocol/model/signing.ts";
 
 /** What a page shows of a submission, with the records that should prove it. */
 export interface Evidence {

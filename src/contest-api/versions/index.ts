@@ -1,1 +1,1 @@
-export * from "../../compat/contest-api-versions.ts";
+export * from "../../../compat/contest-api-versions.ts";

@@ -8,7 +8,7 @@ import { type FileHandle, open, writeFile } from "node:fs/promises";
 import { promisify } from "node:util";
 import { crc32, deflateRaw, inflateRawSync } from "node:zlib";
 import { ApiError } from "../../api/client/index.ts";
-import { writeAll } from "../../files/index.ts";
+import { writeAll } from "../../../system/files/index.ts";
 import { damaged, FORMAT, type Header, keyFrom, wrongPassphrase } from "./format.ts";
 import { headerOf, type Passphrase } from "./header.ts";
 

@@ -3,7 +3,7 @@ import { hash, randomUUID } from "node:crypto";
 import type { Stats } from "node:fs";
 import { open, readdir, realpath } from "node:fs/promises";
 import path from "node:path";
-import { ifMissing, statOf } from "../../files/index.ts";
+import { ifMissing, statOf } from "../../../system/files/index.ts";
 import { DATA_BYTES, FRAME, frame } from "./format.ts";
 
 export interface FoundFile {

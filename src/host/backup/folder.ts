@@ -3,7 +3,7 @@ import { randomBytes } from "node:crypto";
 import { mkdir, readdir, realpath, rmdir, stat } from "node:fs/promises";
 import path from "node:path";
 import { ApiError } from "../../api/client/index.ts";
-import { ifUnreadable, isFolder } from "../../files/index.ts";
+import { ifUnreadable, isFolder } from "../../../system/files/index.ts";
 import {
   BACKUP_FOLDER_FILE,
   BACKUP_STATE_FILE,

@@ -4,7 +4,7 @@ import { pipeline } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { createGunzip } from "node:zlib";
 import { ApiError } from "../../api/client/index.ts";
-import { attempt } from "../../files/index.ts";
+import { attempt } from "../../../system/files/index.ts";
 import { damaged, DATA_BYTES, decrypted, FORMAT, type Header, keyFrom } from "./format.ts";
 
 const HEADER_BYTES_MAX = 256;

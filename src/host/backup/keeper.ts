@@ -1,7 +1,7 @@
 /** Refreshes the backup in the chosen folder while the process runs, and once more when it has stopped. */
 import { readdir, stat } from "node:fs/promises";
 import path from "node:path";
-import { ifUnreadable } from "../../files/index.ts";
+import { ifUnreadable } from "../../../system/files/index.ts";
 import { BACKUP_FOLDER_FILE, type BackupFault, contestsIn, keptBackupIn } from "../../node/config/index.ts";
 import { holderOf } from "../../node/store/index.ts";
 import { processFolder } from "../control-client.ts";

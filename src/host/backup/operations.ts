@@ -4,9 +4,9 @@ import path from "node:path";
 import { ApiError, malformed } from "../../api/client/index.ts";
 import type { BACKUP_OPERATIONS } from "../../api/operations/home.ts";
 import type { Handlers } from "../../api/operations/router.ts";
-import { statOf } from "../../files/index.ts";
+import { statOf } from "../../../system/files/index.ts";
 import { keptBackupIn } from "../../node/config/index.ts";
-import { otherDrives } from "../../platform/index.ts";
+import { otherDrives } from "../../../system/platform/index.ts";
 import type { PageHost } from "../pages.ts";
 import { RESTORED_FOLDER } from "../restored.ts";
 import type { Passphrase } from "./header.ts";
@@ -68,7 +68,7 @@ export const BACKUP_HANDLERS: Handlers<typeof BACKUP_OPERATIONS, { readonly host
     if (contest !== undefined) {
       await restoreContest(file, root, passphrase, { generation, contest });
       // If this fails, the grade book tries again and says so.
-      await (await import("../classes/erasing.ts")).finishErasing(host);
+      await (await import("../../classroom/operations/erasing.ts")).finishErasing(host);
       return { type: "restored-generation", folder: root };
     }
     await mkdir(path.join(root, RESTORED_FOLDER), { recursive: true, mode: 0o700 });

@@ -1,7 +1,7 @@
 /** Finds the contest folders that a data directory uses but does not contain, so that a backup can take them along. */
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { exists } from "../../files/index.ts";
+import { exists } from "../../../system/files/index.ts";
 import { DRAFTS_FILE } from "../../setup/drafts/index.ts";
 import { contestsIn } from "../../node/config/index.ts";
 

@@ -3,7 +3,7 @@ import { readdir, stat } from "node:fs/promises";
 import path from "node:path";
 import { ApiError } from "../../api/client/index.ts";
 import type { BackupGeneration, BackupGenerations } from "../../api/operations/home.ts";
-import { exists, isFolder } from "../../files/index.ts";
+import { exists, isFolder } from "../../../system/files/index.ts";
 import { LATEST_BACKUP } from "../../node/config/index.ts";
 import { ChunkFile } from "./chunk-file.ts";
 import { type About, about, checkedFrames, damaged, type Item, namesOf, parsed } from "./format.ts";

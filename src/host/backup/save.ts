@@ -2,7 +2,7 @@
 import { readdir, rm, stat, statfs } from "node:fs/promises";
 import path from "node:path";
 import { ApiError } from "../../api/client/index.ts";
-import { exists, replaceFile, statOf, writeAtomic } from "../../files/index.ts";
+import { exists, replaceFile, statOf, writeAtomic } from "../../../system/files/index.ts";
 import { BACKUP_STATE_FILE, type BackupFault, backupStateIn, LATEST_BACKUP } from "../../node/config/index.ts";
 import { ChunkFile } from "./chunk-file.ts";
 import { FORMAT, type Header, lacking, wrongPassphrase } from "./format.ts";

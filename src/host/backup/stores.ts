@@ -2,8 +2,8 @@
 import path from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { ApiError } from "../../api/client/index.ts";
-import { readForgotten } from "../../model/forgotten.ts";
-import { STORED } from "../../model/index.ts";
+import { readForgotten } from "../../../protocol/model/forgotten.ts";
+import { STORED } from "../../../protocol/model/index.ts";
 import { inspectStore, KEY_END, MACHINE, salvageStore, type Store } from "../../node/store/index.ts";
 import { filesAt, framesOfFiles, sizesAndTimes } from "./files.ts";
 import { FRAME, frame } from "./format.ts";

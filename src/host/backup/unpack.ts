@@ -2,7 +2,7 @@
 import { type FileHandle, mkdir, open } from "node:fs/promises";
 import path from "node:path";
 import { ApiError } from "../../api/client/index.ts";
-import type { StoreWrite } from "../../model/index.ts";
+import type { StoreWrite } from "../../../protocol/model/index.ts";
 import { openStore, type Store } from "../../node/store/index.ts";
 import { type About, about, checkedFrames, damaged, FRAME, jsonGuard, parsed } from "./format.ts";
 

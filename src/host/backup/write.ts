@@ -6,7 +6,7 @@ import path from "node:path";
 import { pipeline } from "node:stream/promises";
 import { createGzip } from "node:zlib";
 import { ApiError } from "../../api/client/index.ts";
-import { exists, replaceFile, statOf, writeAtomic } from "../../files/index.ts";
+import { exists, replaceFile, statOf, writeAtomic } from "../../../system/files/index.ts";
 import { BACKUP_TIME_FILE, contestsIn } from "../../node/config/index.ts";
 import { lockDirectory } from "../../node/store/index.ts";
 import { isRestored, READ_ONLY_FILE } from "../restored.ts";

@@ -2,8 +2,8 @@
 import { createReadStream } from "node:fs";
 import { appendFile, copyFile, readdir, rm } from "node:fs/promises";
 import path from "node:path";
-import { ifMissing, ifUnreadable } from "../../files/index.ts";
-import { type Hash, parseHash } from "../../model/index.ts";
+import { ifMissing, ifUnreadable } from "../../../system/files/index.ts";
+import { type Hash, parseHash } from "../../../protocol/model/index.ts";
 import { BundleFiles } from "../../node/bundles/index.ts";
 import type { Checkup } from "./checkup.ts";
 

@@ -1,7 +1,7 @@
 /** What the checks of one contest folder share: the findings, the place for damaged files, and the backup. */
 import { mkdir, rm, rmdir } from "node:fs/promises";
 import path from "node:path";
-import { exists, move } from "../../files/index.ts";
+import { exists, move } from "../../../system/files/index.ts";
 import { membershipIn } from "../../node/config/index.ts";
 import { loadKey } from "../../node/identity/index.ts";
 import { DAMAGED_FOLDER, type Finding, FINDINGS_FILE } from "../../node/runtime/index.ts";

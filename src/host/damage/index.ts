@@ -1,6 +1,6 @@
 /** Checks everything that a contest has stored before its node starts, and repairs what needs no other node. */
 import { ApiError } from "../../api/client/index.ts";
-import { markForErasing } from "../../node/classes/index.ts";
+import { markForErasing } from "../../classroom/store/index.ts";
 import { membershipIn } from "../../node/config/index.ts";
 import { FINDINGS_FILE, REPAIR_ADVICE, type RunningNode } from "../../node/runtime/index.ts";
 import { lockDirectory, type Store } from "../../node/store/index.ts";

@@ -1,8 +1,8 @@
 /** Repairs the key and the state files from their spare copies, or from the backup. */
 import { readdir } from "node:fs/promises";
 import path from "node:path";
-import { decodeState, encodeState, ifMissing, readStateText, SPARE, writeAtomic } from "../../files/index.ts";
-import { toHex } from "../../model/index.ts";
+import { decodeState, encodeState, ifMissing, readStateText, SPARE, writeAtomic } from "../../../system/files/index.ts";
+import { toHex } from "../../../protocol/model/index.ts";
 import { loadKey } from "../../node/identity/index.ts";
 import type { Checkup } from "./checkup.ts";
 

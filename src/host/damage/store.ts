@@ -1,10 +1,10 @@
 /** Opens a contest's store. A damaged one is rebuilt from what can still be read, and from the backup. */
 import { rm, stat, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { ROSTER_FILE } from "../../contest/roster/index.ts";
-import { exists, replaceFile } from "../../files/index.ts";
-import { type Forgotten, forgottenRecord, readForgotten } from "../../model/forgotten.ts";
-import { STORED, type StoreWrite } from "../../model/index.ts";
+import { ROSTER_FILE } from "../../classroom/rules/roster/index.ts";
+import { exists, replaceFile } from "../../../system/files/index.ts";
+import { type Forgotten, forgottenRecord, readForgotten } from "../../../protocol/model/forgotten.ts";
+import { STORED, type StoreWrite } from "../../../protocol/model/index.ts";
 import { membershipIn } from "../../node/config/index.ts";
 import {
   blocksWith,

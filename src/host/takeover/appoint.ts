@@ -5,9 +5,16 @@
 import { randomBytes } from "node:crypto";
 import path from "node:path";
 import { ApiError } from "../../api/client/index.ts";
-import { contestIdOf, type Hash, type NodeId, openManifest, Seats, type SignedMessage } from "../../model/index.ts";
-import { STANDBYS_MAX } from "../../model/messages/authority.ts";
-import { recoveryKeyFor } from "../../model/recovery-key.ts";
+import {
+  contestIdOf,
+  type Hash,
+  type NodeId,
+  openManifest,
+  Seats,
+  type SignedMessage,
+} from "../../../protocol/model/index.ts";
+import { STANDBYS_MAX } from "../../../protocol/model/messages/authority.ts";
+import { recoveryKeyFor } from "../../../protocol/model/recovery-key.ts";
 import type { Settings } from "../../node/config/index.ts";
 import { fastSigner, fastVerifier } from "../../node/identity/index.ts";
 import { keepOrganized, type Organized, reachableFrom, withFixedPort } from "../../node/organizer/index.ts";

@@ -2,9 +2,9 @@
 import { rm } from "node:fs/promises";
 import { createServer } from "node:net";
 import path from "node:path";
-import { forgottenRecord } from "../../model/forgotten.ts";
-import { decodeBody, hashOf, type SignedMessage, STORED } from "../../model/index.ts";
-import { publicIdOf } from "../../model/secrecy.ts";
+import { forgottenRecord } from "../../../protocol/model/forgotten.ts";
+import { decodeBody, hashOf, type SignedMessage, STORED } from "../../../protocol/model/index.ts";
+import { publicIdOf } from "../../../protocol/model/secrecy.ts";
 import { isFinished, type KnownContest, rootOf, SETTINGS } from "../../node/config/index.ts";
 import { fetchEscrow } from "../../node/escrow/index.ts";
 import { endpointOf } from "../../node/network/index.ts";

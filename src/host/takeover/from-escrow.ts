@@ -3,10 +3,10 @@ import { mkdir, rm } from "node:fs/promises";
 import path from "node:path";
 import type { Connection } from "@libp2p/interface";
 import { ApiError } from "../../api/client/index.ts";
-import type { Appearance, Medals } from "../../contest/index.ts";
-import { type ContestId, equalBytes, type NodeId, openManifest, type Seats } from "../../model/index.ts";
-import { parseRecoveryKey } from "../../model/recovery-key.ts";
-import { publicIdOf } from "../../model/secrecy.ts";
+import type { Appearance, Medals } from "../../../protocol/contest/index.ts";
+import { type ContestId, equalBytes, type NodeId, openManifest, type Seats } from "../../../protocol/model/index.ts";
+import { parseRecoveryKey } from "../../../protocol/model/recovery-key.ts";
+import { publicIdOf } from "../../../protocol/model/secrecy.ts";
 import {
   contestsIn,
   type Invite,

@@ -7,8 +7,8 @@ import { readFileSync, statSync } from "node:fs";
 import { type FileHandle, mkdir, open, readFile, rm } from "node:fs/promises";
 import path from "node:path";
 import { pipe } from "it-pipe";
-import { ifMissing, replaceFile, statOf, writeAll, writeAtomic } from "../../files/index.ts";
-import { codec, fromHex, type Hash, hashOf, toHex } from "../../model/index.ts";
+import { ifMissing, replaceFile, statOf, writeAll, writeAtomic } from "../../../system/files/index.ts";
+import { codec, fromHex, type Hash, hashOf, toHex } from "../../../protocol/model/index.ts";
 import { BUNDLE_BYTES_MAX, BUNDLE_CHUNK_BYTES, BUNDLE_CHUNKS_MAX } from "../network/limits.ts";
 
 const indexShape = codec.struct({

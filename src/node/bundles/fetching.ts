@@ -5,7 +5,7 @@
  */
 import type { Stream } from "@libp2p/interface";
 import { setTimeout as delay } from "node:timers/promises";
-import { codec, type Hash, type NodeId } from "../../model/index.ts";
+import { codec, type Hash, type NodeId } from "../../../protocol/model/index.ts";
 import { type Frames, framesOf } from "../network/frames.ts";
 import type { Host } from "../network/host.ts";
 import { BUNDLE_CHUNK_BYTES, BUNDLE_READ_TIMEOUT_MS, BUNDLE_STREAMS_PER_PEER_MAX } from "../network/limits.ts";

@@ -1,6 +1,6 @@
 /** Asks how much of some bundles a peer has, without fetching them. */
 import type { Stream } from "@libp2p/interface";
-import { codec, type Hash, type NodeId } from "../../model/index.ts";
+import { codec, type Hash, type NodeId } from "../../../protocol/model/index.ts";
 import { framesOf } from "../network/frames.ts";
 import type { Host } from "../network/host.ts";
 import { BUNDLE_READ_TIMEOUT_MS } from "../network/limits.ts";

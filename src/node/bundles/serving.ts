@@ -4,7 +4,7 @@
  * it, so that a hundred peers cost a sage little more than one.
  */
 import type { Connection, Stream } from "@libp2p/interface";
-import { codec, type Hash } from "../../model/index.ts";
+import { codec, type Hash } from "../../../protocol/model/index.ts";
 import { framePrefix, type Frames, framesOf } from "../network/frames.ts";
 import type { Host } from "../network/host.ts";
 import { BUNDLE_READ_TIMEOUT_MS, BUNDLE_STREAMS_PER_PEER_MAX } from "../network/limits.ts";

@@ -2,7 +2,7 @@
  * `/dikast/bundle/2`: a peer sends any number of requests on one stream. The first answer carries the index. Each
  * answer lists the chunks that the sender has, and the wanted chunks that follow, one per frame.
  */
-import { codec } from "../../model/index.ts";
+import { codec } from "../../../protocol/model/index.ts";
 import { BUNDLE_CHUNKS_MAX } from "../network/limits.ts";
 import { BUNDLE_INDEX_BYTES_MAX } from "./bundle-files.ts";
 

@@ -2,7 +2,7 @@
 import { statSync } from "node:fs";
 import path from "node:path";
 import * as v from "valibot";
-import { attempt, ifUnreadable, stateFile } from "../../files/index.ts";
+import { attempt, ifUnreadable, stateFile } from "../../../system/files/index.ts";
 
 export const LATEST_BACKUP = "latest.dikast-backup";
 

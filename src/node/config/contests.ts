@@ -6,8 +6,8 @@ import { existsSync, readdirSync } from "node:fs";
 import { rm, writeFile } from "node:fs/promises";
 import path from "node:path";
 import * as v from "valibot";
-import { attempt, ifMissing, stateFile } from "../../files/index.ts";
-import { type ContestId, type NodeId, parseHash, parseNodeId } from "../../model/index.ts";
+import { attempt, ifMissing, stateFile } from "../../../system/files/index.ts";
+import { type ContestId, type NodeId, parseHash, parseNodeId } from "../../../protocol/model/index.ts";
 import { holderIn } from "../store/lock.ts";
 import { isFinished } from "./schedule.ts";
 

@@ -8,8 +8,15 @@
  *
  * The oldest form `dikast://<contest id>?v=1&sage=<multiaddr>/p2p/<node id>&token=…` is read as well.
  */
-import { type ContestId, hashOf, type NodeId, parseHash, parseNodeId, PROTOCOL } from "../../model/index.ts";
-import { supports } from "../../model/protocol-versions.ts";
+import {
+  type ContestId,
+  hashOf,
+  type NodeId,
+  parseHash,
+  parseNodeId,
+  PROTOCOL,
+} from "../../../protocol/model/index.ts";
+import { supports } from "../../../protocol/model/protocol-versions.ts";
 import { ADDRESS_CHARACTERS_MAX } from "../network/limits.ts";
 
 export interface Invite {

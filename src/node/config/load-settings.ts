@@ -2,8 +2,8 @@
 import { readFile } from "node:fs/promises";
 import { homedir } from "node:os";
 import path from "node:path";
-import { statOf } from "../../files/index.ts";
-import { expandHome } from "../../platform/index.ts";
+import { statOf } from "../../../system/files/index.ts";
+import { expandHome } from "../../../system/platform/index.ts";
 import { type Setting, SETTINGS, type Settings, SettingsError, type Table } from "./settings.ts";
 
 export interface SettingsSources {
@@ -67,7 +67,7 @@ async function readSettingsFile(
   if (found === undefined) return undefined;
   if (found.size > SETTINGS_FILE_BYTES_MAX) throw new SettingsError(`${name} is too large`);
   // Loaded only when there is a file, because most commands have none.
-  const { parseYamlText } = await import("../../yaml/index.ts");
+  const { parseYamlText } = await import("../../../system/yaml/index.ts");
   const bytes = await readFile(name);
   // Windows PowerShell's `>` writes UTF-16.
   const { document, errors } = parseYamlText(

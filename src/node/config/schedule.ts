@@ -1,6 +1,6 @@
 /** When a contest runs, kept beside its store so that contests can be listed without opening them. */
 import * as v from "valibot";
-import { stateFile } from "../../files/index.ts";
+import { stateFile } from "../../../system/files/index.ts";
 
 const time = v.nullable(v.number());
 const saved = v.object({ startsAt: time, endsAt: time, isFinal: v.boolean() });

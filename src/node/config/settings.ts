@@ -1,6 +1,6 @@
 /** The settings of a node. This one table defines how each is read, and configuration.md is generated from it. */
 import { isIP } from "node:net";
-import { expandHome } from "../../platform/index.ts";
+import { expandHome } from "../../../system/platform/index.ts";
 import { hostAddress, websocketAddress } from "../network/addresses.ts";
 import { RELAY_MEGABITS_PER_SECOND } from "../network/limits.ts";
 import { readGuestsUrl, readOrigin, readProxies } from "./guests-url.ts";

@@ -9,4 +9,4 @@
 export { LwwMap, AUTHOR_CHARACTERS_MAX, type LwwEntry } from "./lww-map.ts";
 export { LwwMapSync } from "./sync.ts";
 export { conflictsIn, EDIT_PREFIX, writeTracked } from "./tracked-edits.ts";
-export * from "../../compat/node-desk.ts";
+export * from "../../../compat/node-desk.ts";

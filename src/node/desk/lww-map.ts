@@ -3,7 +3,7 @@
  * locations, and the roster with its logins. Machines converge after a partition. What affects results counts only once
  * it is in the log.
  */
-import { codec, type Hash, hashOf } from "../../model/index.ts";
+import { codec, type Hash, hashOf } from "../../../protocol/model/index.ts";
 import { KEY_END, type Store } from "../store/index.ts";
 
 /** A full roster with a place for each team, and as much again for resets and balloons. */

@@ -1,5 +1,5 @@
 /** Synchronizes the organizers' shared map: each machine compares digests with the others and fetches newer entries. */
-import type { ContestId, Hash, NodeId } from "../../model/index.ts";
+import type { ContestId, Hash, NodeId } from "../../../protocol/model/index.ts";
 import type { Host } from "../network/host.ts";
 import { requestSharedNotes, requestSharedNotesDigest } from "../sages/index.ts";
 import type { LwwMap } from "./lww-map.ts";

@@ -2,9 +2,9 @@
  * One entry of a directory. The contest id is the hash of the manifest, so the id vouches for the name, the rules and
  * the organizers' keys. One of those keys signs what the manifest does not contain: the invite and the start time.
  */
-import { decode, encode, integer, nullable, struct, text } from "../../model/codec.ts";
-import type { ContestId } from "../../model/ids.ts";
-import { contestIdOf, INSTANT_MAX, type Manifest, openManifest } from "../../model/messages/manifest.ts";
+import { decode, encode, integer, nullable, struct, text } from "../../../protocol/model/codec.ts";
+import type { ContestId } from "../../../protocol/model/ids.ts";
+import { contestIdOf, INSTANT_MAX, type Manifest, openManifest } from "../../../protocol/model/messages/manifest.ts";
 import {
   decodeMessage,
   encodeMessage,
@@ -13,7 +13,7 @@ import {
   signMessage,
   type Verifier,
   verifyMessage,
-} from "../../model/signing.ts";
+} from "../../../protocol/model/signing.ts";
 import { parseInvite } from "../config/index.ts";
 
 const LISTING_KIND = "directory-entry";

@@ -1,6 +1,6 @@
 /** The directory file: `{ "dikastDirectory": 1, "contests": [entry, …] }`. */
-import type { Verifier } from "../../model/signing.ts";
-import { decodeText } from "../../model/text.ts";
+import type { Verifier } from "../../../protocol/model/signing.ts";
+import { decodeText } from "../../../protocol/model/text.ts";
 import { type DirectoryEntry, type ListedContest, verifyEntry } from "./entry.ts";
 
 const FORMAT = 1;

@@ -1,6 +1,6 @@
 /** Reads a directory from a disk or a web server, within limits of size and time. */
 import { createReadStream } from "node:fs";
-import { reasonOf, request } from "../../http-client/index.ts";
+import { reasonOf, request } from "../../../system/http-client/index.ts";
 import { DIRECTORY_BYTES_MAX, DirectoryError } from "./file.ts";
 
 const DOWNLOAD_TIMEOUT_MS = 20_000;

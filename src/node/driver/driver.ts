@@ -12,7 +12,7 @@ import {
   type StepResult,
   unreachable,
   type Validity,
-} from "../../model/index.ts";
+} from "../../../protocol/model/index.ts";
 import type { GossipValidity, Network, NetworkHandlers } from "../network/index.ts";
 import type { Store } from "../store/index.ts";
 import { EffectQueue } from "./effect-queue.ts";

@@ -2,7 +2,7 @@
  * Carries out effects in order, and holds back those that follow a `store` until it is durable. All waiting stores
  * share one synced write. Writing a later store early is harmless, because it looks like a crash just after that step.
  */
-import type { Effect, StoreWrite } from "../../model/index.ts";
+import type { Effect, StoreWrite } from "../../../protocol/model/index.ts";
 
 /** Above this many waiting effects, the driver stops reading events until the stores are durable. */
 export const EFFECTS_WAITING_MAX = 20_000;

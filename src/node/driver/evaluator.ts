@@ -1,6 +1,6 @@
 /** Runs this node's evaluations with bounded concurrency, cancellation and throttled progress. */
-import type { EvaluationOutcome, EvaluationRequest, TaskId } from "../../model/index.ts";
-import type { JudgingPause } from "../../model/judging-turn.ts";
+import type { EvaluationOutcome, EvaluationRequest, TaskId } from "../../../protocol/model/index.ts";
+import type { JudgingPause } from "../../../protocol/model/judging-turn.ts";
 
 export interface EvaluationHooks {
   readonly signal: AbortSignal;

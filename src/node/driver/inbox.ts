@@ -2,7 +2,7 @@
  * The queue of received messages, bounded in number and bytes, per kind and per peer. Urgent kinds go first and peers
  * take turns, so that neither a flood of one kind nor one noisy peer delays an election.
  */
-import type { NodeId, SignedMessage } from "../../model/index.ts";
+import type { NodeId, SignedMessage } from "../../../protocol/model/index.ts";
 
 /** urgent: elections, heartbeats, promises · normal: the rest · bulk: answers to catch-up. */
 export type Lane = "urgent" | "normal" | "bulk";

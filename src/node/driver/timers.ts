@@ -1,5 +1,5 @@
 /** The machine's timers in real time. Setting a timer again reschedules it. */
-import type { Instant, TimerKey } from "../../model/index.ts";
+import type { Instant, TimerKey } from "../../../protocol/model/index.ts";
 
 /** The longest delay that `setTimeout` supports. Longer ones are split. */
 const TIMEOUT_MS_MAX = 2 ** 31 - 1;

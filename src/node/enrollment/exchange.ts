@@ -4,7 +4,7 @@
  */
 import { createHmac, timingSafeEqual } from "node:crypto";
 import type { Connection } from "@libp2p/interface";
-import { codec, type NodeId } from "../../model/index.ts";
+import { codec, type NodeId } from "../../../protocol/model/index.ts";
 import type { Host } from "../network/host.ts";
 import { sendRequest, serveRequests } from "../network/requests.ts";
 

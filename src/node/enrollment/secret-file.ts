@@ -1,8 +1,8 @@
 /** The file with an enrollment secret. */
 import { randomBytes } from "node:crypto";
 import { readFile, stat, writeFile } from "node:fs/promises";
-import { statOf } from "../../files/index.ts";
-import { decodeText } from "../../model/text.ts";
+import { statOf } from "../../../system/files/index.ts";
+import { decodeText } from "../../../protocol/model/text.ts";
 import { SettingsError } from "../config/index.ts";
 
 /** A machine that poses as the sage gets a proof, and can test guesses against it offline. */

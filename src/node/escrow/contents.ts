@@ -1,7 +1,7 @@
 /** What the escrow holds, and its encryption. */
-import { AUTHORITIES_MAX, codec, PROBLEMS_MAX, SHORT_NAME } from "../../model/index.ts";
-import { recoveryKeyFor } from "../../model/recovery-key.ts";
-import { decryptDeterministic, encryptDeterministic } from "../../model/secrecy.ts";
+import { AUTHORITIES_MAX, codec, PROBLEMS_MAX, SHORT_NAME } from "../../../protocol/model/index.ts";
+import { recoveryKeyFor } from "../../../protocol/model/recovery-key.ts";
+import { decryptDeterministic, encryptDeterministic } from "../../../protocol/model/secrecy.ts";
 import { LWW_BYTES_MAX, lwwEntriesShape } from "../desk/lww-map.ts";
 
 const LOOKS_CHARACTERS_MAX = 4 * 1024 * 1024;

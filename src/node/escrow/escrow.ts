@@ -1,9 +1,9 @@
 /** Stores a node's copy of the escrow. On the organizer's machines it also keeps the other nodes' copies current. */
 import type { Connection } from "@libp2p/interface";
 import { expiringToken, expiryOf } from "../../../sage/index.ts";
-import type { NodeMachine } from "../../core/index.ts";
-import { type Hash, hashOf, type NodeId, toHex } from "../../model/index.ts";
-import { recoveryKeyFor, standbyToken } from "../../model/recovery-key.ts";
+import type { NodeMachine } from "../../../sessions/core/index.ts";
+import { type Hash, hashOf, type NodeId, toHex } from "../../../protocol/model/index.ts";
+import { recoveryKeyFor, standbyToken } from "../../../protocol/model/recovery-key.ts";
 import type { LwwMap } from "../desk/index.ts";
 import type { Libp2pNetwork } from "../network/index.ts";
 import { bestConnection } from "../network/paths.ts";

@@ -8,8 +8,8 @@ import {
   MANIFEST_BYTES_MAX,
   type NodeId,
   signedMessage,
-} from "../../model/index.ts";
-import { RECOVERY_SECRET_BYTES } from "../../model/recovery-key.ts";
+} from "../../../protocol/model/index.ts";
+import { RECOVERY_SECRET_BYTES } from "../../../protocol/model/recovery-key.ts";
 import type { Host } from "../network/host.ts";
 import { sendRequest, serveRequests } from "../network/requests.ts";
 import { ESCROW_BYTES_MAX } from "./contents.ts";

@@ -12,7 +12,7 @@ import {
   type SharedPoint,
   type Signer,
   type Verifier,
-} from "../../model/index.ts";
+} from "../../../protocol/model/index.ts";
 import { type Binding, nativeBinding, wasmBinding } from "./crypto-bindings.ts";
 
 const native = nativeBinding();

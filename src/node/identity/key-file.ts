@@ -3,9 +3,9 @@ import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import * as v from "valibot";
-import { stateFile, writeAtomic } from "../../files/index.ts";
-import { fromHex, toHex } from "../../model/index.ts";
-import { restrictToOwner } from "../../platform/index.ts";
+import { stateFile, writeAtomic } from "../../../system/files/index.ts";
+import { fromHex, toHex } from "../../../protocol/model/index.ts";
+import { restrictToOwner } from "../../../system/platform/index.ts";
 import { fastSigner } from "./fast-crypto.ts";
 
 export const KEY_FILE = "key";

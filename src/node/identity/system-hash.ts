@@ -1,6 +1,6 @@
 /** SHA-256 by the OpenSSL that Node brings, for everything that the pure folders hash in this process. */
 import { hash } from "node:crypto";
-import { type SystemHash, useSystemHash } from "../../model/index.ts";
+import { type SystemHash, useSystemHash } from "../../../protocol/model/index.ts";
 
 const HASH_BYTES = 32;
 

@@ -3,7 +3,7 @@
  * so their size is checked before parsing, and malformed ones are ignored.
  */
 import { type Answer, AUTHORITATIVE_ANSWER, decode, encode, type Packet, type Question } from "dns-packet";
-import { type ContestId, type NodeId, parseHash } from "../../model/index.ts";
+import { type ContestId, type NodeId, parseHash } from "../../../protocol/model/index.ts";
 import { formatInvite, parseInvite } from "../config/index.ts";
 
 export const MDNS_PORT = 5353;

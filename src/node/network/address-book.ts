@@ -2,7 +2,7 @@
  * Remembered peers: addresses, failed dials, when to dial next. Pure data with a bound; the peer manager acts on it and
  * the store keeps its entries across restarts.
  */
-import type { NodeId } from "../../model/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import { isPublic, relayIn, withoutPeer } from "./addresses.ts";
 import { backoffMs } from "./backoff.ts";
 import type { DialFailure } from "./dialer.ts";

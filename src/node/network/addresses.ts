@@ -1,8 +1,8 @@
 /** Parses and classifies the multiaddrs that nodes announce. Small commands load this file, so it avoids libp2p. */
 import { BlockList, isIP } from "node:net";
 import { networkInterfaces } from "node:os";
-import { type NodeId, parseNodeId } from "../../model/index.ts";
-import { isVirtualAdapter } from "../../platform/index.ts";
+import { type NodeId, parseNodeId } from "../../../protocol/model/index.ts";
+import { isVirtualAdapter } from "../../../system/platform/index.ts";
 
 export interface Endpoint {
   /** An IP address or a DNS name. */

@@ -1,12 +1,12 @@
 /** How a node is connected, and why it cannot reach a peer, in words that name the cause and the remedy. */
 import { isIP } from "node:net";
-import { counted, type NodeId } from "../../model/index.ts";
+import { counted, type NodeId } from "../../../protocol/model/index.ts";
 import type { KnownPeer } from "./address-book.ts";
 import { endpointOf, hostAndPort, type Interface, isOnOwnSubnet, ownInterfaces, scopeOf } from "./addresses.ts";
 import type { DialFailure } from "./dialer.ts";
 import type { PunchObstacle } from "./hole-punching.ts";
 import type { PortMapping } from "./port-mapping/index.ts";
-import { localNetworkAdvice } from "../../platform/index.ts";
+import { localNetworkAdvice } from "../../../system/platform/index.ts";
 
 export interface Connectivity {
   /** The multiaddrs that this node announces. */

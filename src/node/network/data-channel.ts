@@ -5,8 +5,8 @@
 import { isIP } from "node:net";
 import type { Logger } from "@libp2p/interface";
 import type { DataChannel, PeerConnection } from "node-datachannel";
-import { NativeCodeError } from "../../platform/index.ts";
-import { codec, type NodeId } from "../../model/index.ts";
+import { NativeCodeError } from "../../../system/platform/index.ts";
+import { codec, type NodeId } from "../../../protocol/model/index.ts";
 import { hostAddress } from "./addresses.ts";
 import type { StunServer } from "./stun.ts";
 import { WIRE_MESSAGE_BYTES_MAX, WireConnection } from "./wire-connection.ts";

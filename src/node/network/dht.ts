@@ -8,7 +8,7 @@ import { KEEP_ALIVE, type PeerId, type PeerUpdate } from "@libp2p/interface";
 import type { KadDHT } from "@libp2p/kad-dht";
 import { CID } from "multiformats/cid";
 import { create as digestOf } from "multiformats/hashes/digest";
-import { fromHex, type Hash, type NodeId } from "../../model/index.ts";
+import { fromHex, type Hash, type NodeId } from "../../../protocol/model/index.ts";
 import type { Host, HostComponents } from "./host.ts";
 import { nodeIdOf, peerIdOf } from "./peer-ids.ts";
 

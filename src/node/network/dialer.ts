@@ -5,7 +5,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { Connection, Upgrader } from "@libp2p/interface";
 import { multiaddr } from "@multiformats/multiaddr";
-import type { NodeId } from "../../model/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import { endpointOf, isOnOwnSubnet, scopeOf, withoutPeer } from "./addresses.ts";
 import type { Host } from "./host.ts";
 

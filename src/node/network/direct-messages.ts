@@ -3,7 +3,7 @@
  * length-prefixed. The other direction is the peer's own stream.
  */
 import type { Connection, Stream } from "@libp2p/interface";
-import { decodeMessage, encodeMessage, type NodeId, type SignedMessage } from "../../model/index.ts";
+import { decodeMessage, encodeMessage, type NodeId, type SignedMessage } from "../../../protocol/model/index.ts";
 import { framesOf } from "./frames.ts";
 import type { Host } from "./host.ts";
 import {

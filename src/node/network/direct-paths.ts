@@ -1,6 +1,6 @@
 /** Keeps looking for a direct path to every relayed peer, and closes the relayed connection once there is one. */
 import type { Connection } from "@libp2p/interface";
-import type { NodeId } from "../../model/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import { isPublic, isRelayed } from "./addresses.ts";
 import { backoffMs } from "./backoff.ts";
 import { directSteps, race } from "./dialer.ts";

@@ -1,7 +1,7 @@
 /** The contest's one gossip topic: messages are validated by the machine before they are forwarded (protocol.md §1). */
 import { TopicValidatorResult } from "@libp2p/gossipsub";
 import type { Connection, PeerId } from "@libp2p/interface";
-import { decodeMessage, encodeMessage, type NodeId, type SignedMessage } from "../../model/index.ts";
+import { decodeMessage, encodeMessage, type NodeId, type SignedMessage } from "../../../protocol/model/index.ts";
 import { type Host, messageIdOf } from "./host.ts";
 import type { GossipValidity } from "./network.ts";
 import { nodeIdOf, peerIdOf } from "./peer-ids.ts";

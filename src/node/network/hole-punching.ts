@@ -6,7 +6,7 @@ import { createSocket } from "node:dgram";
 import { once } from "node:events";
 import type { Connection, Stream } from "@libp2p/interface";
 import type { IceUdpMuxListener } from "node-datachannel";
-import { codec, type NodeId } from "../../model/index.ts";
+import { codec, type NodeId } from "../../../protocol/model/index.ts";
 import { isOnOwnSubnet, ownInterfaces, scopeOf } from "./addresses.ts";
 import { type Candidate, Channel, type Description, description, loadRtc, type Rtc } from "./data-channel.ts";
 import { type Frames, framesOf } from "./frames.ts";

@@ -24,7 +24,7 @@ import { fastNoise } from "./encryption.ts";
 import { thriftyYamux } from "./muxer.ts";
 import { NetworkError } from "./network.ts";
 import { racingTcp } from "./tcp-transport.ts";
-import { deniedPortAdvice } from "../../platform/index.ts";
+import { deniedPortAdvice } from "../../../system/platform/index.ts";
 
 export interface HostServices extends Record<string, unknown> {
   readonly identify: Identify;

@@ -1,8 +1,8 @@
 /** The real network: puts the libp2p host, the peer manager, direct messages, gossip and discovery together. */
 import type { PeerId } from "@libp2p/interface";
 import { peerIdFromPrivateKey } from "@libp2p/peer-id";
-import type { ContestId, Hash, NodeId, SignedMessage } from "../../model/index.ts";
-import { invariant, parseNodeId } from "../../model/index.ts";
+import type { ContestId, Hash, NodeId, SignedMessage } from "../../../protocol/model/index.ts";
+import { invariant, parseNodeId } from "../../../protocol/model/index.ts";
 import { AddressBook } from "./address-book.ts";
 import type { Connectivity } from "./connectivity.ts";
 import { DirectMessages } from "./direct-messages.ts";

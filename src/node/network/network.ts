@@ -2,7 +2,7 @@
  * The interface between the driver and a network. `libp2p-network.ts` is the real one; tests also use an in-memory one
  * that passes the same compliance suite (`test/compliance/network.ts`).
  */
-import type { NodeId, SignedMessage } from "../../model/index.ts";
+import type { NodeId, SignedMessage } from "../../../protocol/model/index.ts";
 
 /** What gossip does with a message: forward it, drop it, or drop it and count it against the forwarder. */
 export type GossipValidity = "accept" | "ignore" | "reject";

@@ -1,6 +1,6 @@
 /** Which way a connection takes, and which of the connections to a peer is the one to use. */
 import type { Connection, Libp2p } from "@libp2p/interface";
-import type { NodeId } from "../../model/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import { type Endpoint, endpointOf, isThisMachine, relayIn, type Scope, scopeOf } from "./addresses.ts";
 import { peerIdOf } from "./peer-ids.ts";
 

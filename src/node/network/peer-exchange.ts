@@ -4,7 +4,7 @@
  * only hints, because a dialled node proves its identity.
  */
 import type { Connection, Stream } from "@libp2p/interface";
-import { codec, type NodeId } from "../../model/index.ts";
+import { codec, type NodeId } from "../../../protocol/model/index.ts";
 import { framesOf } from "./frames.ts";
 import type { Host } from "./host.ts";
 import { ADDRESS_CHARACTERS_MAX, ADDRESSES_PER_PEER_MAX, PEER_LIST_MAX } from "./limits.ts";

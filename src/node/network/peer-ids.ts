@@ -1,7 +1,7 @@
 /** Between libp2p's PeerId objects and our NodeId strings; a bounded cache, since parsing base58 is slow. */
 import type { PeerId } from "@libp2p/interface";
 import { peerIdFromString } from "@libp2p/peer-id";
-import { type NodeId, parseNodeId } from "../../model/index.ts";
+import { type NodeId, parseNodeId } from "../../../protocol/model/index.ts";
 import { PEERS_KNOWN_MAX } from "./limits.ts";
 
 const peerIds = new Map<NodeId, PeerId>();

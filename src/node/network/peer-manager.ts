@@ -4,7 +4,7 @@
  * each peer's gossip stream on the best connection (docs/internals/libp2p.md).
  */
 import type { Connection } from "@libp2p/interface";
-import type { NodeId } from "../../model/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import type { AddressBook, KnownPeer } from "./address-book.ts";
 import type { Gossip } from "./gossip.ts";
 import type { Host } from "./host.ts";

@@ -6,7 +6,7 @@
 import { hash } from "node:crypto";
 import { publicKeyFromRaw } from "@libp2p/crypto/keys";
 import type { PrivateKey, Secp256k1PublicKey } from "@libp2p/interface";
-import { concat, equalBytes, publicKeyOf, sha256 } from "../../model/index.ts";
+import { concat, equalBytes, publicKeyOf, sha256 } from "../../../protocol/model/index.ts";
 import { fastSigner, nativeVerify } from "../identity/index.ts";
 
 /** @throws RangeError unless the secret key is 32 bytes in the group's range. */

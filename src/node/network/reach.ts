@@ -1,5 +1,5 @@
 /** Finds out whether others can dial this node, chooses relays if they cannot, and keeps the addresses to announce. */
-import type { NodeId } from "../../model/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import type { AddressBook } from "./address-book.ts";
 import { byScope, endpointOf, hostAddress, isPublic, isRelayed, ownInterfaces, withoutPeer } from "./addresses.ts";
 import type { Host } from "./host.ts";

@@ -4,7 +4,7 @@
  * the question came from, so it cannot be aimed at anyone else.
  */
 import type { Connection, Stream } from "@libp2p/interface";
-import { codec, type NodeId } from "../../model/index.ts";
+import { codec, type NodeId } from "../../../protocol/model/index.ts";
 import { endpointOf, hostAddress } from "./addresses.ts";
 import { type DialStep, directSteps, race } from "./dialer.ts";
 import { framesOf } from "./frames.ts";

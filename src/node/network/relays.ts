@@ -6,7 +6,7 @@
  * `/dikast/relay/1` asks a relay for a peer by id; `/dikast/relayed/1` tells that peer the id of the caller.
  */
 import type { Connection, Stream } from "@libp2p/interface";
-import { type NodeId, parseNodeId } from "../../model/index.ts";
+import { type NodeId, parseNodeId } from "../../../protocol/model/index.ts";
 import type { DialOptions } from "./dialer.ts";
 import { drained } from "./frame-writer.ts";
 import { framesOf } from "./frames.ts";

@@ -1,6 +1,6 @@
 /** Protocols with one request and at most one reply per stream. Noise authenticates the client. */
 import type { Connection, Stream } from "@libp2p/interface";
-import { codec, type NodeId } from "../../model/index.ts";
+import { codec, type NodeId } from "../../../protocol/model/index.ts";
 import { framesOf } from "./frames.ts";
 import type { Host } from "./host.ts";
 import { nodeIdOf } from "./peer-ids.ts";

@@ -1,7 +1,7 @@
 /** Connects to a peer: at its own addresses if they work, and otherwise through a relay. */
 import { setTimeout as delay } from "node:timers/promises";
 import type { Connection } from "@libp2p/interface";
-import type { NodeId } from "../../model/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import type { KnownPeer } from "./address-book.ts";
 import { relayIn } from "./addresses.ts";
 import { type DialFailure, type DialOptions, directSteps, race } from "./dialer.ts";

@@ -18,7 +18,7 @@ export function racingTcp(): ReturnType<typeof tcp> {
     internals["_connect"] = async (address, options) => {
       const endpoint = endpointOf(address.toString());
       if (endpoint === undefined || isIP(endpoint.host) !== 0) return await connect(address, options);
-      const { connectTcp } = await import("../../http-client/index.ts");
+      const { connectTcp } = await import("../../../system/http-client/index.ts");
       const socket = await connectTcp(endpoint.host, endpoint.port, options.signal);
       // libp2p sets up its own sockets in the same way.
       return addAbortSignal(options.signal, socket.setKeepAlive(true));

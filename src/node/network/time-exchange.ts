@@ -3,7 +3,7 @@
  * milliseconds since 1970.
  */
 import type { Stream } from "@libp2p/interface";
-import type { NodeId } from "../../model/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import { framesOf } from "./frames.ts";
 import type { Host } from "./host.ts";
 import { bestConnection } from "./paths.ts";

@@ -1,6 +1,6 @@
 /** Everything that gets a node through routers and firewalls, behind one interface (docs/guides/networking.md). */
 import type { Connection } from "@libp2p/interface";
-import type { NodeId } from "../../model/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import type { AddressBook, KnownPeer } from "./address-book.ts";
 import { hostAndPort, relayIn, withoutPeer } from "./addresses.ts";
 import { type Connectivity, troubleOf } from "./connectivity.ts";

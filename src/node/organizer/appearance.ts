@@ -3,9 +3,9 @@
  * reads the folder again at each start. The signed contest has only the colours that contestants see.
  */
 import * as v from "valibot";
-import type { Appearance } from "../../contest/index.ts";
-import { stateFile } from "../../files/index.ts";
-import type { Contest } from "../../packages/index.ts";
+import type { Appearance } from "../../../protocol/contest/index.ts";
+import { stateFile } from "../../../system/files/index.ts";
+import type { Contest } from "../../../problems/packages/index.ts";
 import type { PackedContest } from "./contest-source.ts";
 
 const saved = v.custom<Appearance>((value) => v.is(v.object({ problems: v.object({}) }), value));

@@ -1,6 +1,6 @@
 /** The length of a sage's hash chain, which needs one link for each session. */
 import { beaconChain } from "../../../sage/index.ts";
-import type { Hash, Manifest } from "../../model/index.ts";
+import type { Hash, Manifest } from "../../../protocol/model/index.ts";
 
 /** The shortest chain, and the only length up to 0.4.0. */
 export const BEACON_LINKS = 4_096;

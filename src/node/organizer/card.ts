@@ -5,8 +5,8 @@
 import { randomBytes } from "node:crypto";
 import * as v from "valibot";
 import { tipOf } from "../../../sage/index.ts";
-import { stateFile } from "../../files/index.ts";
-import { fromHex, type Hash, type NodeId, toHex } from "../../model/index.ts";
+import { stateFile } from "../../../system/files/index.ts";
+import { fromHex, type Hash, type NodeId, toHex } from "../../../protocol/model/index.ts";
 import { reachableFrom, withFixedPort } from "./addresses.ts";
 import { BEACON_LINKS, CARD_LINKS } from "./bounds.ts";
 import { OrganizerError } from "./errors.ts";

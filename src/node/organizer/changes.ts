@@ -2,11 +2,11 @@
  * Compares a contest's folder with the contest that was created from it. A contest is signed once, so later edits have
  * no effect, and the organizer is warned about them.
  */
-import { CONTEST_SETTINGS, type ManifestField, type Setting } from "../../contest/settings/index.ts";
-import { HIDDEN_FREEZE_MS } from "../../model/hidden-scoreboard.ts";
-import type { Language, Manifest } from "../../model/index.ts";
-import type { Contest } from "../../packages/index.ts";
-import { planPackageBundle } from "../../packages/bundle/index.ts";
+import { CONTEST_SETTINGS, type ManifestField, type Setting } from "../../../protocol/contest/settings/index.ts";
+import { HIDDEN_FREEZE_MS } from "../../../protocol/model/hidden-scoreboard.ts";
+import type { Language, Manifest } from "../../../protocol/model/index.ts";
+import type { Contest } from "../../../problems/packages/index.ts";
+import { planPackageBundle } from "../../../problems/packages/bundle/index.ts";
 import type { PackedContest } from "./contest-source.ts";
 import { fieldOf, manifestSettings } from "./manifest-settings.ts";
 

@@ -5,16 +5,16 @@
 import { copyFile, mkdir, mkdtemp, open, readdir, readFile, rm } from "node:fs/promises";
 import path from "node:path";
 import { createReadStream } from "node:fs";
-import { isFolder, statOf } from "../../files/index.ts";
-import { contestWithReleasedFields } from "../../compat/contest-fields.ts";
-import { codec, type ProblemEntry, problemEntry } from "../../model/index.ts";
-import { isZipFile, unpackPackageZip } from "../../packages/archive/index.ts";
-import { unpackBundle } from "../../packages/bundle/index.ts";
-import { type ContestPlan, unpackSettings } from "../../packages/index.ts";
+import { isFolder, statOf } from "../../../system/files/index.ts";
+import { contestWithReleasedFields } from "../../../compat/contest-fields.ts";
+import { codec, type ProblemEntry, problemEntry } from "../../../protocol/model/index.ts";
+import { isZipFile, unpackPackageZip } from "../../../problems/packages/archive/index.ts";
+import { unpackBundle } from "../../../problems/packages/bundle/index.ts";
+import { type ContestPlan, unpackSettings } from "../../../problems/packages/index.ts";
 import { BundleFiles } from "../bundles/index.ts";
 import { loadKeys } from "../packing/key-file.ts";
 import { OrganizerError } from "./errors.ts";
-import { bundlesOfProblem } from "../../model/secrecy.ts";
+import { bundlesOfProblem } from "../../../protocol/model/secrecy.ts";
 
 /** A contest that `dikast contest pack` has already sealed. */
 export interface PackedContest extends ContestPlan {

@@ -1,7 +1,7 @@
 /** Keeps problems that the Docker sandbox cannot judge out of a contest that uses it. */
-import type { Problem, ProblemEntry } from "../../model/index.ts";
-import { statementKeyOf, testsKeyOf } from "../../model/secrecy.ts";
-import { type Contest, dockerRefusal } from "../../packages/index.ts";
+import type { Problem, ProblemEntry } from "../../../protocol/model/index.ts";
+import { statementKeyOf, testsKeyOf } from "../../../protocol/model/secrecy.ts";
+import { type Contest, dockerRefusal } from "../../../problems/packages/index.ts";
 import { BundleFiles } from "../bundles/index.ts";
 import type { PackedContest } from "./contest-source.ts";
 import { OrganizerError } from "./errors.ts";

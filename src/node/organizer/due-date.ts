@@ -1,9 +1,9 @@
 /** `due_date:` of contest.yaml. A manifest has only a duration, so a contest that starts by hand moves its end once. */
 import * as v from "valibot";
-import { CONTEST_DURATION_MAX_MS } from "../../contest/settings/index.ts";
-import { stateFile } from "../../files/index.ts";
-import type { Ledger } from "../../ledger/state.ts";
-import type { ContestPlan } from "../../packages/index.ts";
+import { CONTEST_DURATION_MAX_MS } from "../../../protocol/contest/settings/index.ts";
+import { stateFile } from "../../../system/files/index.ts";
+import type { Ledger } from "../../../protocol/ledger/state.ts";
+import type { ContestPlan } from "../../../problems/packages/index.ts";
 import { OrganizerError } from "./errors.ts";
 
 const FILE = stateFile("due-date.json", v.object({ at: v.number() }));

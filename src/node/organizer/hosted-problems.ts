@@ -1,10 +1,17 @@
 /** Turns the problems of a contest that this machine has hosted back into packages. */
 import { cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { codec, type Hash, manifest, MANIFEST_BYTES_MAX, type Problem, type ProblemEntry } from "../../model/index.ts";
-import { statementKeyOf, testsKeyOf } from "../../model/secrecy.ts";
-import { isZipFile, unpackPackageZip } from "../../packages/archive/index.ts";
-import { readContest, readPackage } from "../../packages/index.ts";
+import {
+  codec,
+  type Hash,
+  manifest,
+  MANIFEST_BYTES_MAX,
+  type Problem,
+  type ProblemEntry,
+} from "../../../protocol/model/index.ts";
+import { statementKeyOf, testsKeyOf } from "../../../protocol/model/secrecy.ts";
+import { isZipFile, unpackPackageZip } from "../../../problems/packages/archive/index.ts";
+import { readContest, readPackage } from "../../../problems/packages/index.ts";
 import { BundleFiles } from "../bundles/index.ts";
 import { openSealed, PROBLEM_FILE } from "../packing/index.ts";
 import { OrganizerError } from "./errors.ts";

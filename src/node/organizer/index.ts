@@ -12,7 +12,7 @@ export {
   openContestSource,
   type PackedContest,
 } from "./contest-source.ts";
-export type { ContestPlan } from "../../packages/index.ts";
+export type { ContestPlan } from "../../../problems/packages/index.ts";
 export { cardYaml, loadCard, sageCard, type SageCard } from "./card.ts";
 export { OrganizerError } from "./errors.ts";
 export { changesSince, type ContestChange } from "./changes.ts";

@@ -1,7 +1,7 @@
 /** A replaced problem keeps the code that runs with its submissions, so a contest never mixes that of two releases. */
-import { formatSignature } from "../../model/functions/signature.ts";
-import type { Problem } from "../../model/index.ts";
-import type { ContestProblem } from "../../packages/index.ts";
+import { formatSignature } from "../../../protocol/model/functions/signature.ts";
+import type { Problem } from "../../../protocol/model/index.ts";
+import type { ContestProblem } from "../../../problems/packages/index.ts";
 import { OrganizerError } from "./errors.ts";
 
 /**

@@ -1,8 +1,8 @@
 /** The fields of a manifest that come from the table of contest settings. */
-import { withReleasedEdits } from "../../compat/contest-fields.ts";
-import { CONTEST_SETTINGS, type ManifestField, type Setting } from "../../contest/settings/index.ts";
-import type { Language, Manifest } from "../../model/index.ts";
-import type { ContestPlan } from "../../packages/index.ts";
+import { withReleasedEdits } from "../../../compat/contest-fields.ts";
+import { CONTEST_SETTINGS, type ManifestField, type Setting } from "../../../protocol/contest/settings/index.ts";
+import type { Language, Manifest } from "../../../protocol/model/index.ts";
+import type { ContestPlan } from "../../../problems/packages/index.ts";
 
 type Fields = Record<string, unknown>;
 

@@ -5,7 +5,7 @@
 import { randomBytes } from "node:crypto";
 import path from "node:path";
 import * as v from "valibot";
-import { stateFile } from "../../files/index.ts";
+import { stateFile } from "../../../system/files/index.ts";
 import { tipOf } from "../../../sage/index.ts";
 import type { JudgeProfile } from "../../../sandbox/index.ts";
 import {
@@ -31,11 +31,11 @@ import {
   type Signer,
   signManifest,
   toHex,
-} from "../../model/index.ts";
-import { RECOVERY_SECRET_BYTES, recoveryKeyFor } from "../../model/recovery-key.ts";
-import { publicIdOf } from "../../model/secrecy.ts";
-import type { Medals } from "../../contest/index.ts";
-import type { Contest, ContestPlan } from "../../packages/index.ts";
+} from "../../../protocol/model/index.ts";
+import { RECOVERY_SECRET_BYTES, recoveryKeyFor } from "../../../protocol/model/recovery-key.ts";
+import { publicIdOf } from "../../../protocol/model/secrecy.ts";
+import type { Medals } from "../../../protocol/contest/index.ts";
+import type { Contest, ContestPlan } from "../../../problems/packages/index.ts";
 import type { BundleFiles } from "../bundles/index.ts";
 import { packContestProblem } from "../packing/index.ts";
 import { reachableFrom, withFixedPort } from "./addresses.ts";
@@ -48,7 +48,7 @@ import { OrganizerError } from "./errors.ts";
 import { manifestSettings } from "./manifest-settings.ts";
 import { addPacks } from "./packs.ts";
 import { savedSecret } from "./card.ts";
-import { languageProfilesOf } from "../../model/judge-profile.ts";
+import { languageProfilesOf } from "../../../protocol/model/judge-profile.ts";
 
 const savedMessage = v.pipe(
   v.string(),

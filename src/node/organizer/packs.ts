@@ -2,9 +2,9 @@
 import { createReadStream } from "node:fs";
 import type { JudgeProfile } from "../../../sandbox/index.ts";
 import { openPack, packProfileOf, programLanguagesOf } from "../../../sandbox/packs/using/index.ts";
-import type { Hash, Language } from "../../model/index.ts";
-import type { PackEntry } from "../../model/messages/manifest.ts";
-import type { Contest } from "../../packages/index.ts";
+import type { Hash, Language } from "../../../protocol/model/index.ts";
+import type { PackEntry } from "../../../protocol/model/messages/manifest.ts";
+import type { Contest } from "../../../problems/packages/index.ts";
 import type { BundleFiles } from "../bundles/index.ts";
 import type { PackedContest } from "./contest-source.ts";
 

@@ -1,21 +1,21 @@
 /** Replaces a problem's test data during a contest by sealing a fixed package. */
 import { randomBytes } from "node:crypto";
 import path from "node:path";
-import { isFolder } from "../../files/index.ts";
-import { codec, fromHex, type Hash, manifest, MANIFEST_BYTES_MAX, toHex } from "../../model/index.ts";
-import { type ContestProblem, readContest, withFeedback } from "../../packages/index.ts";
+import { isFolder } from "../../../system/files/index.ts";
+import { codec, fromHex, type Hash, manifest, MANIFEST_BYTES_MAX, toHex } from "../../../protocol/model/index.ts";
+import { type ContestProblem, readContest, withFeedback } from "../../../problems/packages/index.ts";
 import { BundleFiles } from "../bundles/index.ts";
 import { packContestProblem } from "../packing/index.ts";
 import { requireDockerProblem } from "./docker-problems.ts";
 import { OrganizerError } from "./errors.ts";
-import type { LockedBundle } from "../../model/messages/manifest.ts";
+import type { LockedBundle } from "../../../protocol/model/messages/manifest.ts";
 import { withKeptGraders } from "./kept-graders.ts";
 import { readSealedProblem } from "./sealed-problem.ts";
-import type { Problem } from "../../model/problem.ts";
+import type { Problem } from "../../../protocol/model/problem.ts";
 import { loadOrganized, type OrganizedContest } from "./organizer.ts";
-import { revisedKeyOf, statementKeyOf } from "../../model/secrecy.ts";
-import type { ProblemEntry } from "../../model/messages/manifest.ts";
-import { supports } from "../../model/protocol-versions.ts";
+import { revisedKeyOf, statementKeyOf } from "../../../protocol/model/secrecy.ts";
+import type { ProblemEntry } from "../../../protocol/model/messages/manifest.ts";
+import { supports } from "../../../protocol/model/protocol-versions.ts";
 
 export interface Replacement {
   readonly label: string;

@@ -1,7 +1,7 @@
 /** Reads the description of a packed problem. */
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import path from "node:path";
-import type { Problem } from "../../model/index.ts";
+import type { Problem } from "../../../protocol/model/index.ts";
 import { openSealed, PROBLEM_FILE } from "../packing/index.ts";
 
 /** The bundle is opened for a moment in `parent`. @throws BundleError */

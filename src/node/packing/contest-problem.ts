@@ -1,13 +1,18 @@
 /** One problem of a contest, packed, as the manifest names it. */
-import type { Manifest, Problem, ProblemEntry } from "../../model/index.ts";
-import { LANGUAGES } from "../../model/language.ts";
-import { BALLOON_COLOUR } from "../../model/messages/manifest.ts";
-import { testsOf } from "../../model/problem.ts";
-import { NO_WORST_SCORE, PackageError } from "../../packages/bundle/index.ts";
-import type { ContestProblem } from "../../packages/index.ts";
+import type { Manifest, Problem, ProblemEntry } from "../../../protocol/model/index.ts";
+import { LANGUAGES } from "../../../protocol/model/language.ts";
+import { BALLOON_COLOUR } from "../../../protocol/model/messages/manifest.ts";
+import { testsOf } from "../../../protocol/model/problem.ts";
+import { NO_WORST_SCORE, PackageError } from "../../../problems/packages/bundle/index.ts";
+import type { ContestProblem } from "../../../problems/packages/index.ts";
 import { type BundleSink, packLocked, type PackOptions, packProblem } from "./packing.ts";
-import { hashOf } from "../../model/hashing.ts";
-import { isSecretLevel, namedSourceKeys, SEALING_OVERHEAD_BYTES, statementKeyOf } from "../../model/secrecy.ts";
+import { hashOf } from "../../../protocol/model/hashing.ts";
+import {
+  isSecretLevel,
+  namedSourceKeys,
+  SEALING_OVERHEAD_BYTES,
+  statementKeyOf,
+} from "../../../protocol/model/secrecy.ts";
 import {
   pretestsOf,
   type ProblemPart,
@@ -15,8 +20,8 @@ import {
   wholeProblem,
   withoutInteractiveSamples,
 } from "./secret-parts.ts";
-import { SOURCE_BYTES_MAX, SUBMITTED_BYTES_MAX } from "../../model/messages/evaluation.ts";
-import { answerGroupSizes } from "../../model/answers.ts";
+import { SOURCE_BYTES_MAX, SUBMITTED_BYTES_MAX } from "../../../protocol/model/messages/evaluation.ts";
+import { answerGroupSizes } from "../../../protocol/model/answers.ts";
 
 /**
  * The organizer's parsed form of a package. It is in every sealed bundle, so that all nodes judge by the same
@@ -103,7 +108,7 @@ export async function packContestProblem(
 /** A test that does not fit the signature would give every submission a judge error. @throws PackageError */
 async function checkFunctionTests({ id, package: read }: ContestProblem): Promise<void> {
   if (read.problem.function === undefined) return;
-  const { mistakesInTests } = await import("../../packages/functions/index.ts");
+  const { mistakesInTests } = await import("../../../problems/packages/functions/index.ts");
   const [mistake] = await mistakesInTests(read);
   if (mistake !== undefined)
     throw new PackageError("DIKAST_PACKAGE_BAD_VALUE", mistake.message, { file: `${id}/${mistake.file}` });

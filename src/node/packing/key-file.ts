@@ -2,9 +2,9 @@
 import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { SEALING_KEY_BYTES } from "../../../sage/sealing/index.ts";
-import { ifMissing, writeAtomic } from "../../files/index.ts";
-import { fromHex, toHex } from "../../model/bytes.ts";
-import { BundleError } from "../../packages/bundle/index.ts";
+import { ifMissing, writeAtomic } from "../../../system/files/index.ts";
+import { fromHex, toHex } from "../../../protocol/model/bytes.ts";
+import { BundleError } from "../../../problems/packages/bundle/index.ts";
 
 /** By a problem's short name. */
 export type ProblemKeys = ReadonlyMap<string, Uint8Array>;

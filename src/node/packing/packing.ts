@@ -1,7 +1,7 @@
 /** Converts problem packages to the streams that are distributed, and back. */
 import { createHash } from "node:crypto";
 import { pipe } from "it-pipe";
-import type { Hash } from "../../model/ids.ts";
+import type { Hash } from "../../../protocol/model/ids.ts";
 import {
   type BundleIndex,
   BundleError,
@@ -14,11 +14,11 @@ import {
   planPackageBundle,
   type ExtraFiles,
   unpackBundle,
-} from "../../packages/bundle/index.ts";
+} from "../../../problems/packages/bundle/index.ts";
 import { opening, sealing } from "./sealed-stream.ts";
-import type { LockedBundle } from "../../model/messages/manifest.ts";
-import { hashOf } from "../../model/hashing.ts";
-import { testsKeyOf } from "../../model/secrecy.ts";
+import type { LockedBundle } from "../../../protocol/model/messages/manifest.ts";
+import { hashOf } from "../../../protocol/model/hashing.ts";
+import { testsKeyOf } from "../../../protocol/model/secrecy.ts";
 
 /** Stores a stream under its content hash (`src/node/bundles`). */
 export interface BundleSink {

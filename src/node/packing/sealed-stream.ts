@@ -7,8 +7,8 @@ import {
   sealedChunkRange,
   type SealerOptions,
 } from "../../../sage/sealing/index.ts";
-import { unreachable } from "../../model/errors.ts";
-import { BundleError } from "../../packages/bundle/index.ts";
+import { unreachable } from "../../../protocol/model/errors.ts";
+import { BundleError } from "../../../problems/packages/bundle/index.ts";
 import { nativeAead } from "./native-aead.ts";
 
 type Transform = (source: AsyncIterable<Uint8Array>) => AsyncGenerator<Uint8Array>;

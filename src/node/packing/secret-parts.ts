@@ -6,7 +6,7 @@ import {
   type TestGroup,
   type TestNode,
   testsOf,
-} from "../../model/problem.ts";
+} from "../../../protocol/model/problem.ts";
 
 /** The problem as one bundle describes it, and which of the package's files may be in that bundle. */
 export interface ProblemPart {

@@ -1,8 +1,8 @@
 /** Practice submissions in a folder, one file each. */
 import { mkdir, readdir } from "node:fs/promises";
 import * as v from "valibot";
-import { ifMissing, type StateFile, stateFile } from "../../files/index.ts";
-import type { NodeId } from "../../model/index.ts";
+import { ifMissing, type StateFile, stateFile } from "../../../system/files/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import { type LocalJudge, SubmissionQueue, type TextStore } from "./queue/index.ts";
 
 /** What a node needs for upsolving. */

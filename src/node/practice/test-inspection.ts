@@ -1,11 +1,11 @@
 /** Runs a program again on one test, to show its input, the expected answer and the program's output. */
 import type { JudgeTask, Sandbox, TestReport } from "../../../sandbox/index.ts";
 import { explainRun, questionOf, readPackageFile, taskOfTest } from "../../../sandbox/judging/index.ts";
-import type { CheckerMessage } from "../../model/checker-messages.ts";
-import type { Explanation } from "../../model/explanation.ts";
-import type { Problem, Verdict } from "../../model/index.ts";
-import { testsOf } from "../../model/problem.ts";
-import type { CallReport } from "../../model/functions/call-report.ts";
+import type { CheckerMessage } from "../../../protocol/model/checker-messages.ts";
+import type { Explanation } from "../../../protocol/model/explanation.ts";
+import type { Problem, Verdict } from "../../../protocol/model/index.ts";
+import { testsOf } from "../../../protocol/model/problem.ts";
+import type { CallReport } from "../../../protocol/model/functions/call-report.ts";
 
 /** A problem with all its tests, unpacked in `directory`. */
 export interface OpenProblem {

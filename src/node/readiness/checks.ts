@@ -1,13 +1,13 @@
 /** The checks that need no sandbox; each is one line for people. */
-import { formatBytes } from "../../model/format.ts";
-import { counted } from "../../model/index.ts";
+import { formatBytes } from "../../../protocol/model/format.ts";
+import { counted } from "../../../protocol/model/index.ts";
 import { mkdir, rm, statfs, writeFile } from "node:fs/promises";
 import { freemem, totalmem } from "node:os";
 import path from "node:path";
 import process from "node:process";
 import type { ClockReading } from "../network/time-exchange.ts";
 import type { ReachStatus } from "../network/index.ts";
-import { clockAdvice, NativeCodeError } from "../../platform/index.ts";
+import { clockAdvice, NativeCodeError } from "../../../system/platform/index.ts";
 import { loadDatabase } from "../store/index.ts";
 
 export interface Check {

@@ -1,6 +1,6 @@
 /** Checks the free disk space periodically, so that the owner is warned before the node has to stop. */
 import { statfs } from "node:fs/promises";
-import { formatBytes } from "../../model/format.ts";
+import { formatBytes } from "../../../protocol/model/format.ts";
 import { DISK_FREE_BYTES_MIN, DISK_WARN_BYTES } from "./checks.ts";
 
 export type DiskLevel = "roomy" | "low" | "nearly-full";

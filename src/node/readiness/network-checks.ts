@@ -1,5 +1,5 @@
 /** The checks that say how this node is connected, and what to do if others cannot reach it. */
-import { counted } from "../../model/index.ts";
+import { counted } from "../../../protocol/model/index.ts";
 import { endpointOf, hostAndPort, type Interface, isPublic, ownInterfaces, scopeOf } from "../network/addresses.ts";
 import type { Connectivity } from "../network/index.ts";
 import { type Check, check } from "./checks.ts";

@@ -3,7 +3,7 @@
  * only while an organizer is watching, over protocols that every version speaks (`/dikast/time/1`, `/dikast/bundle/2`).
  * A machine reports the rest itself (`/dikast/sage/1`).
  */
-import type { ContestId, Hash, NodeId } from "../../model/index.ts";
+import type { ContestId, Hash, NodeId } from "../../../protocol/model/index.ts";
 import { askForHolding } from "../bundles/index.ts";
 import type { Host } from "../network/host.ts";
 import { readClockOf } from "../network/time-exchange.ts";

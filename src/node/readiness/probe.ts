@@ -1,6 +1,6 @@
 /** Tries to reach a contest's sages from a machine that has not joined yet. */
 import { randomBytes } from "node:crypto";
-import { counted, type NodeId } from "../../model/index.ts";
+import { counted, type NodeId } from "../../../protocol/model/index.ts";
 import type { Invite } from "../config/index.ts";
 import { whySageIsUnreachable } from "../network/connectivity.ts";
 import { type DialFailure, directSteps, race } from "../network/dialer.ts";

@@ -1,6 +1,6 @@
 /** The sandbox's self-test: whether it matches the contest's judge profile, and whether it works. */
-import { LANGUAGES, type Language } from "../../model/index.ts";
-import { upgradedFrom } from "../../model/judge-profile.ts";
+import { LANGUAGES, type Language } from "../../../protocol/model/index.ts";
+import { upgradedFrom } from "../../../protocol/model/judge-profile.ts";
 import type { Sandbox } from "../../../sandbox/index.ts";
 import type { Check } from "./checks.ts";
 import { isolationCheck } from "./isolation.ts";

@@ -2,9 +2,9 @@
 import { readdir, readFile, rm } from "node:fs/promises";
 import path from "node:path";
 import * as v from "valibot";
-import { ROSTER_FILE, rosterCsv, type RosterRow } from "../../contest/roster/index.ts";
-import { ifMissing, ifUnreadable, stateFile, writeAtomic } from "../../files/index.ts";
-import { keepCopy } from "../../files/replaced/index.ts";
+import { ROSTER_FILE, rosterCsv, type RosterRow } from "../../classroom/rules/roster/index.ts";
+import { ifMissing, ifUnreadable, stateFile, writeAtomic } from "../../../system/files/index.ts";
+import { keepCopy } from "../../../system/files/replaced/index.ts";
 import { rootOf } from "../config/index.ts";
 import { planImport } from "./plan.ts";
 
@@ -35,7 +35,7 @@ export async function readFolderRoster(
   const names = await readdir(folder).catch(ifMissing<string[]>([]));
   const name = names.includes(ROSTER_FILE) ? ROSTER_FILE : names.find((each) => each.toLowerCase() === ROSTER_FILE);
   if (name === undefined) return undefined;
-  const { readRoster, RosterError } = await import("../../packages/roster/index.ts");
+  const { readRoster, RosterError } = await import("../../classroom/lists/index.ts");
   const { rows, notes } = await readRoster([{ name, bytes: await readFile(path.join(folder, name)) }]);
   if (rows.length === 0) throw new RosterError(`${name} has no column of names; give it the heading "Name"`);
   return { rows, notes: [...notes, ...planImport([], rows).notes.map((note) => `${name}: ${note}`)] };

@@ -12,9 +12,15 @@ import {
   type NodeId,
   type SealingBox,
   type TeamEntry,
-} from "../../model/index.ts";
-import { asGeneratedPassword, LOGIN_BYTES_MAX, loginRequest, teamSecrets, usernameKey } from "../../model/login.ts";
-import { encryptDeterministic } from "../../model/secrecy.ts";
+} from "../../../protocol/model/index.ts";
+import {
+  asGeneratedPassword,
+  LOGIN_BYTES_MAX,
+  loginRequest,
+  teamSecrets,
+  usernameKey,
+} from "../../../protocol/model/login.ts";
+import { encryptDeterministic } from "../../../protocol/model/secrecy.ts";
 import { framesOf } from "../network/frames.ts";
 import type { Host } from "../network/host.ts";
 import { peerIdOf } from "../network/peer-ids.ts";

@@ -9,9 +9,9 @@ import {
   haveDifferentCodes,
   haveDifferentIds,
   type RosterRow,
-} from "../../contest/roster/index.ts";
-import { DISPLAY_NAME_CHARACTERS_MAX, nameKey } from "../../model/index.ts";
-import { usernameKey } from "../../model/login.ts";
+} from "../../classroom/rules/roster/index.ts";
+import { DISPLAY_NAME_CHARACTERS_MAX, nameKey } from "../../../protocol/model/index.ts";
+import { usernameKey } from "../../../protocol/model/login.ts";
 import { choicesIn, questionOn, withAnswers } from "./questions.ts";
 import type { TeamRecord } from "./records.ts";
 

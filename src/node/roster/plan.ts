@@ -4,9 +4,9 @@ import {
   type ImportQuestion,
   ROSTER_TEAMS_MAX,
   type RosterRow,
-} from "../../contest/roster/index.ts";
-import { distinctName, lookAlikeKeys, nameKey } from "../../model/index.ts";
-import { usernameKey } from "../../model/login.ts";
+} from "../../classroom/rules/roster/index.ts";
+import { distinctName, lookAlikeKeys, nameKey } from "../../../protocol/model/index.ts";
+import { usernameKey } from "../../../protocol/model/login.ts";
 import { isCalled, matchRows, settleRows } from "./matching.ts";
 import { defaultDetails, TeamError, type TeamRecord } from "./records.ts";
 

@@ -5,9 +5,9 @@
 import { setImmediate } from "node:timers/promises";
 import { LOGIN_DROPPED, type RegistrationView, type SageCommand, type SageReply } from "../../../sage/index.ts";
 import type { ParticipantCommand, ParticipantReply } from "../../../sessions/index.ts";
-import type { Appearance } from "../../contest/index.ts";
-import type { NodeMachine } from "../../core/index.ts";
-import { rankedOf, takesPart } from "../../ledger/clusters/history.ts";
+import type { Appearance } from "../../../protocol/contest/index.ts";
+import type { NodeMachine } from "../../../sessions/core/index.ts";
+import { rankedOf, takesPart } from "../../../protocol/ledger/clusters/history.ts";
 import {
   codec,
   ORDER_BYTES_MAX,
@@ -15,11 +15,11 @@ import {
   type TeamEntry,
   teamEntry,
   TEAMS_IN_COMMAND_MAX,
-} from "../../model/index.ts";
-import { orderOf } from "../../model/order-request.ts";
+} from "../../../protocol/model/index.ts";
+import { orderOf } from "../../../protocol/model/order-request.ts";
 import { defaultDetails, entryOf, TeamError, vaultOf } from "./records.ts";
 import type { StoredTeam, TeamStore } from "./store.ts";
-import { isNewLogin } from "../../ledger/administration/teams.ts";
+import { isNewLogin } from "../../../protocol/ledger/administration/teams.ts";
 
 export interface RosterNode {
   readonly machine: NodeMachine;

@@ -1,7 +1,7 @@
 /** What organizers' machines store about a team, and what of it goes into the log. */
 import { pbkdf2Sync, randomBytes } from "node:crypto";
-import { type Appearance, isAmongTeams } from "../../contest/index.ts";
-import type { ListedRows } from "../../contest/roster/index.ts";
+import { type Appearance, isAmongTeams } from "../../../protocol/contest/index.ts";
+import type { ListedRows } from "../../classroom/rules/roster/index.ts";
 import {
   type ContestId,
   DISPLAY_NAME,
@@ -10,15 +10,15 @@ import {
   TEAM_LABEL_CHARACTERS_MAX,
   type TeamEntry,
   toHex,
-} from "../../model/index.ts";
+} from "../../../protocol/model/index.ts";
 import {
   asGeneratedPassword,
   generatePassword,
   type Stretch,
   VAULT_ITERATIONS,
   vaultKeysOf,
-} from "../../model/login.ts";
-import { encryptDeterministic } from "../../model/secrecy.ts";
+} from "../../../protocol/model/login.ts";
+import { encryptDeterministic } from "../../../protocol/model/secrecy.ts";
 import { fastSigner } from "../identity/index.ts";
 
 export interface Login {

@@ -1,11 +1,11 @@
 /** The operations on a roster. They run one at a time, and each is durable before it is published. */
 import { setTimeout as delay } from "node:timers/promises";
 import Mutex from "p-mutex";
-import { type Team, teamDetailsOf } from "../../contest/index.ts";
-import { rosterCsv, type ImportAnswers, type RosterRow } from "../../contest/roster/index.ts";
-import { describedTeamsOf } from "../../ledger/administration/teams.ts";
-import { lookAlikeKeys, type NodeId, supports, withoutJoiners } from "../../model/index.ts";
-import { usernameKey } from "../../model/login.ts";
+import { type Team, teamDetailsOf } from "../../../protocol/contest/index.ts";
+import { rosterCsv, type ImportAnswers, type RosterRow } from "../../classroom/rules/roster/index.ts";
+import { describedTeamsOf } from "../../../protocol/ledger/administration/teams.ts";
+import { lookAlikeKeys, type NodeId, supports, withoutJoiners } from "../../../protocol/model/index.ts";
+import { usernameKey } from "../../../protocol/model/login.ts";
 import { dropInitialRoster, initialRoster, keepRosterCopy, keepUsersRoster } from "./files.ts";
 import { type ImportPlan, planImport } from "./plan.ts";
 import { assertAnswered } from "./questions.ts";

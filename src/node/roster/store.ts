@@ -1,5 +1,5 @@
 /** The team records in the organizers' shared map. */
-import type { NodeId } from "../../model/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import type { LwwEntry, LwwMap } from "../desk/index.ts";
 import { type Login, RETIRED, type TeamRecord } from "./records.ts";
 

@@ -1,8 +1,8 @@
 /** Takes back the last import into a roster that has no class. */
 import * as v from "valibot";
-import { stateFile } from "../../files/index.ts";
-import { distinctName, nameKey, type NodeId } from "../../model/index.ts";
-import { usernameKey } from "../../model/login.ts";
+import { stateFile } from "../../../system/files/index.ts";
+import { distinctName, nameKey, type NodeId } from "../../../protocol/model/index.ts";
+import { usernameKey } from "../../../protocol/model/login.ts";
 import { newUsername } from "./plan.ts";
 import { TeamError, type TeamRecord } from "./records.ts";
 

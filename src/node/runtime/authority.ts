@@ -17,7 +17,7 @@ import {
   signMessage,
   type Signer,
   supports,
-} from "../../model/index.ts";
+} from "../../../protocol/model/index.ts";
 import type { LwwMap } from "../desk/index.ts";
 import type { OrganizedContest } from "../organizer/index.ts";
 import type { Host } from "../network/host.ts";
@@ -31,11 +31,11 @@ import {
   type SageStatus,
 } from "../sages/index.ts";
 import type { Logger } from "./logging.ts";
-import { type NodeMachine, SAGE_STARTED } from "../../core/index.ts";
-import { speaksFor } from "../../ledger/administration/authority.ts";
-import { RECOVERY_SECRET_BYTES, recoveryKeyFor } from "../../model/recovery-key.ts";
+import { type NodeMachine, SAGE_STARTED } from "../../../sessions/core/index.ts";
+import { speaksFor } from "../../../protocol/ledger/administration/authority.ts";
+import { RECOVERY_SECRET_BYTES, recoveryKeyFor } from "../../../protocol/model/recovery-key.ts";
 import { fastSigner } from "../identity/index.ts";
-import { isSecretLevel, publicIdOf } from "../../model/secrecy.ts";
+import { isSecretLevel, publicIdOf } from "../../../protocol/model/secrecy.ts";
 
 export interface AuthorityOptions {
   readonly contest: ContestId;

@@ -2,8 +2,8 @@
 import Mutex from "p-mutex";
 import { type JudgeProfile, type ToolchainFiles, toolchainFiles } from "../../../sandbox/index.ts";
 import { readPackageFile } from "../../../sandbox/judging/index.ts";
-import type { Language, Problem } from "../../model/index.ts";
-import { PASS_FAIL_SCORING, type TestGroup, testsOf } from "../../model/problem.ts";
+import type { Language, Problem } from "../../../protocol/model/index.ts";
+import { PASS_FAIL_SCORING, type TestGroup, testsOf } from "../../../protocol/model/problem.ts";
 import { needsSecretValidator } from "../test-runs/index.ts";
 import type { ProblemOnDisk } from "./problem-library.ts";
 

@@ -8,9 +8,9 @@ import {
   runLanguagesOf,
   SandboxError,
 } from "../../../sandbox/packs/using/index.ts";
-import { LANGUAGE_NAMES, type Language, LANGUAGES } from "../../model/language-table.ts";
-import type { Manifest, PackEntry } from "../../model/messages/manifest.ts";
-import { supports } from "../../model/protocol-versions.ts";
+import { LANGUAGE_NAMES, type Language, LANGUAGES } from "../../../protocol/model/language-table.ts";
+import type { Manifest, PackEntry } from "../../../protocol/model/messages/manifest.ts";
+import { supports } from "../../../protocol/model/protocol-versions.ts";
 import type { BundleFiles } from "../bundles/index.ts";
 import type { PackProgress } from "../readiness/index.ts";
 import type { Logger } from "./logging.ts";

@@ -1,16 +1,16 @@
 /** Applies the manifest's and the organizers' decisions about problems to this node's library. */
 import type { Sandbox } from "../../../sandbox/index.ts";
 import { lockedBundlesOf, type Notice } from "../../../sessions/index.ts";
-import { fromHex } from "../../model/index.ts";
+import { fromHex } from "../../../protocol/model/index.ts";
 import type { BundleFiles } from "../bundles/index.ts";
 import type { Store } from "../store/index.ts";
 import { lockedName, revisionName } from "./judging.ts";
 import type { Logger } from "./logging.ts";
-import type { NodeMachine } from "../../core/index.ts";
+import type { NodeMachine } from "../../../sessions/core/index.ts";
 import { ValidatorWarmup } from "./validator-warmup.ts";
 import type { ProblemLibrary } from "./problem-library.ts";
 import type { ProblemView } from "./problem-text.ts";
-import { bundlesOfProblem, isSecretLevel } from "../../model/secrecy.ts";
+import { bundlesOfProblem, isSecretLevel } from "../../../protocol/model/secrecy.ts";
 
 export type ReplacedNotice = Extract<Notice, { readonly type: "problem-replaced" }>;
 

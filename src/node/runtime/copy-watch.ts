@@ -5,7 +5,7 @@
 import { randomBytes } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Connection } from "@libp2p/interface";
-import { codec, type NodeId, toHex } from "../../model/index.ts";
+import { codec, type NodeId, toHex } from "../../../protocol/model/index.ts";
 import type { Host } from "../network/host.ts";
 import { sendRequest, serveRequests } from "../network/requests.ts";
 

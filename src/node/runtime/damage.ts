@@ -3,9 +3,9 @@ import path from "node:path";
 import * as v from "valibot";
 import type { RepairView } from "../../../sessions/index.ts";
 import type { DamageView } from "../../api/views/index.ts";
-import type { NodeMachine } from "../../core/index.ts";
-import { stateFile } from "../../files/index.ts";
-import type { Hash, NodeId } from "../../model/index.ts";
+import type { NodeMachine } from "../../../sessions/core/index.ts";
+import { stateFile } from "../../../system/files/index.ts";
+import type { Hash, NodeId } from "../../../protocol/model/index.ts";
 import type { LibraryDamage } from "./problem-library.ts";
 
 /** Damaged files are moved here, and stay until the contest is deleted. */

@@ -1,8 +1,8 @@
 /** Collects the checks that say whether a running node can take part. */
 import type { ParticipantState } from "../../../sessions/index.ts";
-import type { NodeMachine } from "../../core/index.ts";
-import { LANGUAGES } from "../../model/index.ts";
-import { isSecretLevel } from "../../model/secrecy.ts";
+import type { NodeMachine } from "../../../sessions/core/index.ts";
+import { LANGUAGES } from "../../../protocol/model/index.ts";
+import { isSecretLevel } from "../../../protocol/model/secrecy.ts";
 import type { Settings } from "../config/index.ts";
 import type { Connectivity, Libp2pNetwork } from "../network/index.ts";
 import { BUNDLE_CHUNK_BYTES } from "../network/limits.ts";

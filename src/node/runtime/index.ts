@@ -8,7 +8,7 @@
  * ```
  */
 export { LOG_FILE, type Log, type Logger, openLog } from "./logging.ts";
-export { type NodeMachine, nodeMachine } from "../../core/index.ts";
+export { type NodeMachine, nodeMachine } from "../../../sessions/core/index.ts";
 export {
   type NodeCounters,
   type NodeNotice,
@@ -24,6 +24,6 @@ export type { AuthorityReply } from "./authority.ts";
 export { openSandbox } from "./sandboxes.ts";
 export { slotsFor } from "./slots.ts";
 export type { NetworkChanged } from "./network-watch.ts";
-export * from "../../compat/node-runtime.ts";
+export * from "../../../compat/node-runtime.ts";
 export { DAMAGED_FOLDER, type Finding, FINDINGS_FILE, REPAIR_ADVICE } from "./damage.ts";
 export { RESULTS_PREFIX } from "./stored-results.ts";

@@ -4,16 +4,16 @@ import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { promisify } from "node:util";
-import { ifMissing } from "../../files/index.ts";
+import { ifMissing } from "../../../system/files/index.ts";
 import type { JudgeProfile } from "../../../sandbox/index.ts";
-import { codec, STORED } from "../../model/index.ts";
+import { codec, STORED } from "../../../protocol/model/index.ts";
 import {
   JUDGE_RECORD_BYTES_MAX,
   judgeRecord,
   type ProfileContents,
   profileHash,
   profileOfRecord,
-} from "../../model/judge-profile.ts";
+} from "../../../protocol/model/judge-profile.ts";
 import type { Store } from "../store/index.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "..", "..", "..");

@@ -6,14 +6,14 @@ import {
   isLanguage,
   type Language,
   LANGUAGES,
-} from "../../model/index.ts";
-import type { JudgingPause } from "../../model/judging-turn.ts";
-import type { Problem } from "../../model/problem.ts";
+} from "../../../protocol/model/index.ts";
+import type { JudgingPause } from "../../../protocol/model/judging-turn.ts";
+import type { Problem } from "../../../protocol/model/problem.ts";
 import type { Sandbox, TurnResult } from "../../../sandbox/index.ts";
 import { programLanguagesOf } from "../../../sandbox/packs/using/index.ts";
 import type { Judge } from "../driver/index.ts";
 import type { ProblemLibrary } from "./problem-library.ts";
-import { timeLimitMsFor } from "../../model/problem.ts";
+import { timeLimitMsFor } from "../../../protocol/model/problem.ts";
 import { sandboxCheck } from "../readiness/index.ts";
 
 /** How long an evaluation waits for a problem's files before the task goes to other evaluators (protocol.md §6.8). */

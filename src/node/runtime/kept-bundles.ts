@@ -1,5 +1,5 @@
 /** Fetches the bundles that a node stores without opening them as problems. */
-import type { Hash, NodeId } from "../../model/index.ts";
+import type { Hash, NodeId } from "../../../protocol/model/index.ts";
 import { type BundleFiles, fetchBundle, type FetchOptions } from "../bundles/index.ts";
 import type { Host } from "../network/host.ts";
 import { backOff, type Pauses } from "./waiting.ts";

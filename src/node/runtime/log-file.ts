@@ -3,7 +3,7 @@
  * uncaught error, and its flush would block the process forever.
  */
 import { closeSync, existsSync, fstatSync, openSync, write, writeSync } from "node:fs";
-import { attempt, ifUnreadable, replaceFileNow } from "../../files/index.ts";
+import { attempt, ifUnreadable, replaceFileNow } from "../../../system/files/index.ts";
 
 /** The limit on lines that are waiting to be written. Older ones are dropped. */
 const WAITING_CHARACTERS_MAX = 1024 * 1024;

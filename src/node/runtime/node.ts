@@ -9,7 +9,7 @@ import {
   type NodeId,
   type SignedMessage,
   type Signer,
-} from "../../model/index.ts";
+} from "../../../protocol/model/index.ts";
 import { Driver } from "../driver/index.ts";
 import type { Connectivity, Libp2pNetwork, PeerStatus, ReachStatus } from "../network/index.ts";
 import { section } from "../store/index.ts";
@@ -24,7 +24,7 @@ import type { Practice } from "../practice/index.ts";
 import { practiceOn } from "./practice.ts";
 import { organizerServices } from "./organizer-services.ts";
 import type { Organizing } from "./organizing.ts";
-import { type NodeMachine } from "../../core/index.ts";
+import { type NodeMachine } from "../../../sessions/core/index.ts";
 import type { OrganizedContest } from "../organizer/index.ts";
 import type { ProblemView } from "./problem-text.ts";
 import { ContestPacks } from "./contest-packs.ts";
@@ -40,7 +40,7 @@ import { type StoredContest, storedContest } from "./stored-contest.ts";
 import { ProblemAccess, type TestsWanted, type TestsWork } from "./problem-access.ts";
 import { type Enroller, serveEnrollment } from "../enrollment/index.ts";
 import { hasAutomaticSlots, type Settings, SettingsError } from "../config/index.ts";
-import { SLOTS_MAX } from "../../model/messages/registration.ts";
+import { SLOTS_MAX } from "../../../protocol/model/messages/registration.ts";
 import type { Escrow } from "../escrow/index.ts";
 import type { Tracing } from "../tracing/index.ts";
 import { DamageReport } from "./damage.ts";

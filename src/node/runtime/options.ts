@@ -1,5 +1,11 @@
 /** What a node is started with, and what it reports. */
-import type { SignedMessage, ContestId, EvaluationOutcome, EvaluationRequest, NodeId } from "../../model/index.ts";
+import type {
+  SignedMessage,
+  ContestId,
+  EvaluationOutcome,
+  EvaluationRequest,
+  NodeId,
+} from "../../../protocol/model/index.ts";
 import type { Sandbox } from "../../../sandbox/index.ts";
 import type { NodeRole, ParticipantConfig } from "../../../sessions/index.ts";
 import type { Settings } from "../config/index.ts";

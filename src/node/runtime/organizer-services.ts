@@ -1,8 +1,8 @@
 /** Connects the services for organizers to a node. Any node may become a sage, so all nodes have them. */
 import type { SageConfig } from "../../../sage/index.ts";
-import type { NodeMachine } from "../../core/index.ts";
-import type { Signer } from "../../model/index.ts";
-import { publicIdOf } from "../../model/secrecy.ts";
+import type { NodeMachine } from "../../../sessions/core/index.ts";
+import type { Signer } from "../../../protocol/model/index.ts";
+import { publicIdOf } from "../../../protocol/model/secrecy.ts";
 import { Escrow } from "../escrow/index.ts";
 import type { Driver } from "../driver/index.ts";
 import type { Libp2pNetwork } from "../network/index.ts";

@@ -1,7 +1,7 @@
 /** A node's services for organizers: the shared dashboard data, and the status of every machine. */
 import { hostname } from "node:os";
-import type { ContestId, NodeId } from "../../model/index.ts";
-import type { NodeMachine } from "../../core/index.ts";
+import type { ContestId, NodeId } from "../../../protocol/model/index.ts";
+import type { NodeMachine } from "../../../sessions/core/index.ts";
 import { LwwMap, LwwMapSync } from "../desk/index.ts";
 import type { BundleFiles } from "../bundles/index.ts";
 import type { Libp2pNetwork } from "../network/index.ts";
@@ -11,10 +11,10 @@ import { speaksForContest } from "./authority.ts";
 import type { ProblemView } from "./problem-text.ts";
 import { appearanceIn } from "../organizer/appearance.ts";
 import { Logins, Roster, type RosterNode, TeamStore } from "../roster/index.ts";
-import { ClassLink } from "../classes/index.ts";
-import { openOrder } from "../../ledger/administration/orders.ts";
+import { ClassLink } from "../../classroom/store/index.ts";
+import { openOrder } from "../../../protocol/ledger/administration/orders.ts";
 import { takeMoveToDueDate } from "../organizer/due-date.ts";
-import { orderOf } from "../../model/order-request.ts";
+import { orderOf } from "../../../protocol/model/order-request.ts";
 
 export interface OrganizingOptions {
   readonly contest: ContestId;

@@ -1,10 +1,10 @@
 /** Upsolving on a live node: once the tests are released, it judges its owner's submissions alone. */
 import path from "node:path";
 import type { Sandbox } from "../../../sandbox/index.ts";
-import type { NodeMachine } from "../../core/index.ts";
-import { testsAt } from "../../ledger/secrecy/tests.ts";
-import type { NodeId } from "../../model/index.ts";
-import { isSecretLevel } from "../../model/secrecy.ts";
+import type { NodeMachine } from "../../../sessions/core/index.ts";
+import { testsAt } from "../../../protocol/ledger/secrecy/tests.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
+import { isSecretLevel } from "../../../protocol/model/secrecy.ts";
 import { type LocalJudge, LocalSubmissions, type Practice } from "../practice/index.ts";
 import { lockedName, revisionName } from "./judging.ts";
 import type { ProblemLibrary } from "./problem-library.ts";

@@ -1,8 +1,8 @@
 /** Reads a contest's open problems, and runs programs on them outside the judging queue. */
 import type { Sandbox, ToolchainFiles } from "../../../sandbox/index.ts";
 import type { TestRunResult } from "../../api/views/index.ts";
-import type { Hash, Language } from "../../model/index.ts";
-import { testsOf } from "../../model/problem.ts";
+import type { Hash, Language } from "../../../protocol/model/index.ts";
+import { testsOf } from "../../../protocol/model/problem.ts";
 import { type RunKit, runKitOf, toolchainFor } from "./browser-runs.ts";
 import type { ContestProblems } from "./contest-problems.ts";
 import { lockedName, revisionName } from "./judging.ts";

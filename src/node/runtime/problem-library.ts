@@ -8,7 +8,7 @@ import { rm } from "node:fs/promises";
 import path from "node:path";
 import type { Checksums } from "../../../sandbox/index.ts";
 import type { ProblemState } from "../../api/views/index.ts";
-import type { Hash } from "../../model/index.ts";
+import type { Hash } from "../../../protocol/model/index.ts";
 import { fetchBundle, type FetchOptions } from "../bundles/index.ts";
 import { openSealed } from "../packing/index.ts";
 import { type BundleSources, KeptBundles } from "./kept-bundles.ts";

@@ -1,11 +1,11 @@
 /** What a contestant reads of an open problem: statements, limits, samples, attachments. */
-import type { Problem, ProblemLimits } from "../../model/index.ts";
+import type { Problem, ProblemLimits } from "../../../protocol/model/index.ts";
 import type { FunctionView, ProblemView } from "../../api/views/index.ts";
-import { shownFiles } from "../../packages/shown/index.ts";
+import { shownFiles } from "../../../problems/packages/shown/index.ts";
 import type { ProblemLibrary } from "./problem-library.ts";
 import { StatementError } from "./statement-error.ts";
-import { testsOf } from "../../model/problem.ts";
-import { formatSignature } from "../../model/functions/signature.ts";
+import { testsOf } from "../../../protocol/model/problem.ts";
+import { formatSignature } from "../../../protocol/model/functions/signature.ts";
 
 const READ_MS_MAX = 5_000;
 

@@ -4,7 +4,7 @@
  */
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
-import type { Restoring } from "../../model/index.ts";
+import type { Restoring } from "../../../protocol/model/index.ts";
 import type { Store } from "../store/index.ts";
 
 /** Restoring a shorter contest leaves too little garbage to be worth collecting. */

@@ -1,6 +1,6 @@
 /** How many submissions a node judges at a time. */
 import { availableParallelism } from "node:os";
-import { type MemoryReading, readMemory } from "../../platform/index.ts";
+import { type MemoryReading, readMemory } from "../../../system/platform/index.ts";
 import { hasAutomaticSlots, type Settings } from "../config/index.ts";
 
 const GIB = 2 ** 30;

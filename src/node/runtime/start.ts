@@ -5,7 +5,13 @@ import path from "node:path";
 import type { SageConfig } from "../../../sage/index.ts";
 import { packLanguagesOf } from "../../../sandbox/packs/using/index.ts";
 import type { ParticipantConfig, ParticipantState } from "../../../sessions/index.ts";
-import { type Capabilities, type Hash, LANGUAGES, type NodeId, type SealingBox } from "../../model/index.ts";
+import {
+  type Capabilities,
+  type Hash,
+  LANGUAGES,
+  type NodeId,
+  type SealingBox,
+} from "../../../protocol/model/index.ts";
 import { BundleFiles, serveBundles } from "../bundles/index.ts";
 import { fastSharedPoint, fastSigner, fastVerifier, sealedBox } from "../identity/index.ts";
 import { createLibp2pNetwork } from "../network/index.ts";
@@ -14,14 +20,14 @@ import { serveSages } from "../sages/index.ts";
 import { KEY_END, section, type Store } from "../store/index.ts";
 import { storeJudgeRecord } from "./judge-record.ts";
 import { laneOf } from "./message-priority.ts";
-import { nodeRestoring } from "../../core/index.ts";
+import { nodeRestoring } from "../../../sessions/core/index.ts";
 import { type NodeOptions, RunningNode } from "./node.ts";
 import { slotsFor } from "./slots.ts";
 import { restored } from "./restoring.ts";
 import { ProblemLibrary, type ProblemStatus } from "./problem-library.ts";
-import { recoveryKeyFor } from "../../model/recovery-key.ts";
-import { isJudgeToken, keyAgreement } from "../../model/secrecy.ts";
-import { languageProfilesOf } from "../../model/judge-profile.ts";
+import { recoveryKeyFor } from "../../../protocol/model/recovery-key.ts";
+import { isJudgeToken, keyAgreement } from "../../../protocol/model/secrecy.ts";
+import { languageProfilesOf } from "../../../protocol/model/judge-profile.ts";
 
 /** Opens everything and starts it. @throws NetworkError, StoreError, SandboxError and others with a `DIKAST_*` code. */
 export async function startNode(options: NodeOptions): Promise<RunningNode> {

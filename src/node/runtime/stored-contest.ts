@@ -1,10 +1,10 @@
 /** What exports and the jury read of a node's contest. */
 import path from "node:path";
 import { programOf } from "../../../sessions/index.ts";
-import type { Appearance } from "../../contest/index.ts";
-import type { NodeMachine } from "../../core/index.ts";
-import type { NodeId, Submission } from "../../model/index.ts";
-import type { Program } from "../../model/secrecy.ts";
+import type { Appearance } from "../../../protocol/contest/index.ts";
+import type { NodeMachine } from "../../../sessions/core/index.ts";
+import type { NodeId, Submission } from "../../../protocol/model/index.ts";
+import type { Program } from "../../../protocol/model/secrecy.ts";
 import { BundleFiles } from "../bundles/index.ts";
 import { appearanceIn } from "../organizer/appearance.ts";
 import type { ProblemKeys } from "../packing/index.ts";

@@ -3,8 +3,15 @@
  * them, and bounds their number and size.
  */
 import { restoreDetail } from "../../../sessions/index.ts";
-import type { NodeMachine } from "../../core/index.ts";
-import { type Event, fromHex, type Hash, type StoreWrite, type TestResult, toHex } from "../../model/index.ts";
+import type { NodeMachine } from "../../../sessions/core/index.ts";
+import {
+  type Event,
+  fromHex,
+  type Hash,
+  type StoreWrite,
+  type TestResult,
+  toHex,
+} from "../../../protocol/model/index.ts";
 import type { Machine } from "../driver/index.ts";
 import { KEY_END, type Store } from "../store/index.ts";
 

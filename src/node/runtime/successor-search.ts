@@ -3,7 +3,7 @@
  * reaches no sage connects to any node at the sages' addresses, or at an address that its owner gives it.
  */
 import { setTimeout as delay } from "node:timers/promises";
-import type { NodeMachine } from "../../core/index.ts";
+import type { NodeMachine } from "../../../sessions/core/index.ts";
 import { directSteps, race } from "../network/dialer.ts";
 import type { Libp2pNetwork } from "../network/index.ts";
 import { nodeIdOf } from "../network/peer-ids.ts";

@@ -4,8 +4,8 @@ import { createReadStream, writeFileSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 import path from "node:path";
 import type { Checksums } from "../../../sandbox/index.ts";
-import { ifUnreadable } from "../../files/index.ts";
-import { toHex } from "../../model/index.ts";
+import { ifUnreadable } from "../../../system/files/index.ts";
+import { toHex } from "../../../protocol/model/index.ts";
 
 const CHECKSUM_FILE = ".dikast/checksum";
 /** 0.5.0 stored one hash of the whole folder without this prefix, and verified it only at startup. */

@@ -3,7 +3,7 @@ import { readFileSync, statSync } from "node:fs";
 import { readdir, stat } from "node:fs/promises";
 import path from "node:path";
 import type { Checksums } from "../../../sandbox/index.ts";
-import type { Problem } from "../../model/index.ts";
+import type { Problem } from "../../../protocol/model/index.ts";
 import { PROBLEM_FILE } from "../packing/index.ts";
 
 const PROBLEM_FILE_BYTES_MAX = 16 * 1024 * 1024;

@@ -1,7 +1,7 @@
 /** Keeps submissions away from a machine until it can judge them at full speed (the setting `warm-up`). */
 import { setTimeout as delay } from "node:timers/promises";
 import type { Sandbox } from "../../../sandbox/index.ts";
-import type { Manifest } from "../../model/index.ts";
+import type { Manifest } from "../../../protocol/model/index.ts";
 import type { ProblemLibrary } from "./problem-library.ts";
 import { withSignal } from "./waiting.ts";
 

@@ -12,7 +12,7 @@ import {
   SHORT_NAME,
   type SignedMessage,
   signedMessage,
-} from "../../model/index.ts";
+} from "../../../protocol/model/index.ts";
 import { type LwwMap, LWW_BYTES_MAX, type LwwEntry, lwwEntriesShape } from "../desk/lww-map.ts";
 import type { Host } from "../network/host.ts";
 import { bestConnection } from "../network/paths.ts";

@@ -22,4 +22,4 @@ export {
   type SageStatus,
   serveSages,
 } from "./exchange.ts";
-export * from "../../compat/node-sages.ts";
+export * from "../../../compat/node-sages.ts";

@@ -1,7 +1,7 @@
 /** The first start of an additional sage, which has only its key and some addresses, and requests the rest. */
 import { setTimeout as delay } from "node:timers/promises";
 import type { Connection } from "@libp2p/interface";
-import type { ContestId, NodeId } from "../../model/index.ts";
+import type { ContestId, NodeId } from "../../../protocol/model/index.ts";
 import { directSteps, race } from "../network/dialer.ts";
 import { createHost, type Host } from "../network/host.ts";
 import { libp2pPrivateKey } from "../network/private-key.ts";

@@ -4,7 +4,7 @@
  */
 import { readdir, readFile } from "node:fs/promises";
 import path from "node:path";
-import { ifMissing } from "../../files/index.ts";
+import { ifMissing } from "../../../system/files/index.ts";
 import { type Condition, parsed, type Write } from "./leveldb/cursor.ts";
 import { readLogFile, type Version, versionOf, writesIn } from "./leveldb/log-file.ts";
 import { readTableFile, writesInBlock } from "./leveldb/table-file.ts";

@@ -4,8 +4,8 @@
  */
 import path from "node:path";
 import type { Level } from "level";
-import { STORED, type StoredRecord, type StoreWrite } from "../../model/index.ts";
-import { NativeCodeError } from "../../platform/index.ts";
+import { STORED, type StoredRecord, type StoreWrite } from "../../../protocol/model/index.ts";
+import { NativeCodeError } from "../../../system/platform/index.ts";
 import { KEY_END, type RecordRange, type Store, StoreError } from "./store.ts";
 import { inspectStore } from "./inspect.ts";
 import { blocksWith, LOG_KEYS, MACHINE, Progress } from "./progress.ts";

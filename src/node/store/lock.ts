@@ -9,8 +9,8 @@ import { connect, createServer, type Server } from "node:net";
 import { uptime } from "node:os";
 import path from "node:path";
 import { setTimeout } from "node:timers/promises";
-import { ifMissing, statOf } from "../../files/index.ts";
-import { isPipe, socketIn } from "../../platform/index.ts";
+import { ifMissing, statOf } from "../../../system/files/index.ts";
+import { isPipe, socketIn } from "../../../system/platform/index.ts";
 
 export const LOCK_FILE = "lock";
 

@@ -6,8 +6,8 @@ import { closeSync, constants, openSync, writeSync } from "node:fs";
 import { open } from "node:fs/promises";
 import path from "node:path";
 import * as v from "valibot";
-import { encodeState, stateFile } from "../../files/index.ts";
-import { STORED, type StoreWrite } from "../../model/index.ts";
+import { encodeState, stateFile } from "../../../system/files/index.ts";
+import { STORED, type StoreWrite } from "../../../protocol/model/index.ts";
 
 /** The part of the store that belongs to the state machines. */
 export const MACHINE = "machine/";

@@ -1,7 +1,7 @@
 /** What the driver asks of a store. The real one is Level; tests use one in memory (`test/compliance/store.ts`). */
-import type { RecordRange, StoredRecord, StoreWrite } from "../../model/index.ts";
+import type { RecordRange, StoredRecord, StoreWrite } from "../../../protocol/model/index.ts";
 
-export type { RecordRange } from "../../model/index.ts";
+export type { RecordRange } from "../../../protocol/model/index.ts";
 
 export interface Store {
   /**

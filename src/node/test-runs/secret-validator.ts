@@ -1,5 +1,5 @@
 /** Sample runs of a problem whose checker or interactor only the judges have. */
-import type { Problem } from "../../model/index.ts";
+import type { Problem } from "../../../protocol/model/index.ts";
 import { StatementError } from "../runtime/statement-error.ts";
 
 export const COMPARED_WITHOUT_CHECKER =

@@ -2,12 +2,12 @@
 import type { JudgeTask, RunTask, Sandbox, SourceFile, StressTask, TestReport } from "../../../sandbox/index.ts";
 import { explainRun, questionOf, readPackageFile, taskOfTest } from "../../../sandbox/judging/index.ts";
 import type { ExplainRequest, TestRun, TestRunProgress, TestRunResult } from "../../api/views/index.ts";
-import { describeCause } from "../../model/explanation.ts";
-import type { Language, Problem } from "../../model/index.ts";
-import { testsOf } from "../../model/problem.ts";
+import { describeCause } from "../../../protocol/model/explanation.ts";
+import type { Language, Problem } from "../../../protocol/model/index.ts";
+import { testsOf } from "../../../protocol/model/problem.ts";
 import { StatementError } from "../runtime/statement-error.ts";
 import { COMPARED_WITHOUT_CHECKER, needsSecretValidator, secretInteractorError } from "./secret-validator.ts";
-import { mistakeInArguments } from "../../model/functions/test-mistakes.ts";
+import { mistakeInArguments } from "../../../protocol/model/functions/test-mistakes.ts";
 
 export interface TestRunRequest {
   /** The short name of an open problem, or null for no problem and the default limits. */

@@ -2,7 +2,7 @@
  * `/dikast/trace/1` asks when a node handled a submission, with one request and reply per stream. Noise authenticates
  * the requester.
  */
-import { codec, type ContestId, type Hash, type NodeId } from "../../model/index.ts";
+import { codec, type ContestId, type Hash, type NodeId } from "../../../protocol/model/index.ts";
 import type { Host } from "../network/host.ts";
 import { peerIdOf } from "../network/peer-ids.ts";
 import { sendRequest, serveRequests } from "../network/requests.ts";

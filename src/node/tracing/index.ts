@@ -7,9 +7,9 @@
  * ```
  */
 import { type Notice, submissionOf } from "../../../sessions/index.ts";
-import type { NodeMachine } from "../../core/index.ts";
-import { contestantOf } from "../../ledger/clusters/mandates.ts";
-import type { ContestId, Hash, NodeId } from "../../model/index.ts";
+import type { NodeMachine } from "../../../sessions/core/index.ts";
+import { contestantOf } from "../../../protocol/ledger/clusters/mandates.ts";
+import type { ContestId, Hash, NodeId } from "../../../protocol/model/index.ts";
 import type { Host } from "../network/host.ts";
 import { askForSteps, serveSteps } from "./exchange.ts";
 import { type Step, StepBook } from "./steps.ts";

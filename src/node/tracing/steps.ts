@@ -1,6 +1,6 @@
 /** Records in memory when this node handled each of the most recent submissions. */
 import type { Notice } from "../../../sessions/index.ts";
-import type { Hash } from "../../model/index.ts";
+import type { Hash } from "../../../protocol/model/index.ts";
 
 /**
  * sent: signed by its submitter · logged: this node has its receipt · began, ended: this node judged it · shown: this

@@ -1,7 +1,7 @@
 /** The contests that one guests' server carries, and which of them a request means. */
 import { ApiError } from "../../api/client/index.ts";
 import type { GuestService } from "../../api/service/index.ts";
-import { contestPath } from "../../model/contest-path.ts";
+import { contestPath } from "../../../protocol/model/contest-path.ts";
 import type { EntryCodes } from "./entry-code.ts";
 
 export type Desk = Pick<GuestService, "call" | "contest" | "listen" | "file" | "others"> &

@@ -10,7 +10,7 @@ import { readdir } from "node:fs/promises";
 import type { ServerResponse } from "node:http";
 import path from "node:path";
 import { pipeline } from "node:stream/promises";
-import { ifMissing, statOf } from "../../files/index.ts";
+import { ifMissing, statOf } from "../../../system/files/index.ts";
 import { fileHeaders } from "../http/headers.ts";
 import { Counts } from "../http/rate-limiter.ts";
 import { notFound, sendJson, tooManyRequests } from "../http/responses.ts";

@@ -3,7 +3,7 @@ import { timingSafeEqual } from "node:crypto";
 import * as v from "valibot";
 import { ApiError } from "../../api/client/index.ts";
 import { parseRequest, text } from "../../api/operations/schemas.ts";
-import { entryCodeOf } from "../../model/entry-code.ts";
+import { entryCodeOf } from "../../../protocol/model/entry-code.ts";
 import { RateLimiter } from "../http/rate-limiter.ts";
 import { tooManyRequests } from "../http/responses.ts";
 import type { GuestLimits } from "./limits.ts";

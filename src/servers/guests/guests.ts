@@ -5,7 +5,7 @@ import type { TypesOf } from "../../api/operations/operation.ts";
 import { implement, type Routes } from "../../api/operations/router.ts";
 import { GUEST_SERVING_OPERATIONS, type GuestsReply } from "../../api/operations/serving.ts";
 import type { GuestService } from "../../api/service/index.ts";
-import { entryCodeOf } from "../../model/entry-code.ts";
+import { entryCodeOf } from "../../../protocol/model/entry-code.ts";
 import { GUESTS_PORT, type GuestsAddress } from "../../node/config/index.ts";
 import { OrganizerBackend, type PageBackend } from "../page/backend.ts";
 import { addressesOf, certificateWarning } from "./addresses.ts";

@@ -2,7 +2,7 @@
 import * as v from "valibot";
 import { integer } from "../../api/operations/schemas.ts";
 import { tlsFiles } from "../../api/operations/serving.ts";
-import { stateFile } from "../../files/index.ts";
+import { stateFile } from "../../../system/files/index.ts";
 
 const savedGuests = v.object({
   /** The switch on the organizer's page. */

@@ -15,7 +15,7 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { ApiError } from "../../api/client/index.ts";
 import { isLargeOperation } from "../../api/service/index.ts";
 import { proxyAddress } from "../../api/views/index.ts";
-import { contestPath, HOME_PATH, splitPath } from "../../model/contest-path.ts";
+import { contestPath, HOME_PATH, splitPath } from "../../../protocol/model/contest-path.ts";
 import { checkRead, foreignOrigin, isKnownHost, OWN_HEADER } from "../http/guard.ts";
 import { pageHeaders } from "../http/headers.ts";
 import { answerOperation } from "../http/operation-requests.ts";

@@ -9,7 +9,7 @@ import { open } from "node:fs/promises";
 import type { ServerResponse } from "node:http";
 import { pipeline } from "node:stream/promises";
 import { setTimeout as delay } from "node:timers/promises";
-import { LANGUAGES } from "../../model/index.ts";
+import { LANGUAGES } from "../../../protocol/model/index.ts";
 import { fileHeaders } from "../http/headers.ts";
 import { notFound, sendJson, tooManyRequests } from "../http/responses.ts";
 import type { Desk } from "./contests.ts";

@@ -10,7 +10,7 @@ import type { TypesOf } from "../../api/operations/operation.ts";
 import { implement, type Routes } from "../../api/operations/router.ts";
 import { integer } from "../../api/operations/schemas.ts";
 import { exposure, HELPER_OPERATIONS, type HelpersReply, type LINK_OPERATIONS } from "../../api/operations/serving.ts";
-import { stateFile } from "../../files/index.ts";
+import { stateFile } from "../../../system/files/index.ts";
 import { newAccess, pageKeyOf } from "../page/access.ts";
 import { OrganizerBackend, type PageBackend, type Visitor } from "../page/backend.ts";
 import type { Client } from "../page/client-build.ts";

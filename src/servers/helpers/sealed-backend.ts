@@ -5,8 +5,8 @@ import { errorBody } from "../../api/client/index.ts";
 import type { PageEvent } from "../../api/operations/index.ts";
 import { parseRequest } from "../../api/operations/schemas.ts";
 import { SEALED_OPERATIONS, type SealedReply } from "../../api/operations/serving.ts";
-import { openCall, sealCall } from "../../model/sealed-call.ts";
-import { jsonable } from "../../platform/index.ts";
+import { openCall, sealCall } from "../../../protocol/model/sealed-call.ts";
+import { jsonable } from "../../../system/platform/index.ts";
 import { httpError } from "../http/responses.ts";
 import type { CallHooks, PageBackend } from "../page/backend.ts";
 

@@ -6,7 +6,7 @@
  */
 import * as v from "valibot";
 import { scopes } from "../../api/operations/serving.ts";
-import type { NodeId } from "../../model/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import type { LwwMap } from "../../node/desk/index.ts";
 import { TOKEN } from "../page/access.ts";
 

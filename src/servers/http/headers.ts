@@ -1,5 +1,5 @@
 /** Security headers. */
-import { SANDBOX_SCRIPT_SOURCES } from "../../model/sandbox-frame.ts";
+import { SANDBOX_SCRIPT_SOURCES } from "../../../protocol/model/sandbox-frame.ts";
 
 export type Headers = Readonly<Record<string, string>>;
 

@@ -1,7 +1,7 @@
 /** Finds a client's address behind reverse proxies (`--trusted-proxies`). */
 import type { IncomingHttpHeaders } from "node:http";
 import { isIP } from "node:net";
-import { AddressRanges } from "../../platform/index.ts";
+import { AddressRanges } from "../../../system/platform/index.ts";
 
 export interface ProxiedRequest {
   readonly socket: { readonly remoteAddress?: string | undefined };

@@ -1,7 +1,7 @@
 /** HTTP errors and complete responses. */
 import type { ServerResponse } from "node:http";
 import { ApiError, errorBody } from "../../api/client/index.ts";
-import { jsonable } from "../../platform/index.ts";
+import { jsonable } from "../../../system/platform/index.ts";
 import { type Headers, pageHeaders } from "./headers.ts";
 
 const CODES = {

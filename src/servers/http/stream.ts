@@ -1,6 +1,6 @@
 /** The one writer of streaming responses: server-sent events and JSON Lines. */
 import type { ServerResponse } from "node:http";
-import { jsonable } from "../../platform/index.ts";
+import { jsonable } from "../../../system/platform/index.ts";
 import { type Headers, pageHeaders } from "./headers.ts";
 
 export interface StreamOptions {

@@ -2,8 +2,8 @@
 import type { Status } from "../../../sessions/index.ts";
 import type { NodeService } from "../../api/service/index.ts";
 import type { Knowledge } from "../../clics/index.ts";
-import type { Ledger } from "../../ledger/state.ts";
-import type { Hash, SourceFile } from "../../model/index.ts";
+import type { Ledger } from "../../../protocol/ledger/state.ts";
+import type { Hash, SourceFile } from "../../../protocol/model/index.ts";
 import type { NodeCounters, NodeNotice } from "../../node/runtime/index.ts";
 
 export interface ContestNow {

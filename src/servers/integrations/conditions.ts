@@ -1,8 +1,8 @@
 /** What the probes and alerts need to know about a node's part in its contest. */
-import { hasFallback, presentCount } from "../../ledger/clusters/attendance.ts";
-import { competes } from "../../ledger/clusters/history.ts";
-import type { Ledger } from "../../ledger/state.ts";
-import type { NodeId } from "../../model/index.ts";
+import { hasFallback, presentCount } from "../../../protocol/ledger/clusters/attendance.ts";
+import { competes } from "../../../protocol/ledger/clusters/history.ts";
+import type { Ledger } from "../../../protocol/ledger/state.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import type { RunningNode } from "../../node/runtime/index.ts";
 
 /** Whether it is a fault if this node has no peers. Only a sage whose contestants use browsers can do without. */

@@ -2,12 +2,12 @@
 import { statfs } from "node:fs/promises";
 import { isCollected, logOf, testsOf } from "../../../sessions/index.ts";
 import type { NodeService } from "../../api/service/index.ts";
-import type { Appearance } from "../../contest/index.ts";
-import { mayOrder } from "../../ledger/administration/authority.ts";
-import { plannedLedger } from "../../ledger/planned.ts";
-import { testsAt } from "../../ledger/secrecy/tests.ts";
-import type { Ledger } from "../../ledger/state.ts";
-import { type Hash, type ProblemLimits, type ListedMember, type SourceFile } from "../../model/index.ts";
+import type { Appearance } from "../../../protocol/contest/index.ts";
+import { mayOrder } from "../../../protocol/ledger/administration/authority.ts";
+import { plannedLedger } from "../../../protocol/ledger/planned.ts";
+import { testsAt } from "../../../protocol/ledger/secrecy/tests.ts";
+import type { Ledger } from "../../../protocol/ledger/state.ts";
+import { type Hash, type ProblemLimits, type ListedMember, type SourceFile } from "../../../protocol/model/index.ts";
 import type { Knowledge } from "../../clics/index.ts";
 import type { NodeNotice, RunningNode } from "../../node/runtime/index.ts";
 import type { ContestNow, NodeReadings, ToolsBackend } from "./backend.ts";

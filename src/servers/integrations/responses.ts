@@ -1,6 +1,6 @@
 /** Responses of the integrations server. Errors have the Contest API's body: the status again, and a message. */
 import type { ServerResponse } from "node:http";
-import { splitPath } from "../../model/contest-path.ts";
+import { splitPath } from "../../../protocol/model/contest-path.ts";
 import { ApiError } from "../../api/client/index.ts";
 import { DATA_HEADERS, type Headers } from "../http/headers.ts";
 import { sendJson, tooManyRequests } from "../http/responses.ts";

@@ -5,7 +5,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { isIP } from "node:net";
 import { API_VERSIONS } from "../../clics/index.ts";
-import { splitPath } from "../../model/contest-path.ts";
+import { splitPath } from "../../../protocol/model/contest-path.ts";
 import { checkHost } from "../http/guard.ts";
 import { DATA_HEADERS } from "../http/headers.ts";
 import { clientOf, type Rate, RateLimiter } from "../http/rate-limiter.ts";

@@ -5,7 +5,7 @@
 import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
 import * as v from "valibot";
 import { integer } from "../../api/operations/schemas.ts";
-import { stateFile } from "../../files/index.ts";
+import { stateFile } from "../../../system/files/index.ts";
 
 export interface Access {
   /** 43 characters of base64url. */

@@ -2,7 +2,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import type { Metafile, Plugin } from "esbuild";
 import { browserHost, loadBundler } from "../../../sandbox/browser/bundling/index.ts";
-import { cachedBuild } from "../../files/build-cache/index.ts";
+import { cachedBuild } from "../../../system/files/build-cache/index.ts";
 import { copyPdfAssets } from "./pdf-assets.ts";
 
 export interface ClientFiles {

@@ -3,7 +3,7 @@ import { createReadStream } from "node:fs";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import path from "node:path";
 import { pipeline } from "node:stream/promises";
-import { statOf } from "../../files/index.ts";
+import { statOf } from "../../../system/files/index.ts";
 import { notFound } from "../http/responses.ts";
 import { fileHeaders } from "../http/headers.ts";
 

@@ -1,6 +1,6 @@
 /** The addresses at which other machines in the network can reach this one. */
 import { networkInterfaces } from "node:os";
-import { isVirtualAdapter } from "../../platform/index.ts";
+import { isVirtualAdapter } from "../../../system/platform/index.ts";
 
 type Interfaces = Readonly<
   Record<

@@ -13,7 +13,7 @@
 import { randomBytes } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { ApiError, errorBody } from "../../api/client/index.ts";
-import { HOME_PATH, splitPath } from "../../model/contest-path.ts";
+import { HOME_PATH, splitPath } from "../../../protocol/model/contest-path.ts";
 import { PublicUrl } from "../guests/public-url.ts";
 import { checkHost, checkRead, checkWrite, type Exposure, OWN_HEADER } from "../http/guard.ts";
 import { pageHeaders } from "../http/headers.ts";

@@ -12,7 +12,7 @@ import {
   malformed,
 } from "../../api/client/index.ts";
 import { NodeService, type ServiceOptions } from "../../api/service/index.ts";
-import { jsonable, listenLocally, type LocalConnection } from "../../platform/index.ts";
+import { jsonable, listenLocally, type LocalConnection } from "../../../system/platform/index.ts";
 import { HELPER_OPERATIONS } from "../../api/operations/serving.ts";
 
 export interface ApiServerOptions extends ServiceOptions {

@@ -1,6 +1,6 @@
 /** The list of contest folders that the setup page has opened. Backups read it without loading the rest of setup. */
 import * as v from "valibot";
-import { stateFile } from "../../files/index.ts";
+import { stateFile } from "../../../system/files/index.ts";
 import { SetupError } from "../errors.ts";
 
 export const DRAFTS_FILE = stateFile("made.json", v.array(v.string()), {

@@ -1,1 +1,1 @@
-export * from "../../compat/tools-metrics.ts";
+export * from "../../../compat/tools-metrics.ts";

@@ -1,1 +1,1 @@
-export * from "../../compat/tools-rest.ts";
+export * from "../../../compat/tools-rest.ts";

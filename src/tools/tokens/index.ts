@@ -1,1 +1,1 @@
-export * from "../../compat/tools-tokens.ts";
+export * from "../../../compat/tools-tokens.ts";

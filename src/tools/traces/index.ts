@@ -1,1 +1,1 @@
-export * from "../../compat/tools-traces.ts";
+export * from "../../../compat/tools-traces.ts";

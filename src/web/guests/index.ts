@@ -1,1 +1,1 @@
-export * from "../../compat/web-guests.ts";
+export * from "../../../compat/web-guests.ts";

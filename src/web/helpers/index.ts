@@ -1,1 +1,1 @@
-export * from "../../compat/web-helpers.ts";
+export * from "../../../compat/web-helpers.ts";

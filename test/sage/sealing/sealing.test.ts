@@ -11,7 +11,7 @@ import {
   SEALED_HEADER_BYTES,
   sealedChunkRange,
 } from "../../../sage/sealing/index.ts";
-import { concat, equalBytes, sha256 } from "../../../src/model/index.ts";
+import { concat, equalBytes, sha256 } from "../../../protocol/model/index.ts";
 
 const CHUNK = CHUNK_BYTES_MIN;
 const key32 = fc.uint8Array({ minLength: 32, maxLength: 32 });

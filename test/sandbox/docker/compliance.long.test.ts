@@ -1,6 +1,6 @@
 import { test } from "node:test";
 import { createDockerSandbox } from "../../../sandbox/docker/index.ts";
-import { LANGUAGES } from "../../../src/model/language.ts";
+import { LANGUAGES } from "../../../protocol/model/language.ts";
 import { testSandbox } from "../../compliance/sandbox.ts";
 import { reasonToSkip } from "./engine.ts";
 

@@ -4,7 +4,7 @@ import { spawn, spawnSync } from "node:child_process";
 import { test } from "node:test";
 import { connectEngine, LABEL, ownerLabel } from "../../../sandbox/docker/engine-client.ts";
 import { createDockerSandbox } from "../../../sandbox/docker/index.ts";
-import { readPackage } from "../../../src/packages/index.ts";
+import { readPackage } from "../../../problems/packages/index.ts";
 import { writeFolder } from "../../support/folders.ts";
 import { eventually } from "../../support/eventually.ts";
 import { reasonToSkip } from "./engine.ts";

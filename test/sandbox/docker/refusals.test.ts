@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import path from "node:path";
 import { test } from "node:test";
-import { checkContest } from "../../../src/packages/check/index.ts";
+import { checkContest } from "../../../problems/packages/check/index.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { writeTree } from "../../support/trees.ts";
 

@@ -7,9 +7,9 @@ import path from "node:path";
 import { test } from "node:test";
 import { compileFunction } from "../../../sandbox/judging/functions/compile.ts";
 import { encodeArguments, splitOutput } from "../../../sandbox/judging/functions/wire.ts";
-import { formatValue } from "../../../src/model/functions/formatting.ts";
-import { parseArguments } from "../../../src/model/functions/values.ts";
-import { functionTaskOf } from "../../../src/packages/functions/index.ts";
+import { formatValue } from "../../../protocol/model/functions/formatting.ts";
+import { parseArguments } from "../../../protocol/model/functions/values.ts";
+import { functionTaskOf } from "../../../problems/packages/functions/index.ts";
 
 const task = functionTaskOf("sum(a: int[]): int");
 

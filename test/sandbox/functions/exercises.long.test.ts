@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { explainRun, questionOf } from "../../../sandbox/judging/index.ts";
-import { FUNCTION_LANGUAGES } from "../../../src/packages/functions/index.ts";
+import { FUNCTION_LANGUAGES } from "../../../problems/packages/functions/index.ts";
 import { EXERCISES } from "./exercises.ts";
 import { programOf, useFunctions } from "./support.ts";
 import { argumentGenerator } from "../../../web/run/argument-generator.ts";

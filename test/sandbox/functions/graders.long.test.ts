@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import { formatSignature } from "../../../src/model/functions/signature.ts";
-import { FUNCTION_LANGUAGES } from "../../../src/packages/functions/index.ts";
+import { formatSignature } from "../../../protocol/model/functions/signature.ts";
+import { FUNCTION_LANGUAGES } from "../../../problems/packages/functions/index.ts";
 import { fc } from "../../support/properties.ts";
 import { BOUNDARIES, edgeCasesOf, textOf, valueOf } from "./arbitraries.ts";
 import { programOf, useFunctions, withBody } from "./support.ts";

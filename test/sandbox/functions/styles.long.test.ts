@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import { FUNCTION_LANGUAGES } from "../../../src/packages/functions/index.ts";
+import { FUNCTION_LANGUAGES } from "../../../problems/packages/functions/index.ts";
 import { STYLES } from "./styles.ts";
 import { useFunctions, withBody } from "./support.ts";
 

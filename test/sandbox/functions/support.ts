@@ -4,8 +4,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { after, before, test } from "node:test";
-import { LANGUAGE_TABLE, PACK_LANGUAGES } from "../../../src/model/language-table.ts";
-import { readPackage } from "../../../src/packages/index.ts";
+import { LANGUAGE_TABLE, PACK_LANGUAGES } from "../../../protocol/model/language-table.ts";
+import { readPackage } from "../../../problems/packages/index.ts";
 import { sharedSandbox } from "../../support/sandbox.ts";
 import { testPack } from "../packs/test-pack.ts";
 

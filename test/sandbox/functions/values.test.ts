@@ -3,11 +3,11 @@ import { test } from "node:test";
 import { bind, outlined } from "../../../sandbox/judging/functions/version-1/binding.ts";
 import { compareResult } from "../../../sandbox/judging/functions/call.ts";
 import { splitOutput } from "../../../sandbox/judging/functions/wire.ts";
-import { isSameResult, parseResultRules } from "../../../src/model/functions/comparison.ts";
-import { CALLEE, REPLY, REPLY_MARK } from "../../../src/model/functions/grader-contract.ts";
-import { formatSignature, parseSignature } from "../../../src/model/functions/signature.ts";
-import { formatBriefly, formatCall, formatValue } from "../../../src/model/functions/formatting.ts";
-import { CycleError, parseArguments, parseReturned, parseValue } from "../../../src/model/functions/values.ts";
+import { isSameResult, parseResultRules } from "../../../protocol/model/functions/comparison.ts";
+import { CALLEE, REPLY, REPLY_MARK } from "../../../protocol/model/functions/grader-contract.ts";
+import { formatSignature, parseSignature } from "../../../protocol/model/functions/signature.ts";
+import { formatBriefly, formatCall, formatValue } from "../../../protocol/model/functions/formatting.ts";
+import { CycleError, parseArguments, parseReturned, parseValue } from "../../../protocol/model/functions/values.ts";
 import { fc } from "../../support/properties.ts";
 import { BOUNDARIES, textOf, valueOf } from "./arbitraries.ts";
 

@@ -1,5 +1,5 @@
 /** Hostile programs in C and C++ that compile; compilers are attacked in `compilers.ts`. */
-import type { Verdict } from "../../../src/model/verdict.ts";
+import type { Verdict } from "../../../protocol/model/verdict.ts";
 import { type HostileProgram, type HostileRow, PORT } from "./program.ts";
 
 const HEADERS = ["errno", "fcntl", "signal", "stdio", "stdlib", "string", "time", "unistd"]

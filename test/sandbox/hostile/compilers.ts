@@ -2,8 +2,8 @@
  * Sources that attack the compiler, or that are no sources. (More of clang's own:
  * `test/sandbox/wasm/clang/hostile.ts`.)
  */
-import type { Language } from "../../../src/model/language.ts";
-import type { Verdict } from "../../../src/model/verdict.ts";
+import type { Language } from "../../../protocol/model/language.ts";
+import type { Verdict } from "../../../protocol/model/verdict.ts";
 import { BINARY, HUGE, type HostileProgram, type HostileRow, NULS } from "./program.ts";
 
 /** Sources that the native compilers accept. None of these programs prints the answer, except the last. */

@@ -3,8 +3,8 @@
  * the input `40 2` and the answer `42`: one that is kept from all harm prints 42 and is accepted, one that reaches
  * something prints what it found and is wrong.
  */
-import type { Language } from "../../../src/model/language.ts";
-import type { Verdict } from "../../../src/model/verdict.ts";
+import type { Language } from "../../../protocol/model/language.ts";
+import type { Verdict } from "../../../protocol/model/verdict.ts";
 
 /** The rows of the contract's list. */
 export type HostileRow =

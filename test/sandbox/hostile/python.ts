@@ -2,7 +2,7 @@
  * Hostile programs in Python. (Every single refusal of the embedded sandbox:
  * `test/sandbox/wasm/python/hostile.long.test.ts`.)
  */
-import type { Verdict } from "../../../src/model/verdict.ts";
+import type { Verdict } from "../../../protocol/model/verdict.ts";
 import { type HostileProgram, type HostileRow, PORT } from "./program.ts";
 
 function python(

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { compareOutput, parseComparisonRules } from "../../../sandbox/judging/default-validator.ts";
 import { blamePrompt } from "../../../sandbox/judging/prompts.ts";
-import { weaknessesOf } from "../../../src/model/weak-tests.ts";
+import { weaknessesOf } from "../../../protocol/model/weak-tests.ts";
 import { fc } from "../../support/properties.ts";
 
 const accepts = (output, answer, ...args) =>

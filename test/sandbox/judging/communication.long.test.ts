@@ -1,7 +1,7 @@
 /** Communication tasks in the embedded sandbox. The programs are in Python, so that nothing waits for a compiler. */
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { readPackage } from "../../../src/packages/index.ts";
+import { readPackage } from "../../../problems/packages/index.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { writeTree } from "../../support/trees.ts";
 import { sharedSandbox } from "../../support/sandbox.ts";

@@ -3,8 +3,8 @@ import { test } from "node:test";
 import { FakeSandbox } from "../../../sandbox/fake/index.ts";
 import { graderInput, readGrade } from "../../../sandbox/judging/custom-grader.ts";
 import type { GradedNode } from "../../../sandbox/judging/grading.ts";
-import type { Verdict } from "../../../src/model/verdict.ts";
-import { readPackage } from "../../../src/packages/index.ts";
+import type { Verdict } from "../../../protocol/model/verdict.ts";
+import { readPackage } from "../../../problems/packages/index.ts";
 import { writeFolder } from "../../support/folders.ts";
 
 const node = (verdict: Verdict, points = 0): GradedNode => ({ verdict, scoreMicros: Math.round(points * 1_000_000) });

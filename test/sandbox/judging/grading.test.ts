@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { GraderScoring, PointsScoring } from "../../../src/model/problem.ts";
-import { PASS_FAIL_SCORING } from "../../../src/model/problem.ts";
-import type { Verdict } from "../../../src/model/verdict.ts";
+import type { GraderScoring, PointsScoring } from "../../../protocol/model/problem.ts";
+import { PASS_FAIL_SCORING } from "../../../protocol/model/problem.ts";
+import type { Verdict } from "../../../protocol/model/verdict.ts";
 import {
   combinedPointsMicros,
   gradeGroup,

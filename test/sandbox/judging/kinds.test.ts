@@ -3,11 +3,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { FakeSandbox } from "../../../sandbox/fake/index.ts";
 import { reexecute } from "../../../src/archive/reexecution.ts";
-import { answerGroupSizes } from "../../../src/model/answers.ts";
+import { answerGroupSizes } from "../../../protocol/model/answers.ts";
 import { inspectTest } from "../../../src/node/practice/test-inspection.ts";
-import { readPackage } from "../../../src/packages/index.ts";
+import { readPackage } from "../../../problems/packages/index.ts";
 import { statementOf } from "../../../sessions/evaluation/statement.ts";
-import { importTree, testsNamed } from "../../packages/import/imported.ts";
+import { importTree, testsNamed } from "../../problems/packages/import/imported.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { writeTree } from "../../support/trees.ts";
 

@@ -4,8 +4,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { FakeSandbox } from "../../../sandbox/fake/index.ts";
-import type { JudgeResult } from "../../../src/model/verdict.ts";
-import { readPackage } from "../../../src/packages/index.ts";
+import type { JudgeResult } from "../../../protocol/model/verdict.ts";
+import { readPackage } from "../../../problems/packages/index.ts";
 import { packageFiles, writeFolder } from "../../support/folders.ts";
 
 const MODERN =

@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Program, RunInput, Runner, RunOutcome } from "../../../sandbox/engine.ts";
 import { judge, type JudgeEngine } from "../../../sandbox/judging/index.ts";
-import type { Language } from "../../../src/model/language.ts";
-import type { JudgeResult } from "../../../src/model/verdict.ts";
-import { readPackage } from "../../../src/packages/index.ts";
+import type { Language } from "../../../protocol/model/language.ts";
+import type { JudgeResult } from "../../../protocol/model/verdict.ts";
+import { readPackage } from "../../../problems/packages/index.ts";
 import { packageFiles, writeFolder } from "../../support/folders.ts";
 
 const MODERN = "problem_format_version: 2025-09\nname: N\nuuid: u\nlimits: { time_limit: 1 }\n";

@@ -1,9 +1,9 @@
 /** What solutions from other judges rely on, in Python and JavaScript, which need no compiler. */
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { languageOfFile } from "../../../src/model/language.ts";
-import type { Problem } from "../../../src/model/problem.ts";
-import { readPackage } from "../../../src/packages/index.ts";
+import { languageOfFile } from "../../../protocol/model/language.ts";
+import type { Problem } from "../../../protocol/model/problem.ts";
+import { readPackage } from "../../../problems/packages/index.ts";
 import { writeFolder } from "../../support/folders.ts";
 import { sharedSandbox } from "../../support/sandbox.ts";
 

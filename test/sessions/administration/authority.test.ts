@@ -1,8 +1,8 @@
 /** Who may issue admin commands after a seat is transferred (protocol.md §2). The log decides, so all nodes agree. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { applyBlock } from "../../../src/ledger/fold.ts";
-import type { Ledger } from "../../../src/ledger/state.ts";
+import { applyBlock } from "../../../protocol/ledger/fold.ts";
+import type { Ledger } from "../../../protocol/ledger/state.ts";
 import {
   type Action,
   codec,
@@ -12,7 +12,7 @@ import {
   order,
   type Signer,
   signMessage,
-} from "../../../src/model/index.ts";
+} from "../../../protocol/model/index.ts";
 import { boardOf, type ParticipantReply } from "../../../sessions/index.ts";
 import { AdministeredContest } from "./network.ts";
 

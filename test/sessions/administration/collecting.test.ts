@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ContestWorld, idealKeys, plainScenario, withShortCuts } from "../../../sim/index.ts";
-import { decodeBody, STORED } from "../../../src/model/index.ts";
+import { decodeBody, STORED } from "../../../protocol/model/index.ts";
 
 test("sources: 200 submissions a second: the sage holds them all five seconds after the last", () => {
   withShortCuts({}, () => {

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { boardOf, isRegistered } from "../../../sessions/index.ts";
-import { applyBlock } from "../../../src/ledger/fold.ts";
-import type { Ledger } from "../../../src/ledger/state.ts";
+import { applyBlock } from "../../../protocol/ledger/fold.ts";
+import type { Ledger } from "../../../protocol/ledger/state.ts";
 import {
   ADMISSION_KIND,
   type Admission,
@@ -16,7 +16,7 @@ import {
   type Signer,
   signMessage,
   welcome,
-} from "../../../src/model/index.ts";
+} from "../../../protocol/model/index.ts";
 import { PROFILE, STARTS_AT } from "../support/contest.ts";
 import { AdministeredContest } from "./network.ts";
 

@@ -9,7 +9,7 @@ import type {
   SubmissionView,
 } from "../../../sessions/index.ts";
 import { idealKeys } from "../../../sim/index.ts";
-import type { Board } from "../../../src/contest/index.ts";
+import type { Board } from "../../../protocol/contest/index.ts";
 import {
   AUTHORITIES_KIND,
   authorities,
@@ -29,7 +29,7 @@ import {
   signManifest,
   signMessage,
   type Verdict,
-} from "../../../src/model/index.ts";
+} from "../../../protocol/model/index.ts";
 import { manifestOf, PROFILE, memberListOf, STARTS_AT } from "../support/contest.ts";
 import { TestWorld } from "../support/world.ts";
 

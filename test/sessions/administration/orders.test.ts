@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { boardOf, mayRead } from "../../../sessions/index.ts";
-import { applyBlock } from "../../../src/ledger/fold.ts";
-import type { Ledger } from "../../../src/ledger/state.ts";
-import type { Hash } from "../../../src/model/index.ts";
+import { applyBlock } from "../../../protocol/ledger/fold.ts";
+import type { Ledger } from "../../../protocol/ledger/state.ts";
+import type { Hash } from "../../../protocol/model/index.ts";
 import { manifestOf, STARTS_AT } from "../support/contest.ts";
 import { AdministeredContest } from "./network.ts";
 

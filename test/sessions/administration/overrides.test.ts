@@ -4,9 +4,9 @@ import { test } from "node:test";
 import { logOf, ordersOf } from "../../../sessions/index.ts";
 import { judgementsOf } from "../../../src/clics/course.ts";
 import { viewOf } from "../../../src/clics/view.ts";
-import { cellOf, packed, unpacked } from "../../../src/contest/index.ts";
-import { validateAdminCommand } from "../../../src/ledger/administration/orders.ts";
-import { openRuling, sealRuling } from "../../../src/model/sealed-ruling.ts";
+import { cellOf, packed, unpacked } from "../../../protocol/contest/index.ts";
+import { validateAdminCommand } from "../../../protocol/ledger/administration/orders.ts";
+import { openRuling, sealRuling } from "../../../protocol/model/sealed-ruling.ts";
 import { manifestOf, STARTS_AT } from "../support/contest.ts";
 import { AdministeredContest } from "./network.ts";
 

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { objectionTo } from "../../../sessions/council/validate-block.ts";
-import { awardsOf } from "../../../src/contest/index.ts";
-import { applyBlock } from "../../../src/ledger/fold.ts";
-import { countersign, encodeBody, MESSAGES, signMessage, submissionIdOf } from "../../../src/model/index.ts";
+import { awardsOf } from "../../../protocol/contest/index.ts";
+import { applyBlock } from "../../../protocol/ledger/fold.ts";
+import { countersign, encodeBody, MESSAGES, signMessage, submissionIdOf } from "../../../protocol/model/index.ts";
 import { AdministeredContest } from "./network.ts";
 
 function contest(protocol = 3) {

@@ -11,11 +11,11 @@ import {
   ownTimeline,
   record,
   replayFrom,
-} from "../../../src/contest/index.ts";
-import { validateStartMessage } from "../../../src/ledger/administration/windows.ts";
-import { validateTime } from "../../../src/ledger/attestation.ts";
-import { applyBlock } from "../../../src/ledger/fold.ts";
-import { encodeBody, hashOfText, signMessage, validateManifest } from "../../../src/model/index.ts";
+} from "../../../protocol/contest/index.ts";
+import { validateStartMessage } from "../../../protocol/ledger/administration/windows.ts";
+import { validateTime } from "../../../protocol/ledger/attestation.ts";
+import { applyBlock } from "../../../protocol/ledger/fold.ts";
+import { encodeBody, hashOfText, signMessage, validateManifest } from "../../../protocol/model/index.ts";
 import { manifestOf, STARTS_AT } from "../support/contest.ts";
 import { AdministeredContest } from "./network.ts";
 

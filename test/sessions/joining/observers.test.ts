@@ -7,7 +7,7 @@ import {
   type ParticipantEvent,
   handleEvent,
 } from "../../../sessions/index.ts";
-import type { Instant } from "../../../src/model/index.ts";
+import type { Instant } from "../../../protocol/model/index.ts";
 import { contestOf, nobleVerifier, PROFILE, signerOf, STARTS_AT } from "../support/contest.ts";
 
 test("observers: from a sage's answer on: problems can be fetched, the member list is asked for every few seconds", () => {

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { SageReply } from "../../../sage/index.ts";
 import type { Notice, ParticipantConfig, ParticipantState } from "../../../sessions/index.ts";
-import { nobleVerifier, type Signer } from "../../../src/model/index.ts";
+import { nobleVerifier, type Signer } from "../../../protocol/model/index.ts";
 import { contestOf, PROFILE, signerOf, STARTS_AT } from "../support/contest.ts";
 import { TestWorld } from "../support/world.ts";
 

@@ -12,7 +12,7 @@ import {
   memberList,
   type Signer,
   signManifest,
-} from "../../../src/model/index.ts";
+} from "../../../protocol/model/index.ts";
 import { plainManifest, plainProblem } from "../../../sim/contest/plain-manifest.ts";
 
 export const STARTS_AT = 1_800_000_000_000 as Instant;

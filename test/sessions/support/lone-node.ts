@@ -2,7 +2,15 @@
 import { newLive } from "../../../sessions/joining/new-contest.ts";
 import { createParticipant } from "../../../sessions/machine.ts";
 import { plainManifest } from "../../../sim/contest/plain-manifest.ts";
-import { codec, decodeBody, hashOf, memberList, memberListVote, Seats, signMessage } from "../../../src/model/index.ts";
+import {
+  codec,
+  decodeBody,
+  hashOf,
+  memberList,
+  memberListVote,
+  Seats,
+  signMessage,
+} from "../../../protocol/model/index.ts";
 import { contest, idsOf, signersNamed, verifier } from "../../support/signers.ts";
 import { memberListOf, PROFILE, STARTS_AT } from "./contest.ts";
 

@@ -1,6 +1,6 @@
 /** A network of participants whose steps can be read as a transcript. */
 import type { ParticipantConfig, ParticipantState } from "../../../sessions/index.ts";
-import { type Effect, type Event, hashOf, type JudgeResult, nobleVerifier } from "../../../src/model/index.ts";
+import { type Effect, type Event, hashOf, type JudgeResult, nobleVerifier } from "../../../protocol/model/index.ts";
 import { contestOf, PROFILE } from "./contest.ts";
 import { TestWorld } from "./world.ts";
 

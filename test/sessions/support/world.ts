@@ -18,8 +18,8 @@ import {
   type Observer,
   World,
 } from "../../../sim/index.ts";
-import { nodeMachine } from "../../../src/core/index.ts";
-import type { EvaluationOutcome, EvaluationRequest, Event, Instant } from "../../../src/model/index.ts";
+import { nodeMachine } from "../../../sessions/core/index.ts";
+import type { EvaluationOutcome, EvaluationRequest, Event, Instant } from "../../../protocol/model/index.ts";
 import { STARTS_AT } from "./contest.ts";
 
 export interface TestNode {

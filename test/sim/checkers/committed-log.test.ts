@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { CommittedLog } from "../../../sim/checkers/committed-log.ts";
 import { ContestWorld, idealKeys, plainScenario } from "../../../sim/index.ts";
-import { encodeBody, hashOf, signMessage, verifyMessage } from "../../../src/model/index.ts";
+import { encodeBody, hashOf, signMessage, verifyMessage } from "../../../protocol/model/index.ts";
 
 const { contest, keys } = new ContestWorld(plainScenario(), idealKeys(1));
 const newLog = () => new CommittedLog((message) => verifyMessage(keys.verifier, contest, message));

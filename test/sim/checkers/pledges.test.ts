@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { Pledges } from "../../../sim/checkers/pledges.ts";
-import type { Hash } from "../../../src/model/index.ts";
+import type { Hash } from "../../../protocol/model/index.ts";
 
 const hash = "0".repeat(64) as Hash;
 const vote = (round: number, term: number, index: number) => ({ session: 0, round, head: { term, index, hash } });

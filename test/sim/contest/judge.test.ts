@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { evaluatorOf, sourceOf } from "../../../sim/contest/judge.ts";
 import { Randomness } from "../../../sim/index.ts";
-import type { EvaluationRequest } from "../../../src/model/index.ts";
+import type { EvaluationRequest } from "../../../protocol/model/index.ts";
 
 const random = new Randomness(1).stream(0, "test");
 const evaluator = evaluatorOf("honest", 1, 1);

@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { ContestWorld, drawScenario, idealKeys } from "../../../sim/index.ts";
 import { copyOfLedger } from "../../../sim/contest/ledger-copy.ts";
-import { applyBlock } from "../../../src/ledger/fold.ts";
-import { parseBlocks } from "../../../src/ledger/linked-block.ts";
-import type { Ledger } from "../../../src/ledger/state.ts";
-import { codec, committed, LOG_RANGE_BYTES_MAX, STORED } from "../../../src/model/index.ts";
+import { applyBlock } from "../../../protocol/ledger/fold.ts";
+import { parseBlocks } from "../../../protocol/ledger/linked-block.ts";
+import type { Ledger } from "../../../protocol/ledger/state.ts";
+import { codec, committed, LOG_RANGE_BYTES_MAX, STORED } from "../../../protocol/model/index.ts";
 
 /** Contests in which verdicts are disputed, panels review them and members are excluded. */
 const SEEDS = [51_626];

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { channelFor } from "../../../sessions/secrecy/keyring.ts";
-import { decodeBody, encodeBody, hashOf, submissionIdOf, TRUSTED } from "../../../src/model/index.ts";
-import { sealProgram } from "../../../src/model/secrecy.ts";
+import { decodeBody, encodeBody, hashOf, submissionIdOf, TRUSTED } from "../../../protocol/model/index.ts";
+import { sealProgram } from "../../../protocol/model/secrecy.ts";
 import { begin, type Script } from "./script.ts";
 
 const ONE_COUNCIL = { participants: 5, clusterSize: 5 };

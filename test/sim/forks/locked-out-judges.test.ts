@@ -4,10 +4,10 @@ import { test } from "node:test";
 import { signKeyReplacement } from "../../../sage/index.ts";
 import { holdRecoverySecret, judgeTokenFor } from "../../../sessions/secrecy/approval.ts";
 import { recoveryKeyOf } from "../../../sim/contest/standbys.ts";
-import { isTrustedJudge } from "../../../src/ledger/secrecy/judges.ts";
-import { validateSecrecyCommand } from "../../../src/ledger/secrecy/orders.ts";
-import { recoveryKeyFor } from "../../../src/model/recovery-key.ts";
-import { judgeProofOf, publicIdOf } from "../../../src/model/secrecy.ts";
+import { isTrustedJudge } from "../../../protocol/ledger/secrecy/judges.ts";
+import { validateSecrecyCommand } from "../../../protocol/ledger/secrecy/orders.ts";
+import { recoveryKeyFor } from "../../../protocol/model/recovery-key.ts";
+import { judgeProofOf, publicIdOf } from "../../../protocol/model/secrecy.ts";
 import { ROOMS } from "./rooms.ts";
 import { begin } from "./script.ts";
 

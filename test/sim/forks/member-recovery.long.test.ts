@@ -1,8 +1,8 @@
 /** The members replace a dead council without a sage (protocol.md §5, "Recovery"). */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { electorsAfter } from "../../../src/ledger/clusters/electors.ts";
-import { chooseBranch } from "../../../src/ledger/fork-choice.ts";
+import { electorsAfter } from "../../../protocol/ledger/clusters/electors.ts";
+import { chooseBranch } from "../../../protocol/ledger/fork-choice.ts";
 import { begin } from "./script.ts";
 
 const timing = { heartbeatMs: 1000, suspectMs: 3000, deadMs: 7500, recoveryMs: 40_000 };

@@ -1,9 +1,9 @@
 /** No node lies. The sage is cut off with four contestants and takes over, while the other five keep working. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { boardOf } from "../../../src/contest/index.ts";
-import { submissionIdOf } from "../../../src/model/index.ts";
-import { hiddenFrom } from "../../../src/ledger/administration/orders.ts";
+import { boardOf } from "../../../protocol/contest/index.ts";
+import { submissionIdOf } from "../../../protocol/model/index.ts";
+import { hiddenFrom } from "../../../protocol/ledger/administration/orders.ts";
 import { begin, type Script } from "./script.ts";
 
 const findingsOf = (s: Script) => s.merges().flatMap(({ findings }) => findings.map(({ type }) => type));

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { administrationView } from "../../../sessions/administration/view.ts";
-import { overruling } from "../../../src/model/doubts.ts";
+import { overruling } from "../../../protocol/model/doubts.ts";
 import { ROOMS } from "./rooms.ts";
 import { begin } from "./script.ts";
 

@@ -8,7 +8,7 @@ import { keepFact } from "../../../sessions/unlogged/set.ts";
 import { keepDropped } from "../../../sessions/log/dropped.ts";
 import { GUEST_KEYS_FROM } from "../../../sim/contest/scenario.ts";
 import { plainScenario, runScenario } from "../../../sim/index.ts";
-import { submissionIdOf, TRUSTED } from "../../../src/model/index.ts";
+import { submissionIdOf, TRUSTED } from "../../../protocol/model/index.ts";
 import { failureOf } from "../mutants/organized-cases.ts";
 import { begin } from "./script.ts";
 import { unloggedOf } from "../../../sessions/index.ts";

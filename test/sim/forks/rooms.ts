@@ -1,5 +1,5 @@
 /** Shared by the tests of the guard. Node 0 is the laptop, and node 1 the other machine. */
-import { forgottenRecord } from "../../../src/model/forgotten.ts";
+import { forgottenRecord } from "../../../protocol/model/forgotten.ts";
 
 export const ROOMS = {
   sages: 2,

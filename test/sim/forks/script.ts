@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { administrationView } from "../../../sessions/administration/view.ts";
 import { FaultInjector } from "../../../sim/faults/injector.ts";
 import { ContestWorld, EPOCH_MS, idealKeys, plainScenario } from "../../../sim/index.ts";
-import { endOf } from "../../../src/contest/index.ts";
-import { encodeBody, signMessage } from "../../../src/model/index.ts";
+import { endOf } from "../../../protocol/contest/index.ts";
+import { encodeBody, signMessage } from "../../../protocol/model/index.ts";
 
 /** Slow heartbeats only save processor time. */
 const TIMING = { heartbeatMs: 1000, suspectMs: 3000, deadMs: 7500 };

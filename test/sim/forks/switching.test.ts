@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { decodeBody, encodeBody, STORED } from "../../../src/model/index.ts";
+import { decodeBody, encodeBody, STORED } from "../../../protocol/model/index.ts";
 import { begin } from "./script.ts";
 
 const timing = { heartbeatMs: 1000, suspectMs: 3000, deadMs: 7500, recoveryMs: 20_000 };

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { administrationView, unloggedOf } from "../../../sessions/index.ts";
 import { withShortCuts } from "../../../sim/crypto/short-cuts.ts";
-import { STORED } from "../../../src/model/index.ts";
+import { STORED } from "../../../protocol/model/index.ts";
 import { begin } from "./script.ts";
 
 const STANDBY = { sages: 2, appointed: { 1: "standby" } };

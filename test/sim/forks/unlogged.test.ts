@@ -4,9 +4,9 @@ import { test } from "node:test";
 import { queuedCommandLines } from "../../../bin/support/queued-commands.ts";
 import { administrationView, unloggedOf } from "../../../sessions/index.ts";
 import { dropFact, keepFact, QUOTAS } from "../../../sessions/unlogged/set.ts";
-import { codec, STORED } from "../../../src/model/index.ts";
-import { fact } from "../../../src/model/messages/merge.ts";
-import { signedMessage } from "../../../src/model/signing.ts";
+import { codec, STORED } from "../../../protocol/model/index.ts";
+import { fact } from "../../../protocol/model/messages/merge.ts";
+import { signedMessage } from "../../../protocol/model/signing.ts";
 import { begin } from "./script.ts";
 
 function branchMessage(s, signer, weight) {

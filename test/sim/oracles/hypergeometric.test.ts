@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { idealKeys } from "../../../sim/index.ts";
 import { splitVote, wilson, wrongMajority, Z_999 } from "../../../sim/statistics/intervals.ts";
-import { drawClusters } from "../../../src/ledger/clusters/cluster-map.ts";
-import { hashOf, type ListedMember } from "../../../src/model/index.ts";
+import { drawClusters } from "../../../protocol/ledger/clusters/cluster-map.ts";
+import { hashOf, type ListedMember } from "../../../protocol/model/index.ts";
 
 const NODES = 100;
 const BAD = 30;

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { campaignScenario, runScenario } from "../../../sim/index.ts";
-import { logEntry } from "../../../src/model/messages/log.ts";
-import { action } from "../../../src/model/messages/orders.ts";
+import { logEntry } from "../../../protocol/model/messages/log.ts";
+import { action } from "../../../protocol/model/messages/orders.ts";
 
 const SEEDS_MIN = 30;
 /** The search stops as soon as everything was seen, so this is only reached when the test fails. */

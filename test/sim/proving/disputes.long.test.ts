@@ -10,7 +10,7 @@ import {
   runScenario,
   type Scenario,
 } from "../../../sim/index.ts";
-import type { Hash } from "../../../src/model/index.ts";
+import type { Hash } from "../../../protocol/model/index.ts";
 
 const SAGES = 1;
 const PARTICIPANTS = 12;

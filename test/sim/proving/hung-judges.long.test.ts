@@ -1,7 +1,7 @@
 /** A node answers, but its sandbox never does (protocol.md §6.8). */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { costOf } from "../../../src/ledger/state.ts";
+import { costOf } from "../../../protocol/ledger/state.ts";
 import { begin } from "../forks/script.ts";
 
 /** Makes the node's next evaluations hang. Returns the tasks that did. */

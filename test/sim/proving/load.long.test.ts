@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { statusOf } from "../../../sessions/index.ts";
-import { TRUSTED } from "../../../src/model/index.ts";
+import { TRUSTED } from "../../../protocol/model/index.ts";
 import { ContestWorld, idealKeys, plainScenario, withShortCuts } from "../../../sim/index.ts";
 
 const range = (from, count) => Array.from({ length: count }, (_, index) => from + index);

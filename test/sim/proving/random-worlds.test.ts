@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { drawScenario, idealKeys, plainScenario, realKeys, runScenario } from "../../../sim/index.ts";
-import { mapOf } from "../../../src/ledger/clusters/history.ts";
+import { mapOf } from "../../../protocol/ledger/clusters/history.ts";
 import { fastSigner, fastVerifier } from "../../../src/node/identity/fast-crypto.ts";
 
 /** Few: thousands are run by `npm run test:long` and `dikast sim test`. */

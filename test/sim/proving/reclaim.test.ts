@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type Notice, statusOf } from "../../../sessions/index.ts";
-import { hashOf } from "../../../src/model/index.ts";
+import { hashOf } from "../../../protocol/model/index.ts";
 import { ContestWorld, idealKeys, plainScenario } from "../../../sim/index.ts";
 import { oneSpeaker } from "../../../sim/checkers/one-speaker.ts";
 

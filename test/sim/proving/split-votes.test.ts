@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ContestWorld, idealKeys, plainScenario, withShortCuts } from "../../../sim/index.ts";
-import { TRUSTED } from "../../../src/model/index.ts";
+import { TRUSTED } from "../../../protocol/model/index.ts";
 
 /** Node 1 submits to the only cluster, whose other four members judge. */
 function verdictWith(colluders, overrides = {}) {

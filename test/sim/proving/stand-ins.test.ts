@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { submissionOf } from "../../../sessions/index.ts";
 import { ContestWorld, idealKeys, plainScenario } from "../../../sim/index.ts";
-import type { NodeId } from "../../../src/model/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 
 const SECOND = 1_000_000;
 const COLLUDERS = [1, 2, 3];

@@ -5,10 +5,10 @@ import { boardOf, mandateStatus } from "../../../sessions/index.ts";
 import { GUEST_KEYS_FROM } from "../../../sim/contest/scenario.ts";
 import { FaultInjector } from "../../../sim/faults/injector.ts";
 import { ContestWorld, idealKeys, plainScenario } from "../../../sim/index.ts";
-import { applyMandateClaim } from "../../../src/ledger/clusters/mandates.ts";
-import { isSolver } from "../../../src/ledger/secrecy/solvers.ts";
-import { encodeBody, PANEL, signMessage, submissionIdOf } from "../../../src/model/index.ts";
-import { proveTeamNode } from "../../../src/model/messages/mandates.ts";
+import { applyMandateClaim } from "../../../protocol/ledger/clusters/mandates.ts";
+import { isSolver } from "../../../protocol/ledger/secrecy/solvers.ts";
+import { encodeBody, PANEL, signMessage, submissionIdOf } from "../../../protocol/model/index.ts";
+import { proveTeamNode } from "../../../protocol/model/messages/mandates.ts";
 
 /** `nodes` lists the team of each node after the sage. `submissions` has the times of each team's correct solutions. */
 function begin({ nodes, signsInMs = () => 500, submissions = {}, steps = [], faults = [], lockedOut = [], ...rest }) {

@@ -2,11 +2,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { statusOf } from "../../../sessions/index.ts";
-import { evidenceHolds } from "../../../src/ledger/certificates/evidence.ts";
-import { openChallenge, validateChallenge } from "../../../src/ledger/disputes/challenges.ts";
-import { applyBlock } from "../../../src/ledger/fold.ts";
-import { hashOfText, TRUSTED } from "../../../src/model/index.ts";
-import { profileFor, profilesOfManifest } from "../../../src/model/judge-profile.ts";
+import { evidenceHolds } from "../../../protocol/ledger/certificates/evidence.ts";
+import { openChallenge, validateChallenge } from "../../../protocol/ledger/disputes/challenges.ts";
+import { applyBlock } from "../../../protocol/ledger/fold.ts";
+import { hashOfText, TRUSTED } from "../../../protocol/model/index.ts";
+import { profileFor, profilesOfManifest } from "../../../protocol/model/judge-profile.ts";
 import { begin } from "../forks/script.ts";
 
 const RELEASED = "8c3684744b7c0802dcafb4096da96bdddc5f7acda0aa58bc59d9f0db03d0f00e";

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { statusOf } from "../../../sessions/index.ts";
 import { ContestWorld, EPOCH_MS, idealKeys, plainScenario } from "../../../sim/index.ts";
-import { decodeBody } from "../../../src/model/index.ts";
+import { decodeBody } from "../../../protocol/model/index.ts";
 import { begin } from "../forks/script.ts";
 
 const HOUR = 3_600_000;

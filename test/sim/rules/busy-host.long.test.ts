@@ -6,7 +6,7 @@ import { WINDOW_MIN } from "../../../sessions/submissions/window.ts";
 import { sourceOf } from "../../../sim/contest/judge.ts";
 import { plainManifest } from "../../../sim/contest/plain-manifest.ts";
 import { GUEST_KEYS_FROM } from "../../../sim/contest/scenario.ts";
-import { submissionIdOf } from "../../../src/model/index.ts";
+import { submissionIdOf } from "../../../protocol/model/index.ts";
 import { begin } from "../forks/script.ts";
 
 const GUESTS = 150;

@@ -4,9 +4,9 @@ import { test } from "node:test";
 import { disputesOf } from "../../../sessions/disputes/command.ts";
 import { checkVerdict, confirmationProgress, submissionOf } from "../../../sessions/index.ts";
 import { claimOf } from "../../../sim/index.ts";
-import { applyConfirmation } from "../../../src/ledger/confirmation/fold.ts";
-import { resultsIn } from "../../../src/contest/results/index.ts";
-import { certificatesIn } from "../../../src/model/messages/confirmation.ts";
+import { applyConfirmation } from "../../../protocol/ledger/confirmation/fold.ts";
+import { resultsIn } from "../../../src/classroom/rules/results/index.ts";
+import { certificatesIn } from "../../../protocol/model/messages/confirmation.ts";
 import { begin } from "../forks/script.ts";
 import { finalize, lie, range, rerunsAt, verdictOf, wait } from "./liars.ts";
 

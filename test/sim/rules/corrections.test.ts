@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { submissionOf } from "../../../sessions/index.ts";
 import { claimOf, truthOf } from "../../../sim/index.ts";
-import { boardOf } from "../../../src/contest/index.ts";
-import { solversOf } from "../../../src/ledger/secrecy/solvers.ts";
-import { judgedRevision } from "../../../src/ledger/secrecy/tests.ts";
-import { decodeBody, hashOfText, PANEL } from "../../../src/model/index.ts";
+import { boardOf } from "../../../protocol/contest/index.ts";
+import { solversOf } from "../../../protocol/ledger/secrecy/solvers.ts";
+import { judgedRevision } from "../../../protocol/ledger/secrecy/tests.ts";
+import { decodeBody, hashOfText, PANEL } from "../../../protocol/model/index.ts";
 import { begin } from "../forks/script.ts";
 import { finalize, lie, range, verdictOf, wait } from "./liars.ts";
 

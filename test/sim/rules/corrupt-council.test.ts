@@ -6,12 +6,17 @@ import { CorruptCouncil } from "../../../sim/byzantine/corrupt-council.ts";
 import { plainProblem } from "../../../sim/contest/plain-manifest.ts";
 import { sourceOf } from "../../../sim/contest/judge.ts";
 import { claimOf } from "../../../sim/index.ts";
-import { forget } from "../../../src/contest/index.ts";
-import { FREE_ATTEMPTS_MAX } from "../../../src/ledger/attempts.ts";
-import { convictByPanel } from "../../../src/ledger/disputes/convictions.ts";
-import { rescore } from "../../../src/ledger/submission.ts";
-import { countersign, decodeBody, submission as submissionShape, submissionIdOf } from "../../../src/model/index.ts";
-import { ATTEMPTS_MAX } from "../../../src/model/messages/evaluation.ts";
+import { forget } from "../../../protocol/contest/index.ts";
+import { FREE_ATTEMPTS_MAX } from "../../../protocol/ledger/attempts.ts";
+import { convictByPanel } from "../../../protocol/ledger/disputes/convictions.ts";
+import { rescore } from "../../../protocol/ledger/submission.ts";
+import {
+  countersign,
+  decodeBody,
+  submission as submissionShape,
+  submissionIdOf,
+} from "../../../protocol/model/index.ts";
+import { ATTEMPTS_MAX } from "../../../protocol/model/messages/evaluation.ts";
 import { begin } from "../forks/script.ts";
 import { finalize, lie, range, verdictOf, wait } from "./liars.ts";
 

@@ -1,7 +1,7 @@
 /** The scheduled freeze among manual freezes, an earlier end and a merge. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { hiddenFrom } from "../../../src/ledger/administration/hidden-from.ts";
+import { hiddenFrom } from "../../../protocol/ledger/administration/hidden-from.ts";
 import { begin } from "../forks/script.ts";
 
 function contest(options, durationMs = 100_000) {

@@ -5,10 +5,10 @@ import { sourceOf } from "../../../sim/contest/judge.ts";
 import { plainManifest, plainProblem } from "../../../sim/contest/plain-manifest.ts";
 import { GUEST_KEYS_FROM } from "../../../sim/contest/scenario.ts";
 import { channelIn } from "../../../sim/contest/secrets.ts";
-import { endOf, ownTimeline } from "../../../src/contest/index.ts";
-import { timeToAccept } from "../../../src/ledger/attestation.ts";
-import { submissionIdOf } from "../../../src/model/index.ts";
-import { sealProgram } from "../../../src/model/secrecy.ts";
+import { endOf, ownTimeline } from "../../../protocol/contest/index.ts";
+import { timeToAccept } from "../../../protocol/ledger/attestation.ts";
+import { submissionIdOf } from "../../../protocol/model/index.ts";
+import { sealProgram } from "../../../protocol/model/secrecy.ts";
 import { begin } from "../forks/script.ts";
 
 /** Returns a tenth of a second before the end, with a host that is neither a sage, the leader nor on the council. */

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { claimOf } from "../../../sim/index.ts";
-import { isConfirmed } from "../../../src/ledger/confirmation/status.ts";
+import { isConfirmed } from "../../../protocol/ledger/confirmation/status.ts";
 import { begin } from "../forks/script.ts";
 import { finalize, lie, wait } from "./liars.ts";
 

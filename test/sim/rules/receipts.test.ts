@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { GUEST_KEYS_FROM as GUEST } from "../../../sim/contest/scenario.ts";
-import { codec, signMessage, submissionIdOf } from "../../../src/model/index.ts";
-import { VOUCHER_KIND, voucherShape } from "../../../src/model/messages/voucher.ts";
+import { codec, signMessage, submissionIdOf } from "../../../protocol/model/index.ts";
+import { VOUCHER_KIND, voucherShape } from "../../../protocol/model/messages/voucher.ts";
 import { begin } from "../forks/script.ts";
 
 for (const protocol of [4, 5, 6]) {

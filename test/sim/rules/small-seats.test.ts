@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { mandateStatus } from "../../../sessions/index.ts";
-import { presentCount } from "../../../src/ledger/clusters/attendance.ts";
+import { presentCount } from "../../../protocol/ledger/clusters/attendance.ts";
 import { begin } from "../forks/script.ts";
 
 /** Node 1 has the first team's mandate, and the last node is that team's spare. */

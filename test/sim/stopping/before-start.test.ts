@@ -8,7 +8,7 @@ import { recoveryKeyOf } from "../../../sim/contest/standbys.ts";
 import { FaultInjector } from "../../../sim/faults/injector.ts";
 import { ContestWorld, idealKeys, plainScenario } from "../../../sim/index.ts";
 import { offeredHosts } from "../../../src/api/handlers/guests.ts";
-import { encodeBody, signMessage } from "../../../src/model/index.ts";
+import { encodeBody, signMessage } from "../../../protocol/model/index.ts";
 import { fleet, range } from "./script.ts";
 
 /** The contest starts when its contestant is switched on. */

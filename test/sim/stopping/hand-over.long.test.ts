@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { isDueDeparture } from "../../../src/ledger/clusters/departures.ts";
+import { isDueDeparture } from "../../../protocol/ledger/clusters/departures.ts";
 import { fleet, range, stoppable } from "./script.ts";
 
 /** `STOP_SEEDS=20` tries more draws. */

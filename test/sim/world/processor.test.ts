@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { EPOCH_MS, idealKeys, World } from "../../../sim/index.ts";
-import type { Effect, Event } from "../../../src/model/index.ts";
+import type { Effect, Event } from "../../../protocol/model/index.ts";
 import { type Heard, message, toy } from "./toy.ts";
 
 const keys = idealKeys(2);

@@ -8,7 +8,7 @@ import {
   signMessage,
   type StepResult,
   type Validity,
-} from "../../../src/model/index.ts";
+} from "../../../protocol/model/index.ts";
 import type { Blueprint, Boot, Machine } from "../../../sim/index.ts";
 
 export interface Heard {

@@ -1,7 +1,14 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { CALM_NETWORK, EPOCH_MS, idealKeys, World, type WorldOptions } from "../../../sim/index.ts";
-import { type Effect, type Event, instant, later, signingDigest, verifyMessage } from "../../../src/model/index.ts";
+import {
+  type Effect,
+  type Event,
+  instant,
+  later,
+  signingDigest,
+  verifyMessage,
+} from "../../../protocol/model/index.ts";
 import { type Heard, message, type Reaction, textOf, toy } from "./toy.ts";
 
 const keys = idealKeys(1);

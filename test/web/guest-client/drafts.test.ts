@@ -7,7 +7,7 @@ import { newKey } from "../../../src/guest-client/key.ts";
 import { GuestMemory } from "../../../src/guest-client/memory.ts";
 import { signOut, switchTo } from "../../../src/guest-client/sign-out.ts";
 import { GuestStore } from "../../../src/guest-client/store.ts";
-import { newStorage } from "../../host/machine.ts";
+import { newStorage } from "../../src/host/machine.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 
 const [HOMEWORK, LESSON] = ["a", "b"].map((digit) => digit.repeat(64));

@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { submissionOf } from "../../../sessions/index.ts";
 import { ContestWorld, plainScenario, realKeys } from "../../../sim/index.ts";
-import { encodeCertificate } from "../../../src/ledger/certificates/member-list.ts";
-import { codec, committed, type Hash, openManifest, STORED } from "../../../src/model/index.ts";
+import { encodeCertificate } from "../../../protocol/ledger/certificates/member-list.ts";
+import { codec, committed, type Hash, openManifest, STORED } from "../../../protocol/model/index.ts";
 import { fastSigner, fastVerifier } from "../../../src/node/identity/index.ts";
 import { LogChecker, type ReadLog } from "../../../src/guest-client/log-checker.ts";
 

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { GuestOutbox } from "../../../src/guest-client/outbox.ts";
 import { GuestStore } from "../../../src/guest-client/store.ts";
 import { NodeError, UNREACHABLE } from "../../../src/guest-client/transport.ts";
-import { decodeMessage, submissionIdOf } from "../../../src/model/index.ts";
+import { decodeMessage, submissionIdOf } from "../../../protocol/model/index.ts";
 
 test("guest order: neither a retry nor a new submission overtakes one whose request was lost", async () => {
   const contest = { id: "c".repeat(64), manifest: { problems: [{ id: "sum" }] } };

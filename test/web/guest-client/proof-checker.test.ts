@@ -7,7 +7,7 @@ import { inclusionOf, submissionOf } from "../../../sessions/index.ts";
 import { ContestWorld, plainScenario, realKeys } from "../../../sim/index.ts";
 import { checkProof } from "../../../src/guest-client/proof-checker.ts";
 import { CheckedVerdicts } from "../../../src/guest-client/verdicts.ts";
-import { parseBlocks } from "../../../src/ledger/linked-block.ts";
+import { parseBlocks } from "../../../protocol/ledger/linked-block.ts";
 import {
   codec,
   committed,
@@ -16,8 +16,8 @@ import {
   signMessage,
   statement,
   STORED,
-} from "../../../src/model/index.ts";
-import { verdictProof } from "../../../src/model/messages/checkpoint.ts";
+} from "../../../protocol/model/index.ts";
+import { verdictProof } from "../../../protocol/model/messages/checkpoint.ts";
 import { fastSigner, fastVerifier } from "../../../src/node/identity/index.ts";
 import { eventually } from "../../support/eventually.ts";
 import { GuestMemory } from "../../../src/guest-client/memory.ts";

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { newKey } from "../../../src/guest-client/key.ts";
 import { GuestStore } from "../../../src/guest-client/store.ts";
-import { newStorage } from "../../host/machine.ts";
+import { newStorage } from "../../src/host/machine.ts";
 
 const [HOMEWORK, LESSON, ID] = ["a", "b", "c"].map((digit) => digit.repeat(64));
 const waitingIn = (storage, contest) => new GuestStore(storage, contest).unlogged().map(({ message }) => message);

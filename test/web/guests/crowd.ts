@@ -1,8 +1,8 @@
 /** Fills a room's ledgers with teams and judged submissions, far faster than judging them would. */
-import { setTeams, type Team } from "../../../src/contest/index.ts";
-import type { Ledger } from "../../../src/ledger/state.ts";
-import { type LedgerSubmission, type LedgerVerdict, rescore } from "../../../src/ledger/submission.ts";
-import { hashOfText, type Instant, type NodeId } from "../../../src/model/index.ts";
+import { setTeams, type Team } from "../../../protocol/contest/index.ts";
+import type { Ledger } from "../../../protocol/ledger/state.ts";
+import { type LedgerSubmission, type LedgerVerdict, rescore } from "../../../protocol/ledger/submission.ts";
+import { hashOfText, type Instant, type NodeId } from "../../../protocol/model/index.ts";
 import { fastSigner } from "../../../src/node/identity/index.ts";
 
 export function crowdOf(count: number): readonly Team[] {

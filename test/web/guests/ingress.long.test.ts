@@ -5,7 +5,7 @@ import { once } from "node:events";
 import { createServer, request } from "node:http";
 import path from "node:path";
 import { test } from "node:test";
-import { command, contestFolder, freePort, guestAt, Machine, newStorage, until } from "../../host/machine.ts";
+import { command, contestFolder, freePort, guestAt, Machine, newStorage, until } from "../../src/host/machine.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { NO_BROWSER, startBrowser } from "../browser.ts";
 import { enter, newPage } from "./actions.ts";

@@ -12,7 +12,7 @@ import {
   newStorage,
   programOf,
   until,
-} from "../../host/machine.ts";
+} from "../../src/host/machine.ts";
 import { NO_BROWSER } from "../browser.ts";
 import { downloadedRows, inspect, openLaptop } from "./setup/laptop.ts";
 import { User } from "./user.ts";

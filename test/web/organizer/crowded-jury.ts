@@ -1,7 +1,7 @@
 /** An organizer's real node and page, with many submissions written straight into its ledger. */
 import assert from "node:assert/strict";
-import { type LedgerSubmission, rescore } from "../../../src/ledger/submission.ts";
-import { hashOfText, type Instant } from "../../../src/model/index.ts";
+import { type LedgerSubmission, rescore } from "../../../protocol/ledger/submission.ts";
+import { hashOfText, type Instant } from "../../../protocol/model/index.ts";
 import { eventually } from "../../support/eventually.ts";
 import { Hall, RIGHT, WRONG } from "./dashboard/hall.ts";
 

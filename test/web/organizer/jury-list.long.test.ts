@@ -1,7 +1,7 @@
 /** The jury's list with 20,000 submissions. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { hashOfText } from "../../../src/model/index.ts";
+import { hashOfText } from "../../../protocol/model/index.ts";
 import { NO_BROWSER, startBrowser } from "../browser.ts";
 import { crowdedHall } from "./crowded-jury.ts";
 import { RIGHT } from "./dashboard/hall.ts";

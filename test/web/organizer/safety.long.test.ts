@@ -4,7 +4,7 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import { backupAt } from "../../../src/host/backup/read.ts";
 import { contestsIn } from "../../../src/node/config/index.ts";
-import { command, contestFolder, Machine, until } from "../../host/machine.ts";
+import { command, contestFolder, Machine, until } from "../../src/host/machine.ts";
 import { NO_BROWSER } from "../browser.ts";
 import { inspect, openLaptop } from "./setup/laptop.ts";
 import { User } from "./user.ts";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { hash } from "node:crypto";
 import { test } from "node:test";
 import { workerScript } from "../../../sandbox/browser/serving/worker-script.ts";
-import { FRAME_SCRIPT, SANDBOX_SCRIPT_SOURCES } from "../../../src/model/sandbox-frame.ts";
+import { FRAME_SCRIPT, SANDBOX_SCRIPT_SOURCES } from "../../../protocol/model/sandbox-frame.ts";
 
 test("browser sandbox: the policy allows the frame's script", () => {
   assert.ok(SANDBOX_SCRIPT_SOURCES.includes(`'sha256-${hash("sha256", FRAME_SCRIPT, "base64")}'`));

@@ -7,7 +7,7 @@ import { build } from "esbuild";
 import { WebSocketServer } from "ws";
 import { browserHost } from "../../../sandbox/browser/bundling/index.ts";
 import { toolchainFiles } from "../../../sandbox/index.ts";
-import { PACK_LANGUAGES } from "../../../src/model/language-table.ts";
+import { PACK_LANGUAGES } from "../../../protocol/model/language-table.ts";
 import { pageHeaders } from "../../../src/servers/http/headers.ts";
 import { testPack } from "../../sandbox/packs/test-pack.ts";
 import { NO_BROWSER, startBrowser } from "../browser.ts";

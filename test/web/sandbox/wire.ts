@@ -1,5 +1,5 @@
 /** JSON with bytes, between a test and its page. */
-import { fromBase64, toBase64 } from "../../../src/model/base64.ts";
+import { fromBase64, toBase64 } from "../../../protocol/model/base64.ts";
 
 export function encode(value) {
   return JSON.stringify(value, function (key, each) {

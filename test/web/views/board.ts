@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import type { Page } from "playwright-core";
-import { boardOf, newStandings, record } from "../../../src/contest/index.ts";
+import { boardOf, newStandings, record } from "../../../protocol/contest/index.ts";
 import { eventually } from "../../support/eventually.ts";
 import { NO_BROWSER } from "../browser.ts";
 import { newContext } from "./browser.ts";

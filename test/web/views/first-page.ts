@@ -1,7 +1,7 @@
 /** The first page and the clarifications view, in a real browser. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { until } from "../../host/machine.ts";
+import { until } from "../../src/host/machine.ts";
 import type { Page } from "playwright-core";
 import { encodeQR } from "qr";
 import { NO_BROWSER } from "../browser.ts";

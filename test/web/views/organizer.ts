@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { openDashboard } from "../../../scripts/screenshots/dashboard.ts";
 import { spreadsheetOf } from "../../../src/archive/spreadsheet.ts";
-import { SETTLED_TYPES } from "../../../src/model/blocker-types.ts";
+import { SETTLED_TYPES } from "../../../protocol/model/blocker-types.ts";
 import { eventually } from "../../support/eventually.ts";
 import { NO_BROWSER } from "../browser.ts";
 import { hashOf } from "../contest.ts";

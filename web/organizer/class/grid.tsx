@@ -1,8 +1,8 @@
 /** The dashboard of a class: a live grid of pupils by problems. A cell opens the pupil's latest program. */
 import { computed, signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { type BoardCell, boardOf, isOverFor, type JudgedSubmission } from "../../../src/contest/index.ts";
-import type { NodeId } from "../../../src/model/index.ts";
+import { type BoardCell, boardOf, isOverFor, type JudgedSubmission } from "../../../protocol/contest/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import { call } from "../../node.ts";
 import { toast } from "../../parts/announce.tsx";
 import { points } from "../../parts/quantity.ts";
@@ -25,7 +25,7 @@ import { juryPath, problemPath, teamPath } from "../jury/paths.ts";
 import { teams } from "../roster/state.ts";
 import { AddressWarning, presence, useGuests } from "../setup/guest-address.tsx";
 import { seemsStuck } from "./progress.ts";
-import { type ProblemGrade, weightedTotal } from "../../../src/contest/grades/index.ts";
+import { type ProblemGrade, weightedTotal } from "../../../src/classroom/rules/grades/index.ts";
 import { remarkOn } from "./marks.tsx";
 import { PupilActions } from "./pupil-actions.tsx";
 import { rules as contestRules } from "../../state/rules.ts";

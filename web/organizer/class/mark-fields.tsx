@@ -1,6 +1,6 @@
 /** The fields for a teacher's decision about one pupil's work on one problem. */
 import { useState } from "preact/hooks";
-import { MICROS, type ProblemGrade } from "../../../src/contest/grades/index.ts";
+import { MICROS, type ProblemGrade } from "../../../src/classroom/rules/grades/index.ts";
 import type { RequestOf } from "../../node.ts";
 import { points } from "../../parts/quantity.ts";
 import { wallTime } from "../../parts/time.tsx";

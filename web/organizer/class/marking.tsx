@@ -1,7 +1,7 @@
 /** Marks one problem pupil by pupil, with the program, the mark and the comment side by side. */
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { EntrantGrade } from "../../../src/contest/grades/index.ts";
-import type { Hash } from "../../../src/model/index.ts";
+import type { EntrantGrade } from "../../../src/classroom/rules/grades/index.ts";
+import type { Hash } from "../../../protocol/model/index.ts";
 import { call, type ReplyOf } from "../../node.ts";
 import { toast } from "../../parts/announce.tsx";
 import { Dialog } from "../../parts/dialog.tsx";

@@ -9,8 +9,8 @@ import {
   type ProblemGrade,
   isGraded,
   weightedTotal,
-} from "../../../src/contest/grades/index.ts";
-import { namesakeLabeler } from "../../../src/contest/roster/index.ts";
+} from "../../../src/classroom/rules/grades/index.ts";
+import { namesakeLabeler } from "../../../src/classroom/rules/roster/index.ts";
 import { urlAt } from "../../base.ts";
 import { call, type ReplyOf } from "../../node.ts";
 import { points } from "../../parts/quantity.ts";

@@ -1,5 +1,5 @@
 /** How far a pupil has come with a problem. */
-import { type JudgedSubmission, pointsOf, type ScoredProblem } from "../../../src/contest/index.ts";
+import { type JudgedSubmission, pointsOf, type ScoredProblem } from "../../../protocol/contest/index.ts";
 
 /** This many attempts in a row without more points suggest that the pupil is guessing. */
 const UNSUCCESSFUL_ATTEMPTS = 3;

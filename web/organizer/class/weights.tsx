@@ -1,6 +1,6 @@
 /** The button and dialog for the weights of a contest and its problems. */
 import { useState } from "preact/hooks";
-import type { ContestGrades } from "../../../src/contest/grades/index.ts";
+import type { ContestGrades } from "../../../src/classroom/rules/grades/index.ts";
 import { call } from "../../node.ts";
 import { status } from "../../state/contest.ts";
 import { gradeTexts } from "../../texts/en/organizer/grades.ts";

@@ -1,7 +1,7 @@
 /** The grade book of a class, or the standings of a club. A contest's heading leads to its marks. */
 import { useState } from "preact/hooks";
-import { type BookCell, type BookRow, type GradeBook, hasResult } from "../../../src/contest/grades/index.ts";
-import { contestPath } from "../../../src/model/contest-path.ts";
+import { type BookCell, type BookRow, type GradeBook, hasResult } from "../../../src/classroom/rules/grades/index.ts";
+import { contestPath } from "../../../protocol/model/contest-path.ts";
 import { urlAt } from "../../base.ts";
 import { call } from "../../node.ts";
 import { toast } from "../../parts/announce.tsx";

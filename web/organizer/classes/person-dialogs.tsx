@@ -1,7 +1,7 @@
 /** The dialogs that add, edit, reset, move, merge and erase a person. */
 import { useState } from "preact/hooks";
 import type { ClassView, PersonView } from "../../../src/api/operations/index.ts";
-import type { ListedRows } from "../../../src/contest/roster/index.ts";
+import type { ListedRows } from "../../../src/classroom/rules/roster/index.ts";
 import { call } from "../../node.ts";
 import { Dialog } from "../../parts/dialog.tsx";
 import { peopleTexts } from "../../texts/en/organizer/people.ts";

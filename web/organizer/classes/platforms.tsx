@@ -1,6 +1,6 @@
 /** Downloads grades for Canvas or Moodle, and says who is left out. */
 import { useSignal } from "@preact/signals";
-import { type Platform, PLATFORMS } from "../../../src/contest/grades/index.ts";
+import { type Platform, PLATFORMS } from "../../../src/classroom/rules/grades/index.ts";
 import { listTexts } from "../../texts/en/organizer/lists.ts";
 import { ActionButton } from "../action-button.tsx";
 import { saveSpreadsheet, type Spreadsheet } from "../setup/spreadsheet.ts";

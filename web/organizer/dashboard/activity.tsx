@@ -1,6 +1,6 @@
 /** The state of the contest at a glance: the latest submissions, the leading teams and each problem's progress. */
 import { computed } from "@preact/signals";
-import { boardOf } from "../../../src/contest/index.ts";
+import { boardOf } from "../../../protocol/contest/index.ts";
 import { points } from "../../parts/quantity.ts";
 import { Table } from "../../parts/table.tsx";
 import { ContestTime } from "../../parts/time.tsx";

@@ -1,5 +1,5 @@
 /** Counts a problem's submissions per time interval, for a chart. */
-import type { JudgedSubmission } from "../../../src/contest/index.ts";
+import type { JudgedSubmission } from "../../../protocol/contest/index.ts";
 
 export interface Bucket {
   accepted: number;

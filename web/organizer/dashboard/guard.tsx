@@ -1,5 +1,5 @@
 /** Warns that this machine may not know everything, and lets a person start the final tests that wait for that. */
-import type { Doubt } from "../../../src/model/doubts.ts";
+import type { Doubt } from "../../../protocol/model/doubts.ts";
 import { call } from "../../node.ts";
 import { usePolled } from "../../parts/polled.ts";
 import { resource } from "../../resource.ts";

@@ -1,8 +1,8 @@
 /** State that the dashboard's tabs share. */
 import { computed, signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { type JudgedSubmission, decodePrintRequest } from "../../../src/contest/index.ts";
-import type { Hash, NodeId } from "../../../src/model/index.ts";
+import { type JudgedSubmission, decodePrintRequest } from "../../../protocol/contest/index.ts";
+import type { Hash, NodeId } from "../../../protocol/model/index.ts";
 import type { QuestionView } from "../../../sessions/index.ts";
 import { connection } from "../../events.ts";
 import { connectionsReply } from "../../network/connections.tsx";

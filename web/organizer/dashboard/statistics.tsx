@@ -1,5 +1,5 @@
 /** A chart of each problem's submissions over time. */
-import type { JudgedSubmission } from "../../../src/contest/index.ts";
+import type { JudgedSubmission } from "../../../protocol/contest/index.ts";
 import { duration } from "../../parts/time.tsx";
 import { problems } from "../../state/contest.ts";
 import { standings } from "../../state/standings.ts";

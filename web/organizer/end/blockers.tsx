@@ -1,6 +1,6 @@
 /** Names everything that blocks finalizing, each with the button that settles it. */
 import { computed } from "@preact/signals";
-import type { Blocker } from "../../../src/ledger/administration/blockers.ts";
+import type { Blocker } from "../../../protocol/ledger/administration/blockers.ts";
 import { call } from "../../node.ts";
 import { usePolled } from "../../parts/polled.ts";
 import { resource } from "../../resource.ts";

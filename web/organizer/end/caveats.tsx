@@ -1,7 +1,7 @@
 /** Names everything that may still change the results, each with the button that settles it. */
 import { computed } from "@preact/signals";
 import type { ComponentChildren } from "preact";
-import type { Caveat } from "../../../src/ledger/administration/caveats.ts";
+import type { Caveat } from "../../../protocol/ledger/administration/caveats.ts";
 import { call } from "../../node.ts";
 import { toast } from "../../parts/announce.tsx";
 import { Icon } from "../../parts/icon.tsx";
@@ -9,7 +9,7 @@ import { resource } from "../../resource.ts";
 import { labelOf, life, status } from "../../state/contest.ts";
 import { gradeTexts } from "../../texts/en/organizer/grades.ts";
 import { mergeTexts } from "../../texts/en/organizer/merges.ts";
-import type { Overruling } from "../../../src/model/doubts.ts";
+import type { Overruling } from "../../../protocol/model/doubts.ts";
 import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
 import { EndNow } from "../dashboard/clock-controls.tsx";

@@ -1,5 +1,5 @@
 /** One team's row in the ceremony. */
-import { type Board, type BoardCell, type BoardRow, rankText } from "../../../src/contest/index.ts";
+import { type Board, type BoardCell, type BoardRow, rankText } from "../../../protocol/contest/index.ts";
 import { clockOf } from "../../board/row.tsx";
 import { memo } from "../../parts/memo.ts";
 import { points } from "../../parts/quantity.ts";

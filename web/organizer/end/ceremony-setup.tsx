@@ -1,6 +1,6 @@
 /** The ceremony's setup: medals, photos and keyboard help. */
 import { useEffect, useState } from "preact/hooks";
-import type { Medals } from "../../../src/contest/index.ts";
+import type { Medals } from "../../../protocol/contest/index.ts";
 import { call } from "../../node.ts";
 import { toast } from "../../parts/announce.tsx";
 import { Icon } from "../../parts/icon.tsx";

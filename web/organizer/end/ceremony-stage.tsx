@@ -1,6 +1,6 @@
 /** The ceremony. Only rows near the viewport are rendered, so a step takes the same time for any number of teams. */
 import { useEffect, useMemo, useRef } from "preact/hooks";
-import type { Stage } from "../../../src/contest/index.ts";
+import type { Stage } from "../../../protocol/contest/index.ts";
 import { announce } from "../../parts/announce.tsx";
 import { points } from "../../parts/quantity.ts";
 import { go } from "../../router.ts";

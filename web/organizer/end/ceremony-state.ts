@@ -15,7 +15,7 @@ import {
   nextStage,
   type ScoringRules,
   type Stage,
-} from "../../../src/contest/index.ts";
+} from "../../../protocol/contest/index.ts";
 import { contestNow, status } from "../../state/contest.ts";
 import { stored } from "../../state/settings.ts";
 import { type KnownStandings, standings } from "../../state/standings.ts";

@@ -1,5 +1,5 @@
 /** The buttons that settle all delayed or all disputed submissions at once. */
-import { pointsOf } from "../../../src/contest/index.ts";
+import { pointsOf } from "../../../protocol/contest/index.ts";
 import { call } from "../../node.ts";
 import { ContestTime } from "../../parts/time.tsx";
 import { labelOf, nodeInfo } from "../../state/contest.ts";

@@ -1,6 +1,6 @@
 /** The award screen: a team's name, medal, first solutions and photo. */
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { Award, Stage } from "../../../src/contest/index.ts";
+import type { Award, Stage } from "../../../protocol/contest/index.ts";
 import { endTexts } from "../../texts/en/organizer/end.ts";
 import type { Stages } from "./ceremony-state.ts";
 import { photoOf } from "./photos.ts";

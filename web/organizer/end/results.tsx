@@ -16,7 +16,7 @@ import { Unfreeze } from "../dashboard/clock-controls.tsx";
 import { NextContest } from "../setup/copy.tsx";
 import { Grades } from "../setup/grades.tsx";
 import { BlockerList, blockers } from "./blockers.tsx";
-import { type Overruling, overruling } from "../../../src/model/doubts.ts";
+import { type Overruling, overruling } from "../../../protocol/model/doubts.ts";
 import { caveats } from "./caveats.tsx";
 import { Files } from "./files.tsx";
 import { mergeTexts } from "../../texts/en/organizer/merges.ts";

@@ -1,7 +1,7 @@
 /** `/thanks`: the public closing page with statistics, the winner and the audit command. */
 import { useEffect } from "preact/hooks";
-import { boardOf } from "../../../src/contest/index.ts";
-import { archiveNameOf } from "../../../src/contest/export/index.ts";
+import { boardOf } from "../../../protocol/contest/index.ts";
+import { archiveNameOf } from "../../../protocol/contest/export/index.ts";
 import { CopyButton } from "../../parts/copy-button.tsx";
 import { isClass } from "../../state/classroom.ts";
 import { hello, status } from "../../state/contest.ts";

@@ -1,6 +1,6 @@
 /** A comment on a submission. It travels as a private answer, so only the submitter and the organizers can read it. */
 import { useState } from "preact/hooks";
-import type { Hash } from "../../../src/model/index.ts";
+import type { Hash } from "../../../protocol/model/index.ts";
 import { status } from "../../state/contest.ts";
 import { classTexts } from "../../texts/en/organizer/classroom.ts";
 import { order } from "../commands.ts";

@@ -4,7 +4,7 @@
  */
 import { type Signal, useSignal } from "@preact/signals";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { VERDICTS } from "../../../src/model/verdict.ts";
+import { VERDICTS } from "../../../protocol/model/verdict.ts";
 import type { ReplyOf, RequestOf } from "../../node.ts";
 import { duration, wallTime } from "../../parts/time.tsx";
 import { useVisibleRows } from "../../parts/visible-rows.ts";

@@ -1,8 +1,8 @@
 /** The button and the dialog that override a submission's verdict or points. */
 import { useState } from "preact/hooks";
 import type { SubmissionView } from "../../../sessions/index.ts";
-import { hasMaximum, pointsOf } from "../../../src/contest/index.ts";
-import { type Verdict, VERDICTS } from "../../../src/model/verdict.ts";
+import { hasMaximum, pointsOf } from "../../../protocol/contest/index.ts";
+import { type Verdict, VERDICTS } from "../../../protocol/model/verdict.ts";
 import { status } from "../../state/contest.ts";
 import { standings } from "../../state/standings.ts";
 import { t } from "../../texts/index.ts";

@@ -1,5 +1,5 @@
 /** One problem for the jury: its statistics, similar solutions and its submissions. */
-import type { Language, Verdict } from "../../../src/model/index.ts";
+import type { Language, Verdict } from "../../../protocol/model/index.ts";
 import { t } from "../../texts/index.ts";
 import { SubmissionList } from "./list.tsx";
 import { Facts, JuryPage } from "./parts.tsx";

@@ -1,5 +1,5 @@
 /** One team for the jury: its results, its time and its submissions. */
-import { rankText } from "../../../src/contest/index.ts";
+import { rankText } from "../../../protocol/contest/index.ts";
 import type { ReplyOf } from "../../node.ts";
 import { points } from "../../parts/quantity.ts";
 import { Table } from "../../parts/table.tsx";

@@ -2,7 +2,7 @@
 import { MergeView } from "@codemirror/merge";
 import { EditorState, type Extension } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
-import type { Language } from "../../../src/model/language.ts";
+import type { Language } from "../../../protocol/model/language.ts";
 import { codeLook } from "../../editor/code-editor.ts";
 import { grammarOf } from "../../editor/languages.ts";
 

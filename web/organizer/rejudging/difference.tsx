@@ -1,7 +1,7 @@
 /** Previews the effect of a rejudging on verdicts and ranks. */
 import { useState } from "preact/hooks";
 import type { RejudgingPreview } from "../../../sessions/index.ts";
-import type { Hash, Verdict } from "../../../src/model/index.ts";
+import type { Hash, Verdict } from "../../../protocol/model/index.ts";
 import { lazy } from "../../parts/lazy.tsx";
 import { Icon } from "../../parts/icon.tsx";
 import { points } from "../../parts/quantity.ts";
@@ -16,7 +16,7 @@ import { order } from "../commands.ts";
 import { Matrix, type Way } from "./matrix.tsx";
 import { RejudgingState, selectionWords } from "./overview.tsx";
 import { rejudgingTexts } from "../../texts/en/organizer/rejudging.ts";
-import { rankText } from "../../../src/contest/index.ts";
+import { rankText } from "../../../protocol/contest/index.ts";
 import { teamLabel } from "../team-label.ts";
 
 const Sources = lazy(async () => (await import("./sources.tsx")).Sources);

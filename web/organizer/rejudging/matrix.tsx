@@ -1,6 +1,6 @@
 /** A matrix of old against new verdicts. Clicking a cell filters the list of submissions. */
 import type { RejudgingPreview } from "../../../sessions/index.ts";
-import { VERDICTS, type Verdict } from "../../../src/model/verdict.ts";
+import { VERDICTS, type Verdict } from "../../../protocol/model/verdict.ts";
 import { toneOf } from "../../parts/verdict.tsx";
 import { t } from "../../texts/index.ts";
 import { rejudgingTexts } from "../../texts/en/organizer/rejudging.ts";

@@ -1,7 +1,7 @@
 /** The form for a new rejudging, and the list of earlier ones. */
 import { useState } from "preact/hooks";
 import type { RejudgingView as Rejudging } from "../../../sessions/index.ts";
-import type { Selection } from "../../../src/model/index.ts";
+import type { Selection } from "../../../protocol/model/index.ts";
 import { Table } from "../../parts/table.tsx";
 import { ContestTime } from "../../parts/time.tsx";
 import { resource } from "../../resource.ts";

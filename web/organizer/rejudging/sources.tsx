@@ -1,8 +1,8 @@
 /** Compares two submissions to the same problem. */
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
-import type { JudgedSubmission } from "../../../src/contest/index.ts";
-import type { Hash } from "../../../src/model/index.ts";
-import { languageOfFile } from "../../../src/model/language.ts";
+import type { JudgedSubmission } from "../../../protocol/contest/index.ts";
+import type { Hash } from "../../../protocol/model/index.ts";
+import { languageOfFile } from "../../../protocol/model/language.ts";
 import { Dialog } from "../../parts/dialog.tsx";
 import { duration } from "../../parts/time.tsx";
 import { resource } from "../../resource.ts";

@@ -1,5 +1,5 @@
 /** `/rejudging` lists the rejudgings, and `/rejudging/ID` previews one. */
-import type { Hash } from "../../../src/model/index.ts";
+import type { Hash } from "../../../protocol/model/index.ts";
 import { route } from "../../router.ts";
 import { Difference } from "./difference.tsx";
 import { Overview } from "./overview.tsx";

@@ -1,7 +1,7 @@
 /** Prints login cards, eight to a page. */
 import { render } from "preact";
 import type { RosterTeam } from "../../../src/api/operations/index.ts";
-import { guestAddressOf, loginLinkOf, namesakeLabeler } from "../../../src/contest/roster/index.ts";
+import { guestAddressOf, loginLinkOf, namesakeLabeler } from "../../../src/classroom/rules/roster/index.ts";
 import { call } from "../../node.ts";
 import { Icon } from "../../parts/icon.tsx";
 import { QrCode } from "../../parts/qr-code.tsx";

@@ -7,7 +7,7 @@ import {
   ROSTER_ENCODINGS,
   ROSTER_FILE_BYTES_MAX,
   type RosterColumn,
-} from "../../../src/contest/roster/index.ts";
+} from "../../../src/classroom/rules/roster/index.ts";
 import type { RequestOf } from "../../node.ts";
 import { toast } from "../../parts/announce.tsx";
 import { Dialog } from "../../parts/dialog.tsx";

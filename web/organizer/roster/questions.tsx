@@ -1,5 +1,10 @@
 /** The rows of an import that the teacher must decide before anything is saved. */
-import { described, type ImportAnswers, type ImportQuestion, NEW_PERSON } from "../../../src/contest/roster/index.ts";
+import {
+  described,
+  type ImportAnswers,
+  type ImportQuestion,
+  NEW_PERSON,
+} from "../../../src/classroom/rules/roster/index.ts";
 import { listTexts } from "../../texts/en/organizer/lists.ts";
 
 interface Props {

@@ -1,7 +1,7 @@
 /** `/dashboard/roster`: the teams with their logins, categories and organizations. */
 import { type Signal, useSignal } from "@preact/signals";
 import type { RosterTeam } from "../../../src/api/operations/index.ts";
-import { ROSTER_FILE } from "../../../src/contest/roster/index.ts";
+import { ROSTER_FILE } from "../../../src/classroom/rules/roster/index.ts";
 import { call } from "../../node.ts";
 import { Icon } from "../../parts/icon.tsx";
 import { Table } from "../../parts/table.tsx";

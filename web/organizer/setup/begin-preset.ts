@@ -1,6 +1,6 @@
 /** Opens the draft of a new lesson, homework or exam, with a name and a time that need no typing. */
 import type { ClassView } from "../../../src/api/operations/index.ts";
-import type { Preset } from "../../../src/contest/settings/index.ts";
+import type { Preset } from "../../../protocol/contest/settings/index.ts";
 import { listing, listingOf, loadListing } from "../../first-page/state.ts";
 import { call } from "../../node.ts";
 import { go } from "../../router.ts";

@@ -1,7 +1,7 @@
 /** Shows what an import found, before anything is saved. */
 import { Fragment } from "preact";
 import type { ImportPreview } from "../../../src/api/operations/index.ts";
-import { type ImportSummary, summaryRows } from "../../../src/model/problem-summary.ts";
+import { type ImportSummary, summaryRows } from "../../../protocol/model/problem-summary.ts";
 import { Dialog } from "../../parts/dialog.tsx";
 import { importTexts } from "../../texts/en/organizer/importing.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";

@@ -1,7 +1,7 @@
 /** The short form of a lesson, homework or exam: a name, the problems and the time. */
 import { useState } from "preact/hooks";
 import type { Setup, SetupProblem } from "../../../src/api/operations/index.ts";
-import type { Preset } from "../../../src/contest/settings/index.ts";
+import type { Preset } from "../../../protocol/contest/settings/index.ts";
 import { Icon } from "../../parts/icon.tsx";
 import { showsAllSettings } from "../../state/setup.ts";
 import { homeTexts } from "../../texts/en/home.ts";

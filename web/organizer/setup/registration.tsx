@@ -10,7 +10,7 @@ import { Choice } from "./choice.tsx";
 import { attempt, WANTS_GUESTS } from "./state.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
 import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
-import type { Preset } from "../../../src/contest/settings/index.ts";
+import type { Preset } from "../../../protocol/contest/settings/index.ts";
 import { ActionButton } from "../action-button.tsx";
 import { hasLogins } from "../roster/setup-card.tsx";
 import { homeworkAddress } from "./handed-out.ts";

@@ -1,7 +1,7 @@
 /** The form controls for contest settings. */
 import { useEffect, useState } from "preact/hooks";
 import type { Setup } from "../../../src/api/operations/index.ts";
-import { controlOf, defaultText, type Setting } from "../../../src/contest/settings/index.ts";
+import { controlOf, defaultText, type Setting } from "../../../protocol/contest/settings/index.ts";
 import { Languages } from "./languages.tsx";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
 import { localOf } from "../local-time.ts";

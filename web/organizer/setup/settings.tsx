@@ -3,7 +3,13 @@ import { signal } from "@preact/signals";
 import { Fragment } from "preact";
 import { useEffect, useId, useState } from "preact/hooks";
 import type { Setup } from "../../../src/api/operations/index.ts";
-import { controlOf, type Section, SECTIONS, type Setting, settingsIn } from "../../../src/contest/settings/index.ts";
+import {
+  controlOf,
+  type Section,
+  SECTIONS,
+  type Setting,
+  settingsIn,
+} from "../../../protocol/contest/settings/index.ts";
 import { call } from "../../node.ts";
 import { Control, type Value } from "./setting-controls.tsx";
 import { attempt } from "./state.ts";

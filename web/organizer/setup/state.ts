@@ -5,7 +5,7 @@ import { call, type RequestOf } from "../../node.ts";
 import { toast } from "../../parts/announce.tsx";
 import { resource } from "../../resource.ts";
 import { hello } from "../../state/contest.ts";
-import type { Preset } from "../../../src/contest/settings/index.ts";
+import type { Preset } from "../../../protocol/contest/settings/index.ts";
 
 const reply = resource("making", {});
 

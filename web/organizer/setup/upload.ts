@@ -1,6 +1,6 @@
 /** Uploads files in pieces, because a package can exceed the size limit of a request. */
 import type { UploadPiece } from "../../../src/api/operations/index.ts";
-import { isClutter } from "../../../src/model/clutter.ts";
+import { isClutter } from "../../../protocol/model/clutter.ts";
 import { call, type ReplyOf } from "../../node.ts";
 
 export interface Dropped {

@@ -1,7 +1,7 @@
 /** Why a run failed, and where. The causes are those of `src/model/explanation.ts`. */
-import type { Cause } from "../../../src/model/explanation.ts";
+import type { Cause } from "../../../protocol/model/explanation.ts";
 import { translated } from "../translated.ts";
-import type { CheckerMessage } from "../../../src/model/checker-messages.ts";
+import type { CheckerMessage } from "../../../protocol/model/checker-messages.ts";
 
 type Of<Code extends Cause["code"]> = Extract<Cause, { readonly code: Code }>;
 

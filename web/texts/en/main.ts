@@ -1,6 +1,6 @@
 /** The texts of the frame and of the views that every contestant opens. */
 import { translated } from "../translated.ts";
-import { LANGUAGE_NAMES } from "../../../src/model/language-table.ts";
+import { LANGUAGE_NAMES } from "../../../protocol/model/language-table.ts";
 
 export const t = translated("main", {
   frame: {

@@ -3,8 +3,8 @@
  * also hands its string to the grader, which reports that as the result. Other pointers are left alone, because
  * `return strchr(s, c);` is a usual way to test for null.
  */
-import { RETURNED_STRING } from "../../../../src/model/functions/grader-contract.ts";
-import { kindOf } from "../../../../src/model/functions/signature.ts";
+import { RETURNED_STRING } from "../../../../protocol/model/functions/grader-contract.ts";
+import { kindOf } from "../../../../protocol/model/functions/signature.ts";
 import type { Submission } from "../binding.ts";
 import { declarationsOf } from "../declarations.ts";
 import { type Edit, has, inserting, isWord, type Source, type Token } from "../source.ts";

@@ -3,8 +3,8 @@
  * the function repeats its parameters' types, where the same macros and aliases apply. The grader does not compile
  * without that declaration, so it never calls a library's function of the same name.
  */
-import { GRADER_NAME, RETURNED_STRING } from "../../../../src/model/functions/grader-contract.ts";
-import { isNode, NODE_TYPES, type Signature } from "../../../../src/model/functions/signature.ts";
+import { GRADER_NAME, RETURNED_STRING } from "../../../../protocol/model/functions/grader-contract.ts";
+import { isNode, NODE_TYPES, type Signature } from "../../../../protocol/model/functions/signature.ts";
 import type { CompileOutcome } from "../../../engine.ts";
 import {
   type Binder,

@@ -1,6 +1,6 @@
 /** Go. The compiler says which standard names a submission lacks. */
-import { GRADER_NAME, SPREAD } from "../../../../src/model/functions/grader-contract.ts";
-import { isNode, kindOf } from "../../../../src/model/functions/signature.ts";
+import { GRADER_NAME, SPREAD } from "../../../../protocol/model/functions/grader-contract.ts";
+import { isNode, kindOf } from "../../../../protocol/model/functions/signature.ts";
 import type { CompileOutcome } from "../../../engine.ts";
 import { type Binder, firstThatFits, graderWith, onlyPrints } from "../binding.ts";
 import {

@@ -3,9 +3,9 @@
  * failure ends only that statement.
  */
 import type { SyntaxNode } from "@lezer/common";
-import { GRADER_NAME, OFFER, SUBMITTED_FILE } from "../../../../src/model/functions/grader-contract.ts";
-import { isNode, NODE_TYPES } from "../../../../src/model/functions/signature.ts";
-import { parserOf } from "../../../../src/syntax/index.ts";
+import { GRADER_NAME, OFFER, SUBMITTED_FILE } from "../../../../protocol/model/functions/grader-contract.ts";
+import { isNode, NODE_TYPES } from "../../../../protocol/model/functions/signature.ts";
+import { parserOf } from "../../../../problems/syntax/index.ts";
 import type { CompileOutcome } from "../../../engine.ts";
 import type { SourceFile } from "../../../sandbox.ts";
 import { isLibraryFile } from "../../libraries.ts";

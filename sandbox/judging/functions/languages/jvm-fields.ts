@@ -2,7 +2,7 @@
  * Fields of Java and Kotlin that read input. A function has none, so their class could not be loaded. As in Python and
  * JavaScript, each of them may fail alone. It is then zero or null.
  */
-import { GRADER_NAME } from "../../../../src/model/functions/grader-contract.ts";
+import { GRADER_NAME } from "../../../../protocol/model/functions/grader-contract.ts";
 import { type Declarations, KOTLIN_STARTS, startInKotlin } from "../declarations.ts";
 import { type Edit, has, inserting, isWord, type Source, type Token } from "../source.ts";
 

@@ -1,5 +1,5 @@
 /** The Java and Kotlin expressions that read an argument as the type that a submission declares for it. */
-import { childOf, isNode, type Kind, kindOf, type ValueType } from "../../../../src/model/functions/signature.ts";
+import { childOf, isNode, type Kind, kindOf, type ValueType } from "../../../../protocol/model/functions/signature.ts";
 import { has, isWord, splitAtCommas, type Token } from "../source.ts";
 
 /** An array is named `Array` in both languages. */

@@ -1,6 +1,6 @@
 /** Java and Kotlin. The grader is another file of the submission's package. */
-import { GRADER_NAME } from "../../../../src/model/functions/grader-contract.ts";
-import { contains, isNode, nodesOf, type Signature } from "../../../../src/model/functions/signature.ts";
+import { GRADER_NAME } from "../../../../protocol/model/functions/grader-contract.ts";
+import { contains, isNode, nodesOf, type Signature } from "../../../../protocol/model/functions/signature.ts";
 import type { CompileOutcome } from "../../../engine.ts";
 import type { SourceFile } from "../../../sandbox.ts";
 import { withoutUnreachable } from "../absent-libraries.ts";

@@ -1,5 +1,5 @@
 /** Python's grader finds the function by running the submission, which therefore stays as it is. */
-import { GRADER_NAME, SUBMITTED_FILE } from "../../../../src/model/functions/grader-contract.ts";
+import { GRADER_NAME, SUBMITTED_FILE } from "../../../../protocol/model/functions/grader-contract.ts";
 import type { Binder } from "../binding.ts";
 import { fileOf } from "../source.ts";
 

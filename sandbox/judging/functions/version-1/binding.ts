@@ -2,9 +2,9 @@
  * Joins a submission and its language's grader: tells the grader where the function is, and moves the contestant's own
  * `main` out of the way. No edit adds or removes a line, so errors keep their line numbers.
  */
-import { CALLEE, GRADER_NAME, OFFER, SUBMITTED_FILE } from "../../../../src/model/functions/grader-contract.ts";
-import type { Language } from "../../../../src/model/language.ts";
-import { toUtf8 } from "../../../../src/model/text.ts";
+import { CALLEE, GRADER_NAME, OFFER, SUBMITTED_FILE } from "../../../../protocol/model/functions/grader-contract.ts";
+import type { Language } from "../../../../protocol/model/language.ts";
+import { toUtf8 } from "../../../../protocol/model/text.ts";
 import type { SourceFile } from "../../../sandbox.ts";
 import { type Definition, Outline } from "./outline.ts";
 

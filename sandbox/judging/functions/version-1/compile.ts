@@ -2,10 +2,10 @@
  * Compiles a function with a grader that 0.5.0 packed. This folder must not change, even if it is wrong: its contests
  * and archives have to give the same results on every release.
  */
-import { CALL_SENTENCES } from "../../../../src/model/functions/call-report.ts";
-import { type FunctionTask, GRADER_NAME } from "../../../../src/model/functions/grader-contract.ts";
-import { type Language, LANGUAGE_NAMES } from "../../../../src/model/language-table.ts";
-import { nearestOf } from "../../../../src/model/nearest.ts";
+import { CALL_SENTENCES } from "../../../../protocol/model/functions/call-report.ts";
+import { type FunctionTask, GRADER_NAME } from "../../../../protocol/model/functions/grader-contract.ts";
+import { type Language, LANGUAGE_NAMES } from "../../../../protocol/model/language-table.ts";
+import { nearestOf } from "../../../../protocol/model/nearest.ts";
 import type { CompileOutcome } from "../../../engine.ts";
 import type { SourceFile } from "../../../sandbox.ts";
 import { bind, outlined, RENAMED_MAIN } from "./binding.ts";

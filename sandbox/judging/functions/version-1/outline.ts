@@ -1,5 +1,5 @@
 /** Finds functions and classes in a submission without parsing it. Patterns are bounded, since sources are hostile. */
-import type { Language } from "../../../../src/model/language.ts";
+import type { Language } from "../../../../protocol/model/language.ts";
 
 const COMMENTS = String.raw`//[^\n]*|/\*[^]*?(?:\*/|$)`;
 const QUOTED = String.raw`"(?:\\[^]|[^"\\\n])*"?|'(?:\\[^]|[^'\\\n])*'?`;

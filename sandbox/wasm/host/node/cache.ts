@@ -5,7 +5,7 @@
 import { createHash } from "node:crypto";
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { replaceFileSync } from "../../../../src/files/index.ts";
+import { replaceFileSync } from "../../../../system/files/index.ts";
 import type { Host } from "../host.ts";
 
 const HASH_BYTES = 32;

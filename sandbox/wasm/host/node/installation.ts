@@ -4,7 +4,7 @@ import { createRequire } from "node:module";
 import path from "node:path";
 import { createContext, Script } from "node:vm";
 import { brotliDecompressSync, inflateRawSync } from "node:zlib";
-import { zipEntries } from "../../../../src/model/zip.ts";
+import { zipEntries } from "../../../../protocol/model/zip.ts";
 import type { Host } from "../host.ts";
 import { isRecording, recorded } from "./recording.ts";
 

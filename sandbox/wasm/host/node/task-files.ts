@@ -1,7 +1,7 @@
 /** Reads the files of problem packages, also in a confined process. */
 import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
-import { readPart } from "../../../../src/files/index.ts";
+import { readPart } from "../../../../system/files/index.ts";
 import type { Host } from "../host.ts";
 
 /** Most files are read in one step, and a larger one only after its size was checked. */

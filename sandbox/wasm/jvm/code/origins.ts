@@ -1,5 +1,5 @@
 /** Where in a submission's sources its translated code comes from. */
-import type { StackFrame } from "../../../../src/model/explanation.ts";
+import type { StackFrame } from "../../../../protocol/model/explanation.ts";
 import type { Method } from "../link/model.ts";
 
 /** A line of a method. `caller` is the origin into which that method was inlined, or 0. */

@@ -1,5 +1,5 @@
 /** Compiles Java or Kotlin inside the sandbox, and then translates the class files into a module for the library. */
-import { decodeText } from "../../../../src/model/text.ts";
+import { decodeText } from "../../../../protocol/model/text.ts";
 import type { CompileLimits, CompileOutcome } from "../../../engine.ts";
 import type { Pack } from "../../../packs/format.ts";
 import type { SourceFile } from "../../../sandbox.ts";

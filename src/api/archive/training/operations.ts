@@ -1,7 +1,7 @@
 /** The handlers of an archived contest. Most have a live contest's contracts, so the same page serves both. */
 import type { SubmissionView } from "../../../../sessions/index.ts";
-import { packed } from "../../../contest/index.ts";
-import type { Hash, SourceFile } from "../../../model/index.ts";
+import { packed } from "../../../../protocol/contest/index.ts";
+import type { Hash, SourceFile } from "../../../../protocol/model/index.ts";
 import { testRun } from "../../../node/test-runs/index.ts";
 import { ApiError } from "../../client/errors.ts";
 import type { EditorRequest } from "../../handlers/editor.ts";

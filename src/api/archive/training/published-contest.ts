@@ -1,7 +1,7 @@
 /** A finished contest as training sees it, whether it comes from an archive or from a static website. */
 import type { AdministrationView, NoticeView, QuestionView } from "../../../../sessions/index.ts";
-import type { JudgedSubmission, ScoringRules, Team } from "../../../contest/index.ts";
-import type { Hash, Instant, Language, Problem, SourceFile } from "../../../model/index.ts";
+import type { JudgedSubmission, ScoringRules, Team } from "../../../../protocol/contest/index.ts";
+import type { Hash, Instant, Language, Problem, SourceFile } from "../../../../protocol/model/index.ts";
 import type { OpenProblem } from "../../../node/practice/queue/index.ts";
 import type { NodeInfo, ProblemPage, PublicManifest } from "../../views/index.ts";
 

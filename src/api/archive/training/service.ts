@@ -1,5 +1,5 @@
 /** Serves an archived contest's page: its operations and events. */
-import type { JudgedSubmission } from "../../../contest/index.ts";
+import type { JudgedSubmission } from "../../../../protocol/contest/index.ts";
 import { ApiError } from "../../client/errors.ts";
 import type { OperationHooks } from "../../client/wire.ts";
 import type { PageEvent } from "../../operations/index.ts";

@@ -8,14 +8,14 @@ import {
   replayedAt,
   replayFrom,
   replayFrozenFrom,
-} from "../../../contest/index.ts";
-import { type Instant, nobleSigner, type NodeId } from "../../../model/index.ts";
+} from "../../../../protocol/contest/index.ts";
+import { type Instant, nobleSigner, type NodeId } from "../../../../protocol/model/index.ts";
 import { type LocalJudge, SubmissionQueue, type TextStore } from "../../../node/practice/queue/index.ts";
 import { ApiError } from "../../client/errors.ts";
 import type { VirtualParticipation } from "../../views/index.ts";
 import type { ContestRecord, PublishedContest, PublishedProblem } from "./published-contest.ts";
-import { measuredIn } from "../../../contest/index.ts";
-import { measureOf } from "../../../model/messages/manifest.ts";
+import { measuredIn } from "../../../../protocol/contest/index.ts";
+import { measureOf } from "../../../../protocol/model/messages/manifest.ts";
 
 /** The user's row on the scoreboard. Requests carry it as a node id, so it must be one; it never signs anything. */
 export const TRAINEE: NodeId = nobleSigner(new Uint8Array(32).fill(1)).id;

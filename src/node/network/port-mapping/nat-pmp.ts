@@ -1,6 +1,6 @@
 /** NAT-PMP (RFC 6886). */
 import { readFile } from "node:fs/promises";
-import { ifUnreadable } from "../../../files/index.ts";
+import { ifUnreadable } from "../../../../system/files/index.ts";
 import { privateIpv4Interfaces } from "../addresses.ts";
 import { askOverUdp, type Gateway, type Ports, type Protocol } from "./gateway.ts";
 

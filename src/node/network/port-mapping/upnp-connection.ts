@@ -1,6 +1,6 @@
 /** Forwards ports through one `WANIPConnection` or `WANPPPConnection` of a router, despite its known faults. */
 import { isIP } from "node:net";
-import { request } from "../../../http-client/index.ts";
+import { request } from "../../../../system/http-client/index.ts";
 import type { Gateway, Ports, Protocol } from "./gateway.ts";
 
 const RESPONSE_CHARACTERS_MAX = 64 * 1024;

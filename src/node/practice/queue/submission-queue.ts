@@ -2,7 +2,7 @@
 import Mutex from "p-mutex";
 import type { Sandbox } from "../../../../sandbox/index.ts";
 import type { SubmissionView } from "../../../../sessions/index.ts";
-import { fromBase64, toBase64 } from "../../../model/base64.ts";
+import { fromBase64, toBase64 } from "../../../../protocol/model/base64.ts";
 import {
   FILENAME,
   type Hash,
@@ -12,7 +12,7 @@ import {
   type NodeId,
   type SourceFile,
   toHex,
-} from "../../../model/index.ts";
+} from "../../../../protocol/model/index.ts";
 import type { OpenProblem } from "../test-inspection.ts";
 
 /** Where practice is kept: a folder, or a browser's database. */

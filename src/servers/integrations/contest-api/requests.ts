@@ -14,7 +14,7 @@ import {
   submissionIdOf,
   viewOf,
 } from "../../../clics/index.ts";
-import { zipFiles } from "../../../packages/archive/index.ts";
+import { zipFiles } from "../../../../problems/packages/archive/index.ts";
 import { DATA_HEADERS } from "../../http/headers.ts";
 import { httpError, methodNotAllowed, notFound, send } from "../../http/responses.ts";
 import type { Call, Client } from "../client.ts";

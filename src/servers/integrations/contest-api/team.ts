@@ -12,9 +12,9 @@ import {
   submissionObjectOf,
   teamIdOf,
 } from "../../../clics/index.ts";
-import type { LedgerSubmission } from "../../../ledger/submission.ts";
-import { decodeText, type GivenFile, type Hash } from "../../../model/index.ts";
-import { readZip, SUBMISSION_ZIP } from "../../../packages/archive/index.ts";
+import type { LedgerSubmission } from "../../../../protocol/ledger/submission.ts";
+import { decodeText, type GivenFile, type Hash } from "../../../../protocol/model/index.ts";
+import { readZip, SUBMISSION_ZIP } from "../../../../problems/packages/archive/index.ts";
 import { DATA_HEADERS } from "../../http/headers.ts";
 import { readBody } from "../../http/request-body.ts";
 import { httpError, send } from "../../http/responses.ts";
@@ -23,7 +23,7 @@ import { type Call, requireScope } from "../client.ts";
 import { baseOf, sendData } from "../responses.ts";
 import { bodyBytesMaxOf, bodyOf } from "../rest/body.ts";
 import { submit } from "../rest/submissions.ts";
-import { ANSWERS_FILENAME } from "../../../model/answers.ts";
+import { ANSWERS_FILENAME } from "../../../../protocol/model/answers.ts";
 
 /** The specification names `problem_id` and sends one zip as `data`. DOMjudge names `problem` and sends a form. */
 const submissionRequest = v.object({

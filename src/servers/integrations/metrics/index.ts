@@ -4,7 +4,7 @@
  */
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from "prom-client";
 import type { Notice } from "../../../../sessions/index.ts";
-import type { Hash } from "../../../model/index.ts";
+import type { Hash } from "../../../../protocol/model/index.ts";
 import type { ToolsBackend } from "../backend.ts";
 import { type Figure, FIGURES } from "./readings.ts";
 import { WaitingWork } from "./waiting-work.ts";

@@ -1,6 +1,6 @@
 /** Estimates how long one slot would need for everything that waits for a verdict. */
-import { awaitsConfirmation } from "../../../ledger/confirmation/status.ts";
-import { firstGuess, type Ledger } from "../../../ledger/state.ts";
+import { awaitsConfirmation } from "../../../../protocol/ledger/confirmation/status.ts";
+import { firstGuess, type Ledger } from "../../../../protocol/ledger/state.ts";
 
 /** Submissions to one problem differ widely, so the average is over about this many. */
 const RUNS_AVERAGED = 10;

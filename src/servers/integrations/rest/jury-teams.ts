@@ -6,7 +6,7 @@ import { OPERATIONS } from "../../../api/operations/table.ts";
 import { type Route, route } from "./route.ts";
 import { bool, count, described, list, Made, object, text } from "./schemas.ts";
 import { timeOf } from "./submissions.ts";
-import { orderOf } from "../../../model/order-request.ts";
+import { orderOf } from "../../../../protocol/model/order-request.ts";
 
 const team = {
   id: text,

@@ -2,8 +2,8 @@
 import * as v from "valibot";
 import { ofSubmission, text as shortText } from "../../../api/operations/schemas.ts";
 import { OPERATIONS } from "../../../api/operations/table.ts";
-import { OVERRIDE_VERDICTS, REASON_CHARACTERS_MAX } from "../../../model/messages/jury.ts";
-import { orderOf } from "../../../model/order-request.ts";
+import { OVERRIDE_VERDICTS, REASON_CHARACTERS_MAX } from "../../../../protocol/model/messages/jury.ts";
+import { orderOf } from "../../../../protocol/model/order-request.ts";
 import { JURY_TEAM_ROUTES } from "./jury-teams.ts";
 import { type Route, route } from "./route.ts";
 import { bool, count, described, list, Made, object, Submission, text } from "./schemas.ts";

@@ -10,8 +10,8 @@ import { type Route, route } from "./route.ts";
 import * as schemas from "./schemas.ts";
 import { fileOf, streamSubmission, submissionObject, submit, timeOf } from "./submissions.ts";
 import { ROSTER_ROUTES } from "./roster.ts";
-import { teamDetailsOf } from "../../../contest/index.ts";
-import { measuredField } from "../../../contest/export/index.ts";
+import { teamDetailsOf } from "../../../../protocol/contest/index.ts";
+import { measuredField } from "../../../../protocol/contest/export/index.ts";
 
 export const ROUTES: readonly Route[] = [
   route({

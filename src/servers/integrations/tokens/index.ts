@@ -6,7 +6,7 @@ import { createHash, randomBytes } from "node:crypto";
 import { stat } from "node:fs/promises";
 import path from "node:path";
 import * as v from "valibot";
-import { ifMissing, isFolder, stateFile } from "../../../files/index.ts";
+import { ifMissing, isFolder, stateFile } from "../../../../system/files/index.ts";
 
 /**
  * - `read`: what the node's owner sees.

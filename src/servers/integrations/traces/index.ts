@@ -5,8 +5,8 @@
 import Mutex from "p-mutex";
 import type { Notice } from "../../../../sessions/index.ts";
 import type { NodeService } from "../../../api/service/index.ts";
-import { reasonOf, request } from "../../../http-client/index.ts";
-import type { Hash, NodeId } from "../../../model/index.ts";
+import { reasonOf, request } from "../../../../system/http-client/index.ts";
+import type { Hash, NodeId } from "../../../../protocol/model/index.ts";
 import type { NodeNotice } from "../../../node/runtime/index.ts";
 import { type OtlpIdentity, otlpOf } from "./otlp.ts";
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
-import { COMPILE_LOG_BYTES_MAX } from "../../../../src/model/verdict.ts";
+import { COMPILE_LOG_BYTES_MAX } from "../../../../protocol/model/verdict.ts";
 import { ClangWorker } from "./harness.ts";
 import { HOSTILE } from "./hostile.ts";
 

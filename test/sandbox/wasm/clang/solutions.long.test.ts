@@ -1,8 +1,8 @@
 /** C and C++ solutions from other judges: graders, libraries, named files, and the price of `long double`. */
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import type { Problem } from "../../../../src/model/problem.ts";
-import { readPackage } from "../../../../src/packages/index.ts";
+import type { Problem } from "../../../../protocol/model/problem.ts";
+import { readPackage } from "../../../../problems/packages/index.ts";
 import { writeFolder } from "../../../support/folders.ts";
 import { sharedSandbox } from "../../../support/sandbox.ts";
 

@@ -11,10 +11,10 @@ import { test } from "node:test";
 import { Child } from "../../../../sandbox/wasm/evaluator/child.ts";
 import { filesOf } from "../../../../sandbox/wasm/evaluator/confined.ts";
 import { loadRtc } from "../../../../src/node/network/data-channel.ts";
-import { confinement, probeConfinement } from "../../../../src/platform/confinement.ts";
+import { confinement, probeConfinement } from "../../../../system/platform/confinement.ts";
 import { temporaryDirectory } from "../../../support/directories.ts";
 
-const FILES = new URL("../../../../src/files/index.ts", import.meta.url).href;
+const FILES = new URL("../../../../system/files/index.ts", import.meta.url).href;
 const ROOT = path.resolve(import.meta.dirname, "../../../..");
 const skip = confinement().type === "none" && confinement().reason;
 

@@ -6,9 +6,9 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
-import type { Language } from "../../../../src/model/language.ts";
-import type { Verdict } from "../../../../src/model/verdict.ts";
-import { readPackage } from "../../../../src/packages/index.ts";
+import type { Language } from "../../../../protocol/model/language.ts";
+import type { Verdict } from "../../../../protocol/model/verdict.ts";
+import { readPackage } from "../../../../problems/packages/index.ts";
 import { createWasmSandbox } from "../../../../sandbox/wasm/evaluator/index.ts";
 import { writeFolder } from "../../../support/folders.ts";
 

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { createWasmSandbox } from "../../../../sandbox/wasm/evaluator/index.ts";
-import { readPackage } from "../../../../src/packages/index.ts";
+import { readPackage } from "../../../../problems/packages/index.ts";
 import { packageFiles, writeFolder } from "../../../support/folders.ts";
 
 // The stack is as small as on Windows, where a judge error is repeated.

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { exposeState, FreshState } from "../../../../sandbox/wasm/interpreter/reuse.ts";
 import { takeSnapshot } from "../../../../sandbox/wasm/interpreter/snapshot.ts";
-import { fromHex } from "../../../../src/model/bytes.ts";
+import { fromHex } from "../../../../protocol/model/bytes.ts";
 
 const section = (id: number, hex: string): Uint8Array => {
   const body = fromHex(hex.replaceAll(" ", ""));

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
-import { PACKAGE_ZIP, readZip } from "../../../../src/packages/archive/index.ts";
+import { PACKAGE_ZIP, readZip } from "../../../../problems/packages/archive/index.ts";
 import { run } from "../../../support/command.ts";
 import { eventually } from "../../../support/eventually.ts";
 import { NO_BROWSER, startBrowser, savedPath } from "../../browser.ts";

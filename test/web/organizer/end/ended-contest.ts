@@ -1,6 +1,6 @@
 /** A fake contest that is over, frozen and final, as the organizer's node reports it. */
-import { packed } from "../../../../src/contest/index.ts";
-import type { Instant } from "../../../../src/model/index.ts";
+import { packed } from "../../../../protocol/contest/index.ts";
+import type { Instant } from "../../../../protocol/model/index.ts";
 import { fakeContest } from "../../contest.ts";
 import { answer, openStage, type Stage } from "../../stage.ts";
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import path from "node:path";
 import { test } from "node:test";
-import { CMS, HYDRO } from "../../../packages/import/sources.ts";
+import { CMS, HYDRO } from "../../../problems/packages/import/sources.ts";
 import { writeTree } from "../../../support/trees.ts";
 import { NO_BROWSER } from "../../browser.ts";
 import { User } from "../user.ts";

@@ -4,7 +4,7 @@ import { mkdirSync } from "node:fs";
 import path from "node:path";
 import type { TestContext } from "node:test";
 import type { BrowserContextOptions, Page } from "playwright-core";
-import { readZip, SUBMISSION_ZIP } from "../../../../src/packages/archive/index.ts";
+import { readZip, SUBMISSION_ZIP } from "../../../../problems/packages/archive/index.ts";
 import { lineOf, type Running, start } from "../../../support/command.ts";
 import { temporaryDirectory } from "../../../support/directories.ts";
 import { violations } from "../../accessibility.ts";

@@ -1,5 +1,5 @@
 /** How strictly the output is compared, with warnings if a wrong program would pass. */
-import { hasLayout, weaknessesOf } from "../../../../src/model/weak-tests.ts";
+import { hasLayout, weaknessesOf } from "../../../../protocol/model/weak-tests.ts";
 import { editorTexts } from "../../../texts/en/organizer/editor.ts";
 import { edit, type Form, isBlank, isUsed } from "./form.ts";
 

@@ -1,8 +1,8 @@
 /** The problem editor's form, and the requests that it makes. */
 import { signal } from "@preact/signals";
 import type { ProblemForm, StoredTestFile, TestFileReference } from "../../../../src/api/operations/index.ts";
-import { isSampleName, pairFiles, testFileOf } from "../../../../src/model/test-file-names.ts";
-import { decodeText, withPlainLineEnds } from "../../../../src/model/text.ts";
+import { isSampleName, pairFiles, testFileOf } from "../../../../protocol/model/test-file-names.ts";
+import { decodeText, withPlainLineEnds } from "../../../../protocol/model/text.ts";
 import { call } from "../../../node.ts";
 import { status } from "../../../state/contest.ts";
 import { afterEdit } from "../rejudge-choice.tsx";

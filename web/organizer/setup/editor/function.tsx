@@ -1,5 +1,5 @@
 /** The parts of the problem editor that only function problems have. */
-import { RESULT_ORDERS, type ResultOrder } from "../../../../src/model/functions/comparison.ts";
+import { RESULT_ORDERS, type ResultOrder } from "../../../../protocol/model/functions/comparison.ts";
 import {
   contains,
   EXAMPLE_SIGNATURE,
@@ -8,8 +8,8 @@ import {
   orMistake,
   parseSignature,
   type Signature,
-} from "../../../../src/model/functions/signature.ts";
-import { USUAL_TOLERANCE } from "../../../../src/model/tolerance.ts";
+} from "../../../../protocol/model/functions/signature.ts";
+import { USUAL_TOLERANCE } from "../../../../protocol/model/tolerance.ts";
 import { editorTexts } from "../../../texts/en/organizer/editor.ts";
 import { edit, type Form, withoutGenerated } from "./form.ts";
 import { Limits } from "./limits.tsx";

@@ -1,8 +1,8 @@
 /** The model solution, the starter code or the generator, typed or loaded from a file. */
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { LANGUAGE_NAMES, LANGUAGES } from "../../../../src/model/language-table.ts";
-import { isLanguage, languageOfFile } from "../../../../src/model/language.ts";
+import { LANGUAGE_NAMES, LANGUAGES } from "../../../../protocol/model/language-table.ts";
+import { isLanguage, languageOfFile } from "../../../../protocol/model/language.ts";
 import { CodeEditor } from "../../../editor/code-editor.ts";
 import { toast } from "../../../parts/announce.tsx";
 import { editorTexts } from "../../../texts/en/organizer/editor.ts";

@@ -21,8 +21,8 @@ import {
   TESTS_MAX,
   withoutGenerated,
 } from "./form.ts";
-import { formatParameters, formatType, type Signature } from "../../../../src/model/functions/signature.ts";
-import { mistakeInArguments, mistakeInResult } from "../../../../src/model/functions/test-mistakes.ts";
+import { formatParameters, formatType, type Signature } from "../../../../protocol/model/functions/signature.ts";
+import { mistakeInArguments, mistakeInResult } from "../../../../protocol/model/functions/test-mistakes.ts";
 import { signatureOf } from "./function.tsx";
 
 const UNUSED_LISTED_MAX = 5;

@@ -1,5 +1,5 @@
 /** Writes a problem in the page and saves it as an ordinary package. */
-import { USUAL_TOLERANCE } from "../../../../src/model/tolerance.ts";
+import { USUAL_TOLERANCE } from "../../../../protocol/model/tolerance.ts";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { t } from "../../../texts/index.ts";
 import { ActionButton } from "../../action-button.tsx";

@@ -1,5 +1,5 @@
 /** The questions of an import, undoing it, and grades for a learning platform. */
-import { QUESTION_REASONS } from "../../../../src/contest/roster/index.ts";
+import { QUESTION_REASONS } from "../../../../src/classroom/rules/roster/index.ts";
 import { translated } from "../../translated.ts";
 
 export const listTexts = translated("lists", {

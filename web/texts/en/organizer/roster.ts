@@ -1,6 +1,6 @@
 /** The roster's views. */
 import { translated } from "../../translated.ts";
-import type { RosterColumn } from "../../../../src/contest/roster/index.ts";
+import type { RosterColumn } from "../../../../src/classroom/rules/roster/index.ts";
 
 const teams = (count: number): string => (count === 1 ? "1 team" : `${count} teams`);
 

@@ -1,0 +1,10 @@
+export type { AnswerTo, ApiCommand, ApiRequest, ApiResponse, Failed } from "../src/api/client/index.ts";
+export { ApiClient, ApiError, connectApi, RemoteService, socketPathOf } from "../src/api/client/index.ts";
+export type { OperationHooks, RemoteServiceOptions } from "../src/api/client/index.ts";
+import type { ReplyOf } from "../src/api/operations/index.ts";
+export type ToldStatement = ReplyOf<"statement">["statement"];
+export type { NodeInfo, Trace, TraceSpan } from "../src/api/operations/index.ts";
+export type { ServiceNode, ServiceNode as ApiNode, ServiceOptions } from "../src/api/service/index.ts";
+export { ApiError as OperationError } from "../src/api/client/index.ts";
+export { inviteOf, NodeService } from "../src/api/service/index.ts";
+export * from "../src/servers/socket/index.ts";

@@ -1,0 +1,2 @@
+/** Released names of src/archive/index.ts. */
+export type { StoredSubmission as KeptSubmission } from "../src/archive/audit.ts";

@@ -1,0 +1,2 @@
+/** Released names of src/node/identity/index.ts. */
+export { sealedBox as letterBox } from "../src/node/identity/sealed-box.ts";

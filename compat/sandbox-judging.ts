@@ -1,0 +1,2 @@
+/** Released names of sandbox/judging/index.ts. */
+export { JudgeError as JudgeFault } from "../sandbox/judging/engine.ts";

@@ -1,0 +1,1 @@
+export * from "../src/servers/integrations/metrics/index.ts";

@@ -1,0 +1,1 @@
+export * from "../src/servers/guests/index.ts";

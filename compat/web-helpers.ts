@@ -1,0 +1,1 @@
+export * from "../src/servers/helpers/index.ts";

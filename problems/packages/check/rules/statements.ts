@@ -1,0 +1,94 @@
+/** Renders the statements as the page does, and reports whatever contestants would not see. */
+import { statementFiles } from "../../../../protocol/model/statement-files.ts";
+import { decodeText } from "../../../../protocol/model/text.ts";
+import { SHOWN_LIMITS, type ShownFile, shownFiles, WITH_INPUTS_BYTES_MAX } from "../../shown/index.ts";
+import { strayStatement } from "../../strays.ts";
+import type { Report } from "../finding.ts";
+import type { PackageSubject } from "../subject.ts";
+
+/** A shorter statement is probably a forgotten placeholder. */
+const STATEMENT_LENGTH_MIN = 40;
+
+export async function checkStatements(subject: PackageSubject, report: Report): Promise<void> {
+  const { package: read, tree } = subject;
+  if (read.statements.length === 0) reportMissing(subject, report);
+  const files = await shownFiles(read.directory, read.problem, (file) => {
+    const isStatement = read.statements.some((statement) => statement.file === file);
+    const isInput = read.problem.outputOnly?.some(({ inputFile }) => inputFile === file) === true;
+    report(
+      isStatement || isInput ? "error" : "warning",
+      "shown-too-large",
+      { file },
+      `is not shown: the limit is ${isInput ? `${WITH_INPUTS_BYTES_MAX / 2 ** 20} MiB for all inputs` : SHOWN_LIMITS}`,
+    );
+  });
+  // Links are followed when the package is distributed, so contestants get those files too.
+  const present = new Set(files.map(({ path }) => path));
+  const linked = ["statement", "problem_statement"]
+    .flatMap((folder) => tree.below(folder))
+    .filter(({ path, sizeBytes }) => !present.has(path.normalize("NFC")) && sizeBytes <= 2 ** 20)
+    .slice(0, 32);
+  const all: ShownFile[] = [...files];
+  for (const { path, sizeBytes } of linked) all.push({ path, bytes: await tree.read(path, sizeBytes) });
+  // The renderer loads 300 kB of script, which most commands do not need.
+  const { renderProblem, shownStatements } = await import("../../../statements/index.ts");
+  const { statements } = renderProblem({ id: read.problem.id, name: read.problem.name, files: all });
+  const sources = statementFiles(all.map(({ path }) => path));
+  const shown = shownStatements(sources);
+  for (const source of sources) {
+    const file = source.path;
+    const bytes = all.find(({ path }) => path === file)?.bytes ?? new Uint8Array();
+    const rendered = statements[shown.indexOf(source)];
+    if (source.type === "pdf") {
+      if (!new TextDecoder("latin1").decode(bytes.subarray(0, 1024)).includes("%PDF-"))
+        report("error", "statement-unreadable", { file }, "is not a PDF file");
+    } else if (rendered?.format === "html") checkText(file, bytes, rendered.warnings, report);
+    else
+      report(
+        "warning",
+        "statement-unused",
+        { file },
+        `is not shown, because another statement is in "${source.language}"`,
+      );
+  }
+}
+
+function reportMissing({ package: read, tree }: PackageSubject, report: Report): void {
+  const folder = read.format === "legacy" ? "problem_statement" : "statement";
+  const stray = strayStatement(tree, folder);
+  if (stray === undefined)
+    report(
+      "error",
+      "statement-missing",
+      { file: folder },
+      "contestants get no statement (problem.en.md, .tex or .pdf)",
+    );
+  else
+    report(
+      "error",
+      "statement-misplaced",
+      { file: stray.from },
+      `contestants get no statement; move this file to ${stray.to}`,
+    );
+}
+
+function checkText(file: string, bytes: Uint8Array, warnings: readonly string[], report: Report): void {
+  const decoded = decodeText(bytes);
+  if (decoded.type === "refused")
+    return report("warning", "statement-encoding", { file, line: decoded.line }, decoded.reason);
+  const { text } = decoded;
+  if (text.trim().length < STATEMENT_LENGTH_MIN)
+    report("warning", "statement-empty", { file }, "the statement is almost empty");
+  for (const warning of warnings) {
+    // A warning names its cause in quotes, or begins with the command or tag.
+    const [, quoted, command] = /"([^"]+)"|^(\\\S+|<\w+)/.exec(warning) ?? [];
+    const at = text.indexOf(quoted ?? command ?? "\0");
+    const line = at < 0 ? undefined : text.slice(0, at).split("\n").length;
+    report(
+      "warning",
+      warning.startsWith("the image") ? "image-missing" : "statement-incomplete",
+      { file, line },
+      warning,
+    );
+  }
+}

@@ -1,0 +1,154 @@
+/** Parses contest.yaml and the lists of problems beside it. The settings are defined in src/contest/settings. */
+import { withReleasedFields } from "../../../compat/contest-fields.ts";
+import { substitutionNote } from "../../../protocol/model/language-table.ts";
+import type { Medals, Organization, TeamGroup } from "../../../protocol/contest/index.ts";
+import { CONTEST_SETTINGS, type Setting, withDefaults } from "../../../protocol/contest/settings/index.ts";
+import { languageNamed, type Language } from "../../../protocol/model/language.ts";
+import { nearestOf } from "../../../protocol/model/nearest.ts";
+import type { Problem } from "../../../protocol/model/problem.ts";
+import type { ContestPlan } from "../contest-model.ts";
+import type { Fail, Warn } from "../errors.ts";
+import { readTimeFactors, unknownLanguage } from "../judging-settings.ts";
+import { parseYaml, parseYamlValue, type YamlMap, type YamlValue } from "../yaml.ts";
+import { CONTEST_KEYS, FOREIGN } from "./keys.ts";
+import { readNetwork } from "./network.ts";
+import { type ProblemEntry, readProblemEntry } from "./problem-entries.ts";
+import { readGroups, readOrganizations } from "./teams.ts";
+import { readEnd, readFreeze, readStart } from "./times.ts";
+import { readSettings, textsOf } from "./values.ts";
+
+export { CONTEST_KEYS } from "./keys.ts";
+export type { ProblemEntry } from "./problem-entries.ts";
+
+export const CONTEST_DURATION_DEFAULT_MS: number = CONTEST_SETTINGS.duration.default;
+export const PENALTY_DEFAULT_MS: number = CONTEST_SETTINGS.penalty.default;
+
+/** An omitted setting is undefined. */
+export interface ContestYaml extends Omit<ContestPlan, "name"> {
+  readonly id: string | undefined;
+  readonly name: string | undefined;
+  readonly medals: Medals | undefined;
+  readonly organizations: readonly Organization[];
+  readonly groups: readonly TeamGroup[];
+  readonly timeFactors: Problem["timeFactors"];
+  /** Names the folder of libraries. */
+  readonly libraries: YamlValue | undefined;
+  readonly finalTests?: YamlValue | undefined;
+  /** The text of each setting that is packed into the problems, by key. */
+  readonly problemSettings: Readonly<Record<string, string>>;
+  readonly problems: readonly ProblemEntry[] | undefined;
+}
+
+export function readContestYaml(text: string, file: string, fail: Fail, warn: Warn): ContestYaml {
+  const map = parseYaml(text, file, fail, warn);
+  if (text.trim() === "") warn({ file, message: "is empty, so every setting has its default; was it saved?" });
+  checkKeys(map, fail, warn);
+  const written = readSettings(map, warn);
+  const get = (name: keyof typeof CONTEST_KEYS): YamlValue | undefined => map.get(...CONTEST_KEYS[name]);
+  const start = readStart(get("start"));
+  // The form writes 0 when its fields are cleared.
+  const window = written.window === 0 ? undefined : written.window;
+  const stated = {
+    ...written,
+    duration: written.duration ?? readEnd(get("end"), start, warn),
+    window,
+    evaluators: written.evaluators ?? (window === undefined && written.exam !== true ? undefined : "organizers"),
+  };
+  const settings = withDefaults(stated);
+  const inProblems = Object.values<Setting>(CONTEST_SETTINGS).filter(({ storedIn }) => storedIn === "problems");
+  const read = {
+    id: readId(get("id")),
+    name: stated.name ?? stated.formalName,
+    start,
+    freezeDurationMs: readFreeze(map, settings.duration, start, warn),
+    languages: readLanguages(get("languages"), warn),
+    network: readNetwork(map, stated),
+    medals: readMedals(get("medals")),
+    organizations: readOrganizations(get("organizations")),
+    groups: readGroups(get("groups")),
+    timeFactors: readTimeFactors(get("timeFactors"), warn),
+    libraries: get("libraries"),
+    finalTests: get("finalTests"),
+    settings,
+    stated,
+    problemSettings: textsOf(map, inProblems),
+    problems: readEntries(get("problems"), warn),
+  };
+  return withReleasedFields(read, stated);
+}
+
+/** A key that looks like a typo (`durration`) is an error. Other unknown keys may belong to another tool. */
+function checkKeys(map: YamlMap, fail: Fail, warn: Warn): void {
+  const known = Object.values(CONTEST_KEYS).flat();
+  for (const { name, position, message } of map.unknown([...known, ...FOREIGN])) {
+    if (nearestOf(name, known) !== undefined) fail(message, position);
+    warn({ ...position, message: `${message}; it is ignored` });
+  }
+}
+
+/**
+ * Parses `problems.yaml` (a list, as in CLICS, DOMjudge and BAPCtools) or `problemset.yaml` (the same list under
+ * `problems:`). Returns undefined if the file lists no problems.
+ */
+export function readProblemset(
+  text: string,
+  file: string,
+  fail: Fail,
+  warn: Warn = () => {},
+): readonly ProblemEntry[] | undefined {
+  const top = parseYamlValue(text, file, fail, warn);
+  if (text.trim() === "") warn({ file, message: "is empty, so every problem in the folder is used; was it saved?" });
+  if (top.isNull) return undefined;
+  return readEntries(top.isMap ? top.map().get(...CONTEST_KEYS.problems) : top, warn);
+}
+
+/** Sorts by ordinal if every entry has one. An empty list counts as no list. */
+function readEntries(value: YamlValue | undefined, warn: Warn): readonly ProblemEntry[] | undefined {
+  const entries = value?.list().map((item) => readProblemEntry(item, warn)) ?? [];
+  if (entries.length === 0) return undefined;
+  if (entries.some(({ ordinal }) => ordinal === undefined)) return entries;
+  return entries.toSorted((a, b) => (a.ordinal ?? 0) - (b.ordinal ?? 0));
+}
+
+function readId(value: YamlValue | undefined): string | undefined {
+  if (value === undefined) return undefined;
+  const id = value.string();
+  return /^[A-Za-z0-9][A-Za-z0-9_.-]{0,63}$/.test(id) ? id : value.expected("letters, digits, - _ . (at most 64)");
+}
+
+const MEDAL_RANKS_MAX = 1000;
+
+/** DOMjudge's format. The numbers can still be changed at the ceremony, so an invalid one counts as zero. */
+function readMedals(value: YamlValue | undefined): Medals | undefined {
+  if (value?.isMap !== true) return undefined;
+  const map = value.map();
+  const [gold, silver, bronze] = ["gold", "silver", "bronze"].map((medal) => {
+    const count = map.get(medal);
+    const number = count?.isNumber === true ? count.number() : 0;
+    return Number.isSafeInteger(number) && number >= 0 ? Math.min(number, MEDAL_RANKS_MAX) : 0;
+  }) as [number, number, number];
+  const isOff = map.get("enabled")?.string().trim().toLowerCase() === "false";
+  return isOff || gold + silver + bronze === 0 ? undefined : { gold, silver, bronze };
+}
+
+/** A list of names, or of maps with `id` or `name` as in DOMjudge. */
+function readLanguages(value: YamlValue | undefined, warn: Warn): readonly Language[] | undefined {
+  if (value === undefined) return undefined;
+  const languages = (value.isList ? value.list() : [value]).flatMap((item) => {
+    const map = item.isMap ? item.map() : undefined;
+    const named = map === undefined ? item : (map.get("id", "name") ?? item.fail('a language needs an "id"'));
+    // People also write the list without its brackets.
+    return named
+      .string()
+      .split(/,(?![^(]{0,40}\))/)
+      .flatMap((name) => {
+        const language = languageNamed(name);
+        if (language === undefined) warn({ ...named.position, message: unknownLanguage(name.trim()) });
+        const note = substitutionNote(name);
+        if (note !== undefined) warn({ ...named.position, message: note });
+        return language ?? [];
+      });
+  });
+  if (languages.length === 0) return value.fail('"languages" lists no supported language');
+  return [...new Set(languages)];
+}

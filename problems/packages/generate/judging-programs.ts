@@ -1,0 +1,70 @@
+/** Compiles the programs with which a package judges, so that a broken one is found before the first submission. */
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { constantsInFile } from "../../../protocol/model/constants.ts";
+import { LANGUAGE_NAMES } from "../../../protocol/model/language-table.ts";
+import { markedToUtf8 } from "../../../protocol/model/text.ts";
+import type { Warning } from "../errors.ts";
+import type { ProblemPackage } from "../model.ts";
+import { folderOf, nameOf } from "./programs.ts";
+import type { GenerationOptions } from "./runs.ts";
+
+const LOG_CHARACTERS_MAX = 1_000;
+/** Only the compiler's result matters, so the run is stopped at once. */
+const NO_RUN = {
+  args: [],
+  files: {},
+  writesFiles: true,
+  stdin: new Uint8Array(0),
+  timeLimitMs: 1,
+  memoryLimitMiB: 256,
+  outputLimitMiB: 1,
+} as const;
+
+export interface CompileFinding extends Warning {
+  /** It is a warning if this machine could not try. */
+  readonly severity: "error" | "warning";
+}
+
+export async function compileJudgingPrograms(
+  { problem, directory }: ProblemPackage,
+  { sandbox: open, signal, onProgress }: GenerationOptions,
+): Promise<CompileFinding[]> {
+  const { validator, communication, grader, constants } = problem;
+  const programs = [
+    [
+      communication ? "manager" : validator.type === "interactive" ? "interactor" : "checker",
+      "program" in validator ? validator.program : undefined,
+    ],
+    ["checker", communication?.checker],
+    ["grader", grader],
+  ] as const;
+  const findings: CompileFinding[] = [];
+  for (const [role, program] of programs) {
+    if (program === undefined) continue;
+    const { language, files } = program;
+    const report = (severity: CompileFinding["severity"], text: string): void =>
+      void findings.push({ severity, file: folderOf(files[0] ?? ""), message: `the ${role} ${text}` });
+    onProgress?.(`compiling the ${role} of ${problem.id}`);
+    const sandbox = await open();
+    if (!sandbox.profile.languages.includes(language)) {
+      report("warning", `was not compiled, because ${LANGUAGE_NAMES[language]} is not installed`);
+      continue;
+    }
+    const sources = await Promise.all(
+      files.map(async (file) => ({
+        name: nameOf(file),
+        bytes: constantsInFile(markedToUtf8(await readFile(join(directory, file))), constants),
+      })),
+    );
+    const { verdict, compileLog } = await sandbox.run({ language, sources, ...NO_RUN }, { ...(signal && { signal }) });
+    if (verdict === "CE") report("error", `does not compile: ${firstError(compileLog)}`);
+    if (verdict === "JE") report("warning", `could not be compiled on this machine: ${firstError(compileLog)}`);
+  }
+  return findings;
+}
+
+function firstError(log: string): string {
+  const line = log.split("\n").find((each) => each.includes("error: "));
+  return (line ?? log).slice(0, LOG_CHARACTERS_MAX).trim().toWellFormed();
+}

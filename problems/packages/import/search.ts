@@ -1,0 +1,335 @@
+/** Finds the problems in a folder, zip or FPS file, in any mixture, and converts those that are in another format. */
+import { cp, mkdtemp, readdir, readFile, realpath } from "node:fs/promises";
+import { basename, dirname, join, parse } from "node:path";
+import { exists, ifMissing, statOf } from "../../../system/files/index.ts";
+import type { FileAccount, ImportSummary } from "../../../protocol/model/problem-summary.ts";
+import { isZipFile, unpackPackageZip, ZipError } from "../archive/index.ts";
+import { formatWarning, PackageError } from "../errors.ts";
+import { compileJudgingPrograms, generateTests, Generation, type GenerationOptions } from "../generate/index.ts";
+import type { ProblemPackage } from "../model.ts";
+import { readPackage } from "../package.ts";
+import { importPolygon, PolygonError } from "../polygon/index.ts";
+import { scanPackage } from "../tree.ts";
+import { accountForFiles, isIrrelevant } from "../leftovers.ts";
+import { usedBy } from "./accounting.ts";
+import { CMS_FILES, readCms } from "./cms.ts";
+import { DMOJ_FILES, readDmoj } from "./dmoj.ts";
+import { Draft, pathOf } from "./draft.ts";
+import { type Format, formatOf, isFps, unsupportedFormat } from "./formats.ts";
+import { readFps } from "./fps.ts";
+import { PlannedTests } from "./generated.ts";
+import { HYDRO_FILES, readHydro } from "./hydro.ts";
+import { ATTACHMENTS, PLAIN_FILES, readPlain } from "./plain.ts";
+import { checkPlausibility } from "./plausibility.ts";
+import { promoteExamples } from "./samples.ts";
+import { shortName } from "./short-name.ts";
+import { summaryOf } from "./summary.ts";
+import { readTps, TPS_FILES } from "./tps.ts";
+import { whyUnsupported } from "./unsupported.ts";
+import { writeDraft } from "./write.ts";
+
+/** Deep enough for an archive of years, rounds and days that each have zips of problems. */
+const DEPTH_MAX = 6;
+/** The largest public problem sets have a few thousand problems. */
+const PROBLEMS_MAX = 5_000;
+const REASONS_MAX = 100;
+const NO_HIDDEN_TESTS = "there are no hidden tests; add some to data/secret";
+const READERS = {
+  cms: { read: readCms, files: CMS_FILES },
+  tps: { read: readTps, files: TPS_FILES },
+  dmoj: { read: readDmoj, files: DMOJ_FILES },
+  hydro: { read: readHydro, files: HYDRO_FILES },
+  plain: { read: readPlain, files: PLAIN_FILES },
+};
+
+export interface FoundProblem extends ImportSummary {
+  readonly directory: string;
+  /** The warnings that must be fixed before the problem can be judged. */
+  readonly errors: readonly string[];
+}
+
+export interface Found {
+  /** A package that needs no conversion is still where it was found; the others are in the work folder. */
+  readonly problems: readonly FoundProblem[];
+  /** A folder with its own contest.yaml. */
+  readonly contest: string | undefined;
+  /** Why each of the other problems was left out. */
+  readonly leftOut: readonly ImportError[];
+  /** Files and folders of the source that belong to no problem. */
+  readonly unused: readonly string[];
+}
+
+export interface SearchOptions {
+  /** Names of unknown keys and files that are only reported, although they could change verdicts. */
+  readonly ignore?: readonly string[];
+  /** Without it, a source that has generators instead of tests is left out, and no checker is compiled. */
+  readonly generation?: GenerationOptions;
+}
+
+/** A folder or file of the source. */
+interface Place {
+  readonly path: string;
+  /** The path that people know: relative to the source, and through the names of zips. */
+  readonly shown: string;
+  readonly depth: number;
+}
+
+export class ImportError extends Error {
+  override readonly name = "ImportError";
+  readonly code: `DIKAST_${string}`;
+  constructor(code: `DIKAST_${string}`, message: string, options?: ErrorOptions) {
+    super(message, options);
+    this.code = code;
+  }
+}
+
+/**
+ * `work` is an existing folder that the caller removes afterwards. `name` is the short name to use if `source` is
+ * itself a problem.
+ * @throws ImportError if nothing can be imported.
+ */
+export async function findProblems(
+  source: string,
+  work: string,
+  name = basename(source),
+  { ignore = [], generation }: SearchOptions = {},
+): Promise<Found> {
+  const info = await statOf(source);
+  if (info === undefined) throw new ImportError("DIKAST_PACKAGE_MISSING", `${source} does not exist`);
+  const search = new Search(await realpath(work), ignore, generation);
+  const place = { path: source, shown: info.isDirectory() ? "" : basename(source), depth: 0 };
+  await (info.isDirectory() ? search.folder(place, name) : search.file(place));
+  if (search.problems.length > 0) return search;
+  const formats = "Kattis, ICPC, DOMjudge, Polygon, CMS, TPS, DMOJ, Hydro or FPS";
+  const expected = `expected tests such as 1.in and 1.out, or a package from ${formats}`;
+  throw (
+    nothingImported(search.leftOut) ??
+    new ImportError(info.isDirectory() ? "DIKAST_NO_PACKAGE" : "DIKAST_NO_FOLDER", `no problem was found: ${expected}`)
+  );
+}
+
+/** One error that gives the reason for each problem. Returns undefined if there is none. */
+export function nothingImported(leftOut: readonly ImportError[]): ImportError | undefined {
+  const [first, second] = leftOut;
+  if (first === undefined || second === undefined) return first;
+  const more = leftOut.length > REASONS_MAX ? [`and ${leftOut.length - REASONS_MAX} more`] : [];
+  const reasons = [...leftOut.slice(0, REASONS_MAX).map(({ message }) => message), ...more];
+  return new ImportError(first.code, reasons.join("\n"), { cause: first });
+}
+
+class Search implements Found {
+  readonly problems: FoundProblem[] = [];
+  readonly leftOut: ImportError[] = [];
+  readonly unused: string[] = [];
+  contest: string | undefined;
+  readonly #work: string;
+  readonly #ignored: readonly string[];
+  readonly #generation: GenerationOptions | undefined;
+
+  constructor(work: string, ignored: readonly string[], generation: GenerationOptions | undefined) {
+    this.#generation = generation;
+    this.#work = work;
+    this.#ignored = ignored;
+  }
+
+  async folder(place: Place, name = basename(place.path)): Promise<void> {
+    await this.#attempt(place.depth === 0 ? name : place.shown, async () => {
+      const format = await formatOf(place.path);
+      await (format === undefined ? this.#children(place) : this.#problem(place, name, format));
+    });
+  }
+
+  async #children({ path, shown, depth }: Place): Promise<void> {
+    const entries = await readdir(path, { withFileTypes: true });
+    const isContest =
+      entries.some((entry) => entry.isFile() && entry.name === "contest.yaml") && (await this.#noteContest(path));
+    const [found, unused] = [this.problems.length + this.leftOut.length, this.unused.length];
+    entries.sort((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }));
+    for (const entry of entries) {
+      const { name } = entry;
+      if (name.startsWith(".") || name === "__MACOSX" || (isContest && name === "contest.yaml")) continue;
+      const place = { path: join(path, name), shown: shown === "" ? name : `${shown}/${name}`, depth: depth + 1 };
+      // A folder of attachments has samples, but is not a problem.
+      if (depth < DEPTH_MAX && entry.isDirectory() && !ATTACHMENTS.includes(name)) await this.folder(place);
+      else if (depth < DEPTH_MAX && entry.isFile()) await this.file(place);
+      else this.unused.push(place.shown);
+    }
+    // A folder without any problem is named instead of its files.
+    if (shown !== "" && found === this.problems.length + this.leftOut.length && this.unused.splice(unused).length > 0)
+      this.unused.push(`${shown}/`);
+  }
+
+  async file(place: Place): Promise<void> {
+    const { path, shown, depth } = place;
+    await this.#attempt(undefined, async () => {
+      if (await isFps(path)) return await this.#fps(place);
+      // Office documents are zip archives too.
+      if (!/\.(?:docx|xlsx|pptx|od[tsp]|jar)$/i.test(path) && (await isZipFile(path))) return await this.#zip(place);
+      const reason = await whyUnsupported(path);
+      if (reason !== undefined)
+        this.leftOut.push(new ImportError(depth === 0 ? "DIKAST_NO_FOLDER" : "DIKAST_NO_PACKAGE", reason));
+      else if (!isIrrelevant(shown)) this.unused.push(shown);
+    });
+  }
+
+  /** Returns whether it is the contest that the import uses. CMS has a contest.yaml too, with other keys. */
+  async #noteContest(folder: string): Promise<boolean> {
+    const text = await readFile(join(folder, "contest.yaml"), "latin1");
+    if (!/^(?:tasks|problemi):/m.test(text)) this.contest ??= folder;
+    return this.contest === folder;
+  }
+
+  async #zip(place: Place): Promise<void> {
+    const file = place.path;
+    const parent = await this.#newFolder();
+    const folder = await unpackPackageZip(file, parent).catch((error: unknown) => {
+      // People know their file by its name, not by the folder that it was uploaded to.
+      throw error instanceof ZipError
+        ? new ZipError(error.code, error.message.replaceAll(file, basename(file)))
+        : error;
+    });
+    // Browsers add a number to a file that is downloaded twice.
+    const stem = parse(file).name.replace(/ ?\(\d+\)$/, "");
+    const isUnnamed = dirname(folder) === parent || /^(?:tests?|data|testdata)$/i.test(basename(folder));
+    await this.folder({ ...place, path: folder }, isUnnamed ? shortName(stem) : basename(folder));
+  }
+
+  async #fps({ path, shown }: Place): Promise<void> {
+    for (const item of await readFps(path))
+      await this.#attempt(undefined, async () => {
+        const source = shown.slice(0, -basename(path).length) + item.position;
+        await this.#write(item.read(), await this.#newFolder(), { format: "fps", source }, item.position);
+      });
+  }
+
+  async #problem({ path, shown }: Place, name: string, format: Format): Promise<void> {
+    if (format.type === "unsupported")
+      return void this.leftOut.push(
+        new ImportError("DIKAST_IMPORT_UNSUPPORTED", `"${name}" ${unsupportedFormat(format.name)}`),
+      );
+    const id = shortName(name);
+    const origin = { format: format.type, source: shown || name };
+    if (format.type === "package") return await this.#package({ ...origin, directory: path, id }, name);
+    const parent = await this.#newFolder();
+    const differences: string[] = [];
+    const generation =
+      this.#generation && new Generation(this.#generation, (warning) => differences.push(formatWarning(warning)));
+    if (format.type === "polygon") {
+      const { checker, ...converted } = await importPolygon(path, parent, generation);
+      const warnings = [...converted.warnings, ...differences];
+      return await this.#finish(
+        { ...converted, ...origin, warnings, errors: [] },
+        await readPackage(converted.directory),
+        checker,
+      );
+    }
+    const { read, files: rules } = READERS[format.type];
+    const tree = await scanPackage(path);
+    const draft = new Draft(id, this.#ignored);
+    const planned = new PlannedTests(tree, parent, generation);
+    await read(draft, tree, parent, planned);
+    if (id !== name) draft.name ??= name.normalize("NFC");
+    // Names in other scripts leave nothing for a short name.
+    if (draft.id === "problem" && id !== name) draft.id = `problem-${this.problems.length + 1}`;
+    const danger = (file: string): string | undefined =>
+      this.#ignored.includes(basename(file)) ? undefined : rules.danger?.(file);
+    const files = accountForFiles(tree, usedBy(draft, tree), { ...rules, danger }, (message) => draft.warn(message));
+    await planned.generate(draft);
+    for (const message of differences) draft.warn(message);
+    await this.#write(draft, parent, { ...origin, files }, name);
+  }
+
+  /** A package is copied whole, even if it cannot be read, because it can be repaired where it is. */
+  async #package(found: Omit<FoundProblem, "warnings" | "errors" | "summary">, name: string): Promise<void> {
+    let problem = found;
+    const errors: string[] = [];
+    const warnings =
+      problem.id === name ? [] : [`"${name}" was renamed, because short names contain only letters, digits, - _ and .`];
+    if (this.#generation !== undefined && (await exists(join(found.directory, "generators", "generators.yaml")))) {
+      // The source is not changed, so the tests are generated in a copy.
+      problem = { ...found, directory: join(await this.#newFolder(), found.id) };
+      await cp(found.directory, problem.directory, { recursive: true, verbatimSymlinks: true });
+      await generateTests(problem.directory, this.#generation, (warning) =>
+        warnings.push(formatWarning(warning)),
+      ).catch((error: unknown) => {
+        if (!(error instanceof PackageError)) throw error;
+        errors.push(`the tests could not be generated: ${error.message}`);
+      });
+    }
+    const read = await readPackage(problem.directory).catch((error: unknown) => {
+      if (!(error instanceof PackageError)) throw error;
+      warnings.push(`the package cannot be used yet: ${error.message}`);
+    });
+    warnings.push(...(read?.warnings.map(formatWarning) ?? []));
+    const hidden = read ? [] : await readdir(join(problem.directory, "data", "secret")).catch(ifMissing([]));
+    if (!read && hidden.length === 0) errors.push(NO_HIDDEN_TESTS);
+    await this.#finish({ ...problem, warnings, errors }, read ?? undefined, undefined);
+  }
+
+  async #write(
+    draft: Draft,
+    parent: string,
+    origin: Pick<FoundProblem, "format" | "source"> & { readonly files?: FileAccount },
+    position: string,
+  ): Promise<void> {
+    await checkPlausibility(draft, position);
+    await promoteExamples(draft);
+    const written = await writeDraft(draft, parent);
+    const checker =
+      draft.communication?.source ?? (draft.checker && (draft.checker.description ?? pathOf(draft.checker.source)));
+    const hasOnlySamples = draft.allTests.every((test) => draft.samples.includes(test));
+    const errors = hasOnlySamples ? ["there are no hidden tests, so only the samples would be judged"] : [];
+    await this.#finish({ ...written, ...origin, errors }, await readPackage(written.directory), checker);
+  }
+
+  /** Adds the problem, with whatever keeps it from being judged. */
+  async #finish(
+    problem: Omit<FoundProblem, "summary">,
+    read: ProblemPackage | undefined,
+    checker: string | undefined,
+  ): Promise<void> {
+    const summary = read === undefined ? null : summaryOf(read, checker);
+    const [warnings, errors] = [[...problem.warnings], [...problem.errors]];
+    if (summary?.tests === 0) errors.push(NO_HIDDEN_TESTS);
+    for (const finding of read && this.#generation ? await compileJudgingPrograms(read, this.#generation) : [])
+      (finding.severity === "error" ? errors : warnings).push(formatWarning(finding));
+    this.#add({ ...problem, warnings: [...warnings, ...errors], errors, summary });
+  }
+
+  #add(problem: FoundProblem): void {
+    const at = this.problems.findIndex(({ id }) => id.toLowerCase() === problem.id.toLowerCase());
+    const earlier = this.problems[at];
+    if (earlier !== undefined) {
+      // A plain folder with a task's name is usually the contestants' attachment.
+      const isBetter = earlier.format === "plain" && problem.format !== "plain";
+      const [kept, dropped] = isBetter ? [problem, earlier] : [earlier, problem];
+      this.problems[at] = kept;
+      const message = `${dropped.source}: there are two packages "${problem.id}", this one and ${kept.source}; rename one`;
+      this.leftOut.push(new ImportError("DIKAST_PACKAGE_TWICE", message));
+    } else if (this.problems.push(problem) > PROBLEMS_MAX)
+      throw new ImportError(
+        "DIKAST_PACKAGE_TOO_LARGE",
+        `there are more than ${PROBLEMS_MAX} problems; import fewer at once`,
+      );
+  }
+
+  /** A problem that cannot be read does not stop the others. */
+  async #attempt(name: string | undefined, read: () => Promise<void>): Promise<void> {
+    try {
+      await read();
+    } catch (error) {
+      const isKnown = error instanceof PackageError || error instanceof PolygonError || error instanceof ZipError;
+      if (!isKnown && !(error instanceof Error && "syscall" in error)) throw error;
+      // An error about the problem as a whole begins with the name of its folder.
+      const own = error.message.replace(`${basename(name ?? "")}: `, (start, offset) => (offset === 0 ? "" : start));
+      const code = isKnown ? (error.code as `DIKAST_${string}`) : "DIKAST_IMPORT_UNREADABLE";
+      this.leftOut.push(
+        new ImportError(code, name === undefined ? error.message : `${name}: ${own}`, { cause: error }),
+      );
+    }
+  }
+
+  async #newFolder(): Promise<string> {
+    return await mkdtemp(join(this.#work, ".import-"));
+  }
+}

@@ -1,0 +1,83 @@
+/** The contest.yaml of a new contest, made from the table of settings. */
+import {
+  CONTEST_SETTINGS,
+  defaultText,
+  type Preset,
+  PRESETS,
+  type SettingName,
+  PROBLEM_SETTINGS,
+  type Section,
+  SECTIONS,
+  type Setting,
+  settingsIn,
+} from "../../../protocol/contest/settings/index.ts";
+
+const WIDTH = 100;
+
+const HEADER = `# The settings of a dikast contest. To change one that is a comment, remove the "# " before it.
+# Write durations like 90 minutes, 1h30m or 1:30:00. Check this file with: dikast contest check .
+`;
+
+const SAMPLE_PROBLEM = [
+  "problems:",
+  "  - id: sum",
+  "    label: A",
+  "    color: gold",
+  '    rgb: "#ffd700"',
+  ...PROBLEM_SETTINGS.flatMap(({ keys, example }) => (example === undefined ? [] : `    # ${keys[0]}: ${example}`)),
+].join("\n");
+
+/**
+ * With `problems: "later"`, the list of problems is empty and the sample is a comment. `given` has lines of YAML that
+ * replace the usual ones, by key.
+ */
+export function contestYaml(
+  id: string,
+  problems: "sample" | "later" = "sample",
+  given: Readonly<Record<string, string>> = {},
+): string {
+  const values: Readonly<Record<string, string>> = {
+    id: `id: ${id}`,
+    problems: problems === "sample" ? SAMPLE_PROBLEM : `${commented(SAMPLE_PROBLEM)}\nproblems: []`,
+    ...given,
+  };
+  const sections = Object.entries(SECTIONS).flatMap(([section, title]) => [
+    `${`# --- ${title} `.padEnd(WIDTH, "-")}\n`,
+    ...settingsIn(section as Section).map((row) => `${explanation(row)}\n${values[row.keys[0]] ?? entry(row)}\n`),
+  ]);
+  return [HEADER, ...sections].join("\n");
+}
+
+/** A preset's lines of YAML by key, for `given`. */
+export function presetLines(preset: Preset): Readonly<Record<string, string>> {
+  const lines = Object.entries(PRESETS[preset]).map(([name, value]) => {
+    const row: Setting = CONTEST_SETTINGS[name as SettingName];
+    const [key] = row.keys;
+    return [key, value === null ? commented(entry(row)) : `${key}: ${value}`] as const;
+  });
+  return Object.fromEntries(lines);
+}
+
+function entry(row: Setting): string {
+  const line = `${row.keys[0]}: ${row.initial ?? row.example ?? defaultText(row) ?? ""}`.replace(" \n", "\n");
+  return row.initial === undefined ? commented(line) : line;
+}
+
+function explanation(row: Setting): string {
+  const omitted =
+    row.ifOmitted ?? (row.initial === undefined && row.example === undefined ? undefined : defaultText(row));
+  const choices = row.kind.type === "choice" ? Object.entries(row.kind.choices) : [];
+  const lines = [
+    wrapped(omitted === undefined ? row.help : `${row.help} Default: ${omitted}.`),
+    ...choices.map(([value, meaning]) => `  ${value} = ${meaning}`),
+  ];
+  return commented(lines.join("\n"));
+}
+
+function wrapped(text: string): string {
+  return text.replaceAll(new RegExp(`(.{1,${WIDTH - 2}})(?: |$)`, "g"), "$1\n").trimEnd();
+}
+
+function commented(text: string): string {
+  return text.replaceAll(/^/gm, "# ");
+}

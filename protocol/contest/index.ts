@@ -1,0 +1,68 @@
+/**
+ * Rules of a contest as pure folds: scoring (ICPC, IOI), the board, the freeze, the contest's time.
+ *
+ * ```ts
+ * const standings = newStandings(rules, teams);
+ * record(standings, { id, submitter, problem: "hello", at, index: 0, verdict: "AC", scoreMicros: 1_000_000 });
+ * boardOf(standings, null).rows[0].solved; // 1
+ * ```
+ */
+export {
+  type Appearance,
+  isAmongTeams,
+  type Organization,
+  type ProblemAppearance,
+  type TeamGroup,
+} from "./appearance.ts";
+export { type Award, awardsOf, type Medal, type Medals } from "./awards.ts";
+export { type Balloon, balloonsOf } from "./balloons.ts";
+export type { Board, BoardCell, BoardRow } from "./board.ts";
+export { cellOf, hasMaximum, isFull, isPending, measuredIn, pointsOf, scoreFor } from "./cell.ts";
+export { lastCounted } from "./relative.ts";
+export { type Ceremony, ceremonyOf, firstStage, type Happened, nextStage, type Stage } from "./ceremony.ts";
+export { decodePrintRequest, PRINTED_CHARACTERS_MAX, encodePrintRequest, type PrintRequest } from "./print-requests.ts";
+export { type OverrideView, withOverride } from "./overrides.ts";
+export { type Packed, packed, packedOne, type PackedSubmission, unpacked } from "./packed.ts";
+export { type Replay, replayedAt, replayFrom, replayFrozenFrom } from "./replay.ts";
+export type { JudgedSubmission, ScoredProblem, ScoringRules, Team } from "./rules.ts";
+export {
+  boardOf,
+  forget,
+  newStandings,
+  record,
+  recordTeam,
+  setRules,
+  signedBoardOf,
+  type Standings,
+  setTeams,
+} from "./standings.ts";
+export { rankText, type TeamDetails, teamDetailsOf } from "./team-details.ts";
+export { elapsedMs, endOf, instantOf, isOver, isPaused, type Pause, type Timeline } from "./timeline.ts";
+export {
+  awaitsStart,
+  currentStart,
+  extraTimeFromNow,
+  isOverFor,
+  isOverForAll,
+  isScored,
+  ownElapsedMs,
+  ownTimeline,
+  ownTimelineAt,
+  withoutOwnTimes,
+  withOvertime,
+} from "./windows.ts";
+export * from "../../compat/contest.ts";
+export { coresNeeded, describeCores, describeLevel, type JudgingLoad } from "./secrecy-advice.ts";
+export { type PastSubmission, pastSubmissionOf } from "./history.ts";
+export {
+  type BoardPart,
+  FAVOURITE_CHARACTERS,
+  FAVOURITES_MAX,
+  FILTER_CHARACTERS_MAX,
+  type FilterChoices,
+  filterChoicesOf,
+  PART_ROWS_MAX,
+  partOf,
+  type RowFilter,
+} from "./board-part.ts";
+export { countsLast } from "./cell.ts";

@@ -1,0 +1,327 @@
+/**
+ * One node as the driver and the simulator run it: the session machine alone, or beside it the sage's, behind one
+ * `step`. Messages of a kind in `SAGE_KINDS`, timers and records `sage/…` go to the sage, everything else to the
+ * session machine; what the sage publishes, the session machine of the same node hears as received from itself.
+ */
+import {
+  checkInvariants,
+  handleEvent,
+  holdRootKeys,
+  isRegistered,
+  mayRead,
+  type Notice,
+  type ParticipantConfig,
+  type ParticipantEvent,
+  participantRestoring,
+  type ParticipantState,
+  type Status,
+  statusOf,
+} from "../../sessions/index.ts";
+import {
+  restoreSage,
+  SAGE_KINDS,
+  SAGE_RECORDS,
+  type SageConfig,
+  type SageEvent,
+  type SageState,
+  type SageView,
+  viewOfSage,
+} from "../../sage/index.ts";
+import {
+  authorities,
+  AUTHORITIES_KIND,
+  codec,
+  type Effect,
+  type Event,
+  InvariantError,
+  type Manifest,
+  restoredFrom,
+  type Restoring,
+  memberListCertificate,
+  type Seats,
+  signMessage,
+  type StepResult,
+  type StoredRecord,
+  supports,
+} from "../../protocol/model/index.ts";
+import { holdBackSage } from "./repairing-sage.ts";
+import { stepSageOnClock, withClockGuard } from "./clock-guard.ts";
+
+/** The command that starts a sage that was attached to a running node. */
+export const SAGE_STARTED = "sage-started";
+
+const SAGE_PREFIX = "sage/";
+const SAGE_COMMANDS: ReadonlySet<string> = new Set([
+  "open-contest",
+  "registrations",
+  "ban",
+  "enroll",
+  "transfer",
+  "give-back",
+  "reclaim",
+  SAGE_STARTED,
+]);
+
+export interface NodeMachine {
+  readonly participant: ParticipantState;
+  /** The only entry point. The effects must be carried out in order. */
+  step(event: Event): StepResult;
+  /** @throws InvariantError if an invariant is broken, which means a bug in dikast. */
+  checkInvariants(): void;
+  status(): Status;
+  /** Whether a sage has admitted this node, or its owner has withdrawn it. */
+  registration(): { readonly registered: boolean; readonly withdrawn: boolean };
+  /** False for notices that the freeze hides from this node's users. */
+  mayRead(notice: { readonly type: string }): boolean;
+  /** Null until it is known. */
+  manifest(): Manifest | null;
+  /** The current holders of the sages' seats. Null until the manifest is known. */
+  seats(): Seats | null;
+  /** The state of this node's sage, or null if it has none. */
+  sage(): SageView | null;
+  /** Makes this node a sage as well. Afterwards the machine must be given the command {@link SAGE_STARTED}. */
+  attachSage(config: SageConfig, records: readonly StoredRecord[]): void;
+}
+
+function isSages({ key }: StoredRecord): boolean {
+  return key.startsWith(SAGE_PREFIX);
+}
+
+const SAGE_RANGE = { from: SAGE_PREFIX, to: `${SAGE_PREFIX}\u007f` } as const;
+
+const NO_SAGE = {
+  type: "failed",
+  code: "not-a-sage",
+  reason: "this command needs a sage's node; run it on the sage's machine, or give its data directory with --data-dir",
+} as const;
+
+/** `records` is everything that the node has stored. */
+export function nodeMachine(
+  config: ParticipantConfig,
+  sageConfig: SageConfig | null,
+  records: readonly StoredRecord[],
+): NodeMachine {
+  return restoredFrom(nodeRestoring(config, sageConfig), records);
+}
+
+/** Like `nodeMachine`, for a driver that reads its store in pieces. `sageConfig` is null unless the node is a sage. */
+export function* nodeRestoring(config: ParticipantConfig, sageConfig: SageConfig | null): Restoring<NodeMachine> {
+  const participant = yield* participantRestoring(config);
+  let sage: SageState | null = null;
+  const attachSage = (given: SageConfig, kept: readonly StoredRecord[]): void => {
+    holdRootKeys(participant, given.problemKeys);
+    participant.secrets.inviteSecret = given.seatSecret;
+    sage = restoreSage(given, [...inherited(participant, kept), ...kept.filter(isSages)]);
+  };
+  if (sageConfig !== null) attachSage(sageConfig, yield SAGE_RANGE);
+  /** Before the member list, only a sage knows the number of registrations. It counts them on request. */
+  const countRegistered = (): void => {
+    if (sage !== null && participant.live === null) participant.registered = viewOfSage(sage).registered;
+  };
+  return {
+    participant,
+    status: () => {
+      countRegistered();
+      return statusOf(participant);
+    },
+    registration: () => ({
+      registered: isRegistered(participant),
+      withdrawn: participant.joining.withdrawal !== null,
+    }),
+    mayRead: (notice) => mayRead(participant, notice as Notice),
+    manifest: () => manifestOf(participant),
+    seats: () => participant.joining.seats,
+    sage: () => sage && viewOfSage(sage),
+    attachSage,
+    checkInvariants: () => {
+      const broken = checkInvariants(participant);
+      if (broken.length > 0) throw new InvariantError(broken.join("; "));
+    },
+    step: withClockGuard(
+      participant,
+      () => sage,
+      (event) => {
+        if (event.type === "command-received") countRegistered();
+        if (sage !== null) return stepBoth(participant, sage, event);
+        if (event.type === "command-received" && SAGE_COMMANDS.has(event.command.type))
+          return answered([{ type: "reply", request: event.request, body: NO_SAGE, final: true }]);
+        return handleEvent(participant, event as ParticipantEvent);
+      },
+    ),
+  };
+}
+
+/** What a node that becomes a sage already knows as a participant: the seats' holders and the member list. */
+function inherited(participant: ParticipantState, kept: readonly StoredRecord[]): readonly StoredRecord[] {
+  const { rosterCertificate: certificate, joining } = participant;
+  const chain = joining.seats?.chain ?? [];
+  const known = [
+    ...(chain.length === 0
+      ? []
+      : [{ key: SAGE_RECORDS.authorities, value: codec.encode(authorities, { messages: chain }) }]),
+    ...(certificate === null
+      ? []
+      : [{ key: SAGE_RECORDS.roster, value: codec.encode(memberListCertificate, certificate) }]),
+  ];
+  return known.filter(({ key }) => !kept.some((record) => record.key === key));
+}
+
+/** The result of an event that is not a message. */
+function answered(effects: readonly Effect[]): StepResult {
+  return { effects, validity: null };
+}
+
+/** Once the contest runs, only the log can take a node's roles away, so a ban is a disqualification as well. */
+function banFromLog(participant: ParticipantState, event: SageEvent): readonly Effect[] {
+  const { live } = participant;
+  if (event.type !== "command-received" || event.command.type !== "ban") return [];
+  if (live === null || !supports(live.basis.manifest, "bans")) return [];
+  const { node, reason } = event.command;
+  const disqualify = { type: "disqualify", node, out: true, reason: reason.slice(0, 200).toWellFormed() } as const;
+  const { effects } = handleEvent(participant, {
+    ...event,
+    request: `${event.request}/log`,
+    command: { type: "order", wish: disqualify },
+  });
+  return effects.filter((effect) => effect.type !== "reply");
+}
+
+/** A sage that missed the announcement of a transfer hears of it only from the log, which the session machine reads. */
+function transfersForOwnSage({ config: { signer }, contest, joining }: ParticipantState): Effect {
+  const body = codec.encode(authorities, { messages: joining.seats?.chain ?? [] });
+  return { type: "send", to: signer.id, message: signMessage(signer, contest, AUTHORITIES_KIND, body) };
+}
+
+/** The session machine chooses between two member lists, because only it knows the log. */
+function listForOwnSage(participant: ParticipantState, sage: SageState, { at }: Event): readonly Effect[] {
+  const { rosterCertificate: certificate } = participant;
+  if (certificate === null || !supports(sage.manifest, "standbys")) return [];
+  const command = { type: "follow-member-list", certificate } as const;
+  const { effects } = stepSageOnClock(participant, sage, {
+    type: "command-received",
+    at,
+    request: command.type,
+    command,
+  });
+  return effects.filter(({ type }) => type !== "reply");
+}
+
+/** After damage, only the sage may still have the member list. It would not pass on a list that it knows. */
+function listFromOwnSage(
+  participant: ParticipantState,
+  { certificate, seats }: SageState,
+  cause: Event,
+): readonly Effect[] {
+  if (participant.live !== null || certificate === null) return [];
+  const { signer } = participant.config;
+  const messages = [
+    signMessage(signer, participant.contest, AUTHORITIES_KIND, codec.encode(authorities, { messages: seats.chain })),
+    signMessage(signer, participant.contest, "roster", codec.encode(memberListCertificate, certificate)),
+  ];
+  return withOwnPublications(
+    participant,
+    cause,
+    messages.map((message) => ({ type: "send", to: signer.id, message })),
+  );
+}
+
+function stepBoth(participant: ParticipantState, sage: SageState, event: Event): StepResult {
+  const toParticipant = (): StepResult => {
+    const known = event.type === "started" ? sage.seats.chain.length : participant.joining.seats?.chain.length;
+    const listBefore = event.type === "started" ? null : participant.rosterCertificate;
+    const { effects, validity } = handleEvent(participant, event as ParticipantEvent);
+    const hasNews = (participant.joining.seats?.chain.length ?? 0) > (known ?? 0);
+    const all = hasNews ? [...effects, transfersForOwnSage(participant)] : effects;
+    const routed = withOwnQuestions(participant, sage, event, all);
+    const isSameList = participant.rosterCertificate === listBefore;
+    return { effects: isSameList ? routed : [...routed, ...listForOwnSage(participant, sage, event)], validity };
+  };
+  const toSage = (): StepResult => {
+    const held = holdBackSage(participant, sage, event);
+    if (held !== undefined) return held;
+    const { effects, validity } = stepSageOnClock(participant, sage, event as SageEvent);
+    const routed = withOwnPublications(participant, event, effects);
+    const isList = event.type === "message-received" && event.message.kind === "roster";
+    return { effects: isList ? [...routed, ...listFromOwnSage(participant, sage, event)] : routed, validity };
+  };
+  switch (event.type) {
+    case "started":
+      return answered([...toSage().effects, ...toParticipant().effects, ...listFromOwnSage(participant, sage, event)]);
+    case "peer-connected":
+    case "peer-disconnected":
+      return answered([...toSage().effects, ...toParticipant().effects]);
+    case "message-received":
+      return SAGE_KINDS.has(event.message.kind) ? toSage() : toParticipant();
+    case "timer-fired":
+      return event.timer.startsWith(SAGE_PREFIX) ? toSage() : toParticipant();
+    case "records-read":
+      return event.read.startsWith(SAGE_PREFIX) ? toSage() : toParticipant();
+    case "command-received":
+      if (event.command.type === SAGE_STARTED) {
+        const { request, at } = event;
+        const started = withOwnPublications(
+          participant,
+          event,
+          stepSageOnClock(participant, sage, { type: "started", at }).effects,
+        );
+        return answered([...started, { type: "reply", request, body: { type: "done" }, final: true }]);
+      }
+      if (event.command.type === "ban")
+        return answered([...banFromLog(participant, event as SageEvent), ...toSage().effects]);
+      return SAGE_COMMANDS.has(event.command.type) ? toSage() : toParticipant();
+    case "evaluation-finished":
+    case "evaluation-progressed":
+      return toParticipant();
+  }
+}
+
+/**
+ * Returns the sage's effects, each publication followed by the local session machine's response to it. Messages to its
+ * own node are for the guests that this node serves.
+ */
+function withOwnPublications(
+  participant: ParticipantState,
+  cause: Event,
+  effects: readonly Effect[],
+): readonly Effect[] {
+  const { id } = participant.config.signer;
+  return effects.flatMap((effect): readonly Effect[] => {
+    const isOwn = effect.type === "send" && effect.to === id;
+    if (effect.type !== "publish" && !isOwn) return [effect];
+    const heard = handleEvent(participant, {
+      type: "message-received",
+      at: cause.at,
+      from: id,
+      via: isOwn ? "direct" : "gossip",
+      message: effect.message,
+    });
+    return isOwn ? heard.effects : [effect, ...heard.effects];
+  });
+}
+
+/** Routes the session machine's requests for its guests to the sage on the same node. */
+function withOwnQuestions(
+  participant: ParticipantState,
+  sage: SageState,
+  cause: Event,
+  effects: readonly Effect[],
+): readonly Effect[] {
+  const { id } = participant.config.signer;
+  if (!effects.some((effect) => effect.type === "send" && effect.to === id)) return effects;
+  return effects.flatMap((effect): readonly Effect[] => {
+    if (effect.type !== "send" || effect.to !== id) return [effect];
+    const { message } = effect;
+    const answer = stepSageOnClock(participant, sage, {
+      type: "message-received",
+      at: cause.at,
+      from: id,
+      via: "direct",
+      message,
+    });
+    return withOwnPublications(participant, cause, answer.effects);
+  });
+}
+
+function manifestOf(state: ParticipantState): Manifest | null {
+  return (state as { readonly manifest?: Manifest | null }).manifest ?? null;
+}

@@ -1,0 +1,70 @@
+/** The column headings that school systems, learning platforms and forms export, by language and meaning. */
+import type { RosterColumn } from "../rules/roster/index.ts";
+
+export type Heading =
+  | Exclude<RosterColumn, "ignore">
+  /** A last name if the list also has first names. */
+  | "name"
+  | "middle-name"
+  /** A first name if the list has no other. */
+  | "preferred-name"
+  | "email"
+  | "role"
+  /** Known to have no meaning for a contest. */
+  | "other";
+
+/** Spaces, digits, punctuation, accents and letter case do not count. */
+export const HEADING_WORDS: Readonly<Record<Heading, string>> = {
+  team: `team teams teamname displayname equipo equipe equipa mannschaft mannschaftsname squadra druzyna zespol takım
+    csapat echipa joukkue tym tênđội команда названиекоманды 队名 队伍 队伍名称 隊名 チーム チーム名 팀 팀명 팀이름`,
+  name: "name names nom nombre nombres nome naam namn navn nimi nev nama имя імя име 名字 اسم الاسم نام שם όνομα ชื่อ",
+  person: `fullname student students pupil pupils participant contestant competitor member teammate captain learner
+    schuler schulerin schulerinnen schulername teilnehmer teilnehmerin teilnehmende mitglied alumno alumna alumnoa alumnos
+    estudiante participante integrante miembro nombrecompleto nomecompleto nomcomplet eleve etudiant membre aluno aluna
+    studente alunno leerling elev uczen ogrenci họtên họvàtên họcsinh thísinh thànhviên namalengkap namasiswa adsoyad
+    adısoyadı ονοματεπώνυμο фио піб ученик участник учень 姓名 学生姓名 學生姓名 氏名 名前 이름 성명`,
+  "first-name": `firstname firstnames first givenname givennames forename forenames vorname vornamen prenom prenoms
+    voornaam imie imiona fornamn fornavn etunimi jmeno meno keresztnev prenume nombredepila primernombre primeironome
+    namadepan adı isim tên שםפרטי الاسمالأول 名`,
+  "middle-name": "middlename middlenames middle segundonombre zweitervorname tênđệm отчество побатькові",
+  "preferred-name": "rufname roepnaam preferredname preferredfirstname tilltalsnamn",
+  "last-name": `lastname lastnames last surname surnames familyname nachname familienname zuname langname apellido
+    apellidos apellidopaterno apellidomaterno nomdefamille cognome sobrenome apelido apelidos cognoms achternaam
+    tussenvoegsel nazwisko efternamn etternavn efternavn sukunimi prijmeni priezvisko vezeteknev prezime priimek nume
+    namabelakang soyad soyadı soyisim họ họđệm họlót họvàtênđệm họvàtênlót επώνυμο фамилия прізвище שםמשפחה
+    اسمالعائلة نامخانوادگی นามสกุล 姓 성`,
+  members: `members teammembers participants mitglieder teammitglieder miembros integrantes membres membros участники
+    составкоманды 队员`,
+  username: `username user login loginname userid loginid sisloginid account handle benutzername benutzer anmeldename
+    usuario nombredeusuario nomedeusuario identifiant nomdutilisateur nomeutente gebruikersnaam kullanıcıadı
+    tênđăngnhập tàikhoản логин имяпользователя 用户名 账号`,
+  email: `email emailaddress mail emailadresse correo correoelectronico direcciondecorreo courriel adressedecourriel
+    eposta`,
+  password: `password pass pwd pin passwort kennwort contrasena clave motdepasse senha wachtwoord haslo heslo sifre
+    parola mậtkhẩu пароль 密码 密碼 パスワード 비밀번호`,
+  category: `category class classroom homeroom group groups division section form year klasse gruppe gruppen kategorie
+    kurs categoria clase grupo grupos curso seccion classe groupe groupes categorie turma gruppo gruppi klas groep groepen
+    klass klasa grupa grupy trida osztaly luokka kelas sınıf sınıfı sube lớp τμήμα класс клас группа группы
+    כיתה الصف کلاس 班级 班級 クラス 반`,
+  organization: `organization organisation institution institute affiliation school highschool university college
+    company club schule schulname hochschule organizacion institucion escuela colegio centro centroeducativo universidad
+    ecole etablissement universite escola instituicao universidade scuola szkola skola okul sekolah trường школа вуз
+    学校 學校 학교`,
+  country: "country countrycode land pais pays paese kraj ulke страна 国家",
+  unofficial: "unofficial outofcompetition inoffiziell außerkonkurrenz nooficial fueradeconcurso horsconcours",
+  role: "role roles rolle rollen rol papel ruolo роль",
+  other: `id no nr number numero nummer code sis stt idnumber timestamp date birthday birth dateofbirth geburtsdatum age
+    gender sex geschlecht notes note comment comments remarks bemerkung phone mobile address city town ort room seat size
+    shirt status grade score points language nickname coach teacher lehrer lehrkraft profesor professor tutor mentor
+    advisor instructor supervisor parent guardian mother father contact ngàysinh giớitính номер 学号 序号`,
+};
+
+/** Without their accents, these would be common names. */
+export const WORDS_WITH_ACCENTS: ReadonlySet<string> = new Set(["họ", "tên", "trường", "adı", "lớp"]);
+
+/** Lists with these headings are in a language that puts the family name first. */
+export const FAMILY_NAME_FIRST = /^(?:họ|vezetéknév)/i;
+
+/** Words that a longer heading may have besides those above, as in "What is the name of your school?". */
+export const FILLER_WORDS = `what which is are enter please the of your you s and called attend in from full legal official
+  required optional second third fourth st nd rd th de del la do da du des der l d y e et und i ve và и primer segundo completo`;

@@ -1,0 +1,113 @@
+/** Recognizes the column headings of class lists. */
+import { isAssignment, kindOfColumn, type RosterColumn } from "../rules/roster/index.ts";
+import { FILLER_WORDS, type Heading, HEADING_WORDS, WORDS_WITH_ACCENTS } from "./heading-words.ts";
+
+const HEADING_CHARACTERS_MAX = 100;
+/** In a heading of several words, the first of these decides: "Team member's email" is an address. */
+const BY_PRIORITY: readonly Heading[] = [
+  "other",
+  "email",
+  "role",
+  "password",
+  "username",
+  "preferred-name",
+  "middle-name",
+  "last-name",
+  "first-name",
+  "country",
+  "organization",
+  "category",
+  "members",
+  "person",
+  "team",
+  "name",
+];
+
+const BY_TEXT: ReadonlyMap<string, Heading> = new Map(
+  Object.entries(HEADING_WORDS).flatMap(([heading, texts]) =>
+    texts.split(/\s+/).map((text) => [keyOf(text), heading as Heading] as const),
+  ),
+);
+const FILLERS: ReadonlySet<string> = new Set(FILLER_WORDS.split(/\s+/).map(keyOf));
+
+function keyOf(text: string): string {
+  const letters = text.toLowerCase().replaceAll(/[^\p{L}\p{M}]/gu, "");
+  // Without a Turkish locale, the capitals of "adı" have no way back.
+  if (text === "ADI") return "adı";
+  if (WORDS_WITH_ACCENTS.has(letters)) return letters;
+  return letters.normalize("NFKD").replaceAll(/\P{L}/gu, "").replaceAll("ı", "i");
+}
+
+/** `Member 2 (optional)` and `member` are the same heading. Undefined if the text is not known. */
+export function headingOf(cell: string): Heading | undefined {
+  if (isAssignment(cell)) return undefined;
+  // Only letters count below, so "Student #" would be a name.
+  if (cell.endsWith("#") && kindOfColumn(cell) === "id") return "other";
+  const text = cell
+    .slice(0, HEADING_CHARACTERS_MAX)
+    .normalize("NFC")
+    .replaceAll(/\([^()]*\)|\[[^[\]]*\]/g, "");
+  return (
+    BY_TEXT.get(keyOf(text)) ?? headingOfWords(text.match(/\p{Lu}?[^\P{L}\p{Lu}][\p{Ll}\p{Lo}\p{M}]*|\p{Lu}+/gu) ?? [])
+  );
+}
+
+function headingOfWords(words: readonly string[]): Heading | undefined {
+  const found = new Set<Heading>();
+  for (let at = 0; at < words.length; at += 1) {
+    const pair = at + 1 < words.length ? BY_TEXT.get(keyOf(`${words[at]}${words[at + 1]}`)) : undefined;
+    const word = keyOf(words[at] ?? "");
+    // "First member" is not a first name, but "First and last name" has one.
+    const isOrdinal = pair === undefined && word === "first" && !words.some((each) => /^(?:last|surname)/i.test(each));
+    const heading = isOrdinal ? undefined : (pair ?? BY_TEXT.get(word));
+    if (heading !== undefined) found.add(heading);
+    else if (!isOrdinal && !FILLERS.has(word)) return undefined;
+    if (pair !== undefined) at += 1;
+  }
+  const heading = BY_PRIORITY.find((each) => found.has(each));
+  const parts = (["first-name", "preferred-name", "last-name", "name"] as const).filter((part) => found.has(part));
+  // "Name, Vorname" is one column with both.
+  return parts.length > 1 && parts.some((part) => part === heading) ? "person" : heading;
+}
+
+export function countHeadings(cells: readonly string[]): number {
+  return cells.filter((cell) => headingOf(cell) !== undefined).length;
+}
+
+export function columnsOfHeadings(cells: readonly string[]): readonly RosterColumn[] {
+  // In a grade book from Canvas, an assignment can have a short id. Elsewhere, "Name (2)" is a second member.
+  const lastOwn = cells.includes("ID") && cells.includes("SIS Login ID") ? cells.indexOf("Section") : -1;
+  const headings = cells.map((cell, index) =>
+    lastOwn >= 0 && index > lastOwn && /\(\d+\)$/.test(cell) ? undefined : headingOf(cell),
+  );
+  const has = (heading: Heading): boolean => headings.includes(heading);
+  const hasFirstName = has("first-name") || (has("preferred-name") && !has("last-name"));
+  const columnOf = (heading: Heading | undefined): RosterColumn => {
+    if (heading === undefined || heading === "other" || heading === "role") return "ignore";
+    // A username is printed on a card and typed on a phone, so a short generated one beats an address.
+    if (heading === "email") return has("password") && !has("username") ? "username" : "ignore";
+    if (heading === "middle-name") return hasFirstName || has("last-name") ? "first-name" : "ignore";
+    if (heading === "preferred-name")
+      return has("first-name") || has("person") || (has("name") && has("last-name")) ? "ignore" : "first-name";
+    if (heading !== "name") return heading;
+    if (hasFirstName !== has("last-name")) return hasFirstName ? "last-name" : "first-name";
+    return has("members") && !has("team") ? "team" : "person";
+  };
+  const columns = headings.map(columnOf);
+  const isSplit = columns.includes("first-name") && columns.includes("last-name");
+  // "Student name" above one half of a name and "Surname" above the other.
+  const half = columns.findIndex((column) => column === "first-name" || column === "last-name");
+  if (!isSplit && half >= 0 && columns.filter((column) => column === "person").length === 1)
+    return distinct(
+      columns.with(columns.indexOf("person"), columns[half] === "last-name" ? "first-name" : "last-name"),
+    );
+  return distinct(columns.map((column) => (isSplit && column === "person" ? "ignore" : column)));
+}
+
+/** Only people and the parts of their names can have several columns. */
+function distinct(columns: readonly RosterColumn[]): readonly RosterColumn[] {
+  const canRepeat = new Set<RosterColumn>(["person", "first-name", "last-name", "members"]);
+  return columns.map((column, index) =>
+    canRepeat.has(column) || columns.indexOf(column) === index ? column : "ignore",
+  );
+}

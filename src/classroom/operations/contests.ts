@@ -1,0 +1,45 @@
+/** How operations on classes reach a data directory's contests, whether or not those are open. */
+import { gradesAt } from "../../api/classes/index.ts";
+import { GRADES_FILE, type SavedGrades } from "../store/index.ts";
+import { contestsIn, type KnownContest } from "../../node/config/index.ts";
+import type { RunningNode } from "../../node/runtime/index.ts";
+
+export interface ClassHost {
+  readonly options: { readonly root: string };
+  readonly opener: {
+    /** A contest that is not open is read without a network for as long as `use` takes. */
+    withNode<T>(known: KnownContest, use: (node: RunningNode) => Promise<T>): Promise<T>;
+  };
+}
+
+export interface GradedContest {
+  readonly known: KnownContest;
+  readonly grades: SavedGrades;
+}
+
+/** Opens only a contest that has no current summary: one from an earlier release, or one that was open in a crash. */
+export async function gradedContests(
+  { options, opener }: ClassHost,
+  isWanted: (known: KnownContest) => boolean,
+): Promise<{ readonly contests: readonly GradedContest[]; readonly faults: readonly string[] }> {
+  const contests: GradedContest[] = [];
+  const faults: string[] = [];
+  for (const known of contestsIn(options.root).filter(isWanted)) {
+    try {
+      const saved = known.isRunning ? undefined : GRADES_FILE.read(known.directory);
+      // The summaries of 0.5.0 have no weight. They ignore extensions, and do not say when work is due.
+      const isUsable = saved?.isCurrent === true && saved.grades.weight !== undefined;
+      contests.push({
+        known,
+        grades: isUsable ? saved.grades : await opener.withNode(known, gradesAt),
+      });
+    } catch (error) {
+      faults.push(`${nameOf(known)} is left out, because it could not be read: ${(error as Error).message}`);
+    }
+  }
+  return { contests, faults };
+}
+
+export function nameOf({ name, contest }: KnownContest): string {
+  return name ?? (contest as string).slice(0, 8);
+}

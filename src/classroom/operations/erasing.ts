@@ -1,0 +1,140 @@
+/** Erases a person from the classes, and from every contest and list of the data directory. */
+import { existsSync, globSync } from "node:fs";
+import { rm } from "node:fs/promises";
+import path from "node:path";
+import { assertComplete, eraseNotes, eraseWork } from "../../api/classes/index.ts";
+import type { Erasure } from "../../api/views/index.ts";
+import { loginKeysOf, matchPeople, ROSTER_FILE, rosterCsv, type RosterRow } from "../rules/roster/index.ts";
+import { writeAtomic } from "../../../system/files/index.ts";
+import { clearReplaced } from "../../../system/files/replaced/index.ts";
+import {
+  everyoneIn,
+  isErased,
+  newId,
+  personBehind,
+  put,
+  readRegistry,
+  refuse,
+  type Registry,
+  saveEdit,
+} from "../store/index.ts";
+import { contestsIn } from "../../node/config/index.ts";
+import { readFolderRoster } from "../../node/roster/index.ts";
+import type { RunningNode } from "../../node/runtime/index.ts";
+import { DRAFTS_FILE, REPLACED_FOLDER } from "../../setup/drafts/index.ts";
+import { RESTORED_FOLDER } from "../../host/restored.ts";
+import { saveGrades } from "../../host/summary.ts";
+import { type ClassHost, gradedContests, nameOf } from "./contests.ts";
+
+/** `id` is a person's, or the team's of someone who joined without a login. @throws TeamError */
+export async function erasePerson(
+  host: ClassHost,
+  { id, name }: { readonly id: string; readonly name: string },
+  isPreview: boolean,
+): Promise<Erasure> {
+  const { root } = host.options;
+  const registry = readRegistry(root);
+  const { contests } = await gradedContests(host, ({ contest }) => registry.contests.has(contest));
+  const attended = contests.flatMap(({ known, grades }) => {
+    const teams = grades.teams.filter(({ team, person }) => (personBehind(registry, team, person)?.id ?? team) === id);
+    return teams.length === 0 ? [] : [{ known, teams }];
+  });
+  const lists = await listsWith(root, registry, id);
+  const erasure = {
+    name,
+    contests: attended.map(({ known }) => nameOf(known)),
+    namedIn: attended
+      .filter(({ teams }) => teams.some(({ isNameless }) => !isNameless))
+      .map(({ known }) => nameOf(known)),
+    files: [
+      ...lists.flatMap(({ file, isOurs }) => (isOurs ? [] : [file])),
+      ...attended.map(({ known }) => path.join(known.directory, "damaged")).filter(existsSync),
+      ...[path.join(root, RESTORED_FOLDER), path.join(root, "downloads", "dikast.dikast-backup")].filter(existsSync),
+    ],
+  };
+  if (isPreview) return erasure;
+  // Any replaced export or list can name the person.
+  await clearReplaced(root);
+  for (const { file, others } of lists.filter(({ isOurs }) => isOurs))
+    await (others.length === 0 ? rm(file, { force: true }) : writeAtomic(file, rosterCsv(others), { mode: 0o600 }));
+  // A contest also remembers someone who left its class before the start.
+  const classes = everyoneIn(registry).find((person) => person.id === id)?.places ?? {};
+  await saveEdit(root, (latest) => {
+    const person = latest.people.has(id) ? id : newId();
+    if (person !== id) latest.teams.set(id, person);
+    put(latest.people, { id: person, revision: 0, mergedInto: null });
+    for (const { known } of attended) latest.erasing.add(known.contest);
+    for (const [contest, classId] of latest.contests) if (Object.hasOwn(classes, classId)) latest.erasing.add(contest);
+  });
+  const faults = await finishErasing(host);
+  // Changing the rosters may have kept further copies.
+  await clearReplaced(root);
+  if (faults.length > 0) throw refuse("DIKAST_FAILURE", faults.join("; "));
+  return erasure;
+}
+
+/** Also completes an erasure that was interrupted, or made on another machine. Returns what could not be done. */
+export async function finishErasing({ options: { root }, opener }: ClassHost): Promise<readonly string[]> {
+  const { erasing, people } = readRegistry(root);
+  const erasedAt = [...people.values()].filter(isErased).reduce((last, { revision }) => Math.max(last, revision), 0);
+  const faults: string[] = [];
+  for (const known of erasing.size === 0 ? [] : contestsIn(root).filter(({ contest }) => erasing.has(contest))) {
+    try {
+      await opener.withNode(known, eraseIn);
+      // This can be months after the erasure, and no one has agreed to lose the copies that were made since.
+      await clearReplaced(root, erasedAt);
+      await saveEdit(root, (latest) => latest.erasing.delete(known.contest));
+    } catch (error) {
+      const { message } = error as Error;
+      faults.push(`${nameOf(known)} may still have an erased person's work (${message}); the grade book tries again`);
+    }
+  }
+  return faults;
+}
+
+async function eraseIn(node: RunningNode): Promise<void> {
+  const { classLink, roster } = node.organizing;
+  await classLink.follow();
+  const teams = (await roster.teams()).flatMap((team) => (team.isErased === true ? [team.id] : []));
+  await eraseNotes(node, teams);
+  await saveGrades(node, false);
+  await eraseWork({ node, dataDirectory: node.settings.dataDirectory }, teams);
+  // The rest of the repair may bring back more of their work.
+  assertComplete(node);
+}
+
+interface List {
+  readonly file: string;
+  /** True for a draft's list inside the data directory. The user's own files are never changed. */
+  readonly isOurs: boolean;
+  readonly others: readonly RosterRow[];
+}
+
+async function listsWith(root: string, registry: Registry, id: string): Promise<readonly List[]> {
+  const contests = contestsIn(root);
+  const sources = [...(DRAFTS_FILE.read(root) ?? []), ...contests.flatMap(({ source }) => source ?? [])];
+  const ungrouped = contests.flatMap(({ contest, directory }) => (registry.contests.has(contest) ? [] : [directory]));
+  const people = everyoneIn(registry).map((person) => ({ ...person, keys: loginKeysOf(person) }));
+  const replaced = sources.flatMap((cwd) =>
+    globSync(`${REPLACED_FOLDER}/${ROSTER_FILE}-*`, { cwd }).map((name) => path.join(cwd, name)),
+  );
+  const lists: List[] = [];
+  for (const folder of new Set([...sources, ...replaced, ...ungrouped])) {
+    const file = path.join(folder, ROSTER_FILE);
+    const list = await readFolderRoster(folder).catch(() => null);
+    // A list that cannot be read may have the name too, so the user is told that it stays.
+    if (list === null) lists.push({ file, isOurs: false, others: [] });
+    const rows = list?.rows ?? [];
+    const matches = matchPeople(
+      people,
+      rows.map((row) => ({ ...row, keys: loginKeysOf(row) })),
+      () => true,
+    );
+    const at = matches.findIndex((match) => match?.known.id === id);
+    if (at < 0) continue;
+    const isInside = folder.startsWith(path.resolve(root) + path.sep) && !ungrouped.includes(folder);
+    const isOurs = isInside && matches[at]?.by !== "order";
+    lists.push({ file, isOurs, others: rows.toSpliced(at, 1) });
+  }
+  return lists;
+}

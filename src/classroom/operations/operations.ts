@@ -1,0 +1,257 @@
+/** The handlers for classes. The home page and the process's socket offer them, and commands run them directly. */
+import { CLASS_OPERATIONS } from "../../api/operations/classes.ts";
+import { implement, route, type Routes } from "../../api/operations/router.ts";
+import { previewOf, readUpload, rowsToImport } from "../../api/service/index.ts";
+import type { ClassView, PersonView } from "../../api/views/index.ts";
+import { bookSheet, type GradeBook } from "../rules/grades/index.ts";
+import { findNamed, type Named } from "../../../protocol/model/find-named.ts";
+import {
+  addPerson,
+  changePerson,
+  classLike,
+  createClass,
+  createClassFor,
+  deleteClassUndoably,
+  importList,
+  importUndoably,
+  mergePeople,
+  movePerson,
+  personForTeam,
+  resetPerson,
+  saveClass,
+  undoably,
+  undoLastChange,
+} from "../store/editing/index.ts";
+import {
+  bookOf,
+  classNamed,
+  type ClassRecord,
+  contestsForBook,
+  editRegistry,
+  everyoneIn,
+  isMember,
+  membersOf,
+  peopleOf,
+  type Person,
+  personBehind,
+  personNamed,
+  readRegistry,
+  refuse,
+  type Registry,
+} from "../store/index.ts";
+import { contestsIn, contestsNamed } from "../../node/config/index.ts";
+import { defaultDetails } from "../../node/roster/index.ts";
+import { type ClassHost, gradedContests } from "./contests.ts";
+import { erasePerson, finishErasing } from "./erasing.ts";
+import { groupContests, isUngrouped, rostersOf } from "./grouping.ts";
+import type { TypesOf } from "../../api/operations/operation.ts";
+
+export const CLASS_ROUTES: Routes<{ readonly host: ClassHost }> = implement(CLASS_OPERATIONS, {
+  classes: ({ host: { options } }) => {
+    const registry = readRegistry(options.root);
+    const known = contestsIn(options.root);
+    const classes = Array.from(registry.classes.values(), (record) => classView(registry, record, known));
+    classes.sort((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }));
+    const last = registry.lastChange;
+    const lastChange = last && { type: last.type, name: last.name, at: last.at };
+    return {
+      type: "classes",
+      classes,
+      lastChange,
+      ungrouped: known.filter((each) => isUngrouped(registry, each)).length,
+    };
+  },
+  "class-people": ({ host: { options } }, request) => {
+    const registry = readRegistry(options.root);
+    const record = classNamed(registry, request.class);
+    const people = peopleOf(registry, record.id).map((person) => personView(person, !isMember(person, record.id)));
+    return { type: "class-people", class: classView(registry, record, contestsIn(options.root)), people };
+  },
+  "create-class": async ({ host }, { name, kind }) => ({
+    type: "class",
+    class: await edit(host, (registry) => classView(registry, createClass(registry, name, kind), [])),
+  }),
+  "edit-class": async ({ host }, request) =>
+    await edit(host, (registry) => {
+      const record = classNamed(registry, request.class);
+      const { name = record.name, best = record.best } = request;
+      saveClass(registry, { ...record, name, best });
+    }),
+  "delete-class": async ({ host }, request) =>
+    await edit(host, (registry) => {
+      const { id, name, contests } = classView(
+        registry,
+        classNamed(registry, request.class),
+        contestsIn(host.options.root),
+      );
+      if (contests.length > 0) throw refuse("DIKAST_CONTEST_NOT_EMPTY", `${name} has contests; delete those first`);
+      deleteClassUndoably(registry, classNamed(registry, id));
+    }),
+  "import-class": async ({ host }, { class: given, newName, keepsOthers, isPreview, answers, ...upload }) => {
+    const read = await readUpload(upload);
+    const rows = isPreview ? read.rows : rowsToImport(read);
+    const work = (registry: Registry) => {
+      const found = given === undefined ? classLike(registry, rows) : classNamed(registry, given);
+      const target = found ?? createClassFor(registry, rows, newName, "class");
+      const imported = (isPreview ? importList : importUndoably)(
+        registry,
+        target,
+        rows,
+        keepsOthers ? "add" : "replace",
+        answers,
+      );
+      return { ...imported, target: { id: target.id, name: target.name, isNew: found === undefined } };
+    };
+    const { people, changes, notes, questions, target } = await edit(host, work, isPreview);
+    const planned = rows.map((row, index) => ({
+      row: { ...row, username: people[index]?.username ?? "" },
+      known: undefined,
+    }));
+    const added = changes.filter(({ type }) => type === "added").length;
+    // A class keeps every column, and uses IDs to tell people apart.
+    const preview = previewOf(
+      { ...read, notes: read.notes.filter((note) => !UNUSED_COLUMNS.test(note)) },
+      { rows: planned, notes, questions },
+    );
+    return { type: "class-import", ...preview, added, updated: rows.length - added, changes, class: target };
+  },
+  "add-person": async ({ host }, { class: given, cells, ...login }) =>
+    await editPerson(host, (registry) =>
+      addPerson(registry, classNamed(registry, given).id, { ...defaultDetails(login.name, null), ...login }, cells),
+    ),
+  "edit-person": async ({ host }, { person, cells, ...change }) =>
+    await editPerson(host, (registry) => changePerson(registry, personNamed(registry, person), change, cells)),
+  "reset-person": async ({ host }, { person, password }) =>
+    await editPerson(host, (registry) => resetPerson(registry, personNamed(registry, person), password)),
+  "move-person": async ({ host }, request) =>
+    await editPerson(host, (registry) => {
+      const [from, to] = [request.from, request.to].map((each) =>
+        each === undefined ? each : classNamed(registry, each),
+      );
+      return movePerson(registry, personNamed(registry, request.person), from, to);
+    }),
+  "merge-people": async ({ host }, request) => {
+    const kept = personNamed(readRegistry(host.options.root), request.into).id;
+    const { id, name } = await anyoneNamed(host, request.person, kept);
+    const linked = readRegistry(host.options.root).contests;
+    const { contests } = await gradedContests(host, ({ contest }) => linked.has(contest));
+    return await editPerson(host, (registry) => {
+      const merged = registry.people.has(id) ? personNamed(registry, id) : personForTeam(registry, id, name);
+      const teams = contests
+        .flatMap(({ grades }) => grades.teams)
+        .filter(({ team, person }) => personBehind(registry, team, person)?.id === merged.id)
+        .map(({ team }) => [team, merged.id] as const);
+      return undoably(registry, { type: "merge", name, teams }, () =>
+        mergePeople(registry, merged, personNamed(registry, kept)),
+      );
+    });
+  },
+  "undo-class-change": async ({ host }, request) =>
+    await edit(host, (registry) => {
+      const { type, name, at } = undoLastChange(registry);
+      if (at !== (request.at ?? at)) throw refuse("DIKAST_NOT_FOUND", "there has been another import or merge since");
+      return { type: "undone", change: { type, name, at } };
+    }),
+  "erase-person": async ({ host }, { person, isPreview }) => ({
+    type: "erasure",
+    ...(await erasePerson(host, await anyoneNamed(host, person), isPreview)),
+  }),
+  "finish-erasing": async ({ host }) => ({ type: "erased", warnings: await finishErasing(host) }),
+  "group-contests": async ({ host }, { only, kind, isPreview }) => {
+    const before = readRegistry(host.options.root);
+    const chosen = only && contestToGroup(host, before, only.contest);
+    const { contests, faults } = await gradedContests(host, (known) =>
+      chosen === undefined ? isUngrouped(before, known) : known.contest === chosen,
+    );
+    const rosters = await rostersOf(contests);
+    const work = (registry: Registry) =>
+      groupContests(registry, rosters, kind, only && classNamed(registry, only.class));
+    return { type: "groups", groups: await edit(host, work, isPreview), warnings: faults };
+  },
+  "grade-book": async ({ host }, { classes, best }) => {
+    const { book, warnings } = await openBook(host, classes, best);
+    return { type: "grade-book", book, warnings };
+  },
+  "grade-book-sheet": async ({ host }, { classes, best, platform }) => {
+    const { name, book, warnings } = await openBook(host, classes, best);
+    const { platformSpreadsheet, spreadsheetOf } = await import("../../archive/index.ts");
+    if (platform !== undefined) return await platformSpreadsheet(name, book, platform, warnings);
+    return await spreadsheetOf(`${name} ${book.isRanked ? "standings" : "grade book"}`, bookSheet(book), warnings);
+  },
+});
+
+export type ClassOperations = TypesOf<typeof CLASS_OPERATIONS>;
+
+export async function callClassOperation(host: ClassHost, name: string, request: unknown): Promise<unknown> {
+  return await route(CLASS_ROUTES, name, request, { roles: ["owner"], target: { host } });
+}
+
+const UNUSED_COLUMNS = /: columns? .* not used\.$/;
+
+/** A preview works on a copy that is not saved. */
+async function edit<T>({ options }: ClassHost, work: (registry: Registry) => T, isPreview = false): Promise<T> {
+  return isPreview ? work(readRegistry(options.root)) : await editRegistry(options.root, work);
+}
+
+async function editPerson(
+  host: ClassHost,
+  work: (registry: Registry) => Person,
+): Promise<{ readonly type: "person"; readonly person: PersonView }> {
+  return { type: "person", person: personView(await edit(host, work), false) };
+}
+
+function classView(
+  registry: Registry,
+  { id, name, kind, best }: ClassRecord,
+  known: readonly { readonly contest: string }[],
+): ClassView {
+  const contests = known.flatMap(({ contest }) => (registry.contests.get(contest) === id ? [contest] : []));
+  return { id, name, kind, best, members: membersOf(registry, id).length, contests };
+}
+
+function personView({ id, name, username, password, listed }: Person, hasLeft: boolean): PersonView {
+  return { id, name, username, password, listed: listed ?? null, hasLeft };
+}
+
+/** Also finds those who joined a class's contest without a login. Their id is their team's. */
+async function anyoneNamed(host: ClassHost, text: string, except?: string): Promise<Named> {
+  const registry = readRegistry(host.options.root);
+  const { contests } = await gradedContests(host, ({ contest }) => registry.contests.has(contest));
+  const all = new Map<string, Named>(everyoneIn(registry).map((person) => [person.id, person]));
+  for (const { team, person, name } of contests.flatMap(({ grades }) => grades.teams))
+    if (personBehind(registry, team, person) === undefined) all.set(team, { id: team, name });
+  all.delete(except ?? "");
+  return findNamed([...all.values()], text, { noun: except === undefined ? "person" : "other person", refuse });
+}
+
+function contestToGroup({ options }: ClassHost, registry: Registry, text: string): string {
+  const [found, second] = contestsNamed(options.root, text).filter(({ role }) => role === "sage");
+  if (found === undefined) throw refuse("DIKAST_NO_CONTEST", `this machine has not organized a contest "${text}"`);
+  if (second !== undefined) throw refuse("DIKAST_AMBIGUOUS", `several contests are called "${text}"; use an id`);
+  if (registry.contests.has(found.contest)) throw refuse("DIKAST_NO_CONTEST", `"${text}" already belongs to a class`);
+  return found.contest;
+}
+
+async function openBook(
+  host: ClassHost,
+  names: readonly string[],
+  best: number | null | undefined,
+): Promise<{ readonly name: string; readonly book: GradeBook; readonly warnings: readonly string[] }> {
+  const unerased = await finishErasing(host);
+  const registry = readRegistry(host.options.root);
+  const classes = names.length === 0 ? [...registry.classes.values()] : names.map((each) => classNamed(registry, each));
+  if (classes.length === 0) throw refuse("DIKAST_NOT_FOUND", "there is no class yet; see `dikast class --help`");
+  const wanted = contestsForBook(registry, classes);
+  const { contests, faults } = await gradedContests(host, ({ contest }) => wanted.has(contest));
+  const all = contests.map(({ grades }) => grades);
+  const usual = classes.length === 1 ? (classes[0]?.best ?? null) : null;
+  const book = bookOf(registry, classes, all, best === undefined ? usual : best);
+  const open = all
+    .filter(({ contest }) => book.contests.some((each) => each.contest === contest))
+    .flatMap(({ name, endsAt, warnings }) =>
+      [...(endsAt === null || endsAt > Date.now() ? ["it has not ended yet"] : []), ...warnings].map(
+        (each) => `${name}: ${each}`,
+      ),
+    );
+  return { name: classes.map(({ name }) => name).join(" "), book, warnings: [...unerased, ...faults, ...open] };
+}

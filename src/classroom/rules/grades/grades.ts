@@ -1,0 +1,117 @@
+/** A row for each contestant, as a grade book has them: in the order of the class list, or else alphabetically. */
+import { teamColumns } from "../../../../protocol/contest/export/index.ts";
+import { mergedBy, percentOf, type ProblemGrade, type TeamGrade } from "./marks.ts";
+import { compareNames, type ContestResults, type ListedTeam, pointsFrom, type Sheet } from "./sheet.ts";
+import { contestGradesOf, getsGrade } from "./summary.ts";
+import { isGraded, weightedTotal } from "./total.ts";
+
+interface Line {
+  readonly name: string;
+  readonly listed: Omit<ListedTeam, "position"> | undefined;
+  readonly results: Sheet[number];
+}
+
+interface Graded extends Line {
+  readonly listed: ListedTeam | undefined;
+  readonly details: readonly string[];
+}
+
+const position = ({ listed }: Graded): number => listed?.position ?? Number.MAX_SAFE_INTEGER;
+
+export function gradeSheet(contest: ContestResults): Sheet {
+  const { board, disqualified, classList, now } = contest;
+  const { hasPoints, problems, teams } = contestGradesOf("", contest);
+  const rows = new Map(board.rows.map((row) => [row.team, row]));
+  const details = teamColumns(board.rows);
+  const resultHeadings = [
+    ...problems.map(({ label, name, weight = 1 }) => `${label}. ${name}${weight === 1 ? "" : ` (weight ${weight})`}`),
+    hasPoints ? "Total" : "Solved",
+    "Percent",
+    "Submissions",
+    "Note",
+  ];
+  const present = teams.flatMap((grade) => {
+    const row = rows.get(grade.team);
+    return row === undefined || !getsGrade(grade) ? [] : [{ ...grade, row }];
+  });
+  const ranked = mergedBy(present, ({ team, person }) => person ?? team).map((grade): Graded => {
+    const { name, cells, row } = grade;
+    const total = weightedTotal(grade, problems, now);
+    const hasTotal = !total.isExcused && total.open === undefined;
+    const results = [
+      ...cells.map((cell) => (isGraded(grade, cell, now) ? pointsFrom(cell.micros) : "")),
+      hasTotal ? pointsFrom(total.micros) : "",
+      hasTotal ? (percentOf(total) ?? "") : "",
+      grade.submissions,
+      total.open === "not-due" ? "Not due yet" : noteOn(grade, problems, total.isUnfinished),
+    ];
+    return { name, listed: classList?.get(name), details: details.map((column) => column.of(row)), results };
+  });
+  const removed = disqualified.map((name): Graded => {
+    const results = [...resultHeadings.slice(1).map(() => ""), "Disqualified"];
+    return { name, listed: classList?.get(name), details: details.map(() => ""), results };
+  });
+  const all = [...ranked, ...removed].toSorted((a, b) => position(a) - position(b) || compareNames(a.name, b.name));
+  if (all.some(hasCells)) return withListColumns(all, resultHeadings);
+  return [
+    ["Name", ...details.map(({ heading }) => heading.charAt(0).toUpperCase() + heading.slice(1)), ...resultHeadings],
+    ...all.map(({ name, details: cells, results }) => [name, ...cells, ...results]),
+  ];
+}
+
+const NOTES: Readonly<Record<string, (cell: ProblemGrade) => boolean>> = {
+  Late: ({ late, source }) => late !== undefined && (source === "late" || source === "mark"),
+  "Late, not counted": ({ late, source }) => late !== undefined && source === undefined,
+  "Marked by the teacher": ({ source }) => source === "mark",
+  "Waiting for the hidden tests": ({ awaits }) => awaits === "tests",
+  Excused: ({ source }) => source === "excused",
+};
+
+function noteOn(
+  { cells, submissions, pending }: TeamGrade,
+  problems: readonly { readonly label: string }[],
+  isUnfinished = false,
+): string {
+  const notes = Object.entries(NOTES).flatMap(([note, applies]) => {
+    const labels = cells.flatMap((cell, index) => (applies(cell) ? [problems[index]?.label] : []));
+    return labels.length === 0 ? [] : [`${note}: ${labels.join(", ")}`];
+  });
+  if (isUnfinished) notes.push("The percentage leaves out problems that are not due yet");
+  if (pending > 0) notes.push(`${pending} not judged yet`);
+  return notes.length === 0 && submissions === 0 ? "No submissions" : notes.join("; ");
+}
+
+function hasCells({ listed }: Line): boolean {
+  return listed !== undefined && listed.rows.length > 0;
+}
+
+/** Each row of the list comes back with its results, so every member of a team gets the team's. */
+export function withListColumns(all: readonly Line[], resultHeadings: readonly string[]): Sheet {
+  const columns = new Map<string, string>();
+  const rows = all.flatMap(({ name, listed, results }) => {
+    const seen: string[] = [];
+    return (listed?.rows.length ? listed.rows : [[]]).map((row) => {
+      seen.length = 0;
+      const cells = new Map<string, string>();
+      for (const [index, cell] of row.entries()) {
+        // Lists of several classes share the columns that have the same heading, and a heading may be repeated.
+        const heading = listed?.headings[index] ?? "";
+        const key = `${seen.filter((each) => each === heading).length} ${heading}`;
+        seen.push(heading);
+        columns.set(key, heading);
+        cells.set(key, cell);
+      }
+      return { name, cells, results };
+    });
+  });
+  // Those who joined without being on the list have only their name.
+  const named = all.every(hasCells) ? [] : [columns.size === 0 ? "Name" : "Name in the contest"];
+  return [
+    [...columns.values(), ...named, ...resultHeadings],
+    ...rows.map(({ name, cells, results }) => [
+      ...[...columns.keys()].map((key) => cells.get(key) ?? ""),
+      ...named.map(() => name),
+      ...results,
+    ]),
+  ];
+}

@@ -1,0 +1,68 @@
+/** A contest's grades as plain data, from which a grade book is made without the contest's log. */
+import type { NodeId } from "../../../../protocol/model/index.ts";
+import { maximumOf, type TeamGrade, teamGradesOf } from "./marks.ts";
+import type { ContestResults, Entrant } from "./sheet.ts";
+import { endOf } from "../../../../protocol/contest/timeline.ts";
+
+export type EntrantGrade = TeamGrade & Entrant & { readonly isDisqualified?: true };
+
+export interface ContestGrades {
+  readonly contest: string;
+  readonly name: string;
+  /** Null before the start. */
+  readonly startsAt: number | null;
+  readonly hasPoints: boolean;
+  /** In the grade book. Grades that 0.5.0 saved have no weights. */
+  readonly weight?: number;
+  readonly problems: readonly {
+    readonly id: string;
+    readonly label: string;
+    readonly name: string;
+    readonly maxMicros: number | null;
+    readonly weight?: number;
+  }[];
+  /** Someone who took part twice is here twice. */
+  readonly teams: readonly EntrantGrade[];
+}
+
+export function contestGradesOf(contest: string, results: ContestResults): ContestGrades {
+  const { name, rules, board, marks } = results;
+  const grades = new Map(teamGradesOf(results).map((grade) => [grade.team, grade]));
+  const weights = new Map(Object.entries(marks?.problemWeights ?? {}));
+  const entrants = new Map<NodeId, Entrant>(results.entrants);
+  for (const { team, displayName } of board.rows) if (!entrants.has(team)) entrants.set(team, { name: displayName });
+  return {
+    contest,
+    name,
+    startsAt: rules.startsAt,
+    hasPoints: rules.type === "ioi",
+    weight: marks?.weight ?? 1,
+    problems: rules.problems.map((problem) => ({
+      id: problem.id,
+      label: problem.label,
+      name: problem.name,
+      maxMicros: maximumOf(rules, problem),
+      weight: rules.withdrawn?.includes(problem.id) ? 0 : (weights.get(problem.id) ?? 1),
+    })),
+    teams: Array.from(entrants, ([team, entrant]) => ({
+      ...entrant,
+      ...(grades.get(team) ?? { ...emptyGrade(team, rules.problems.length), dueAt: endOf(rules) }),
+      ...(results.disqualified.includes(entrant.name) && { isDisqualified: true as const, dueAt: rules.startsAt }),
+    })),
+  };
+}
+
+export function hasWorkOrMarks({ submissions, cells }: TeamGrade): boolean {
+  return submissions !== 0 || cells.some(({ source, late }) => (source ?? late) !== undefined);
+}
+
+/** Someone whom a wrong import added must not get a 0 for an assignment that was never theirs. */
+export function getsGrade(grade: EntrantGrade): boolean {
+  if (grade.isErased === true) return false;
+  return grade.departure !== "undone" || hasWorkOrMarks(grade);
+}
+
+export function emptyGrade(team: NodeId, problems: number): TeamGrade {
+  const cells = Array.from({ length: problems }, () => ({ micros: 0, awaits: "work" as const }));
+  return { team, cells, submissions: 0, pending: 0, penalty: 0 };
+}

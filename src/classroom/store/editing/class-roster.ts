@@ -1,0 +1,69 @@
+/** The roster's operations in a contest that belongs to a class. They change the class, and so all of its contests. */
+import type { RosterRow } from "../../rules/roster/index.ts";
+import type { NodeId } from "../../../../protocol/model/index.ts";
+import { type ImportPlan, RETIRED, type Roster, type TeamChange } from "../../../node/roster/index.ts";
+import { editRegistry, readRegistry } from "../file.ts";
+import type { ClassLink } from "../link.ts";
+import { type ClassRecord, type Person, personNamed, refuse, type Registry } from "../records.ts";
+import { type Imported, importList, importUndoably } from "./importing.ts";
+import { addPerson, changePerson, movePerson, resetPerson } from "./people.ts";
+
+export type RosterEditor = Pick<Roster, "plan" | "import" | "add" | "change" | "reset" | "remove">;
+
+export function classRoster(roster: Roster, link: ClassLink, record: ClassRecord): RosterEditor {
+  const edit = async <T>(work: (registry: Registry) => T): Promise<T> => await editRegistry(link.root, work);
+  const personOf = async (id: NodeId): Promise<string | undefined> =>
+    (await roster.teams()).find((team) => team.id === id)?.person;
+  const teamOf = async ({ id, name }: Person): Promise<NodeId> => {
+    await link.follow();
+    const team = (await roster.teams()).find(
+      ({ person, login }) => person === id && login !== null && login.issue !== RETIRED,
+    );
+    if (team !== undefined) return team.id;
+    throw refuse("DIKAST_OVER", `${name} is in ${record.name} now, but not in this contest, which is over`);
+  };
+  const planOf = async (rows: readonly RosterRow[], run: () => Imported | Promise<Imported>): Promise<ImportPlan> => {
+    const teams = new Map((await roster.teams()).map((team) => [team.person, team]));
+    const { people, notes, questions } = await run();
+    return {
+      rows: people.map(({ id, username }, index) => ({
+        row: { ...(rows[index] as RosterRow), username },
+        known: teams.get(id),
+      })),
+      notes: [`This changes ${record.name} in all of its contests.`, ...notes],
+      questions,
+    };
+  };
+  return {
+    plan: async (rows, answers) =>
+      await planOf(rows, () => importList(readRegistry(link.root), record, rows, "add", answers)),
+    import: async (rows, answers) =>
+      await planOf(rows, async () => await edit((registry) => importUndoably(registry, record, rows, "add", answers))),
+    add: async (row) => await teamOf(await edit((registry) => addPerson(registry, record.id, row))),
+    change: async (ids, change: TeamChange) => {
+      if (ids.length > 1 && (change.name ?? change.username) !== undefined)
+        throw refuse("DIKAST_NAME_TAKEN", "several teams cannot have the same name or username");
+      const teams = new Map((await roster.teams()).map((team) => [team.id, team]));
+      const unlisted = ids.filter((id) => teams.get(id)?.person === undefined);
+      if (unlisted.length > 0) await roster.change(unlisted, change);
+      await edit((registry) => {
+        for (const team of ids.map((id) => teams.get(id))) {
+          if (team?.person === undefined) continue;
+          // The "(2)" of a namesake belongs to this contest alone.
+          const name = change.name === team.name ? undefined : change.name;
+          changePerson(registry, personNamed(registry, team.person), { ...change, name });
+        }
+      });
+    },
+    reset: async (id, password) => {
+      const person = await personOf(id);
+      if (person === undefined) return await roster.reset(id, password);
+      return await teamOf(await edit((registry) => resetPerson(registry, personNamed(registry, person), password)));
+    },
+    remove: async (id) => {
+      const person = await personOf(id);
+      if (person === undefined || link.hasStarted) return await roster.remove(id);
+      await edit((registry) => movePerson(registry, personNamed(registry, person), record));
+    },
+  };
+}

@@ -1,0 +1,262 @@
+/**
+ * Keeps one contest's roster equal to its class. The class and its people are also copied into the organizers' shared
+ * map, so that a standby or a recovered machine rebuilds them from its contests.
+ */
+import Mutex from "p-mutex";
+import * as v from "valibot";
+import { isOver } from "../../../protocol/contest/index.ts";
+import type { NodeMachine } from "../../../sessions/core/index.ts";
+import { stateFile } from "../../../system/files/index.ts";
+import { supports } from "../../../protocol/model/index.ts";
+import { contestsIn, rootOf } from "../../node/config/index.ts";
+import type { LwwMap } from "../../node/desk/index.ts";
+import type { Roster, TeamRecord, TeamStore } from "../../node/roster/index.ts";
+import { followRegistry, notifyFollowers, readRegistry, saveEdit } from "./file.ts";
+import { withNames } from "./pseudonyms.ts";
+import {
+  adoptPerson,
+  classNamed,
+  type ClassRecord,
+  isErased,
+  isPerson,
+  mergesOf,
+  type Person,
+  refuse,
+  type Registry,
+  type Tombstone,
+} from "./records.ts";
+import { teamsFor } from "./teams.ts";
+
+const CLASS_KEY = "class";
+/**
+ * Present once the contest has started, with the time at which its end was last moved. A new standby gets the shared
+ * map before the log, and must not take a running contest for an upcoming one, or an ended one for a running one.
+ */
+const PROGRESS_KEY = "class-progress";
+const PERSON_PREFIX = "person/";
+/** The class of contest.yaml, until the new sage has taken it over. */
+const INITIAL_FILE = stateFile("initial-class.json", v.object({ id: v.string() }));
+const GATHER_MS = 200;
+const RETRY_MS = 3_000;
+const FOLLOW_AFTER: ReadonlySet<string> = new Set([
+  "repair",
+  "desk-changed",
+  "roster",
+  "latecomer",
+  "caught-up",
+  "authority-passed",
+  "contest-changed",
+]);
+
+interface Link {
+  readonly record: ClassRecord;
+  /** False for a club, and for a contest that had logged names before it joined the class. */
+  readonly hidesNames: boolean;
+}
+
+export interface LinkOptions {
+  readonly contest: string;
+  readonly dataDirectory: string;
+  readonly machine: NodeMachine;
+  readonly desk: LwwMap;
+  readonly store: TeamStore;
+  readonly roster: Roster;
+  readonly isOrganizer: () => boolean;
+  readonly onError: (error: unknown) => void;
+}
+
+/** Call this before the contest is created, so that an unknown class stops it. @throws TeamError */
+export async function keepInitialClass(name: string | null, dataDirectory: string): Promise<void> {
+  if (name === null) return INITIAL_FILE.remove(dataDirectory);
+  await INITIAL_FILE.write(dataDirectory, { id: classNamed(readRegistry(rootOf(dataDirectory)), name).id });
+}
+
+/** The id of the class whose contest was hosted from this folder. */
+export function classOfFolder(root: string, folder: string): string | undefined {
+  return readRegistry(root).contests.get(contestsIn(root).find(({ source }) => source === folder)?.contest ?? "");
+}
+
+export class ClassLink {
+  readonly root: string;
+  readonly #options: LinkOptions;
+  #names: ReadonlyMap<string, string> | undefined;
+  /** An event goes to many pages, and is encoded once if it stays the same object. */
+  #named = new WeakMap<object, unknown>();
+  readonly #followLock = new Mutex();
+  #unfollow: (() => void) | undefined;
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(options: LinkOptions) {
+    this.#options = options;
+    this.root = rootOf(options.dataDirectory);
+  }
+
+  /** Undefined if the contest belongs to no class. */
+  get record(): ClassRecord | undefined {
+    return this.#link()?.record;
+  }
+
+  get hasStarted(): boolean {
+    return this.#options.machine.participant.live !== null;
+  }
+
+  async start(): Promise<void> {
+    this.#names = undefined;
+    this.#unfollow = followRegistry(this.root, async () => await this.#tryToFollow());
+    await this.#tryToFollow();
+  }
+
+  stop(): void {
+    this.#unfollow?.();
+    this.#unfollow = undefined;
+    clearTimeout(this.#timer);
+  }
+
+  onNotice({ type }: { readonly type: string }): void {
+    if (type === "desk-changed") [this.#names, this.#named] = [undefined, new WeakMap()];
+    if (FOLLOW_AFTER.has(type) && this.#link() !== undefined) this.#followSoon(GATHER_MS);
+  }
+
+  /** Puts the names in place of the log's pseudonyms, in a reply or an event. */
+  named<T>(value: T): T {
+    this.#names ??= new Map(
+      this.#options.store.records().flatMap(({ pseudonym, name }) => (pseudonym ? [[pseudonym, name] as const] : [])),
+    );
+    if (this.#names.size === 0 || typeof value !== "object" || value === null) return withNames(value, this.#names);
+    if (!this.#named.has(value)) this.#named.set(value, withNames(value, this.#names));
+    return this.#named.get(value) as T;
+  }
+
+  /** Undefined for a member of the class, and for someone who has never been one. */
+  departureOf(person: string): "left" | "undone" | undefined {
+    const text = this.#options.desk.get(PERSON_PREFIX + person)?.value;
+    const entry = text === undefined ? undefined : (JSON.parse(text) as Person | Tombstone);
+    const place = isPerson(entry) ? entry.places[this.record?.id ?? ""] : undefined;
+    if (place?.hasLeft !== true) return undefined;
+    return place.isUndone === true ? "undone" : "left";
+  }
+
+  /** Resolves when the roster has everything that the class has now. @throws TeamError */
+  async follow(): Promise<void> {
+    await this.#followLock.withLock(async () => await this.#follow());
+  }
+
+  async #tryToFollow(): Promise<void> {
+    await this.follow().catch((error: unknown) => {
+      if (this.#unfollow !== undefined) this.#options.onError(error);
+      this.#followSoon(RETRY_MS);
+    });
+  }
+
+  #followSoon(inMs: number): void {
+    if (this.#unfollow === undefined) return;
+    this.#timer ??= setTimeout(() => {
+      this.#timer = undefined;
+      void this.#tryToFollow();
+    }, inMs).unref();
+  }
+
+  #link(): Link | undefined {
+    const text = this.#options.desk.get(CLASS_KEY)?.value;
+    return text === undefined ? undefined : (JSON.parse(text) as Link);
+  }
+
+  async #follow(): Promise<void> {
+    const { contest, dataDirectory, machine, roster, isOrganizer } = this.#options;
+    if (!isOrganizer() || !supports(machine.manifest() ?? {}, "teams")) return;
+    const initial = INITIAL_FILE.read(dataDirectory)?.id;
+    let registry = readRegistry(this.root);
+    if (this.#adopt(registry, initial)) {
+      await saveEdit(this.root, (latest) => this.#adopt(latest, initial));
+      void notifyFollowers(this.root);
+      registry = readRegistry(this.root);
+    }
+    const record = registry.classes.get(registry.contests.get(contest) ?? "");
+    if (record === undefined) return;
+    const link = { record, hidesNames: this.#link()?.hidesNames ?? (initial !== undefined && record.kind === "class") };
+    await roster.rewrite(async (teams, hasStarted) => await this.#update(registry, link, teams, hasStarted));
+    if (initial !== undefined) INITIAL_FILE.remove(dataDirectory);
+  }
+
+  /** Takes over what another organizer's machine has changed. Returns whether there was anything. */
+  #adopt({ classes, people, contests, erasing }: Registry, initial: string | undefined): boolean {
+    const { contest, desk } = this.#options;
+    const { record } = this;
+    const classId = record?.id ?? initial;
+    if (classId === undefined) return false;
+    let isChanged = !contests.has(contest);
+    if (isChanged) contests.set(contest, classId);
+    if (record !== undefined && record.revision > (classes.get(classId)?.revision ?? 0)) {
+      classes.set(classId, record);
+      isChanged = true;
+    }
+    for (const { value } of desk.entries().filter(({ key }) => key.startsWith(PERSON_PREFIX))) {
+      const theirs = JSON.parse(value) as Person | Tombstone;
+      const ours = people.get(theirs.id);
+      // An erasure is final, whatever was edited elsewhere meanwhile.
+      if (isErased(ours) || !(isErased(theirs) || theirs.revision > (ours?.revision ?? 0))) continue;
+      adoptPerson(people, theirs);
+      if (isErased(theirs)) for (const each of contests.keys()) erasing.add(each);
+      isChanged = true;
+    }
+    return isChanged;
+  }
+
+  /** Returns whether this machine knows the contest's end. @throws TeamError if it has missed the start */
+  async #noteProgress(): Promise<boolean> {
+    const { machine, desk } = this.#options;
+    const ledger = machine.participant.live?.ledger;
+    const noted = Number(desk.get(PROGRESS_KEY)?.value ?? -1);
+    if (ledger === undefined) {
+      if (noted >= 0) throw refuse("DIKAST_STARTING", "this machine has not received the contest's log yet");
+      return true;
+    }
+    const movedAt = ledger.administration.orders.findLast(({ action }) => action.type === "extend")?.at ?? 0;
+    if (movedAt > noted) await desk.write(PROGRESS_KEY, String(movedAt), "");
+    return ledger.blockAt >= noted;
+  }
+
+  async #update(
+    registry: Registry,
+    link: Link,
+    teams: readonly TeamRecord[],
+    hasStarted: boolean,
+  ): Promise<ReturnType<typeof teamsFor>> {
+    const { contest, machine, desk, store } = this.#options;
+    const { live, now } = machine.participant;
+    const administration = live?.ledger.administration;
+    const isCaughtUp = await this.#noteProgress();
+    const isFinal = administration?.finalized != null;
+    // After damage, the records of some teams are missing until they are repaired. Their people are no newcomers.
+    const isComplete = teams.every(({ id, login }) => login !== null || !administration?.teams.get(id)?.enrolled);
+    const hasEnded = administration !== undefined && isOver(administration.timeline, Math.max(now, Date.now()));
+    const wanted = teamsFor(registry, teams, {
+      contest,
+      classId: link.record.id,
+      hidesNames: link.hidesNames,
+      hasStarted,
+      takesNewcomers: isCaughtUp && isComplete && !isFinal && !hasEnded,
+      canSignOut: !isFinal || supports(machine.manifest() ?? {}, "finalLogins"),
+      hasDropped: (id) => store.hasDropped(id),
+    });
+    const shared = desk
+      .entries()
+      .flatMap(({ key }) => (key.startsWith(PERSON_PREFIX) ? [key.slice(PERSON_PREFIX.length)] : []));
+    const values = new Map([[CLASS_KEY, JSON.stringify(link)]]);
+    for (const id of new Set([...shared, ...wanted.records.map(({ person }) => person)]))
+      for (const entry of mergesOf(registry, id)) values.set(PERSON_PREFIX + entry.id, JSON.stringify(entry));
+    const isNewer = ([key, value]: readonly [string, string]): boolean => {
+      const present = desk.get(key)?.value;
+      return present === undefined || rankOf(value) > rankOf(present);
+    };
+    await desk.writeAll(new Map([...values].filter(isNewer)), "");
+    return wanted;
+  }
+}
+
+/** Another machine's newer entry may arrive at any moment, and must not be overwritten before it is adopted. */
+function rankOf(text: string): number {
+  const entry = JSON.parse(text) as Link | Person | Tombstone;
+  if ("record" in entry) return entry.record.revision;
+  return isErased(entry) ? Number.MAX_SAFE_INTEGER : entry.revision;
+}

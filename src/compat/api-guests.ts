@@ -1,1 +1,0 @@
-export { type GuestCall, GuestService as GuestDesk, type ProblemFile as GuestFile } from "../api/service/index.ts";

@@ -1,2 +1,0 @@
-/** Released names of src/archive/index.ts. */
-export type { StoredSubmission as KeptSubmission } from "../archive/audit.ts";

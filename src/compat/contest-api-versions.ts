@@ -1,1 +1,0 @@
-export * from "../clics/versions/index.ts";

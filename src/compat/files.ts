@@ -1,2 +1,0 @@
-/** Released names of src/files/index.ts. */
-export { writeAtomic as writeWhole } from "../files/atomic.ts";

@@ -1,2 +1,0 @@
-/** Released names of src/packages/index.ts. */
-export { validatePath as pathFault } from "../packages/paths.ts";

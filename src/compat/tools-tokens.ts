@@ -1,1 +1,0 @@
-export * from "../servers/integrations/tokens/index.ts";

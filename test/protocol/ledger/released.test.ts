@@ -1,0 +1,37 @@
+/**
+ * A log that a released version recorded must keep its meaning. For a new release, run a small contest with its
+ * commands (a sage, three participants, some submissions, `finalize`), pack its data like the others, and add a row.
+ */
+import assert from "node:assert/strict";
+import { createReadStream, readFileSync } from "node:fs";
+import path from "node:path";
+import { test } from "node:test";
+import { auditArchive } from "../../../src/archive/index.ts";
+import type { Board } from "../../../protocol/contest/index.ts";
+import { fastVerifier } from "../../../src/node/identity/index.ts";
+import { releasedSample } from "../../support/released.ts";
+
+const RECORDED = [
+  { commit: "85cd43f", boardHash: "24e28e314bc34d7edef8f287a4b11800386d33ca40b0777e16af0e85e6fdf56e" },
+  { commit: "f2bfc31", boardHash: "79ee2bfa6accc774b1c307cc821ad2f0202632600ed20759c22741b191612f88" },
+  { commit: "23db08c", boardHash: "991939bc608e18cb4bfc3a076272193a577573f929f3edbddc727395ab015d51" },
+  { commit: "7d256bc", boardHash: "794e944249d499be865e69eaca343fb8cbdae76933f068d4166d3fd9f78ae7e0" },
+  { commit: "780ddfc", boardHash: "991e7720a38d8f20d5d31555b904c21fa5f4fab67d6a9bc197f6ab8e1d55a021" },
+] as const;
+
+for (const { commit, boardHash } of RECORDED) {
+  test(`ledger: the log recorded by ${commit}: every check holds, and the board is the one it showed`, async () => {
+    using sample = releasedSample(commit);
+    const result = await auditArchive(createReadStream(path.join(sample.directory, "contest.dikast-archive")), {
+      verifier: fastVerifier,
+      directory: path.join(sample.directory, "audit"),
+    });
+    assert.ok(result.ok, JSON.stringify(result));
+    const { log } = result.audited;
+    assert.equal(log.boardHash, boardHash);
+    const shown = JSON.parse(readFileSync(path.join(sample.directory, "board.json"), "utf8")) as {
+      readonly board: Board;
+    };
+    assert.deepEqual(log.board, shown.board);
+  });
+}

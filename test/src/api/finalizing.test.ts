@@ -1,0 +1,24 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { ORGANIZER_HANDLERS } from "../../../src/api/live/organizer.ts";
+
+/** Returns whether the node was still warming up when its machine got the command. */
+async function isSentDuringWarmUp(wish) {
+  let wasWarmingUp;
+  const node = {
+    isWarmingUp: true,
+    command(_command, onReply) {
+      wasWarmingUp = node.isWarmingUp;
+      onReply({ type: "ordered" }, true);
+      return () => {};
+    },
+  };
+  setImmediate(() => (node.isWarmingUp = false));
+  await ORGANIZER_HANDLERS.order({ node, signal: new AbortController().signal }, { wish });
+  return wasWarmingUp;
+}
+
+test("finalizing: the sage is warming up, and has no slots yet: it waits, unless the confirmations are skipped", async () => {
+  assert.equal(await isSentDuringWarmUp({ type: "finalize" }), false);
+  assert.equal(await isSentDuringWarmUp({ type: "finalize", skipConfirmations: true }), true);
+});

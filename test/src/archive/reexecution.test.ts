@@ -1,0 +1,69 @@
+/** Re-execution with another judge profile: what counts as equal, near a limit, and different. */
+import assert from "node:assert/strict";
+import { mkdir, writeFile } from "node:fs/promises";
+import path from "node:path";
+import { test } from "node:test";
+import { FakeSandbox } from "../../../sandbox/fake/index.ts";
+import { type StoredSubmission, reexecute } from "../../../src/archive/index.ts";
+import { rerun } from "../../../src/archive/rerun/index.ts";
+import { PROBLEM_FILE } from "../../../src/node/packing/index.ts";
+import { readPackage } from "../../../problems/packages/index.ts";
+import { temporaryDirectory } from "../../support/directories.ts";
+import { writeTree } from "../../support/trees.ts";
+
+const PACKAGE = {
+  "problem.yaml": "name: Sum\nlimits:\n  time_limit: 1\n  memory: 100\n",
+  "data/secret/1.in": "1 2\n",
+  "data/secret/1.ans": "3\n",
+};
+const SECOND = 1000 * new FakeSandbox().profile.costPerVirtualMs;
+const MIB = 1024 * 1024;
+
+const CASES = [
+  { certified: "AC", script: ["sum"], outcome: "equal" },
+  { certified: "AC", script: [`cost ${1.5 * SECOND}`, "sum"], outcome: "near-limit" },
+  { certified: "TLE", script: [`cost ${0.7 * SECOND}`, "sum"], outcome: "near-limit" },
+  { certified: "AC", script: [`memory ${110 * MIB}`, "sum"], outcome: "near-limit" },
+  { certified: "AC", script: [`cost ${3 * SECOND}`, "sum"], outcome: "different" },
+  { certified: "TLE", script: ["sum"], outcome: "different" },
+  { certified: "AC", script: [`cost ${1.5 * SECOND}`, "print 4"], outcome: "different" },
+  { certified: "AC", script: ["abstain"], outcome: "not-judged" },
+];
+
+for (const { certified, script, outcome } of CASES) {
+  test(`re-execution: certified ${certified}, program "${script.join("; ")}": ${outcome}`, async (context) => {
+    const directory = path.join(await temporaryDirectory(context), "sum");
+    await writeTree(directory, PACKAGE);
+    const { problem } = await readPackage(directory);
+    await mkdir(path.dirname(path.join(directory, PROBLEM_FILE)));
+    await writeFile(path.join(directory, PROBLEM_FILE), JSON.stringify(problem));
+    const file = path.join(directory, "a.py");
+    await writeFile(file, script.map((line) => `# @FAKE@ ${line}\n`).join(""));
+    const statement = { verdict: certified, scoreMicros: certified === "AC" ? 1_000_000 : 0, digest: "other" };
+    const submission = { language: "python3", statement } as unknown as StoredSubmission["submission"];
+    const kept = [{ submission, directory, files: [{ name: "a.py", file }] }];
+    const { value: byVerdict } = await reexecute(new FakeSandbox(), kept, undefined, "verdicts").next();
+    assert.equal(byVerdict?.outcome, outcome);
+    // With the contest's own profile, a limit excuses nothing and the digest counts.
+    const { value: byBits } = await reexecute(new FakeSandbox(), kept).next();
+    assert.equal(byBits?.outcome, outcome === "not-judged" ? outcome : "different");
+  });
+}
+
+for (const comparison of ["bits", "verdicts"])
+  test(`re-execution by ${comparison}: the true total and digest with other subtasks: different, if those count`, async (context) => {
+    const directory = path.join(await temporaryDirectory(context), "sum");
+    await writeTree(directory, PACKAGE);
+    const { problem } = await readPackage(directory);
+    const sources = [{ name: "a.py", bytes: new TextEncoder().encode("# @FAKE@ sum\n") }];
+    const task = { language: "python3", sources, problem, packageDirectory: directory, tests: "all" };
+    const sandbox = new FakeSandbox();
+    const truth = await sandbox.judge(task);
+    const outcomeOf = async (groupScoresMicros, addsSubtasks) => {
+      const statement = { ...truth, groupScoresMicros };
+      return (await rerun(sandbox, { task, statement, addsSubtasks }, () => comparison)).outcome;
+    };
+    assert.equal(await outcomeOf([], true), "equal");
+    assert.equal(await outcomeOf([0, 1_000_000], true), "different");
+    assert.equal(await outcomeOf([0, 1_000_000], false), "equal");
+  });

@@ -1,0 +1,57 @@
+/** Archives and data directories of released versions, with today's real sandbox. */
+import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
+import path from "node:path";
+import { test } from "node:test";
+import { lineOf, run, start } from "../../support/command.ts";
+import { eventually } from "../../support/eventually.ts";
+import { RELEASED_COMMITS, releasedSample } from "../../support/released.ts";
+
+const LATEST = RELEASED_COMMITS.at(-1);
+
+for (const release of RELEASED_COMMITS) {
+  test(`audit: an archive of ${release}: its verdicts are reproduced, and the exit code is 0`, async () => {
+    using sample = releasedSample(release);
+    const ran = await run("audit", path.join(sample.directory, "contest.dikast-archive"), "--reexecute", "all");
+    assert.equal(ran.code, 0, ran.stdout + ran.stderr);
+    // Until the judge profile changes again, the latest release is compared bit for bit.
+    if (release === LATEST && /4 verdicts re-executed: all equal, bit for bit/.test(ran.stdout)) return;
+    assert.match(ran.stdout, /verdicts and scores are compared instead of bits/);
+    assert.match(ran.stdout, new RegExp(`bit-for-bit comparison, run this audit with dikast ${release}`));
+    assert.match(ran.stdout, /4 verdicts re-executed: all equal\n/);
+  });
+
+  test(`upgrade: a contest that ${release} started: its upgraded nodes judge a new submission`, async () => {
+    using sample = releasedSample(release);
+    const at = (name: string) => ["--data-dir", path.join(sample.directory, name), "--json"];
+    // Other test files start copies of the same nodes, which would connect to a sage on the sample's own port.
+    const local = ["--web", "off", "--listen", "/ip4/127.0.0.1/tcp/0"];
+    const nodes = [start(["sage", ...at("sage"), ...local], {}, 240_000)];
+    try {
+      const { invite } = await lineOf(nodes[0], "ready");
+      for (const name of ["ada", "bob", "cleo"])
+        nodes.push(start(["join", invite, ...at(name), ...local], {}, 240_000));
+      for (const node of nodes) await lineOf(node, "ready");
+      const source = path.join(sample.directory, "wrong.py");
+      await writeFile(source, "print(-1)\n");
+      const submitted = await run("submit", source, "--problem", "sum", "--watch", ...at("ada"));
+      assert.match(submitted.stdout, /"verdict":"WA"/, submitted.stderr);
+      const status = await run("status", "--data-dir", path.join(sample.directory, "bob"));
+      assert.doesNotMatch(status.stdout, /this node evaluates nothing/);
+      if (release !== LATEST) assert.match(status.stdout, /differs from the contest's for /);
+      const archive = path.join(sample.directory, "continued.dikast-archive");
+      await eventually(
+        "the sage's archive has all five sources",
+        async () => {
+          await run("export", "--archive", archive, ...at("sage"));
+          const audited = await run("audit", archive, "--json");
+          return audited.code === 0 && audited.lines.at(-1)?.["sources"] === 5;
+        },
+        120_000,
+      );
+    } finally {
+      for (const node of nodes) node.process.kill();
+      await Promise.all(nodes.map(({ ended }) => ended));
+    }
+  });
+}

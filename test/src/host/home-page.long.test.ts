@@ -1,0 +1,42 @@
+import assert from "node:assert/strict";
+import path from "node:path";
+import { test } from "node:test";
+import { temporaryDirectory } from "../../support/directories.ts";
+import { NO_BROWSER, startBrowser } from "../../web/browser.ts";
+import { newPage } from "../../web/guests/actions.ts";
+import { inspect } from "../../web/organizer/setup/laptop.ts";
+import { contestFolder, Machine } from "./machine.ts";
+
+test("home page: a contest is left, joined again and deleted", { skip: NO_BROWSER }, async (t) => {
+  const browser = await startBrowser();
+  let laptop;
+  t.after(async () => await Promise.all([browser.close(), laptop.kill()]));
+  const work = await temporaryDirectory(t);
+  laptop = new Machine(path.join(work, "data"));
+  const host = async (name) =>
+    await laptop.start(["sage", "--contest", await contestFolder(path.join(work, name), name)]);
+  const { contest } = await host("Week 1");
+  const other = await host("Spring championship");
+  const page = await newPage(browser);
+  await page.goto(laptop.pageOf(null));
+  const [row, dialog] = [page.getByRole("listitem").filter({ hasText: "Week 1" }), page.getByRole("dialog")];
+
+  await row.getByRole("button", { name: "Leave" }).click();
+  await dialog.getByText("You organize this contest").waitFor();
+  await dialog.getByRole("button", { name: "Leave" }).click();
+  await row.getByText("you have left").waitFor();
+  assert.equal(laptop.known(contest).isRunning, false);
+  await inspect(page, "home-left");
+  await row.getByRole("button", { name: "Rejoin" }).click();
+  await row.getByRole("button", { name: "Stop" }).waitFor();
+
+  await row.getByRole("button", { name: "Delete" }).click();
+  await dialog.getByText("Everyone's submissions").waitFor();
+  await inspect(page, "home-delete");
+  await dialog.getByRole("button", { name: "Cancel" }).click();
+  assert.equal(laptop.known(contest).isRunning, true);
+  await row.getByRole("button", { name: "Delete" }).click();
+  await dialog.getByRole("button", { name: "Delete" }).click();
+  await row.waitFor({ state: "detached" });
+  assert.deepEqual([laptop.known(contest), laptop.known(other.contest).isRunning], [undefined, true]);
+});

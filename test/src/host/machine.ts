@@ -1,0 +1,167 @@
+/** A person's machine: one data directory, and real `dikast` processes with the fake sandbox on loopback. */
+import assert from "node:assert/strict";
+import { createServer } from "node:net";
+import path from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { createProgram, loadCommands } from "../../../bin/commands/index.ts";
+import { otherTerminal } from "../../../bin/support/output.ts";
+import { connectApi } from "../../../src/api/client/index.ts";
+import { openGuest } from "../../../src/guest-client/index.ts";
+import { contestPath } from "../../../protocol/model/contest-path.ts";
+import { contestsIn } from "../../../src/node/config/index.ts";
+import { ask } from "../../support/ask-page.ts";
+import { start } from "../../support/command.ts";
+import { eventually } from "../../support/eventually.ts";
+import { writeTree } from "../../support/trees.ts";
+
+export const WAIT_MS = Number(process.env["WAIT_MS"] ?? 60_000);
+export const SOURCES = { AC: "# @FAKE@ sum\n", WA: "# @FAKE@ print 0\n", CE: "# @FAKE@ reject\n" };
+const ENVIRONMENT = { DIKAST_SANDBOX: "fake", DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0", DIKAST_RELAY: "never" };
+
+export async function contestFolder(folder, name, settings = "", files = {}) {
+  return await writeTree(folder, {
+    "contest.yaml": `name: ${name}\nproblems: [sum]\nduration: 5h\n${settings}`,
+    "sum/problem.yaml": "name: Sum\nlimits:\n  time_limit: 1\n",
+    "sum/problem_statement/problem.en.tex": "\\problemname{Sum}\nAdd $a$ and $b$.\n",
+    "sum/data/sample/1.in": "1 2\n",
+    "sum/data/sample/1.ans": "3\n",
+    "sum/data/secret/1.in": "20 22\n",
+    "sum/data/secret/1.ans": "42\n",
+    ...files,
+  });
+}
+
+export async function freePort() {
+  const server = createServer();
+  await new Promise((resolve) => server.listen(0, "127.0.0.1", resolve));
+  const { port } = server.address();
+  await new Promise((resolve) => server.close(resolve));
+  return port;
+}
+
+export function programOf(verdict, salt = "") {
+  return { problem: "sum", language: "python3", filename: "a.py", source: btoa(`${SOURCES[verdict]}# ${salt}\n`) };
+}
+
+/** Waits until `read` returns something truthy, and returns that. An error counts as "not yet". */
+export async function until(what, read, waitMs = WAIT_MS) {
+  let failure;
+  // Each attempt costs two processes some time, so the pauses grow.
+  for (let [pauseMs, endMs] = [25, Date.now() + waitMs]; Date.now() < endMs; pauseMs = Math.min(pauseMs * 2, 400)) {
+    const value = await read().catch((error) => void (failure = error));
+    if (value) return value;
+    await delay(pauseMs);
+  }
+  throw new Error(`not within ${waitMs} ms: ${what}: ${failure?.message ?? "no error"}`);
+}
+
+/** A browser's storage without the browser. */
+export function newStorage() {
+  const items = new Map();
+  return {
+    items,
+    names: () => [...items.keys()],
+    getItem: (name) => items.get(name) ?? null,
+    setItem: (name, text) => void items.set(name, text),
+    removeItem: (name) => void items.delete(name),
+  };
+}
+
+export async function guestAt(address, contest, storage) {
+  const guest = await openGuest({ address, contest, storage, checks: false });
+  return Object.assign(guest, { call: async (name, request = {}) => await guest.ask(name, request, () => {}) });
+}
+
+/**
+ * Runs a command with `--json`, and returns its lines. It runs in the test's process, because starting one for each
+ * command would take ten times as long as everything else.
+ */
+export async function command(machine, ...given) {
+  Object.assign(process.env, ENVIRONMENT);
+  const args = [...given, "--json", "--data-dir", machine.root];
+  let output = "";
+  const write = (stream, text) => void (stream === "stdout" && (output += text));
+  const program = createProgram();
+  await loadCommands(program, args);
+  await otherTerminal.run({ isTerminal: false, write }, async () => await program.parseAsync(args, { from: "user" }));
+  return output.split("\n").flatMap((line) => (line.startsWith("{") ? [JSON.parse(line)] : []));
+}
+
+export class Machine {
+  processes = [];
+
+  constructor(root) {
+    this.root = root;
+  }
+
+  /** Starts a command that keeps running, and returns its first line of that type. */
+  async start(args, type = "ready", environment = {}) {
+    const running = start(
+      [...args, "--json", "--no-open", "--data-dir", this.root],
+      { ...ENVIRONMENT, ...environment },
+      1_800_000,
+    );
+    this.processes.push(running);
+    let ended;
+    void running.ended.then((ran) => (ended = ran));
+    const line = () => running.stdout().match(new RegExp(`^\\{"type":"${type}".*\\n`, "m"))?.[0];
+    await eventually(`${args[0]} is ${type}`, () => line() !== undefined || ended !== undefined, WAIT_MS);
+    assert.ok(line(), ended?.stderr);
+    const result = { ...JSON.parse(line()), running };
+    this.page = result.address ?? result.page ?? this.page;
+    return result;
+  }
+
+  async kill(signal = "SIGKILL") {
+    for (const { process: child } of this.processes) child.kill(signal);
+    await Promise.all(this.processes.splice(0).map(({ ended }) => Promise.resolve(ended)));
+  }
+
+  async command(args, input = "") {
+    const running = start([...args, "--data-dir", this.root], ENVIRONMENT);
+    running.process.stdin.end(input);
+    return await running.ended;
+  }
+
+  async ok(...args) {
+    const ran = await this.command(args);
+    assert.equal(ran.code, 0, ran.stderr);
+    return ran;
+  }
+
+  known(contest) {
+    return contestsIn(this.root).find((each) => each.contest === contest);
+  }
+
+  /** Calls an operation over the contest's socket, as the commands do. */
+  async call(contest, operation, request = {}) {
+    const api = await connectApi(this.known(contest)?.directory ?? path.join(this.root, "nowhere"));
+    return await api.call(operation, request).finally(() => api.close());
+  }
+
+  /** `contest` is null for the home page. */
+  pageOf(contest) {
+    const { origin, search } = new URL(this.page);
+    return `${origin}${contest === null ? "/home" : contestPath(contest)}/${search}`;
+  }
+
+  /** Calls an operation as the page does. */
+  async ask(contest, operation, request = {}) {
+    const reply = await ask(this.pageOf(contest), operation, request);
+    if (reply.error !== undefined) throw Object.assign(new Error(reply.error.message), reply.error);
+    return reply;
+  }
+
+  /** Ends a contest that this machine organizes, as the button "End now" does. */
+  async end(contest) {
+    const { life } = await this.call(contest, "life");
+    await this.call(contest, "order", { wish: { type: "extend", byMs: Date.now() + 2_000 - life.endsAt } });
+    await until("the contest is over", async () => (await this.call(contest, "status")).status.phase === "ended");
+  }
+
+  /** Starts a contest that this machine organizes. */
+  async open(contest) {
+    await this.ok("open", "--contest", contest);
+    await until("the contest runs", async () => (await this.call(contest, "status")).status.phase === "running");
+  }
+}

@@ -1,0 +1,53 @@
+import assert from "node:assert/strict";
+import path from "node:path";
+import { test } from "node:test";
+import { keptSettings, optionsFor, saveSettings } from "../../../src/host/saved-settings.ts";
+import { loadSettings } from "../../../src/node/config/index.ts";
+import { loadGuests, NOTHING_SAVED, saveGuests } from "../../../src/servers/guests/saved.ts";
+import { temporaryDirectory } from "../../support/directories.ts";
+
+test("a restart keeps the options of the last run, except those that it replaces or turns off", async (t) => {
+  const dataDirectory = await temporaryDirectory(t);
+  const settingsOf = async (flags) =>
+    await loadSettings({ flags: { ...flags, dataDirectory }, environment: {}, workingDirectory: dataDirectory });
+  const kept = async (before, now = {}) => {
+    await saveSettings(await settingsOf(before));
+    return optionsFor(await keptSettings(dataDirectory, await settingsOf(now))).join(" ");
+  };
+
+  for (const [before, now, expected] of [
+    [{}, {}, ""],
+    [{ guests: "on", slots: "4" }, {}, "--slots 4 --guests"],
+    [{ guests: "on", slots: "4" }, { slots: "1" }, "--guests"],
+    [{ guests: "8081", internet: "on" }, {}, "--internet --guests 8081"],
+    [{ websocket: "127.0.0.1:9443", api: "on" }, {}, "--websocket 127.0.0.1:9443 --api 127.0.0.1:9080"],
+    [
+      { listen: "none", relayLimit: "none", stun: "127.0.0.1:3478" },
+      {},
+      "--listen none --relay-limit none --stun 127.0.0.1:3478",
+    ],
+    [{ tlsCert: "a.pem" }, {}, `--tls-cert ${path.resolve("a.pem")}`],
+    [{ tlsCert: "a.pem", tlsKey: "a.key" }, { tlsCert: "b.pem" }, ""],
+    [{ guests: "on" }, { guests: "8081" }, ""],
+    [{ guestsUrl: "https://example.org/a" }, { guests: "off" }, ""],
+    [{ websocket: "9443", websocketUrl: "wss://example.org" }, { websocket: "off" }, ""],
+  ])
+    assert.equal(await kept(before, now), expected);
+
+  await saveGuests(dataDirectory, { ...NOTHING_SAVED, isRefused: true });
+  assert.equal(await kept({ guests: "on" }), "", "guests were switched off in the page");
+});
+
+test("only --guests off turns off the switch that the page or a standby's invite has turned on", async (t) => {
+  const dataDirectory = await temporaryDirectory(t);
+  await saveGuests(dataDirectory, { ...NOTHING_SAVED, isOn: true, port: 8080 });
+  for (const [given, isOn] of [
+    [{}, true],
+    [{ guests: "9000" }, true],
+    [{ guests: "off" }, false],
+  ]) {
+    const flags = { ...given, dataDirectory };
+    await saveSettings(await loadSettings({ flags, environment: {}, workingDirectory: dataDirectory }));
+    assert.partialDeepStrictEqual(await loadGuests(dataDirectory), { isOn, port: 8080 });
+  }
+});

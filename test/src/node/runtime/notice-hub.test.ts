@@ -1,0 +1,22 @@
+/** What the node's log may keep of a notice. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { pino } from "pino";
+import { NoticeHub } from "../../../../src/node/runtime/notice-hub.ts";
+
+const key = "5e".repeat(32);
+
+for (const notice of [
+  { type: "keys-released", keys: [{ problem: "sum", key }] },
+  { type: "problem-replaced", problem: "sum", revision: 1, key },
+]) {
+  test(`notices: ${notice.type}: listeners get the problem's key, and the log does not`, () => {
+    const [lines, heard] = [[], []];
+    const hub = new NoticeHub(pino({}, { write: (line) => lines.push(line) }));
+    hub.subscribe((each) => heard.push(each));
+    hub.fromMachine(notice, notice);
+    assert.deepEqual(heard, [notice]);
+    assert.equal(JSON.parse(lines[0]).type, notice.type);
+    assert.ok(!lines[0].includes(key));
+  });
+}

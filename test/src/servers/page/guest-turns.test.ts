@@ -1,0 +1,13 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { REQUESTS_PER_TURN, Turns } from "../../../../src/servers/guests/turns.ts";
+
+test("guests' turns: a crowd of requests: they run in order, and other work runs between them", async () => {
+  const [turns, ran] = [new Turns(), []];
+  const ranBeforeOtherWork = nextTurn().then(() => ran.length);
+  const numbers = Array.from({ length: 100 }, (_, index) => index);
+  await Promise.all(numbers.map((number) => turns.wait().then(() => ran.push(number))));
+  assert.equal(await ranBeforeOtherWork, REQUESTS_PER_TURN);
+  assert.deepEqual(ran, numbers);
+});
