@@ -1,3 +1,3 @@
-/** Released names of src/contest/index.ts. */
+/** Released names of protocol/contest/index.ts. */
 export { encodePrintRequest as printLetter } from "../protocol/contest/print-requests.ts";
 export { decodePrintRequest as openPrintLetter } from "../protocol/contest/print-requests.ts";

@@ -1,2 +1,2 @@
-/** Released names of src/files/index.ts. */
+/** Released names of system/files/index.ts. */
 export { writeAtomic as writeWhole } from "../system/files/atomic.ts";

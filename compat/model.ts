@@ -1,4 +1,4 @@
-/** Released names of src/model/index.ts. */
+/** Released names of protocol/model/index.ts. */
 export { validateManifest as manifestFault } from "../protocol/model/messages/manifest.ts";
 export { EPOCH_SERIALS as REIGN_SERIALS } from "../protocol/model/messages/authority.ts";
 export { requestIdOf as letterIdOf } from "../protocol/model/messages/orders.ts";

@@ -1,4 +1,4 @@
-/** Exports of released modules that no other module has any more. `scripts/moved-modules.ts` forwards to them. */
+/** Exports of released modules that no other module has any more. `paths/table.mjs` forwards to them. */
 import { CONTEST_SETTINGS } from "../protocol/contest/settings/index.ts";
 import { type Membership, membershipIn } from "../src/node/config/contests.ts";
 

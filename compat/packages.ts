@@ -1,2 +1,2 @@
-/** Released names of src/packages/index.ts. */
+/** Released names of problems/packages/index.ts. */
 export { validatePath as pathFault } from "../problems/packages/paths.ts";

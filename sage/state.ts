@@ -117,7 +117,7 @@ export function signed<Kind extends MessageKind>(s: Sage, kind: Kind, body: Body
 export function forward(s: Sage, to: NodeId, message: SignedMessage): void {
   const carrier = s.carriers.get(to) ?? to;
   if (to === s.self) s.local.push(message);
-  // The recipient is a guest of this node's own session machine (`src/core`).
+  // The recipient is a guest of this node's own session machine (`sessions/core`).
   else s.effects.push({ type: "send", to: carrier, message });
 }
 

@@ -1,74 +1,175 @@
 /** The rules behind `scripts/arrows.ts`, as a pure function of one file's text. */
 import path from "node:path/posix";
+import { LAYERS } from "./sources.ts";
 
 interface FolderRule {
   /** The project folders that it may import, besides itself. */
   readonly folders: readonly string[];
   /** Folders whose types it may import, but not their code. */
   readonly types?: readonly string[];
+  /** Folders that it may import by file, because it is a part of them. */
+  readonly byFile?: readonly string[];
   /** Packages and `node:` modules; a trailing `*` is a wildcard, and `any` allows everything. */
   readonly packages: readonly string[] | "any";
   readonly pure: boolean;
 }
 
+const NODE_FOLDERS: readonly string[] = [
+  "src/classroom/rules",
+  "src/classroom/lists",
+  "protocol/model",
+  "protocol/contest",
+  "protocol/ledger",
+  "sessions/core",
+  "problems/packages",
+  "system/files",
+  "system/http-client",
+  "system/yaml",
+  "system/platform",
+  "src/api/views",
+  "sessions",
+  "sage",
+  "sandbox",
+];
+
 /** The layers of docs/ARCHITECTURE.md, lowest first. A folder may name only earlier ones. The longest prefix wins. */
 const RULES: Readonly<Record<string, FolderRule>> = {
-  "src/model": { folders: [], packages: ["@noble/*"], pure: true },
-  "src/contest": { folders: ["src/model"], packages: [], pure: true },
   // What differs between operating systems.
-  "src/platform": { folders: [], packages: ["node:*"], pure: false },
-  "src/files": { folders: [], packages: ["node:*"], pure: false },
-  "src/http-client": { folders: [], packages: ["node:*"], pure: false },
-  "src/yaml": { folders: [], packages: ["yaml"], pure: true },
-  "src/statements": { folders: ["src/model"], packages: ["temml", "markdown-it*", "htmlparser2", "yaml"], pure: true },
-  "src/syntax": { folders: ["src/model"], packages: ["@lezer/*"], pure: false },
-  "src/packages": {
-    folders: ["src/model", "src/contest", "src/files", "src/platform", "src/yaml", "src/statements", "src/syntax"],
+  "system/platform": { folders: [], packages: ["node:*"], pure: false },
+  "system/files": { folders: [], packages: ["node:*"], pure: false },
+  "system/http-client": { folders: [], packages: ["node:*"], pure: false },
+  "system/yaml": { folders: [], packages: ["yaml"], pure: true },
+  "protocol/model": { folders: [], packages: ["@noble/*"], pure: true },
+  "protocol/contest": { folders: ["protocol/model"], packages: [], pure: true },
+  "protocol/ledger": { folders: ["protocol/model", "protocol/contest"], packages: [], pure: true },
+  "problems/statements": {
+    folders: ["protocol/model"],
+    packages: ["temml", "markdown-it*", "htmlparser2", "yaml"],
+    pure: true,
+  },
+  "problems/syntax": { folders: ["protocol/model"], packages: ["@lezer/*"], pure: false },
+  "problems/packages": {
+    folders: [
+      "protocol/model",
+      "protocol/contest",
+      "system/files",
+      "system/platform",
+      "system/yaml",
+      "problems/statements",
+      "problems/syntax",
+    ],
     packages: "any",
     pure: false,
   },
-  "src/ledger": { folders: ["src/model", "src/contest"], packages: [], pure: true },
-  "src/clics": { folders: ["src/model", "src/contest", "src/ledger"], packages: [], pure: true },
-  sessions: { folders: ["src/model", "src/contest", "src/ledger"], packages: [], pure: true },
-  sage: { folders: ["src/model", "src/contest", "src/ledger"], packages: ["@noble/*"], pure: true },
-  "src/similarity": { folders: ["src/model", "src/syntax"], packages: ["@lezer/*"], pure: false },
-  "src/core": { folders: ["src/model", "src/ledger", "sessions", "sage"], packages: [], pure: true },
+  "problems/similarity": { folders: ["protocol/model", "problems/syntax"], packages: ["@lezer/*"], pure: false },
+  sage: { folders: ["protocol/model", "protocol/contest", "protocol/ledger"], packages: ["@noble/*"], pure: true },
+  sessions: { folders: ["protocol/model", "protocol/contest", "protocol/ledger"], packages: [], pure: true },
+  "sessions/core": { folders: ["protocol/model", "protocol/ledger", "sessions", "sage"], packages: [], pure: true },
   sandbox: {
-    folders: ["src/model", "src/syntax", "src/files", "src/http-client", "src/platform"],
+    folders: ["protocol/model", "problems/syntax", "system/files", "system/http-client", "system/platform"],
     packages: "any",
+    pure: false,
+  },
+  sim: {
+    folders: [
+      "protocol/model",
+      "protocol/contest",
+      "protocol/ledger",
+      "sessions/core",
+      "sessions",
+      "sage",
+      "sandbox/fake",
+    ],
+    packages: ["node:*", "yaml", "@noble/*"],
+    pure: false,
+  },
+  // What a study asks for and what comes out, as plain data.
+  "sim/laboratory/scenario": {
+    folders: ["protocol/model", "system/yaml", "sessions", "sim"],
+    packages: ["yaml"],
+    pure: true,
+  },
+  "sim/laboratory/statistics": { folders: [], packages: [], pure: true },
+  "sim/laboratory/figures": { folders: [], packages: [], pure: true },
+  "sim/laboratory/worlds": { folders: ["sim"], packages: [], pure: true },
+  "sim/laboratory/run": {
+    folders: ["protocol/model", "sessions", "sim", "sim/laboratory/scenario", "sim/laboratory/worlds"],
+    packages: [],
+    pure: true,
+  },
+  "sim/laboratory": {
+    folders: [
+      "protocol/model",
+      "sessions",
+      "sim",
+      "sim/laboratory/scenario",
+      "sim/laboratory/statistics",
+      "sim/laboratory/figures",
+      "sim/laboratory/worlds",
+      "sim/laboratory/run",
+    ],
+    packages: ["node:*", "hyparquet-writer"],
+    pure: false,
+  },
+  "src/clics": { folders: ["protocol/model", "protocol/contest", "protocol/ledger"], packages: [], pure: true },
+  // Grades, and who is who in a class list.
+  "src/classroom/rules": {
+    folders: ["protocol/model", "protocol/contest", "protocol/ledger"],
+    packages: [],
+    pure: true,
+  },
+  // Reads class lists as spreadsheets save them.
+  "src/classroom/lists": {
+    folders: ["protocol/model", "problems/packages", "src/classroom/rules"],
+    packages: ["csv-parse", "numfmt", "saxes", "yaml"],
     pure: false,
   },
   // The data that operations return. The node, the page and the commands share these types.
-  "src/api/views": { folders: ["src/model", "src/contest", "sessions"], packages: [], pure: true },
+  "src/api/views": {
+    folders: ["src/classroom/rules", "protocol/model", "protocol/contest", "sessions"],
+    packages: [],
+    pure: true,
+  },
   "src/node": {
+    folders: NODE_FOLDERS,
+    packages: "any",
+    pure: false,
+  },
+  // A data directory's classes, which its contests' rosters follow.
+  "src/classroom/store": {
     folders: [
-      "src/model",
-      "src/contest",
-      "src/ledger",
-      "src/core",
-      "src/packages",
-      "src/files",
-      "src/http-client",
-      "src/yaml",
-      "src/platform",
+      "protocol/model",
+      "protocol/contest",
+      "system/files",
+      "sessions/core",
       "src/api/views",
-      "sessions",
-      "sage",
-      "sandbox",
+      "src/node",
+      "src/classroom/rules",
+      "src/classroom/lists",
     ],
+    packages: ["node:*", "valibot"],
+    pure: false,
+  },
+  // Assembles the other parts of `src/node` into a running node.
+  "src/node/runtime": {
+    folders: [...NODE_FOLDERS, "src/node", "src/classroom/store"],
+    byFile: ["src/node"],
     packages: "any",
     pure: false,
   },
   "src/archive": {
     folders: [
-      "src/model",
-      "src/contest",
-      "src/ledger",
+      "src/classroom/lists",
+      "src/classroom/store",
+      "src/classroom/rules",
+      "protocol/model",
+      "protocol/contest",
+      "protocol/ledger",
       "src/clics",
-      "src/core",
-      "src/packages",
-      "src/files",
-      "src/platform",
+      "sessions/core",
+      "problems/packages",
+      "system/files",
+      "system/platform",
       "src/node",
       "sessions",
       "sage",
@@ -79,16 +180,19 @@ const RULES: Readonly<Record<string, FolderRule>> = {
   },
   "src/api": {
     folders: [
-      "src/model",
-      "src/contest",
-      "src/ledger",
+      "src/classroom/store",
+      "src/classroom/lists",
+      "src/classroom/rules",
+      "protocol/model",
+      "protocol/contest",
+      "protocol/ledger",
       "src/clics",
-      "src/core",
-      "src/packages",
-      "src/statements",
-      "src/similarity",
-      "src/files",
-      "src/platform",
+      "sessions/core",
+      "problems/packages",
+      "problems/statements",
+      "problems/similarity",
+      "system/files",
+      "system/platform",
       "src/api/views",
       "src/node",
       "src/archive",
@@ -101,12 +205,15 @@ const RULES: Readonly<Record<string, FolderRule>> = {
   },
   "src/setup": {
     folders: [
-      "src/model",
-      "src/contest",
-      "src/packages",
-      "src/statements",
-      "src/files",
-      "src/yaml",
+      "src/classroom/store",
+      "src/classroom/lists",
+      "src/classroom/rules",
+      "protocol/model",
+      "protocol/contest",
+      "problems/packages",
+      "problems/statements",
+      "system/files",
+      "system/yaml",
       "src/api/operations",
       "src/api",
       "src/archive",
@@ -115,17 +222,34 @@ const RULES: Readonly<Record<string, FolderRule>> = {
     packages: ["node:*", "yaml", "valibot"],
     pure: false,
   },
+  // What a teacher can do with a class.
+  "src/classroom/operations": {
+    folders: [
+      "src/archive",
+      "protocol/model",
+      "system/files",
+      "src/node",
+      "src/api/operations",
+      "src/api",
+      "src/setup",
+      "src/classroom/rules",
+      "src/classroom/store",
+    ],
+    packages: ["node:*"],
+    pure: false,
+  },
   // The listeners that carry the API: the local socket, and HTTP for pages, guests, helpers and other tools.
   "src/servers": {
     folders: [
-      "src/model",
-      "src/contest",
-      "src/ledger",
+      "src/classroom/rules",
+      "protocol/model",
+      "protocol/contest",
+      "protocol/ledger",
       "src/clics",
-      "src/packages",
-      "src/files",
-      "src/http-client",
-      "src/platform",
+      "problems/packages",
+      "system/files",
+      "system/http-client",
+      "system/platform",
       "src/node",
       "src/api/operations",
       "src/api",
@@ -140,12 +264,14 @@ const RULES: Readonly<Record<string, FolderRule>> = {
   // Writes static websites.
   "src/site": {
     folders: [
+      "src/classroom/store",
+      "src/classroom/rules",
       "src/licenses",
-      "src/model",
-      "src/contest",
-      "src/files",
-      "src/ledger",
-      "src/packages",
+      "protocol/model",
+      "protocol/contest",
+      "system/files",
+      "protocol/ledger",
+      "problems/packages",
       "src/node",
       "src/api/operations",
       "src/api",
@@ -158,7 +284,7 @@ const RULES: Readonly<Record<string, FolderRule>> = {
   },
   // Runs in a guest's browser, and in a node that signs in as a team.
   "src/guest-client": {
-    folders: ["src/model", "src/contest", "src/ledger"],
+    folders: ["protocol/model", "protocol/contest", "protocol/ledger"],
     types: ["src/api/operations", "sessions"],
     packages: ["@noble/*", "@preact/signals-core"],
     pure: false,
@@ -166,16 +292,20 @@ const RULES: Readonly<Record<string, FolderRule>> = {
   // The process: assembles a node and its servers for each contest of a data directory.
   "src/host": {
     folders: [
-      "src/model",
-      "src/contest",
-      "src/files",
-      "src/platform",
+      "src/classroom/operations",
+      "src/classroom/store",
+      "src/classroom/lists",
+      "src/classroom/rules",
+      "protocol/model",
+      "protocol/contest",
+      "system/files",
+      "system/platform",
       "src/node",
       "src/api/operations",
       "src/api",
       "src/setup",
       "src/servers",
-      "src/packages",
+      "problems/packages",
       "src/archive",
       "src/site",
       "src/guest-client",
@@ -185,12 +315,29 @@ const RULES: Readonly<Record<string, FolderRule>> = {
     packages: "any",
     pure: false,
   },
+  // What other programs import as "dikast".
+  "src/library": {
+    folders: [
+      "protocol/model",
+      "protocol/contest",
+      "problems/packages",
+      "src/node",
+      "src/archive",
+      "src/api",
+      "src/host",
+      "sandbox",
+      "sim",
+    ],
+    packages: ["node:*"],
+    pure: false,
+  },
   // Runs in browsers: types of the API, and the pure folds.
   web: {
     folders: [
-      "src/model",
-      "src/contest",
-      "src/ledger",
+      "src/classroom/rules",
+      "protocol/model",
+      "protocol/contest",
+      "protocol/ledger",
       "src/api/operations",
       "src/api",
       "src/guest-client",
@@ -216,62 +363,21 @@ const RULES: Readonly<Record<string, FolderRule>> = {
     ],
     pure: false,
   },
-  sim: {
-    folders: ["src/model", "src/contest", "src/ledger", "src/core", "sessions", "sage", "sandbox/fake"],
-    packages: ["node:*", "yaml", "@noble/*"],
-    pure: false,
-  },
-  // What a study asks for and what comes out, as plain data.
-  "sim/laboratory/scenario": { folders: ["src/model", "src/yaml", "sessions", "sim"], packages: ["yaml"], pure: true },
-  "sim/laboratory/statistics": { folders: [], packages: [], pure: true },
-  "sim/laboratory/figures": { folders: [], packages: [], pure: true },
-  "sim/laboratory/worlds": { folders: ["sim"], packages: [], pure: true },
-  "sim/laboratory/run": {
-    folders: ["src/model", "sessions", "sim", "sim/laboratory/scenario", "sim/laboratory/worlds"],
-    packages: [],
-    pure: true,
-  },
-  "sim/laboratory": {
-    folders: [
-      "src/model",
-      "sessions",
-      "sim",
-      "sim/laboratory/scenario",
-      "sim/laboratory/statistics",
-      "sim/laboratory/figures",
-      "sim/laboratory/worlds",
-      "sim/laboratory/run",
-    ],
-    packages: ["node:*", "hyparquet-writer"],
-    pure: false,
-  },
-  // What other programs import as "dikast".
-  "src/library": {
-    folders: [
-      "src/model",
-      "src/contest",
-      "src/packages",
-      "src/node",
-      "src/archive",
-      "src/api",
-      "src/host",
-      "sandbox",
-      "sim",
-    ],
-    packages: ["node:*"],
-    pure: false,
-  },
   bin: {
     folders: [
-      "src/model",
-      "src/contest",
-      "src/ledger",
+      "src/classroom/operations",
+      "src/classroom/store",
+      "src/classroom/lists",
+      "src/classroom/rules",
+      "protocol/model",
+      "protocol/contest",
+      "protocol/ledger",
       "src/clics",
-      "src/core",
-      "src/packages",
-      "src/files",
-      "src/platform",
-      "src/similarity",
+      "sessions/core",
+      "problems/packages",
+      "system/files",
+      "system/platform",
+      "problems/similarity",
       "src/node",
       "src/api/operations",
       "src/api",
@@ -291,7 +397,7 @@ const RULES: Readonly<Record<string, FolderRule>> = {
 };
 
 const IMPORT =
-  /\b(?:import|export)\s+(?:type\s+)?[\w$*\s{},]+?\s+from\s*["']([^"']+)["']|(?<!["'])\bimport\s*\(?\s*["']([^"']+)["']/g;
+  /\b(?:import|export)\s+(?:type\s+)?[\w$*\s{},]+?\s+from\s*["']([^"']+)["']|(?<!["'-])\bimport\s*\(?\s*["']([^"']+)["']/g;
 const TYPE_IMPORT = /\b(?:import|export)\s+type\s[^;]*;/g;
 /** What a pure machine must receive as an event or request as an effect. */
 const IMPURE =
@@ -309,11 +415,12 @@ function within(target: string, folder: string): boolean {
 
 /** Folders of small modules that anyone may import by file, so that a command or a page loads only what it uses. */
 const NAMED_BY_FILE: ReadonlySet<string> = new Set([
-  "src/model",
-  "src/ledger",
+  "protocol/model",
+  "protocol/ledger",
   "src/api/operations",
   "src/guest-client",
   "src/host",
+  "src/classroom/operations",
 ]);
 
 /** An `index.ts` is the public interface of its folder. */
@@ -345,33 +452,46 @@ export function importGraph(texts: ReadonlyMap<string, string>): ReadonlyMap<str
   );
 }
 
+const topOf = (folder: string): string => folder.split("/")[0] ?? "";
+
 /** Folders that may import one at or above their own layer: the table itself is wrong. */
-export function layerProblems(rules: Readonly<Record<string, Pick<FolderRule, "folders">>> = RULES): readonly string[] {
+export function layerProblems(
+  rules: Readonly<Record<string, Pick<FolderRule, "folders" | "types">>> = RULES,
+  topLevel: readonly string[] = LAYERS,
+): readonly string[] {
   const layers = Object.keys(rules);
-  return Object.entries(rules).flatMap(([folder, { folders }], layer) =>
-    folders
-      .filter((other) => !layers.slice(0, layer).some((lower) => within(other, lower)))
+  const isAbove = (other: string, folder: string): boolean =>
+    topLevel.indexOf(topOf(other)) > topLevel.indexOf(topOf(folder));
+  return Object.entries(rules).flatMap(([folder, { folders, types = [] }], layer) =>
+    [...folders, ...types]
+      .filter((other) => isAbove(other, folder) || !layers.slice(0, layer).some((lower) => within(other, lower)))
       .map((other) => `${folder} may import ${other}, which is no lower layer`),
   );
 }
 
+/** Our own code uses today's paths. `forwarders` are the generated files at the released ones. */
+export function forwarderProblems(file: string, text: string, forwarders: ReadonlySet<string>): readonly string[] {
+  return importsOf(withoutComments(text))
+    .map((specifier) => path.join(path.dirname(file), specifier))
+    .filter((target) => forwarders.has(target))
+    .map((target) => `${file}: ${target} is generated for released programs; import the module that it forwards to`);
+}
+
 /** The aliases for released names. Only the index files that released them export them. */
-const COMPAT = "src/compat";
+const COMPAT = "compat";
 /** Adds released fields to values, so the code that creates these values has to call it. */
 const RELEASED_FIELDS = `${COMPAT}/contest-fields.ts`;
 
-/** True for the index file that a renamed folder leaves behind. */
-function onlyForwardsAliases(text: string): boolean {
-  return /^\s*export \* from "[./]+(src\/)?compat\/[\w-]+\.ts";\s*$/.test(withoutComments(text));
-}
+/** The launcher calls it, so that a checkout has the released paths. */
+const FORWARDER_WRITER = `${COMPAT}/paths/forwarders.mjs`;
 
 /** The code behind an alias must obey the layer of the file that forwards it. Returns one line per violation. */
 export function aliasLayerProblems(texts: ReadonlyMap<string, string>): readonly string[] {
   const graph = importGraph(texts);
   const codeGraph = importGraph(new Map([...texts].map(([file, text]) => [file, text.replace(TYPE_IMPORT, "")])));
-  return [...texts].flatMap(([file, text]) => {
+  return [...texts.keys()].flatMap((file) => {
     const folder = folderOf(file);
-    if (folder === undefined || onlyForwardsAliases(text)) return [];
+    if (folder === undefined) return [];
     const allowed = [COMPAT, folder, ...(RULES[folder]?.folders ?? [])];
     return (graph.get(file) ?? [])
       .filter((aliases) => within(aliases, COMPAT))
@@ -385,7 +505,7 @@ export function aliasLayerProblems(texts: ReadonlyMap<string, string>): readonly
 
 /** One line per violation: `file: what`. */
 export function arrowProblems(file: string, text: string): readonly string[] {
-  if (within(file, COMPAT) || onlyForwardsAliases(text)) return [];
+  if (within(file, COMPAT)) return [];
   const folder = folderOf(file);
   const rule = folder === undefined ? undefined : RULES[folder];
   if (folder === undefined || rule === undefined) return [`${file}: no rule covers its folder`];
@@ -411,14 +531,15 @@ export function arrowProblems(file: string, text: string): readonly string[] {
 
 function relativeProblem(file: string, folder: string, rule: FolderRule, specifier: string): string | undefined {
   const target = path.normalize(path.join(path.dirname(file), specifier));
-  if (target === RELEASED_FIELDS) return undefined;
+  if (target === RELEASED_FIELDS || target === FORWARDER_WRITER) return undefined;
   if (within(target, COMPAT)) return isFace(file) ? undefined : `only an index.ts may export from ${COMPAT}`;
   if (within(target, folder) && folderOf(target) === folder) return undefined;
-  const allowed = rule.folders.find(
-    (other) => within(target, other) && within(folderOf(target) ?? "", other.split("/")[0] ?? ""),
-  );
+  // A part with a rule of its own may be a higher layer than the folder around it.
+  const layers = Object.keys(RULES);
+  const isLower = layers.indexOf(folderOf(target) ?? "") < layers.indexOf(folder);
+  const allowed = isLower ? rule.folders.find((other) => within(target, other)) : undefined;
   if (allowed === undefined) return `${folder} may not import ${target}`;
-  if (NAMED_BY_FILE.has(allowed) || isFace(target)) return undefined;
+  if (NAMED_BY_FILE.has(allowed) || rule.byFile?.includes(allowed) === true || isFace(target)) return undefined;
   return `${target} is inside ${allowed}: import its face (index.ts)`;
 }
 

@@ -3,21 +3,24 @@
  * imports or cycles, other folders import only an `index.ts`, and pure folders use no clock, timer, log or global
  * randomness.
  */
-import { globSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import path from "node:path";
-import { aliasLayerProblems, arrowProblems, importGraph, layerProblems } from "./arrow-rules.ts";
+import { aliasLayerProblems, arrowProblems, forwarderProblems, importGraph, layerProblems } from "./arrow-rules.ts";
 import { importCircles } from "./import-circles.ts";
+import { FORWARDERS, LAYERS, sourceFiles } from "./sources.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "..");
-const files = globSync(["{bin,src,sage,sessions,sandbox,sim,web}/**/*.{ts,tsx}", "bin/**/*.{cjs,mjs}"], {
-  cwd: ROOT,
-}).sort();
-const texts = new Map(
-  files.map((file) => [file.replaceAll(path.sep, "/"), readFileSync(path.join(ROOT, file), "utf8")]),
+const read = (file: string): string => readFileSync(path.join(ROOT, file), "utf8");
+const files = sourceFiles(`{${LAYERS.join(",")},compat}/**/*.{ts,tsx}`, "bin/**/*.{cjs,mjs}");
+const texts = new Map(files.map((file) => [file, read(file)]));
+/** Only the tests of released versions have a reason to import a released path. */
+const tools = sourceFiles("{bench,scripts,test}/**/*.{ts,tsx,mjs}").filter(
+  (file) => !file.startsWith("test/released/"),
 );
 const problems = [
   ...layerProblems(),
   ...[...texts].flatMap(([file, text]) => arrowProblems(file, text)),
+  ...[...files, ...tools].flatMap((file) => forwarderProblems(file, texts.get(file) ?? read(file), FORWARDERS)),
   ...aliasLayerProblems(texts),
   ...importCircles(importGraph(texts)).map((circle) => `circle: ${[...circle, circle[0]].join(" → ")}`),
 ];

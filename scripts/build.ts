@@ -12,15 +12,16 @@ import { chmodSync, cpSync, existsSync, globSync, mkdirSync, readFileSync, rmSyn
 import path from "node:path";
 import { parseArgs } from "node:util";
 import { bundleDependencies } from "./bundle-dependencies.ts";
-import { writeForwardingModules } from "./forward-modules.ts";
 import { packCompiler } from "./pack-compiler.ts";
 import { makeBundle } from "../bin/launch/checkout/make-bundle.ts";
 import { BUNDLED } from "../bin/launch/bundles.cjs";
+import { writePackageForwarders } from "../compat/paths/forwarders.mjs";
 import { WORKER_SCRIPT, workerScript } from "../sandbox/browser/serving/worker-script.ts";
 import { buildCommit } from "../src/host/version.ts";
 import { writeLicenses } from "../src/licenses/index.ts";
 import { buildClient } from "../src/servers/page/index.ts";
 import { browserProblems } from "./browser-support.ts";
+import { SHIPPED_FOLDERS } from "./sources.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "..");
 const { values } = parseArgs({
@@ -28,7 +29,7 @@ const { values } = parseArgs({
 });
 const DIST = path.resolve(values.out ?? path.join(ROOT, "dist"));
 const CHECKOUT_ONLY = path.join(ROOT, "bin", "launch", "checkout");
-const SOURCE_FOLDERS = ["bin", "src", "sage", "sessions", "sandbox", "sim"];
+const FORWARDER_TABLES = path.join(ROOT, "compat", "paths");
 
 if (values.out === undefined) rmSync(DIST, { recursive: true, force: true });
 else if (existsSync(DIST)) throw new Error(`${DIST} exists already`);
@@ -38,17 +39,17 @@ const compiled = spawnSync(process.execPath, [compiler, "-p", "tsconfig.build.js
   stdio: "inherit",
 });
 if (compiled.status !== 0) process.exit(1);
-writeForwardingModules(DIST);
 
 // What the sources read at run time: headers and runtimes of the toolchains, scenarios, the demo contest.
-const assets = globSync(`{${SOURCE_FOLDERS.join(",")}}/**/*`, { cwd: ROOT, withFileTypes: true })
+const assets = globSync(`{${SHIPPED_FOLDERS.join(",")}}/**/*`, { cwd: ROOT, withFileTypes: true })
   .filter((entry) => entry.isFile() && !entry.name.endsWith(".ts") && !entry.name.startsWith("dikast"))
-  .filter((entry) => entry.parentPath !== CHECKOUT_ONLY)
+  .filter((entry) => entry.parentPath !== CHECKOUT_ONLY && entry.parentPath !== FORWARDER_TABLES)
   .map((entry) => path.relative(ROOT, path.join(entry.parentPath, entry.name)));
 for (const asset of assets) {
   mkdirSync(path.dirname(path.join(DIST, asset)), { recursive: true });
   cpSync(path.join(ROOT, asset), path.join(DIST, asset));
 }
+writePackageForwarders(DIST);
 for (const extra of ["README.md", "LICENSE", "CHANGELOG.md", "examples"]) {
   if (existsSync(path.join(ROOT, extra))) cpSync(path.join(ROOT, extra), path.join(DIST, extra), { recursive: true });
 }

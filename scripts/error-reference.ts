@@ -1,9 +1,10 @@
 /** `node scripts/error-reference.ts` writes docs/reference/errors.md from the codes in the source. A test checks it. */
-import { globSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { EXIT_FAILURE, EXIT_INTERRUPTED, EXIT_NOT_ACCEPTED, EXIT_USAGE } from "../bin/support/output.ts";
 import { REJECTIONS } from "../protocol/model/messages/registration.ts";
 import { FAMILIES, MEANINGS } from "./error-reference/meanings.ts";
+import { shippedSources } from "./sources.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "..");
 export const REFERENCE_FILE = path.join(ROOT, "docs", "reference", "errors.md");
@@ -18,13 +19,13 @@ const VARIABLE = /(?:variable: |env(?:ironment)?\[|(?:VARIABLE|_ENV)\w* = )"DIKA
 
 /** Every code in the product's source, without its prefix. */
 export function codesInSource(): readonly string[] {
-  const files = globSync("{bin,src,sage,sessions,sandbox,sim}/**/*.ts", { cwd: ROOT });
+  const files = shippedSources();
   const texts = files.map((file) => ({ file, text: readFileSync(path.join(ROOT, file), "utf8") }));
   const matches = (pattern: RegExp, folders = /^/): string[] =>
     texts.flatMap(({ file, text }) =>
       folders.test(file) ? [...text.matchAll(pattern)].map(([, found = ""]) => found) : [],
     );
-  const core = /^(?:sessions|sage|src.(?:ledger|core|node.runtime))/;
+  const core = /^(?:sessions|sage|protocol\/ledger|src\/node\/runtime)/;
   const refusals = [...matches(REFUSAL_TYPE, core), ...matches(REFUSAL, core)].flatMap(
     (list) => list.match(/(?<=")[a-z-]+(?=")/g) ?? [],
   );

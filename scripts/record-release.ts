@@ -1,8 +1,8 @@
 /**
- * `node scripts/record-release.ts COMMIT`, run in a checkout of that release, records its operations, REST routes and
- * module paths in `test/fixtures/released/`. The tests in `test/released/` hold every later version to them.
+ * `node scripts/record-release.ts COMMIT`, run in a checkout of that release, records its operations and REST routes in
+ * `test/fixtures/released/`, and its module paths in `compat/paths/`. `test/released/` holds later versions to them.
  */
-import { globSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { type JsonSchema, toJsonSchema } from "@valibot/to-json-schema";
 import type * as v from "valibot";
@@ -11,6 +11,8 @@ import type { Contract } from "../src/api/operations/operation.ts";
 import { nothing } from "../src/api/operations/schemas.ts";
 import { OPERATIONS } from "../src/api/operations/table.ts";
 import { ROUTES } from "../src/servers/integrations/rest/index.ts";
+import { checkoutModules } from "../compat/paths/forwarders.mjs";
+import { shippedSources } from "./sources.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "..");
 
@@ -54,9 +56,9 @@ export function endpoints(): Readonly<Record<string, Endpoint>> {
 
 /** The modules that the package gets from the sources, without their extension. */
 export function modulePaths(): readonly string[] {
-  const exclude = ["bin/launch/checkout/**", "**/*.d.ts"];
-  return globSync("{bin,src,sage,sessions,sandbox,sim}/**/*.ts", { cwd: ROOT, exclude })
-    .map((file) => file.replaceAll(path.sep, "/").replace(/\.ts$/, ""))
+  return shippedSources()
+    .filter((file) => !file.startsWith("bin/launch/checkout/") && !file.endsWith(".d.ts"))
+    .map((file) => file.replace(/\.ts$/, ""))
     .sort();
 }
 
@@ -66,5 +68,6 @@ if (import.meta.main) {
   const prefix = path.join(ROOT, "test", "fixtures", "released", commit);
   const lines = Object.entries(endpoints()).map(([name, endpoint]) => JSON.stringify({ name, ...endpoint }));
   writeFileSync(`${prefix}.endpoints.jsonl`, `${lines.join("\n")}\n`);
-  writeFileSync(`${prefix}.modules.txt`, `${modulePaths().join("\n")}\n`);
+  const modules = [...new Set([...checkoutModules(), ...modulePaths()])].sort();
+  writeFileSync(path.join(ROOT, "compat", "paths", "released.txt"), `${modules.join("\n")}\n`);
 }

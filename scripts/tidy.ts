@@ -2,26 +2,26 @@
  * `node scripts/tidy.ts [--words] [PATH …]` lists banned words, overlong comments, uses of released aliases and unused
  * dependencies, in the given files and folders or in the whole tree. `--words` lists only the banned words.
  */
-import { globSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import path from "node:path";
+import { LAYERS, sourceFiles } from "./sources.ts";
 import { aliasProblems } from "./tidy/aliases.ts";
 import { dependencyProblems, type PackageManifest } from "./tidy/dependencies.ts";
 import { textProblems } from "./tidy/text-rules.ts";
 import { fileErrorProblems } from "./tidy/file-errors.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "..");
-const CHECKED = ["*.md", "{bench,bin,docs,sage,sandbox,scripts,sessions,sim,src,test,web}/**/*.{ts,tsx,mjs,css,md}"];
+const CHECKED = ["*.md", `{bench,docs,scripts,test,compat,${LAYERS.join(",")}}/**/*.{ts,tsx,mjs,css,md}`];
 /** Contestants' programs and data, and the places whose job is to name the old words. */
-const EXEMPT = /^(bench\/corpus|src\/compat|test\/fixtures|scripts\/tidy\/banned|test\/scripts\/tidy)|\/testdata\//;
+const EXEMPT = /^(bench\/corpus|compat|test\/fixtures|scripts\/tidy\/banned|test\/scripts\/tidy)|\/testdata\//;
 /** These files are older than the lint and type checks, and get no rename or comment pass. */
 const OLDER_THAN_CHECKS =
-  /^(sandbox\/(engine|sandbox)|src\/model\/(bytes|codec|errors|hashing|ids|index|language|machine|problem|random|signing|time|verdict))\.ts$/;
+  /^(sandbox\/(engine|sandbox)|protocol\/model\/(bytes|codec|errors|hashing|ids|index|language|machine|problem|random|signing|time|verdict))\.ts$/;
 
 const args = process.argv.slice(2);
 const wanted = args.filter((arg) => !arg.startsWith("--"));
 const read = (file: string): string => readFileSync(path.join(ROOT, file), "utf8");
-const files = globSync(CHECKED, { cwd: ROOT }).map((file) => file.replaceAll(path.sep, "/"));
-const texts = new Map(files.sort().map((file) => [file, read(file)]));
+const texts = new Map(sourceFiles(...CHECKED).map((file) => [file, read(file)]));
 const sources = new Map([...texts].filter(([file]) => !file.endsWith(".md") && file !== "scripts/arrow-rules.ts"));
 
 const inText = [...texts]

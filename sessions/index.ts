@@ -8,7 +8,7 @@
  * boardOf(node);
  * ```
  *
- * The driver feeds events in the order they happen and carries effects out in order; see `src/model/machine.ts`. A
+ * The driver feeds events in the order they happen and carries effects out in order; see `protocol/model/machine.ts`. A
  * sage's node runs this machine in the role `sage` beside the machine of `sage/`: messages of a kind in `SAGE_KINDS` go
  * to the sage machine, all others here, and what the sage machine publishes is handed here as received from oneself.
  */

@@ -48,7 +48,7 @@ export function cachingVerifierOf(m: Machine): Verifier {
   return m.live?.rules.verifier ?? m.config.verifier;
 }
 
-/** The shape and size limit come from `src/model/messages/table.ts`. */
+/** The shape and size limit come from `protocol/model/messages/table.ts`. */
 export function route<Kind extends MessageKind>(kind: Kind, definition: RouteOf<BodyOf<Kind>>): Route {
   const { screen, handle, selfCertifying = false, isQuoted = false } = definition;
   return {

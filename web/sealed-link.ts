@@ -1,4 +1,4 @@
-/** Encrypts the calls of a page that was opened with a helper's link (`src/model/sealed-call.ts`). */
+/** Encrypts the calls of a page that was opened with a helper's link (`protocol/model/sealed-call.ts`). */
 import { toHex } from "../protocol/model/bytes.ts";
 import { openCall, sealCall } from "../protocol/model/sealed-call.ts";
 import { NodeError, UNREACHABLE } from "../src/guest-client/transport.ts";

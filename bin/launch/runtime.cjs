@@ -155,7 +155,7 @@ async function locked(lock, work) {
   }
 }
 
-/** A copy of the function in src/platform, which an old Node cannot load. */
+/** A copy of the function in system/platform, which an old Node cannot load. */
 function isAlive(pid) {
   try {
     process.kill(pid, 0);

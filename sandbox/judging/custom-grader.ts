@@ -22,7 +22,7 @@ const NAMES: Readonly<Record<Verdict, string>> = {
   CE: "RTE",
   JE: "JE",
 };
-/** Above every score that a package may give (`src/packages/bounds.ts`), summed over groups. */
+/** Above every score that a package may give (`problems/packages/bounds.ts`), summed over groups. */
 const SCORE_POINTS_MAX = 1_000_000_000;
 
 /** Compiles the grader when a group first asks for it, once. */

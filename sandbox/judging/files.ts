@@ -3,7 +3,7 @@ import type { Checksums } from "../sandbox.ts";
 import { createSha256, readTaskFile } from "../wasm/host/index.ts";
 import { JudgeError } from "./engine.ts";
 
-/** The largest file of a package (`src/packages/bounds.ts` refuses larger ones when it reads the package). */
+/** The largest file of a package (`problems/packages/bounds.ts` refuses larger ones when it reads the package). */
 const FILE_BYTES_MAX = 512 * 1024 * 1024;
 
 /** @throws JudgeError if the name leads out of the package, or the file is missing, too large or damaged. */

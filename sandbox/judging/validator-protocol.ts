@@ -29,7 +29,7 @@ export const ANSWER_MADE = `${FEEDBACK_DIRECTORY}answer.txt`;
 const ACCEPTED = 42;
 const REJECTED = 43;
 const MESSAGE_BYTES_MAX = 4_096;
-/** Above every score that a package may give (`src/packages/bounds.ts`). */
+/** Above every score that a package may give (`problems/packages/bounds.ts`). */
 const SCORE_POINTS_MAX = 1_000_000;
 
 export interface PreparedValidator {

@@ -7,14 +7,14 @@ export interface Area {
 }
 
 export const AREAS: Readonly<Record<string, Area>> = {
-  certificates: { sources: ["src/ledger/certificates/*.ts"], nearestTests: /^test\/ledger\// },
+  certificates: { sources: ["protocol/ledger/certificates/*.ts"], nearestTests: /^test\/protocol\/ledger\// },
   forks: {
-    sources: ["src/ledger/{fork-choice,forks}.ts", "sessions/log/forks.ts", "sessions/joining/rival-list.ts"],
+    sources: ["protocol/ledger/{fork-choice,forks}.ts", "sessions/log/forks.ts", "sessions/joining/rival-list.ts"],
     nearestTests: /fork|branch|rival/,
   },
   rights: {
     sources: ["src/api/operations/{router,table}.ts", "src/servers/helpers/{scoped,sealed}-backend.ts"],
-    nearestTests: /^test\/api\/|helper/,
+    nearestTests: /^test\/src\/api\/|helper/,
   },
   takeover: {
     sources: ["src/host/takeover/*.ts", "src/node/escrow/*.ts", "sessions/recovery/takeover.ts"],
@@ -22,6 +22,6 @@ export const AREAS: Readonly<Record<string, Area>> = {
   },
   damage: { sources: ["src/host/damage/*.ts", "sessions/repair/fence.ts"], nearestTests: /damage|fence|lost/ },
   backup: { sources: ["src/host/backup/*.ts"], nearestTests: /backup/ },
-  identity: { sources: ["src/contest/roster/{identity,clues}.ts"], nearestTests: /identity|who-is-who/ },
-  grades: { sources: ["src/contest/grades/*.ts"], nearestTests: /grade|marks|platforms/ },
+  identity: { sources: ["src/classroom/rules/roster/{identity,clues}.ts"], nearestTests: /identity|who-is-who/ },
+  grades: { sources: ["src/classroom/rules/grades/*.ts"], nearestTests: /grade|marks|platforms/ },
 };

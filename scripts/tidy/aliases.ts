@@ -1,4 +1,4 @@
-/** Finds uses of the old names that src/compat keeps for released programs. */
+/** Finds uses of the old names that compat keeps for released programs. */
 import path from "node:path/posix";
 
 const ALIAS = /\b\w+ as (\w+)/g;
@@ -8,13 +8,13 @@ const NAMED_IMPORT = /\bimport (?:type )?\{([^}]*)\} from "(\.[^"]*index\.ts)"/g
 export function aliasProblems(texts: ReadonlyMap<string, string>): readonly string[] {
   const aliases = new Map(
     [...texts]
-      .filter(([file]) => file.startsWith("src/compat/"))
+      .filter(([file]) => file.startsWith("compat/"))
       .map(([file, text]) => [file, new Set([...text.matchAll(ALIAS)].map(([, name]) => name))]),
   );
   const aliasesOf = (index: string): ReadonlySet<string | undefined> | undefined =>
-    aliases.get(`src/${/compat\/[\w-]+\.ts/.exec(texts.get(index) ?? "")?.[0]}`);
+    aliases.get(/compat\/[\w-]+\.ts/.exec(texts.get(index) ?? "")?.[0] ?? "");
   return [...texts]
-    .filter(([file]) => !/^(src\/compat\/|test\/released\/|test\/scripts\/tidy)/.test(file))
+    .filter(([file]) => !/^(compat\/|test\/released\/|test\/scripts\/tidy)/.test(file))
     .flatMap(([file, text]) =>
       [...text.matchAll(NAMED_IMPORT)].flatMap(([, names = "", specifier = ""]) => {
         const old = aliasesOf(path.join(path.dirname(file), specifier));

@@ -1,4 +1,5 @@
 /** Finds the entries of package.json that the code does not use, or uses only during development. */
+import { SHIPPED_FOLDERS } from "../sources.ts";
 
 export interface PackageManifest {
   readonly dependencies?: Readonly<Record<string, string>>;
@@ -6,8 +7,8 @@ export interface PackageManifest {
   readonly devDependencies?: Readonly<Record<string, string>>;
 }
 
-/** The folders that the package ships as source. The page is bundled, so its libraries are development dependencies. */
-const SHIPPED = /^(bin|sage|sandbox|sessions|sim|src)\//;
+/** The page is bundled, so its libraries are development dependencies. */
+const SHIPPED = new RegExp(`^(${SHIPPED_FOLDERS.join("|")})/`);
 /** Packages that another tool loads, so that no file of ours names them. */
 const LOADED_BY_TOOLS: ReadonlySet<string> = new Set(["@types/node", "oxlint-tsgolint"]);
 

@@ -3,10 +3,10 @@ import type { SyntaxNode } from "@lezer/common";
 import { parser } from "@lezer/javascript";
 
 const TYPESCRIPT = parser.configure({ dialect: "ts" });
-const PRODUCT = /^(bin|sandbox|sim|src)\/.*\.ts$/;
+const PRODUCT = /^(bin|problems|sandbox|sim|src|system)\/.*\.ts$/;
 /** These read /proc, caches, locks and other processes' temporary files, where nothing of a user's can be lost. */
 const EXEMPT =
-  /^(bin\/(demo|evaluator)\/|src\/platform\/|sandbox\/(browser\/serving|docker)\/)|\/(cache|lock|open-browser|packs\/store)\.ts$/;
+  /^(bin\/(demo|evaluator)\/|system\/platform\/|sandbox\/(browser\/serving|docker)\/)|\/(cache|lock|open-browser|packs\/store)\.ts$/;
 const READ = /(?<![.#\w])(readFile|readdir|readlink|realpath|opendir|open|l?stat|access)(Sync)?\(/;
 const BLIND_HANDLER =
   /\.catch\(\s*(async )?\(\)(: [^=]+)? =>|\bcatch \{|,\s*\(\) => (false|undefined|null|0|\[\]|""),?\s*\)/g;

@@ -47,7 +47,7 @@ export function registerGuest(m: Machine, request: string, message: SignedMessag
   const sages = sagesOf(m);
   const sage = sages[guests.attempt % Math.max(1, sages.length)];
   guests.attempt += 1;
-  // A sage on this same node also receives it as a message (`src/core`).
+  // A sage on this same node also receives it as a message (`sessions/core`).
   if (sage !== undefined) m.effects.push({ type: "send", to: sage, message });
 }
 

@@ -2,7 +2,7 @@
 
 /** Name, what is wrong, file, the text to find, and its replacement. */
 export const FEEDBACK_MUTANTS: readonly (readonly [string, string, string, string, string])[] = [
-  ["failing-test-logged", "a result says how many tests ran", "src/model/feedback.ts", "testsDone: 0,", ""],
+  ["failing-test-logged", "a result says how many tests ran", "protocol/model/feedback.ts", "testsDone: 0,", ""],
   [
     "failing-test-reported",
     "the submitter gets the result of each hidden test",

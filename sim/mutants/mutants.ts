@@ -57,11 +57,11 @@ export const MUTANTS: readonly Mutant[] = [
     what: "a merged freeze does not void the readable verdicts that are on their way",
     edits: [
       {
-        file: "src/ledger/secrecy/freeze.ts",
+        file: "protocol/ledger/secrecy/freeze.ts",
         find: 'if (submission.phase !== "assigned") return;',
         replace: "return;",
       },
-      { file: "src/ledger/fold.ts", find: "!isSealedAsRequired(submission, statement)", replace: "false" },
+      { file: "protocol/ledger/fold.ts", find: "!isSealedAsRequired(submission, statement)", replace: "false" },
       { file: BUILD_BLOCK, find: " && isSealedAsRequired(submission, statement)", replace: "" },
     ],
   },
@@ -83,14 +83,14 @@ export const MUTANTS: readonly Mutant[] = [
   one(
     "council-not-drawn",
     "any council that a leader names is accepted",
-    "src/ledger/linked-block.ts",
+    "protocol/ledger/linked-block.ts",
     'if (!isDrawn(entry.council)) return "council-not-drawn";',
     "",
   ),
   one(
     "absence-of-one",
     "one council member's word makes a member absent",
-    "src/ledger/clusters/attendance.ts",
+    "protocol/ledger/clusters/attendance.ts",
     "const needed = majorityOf(ledger.council.length);",
     "const needed = 1;",
   ),
@@ -104,28 +104,28 @@ export const MUTANTS: readonly Mutant[] = [
   one(
     "nonce-picks-cluster",
     "the submission's hash chooses its cluster",
-    "src/ledger/scheduling/placement.ts",
+    "protocol/ledger/scheduling/placement.ts",
     "homeOf(map, shares, task.submitter)",
     "Number.parseInt((task.id ?? task.submission).slice(0, 8), 16)",
   ),
   one(
     "loads-ignored",
     "a task goes to its home cluster while another is idle",
-    "src/ledger/scheduling/placement.ts",
+    "protocol/ledger/scheduling/placement.ts",
     "|| !isByLoad ||",
     "|| true ||",
   ),
   one(
     "leader-moves-task",
     "a leader may move a task to the next cluster at any time",
-    "src/ledger/scheduling/placement.ts",
+    "protocol/ledger/scheduling/placement.ts",
     "declined || at - since >= MOVE_AFTER_MS",
     "true",
   ),
   one(
     "held-up-unchecked",
     "no panel checks the verdict of a task that was held up",
-    "src/ledger/disputes/fold.ts",
+    "protocol/ledger/disputes/fold.ts",
     "isHeldUp ? 100 :",
     "false ? 100 :",
   ),
@@ -139,7 +139,7 @@ export const MUTANTS: readonly Mutant[] = [
   one(
     "late-return-drawn",
     "attendance counts for a draw even after its beacon is known",
-    "src/ledger/clusters/next-draw.ts",
+    "protocol/ledger/clusters/next-draw.ts",
     "closingLeadMs(basis.manifest)) as Instant) ?? 0;",
     "3000) as Instant) ?? 0;",
   ),
@@ -167,7 +167,7 @@ export const MUTANTS: readonly Mutant[] = [
   one(
     "ban-ignored",
     "a banned node continues judging and leading",
-    "src/ledger/administration/orders.ts",
+    "protocol/ledger/administration/orders.ts",
     "setBarred(ledger, node, action.out);",
     "{}",
   ),
@@ -202,7 +202,7 @@ export const MUTANTS: readonly Mutant[] = [
   one(
     "attestation-ignored",
     "an attested submission counts at the time of its receipt",
-    "src/ledger/attestation.ts",
+    "protocol/ledger/attestation.ts",
     "submission.at = at;",
     "",
   ),
@@ -234,7 +234,7 @@ export const MUTANTS: readonly Mutant[] = [
   one(
     "quorum-off-by-one",
     "half is called a majority",
-    "src/ledger/certificates/quorum.ts",
+    "protocol/ledger/certificates/quorum.ts",
     "return Math.floor(size / 2) + 1;",
     "return Math.max(1, Math.floor(size / 2));",
   ),
@@ -297,7 +297,7 @@ export const MUTANTS: readonly Mutant[] = [
         replace: "flight.acks.size === 0",
       },
       {
-        file: "src/ledger/linked-block.ts",
+        file: "protocol/ledger/linked-block.ts",
         find: "if (!majorityOfEach(end.view.councils, members)) return",
         replace: "if (members.size === 0) return",
       },
@@ -313,7 +313,7 @@ export const MUTANTS: readonly Mutant[] = [
         replace: "head !== null",
       },
       {
-        file: "src/ledger/linked-block.ts",
+        file: "protocol/ledger/linked-block.ts",
         find: "cast.head !== null && compareHeads(cast.head, view.head) > 0",
         replace: "false",
       },
@@ -324,7 +324,7 @@ export const MUTANTS: readonly Mutant[] = [
     what: "a council changes without the old one's consent",
     edits: [
       {
-        file: "src/ledger/certificates/quorum.ts",
+        file: "protocol/ledger/certificates/quorum.ts",
         find: "return councils.every(\n",
         replace: "return councils.slice(-1).every(\n",
       },
@@ -365,7 +365,7 @@ export const MUTANTS: readonly Mutant[] = [
     what: "a submission that comes again gets another receipt, and the later one counts",
     edits: [
       {
-        file: "src/ledger/receipts.ts",
+        file: "protocol/ledger/receipts.ts",
         find: 'if (ledger.submissions.has(entry.submission)) return voided("receipt", "duplicate");',
         replace: "",
       },
@@ -383,7 +383,7 @@ export const MUTANTS: readonly Mutant[] = [
         replace: "const needed = 1;",
       },
       {
-        file: "src/ledger/certificates/verdict.ts",
+        file: "protocol/ledger/certificates/verdict.ts",
         find: 'if (evaluators.filter((evaluator) => electors.includes(evaluator)).length < quorum) return "no-majority";',
         replace: "",
       },
@@ -399,12 +399,12 @@ export const MUTANTS: readonly Mutant[] = [
         replace: "",
       },
       {
-        file: "src/ledger/certificates/verdict.ts",
+        file: "protocol/ledger/certificates/verdict.ts",
         find: 'if (evaluators.includes(submitter)) return "own-verdict";',
         replace: "",
       },
       {
-        file: "src/ledger/disputes/quarantine.ts",
+        file: "protocol/ledger/disputes/quarantine.ts",
         find: "const others = members.filter((member) => teamOf(maps, member) !== submitter);",
         replace: "const others = members.filter((member) => member.length > 0 || member !== submitter);",
       },
@@ -413,7 +413,7 @@ export const MUTANTS: readonly Mutant[] = [
   one(
     "certificate-not-checked",
     "a node that says it leads a cluster is believed",
-    "src/ledger/certificates/leader.ts",
+    "protocol/ledger/certificates/leader.ts",
     'voters.length)) return "no-majority";\n  return votesHold(check, certificate) ?',
     'voters.length)) return "no-majority";\n  return true ?',
   ),
@@ -469,35 +469,35 @@ export const MUTANTS: readonly Mutant[] = [
   one(
     "jury-of-its-own-case",
     "evaluators that made a verdict sit on its dispute panel",
-    "src/ledger/disputes/panel.ts",
+    "protocol/ledger/disputes/panel.ts",
     "[submission.submitter, ...voters, ...judged, ...dissents.keys()]",
     "[submission.submitter]",
   ),
   one(
     "jury-of-few",
     "two jurors decide, however many there are",
-    "src/ledger/disputes/panel.ts",
+    "protocol/ledger/disputes/panel.ts",
     "return Math.max(PANEL_SIZE_MIN, Math.ceil((2 * size) / 3), votes + 1);",
     "return 2;",
   ),
   one(
     "overturned-stands",
     "a verdict stays in force though a dispute panel found another one",
-    "src/ledger/disputes/fold.ts",
+    "protocol/ledger/disputes/fold.ts",
     "submission.verdict = after;",
     "",
   ),
   one(
     "liar-stays",
     "an evaluator that signed a wrong verdict keeps judging",
-    "src/ledger/disputes/convictions.ts",
+    "protocol/ledger/disputes/convictions.ts",
     "ledger.excluded.add(node);",
     "",
   ),
   one(
     "barred-counts",
     "results of quarantined and excluded evaluators count",
-    "src/ledger/disputes/quarantine.ts",
+    "protocol/ledger/disputes/quarantine.ts",
     "return free.length >= majorityOf(members.length)",
     "return free.length < 0",
   ),

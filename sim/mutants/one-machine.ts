@@ -5,7 +5,7 @@ export const ONE_MACHINE_MUTANTS: readonly (readonly [string, string, string, st
   [
     "every-sage-needed",
     "one of two sages cannot act alone",
-    "src/model/messages/authority.ts",
+    "protocol/model/messages/authority.ts",
     "sageMajority !== true ? 1 :",
     "false ? 1 :",
   ],
@@ -40,7 +40,7 @@ export const ONE_MACHINE_MUTANTS: readonly (readonly [string, string, string, st
   [
     "list-kept-from-node",
     "a damaged node never gets the member list that its own sage still has",
-    "src/core/index.ts",
+    "sessions/core/index.ts",
     "if (participant.live !== null || certificate === null) return [];",
     "return [];",
   ],

@@ -1,6 +1,6 @@
 /** Mutants that only organized contests expose: the merge after a fork, and teams' mandates. */
-const MERGE = "src/ledger/merge/fold.ts";
-const MANDATES = "src/ledger/clusters/mandates.ts";
+const MERGE = "protocol/ledger/merge/fold.ts";
+const MANDATES = "protocol/ledger/clusters/mandates.ts";
 
 export const ORGANIZED_MUTANTS: readonly (readonly [
   name: string,
@@ -21,7 +21,7 @@ export const ORGANIZED_MUTANTS: readonly (readonly [
   [
     "merge-drops-overrides",
     "merged commands that wait for verdicts are forgotten",
-    "src/ledger/merge/commands.ts",
+    "protocol/ledger/merge/commands.ts",
     "administration.deferred = [...deferred, { fork: draft.fork, order }];",
     "",
   ],
@@ -43,14 +43,14 @@ export const ORGANIZED_MUTANTS: readonly (readonly [
   [
     "merge-wipes-scoreboard",
     "a merge takes every judged submission off the scoreboard",
-    "src/ledger/merge/consequences.ts",
+    "protocol/ledger/merge/consequences.ts",
     "const { at, submitter, practice } = submission;",
     "const { at, submitter, practice } = submission; if (submission.verdict) forget(standings, judged(submission));",
   ],
   [
     "merge-invents-reason",
     "a merge refuses commands, and claims that the final tests have begun",
-    "src/ledger/merge/commands.ts",
+    "protocol/ledger/merge/commands.ts",
     "const fault = isTooLate ?",
     'const fault = ["extend", "override", "disqualify"].includes(action.type) ? "final-tests-begun" : isTooLate ?',
   ],
@@ -64,14 +64,14 @@ export const ORGANIZED_MUTANTS: readonly (readonly [
   [
     "freeze-backdated",
     "an early end moves the scheduled freeze into the past",
-    "src/ledger/administration/hidden-from.ts",
+    "protocol/ledger/administration/hidden-from.ts",
     "return isDue ?",
     "return false ?",
   ],
   [
     "scheduled-freeze-lost",
     "lifting a manual freeze cancels the scheduled one",
-    "src/ledger/administration/hidden-from.ts",
+    "protocol/ledger/administration/hidden-from.ts",
     "if (!hasSchedule ||",
     "if (true ||",
   ],
@@ -85,14 +85,14 @@ export const ORGANIZED_MUTANTS: readonly (readonly [
   [
     "lock-out-ends-removal",
     "a new recovery key lets a removed judge return with the next invite",
-    "src/ledger/secrecy/judges.ts",
+    "protocol/ledger/secrecy/judges.ts",
     "if (!trusted) continue;",
     "",
   ],
   [
     "reset-keeps-seat",
     "a node with an old login keeps the mandate",
-    "src/ledger/administration/teams.ts",
+    "protocol/ledger/administration/teams.ts",
     "?.login) endMandate(ledger, id);",
     "?.login) {}",
   ],

@@ -40,7 +40,7 @@ export const STOPPING_MUTANTS: readonly (readonly [string, string, string, strin
   [
     "judges-keep-places",
     "a trusted judge that is gone keeps its place",
-    "src/ledger/secrecy/judges.ts",
+    "protocol/ledger/secrecy/judges.ts",
     "for (const node of nodes) secrecy.away.add(node);",
     "",
   ],

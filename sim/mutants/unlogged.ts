@@ -47,7 +47,7 @@ export const UNLOGGED_MUTANTS: readonly (readonly [
   [
     "merge-unseals",
     "a merged submission is judged in plain, although it was frozen",
-    "src/ledger/secrecy/freeze.ts",
+    "protocol/ledger/secrecy/freeze.ts",
     "if (submission.sealed === true || !keepsSecrets(ledger)) return;",
     "return;",
   ],

@@ -59,7 +59,7 @@ inline acknowledge(i, term, block) {
   HAS(acks[1] & acks[2], i) || (HAS(acks[1] | acks[2], i) && HAS(voters, i) && reported[i] == 0))
 #define PEERS_FORKED ((committed & 10) && (committed & 20))
 
-/* mustSwitch in src/ledger/forks.ts: between peers the higher term wins, then the hash. */
+/* mustSwitch in protocol/ledger/forks.ts: between peers the higher term wins, then the hash. */
 #ifdef NO_ORDER
 #define BEATS(a, b) false
 #else

@@ -1,7 +1,7 @@
 /**
- * Verifies the contest log in the browser with the auditor's functions (`src/ledger/audit.ts`). An acknowledged block
- * commits to all earlier ones by hash, so it is enough to verify the signatures that define councils and those on the
- * guest's own verdicts.
+ * Verifies the contest log in the browser with the auditor's functions (`protocol/ledger/audit.ts`). An acknowledged
+ * block commits to all earlier ones by hash, so it is enough to verify the signatures that define councils and those
+ * on the guest's own verdicts.
  */
 import Mutex from "p-mutex";
 import type { GuestReplyOf } from "../api/operations/guests.ts";

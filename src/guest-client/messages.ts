@@ -1,4 +1,4 @@
-/** Builds and signs a guest's messages (`src/model/messages`). */
+/** Builds and signs a guest's messages (`protocol/model/messages`). */
 import { encode, type Shape } from "../../protocol/model/codec.ts";
 import type { ContestId, Hash, NodeId } from "../../protocol/model/ids.ts";
 import { parseHash } from "../../protocol/model/ids.ts";

@@ -7,8 +7,7 @@ import path from "node:path";
 import { writeAtomic } from "../../system/files/index.ts";
 
 export const READ_ONLY_FILE = "read-only";
-/** In the data directory. The page restores generations here, each as a data directory of its own. */
-export const RESTORED_FOLDER = "restored-backups";
+export { RESTORED_FOLDER } from "../node/config/index.ts";
 
 export const RESTORED =
   "this contest is open only for reading, because it was restored from a backup or moved to another machine; to run it here, use `dikast restore --continue`";

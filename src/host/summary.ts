@@ -2,13 +2,13 @@
 import { setTimeout as delay } from "node:timers/promises";
 import Mutex from "p-mutex";
 import * as v from "valibot";
-import { gradesAt, gradesRevision } from "../api/classes/index.ts";
+import { gradesRevision } from "../api/classes/index.ts";
 import type { NodeService } from "../api/service/index.ts";
 import { endOf, type PastSubmission, pastSubmissionOf, withOvertime } from "../../protocol/contest/index.ts";
 import { stateFile, type StateFile } from "../../system/files/index.ts";
 import { type Schedule, SCHEDULE_FILE } from "../node/config/index.ts";
 import type { RunningNode } from "../node/runtime/index.ts";
-import { GRADES_FILE } from "../classroom/store/index.ts";
+import { saveGrades } from "../classroom/operations/contests.ts";
 
 const pastSubmission = v.custom<PastSubmission>((value) => v.is(v.object({ problem: v.string() }), value));
 const HISTORY_FILE = stateFile("history.json", v.array(pastSubmission), { hasSpare: false });
@@ -23,13 +23,7 @@ export async function historyIn(directory: string): Promise<readonly PastSubmiss
   return HISTORY_FILE.read(directory) ?? [];
 }
 
-/** Only organizers have grades. If they cannot be computed, no file must claim to have them. */
-export async function saveGrades(node: RunningNode, isCurrent: boolean): Promise<void> {
-  const { dataDirectory } = node.settings;
-  const grades = node.organizing.isOrganizer ? await gradesAt(node).catch(() => undefined) : undefined;
-  if (grades === undefined) GRADES_FILE.remove(dataDirectory);
-  else await GRADES_FILE.write(dataDirectory, { isCurrent, grades });
-}
+export { saveGrades };
 
 export class SummaryKeeper {
   readonly #node: RunningNode;

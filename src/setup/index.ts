@@ -8,7 +8,8 @@
  * await callSetupOperation(setup, "making", {});
  * ```
  *
- * The commands work on the same folder. Packages are checked and converted by `src/packages`, and judged by `sandbox`.
+ * The commands work on the same folder. Packages are checked and converted by `problems/packages`, and judged by
+ * `sandbox`.
  */
 export { copyContest } from "./copy.ts";
 export { HostedContest, type HostedOperations } from "./hosted-contest.ts";

@@ -32,7 +32,7 @@ const PORTABLE = [
   "web/guest-client/live",
 ];
 /** Loading modules is slow under Wine, and the tests of pure code cannot disturb each other. */
-const SHARE_A_PROCESS = /^test\/(clics|contest|ledger|model|sage|sessions|statements|sim\/\w+)\//;
+const SHARE_A_PROCESS = /^test\/(src\/(clics|classroom\/rules)|protocol|sage|sessions|problems\/statements|sim\/\w+)\//;
 
 test("Windows: the quick tests", { skip: lacking(), concurrency: 3 }, async (t) => {
   const mounts = [

@@ -3,10 +3,16 @@ import assert from "node:assert/strict";
 import { existsSync, globSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
+import { FORWARDERS, LAYERS } from "../../scripts/sources.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "../..");
-const PAGES = [...globSync("docs/**/*.md", { cwd: ROOT }), "README.md", "CONTRIBUTING.md"].sort();
-const FOLDERS = "bench|bin|docs|examples|sage|sandbox|scripts|sessions|sim|src|test|web";
+const PAGES = [
+  ...globSync("docs/**/*.md", { cwd: ROOT }),
+  ...[...LAYERS, "compat"].map((folder) => `${folder}/README.md`),
+  "README.md",
+  "CONTRIBUTING.md",
+].sort();
+const FOLDERS = ["bench", "compat", "docs", "examples", "scripts", "test", ...LAYERS].join("|");
 /** Matches `src/node/` and `sessions/machine.ts`, but not patterns or placeholders such as `bench/NAME.ts`. */
 const FILE = new RegExp(`\`(?:node )?((?:${FOLDERS})/[\\w./-]*)(?=[\` ])`, "g");
 const LINK = /\]\((?!https?:|dikast:)([^)#\s]*)(?:#([^)\s]+))?\)/g;
@@ -29,7 +35,7 @@ function deadEnds(page: string): readonly string[] {
   const text = readFileSync(path.join(ROOT, page), "utf8");
   const prose = text.replace(/^```[\s\S]*?^```/gm, "");
   const files = [...prose.matchAll(FILE)].flatMap(([, file = ""]) =>
-    /NAME|DIR/.test(file) || existsSync(path.join(ROOT, file)) ? [] : [file],
+    /NAME|DIR/.test(file) || (existsSync(path.join(ROOT, file)) && !FORWARDERS.has(file)) ? [] : [file],
   );
   const links = [...prose.replace(/`[^`]*`/g, "").matchAll(LINK)].flatMap(([, to = "", anchor]) => {
     const target = to === "" ? path.join(ROOT, page) : path.resolve(ROOT, path.dirname(page), to);

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { MOVED_MODULES } from "../../scripts/moved-modules.ts";
+import { MOVED_MODULES } from "../../compat/paths/table.mjs";
 import { lineOf, start } from "../support/command.ts";
 import { releasedModules, releasedSample } from "../support/released.ts";
 

@@ -7,10 +7,11 @@ import path from "node:path";
 import { after, before, test } from "node:test";
 import { lineOf, run, start } from "../support/command.ts";
 import { eventually } from "../support/eventually.ts";
+import { SHIPPED_FOLDERS } from "../../scripts/sources.ts";
 import { MAIN } from "../support/main.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "../..");
-const SOURCES = ["bin", "sage", "sandbox", "sessions", "sim", "src", "package.json"];
+const SOURCES = [...SHIPPED_FOLDERS, "package.json"];
 const LOCAL = ["--json", "--web", "off", "--listen", "/ip4/127.0.0.1/tcp/0", "--slots", "1"];
 const WAIT_MS = 120_000;
 

@@ -6,7 +6,8 @@ import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import type { Command } from "commander";
 import { createProgram, loadAllCommands } from "../../bin/commands/index.ts";
-import { MOVED_MODULES } from "../../scripts/moved-modules.ts";
+import { checkoutModules, targetsOf } from "../../compat/paths/forwarders.mjs";
+import { MOVED_MODULES } from "../../compat/paths/table.mjs";
 import { endpoints, modulePaths } from "../../scripts/record-release.ts";
 import { RELEASED_COMMITS, RELEASES, recordedLines, releasedModules } from "../support/released.ts";
 
@@ -84,14 +85,20 @@ test("released: every operation and REST route keeps its callers and fields, and
   assert.deepEqual(broken, []);
 });
 
-test("released: every module is where it was, or has a row in scripts/moved-modules.ts", async () => {
+test("released: every module is where it was, or has a row in compat/paths/table.mjs", async () => {
   const current = new Set(modulePaths());
   const gone = (modules) => modules.filter((module) => !current.has(module)).sort();
-  assert.deepEqual(Object.keys(MOVED_MODULES).sort(), gone(releasedModules()));
+  const forwarded = new Set([...checkoutModules().filter(targetsOf), ...Object.keys(MOVED_MODULES)]);
+  assert.deepEqual([...forwarded].sort(), gone(releasedModules()));
+  const lost = [...forwarded].filter((module) => gone(targetsOf(module).map((each) => each.split(": ")[0])).length > 0);
+  assert.deepEqual(lost, []);
   const targets = Object.values(MOVED_MODULES).flatMap((row) => row.map((target) => target.split(": ")));
-  assert.deepEqual(gone(targets.map(([module]) => module)), []);
-  for (const [module, names] of targets.filter((target) => target.length > 1)) {
+  for (const [module, list] of targets.filter((target) => target.length > 1)) {
     const exported = Object.keys(await import(pathToFileURL(path.join(ROOT, `${module}.ts`)).href));
-    assert.deepEqual(without(names.replaceAll(/ as \w+/g, "").split(", "), exported), [], module);
+    const names = list
+      .replaceAll(/ as \w+/g, "")
+      .split(", ")
+      .filter((name) => !name.startsWith("type "));
+    assert.deepEqual(without(names, exported), [], module);
   }
 });

@@ -1,6 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { aliasLayerProblems, arrowProblems, importGraph, layerProblems } from "../../scripts/arrow-rules.ts";
+import {
+  aliasLayerProblems,
+  arrowProblems,
+  forwarderProblems,
+  importGraph,
+  layerProblems,
+} from "../../scripts/arrow-rules.ts";
 import { importCircles } from "../../scripts/import-circles.ts";
 
 const table: readonly { id: string; file: string; text: string; problem: RegExp | undefined }[] = [
@@ -8,7 +14,7 @@ const table: readonly { id: string; file: string; text: string; problem: RegExp 
   {
     id: "model by file",
     file: "sessions/a.ts",
-    text: `import type { X } from "../src/model/ids.ts";`,
+    text: `import type { X } from "../protocol/model/ids.ts";`,
     problem: undefined,
   },
   { id: "face", file: "sim/a.ts", text: `import { x } from "../sessions/index.ts";`, problem: undefined },
@@ -40,14 +46,19 @@ const table: readonly { id: string; file: string; text: string; problem: RegExp 
   { id: "forbidden package", file: "sage/a.ts", text: `export { x } from "level";`, problem: /may not import level/ },
   {
     id: "node builtin in the core",
-    file: "src/model/a.ts",
+    file: "protocol/model/a.ts",
     text: `import "node:fs";`,
     problem: /may not import node:fs/,
   },
-  { id: "dynamic import", file: "src/contest/a.ts", text: `const x = import("pino");`, problem: /may not import pino/ },
+  {
+    id: "dynamic import",
+    file: "protocol/contest/a.ts",
+    text: `const x = import("pino");`,
+    problem: /may not import pino/,
+  },
   {
     id: "scope wildcard",
-    file: "src/model/a.ts",
+    file: "protocol/model/a.ts",
     text: `import { sha256 } from "@noble/hashes/sha2.js";`,
     problem: undefined,
   },
@@ -90,6 +101,17 @@ test("arrows: a folder that may import its own layer or a higher one is reported
   assert.deepEqual(layerProblems(), []);
 });
 
+test("arrows: a top-level folder may not import a later one, whatever the order of the rules", () => {
+  const rules = { "src/a": { folders: [] }, sessions: { folders: [], types: ["src/a"] } };
+  assert.deepEqual(layerProblems(rules), ["sessions may import src/a, which is no lower layer"]);
+});
+
+test("arrows: an import of a generated forwarder is reported", () => {
+  const forwarders = new Set(["src/old/index.ts"]);
+  assert.equal(forwarderProblems("test/a.ts", `import { x } from "../src/old/index.ts";`, forwarders).length, 1);
+  assert.deepEqual(forwarderProblems("test/a.ts", `import { x } from "../src/new/index.ts";`, forwarders), []);
+});
+
 test("arrows: files that import each other form a cycle, also through types, and each is reported once", () => {
   const texts = new Map([
     ["a/one.ts", `import { two } from "./two.ts";`],
@@ -104,12 +126,12 @@ test("arrows: files that import each other form a cycle, also through types, and
 
 test("arrows: an alias that points at a higher layer is reported, and so is a cycle through it", () => {
   const texts = new Map([
-    ["src/model/index.ts", 'export const a = 1;\nexport * from "../compat/model.ts";'],
-    ["src/compat/model.ts", 'export { b as old } from "../node/b.ts";'],
-    ["src/node/b.ts", 'import { a } from "../model/index.ts";'],
+    ["protocol/model/index.ts", 'export const a = 1;\nexport * from "../../compat/model.ts";'],
+    ["compat/model.ts", 'export { b as old } from "../src/node/b.ts";'],
+    ["src/node/b.ts", 'import { a } from "../../protocol/model/index.ts";'],
   ]);
   assert.deepEqual(aliasLayerProblems(texts), [
-    "src/compat/model.ts: src/model uses it, and may not import src/node/b.ts",
+    "compat/model.ts: protocol/model uses it, and may not import src/node/b.ts",
   ]);
   assert.equal(importCircles(importGraph(texts))[0]?.length, 3);
 });

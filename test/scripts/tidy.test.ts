@@ -47,10 +47,10 @@ test("tidy: dependencies: unused ones and those that only tests use are reported
 
 test("tidy: aliases: importing one is reported, but not the same name from another folder", () => {
   const texts = new Map([
-    ["src/compat/files.ts", `export { writeAtomic as writeWhole } from "../files/atomic.ts";`],
-    ["src/files/index.ts", `export * from "../compat/files.ts";`],
+    ["compat/files.ts", `export { writeAtomic as writeWhole } from "../files/atomic.ts";`],
+    ["system/files/index.ts", `export * from "../compat/files.ts";`],
     ["src/other/index.ts", "export const writeWhole = 1;"],
-    ["bin/a.ts", `import { replaceFile, writeWhole } from "../src/files/index.ts";`],
+    ["bin/a.ts", `import { replaceFile, writeWhole } from "../system/files/index.ts";`],
     ["bin/b.ts", `import { writeWhole } from "../src/other/index.ts";`],
     ["test/released/a.test.ts", `import { writeWhole } from "../../system/files/index.ts";`],
   ]);

@@ -7,12 +7,13 @@ import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { gunzipSync } from "node:zlib";
+import { checkoutModules } from "../../compat/paths/forwarders.mjs";
 import { tarEntries } from "../../sandbox/wasm/clang/tar.ts";
 
 export const RELEASES = path.resolve(import.meta.dirname, "..", "fixtures", "released");
 
 /** The commits of all releases, oldest first. */
-export const RELEASED_COMMITS = ["85cd43f", "f2bfc31", "23db08c", "7d256bc", "780ddfc"];
+export const RELEASED_COMMITS = ["85cd43f", "f2bfc31", "23db08c", "7d256bc", "780ddfc", "55a38c2"];
 
 /** The lines of every release's record of this kind, which `scripts/record-release.ts` wrote. */
 export function recordedLines(kind: "endpoints.jsonl" | "modules.txt"): string[] {
@@ -24,7 +25,9 @@ export function recordedLines(kind: "endpoints.jsonl" | "modules.txt"): string[]
 /** Every released module path, except those whose code 0.2.0 and 0.3.0 deleted without a successor. */
 export function releasedModules(): string[] {
   const deleted = readFileSync(path.join(RELEASES, "deleted-by-23db08c.txt"), "utf8").split(/\r?\n/);
-  return recordedLines("modules.txt").filter((module) => !deleted.includes(module));
+  return [...new Set([...recordedLines("modules.txt"), ...checkoutModules()])].filter(
+    (module) => !deleted.includes(module),
+  );
 }
 
 export interface ReleasedSample extends Disposable {
@@ -33,7 +36,8 @@ export interface ReleasedSample extends Disposable {
    * `contest.invite`, `board.json`, `standings.json`. From f2bfc31 on also `token.json` and `scenario.yaml`, and from
    * 23db08c on `secret/`, a contest at `solvers` with a roster, an override and a freeze. From 7d256bc on also
    * `term/`, two contests in one data directory with their grades and a backup. From 780ddfc on also `class/`, a class
-   * with a function problem, a mark, a recovery key, a pupil's node and an encrypted backup.
+   * with a function problem, a mark, a recovery key, a pupil's node and an encrypted backup. From 55a38c2 on also
+   * `running/`, a paused contest with three nodes, and a stick with two generations of its backup.
    */
   readonly directory: string;
 }

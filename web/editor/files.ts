@@ -6,7 +6,7 @@ export interface SourceFile {
   readonly text: string;
 }
 
-/** The protocol's rule for file names (`src/model/messages/evaluation.ts`). */
+/** The protocol's rule for file names (`protocol/model/messages/evaluation.ts`). */
 export const FILE_NAME = /^[A-Za-z0-9_][A-Za-z0-9._+-]{0,99}$/;
 /** Includes the main file. */
 export const FILES_MAX = 32;

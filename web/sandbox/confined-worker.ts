@@ -1,4 +1,4 @@
-/** A worker that can reach neither the page's storage nor the network (`src/model/sandbox-frame.ts`). */
+/** A worker that can reach neither the page's storage nor the network (`protocol/model/sandbox-frame.ts`). */
 import type { FromWorker, ToolchainFile, ToWorker } from "../../sandbox/browser/index.ts";
 import { FRAME_HTML } from "../../protocol/model/sandbox-frame.ts";
 import type { Toolchains } from "./toolchains.ts";

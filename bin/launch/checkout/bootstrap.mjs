@@ -9,6 +9,7 @@ import { copyFileSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync, w
 import module from "node:module";
 import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { writeCheckoutForwarders } from "../../../compat/paths/forwarders.mjs";
 import { withProgress } from "../progress.cjs";
 import { fail, LaunchError, locked, nodeBinary, npm, readJson, runUnder, say } from "../runtime.cjs";
 import { installPlan, isTool, isWanted, pythonPlan, toolsPlan } from "./install-plan.mjs";
@@ -121,11 +122,21 @@ async function installDependencies(withTools, node) {
   return true;
 }
 
+/** dikast itself does not need the forwarders, so a checkout that cannot be written to still runs. */
+export function forwardReleasedPaths() {
+  try {
+    writeCheckoutForwarders(ROOT);
+  } catch (error) {
+    say(`programs cannot import the module paths of earlier releases from this checkout: ${error.message}`);
+  }
+}
+
 /**
  * Runs `entry` (relative to the checkout) in this process if its Node is new enough, and otherwise in a child.
  * `isInstalled` means that npm has just installed the dependencies, but has not yet written its record of them.
  */
 export async function bootstrap(entry, args, { nodeDirectory = NODE_DIRECTORY, isInstalled = false } = {}) {
+  forwardReleasedPaths();
   const withTools = !COMMAND_ENTRIES.includes(entry);
   const node = nodeBinary(nodeDirectory);
   // Both are awaited even if one fails, so that no npm keeps running.

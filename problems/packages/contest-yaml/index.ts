@@ -1,4 +1,4 @@
-/** Parses contest.yaml and the lists of problems beside it. The settings are defined in src/contest/settings. */
+/** Parses contest.yaml and the lists of problems beside it. The settings are defined in protocol/contest/settings. */
 import { withReleasedFields } from "../../../compat/contest-fields.ts";
 import { substitutionNote } from "../../../protocol/model/language-table.ts";
 import type { Medals, Organization, TeamGroup } from "../../../protocol/contest/index.ts";

@@ -1,4 +1,7 @@
-/** The part of `src/contest` that the page's first view needs. The whole index would add the ceremony to its script. */
+/**
+ * The part of `protocol/contest` that the page's first view needs. The whole index would add the ceremony to its
+ * script.
+ */
 export { hasMaximum, isFull, pointsOf, scoreFor } from "../cell.ts";
 export { packedOne, unpacked } from "../packed.ts";
 export { boardOf, newStandings, record, type Standings } from "../standings.ts";

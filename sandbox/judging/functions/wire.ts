@@ -1,4 +1,4 @@
-/** The judge's side of src/model/functions/grader-contract.ts. A reply comes from the contestant's program. */
+/** The judge's side of protocol/model/functions/grader-contract.ts. A reply comes from the contestant's program. */
 import { concat } from "../../../protocol/model/bytes.ts";
 import { REPLY, REPLY_MARK } from "../../../protocol/model/functions/grader-contract.ts";
 import { FIXED_BYTES, LENGTH_BYTES, Value, ValueWriter } from "../../../protocol/model/functions/encoding.ts";

@@ -1,4 +1,6 @@
-/** The published scoring rules, written out plainly and in floating point. It shares no code with `src/contest`. */
+/**
+ * The published scoring rules, written out plainly and in floating point. It shares no code with `protocol/contest`.
+ */
 import type { Manifest, NodeId, Verdict } from "../../../protocol/model/index.ts";
 import { objectiveOf } from "../../contest/kinds.ts";
 import type { ProblemKind } from "../../contest/scenario.ts";

@@ -9,10 +9,7 @@ const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
 const DECIDING = [
   "sessions",
   "sage",
-  "src/model",
-  "src/contest",
-  "src/ledger",
-  "src/core",
+  "protocol",
   "sim/byzantine",
   "sim/contest",
   "sim/crypto",

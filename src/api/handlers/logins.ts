@@ -1,4 +1,4 @@
-/** Signs a browser in with a login of the roster (`src/model/login.ts`). */
+/** Signs a browser in with a login of the roster (`protocol/model/login.ts`). */
 import { counted, type Hash, type NodeId } from "../../../protocol/model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { ServiceNode } from "./node-info.ts";

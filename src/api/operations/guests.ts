@@ -70,7 +70,10 @@ export const GUEST_OPERATIONS = {
     allow: ["visitor"],
     when: "online",
   },
-  /** Trades a login of the roster for the team's encrypted keys (`src/model/login.ts`). The request is sealed JSON. */
+  /**
+   * Trades a login of the roster for the team's encrypted keys (`protocol/model/login.ts`). The request is sealed
+   * JSON.
+   */
   login: {
     request: sealedRequest,
     reply: typed<{ type: "unlocked"; from: "organizer" | "vault"; box: string }>(),
@@ -109,7 +112,7 @@ export const GUEST_OPERATIONS = {
   },
   /** The caller's points with marks and late work, by contest, as sealed JSON. */
   "sealed-grades": { reply: typed<{ type: "sealed"; sealed: string }>(), allow: ["guest"] },
-  /** The caller's drafts, as they were saved (`src/model/guest-draft.ts`). */
+  /** The caller's drafts, as they were saved (`protocol/model/guest-draft.ts`). */
   "own-drafts": { reply: typed<{ type: "own-drafts"; drafts: readonly string[] }>(), allow: ["guest"] },
   /** Stores one guest's signed drafts at an organizer's host. The caller need not be their author. */
   "save-drafts": {

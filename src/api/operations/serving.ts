@@ -89,7 +89,7 @@ export type SealedReply =
 const BOX_CHARACTERS_MAX = 64 * 1024;
 
 export const SEALED_OPERATIONS = {
-  /** Carries any other operation of an encrypted link (`src/model/sealed-call.ts`). */
+  /** Carries any other operation of an encrypted link (`protocol/model/sealed-call.ts`). */
   "sealed-call": {
     request: v.object({
       epoch: text(32),

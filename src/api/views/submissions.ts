@@ -82,8 +82,8 @@ export interface StressView {
 }
 
 /**
- * Every submission that counts; `src/contest` computes the scoreboard of any moment from it. Verdicts that the freeze
- * hides from this node are absent. Organizers get them all, and `hiddenFrom` says what the public does not see.
+ * Every submission that counts; `protocol/contest` computes the scoreboard of any moment from it. Verdicts that the
+ * freeze hides from this node are absent. Organizers get them all, and `hiddenFrom` says what the public does not see.
  */
 export type Standings = StandingsView;
 

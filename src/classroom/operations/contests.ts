@@ -40,6 +40,14 @@ export async function gradedContests(
   return { contests, faults };
 }
 
+/** Only organizers have grades. If they cannot be computed, no file must claim to have them. */
+export async function saveGrades(node: RunningNode, isCurrent: boolean): Promise<void> {
+  const { dataDirectory } = node.settings;
+  const grades = node.organizing.isOrganizer ? await gradesAt(node).catch(() => undefined) : undefined;
+  if (grades === undefined) GRADES_FILE.remove(dataDirectory);
+  else await GRADES_FILE.write(dataDirectory, { isCurrent, grades });
+}
+
 export function nameOf({ name, contest }: KnownContest): string {
   return name ?? (contest as string).slice(0, 8);
 }

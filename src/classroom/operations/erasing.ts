@@ -18,13 +18,11 @@ import {
   type Registry,
   saveEdit,
 } from "../store/index.ts";
-import { contestsIn } from "../../node/config/index.ts";
+import { contestsIn, RESTORED_FOLDER } from "../../node/config/index.ts";
 import { readFolderRoster } from "../../node/roster/index.ts";
 import type { RunningNode } from "../../node/runtime/index.ts";
 import { DRAFTS_FILE, REPLACED_FOLDER } from "../../setup/drafts/index.ts";
-import { RESTORED_FOLDER } from "../../host/restored.ts";
-import { saveGrades } from "../../host/summary.ts";
-import { type ClassHost, gradedContests, nameOf } from "./contests.ts";
+import { type ClassHost, gradedContests, nameOf, saveGrades } from "./contests.ts";
 
 /** `id` is a person's, or the team's of someone who joined without a login. @throws TeamError */
 export async function erasePerson(

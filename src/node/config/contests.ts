@@ -165,3 +165,6 @@ export function rootOf(directory: string): string {
     path.basename(above) === CONTESTS_FOLDER && ["key", "key.spare"].some((name) => existsSync(path.join(root, name)));
   return isPlace && !existsSync(path.join(directory, "key")) ? root : directory;
 }
+
+/** In the data directory. The page restores generations here, each as a data directory of its own. */
+export const RESTORED_FOLDER = "restored-backups";

@@ -23,6 +23,7 @@ export {
   placeOfContest,
   rootOf,
   saveMembership,
+  RESTORED_FOLDER,
 } from "./contests.ts";
 export { isFinished, type Schedule, SCHEDULE_FILE, scheduleIn, type Stage, stageOf } from "./schedule.ts";
 export { dashed, dataDirectoryOf, loadSettings, LOG_FILE, type SettingsSources } from "./load-settings.ts";

@@ -1,4 +1,4 @@
-/** Sealed boxes (`src/model/sealed-box.ts`) with the system's randomness. */
+/** Sealed boxes (`protocol/model/sealed-box.ts`) with the system's randomness. */
 import { randomBytes } from "node:crypto";
 import { fastSharedPoint } from "./fast-crypto.ts";
 import { sealedBox as boxOf, type SealingBox } from "../../../protocol/model/index.ts";

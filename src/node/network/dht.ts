@@ -34,7 +34,7 @@ export interface Provider {
   readonly addresses: readonly string[];
 }
 
-/** Parts that kad-dht's types leave out; `test/node/network/table.long.test.ts` fails if they change. */
+/** Parts that kad-dht's types leave out; `test/src/node/network/table.long.test.ts` fails if they change. */
 interface Table extends KadDHT {
   readonly routingTable: { readonly size: number; readonly add: (peer: PeerId) => Promise<void> };
 }

@@ -16,7 +16,7 @@ const FORGET_AFTER_MS = 250;
 const LARGE_BYTES = 16 * 1024;
 const FORWARD_AFTER_MS = 30;
 
-/** Private parts of gossipsub; the tests in `test/node/network/` fail if they move. */
+/** Private parts of gossipsub; the tests in `test/src/node/network/` fail if they move. */
 interface Internals {
   readonly seenCache?: { readonly entries: Map<string, unknown> };
   readonly streamsOutbound: Map<string, { close(): Promise<void> }>;
@@ -74,7 +74,7 @@ export class Gossip {
 
   /**
    * Gossipsub drops anything that it has seen in the last two minutes, even if a busy node ignored it, and has no API
-   * to undo that. So this edits its cache; `test/node/network/long-running.long.test.ts` fails if that changes.
+   * to undo that. So this edits its cache; `test/src/node/network/long-running.long.test.ts` fails if that changes.
    */
   #forget(data: Uint8Array): void {
     this.#internals.seenCache?.entries.delete(Buffer.from(messageIdOf(data)).toString("base64").replace(/=+$/, ""));

@@ -51,7 +51,7 @@ export function lastHeardMs(connection: Connection): number {
   return heard.get(muxerOf(connection) ?? connection)?.atMs ?? Date.now();
 }
 
-/** libp2p does not expose it; `test/node/network/muxer.test.ts` fails if it moves. */
+/** libp2p does not expose it; `test/src/node/network/muxer.test.ts` fails if it moves. */
 function muxerOf(connection: Connection): Partial<Muxer> | undefined {
   return (connection as unknown as { readonly muxer?: Partial<Muxer> }).muxer;
 }
@@ -65,7 +65,7 @@ interface NoiseDecoder {
  * This decoder returns 0 for an incomplete length, and Noise still waits for its two bytes.
  */
 function withQuietReads(connection: MessageStream): MessageStream {
-  // This field is private to Noise; `test/node/network/muxer.test.ts` fails if it changes.
+  // This field is private to Noise; `test/src/node/network/muxer.test.ts` fails if it changes.
   const { decoder } = connection as unknown as { readonly decoder?: NoiseDecoder };
   if (decoder !== undefined) decoder.lengthDecoder = (buffer) => (buffer.byteLength < 2 ? 0 : buffer.getUint16(0));
   return connection;
@@ -76,7 +76,7 @@ function withQuietReads(connection: MessageStream): MessageStream {
  * and one packet.
  */
 function withWholeWrites(connection: MessageStream): MessageStream {
-  // This method is private to Noise; `test/node/network/muxer.test.ts` fails if it changes.
+  // This method is private to Noise; `test/src/node/network/muxer.test.ts` fails if it changes.
   const noise = connection as unknown as { encrypt?: (chunk: Pieces) => Pieces };
   const encrypt = noise.encrypt?.bind(noise);
   if (encrypt !== undefined) noise.encrypt = (chunk) => encrypt(chunk).subarray();

@@ -3,7 +3,7 @@ import type { Problem, ProblemLimits } from "../../../protocol/model/index.ts";
 import type { FunctionView, ProblemView } from "../../api/views/index.ts";
 import { shownFiles } from "../../../problems/packages/shown/index.ts";
 import type { ProblemLibrary } from "./problem-library.ts";
-import { StatementError } from "./statement-error.ts";
+import { StatementError } from "../statement-error.ts";
 import { testsOf } from "../../../protocol/model/problem.ts";
 import { formatSignature } from "../../../protocol/model/functions/signature.ts";
 

@@ -1,6 +1,6 @@
 /** Sample runs of a problem whose checker or interactor only the judges have. */
 import type { Problem } from "../../../protocol/model/index.ts";
-import { StatementError } from "../runtime/statement-error.ts";
+import { StatementError } from "../statement-error.ts";
 
 export const COMPARED_WITHOUT_CHECKER =
   "The checker is secret, so your output was compared with the sample answer. A different answer may be accepted too.";

@@ -5,7 +5,7 @@ import type { ExplainRequest, TestRun, TestRunProgress, TestRunResult } from "..
 import { describeCause } from "../../../protocol/model/explanation.ts";
 import type { Language, Problem } from "../../../protocol/model/index.ts";
 import { testsOf } from "../../../protocol/model/problem.ts";
-import { StatementError } from "../runtime/statement-error.ts";
+import { StatementError } from "../statement-error.ts";
 import { COMPARED_WITHOUT_CHECKER, needsSecretValidator, secretInteractorError } from "./secret-validator.ts";
 import { mistakeInArguments } from "../../../protocol/model/functions/test-mistakes.ts";
 

@@ -1,4 +1,4 @@
-/** `scripts/with-cluster compose node test/systems/fleet/compose.ts IMAGE.tar` follows docs/guides/fleet.md. */
+/** `scripts/with-cluster compose node test/deployment/fleet/compose.ts IMAGE.tar` follows docs/guides/fleet.md. */
 import assert from "node:assert/strict";
 import path from "node:path";
 import { writeTree } from "../../support/trees.ts";

@@ -1,4 +1,6 @@
-/** `scripts/with-cluster kubernetes node test/systems/fleet/kubernetes.ts IMAGE.tar` follows docs/guides/fleet.md. */
+/**
+ * `scripts/with-cluster kubernetes node test/deployment/fleet/kubernetes.ts IMAGE.tar` follows docs/guides/fleet.md.
+ */
 import assert from "node:assert/strict";
 import { appendFileSync } from "node:fs";
 import path from "node:path";

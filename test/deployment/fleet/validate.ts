@@ -1,4 +1,6 @@
-/** `scripts/with-cluster api node test/systems/fleet/validate.ts` gives every manifest to the program that reads it. */
+/**
+ * `scripts/with-cluster api node test/deployment/fleet/validate.ts` gives every manifest to the program that reads it.
+ */
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { enterCopyOfExample, shell } from "./organizer.ts";

@@ -7,7 +7,7 @@ import { MESSAGES } from "../../../protocol/model/index.ts";
 
 test("messages: every kind of the table: some machine signs it", () => {
   const root = path.resolve(import.meta.dirname, "..", "..", "..");
-  const text = globSync("{sessions,sage,src/model}/**/*.ts", { cwd: root })
+  const text = globSync("{sessions,sage,protocol/model}/**/*.ts", { cwd: root })
     .map((file) => readFileSync(path.join(root, file), "utf8"))
     .join("\n");
   const constants = new Map(

@@ -18,7 +18,9 @@ test("contracts: without Node's modules and globals: all of them load, and bring
   const options = { bundle: true, write: false, metafile: true, platform: "browser", logLevel: "silent" };
   const { outputFiles, metafile } = await build({ ...options, stdin: { contents, resolveDir: FOLDER } });
   runInNewContext(outputFiles[0].text, { TextEncoder, TextDecoder });
-  const handlers = Object.keys(metafile.inputs).filter((file) => /src\/(api\/(handlers|live)|node|host)\//.test(file));
+  const handlers = Object.keys(metafile.inputs).filter((file) =>
+    /src\/(api\/(handlers|live)|node|host|classroom\/(store|operations))\//.test(file),
+  );
   assert.deepEqual(handlers, []);
 });
 

@@ -1,4 +1,6 @@
-/** What differs on Windows and macOS, as far as it shows without them. test/systems/ runs the Windows Node itself. */
+/**
+ * What differs on Windows and macOS, as far as it shows without them. test/deployment/ runs the Windows Node itself.
+ */
 import assert from "node:assert/strict";
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
@@ -63,13 +65,17 @@ const matching = (folders, pattern) =>
     .filter((file) => pattern.test(readFileSync(path.join(ROOT, file), "utf8")));
 
 test("sources: nothing renames files without the retry, or uses a URL's pathname as a path", () => {
-  const renames = matching("bin,src,sandbox", /import \{[^}]*\brename(Sync)?\b[^}]*\} from "node:fs/);
+  const renames = matching("bin,src,sandbox,problems,system", /import \{[^}]*\brename(Sync)?\b[^}]*\} from "node:fs/);
   assert.deepEqual(
-    renames.filter((file) => !file.startsWith("src/files/")),
+    renames.filter((file) => !file.startsWith("system/files/")),
     [],
-    "use `move` from src/files",
+    "use `move` from system/files",
   );
-  assert.deepEqual(matching("bin,src,sandbox,test,bench", /import\.meta\.url\)\.pathname/), [], "use fileURLToPath");
+  assert.deepEqual(
+    matching("bin,src,sandbox,problems,system,test,bench", /import\.meta\.url\)\.pathname/),
+    [],
+    "use fileURLToPath",
+  );
 });
 
 const hasScript = process.platform === "linux" && spawnSync("script", ["--version"]).status === 0;
@@ -82,7 +88,7 @@ test("terminal: paused with Ctrl-S: the process keeps working, and its output is
     path.join(directory, "server.mjs"),
     `import { existsSync, writeFileSync } from "node:fs";
     import { setTimeout } from "node:timers/promises";
-    import { unblockTerminal } from ${JSON.stringify(path.join(ROOT, "src/platform/terminal.ts"))};
+    import { unblockTerminal } from ${JSON.stringify(path.join(ROOT, "system/platform/terminal.ts"))};
     unblockTerminal();
     console.log("Zoë is ready");
     await new Promise((resolve) => process.stdin.once("data", resolve));

@@ -1,4 +1,4 @@
-/** Why a run failed, and where. The causes are those of `src/model/explanation.ts`. */
+/** Why a run failed, and where. The causes are those of `protocol/model/explanation.ts`. */
 import type { Cause } from "../../../protocol/model/explanation.ts";
 import { translated } from "../translated.ts";
 import type { CheckerMessage } from "../../../protocol/model/checker-messages.ts";

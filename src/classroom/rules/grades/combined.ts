@@ -1,7 +1,7 @@
 /** Adds up the standings of several contests. */
 import { nameKey } from "../../../../protocol/model/index.ts";
 import { type Clues, matchPeople, plainNameOf } from "../roster/index.ts";
-import type { BoardRow } from "../../../../protocol/contest/board.ts";
+import type { BoardRow } from "../../../../protocol/contest/index.ts";
 import { compareNames, type ContestResults, MICROS, pointsFrom, type Sheet } from "./sheet.ts";
 import { teamColumns } from "../../../../protocol/contest/export/index.ts";
 

@@ -1,12 +1,20 @@
 /** What counts for each person and problem: the scoreboard's points, late work, and the teacher's own decisions. */
 import type { NodeId } from "../../../../protocol/model/index.ts";
-import type { Board, BoardCell } from "../../../../protocol/contest/board.ts";
-import { hasMaximum, isPending } from "../../../../protocol/contest/cell.ts";
-import type { JudgedSubmission, ScoredProblem, ScoringRules } from "../../../../protocol/contest/rules.ts";
-import { boardOf, newStandings, record } from "../../../../protocol/contest/standings.ts";
+import {
+  type Board,
+  type BoardCell,
+  boardOf,
+  endOf,
+  hasMaximum,
+  isPending,
+  type JudgedSubmission,
+  newStandings,
+  ownTimeline,
+  record,
+  type ScoredProblem,
+  type ScoringRules,
+} from "../../../../protocol/contest/index.ts";
 import { type ContestResults, type Decision, MICROS } from "./sheet.ts";
-import { endOf } from "../../../../protocol/contest/timeline.ts";
-import { ownTimeline } from "../../../../protocol/contest/windows.ts";
 
 /** Points are in millionths. Under ICPC rules, a solved problem is one point. */
 export interface ProblemGrade {

@@ -1,6 +1,5 @@
 import type { NodeId } from "../../../../protocol/model/index.ts";
-import type { Board } from "../../../../protocol/contest/board.ts";
-import type { JudgedSubmission, ScoringRules } from "../../../../protocol/contest/rules.ts";
+import type { Board, JudgedSubmission, ScoringRules } from "../../../../protocol/contest/index.ts";
 
 /** The first row has the column names. A string is always text, and an empty string is an empty cell. */
 export type Sheet = readonly (readonly (string | number)[])[];

@@ -2,7 +2,7 @@
 import type { NodeId } from "../../../../protocol/model/index.ts";
 import { maximumOf, type TeamGrade, teamGradesOf } from "./marks.ts";
 import type { ContestResults, Entrant } from "./sheet.ts";
-import { endOf } from "../../../../protocol/contest/timeline.ts";
+import { endOf } from "../../../../protocol/contest/index.ts";
 
 export type EntrantGrade = TeamGrade & Entrant & { readonly isDisqualified?: true };
 

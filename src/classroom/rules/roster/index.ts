@@ -1,5 +1,5 @@
 /** One team of an organizer's roster, as files, the API and the page share it. An empty string means "none". */
-import { csvFile } from "../../../../protocol/contest/export/csv.ts";
+import { csvFile } from "../../../../protocol/contest/export/index.ts";
 import { listColumnsOf, type ListedRows, ROSTER_HEADINGS } from "./listed.ts";
 
 export {

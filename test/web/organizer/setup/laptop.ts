@@ -14,7 +14,7 @@ import { SETTLED } from "../../pictures.ts";
 
 const LONG_MS = Number(process.env["WAIT_MS"] ?? 90_000);
 
-/** How the laptop starts dikast. test/systems/ puts a Windows laptop here. */
+/** How the laptop starts dikast. test/deployment/ puts a Windows laptop here. */
 export const laptop = { start };
 
 export async function openLaptop(t: TestContext) {

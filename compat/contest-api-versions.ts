@@ -1,1 +1,0 @@
-export * from "../src/clics/versions/index.ts";

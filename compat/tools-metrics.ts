@@ -1,1 +1,0 @@
-export * from "../src/servers/integrations/metrics/index.ts";

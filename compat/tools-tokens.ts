@@ -1,1 +1,0 @@
-export * from "../src/servers/integrations/tokens/index.ts";

@@ -1,1 +1,0 @@
-export * from "../src/servers/integrations/traces/index.ts";

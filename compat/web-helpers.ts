@@ -1,1 +1,0 @@
-export * from "../src/servers/helpers/index.ts";

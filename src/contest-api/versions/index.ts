@@ -1,1 +1,0 @@
-export * from "../../../compat/contest-api-versions.ts";
