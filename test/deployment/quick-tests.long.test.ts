@@ -17,22 +17,27 @@ const WINE_GAPS = [
 ];
 /** These integration tests run too, because they use files, sockets, processes or the sandbox, and no Linux program. */
 const PORTABLE = [
-  "api/{archive/training,classroom,jury,organizing,service}",
   "bin/{bundles,demo/bundle,evaluator,hook/hook,log,own-tools,run,sim,slow-start,start-errors,web}",
-  "files/whole-files",
-  "node/{bundles/bundles,bundles/swarm,network/long-running,organizer/changes,roster/live}",
-  "packages/check/check",
-  "platform/checkout",
+  "problems/packages/check/check",
   "released/{rest,stored-data}",
   "sandbox/wasm/{evaluator/confinement,interpreter/interaction,interpreter/native-code,packages,solutions}",
   "sandbox/wasm/{javascript/engine,javascript/inspect,python/engine,runner/crafted}",
-  "servers/integrations/node",
-  "setup/{dropped,editor,replace-tests,whole-packages}",
-  "site/publish",
+  "src/api/{archive/training,classroom,jury,organizing,service}",
+  "src/node/{bundles/bundles,bundles/swarm,network/long-running,organizer/changes,roster/live}",
+  "src/servers/integrations/node",
+  "src/setup/{dropped,editor,replace-tests,whole-packages}",
+  "src/site/publish",
+  "system/files/whole-files",
+  "system/platform/checkout",
   "web/guest-client/live",
 ];
 /** Loading modules is slow under Wine, and the tests of pure code cannot disturb each other. */
 const SHARE_A_PROCESS = /^test\/(src\/(clics|classroom\/rules)|protocol|sage|sessions|problems\/statements|sim\/\w+)\//;
+
+test("Windows: each pattern of integration tests matches a file", () => {
+  const stale = PORTABLE.filter((pattern) => globSync(`test/${pattern}.long.test.ts`, { cwd: ROOT }).length === 0);
+  assert.deepEqual(stale, []);
+});
 
 test("Windows: the quick tests", { skip: lacking(), concurrency: 3 }, async (t) => {
   const mounts = [
