@@ -1,6 +1,6 @@
 /**
  * A problem as a judge sees it: the package formats (Kattis/ICPC legacy, 2023-07-draft and 2025-09) are read into this
- * one shape by `src/packages`; files are named relative to the package's directory, so that the value is the same on
+ * one shape by `problems/`; files are named relative to the package's directory, so that the value is the same on
  * every machine.
  */
 import type { Constants } from "./constants.ts";

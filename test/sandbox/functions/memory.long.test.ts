@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { test } from "node:test";
 
-const moduleOf = (name) => JSON.stringify(import.meta.resolve(`../../../src/model/functions/${name}.ts`));
+const moduleOf = (name) => JSON.stringify(import.meta.resolve(`../../../protocol/model/functions/${name}.ts`));
 
 test("function tests: 31 MB of nested lists are checked within a heap of 128 MiB", () => {
   const script = `import { parseSignature } from ${moduleOf("signature")};
