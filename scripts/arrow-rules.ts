@@ -398,6 +398,7 @@ const RULES: Readonly<Record<string, FolderRule>> = {
 
 const IMPORT =
   /\b(?:import|export)\s+(?:type\s+)?[\w$*\s{},]+?\s+from\s*["']([^"']+)["']|(?<!["'-])\bimport\s*\(?\s*["']([^"']+)["']/g;
+const REQUIRE = /\brequire\("(\.[^"]+\.cjs)"\)/g;
 const TYPE_IMPORT = /\b(?:import|export)\s+type\s[^;]*;/g;
 /** What a pure machine must receive as an event or request as an effect. */
 const IMPURE =
@@ -436,7 +437,7 @@ function withoutComments(text: string): string {
 
 /** What a file imports and exports from elsewhere, types too; `code` has no comments. */
 function importsOf(code: string): readonly string[] {
-  return [...code.matchAll(IMPORT)].map((match) => match[1] ?? match[2] ?? "");
+  return [...code.matchAll(IMPORT), ...code.matchAll(REQUIRE)].map((match) => match[1] ?? match[2] ?? "");
 }
 
 /** The files of ours that each file imports. */
@@ -482,8 +483,11 @@ const COMPAT = "compat";
 /** Adds released fields to values, so the code that creates these values has to call it. */
 const RELEASED_FIELDS = `${COMPAT}/contest-fields.ts`;
 
-/** The launcher calls it, so that a checkout has the released paths. */
-const FORWARDER_WRITER = `${COMPAT}/paths/forwarders.mjs`;
+/** Plain JavaScript that the launcher loads by file, because it may run on a Node that cannot load an `index.ts`. */
+const FOR_LAUNCHER: ReadonlySet<string> = new Set([
+  `${COMPAT}/paths/forwarders.mjs`,
+  "system/files/build-cache/current.cjs",
+]);
 
 /** The code behind an alias must obey the layer of the file that forwards it. Returns one line per violation. */
 export function aliasLayerProblems(texts: ReadonlyMap<string, string>): readonly string[] {
@@ -531,7 +535,9 @@ export function arrowProblems(file: string, text: string): readonly string[] {
 
 function relativeProblem(file: string, folder: string, rule: FolderRule, specifier: string): string | undefined {
   const target = path.normalize(path.join(path.dirname(file), specifier));
-  if (target === RELEASED_FIELDS || target === FORWARDER_WRITER) return undefined;
+  if (target === RELEASED_FIELDS) return undefined;
+  if (within(file, "bin/launch") && FOR_LAUNCHER.has(target)) return undefined;
+  if (within(target, `${COMPAT}/paths`)) return `${folder} may not import ${target}`;
   if (within(target, COMPAT)) return isFace(file) ? undefined : `only an index.ts may export from ${COMPAT}`;
   if (within(target, folder) && folderOf(target) === folder) return undefined;
   // A part with a rule of its own may be a higher layer than the folder around it.

@@ -11,7 +11,7 @@ import { FORWARDERS, LAYERS, sourceFiles } from "./sources.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "..");
 const read = (file: string): string => readFileSync(path.join(ROOT, file), "utf8");
-const files = sourceFiles(`{${LAYERS.join(",")},compat}/**/*.{ts,tsx}`, "bin/**/*.{cjs,mjs}");
+const files = sourceFiles(`{${LAYERS.join(",")},compat}/**/*.{ts,tsx,cjs}`, "bin/**/*.mjs");
 const texts = new Map(files.map((file) => [file, read(file)]));
 /** Only the tests of released versions have a reason to import a released path. */
 const tools = sourceFiles("{bench,scripts,test}/**/*.{ts,tsx,mjs}").filter(

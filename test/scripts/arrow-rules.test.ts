@@ -17,6 +17,18 @@ const table: readonly { id: string; file: string; text: string; problem: RegExp 
     text: `import type { X } from "../protocol/model/ids.ts";`,
     problem: undefined,
   },
+  {
+    id: "upward require",
+    file: "system/files/a.cjs",
+    text: `require("../../bin/launch/runtime.cjs");`,
+    problem: /may not import/,
+  },
+  {
+    id: "the launcher's module elsewhere",
+    file: "sessions/index.ts",
+    text: `import { x } from "../compat/paths/forwarders.mjs";`,
+    problem: /may not import/,
+  },
   { id: "face", file: "sim/a.ts", text: `import { x } from "../sessions/index.ts";`, problem: undefined },
   {
     id: "inside another folder",
