@@ -4,7 +4,7 @@
  */
 
 /** The protocol version of new contests. */
-export const PROTOCOL = 6;
+export const PROTOCOL = 7;
 
 /** Each capability, with the version that introduced it. */
 export const CAPABILITIES = {

@@ -101,7 +101,7 @@ describe("simulator: faults that campaigns found", () => {
   });
 
   it("a time that only the losing branch's council attested still counts", () => {
-    const s = begin({ participants: 8, councilSize: 3, timing: { ...TIMING, recoveryMs: 40_000 } });
+    const s = begin({ protocol: 6, participants: 8, councilSize: 3, timing: { ...TIMING, recoveryMs: 40_000 } });
     const [replaced, member, last] = s.far;
     s.cutUntil(100, [0, s.near[0]]);
     s.world.crash(replaced);
@@ -314,7 +314,7 @@ describe("simulator: faults that campaigns found", () => {
   });
 
   it("a central leader is elected although every candidate sat on the council of a losing branch", () => {
-    const s = begin({ participants: 12, clusterSize: 3, councilSize: 3 });
+    const s = begin({ protocol: 6, participants: 12, clusterSize: 3, councilSize: 3 });
     for (const node of s.near) {
       const { live } = s.state(node);
       live.acknowledged = { ...live.chain.committed.head, index: 1000 };

@@ -36,10 +36,10 @@ for (const options of [{ manifest: { scheduling: "lot" } }, { protocol: 4 }]) {
 }
 
 test("scheduling: a cluster with four times the slots gets four times the work", () => {
-  const strong = begin().state().live.sessions[0].drawn.map.clusters[0];
-  const { nodeOf } = begin().contest;
+  const strong = begin({ protocol: 6 }).state().live.sessions[0].drawn.map.clusters[0];
+  const { nodeOf } = begin({ protocol: 6 }).contest;
   const machines = Object.fromEntries(strong.map((id) => [nodeOf.get(id), { slots: 4, speed: 1 }]));
-  const s = burst(12, { machines });
+  const s = burst(12, { protocol: 6, machines });
   const capacities = s.ledger().scheduler.clusters.map(({ capacity }) => capacity);
   assert.deepEqual(
     capacities.toSorted((a, b) => a - b),

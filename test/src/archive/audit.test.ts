@@ -112,7 +112,7 @@ async function auditOfLog(made) {
   return await audit(await bytesOf(writeArchive(recordsOf({ store: own, files }, { sources: true, bundles: false }))));
 }
 
-const ONE_SUBMISSION = { participants: 11, submissions: 1, perBlock: 1 };
+const ONE_SUBMISSION = { participants: 11, submissions: 1, perBlock: 1, manifest: { protocol: 6 } };
 
 for (const [what, lie] of Object.entries({
   language: { receiptLanguage: "cpp" },
