@@ -119,6 +119,7 @@ export { finalTestsOrder } from "./secrecy/automatic-orders.ts";
 export { programOf } from "./secrecy/judging.ts";
 export type { SecrecyStatus } from "./secrecy/status.ts";
 export { judgesView, type JudgesView, type JudgeView } from "./secrecy/view.ts";
+export { announcementsFor, recipientsPerCommand } from "./administration/messages.ts";
 export { administrationView, noticesOf, questionsOf } from "./administration/view.ts";
 export { disputesOf } from "./disputes/command.ts";
 export { notStartedMessage } from "./submissions/outbox.ts";

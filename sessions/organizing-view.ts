@@ -28,6 +28,7 @@ export interface AdminCommandView {
   readonly commentOn?: Hash;
   /** Overrides: the submission, and the ruling if this node can read it. A null verdict removes the override. */
   readonly override?: { readonly submission: Hash } & Partial<Pick<Ruling, "verdict" | "pointsMicros">>;
+  readonly adjustment?: { readonly pointsMicros: number; readonly penaltyMinutes: number };
   /** By how much an extension moves the end, or a team's total extra time. */
   readonly byMs: number | null;
   /** For a disqualification, false reinstates the team. For an answer, true makes it public. */
@@ -84,6 +85,7 @@ function readableView(m: Machine, ledger: Ledger, order: LoggedAdminCommand): Ad
 }
 
 function answerIn(m: Machine, ledger: Ledger, action: Action): Partial<AdminCommandView> {
+  if (action.type === "message") return { text: textOf(m, action.content) ?? "" };
   if (action.type !== "answer") return {};
   return {
     text: textOf(m, action.content) ?? "",
@@ -114,6 +116,9 @@ function adminCommandView(ledger: Ledger, { id, by, at, action }: LoggedAdminCom
     problem: "problem" in action ? action.problem : action.type === "rejudge" ? action.selection.problem : null,
     text: "reason" in action ? action.reason : "text" in action ? action.text : "",
     byMs: action.type === "extend" ? action.byMs : action.type === "extra-time" ? action.extraMs : null,
+    ...(action.type === "adjust" && {
+      adjustment: { pointsMicros: action.pointsMicros, penaltyMinutes: action.penaltyMinutes },
+    }),
     flag:
       ("out" in action && action.out) ||
       (action.type === "answer" && action.toAll) ||
@@ -123,12 +128,13 @@ function adminCommandView(ledger: Ledger, { id, by, at, action }: LoggedAdminCom
 
 function teamOf(ledger: Ledger, action: Action): string | null {
   if (action.type === "judge") return action.name;
+  if (action.type === "message") return action.audience;
   if (action.type === "teams") {
     const names = action.teams.map(({ displayName }) => displayName);
     return names.slice(0, TEAMS_NAMED_MAX).join(", ") + (names.length > TEAMS_NAMED_MAX ? ", …" : "");
   }
   const node =
-    action.type === "disqualify" || action.type === "extra-time" || action.type === "restart-window"
+    "node" in action
       ? action.node
       : action.type === "answer"
         ? ledger.administration.questions.get(action.question)?.asker

@@ -3,16 +3,21 @@ import type { NodeId } from "../model/index.ts";
 import type { Board, BoardRow } from "./board.ts";
 
 /** The number of ranks that get each medal. */
-export interface Medals {
+export interface MedalCounts {
   readonly gold: number;
   readonly silver: number;
   readonly bronze: number;
 }
 
-export type Medal = keyof Medals;
+/** Each division gets these medals, unless it has its own. */
+export interface Medals extends MedalCounts {
+  readonly divisions?: Readonly<Record<string, MedalCounts>>;
+}
+
+export type Medal = keyof MedalCounts;
 
 export type Award =
-  /** Rank 1. */
+  /** Rank 1 of a division. */
   | { readonly type: "winner" }
   | { readonly type: "medal"; readonly medal: Medal }
   /** First to solve a problem, given by its index in `Board.problems`. */
@@ -31,7 +36,7 @@ export function awardsOf(
   const awards = new Map<NodeId, readonly Award[]>();
   for (const row of rows) {
     if (row.unofficial) continue;
-    const medal = hasScored(row) ? medalOf(row.rank, medals) : undefined;
+    const medal = hasScored(row) ? medalOf(row.rank, medalsIn(medals, row.division)) : undefined;
     const all: readonly Award[] = [
       ...(row.rank === 1 && hasScored(row) ? [{ type: "winner" } as const] : []),
       ...(medal === undefined ? [] : [{ type: "medal", medal } as const]),
@@ -42,12 +47,17 @@ export function awardsOf(
   return awards;
 }
 
+export function medalsIn(medals: Medals, division: string | undefined): MedalCounts {
+  const wanted = division?.toLowerCase();
+  return Object.entries(medals.divisions ?? {}).find(([name]) => name.toLowerCase() === wanted)?.[1] ?? medals;
+}
+
 /** Teams without a solved problem get no award. */
 function hasScored({ solved, pointsMicros }: BoardRow): boolean {
   return solved > 0 || pointsMicros > 0;
 }
 
-function medalOf(rank: number, medals: Medals): Medal | undefined {
+function medalOf(rank: number, medals: MedalCounts): Medal | undefined {
   let last = 0;
   return MEDALS.find((medal) => rank <= (last += medals[medal]));
 }

@@ -1,30 +1,31 @@
 /** Balloons: one for each problem that a team has solved, in the order of the solves. */
 import type { Instant, NodeId } from "../model/index.ts";
-import type { JudgedSubmission, Team } from "./rules.ts";
+import { countedOf, isFull, runningPointsOf } from "./cell.ts";
+import { boardOf, type Standings } from "./standings.ts";
 
 export interface Balloon {
   readonly team: NodeId;
   readonly problem: string;
   /** When the solution was received. */
   readonly at: Instant;
-  /** True if no team solved the problem earlier. */
+  /** True if the scoreboard marks the solve as the first. */
   readonly isFirst: boolean;
 }
 
-/** The balloons of ranked teams. A pending verdict may still change who was first. */
-export function balloonsOf(
-  submissions: Iterable<JudgedSubmission>,
-  teams: ReadonlyMap<NodeId, Team>,
-): readonly Balloon[] {
-  const solved = new Set<string>();
-  const first = new Set<string>();
-  const balloons: Balloon[] = [];
-  const inOrder = [...submissions].toSorted((one, other) => one.at - other.at || one.index - other.index);
-  for (const { submitter: team, problem, at, verdict } of inOrder) {
-    if (verdict !== "AC" || !teams.has(team) || solved.has(`${team}/${problem}`)) continue;
-    solved.add(`${team}/${problem}`);
-    balloons.push({ team, problem, at, isFirst: !first.has(problem) });
-    first.add(problem);
-  }
-  return balloons;
+/** One for each solved cell of the unfrozen scoreboard. */
+export function balloonsIn(standings: Standings): readonly Balloon[] {
+  const { rules, submissions } = standings;
+  const solves = boardOf(standings, null).rows.flatMap(({ team, cells }) =>
+    rules.problems.flatMap((problem, column) => {
+      const cell = cells[column];
+      if (cell?.solved !== true) return [];
+      const made = countedOf(rules, submissions.get(team)?.filter((each) => each.problem === problem.id) ?? []);
+      // Several submissions can solve a problem together, each with some of its subtasks.
+      const points = rules.type === "ioi" ? runningPointsOf(rules, problem, made) : undefined;
+      const solve = made.find((each) => isFull(rules, problem, each) || points?.get(each.id) === cell.pointsMicros);
+      const { at, index } = solve ?? made.reduce((_earlier, later) => later);
+      return [{ index, balloon: { team, problem: problem.id, at, isFirst: cell.first } }];
+    }),
+  );
+  return solves.sort((a, b) => a.balloon.at - b.balloon.at || a.index - b.index).map(({ balloon }) => balloon);
 }

@@ -1,7 +1,8 @@
 /** The scoreboard, as plain data that can be written as JSON. */
 import type { NodeId } from "../model/index.ts";
 import type { TeamDetails } from "./team-details.ts";
-import type { Measure } from "../model/messages/manifest.ts";
+import type { Measure, PenaltyRounding } from "../model/messages/manifest.ts";
+import type { Adjustment } from "./rules.ts";
 
 export interface BoardCell {
   readonly problem: string;
@@ -13,12 +14,15 @@ export interface BoardCell {
   /** Receipts without a verdict, and frozen ones. */
   readonly pending: number;
   readonly solved: boolean;
-  /** True for the contest's first accepted submission to this problem. */
+  /** True for the division's first accepted submission to this problem. */
   readonly first: boolean;
   /** Minutes from the start to the accepted (ICPC) or best (IOI) submission; null unless it scores. */
   readonly minutes: number | null;
   /** ICPC: penalty minutes of this problem; 0 unless solved. */
   readonly penaltyMinutes: number;
+  /** With `Board.penaltyRounding`, the two times above in seconds. Absent unless solved. */
+  readonly seconds?: number;
+  readonly penaltySeconds?: number;
   /** IOI: best points so far, in millionths; ICPC: 0. */
   readonly pointsMicros: number;
   /** The least cost or bytes of a full solution, in the unit of `Board.measure`. Absent without such a solution. */
@@ -28,13 +32,18 @@ export interface BoardCell {
 }
 
 export interface BoardRow extends TeamDetails {
-  /** Counts from 1, and ties share a rank. An unofficial team has 0. */
+  /** Counts from 1 in each division, and ties share a rank. An unofficial team has 0. */
   readonly rank: number;
   readonly team: NodeId;
   readonly displayName: string;
   readonly solved: number;
   readonly penaltyMinutes: number;
+  /** Present if the penalty is not rounded. It then decides instead of `penaltyMinutes`. */
+  readonly penaltySeconds?: number;
+  /** Rounded to `Board.scorePrecision`. */
   readonly pointsMicros: number;
+  /** The totals include it, but are never negative. */
+  readonly adjustment?: Adjustment;
   /** The sum over the cells. Absent if no cell has one. */
   readonly measured?: number;
   /** In the order of `Board.problems`. */
@@ -45,6 +54,9 @@ export interface Board {
   readonly rules: "icpc" | "ioi";
   /** Present if exact time or memory counts: before the penalty if it `ranks`, and otherwise to break ties. */
   readonly measure?: { readonly of: Measure; readonly ranks: boolean };
+  /** As in `ScoringRules`. */
+  readonly scorePrecision?: number;
+  readonly penaltyRounding?: PenaltyRounding;
   readonly problems: readonly {
     readonly id: string;
     readonly label: string;
@@ -55,5 +67,6 @@ export interface Board {
     readonly countsLast?: true;
   }[];
   readonly frozen: boolean;
+  /** The teams without a division come first, and then the divisions by name. */
   readonly rows: readonly BoardRow[];
 }

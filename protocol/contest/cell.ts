@@ -1,6 +1,7 @@
 /** One team's standing in one problem, as a pure function of its submissions in the order of their receipts. */
 import type { BoardCell } from "./board.ts";
 import type { JudgedSubmission, ScoredProblem, ScoringRules } from "./rules.ts";
+import { roundedPoints } from "./precision.ts";
 import { isScored, ownElapsedMs } from "./windows.ts";
 import type { Statement } from "../model/index.ts";
 import type { Measure } from "../model/messages/manifest.ts";
@@ -101,7 +102,10 @@ function icpcCell(
     if (each.verdict === "AC") {
       const minutes = minutesOf(rules, each);
       const penaltyMinutes = minutes + penalized * rules.penaltyMinutes;
-      return { problem, attempts, pending, solved: true, minutes, penaltyMinutes, pointsMicros: 0 };
+      const cell = { problem, attempts, pending, solved: true, minutes, penaltyMinutes, pointsMicros: 0 };
+      if (rules.penaltyRounding === undefined) return cell;
+      const seconds = Math.max(0, Math.floor(ownElapsedMs(rules, each.submitter, each.at) / 1000));
+      return { ...cell, seconds, penaltySeconds: seconds + penalized * rules.penaltyMinutes * 60 };
     }
     if (isTry(rules, each)) penalized += 1;
   }
@@ -112,12 +116,14 @@ function icpcCell(
  * The best score counts, at the time it was first reached: of one submission (`max`), or put together from the best of
  * each group (`max_subtask`, the rule of the IOI since 2017). Submissions without groups count as a whole in both.
  * In an output-only problem, the best answer to each test counts in both.
+ * `onJudged` gets the points after each attempt.
  */
 function ioiCell(
   rules: ScoringRules,
   problem: ScoredProblem,
   counted: readonly JudgedSubmission[],
   isHidden: (each: JudgedSubmission) => boolean,
+  onJudged?: (each: JudgedSubmission, pointsMicros: number) => void,
 ): Omit<BoardCell, "first"> {
   const { id, fullScoreMicros, worstScoreMicros } = problem;
   let attempts = 0;
@@ -128,6 +134,7 @@ function ioiCell(
   let minutes: number | null = null;
   const groups: number[] = [];
   const answers: number[] = [];
+  const points = (): number => roundedPoints(Math.max(awarded, scaled(problem, best)), problem.scorePrecision);
   for (const each of counted) {
     if (isPending(each) || isHidden(each)) {
       pending += 1;
@@ -138,6 +145,7 @@ function ioiCell(
       if (each.awardedMicros > Math.max(awarded, scaled(problem, best))) minutes = minutesOf(rules, each);
       awarded = Math.max(awarded, each.awardedMicros);
       solved ||= fullScoreMicros === null ? each.verdict === "AC" : awarded >= problem.pointsMicros;
+      onJudged?.(each, points());
       continue;
     }
     const whole = scoreOf(problem, each);
@@ -152,9 +160,31 @@ function ioiCell(
       if (awarded === 0 || scaled(problem, best) > awarded) minutes = minutesOf(rules, each);
     }
     solved ||= fullScoreMicros === null ? each.verdict === "AC" : best === fullScoreMicros;
+    onJudged?.(each, points());
   }
-  const pointsMicros = Math.max(awarded, scaled(problem, best));
-  return { problem: id, attempts, pending, solved, minutes, penaltyMinutes: 0, pointsMicros };
+  return { problem: id, attempts, pending, solved, minutes, penaltyMinutes: 0, pointsMicros: points() };
+}
+
+/**
+ * Where a team's submissions to a problem add up, by subtask or by test: its points after each of them, by the
+ * submission's id. Empty where one submission counts alone.
+ */
+export function runningPointsOf(
+  rules: ScoringRules,
+  problem: ScoredProblem,
+  submissions: readonly JudgedSubmission[],
+): ReadonlyMap<string, number> {
+  const points = new Map<string, number>();
+  const addsUp = rules.scoreMode === "max_subtask" || problem.outputOnly !== undefined;
+  if (addsUp && problem.optimization === undefined)
+    ioiCell(
+      rules,
+      problem,
+      countedOf(rules, submissions),
+      () => false,
+      ({ id }, micros) => points.set(id, micros),
+    );
+  return points;
 }
 
 /** Adds a submission to the best points of each test, and returns what they are worth together. */

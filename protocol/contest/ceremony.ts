@@ -95,7 +95,7 @@ function withFinalBests(frozen: Board, whole: Board, hidden: Ceremony["hidden"])
 export function firstStage({ frozen }: Ceremony): Stage {
   const places = placesOf(
     frozen,
-    frozen.rows.map((row) => summed({ ...row, id: row.team }, row.cells)),
+    frozen.rows.map((row) => summed({ ...row, id: row.team }, row.cells, frozen)),
   );
   const { rows } = places.board;
   return { rows, place: rows.length, happened: { type: "begun" }, next: null, places };
@@ -117,7 +117,7 @@ function revealed(ceremony: Ceremony, stage: Stage, row: BoardRow, problem: numb
   const { team, cells } = row;
   const cell = ceremony.hidden.get(team)?.get(problem);
   if (cell === undefined) return stage;
-  const changed = summed({ ...row, id: team }, cells.with(problem, cell));
+  const changed = summed({ ...row, id: team }, cells.with(problem, cell), ceremony.frozen);
   const before = stage.places;
   const places = placesOf(
     ceremony.frozen,

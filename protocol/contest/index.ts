@@ -14,17 +14,25 @@ export {
   type ProblemAppearance,
   type TeamGroup,
 } from "./appearance.ts";
-export { type Award, awardsOf, type Medal, type Medals } from "./awards.ts";
-export { type Balloon, balloonsOf } from "./balloons.ts";
+export { type Award, awardsOf, type Medal, type MedalCounts, type Medals, medalsIn } from "./awards.ts";
+export { type Balloon, balloonsIn } from "./balloons.ts";
+export { countedSubmissions } from "./counted.ts";
+export { roundedPoints } from "./precision.ts";
 export type { Board, BoardCell, BoardRow } from "./board.ts";
-export { cellOf, hasMaximum, isFull, isPending, measuredIn, pointsOf, scoreFor } from "./cell.ts";
+export { cellOf, hasMaximum, isFull, isPending, measuredIn, pointsOf, runningPointsOf, scoreFor } from "./cell.ts";
 export { lastCounted } from "./relative.ts";
 export { type Ceremony, ceremonyOf, firstStage, type Happened, nextStage, type Stage } from "./ceremony.ts";
-export { decodePrintRequest, PRINTED_CHARACTERS_MAX, encodePrintRequest, type PrintRequest } from "./print-requests.ts";
+export {
+  decodePrintRequest,
+  PRINTED_CHARACTERS_MAX,
+  encodePrintRequest,
+  printFlagOf,
+  type PrintRequest,
+} from "./print-requests.ts";
 export { type OverrideView, withOverride } from "./overrides.ts";
 export { type Packed, packed, packedOne, type PackedSubmission, unpacked } from "./packed.ts";
 export { type Replay, replayedAt, replayFrom, replayFrozenFrom } from "./replay.ts";
-export type { JudgedSubmission, ScoredProblem, ScoringRules, Team } from "./rules.ts";
+export type { Adjustment, JudgedSubmission, ScoredProblem, ScoringRules, Team } from "./rules.ts";
 export {
   boardOf,
   forget,
@@ -36,7 +44,7 @@ export {
   type Standings,
   setTeams,
 } from "./standings.ts";
-export { rankText, type TeamDetails, teamDetailsOf } from "./team-details.ts";
+export { competesForRank, rankText, type TeamDetails, teamDetailsOf, unhidden } from "./team-details.ts";
 export { elapsedMs, endOf, instantOf, isOver, isPaused, type Pause, type Timeline } from "./timeline.ts";
 export {
   awaitsStart,

@@ -2,7 +2,8 @@
  * A print request, sent as a question to the organizers: it is encrypted, logged and stored until it is answered, like
  * any other. Nodes that do not know print requests show the text, which a person can follow.
  */
-import type { Hash } from "../model/index.ts";
+import type { Hash, Manifest } from "../model/index.ts";
+import { supports } from "../model/protocol-versions.ts";
 
 export type PrintRequest =
   /** The files of one of the contestant's submissions, which the organizers already have. */
@@ -29,4 +30,9 @@ export function decodePrintRequest(letter: string): PrintRequest | undefined {
   const text = end < 0 ? "" : letter.slice(end + 1);
   const submission = text.startsWith(SUBMISSION) ? text.slice(SUBMISSION.length) : "";
   return HASH.test(submission) ? { title, submission: submission as Hash } : { title, text };
+}
+
+/** The field of a signed question that lets nodes which cannot read it count it as a printout. */
+export function printFlagOf(manifest: Pick<Manifest, "protocol">, letter: string): { readonly print?: true } {
+  return letter.startsWith(MARK) && supports(manifest, "printRequests") ? { print: true } : {};
 }

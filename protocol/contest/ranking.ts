@@ -5,8 +5,9 @@
 import type { NodeId } from "../model/index.ts";
 import type { Board, BoardCell, BoardRow } from "./board.ts";
 import { cellOf, isFull, isPending, countsLast } from "./cell.ts";
-import type { Ranked, ScoredProblem, Team } from "./rules.ts";
-import { teamDetailsOf } from "./team-details.ts";
+import { roundedPoints } from "./precision.ts";
+import type { Ranked, ScoredProblem, ScoringRules, Team } from "./rules.ts";
+import { competesForRank, teamDetailsOf } from "./team-details.ts";
 import { isScored, ownElapsedMs } from "./windows.ts";
 import { compare, type Comparison, newComparison } from "./relative.ts";
 
@@ -16,6 +17,7 @@ export type Submissions = Ranked["submissions"];
 /** A team's earliest submission to a problem that is a full solution, or may turn out to be one. */
 interface Contender {
   readonly team: NodeId;
+  readonly division: string | undefined;
   readonly at: number;
   readonly index: number;
   readonly isJudged: boolean;
@@ -24,15 +26,18 @@ interface Contender {
 /** The cells of optimization problems, by problem and team. One team's verdict can change all of them. */
 type RelativeCells = ReadonlyMap<string, Comparison>;
 
-/** What decides the order of the rows. */
-export type Order = Pick<Board, "rules" | "measure">;
+/** What decides the totals and the order of the rows. */
+export type Order = Pick<Board, "rules" | "measure" | "scorePrecision" | "penaltyRounding">;
+
+/** By problem. Each division has at most one. */
+type FirstSolvers = ReadonlyMap<string, ReadonlySet<NodeId>>;
 
 export interface Ranking {
   readonly hiddenFrom: number | null;
   readonly board: Board;
   /** In the board's order. */
   readonly rows: readonly UnrankedRow[];
-  readonly first: ReadonlyMap<string, NodeId>;
+  readonly first: FirstSolvers;
   readonly relative: RelativeCells;
   /** By problem and team. */
   readonly contenders: ReadonlyMap<string, Map<NodeId, Contender>>;
@@ -42,7 +47,7 @@ export interface Ranking {
 }
 
 export interface UnrankedRow extends Omit<BoardRow, "rank"> {
-  /** When the last problem was solved: the ICPC tie-break. */
+  /** When the last problem was solved: the ICPC tie-break. It has a fraction if the penalty is not rounded. */
   readonly lastMinutes: number;
 }
 
@@ -72,19 +77,17 @@ export function rank(ranked: Ranked, hiddenFrom: number | null, before?: Ranking
     }
     const known = contenders.get(id) ?? new Map<NodeId, Contender>();
     contenders.set(id, known);
-    const [was, is] = [first.get(id), firstSolver(known, ranked, problem, changed, hiddenFrom)];
-    if (was === is) continue;
-    for (const team of [was, is]) if (team !== undefined) stale.add(team);
-    if (is === undefined) first.delete(id);
-    else first.set(id, is);
+    const was = first.get(id) ?? new Set();
+    const is = firstSolvers(known, ranked, problem, changed, hiddenFrom);
+    for (const team of [...was, ...is]) if (was.has(team) !== is.has(team)) stale.add(team);
+    first.set(id, is);
   }
+  const order = orderOf(rules);
   const rows = before?.rows.filter(({ team }) => !stale.has(team)) ?? [];
   for (const id of stale) {
     const team = teams.get(id);
-    if (team !== undefined) rows.push(rowOf(ranked, team, first, relative, hiddenFrom));
+    if (team !== undefined && team.hidden !== true) rows.push(rowOf(ranked, order, team, first, relative, hiddenFrom));
   }
-  const of = rules.rankBy ?? rules.tieBreak;
-  const order = { rules: rules.type, ...(of && { measure: { of, ranks: rules.rankBy !== undefined } }) };
   const places = placesOf(order, rows, before);
   const board: Board = {
     ...order,
@@ -110,10 +113,24 @@ export function rank(ranked: Ranked, hiddenFrom: number | null, before?: Ranking
   };
 }
 
+function orderOf({ type, rankBy, tieBreak, scorePrecision, penaltyRounding }: ScoringRules): Order {
+  const of = rankBy ?? tieBreak;
+  return {
+    rules: type,
+    ...(of && { measure: { of, ranks: rankBy !== undefined } }),
+    ...(type === "ioi" && scorePrecision !== undefined && { scorePrecision }),
+    ...(type === "icpc" && penaltyRounding !== undefined && { penaltyRounding }),
+  };
+}
+
 /** Sorts the rows as the rules require. */
 export function placesOf(order: Order, rows: readonly UnrankedRow[], before?: Places): Places {
   const sorted = rows.toSorted(
-    (a, b) => compareRows(order, a, b) || compareText(a.displayName, b.displayName) || compareText(a.team, b.team),
+    (a, b) =>
+      compareText(a.division ?? "", b.division ?? "") ||
+      compareRows(order, a, b) ||
+      compareText(a.displayName, b.displayName) ||
+      compareText(a.team, b.team),
   );
   return { rows: sorted, board: { rows: withRanks(order, sorted, before) } };
 }
@@ -127,6 +144,7 @@ function withRanks(order: Order, rows: readonly UnrankedRow[], before?: Places):
   let shared = 0;
   for (const unranked of rows) {
     if (!unranked.unofficial) {
+      if (above?.division !== unranked.division) [above, officials] = [undefined, 0];
       officials += 1;
       if (above === undefined || compareRows(order, above, unranked) !== 0) shared = officials;
       above = unranked;
@@ -144,8 +162,9 @@ function withRanks(order: Order, rows: readonly UnrankedRow[], before?: Places):
 
 function rowOf(
   { rules, submissions }: Ranked,
+  order: Order,
   team: Team,
-  first: ReadonlyMap<string, NodeId>,
+  first: FirstSolvers,
   relative: RelativeCells,
   hiddenFrom: number | null,
 ): UnrankedRow {
@@ -155,25 +174,43 @@ function rowOf(
     const made = mine.length === 0 ? mine : mine.filter((each) => each.problem === problem.id);
     if (made.length === 0) return untried(problem);
     const cell = relative.get(problem.id)?.cells.get(id) ?? cellOf(rules, problem, made, hiddenFrom);
-    return { ...cell, first: first.get(problem.id) === id && (cell.solved || !countsLast(rules, problem)) };
+    return { ...cell, first: first.get(problem.id)?.has(id) === true && (cell.solved || !countsLast(rules, problem)) };
   });
-  return summed(team, cells);
+  const adjustment = rules.adjustments?.[id];
+  return summed(adjustment === undefined ? team : { ...team, adjustment }, cells, order);
 }
 
 /** Sums a team's cells into its row. */
-export function summed(team: Team, cells: readonly BoardCell[]): UnrankedRow {
-  const { id, displayName } = team;
+export function summed(
+  team: Team & Pick<BoardRow, "adjustment">,
+  cells: readonly BoardCell[],
+  { scorePrecision, penaltyRounding }: Partial<Order> = {},
+): UnrankedRow {
+  const { id, displayName, adjustment } = team;
   const row = { team: id, displayName, solved: 0, penaltyMinutes: 0, pointsMicros: 0, lastMinutes: 0 };
   let measured: number | undefined;
+  let penaltySeconds = 60 * (adjustment?.penaltyMinutes ?? 0);
   for (const cell of cells) {
     if (cell.measured !== undefined) measured = (measured ?? 0) + cell.measured;
-    row.penaltyMinutes += cell.penaltyMinutes;
+    penaltySeconds += cell.penaltySeconds ?? 60 * cell.penaltyMinutes;
     row.pointsMicros += cell.pointsMicros;
     if (!cell.solved) continue;
     row.solved += 1;
-    row.lastMinutes = Math.max(row.lastMinutes, cell.minutes ?? 0);
+    const minutes = penaltyRounding === "none" ? (cell.seconds ?? 0) / 60 : (cell.minutes ?? 0);
+    row.lastMinutes = Math.max(row.lastMinutes, minutes);
   }
-  return { ...row, ...(measured === undefined ? {} : { measured }), ...teamDetailsOf(team), cells };
+  penaltySeconds = Math.max(0, penaltySeconds);
+  row.penaltyMinutes = Math.floor(penaltySeconds / 60);
+  const adjustedMicros = Math.max(0, row.pointsMicros + (adjustment?.pointsMicros ?? 0));
+  row.pointsMicros = roundedPoints(adjustedMicros, scorePrecision, cells.length);
+  return {
+    ...row,
+    ...(penaltyRounding === "none" && { penaltySeconds }),
+    ...(adjustment && { adjustment }),
+    ...(measured === undefined ? {} : { measured }),
+    ...teamDetailsOf(team),
+    cells,
+  };
 }
 
 /** Most cells are empty, so all empty cells of a problem share one object. */
@@ -208,6 +245,7 @@ function compareRows({ rules, measure }: Order, a: UnrankedRow, b: UnrankedRow):
     b.solved - a.solved ||
     (measure?.ranks === true ? compareMeasured(a, b) : 0) ||
     a.penaltyMinutes - b.penaltyMinutes ||
+    (a.penaltySeconds ?? 0) - (b.penaltySeconds ?? 0) ||
     (measure?.ranks === false ? compareMeasured(a, b) : 0) ||
     a.lastMinutes - b.lastMinutes
   );
@@ -223,24 +261,24 @@ function measuredCount({ cells }: UnrankedRow): number {
 }
 
 /**
- * The first team to solve a problem fully with one submission, by the time of the receipt. Only ranked teams count.
- * While an earlier submission waits for its verdict, no team is first yet.
+ * Each division's first team to solve a problem fully with one submission, by the time of the receipt. Only ranked
+ * teams count. While an earlier submission of the division waits for its verdict, no team is first yet.
  */
-function firstSolver(
+function firstSolvers(
   contenders: Map<NodeId, Contender>,
   ranked: Ranked,
   problem: ScoredProblem,
   changed: ReadonlySet<NodeId>,
   hiddenFrom: number | null,
-): NodeId | undefined {
+): ReadonlySet<NodeId> {
   for (const team of changed) {
     const contender = contenderOf(ranked, problem, team, hiddenFrom);
     if (contender === undefined) contenders.delete(team);
     else contenders.set(team, contender);
   }
-  let first: Contender | undefined;
-  for (const each of contenders.values()) if (!isBefore(first, each)) first = each;
-  return first?.isJudged ? first.team : undefined;
+  const first = new Map<string | undefined, Contender>();
+  for (const each of contenders.values()) if (!isBefore(first.get(each.division), each)) first.set(each.division, each);
+  return new Set([...first.values()].filter(({ isJudged }) => isJudged).map(({ team }) => team));
 }
 
 function contenderOf(
@@ -249,14 +287,15 @@ function contenderOf(
   team: NodeId,
   hiddenFrom: number | null,
 ): Contender | undefined {
-  if (!teams.has(team) || teams.get(team)?.unofficial) return undefined;
+  const details = teams.get(team);
+  if (details === undefined || !competesForRank(details)) return undefined;
   let first: Contender | undefined;
   for (const each of submissions.get(team) ?? []) {
     if (each.problem !== problem.id || !(isPending(each) || isFull(rules, problem, each))) continue;
     if (!isScored(rules, each) || (hiddenFrom !== null && each.at >= hiddenFrom)) continue;
     // With individual windows, the first team is the one that took the least time.
     const at = rules.starts === undefined ? each.at : ownElapsedMs(rules, team, each.at);
-    const contender = { team, at, index: each.index, isJudged: !isPending(each) };
+    const contender = { team, division: details.division, at, index: each.index, isJudged: !isPending(each) };
     if (!isBefore(first, contender)) first = contender;
   }
   return first;

@@ -7,6 +7,8 @@ import { averageOf, type TestValues } from "../model/verdict.ts";
 import type { BoardCell } from "./board.ts";
 import { countedOf, isPending, isTry, minutesOf } from "./cell.ts";
 import type { JudgedSubmission, Ranked, ScoredProblem, ScoringRules } from "./rules.ts";
+import { roundedPoints } from "./precision.ts";
+import { competesForRank } from "./team-details.ts";
 
 type Cell = Omit<BoardCell, "first">;
 type Objective = NonNullable<ScoredProblem["optimization"]>;
@@ -48,7 +50,7 @@ export function compare(
     const made = submissions.get(id)?.filter((each) => each.problem === problem.id) ?? [];
     cells.delete(id);
     if (team === undefined || made.length === 0) entries.delete(id);
-    else entries.set(id, { isOfficial: !team.unofficial, ...entryOf(rules, problem, made, hiddenFrom) });
+    else entries.set(id, { isOfficial: competesForRank(team), ...entryOf(rules, problem, made, hiddenFrom) });
   }
   const lengths = new Set<number>();
   for (const { values } of entries.values()) if (values.length > 0) lengths.add(values.length);
@@ -63,7 +65,7 @@ export function compare(
     const entry = entries.get(id);
     if (entry === undefined) continue;
     const earned = pointsAgainst(best, comparable(entry), objective, problem.pointsMicros);
-    const pointsMicros = Math.max(earned, entry.awardedMicros);
+    const pointsMicros = roundedPoints(Math.max(earned, entry.awardedMicros), problem.scorePrecision);
     if (cells.get(id)?.pointsMicros === pointsMicros) continue;
     cells.set(id, { ...entry.cell, minutes: pointsMicros > 0 ? entry.cell.minutes : null, pointsMicros });
     moved.push(id);

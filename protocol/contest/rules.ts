@@ -2,7 +2,7 @@
 import type { Hash, NodeId, Instant, Verdict } from "../model/index.ts";
 import type { Timeline } from "./timeline.ts";
 import type { TeamDetails } from "./team-details.ts";
-import type { Measure } from "../model/messages/manifest.ts";
+import type { Measure, PenaltyRounding } from "../model/messages/manifest.ts";
 import type { TestValues } from "../model/verdict.ts";
 
 export interface ScoringRules extends Timeline {
@@ -23,6 +23,18 @@ export interface ScoringRules extends Timeline {
   readonly problems: readonly ScoredProblem[];
   /** The ids of the problems that no longer count. */
   readonly withdrawn?: readonly string[];
+  /** The decimal places to which total points are rounded. Undefined in contests that compare millionths. */
+  readonly scorePrecision?: number | undefined;
+  /** Undefined if the time of each solve is rounded down to minutes. */
+  readonly penaltyRounding?: PenaltyRounding | undefined;
+  readonly adjustments?: Readonly<Record<NodeId, Adjustment>>;
+}
+
+/** What the jury adds to a team's totals. A deduction of points is negative. */
+export interface Adjustment {
+  readonly pointsMicros: number;
+  readonly penaltyMinutes: number;
+  readonly reason: string;
 }
 
 export interface ScoredProblem {
@@ -35,6 +47,8 @@ export interface ScoredProblem {
   readonly fullScoreMicros: number | null;
   /** Set if lower scores are better. A verdict then earns the difference between this and its score. */
   readonly worstScoreMicros?: number;
+  /** The decimal places to which a team's points for this problem are rounded before they are summed. */
+  readonly scorePrecision?: number | undefined;
   /** Each test's best answer counts. `groups` has the number of tests in each group, whose worst test counts. */
   readonly outputOnly?: { readonly groups: readonly number[] } | undefined;
   /** Each test's value is scored relative to the best team's. A submission's score is then its average value. */

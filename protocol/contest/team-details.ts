@@ -1,4 +1,4 @@
-/** What the organizers say about a team. Only `unofficial` affects the ranking. */
+/** What the organizers say about a team. Only `unofficial`, `hidden` and `division` affect the ranking. */
 
 export interface TeamDetails {
   readonly members?: readonly string[];
@@ -8,9 +8,31 @@ export interface TeamDetails {
   readonly country?: string;
   /** The team is shown, but has rank 0 and wins nothing. */
   readonly unofficial?: true;
+  /** The team takes part, but has no row on the scoreboard and wins nothing. */
+  readonly hidden?: true;
+  /** Each division has its own ranks, medals and first solves. The teams without one are ranked together. */
+  readonly division?: string;
+  /** The team's id in another system, such as the ICPC's. */
+  readonly externalId?: string;
+  /** What the team is called for short, usually a number. */
+  readonly label?: string;
+  readonly room?: string;
+  readonly seat?: string;
 }
 
-const FIELDS = ["members", "category", "organization", "country", "unofficial"] as const;
+const FIELDS = [
+  "members",
+  "category",
+  "organization",
+  "country",
+  "unofficial",
+  "hidden",
+  "division",
+  "externalId",
+  "label",
+  "room",
+  "seat",
+] as const;
 
 /** Copies only the details, always in the same order, because a finalized scoreboard is hashed as text. */
 export function teamDetailsOf(team: TeamDetails): TeamDetails {
@@ -22,4 +44,14 @@ export function teamDetailsOf(team: TeamDetails): TeamDetails {
 /** An unofficial team has a dash instead of a rank. */
 export function rankText({ rank }: { readonly rank: number }): string {
   return rank === 0 ? "–" : `${rank}`;
+}
+
+export function competesForRank({ unofficial, hidden }: TeamDetails): boolean {
+  return unofficial !== true && hidden !== true;
+}
+
+/** A hidden team still has results of its own, and a grade. For those it counts as an unofficial team. */
+export function unhidden<Team extends TeamDetails>(team: Team): Team {
+  const { hidden, ...shown } = team;
+  return hidden === true ? ({ ...shown, unofficial: true } as Team) : team;
 }

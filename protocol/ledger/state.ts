@@ -1,4 +1,5 @@
 /** The state that the committed log defines, and the changes that entries make. The fold is in `fold.ts`. */
+import { scorePrecisionOf } from "../model/messages/manifest.ts";
 import { newStandings, type ScoringRules, type Standings, type Timeline } from "../contest/index.ts";
 import {
   type ContestId,
@@ -265,7 +266,8 @@ export function firstGuess(ledger: Ledger, submission: { readonly problem: strin
 
 function scoringRules(basis: LedgerBasis): ScoringRules {
   const { rules, problems } = basis.manifest;
-  return { ...rules, ...plannedTimeline(basis), problems };
+  const scorePrecision = scorePrecisionOf(basis.manifest);
+  return { ...rules, ...plannedTimeline(basis), problems, ...(scorePrecision !== undefined && { scorePrecision }) };
 }
 
 function plannedTimeline({ startsAt, manifest }: LedgerBasis): Timeline {

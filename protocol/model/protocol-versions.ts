@@ -131,6 +131,16 @@ export const CAPABILITIES = {
   fullerFinal: 6,
   /** A guest's submission counts if its host had it before the end, and an attestor a few seconds later. */
   lastMoment: 6,
+  /** Teams rank by their rounded total, and penalty time can be summed in seconds. */
+  precision: 7,
+  /** The jury can add or deduct points or penalty time. */
+  adjustments: 7,
+  /** A team can be in a division or hidden, and has an external id, a label, a room and a seat. */
+  divisions: 7,
+  /** The jury can write to some teams only. */
+  messages: 7,
+  /** A print request says that it is one, and does not count as a question. */
+  printRequests: 7,
 } as const;
 
 export type Capability = keyof typeof CAPABILITIES;

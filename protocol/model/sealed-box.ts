@@ -16,7 +16,7 @@ const KEY_BYTES = 32;
 const PUBLIC_BYTES = 33;
 const TAG_BYTES = 8;
 const WRAPPED_BYTES = KEY_BYTES + 16;
-const READERS_MAX = 40;
+export const READERS_MAX = 40;
 const PLAIN_BYTES_MAX = 16 * 1024;
 const HEAD_BYTES = 1 + PUBLIC_BYTES + 1;
 /** A fixed nonce is safe, because each key is used only once. */

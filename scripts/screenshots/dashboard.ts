@@ -1,5 +1,5 @@
 /** Fake dashboard data for the screenshots, with pending requests and warnings. */
-import { balloonsOf } from "../../protocol/contest/index.ts";
+import { balloonsIn, newStandings, record } from "../../protocol/contest/index.ts";
 import type { MachineView } from "../../src/api/operations/index.ts";
 import type { Instant } from "../../protocol/model/index.ts";
 import { hashOf, fakeContest, nodeOf } from "../../test/web/contest.ts";
@@ -47,7 +47,9 @@ export async function openDashboard(more: Answers = {}): Promise<Stage & { reado
     }),
   );
   const names = new Map(machines.map((machine) => [machine.node, machine]));
-  const all = balloonsOf(submissions, teams);
+  const fold = newStandings(rules, [...teams.values()]);
+  for (const submission of submissions) record(fold, submission);
+  const all = balloonsIn(fold);
   const balloons = all.map((balloon, index) => ({
     ...balloon,
     displayName: names.get(balloon.team)?.displayName ?? "",

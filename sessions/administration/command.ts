@@ -1,5 +1,5 @@
 /** Handles local commands for contest administration. */
-import { isOverForAll, signedBoardOf } from "../../protocol/contest/index.ts";
+import { isOverForAll, printFlagOf, signedBoardOf } from "../../protocol/contest/index.ts";
 import { answerable } from "../../protocol/ledger/administration/comments.ts";
 import { type Action, fromHex, LETTER_CHARACTERS_MAX, type NodeId, unreachable } from "../../protocol/model/index.ts";
 import type { Live, Machine } from "../state.ts";
@@ -18,7 +18,7 @@ import { hasConfirmations } from "../../protocol/ledger/confirmation/status.ts";
 import { validateQuestion } from "../../protocol/ledger/administration/questions.ts";
 import { notStartedMessage } from "../submissions/outbox.ts";
 import { mayAdministerSoon } from "./transfers.ts";
-import { administrationView, noticesOf, previewOf, questionsOf, rejudgingView } from "./view.ts";
+import { administrationView, previewOf, questionsOf, rejudgingView } from "./view.ts";
 import { planJudge } from "../secrecy/approval.ts";
 import { publication } from "../secrecy/automatic-orders.ts";
 import { readableLedger } from "../secrecy/readable.ts";
@@ -27,6 +27,7 @@ import { validateStart } from "../../protocol/ledger/administration/windows.ts";
 import { START_KIND } from "../../protocol/model/messages/jury.ts";
 import { undisputedNow } from "../clock/doubt.ts";
 import { signed } from "../effects.ts";
+import { announcementsFor, messageActionOf } from "./messages.ts";
 import { overrideActionOf } from "./overriding.ts";
 import { blockersAt, isDelivering, shiftToEndNow } from "./finishing.ts";
 import { freezeBeforeShortening } from "./older-freezes.ts";
@@ -71,7 +72,7 @@ export function onAdministrationCommand(
       return reply({ type: "sent", id: submitRequest(m, decision, request) }, false);
     }
     case "clarifications":
-      reply({ type: "clarifications", notices: noticesOf(live), questions: questionsOf(m, live) }, true);
+      reply({ type: "clarifications", notices: announcementsFor(m, live), questions: questionsOf(m, live) }, true);
       return;
     case "rejudgings":
       reply(
@@ -111,11 +112,14 @@ function ask(
     return;
   }
   const wrong = textFailure(text);
-  const fault = validateQuestion(live.ledger, m.self, { problem, again: null }) ?? (isFull(m) ? "too-many" : undefined);
+  const flags = printFlagOf(live.basis.manifest, text);
+  const fault =
+    validateQuestion(live.ledger, m.self, { problem, again: null, ...flags }) ?? (isFull(m) ? "too-many" : undefined);
   if (wrong !== undefined) reply(wrong, true);
   else if (fault !== undefined) reply(faulty(live.ledger, fault, m.now), true);
   else {
-    const id = submitRequest(m, signQuestion(m, problem, letterFor(m, readersOf(live.ledger), text)), request);
+    const content = letterFor(m, readersOf(live.ledger), text);
+    const id = submitRequest(m, signQuestion(m, problem, content, null, flags), request);
     reply({ type: "sent", id }, false);
   }
 }
@@ -218,6 +222,7 @@ function actionOf(m: Machine, live: Live, command: AdminCommand): Action | Admin
   if (command.type === "end") return { type: "extend", byMs: shiftToEndNow(m, live) };
   if (command.type === "publish-keys") return publication(m, live);
   if (command.type === "replace") return { ...command, key: fromHex(command.key) };
+  if (command.type === "message") return messageActionOf(m, live, command);
   if (command.type !== "answer") return command;
   const question = answerable(live.ledger, command.question, command.toAll);
   if (question === undefined) return "unknown-question";

@@ -15,7 +15,7 @@ export type AdminCommand =
   | Exclude<
       Action,
       {
-        readonly type: "answer" | "finalize" | "replace" | "override" | "open-verdicts" | "publish-keys";
+        readonly type: "answer" | "message" | "finalize" | "replace" | "override" | "open-verdicts" | "publish-keys";
       }
     >
   | (Omit<Extract<Action, { readonly type: "replace" }>, "key"> & {
@@ -35,7 +35,10 @@ export type AdminCommand =
   | { readonly type: "publish-keys" }
   /** Moves the end to the earliest time that is possible when the node signs the command. */
   | { readonly type: "end" }
+  | MessageCommand
   | OverrideCommand;
+
+export type MessageCommand = Omit<Extract<Action, { readonly type: "message" }>, "content"> & { readonly text: string };
 
 /**
  * A verdict alone gives all points or none. Points alone keep the verdict, unless they are the maximum. With neither,
@@ -89,6 +92,8 @@ export interface NoticeView {
   readonly by: NodeId;
   readonly problem: string | null;
   readonly text: string;
+  /** Present in a message that only some teams can read. It names them, such as "Room 2". */
+  readonly audience?: string;
 }
 
 export interface QuestionView {

@@ -78,6 +78,9 @@ const SENTENCES: Readonly<Record<AdministrationFailure, string>> = {
   "no-start": "this team has not pressed Start, so there is no window to restart",
   "no-restarts": "this contest was created by a version of dikast that cannot restart windows; give extra time instead",
   "no-withdrawals": "a contest of dikast 0.5.0 or earlier cannot withdraw a problem; give it the weight 0 instead",
+  "needs-protocol-7": "this is possible only in a contest that was created by dikast 0.7.0 or later",
+  "bad-adjustment": "a contest ranked by points can adjust only points, and any other only penalty time",
+  "too-many-prints": "ten of your printouts are still waiting; try again when one has arrived",
   "start-paused": "the contest is paused; start when it resumes",
   "too-many": "too many requests are waiting; try again later",
 };

@@ -5,6 +5,7 @@ import {
   type Letter,
   type NodeId,
   ORDER_KIND,
+  type Question,
   QUESTION_KIND,
   requestIdOf,
   type SignedMessage,
@@ -46,9 +47,10 @@ export function signQuestion(
   problem: string | null,
   content: Letter,
   again: Hash | null = null,
+  flags: Pick<Question, "print"> = {},
 ): SignedMessage {
   const nonce = m.config.secretBytes(NONCE_BYTES);
-  return signed(m, QUESTION_KIND, { nonce, at: m.now, problem, content, again });
+  return signed(m, QUESTION_KIND, { nonce, at: m.now, problem, content, again, ...flags });
 }
 
 /** The caller has checked that the request is valid and that there is room. */

@@ -2,7 +2,8 @@
 import { readersOf } from "../../protocol/ledger/administration/authority.ts";
 import { type Hash, type NodeId, toHex } from "../../protocol/model/index.ts";
 import type { AdministrationView, NoticeView, QuestionView } from "../administration/commands.ts";
-import { administrationView, noticesOf, questionsOf } from "../administration/view.ts";
+import { administrationView, questionsOf } from "../administration/view.ts";
+import { announcementsFor } from "../administration/messages.ts";
 import { disputesOf } from "../disputes/command.ts";
 import type { DisputeView } from "../disputes/commands.ts";
 import type { Machine } from "../state.ts";
@@ -53,7 +54,8 @@ export function clarificationsFor(m: Machine, guest: NodeId): GuestClarification
           },
     )
     .filter(({ text, answers }) => text !== null || answers.some(({ toAll }) => toAll));
-  return { notices: noticesOf(m.live), questions, unread: unread.map(({ id }) => id), readers: readersOf(ledger) };
+  const notices = announcementsFor(seenBy(m, guest), m.live);
+  return { notices, questions, unread: unread.map(({ id }) => id), readers: readersOf(ledger) };
 }
 
 function open(text: string | null): string | null {

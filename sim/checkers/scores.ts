@@ -5,11 +5,11 @@
 import { type Board, type BoardCell, boardOf } from "../../protocol/contest/index.ts";
 import { hiddenFrom } from "../../protocol/ledger/administration/orders.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
-import { type Hash, type Manifest, type NodeId, PANEL } from "../../protocol/model/index.ts";
+import { type Hash, type Manifest, type NodeId, PANEL, supports } from "../../protocol/model/index.ts";
 import { kindOf, objectiveOf } from "../contest/kinds.ts";
 import type { Scenario } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
-import { attemptsOf, rankedTeams } from "./scoreboard/attempts.ts";
+import { adjustmentsOf, attemptsOf, rankedTeams } from "./scoreboard/attempts.ts";
 import { type Attempt, bestOf, expectedCell, rankingKey, sum, valuesOf } from "./scoreboard/formulas.ts";
 import { wrongFreeze } from "./scoreboard/freeze.ts";
 import { newcomersIn } from "./logged-facts.ts";
@@ -85,7 +85,7 @@ function* differences(
     yield "the scoreboard lists the wrong teams";
   const visible = attempts.map((each) => (from !== null && each.at >= from ? { ...each, verdict: undefined } : each));
   yield* wrongCells(scenario, rules, board, visible);
-  yield* wrongRows(rules, board);
+  yield* wrongRows(ledger, board);
   if (from !== null) yield* wrongCells(scenario, rules, boardOf(ledger.standings, null), attempts);
 }
 
@@ -118,13 +118,22 @@ function* wrongCells(
   }
 }
 
-/** The cells have been checked, and the ranks must follow from them as they were rounded. */
-function* wrongRows(rules: Manifest["rules"], { rows }: Board): Generator<string> {
-  const keys = rows.map(({ cells }) => rankingKey(rules, cells));
+/** The cells have been checked. The totals must follow from them and the jury's commands, and the ranks from those. */
+function* wrongRows(ledger: Ledger, { rows }: Board): Generator<string> {
+  const { manifest } = ledger.basis;
+  const adjustments = adjustmentsOf(ledger);
+  const unit = supports(manifest, "precision") ? 10 ** (6 - (manifest.rules.scorePrecision ?? 2)) : 1;
+  const keys = rows.map((row) => rankingKey(manifest.rules, row));
   for (const [place, row] of rows.entries()) {
-    for (const field of ["solved", "penaltyMinutes", "pointsMicros"] as const)
-      if (row[field] !== sum(row.cells.map((cell) => Number(cell[field]))))
-        yield `${row.displayName} has the wrong total of ${field}`;
+    const total = (field: "solved" | "penaltyMinutes" | "pointsMicros", added = 0): number =>
+      Math.max(0, added + sum(row.cells.map((cell) => Number(cell[field]))));
+    const { penaltyMinutes, pointsMicros } = adjustments.get(row.team) ?? {};
+    const errorMax = unit === 1 ? 0 : unit / 2 + ROUNDING_MICROS * row.cells.length;
+    if (row.solved !== total("solved")) yield `${row.displayName} has the wrong total of solved`;
+    if (row.penaltyMinutes !== total("penaltyMinutes", penaltyMinutes))
+      yield `${row.displayName} has the wrong total of penaltyMinutes`;
+    if (row.pointsMicros % unit !== 0 || Math.abs(row.pointsMicros - total("pointsMicros", pointsMicros)) > errorMax)
+      yield `${row.displayName} has the wrong total of pointsMicros`;
     const gaps = keys[place - 1]?.map((above, index) => (keys[place]?.[index] ?? 0) - above) ?? [1];
     const gap = gaps.find((each) => each !== 0) ?? 0;
     if (gap < 0 || row.rank !== (gap === 0 ? rows[place - 1]?.rank : place + 1))

@@ -134,7 +134,7 @@ function timelinessOf(
       } of commandsIn(entry, block.at)) {
         const mayBeRefused = wasOverruled || isOverForAll(administration.timeline, at);
         const isTooLate =
-          (passed.has("finalize") && type !== "notice") ||
+          (passed.has("finalize") && type !== "notice" && type !== "message") ||
           (passed.has("final-tests") && mayBeRefused && (type === "extend" || type === "extra-time"));
         // A removed machine's command arrives only when the organizer confirms it.
         const isDecision = entry.type === "merge" && decodeBody("merge", entry.message.body)?.decision !== undefined;
@@ -260,6 +260,7 @@ function isStrandedByUpgrade({ phase, verdict, noVerdictReason }: LedgerSubmissi
 function subjectOf(action: Action): string | undefined {
   if (action.type === "freeze" || action.type === "unfreeze") return "freeze";
   if (action.type === "override") return `override/${action.submission}`;
+  if (action.type === "adjust") return `adjust/${action.node}`;
   if (action.type === "withdraw") return `withdraw/${action.problem}`;
   if (action.type === "replace") return `tests/${action.problem}`;
   const isAboutNode = action.type === "disqualify" || action.type === "extra-time" || action.type === "judge";
@@ -271,6 +272,8 @@ function isInForce({ id, at, action }: LoggedAdminCommand, ledger: Ledger): bool
   switch (action.type) {
     case "notice":
       return administration.notices.some((notice) => notice.id === id);
+    case "message":
+      return administration.orders.some((each) => each.id === id);
     case "answer":
       return administration.questions.get(action.question)?.answers.some((answer) => answer.id === id) === true;
     case "freeze":
@@ -294,6 +297,10 @@ function isInForce({ id, at, action }: LoggedAdminCommand, ledger: Ledger): bool
     }
     case "extra-time":
       return administration.timeline.extraMs?.[action.node] === action.extraMs;
+    case "adjust": {
+      const { pointsMicros = 0, penaltyMinutes = 0 } = ledger.standings.rules.adjustments?.[action.node] ?? {};
+      return pointsMicros === action.pointsMicros && penaltyMinutes === action.penaltyMinutes;
+    }
     case "withdraw":
       return ledger.standings.rules.withdrawn?.includes(action.problem) === action.out;
     case "restart-window":

@@ -62,6 +62,15 @@ function nextEntry({ ledger, now }: Dashboard, team: Pick<TeamEntry, "id" | "dis
 
 export const COMMANDS: Readonly<Record<OrganizerStep, Chooser>> = {
   notice: () => ({ type: "notice", problem: null, text: "Read the statement again." }),
+  message: ({ ledger, random, now }) =>
+    withAny(random, rankedOf(ledger.maps), ({ id, displayName }) => ({
+      type: "message",
+      message: hashOfText(`${id}/${now}`),
+      to: [id],
+      audience: displayName,
+      problem: null,
+      text: "Please come to the jury's room.",
+    })),
   answer: ({ ledger, random }) =>
     withAny(random, unansweredOf(ledger.administration), ({ id }) => ({
       type: "answer",
@@ -169,6 +178,13 @@ export const COMMANDS: Readonly<Record<OrganizerStep, Chooser>> = {
       out: standings.rules.withdrawn?.includes(id) !== true,
       reason,
     })),
+  adjust: ({ ledger, random }) =>
+    withAny(random, rankedOf(ledger.maps), ({ id }) => {
+      const amount = random.between(-3, 3);
+      const isIcpc = ledger.basis.manifest.rules.type === "icpc";
+      const amounts = { pointsMicros: isIcpc ? 0 : amount * 250_000, penaltyMinutes: isIcpc ? amount * 10 : 0 };
+      return { type: "adjust", node: id, ...amounts, reason };
+    }),
   "restart-window": ({ ledger, random }) =>
     withAny(random, Object.keys(ledger.administration.timeline.starts ?? {}) as NodeId[], (node) => ({
       type: "restart-window",

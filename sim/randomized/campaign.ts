@@ -81,7 +81,11 @@ function drawMixedWorld(seed: number): Scenario {
   const kind = SPECIAL_WORLDS[Math.floor(random.fraction() / SPECIAL_SHARE)] ?? "basic";
   // Before protocol 6, a removal does not end authority.
   if (protocol !== undefined) return { ...drawWorld(seed, kind === "removal" ? "basic" : kind), protocol };
-  const world = withDrawnWithdrawals(drawWorld(seed, kind));
+  const world = withDrawnSteps(
+    withDrawnSteps(drawWorld(seed, kind), "withdraw", "withdrawals"),
+    "adjust",
+    "adjustments",
+  );
   return world.agenda !== undefined && random.chance(RARE_PATHS_SHARE) ? { ...world, maybe: 0.3 } : world;
 }
 
@@ -98,17 +102,17 @@ function withDrawnTurns(scenario: Scenario): Scenario {
   return { ...scenario, takesTurns: true, workload };
 }
 
-const WITHDRAWAL_SHARE = 0.2;
+const JURY_STEPS_SHARE = 0.2;
 
-function withDrawnWithdrawals(scenario: Scenario): Scenario {
+function withDrawnSteps(scenario: Scenario, type: "withdraw" | "adjust", stream: string): Scenario {
   const { agenda, seed, sages } = scenario;
-  const random = new Randomness(seed).stream(-1, "draw/withdrawals");
-  if (agenda?.closesMs == null || !random.chance(WITHDRAWAL_SHARE)) return scenario;
+  const random = new Randomness(seed).stream(-1, `draw/${stream}`);
+  if (agenda?.closesMs == null || !random.chance(JURY_STEPS_SHARE)) return scenario;
   const endMs = agenda.closesMs;
   const steps = Array.from({ length: random.between(1, 3) }, () => ({
     atMs: random.between(Math.floor(endMs / 4), endMs),
     seat: random.integer(sages),
-    type: "withdraw" as const,
+    type,
   }));
   return { ...scenario, agenda: { ...agenda, steps: [...agenda.steps, ...steps] } };
 }

@@ -360,7 +360,11 @@ class BrowserGuest implements Guest {
       answers: question.answers.map((answer) => ({ ...answer, text: this.#text(answer.text) })),
     }));
     for (const question of opened) if (unread.includes(question.id)) void this.#outbox.sealAgain(question, readers);
-    return { type: "clarifications", notices, questions: opened };
+    const readable = notices.flatMap((notice) => {
+      const text = notice.audience === undefined ? notice.text : this.#text(notice.text);
+      return text === null ? [] : [{ ...notice, text }];
+    });
+    return { type: "clarifications", notices: readable, questions: opened };
   }
 
   #text(text: string | null): string | null {

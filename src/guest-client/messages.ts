@@ -8,6 +8,7 @@ import { FILENAME, type Submission, SUBMISSION_KIND, submission } from "../../pr
 import { GUEST_ENTRY_KIND, guestEntry } from "../../protocol/model/messages/guests.ts";
 import { start, START_KIND } from "../../protocol/model/messages/jury.ts";
 import type { Manifest } from "../../protocol/model/messages/manifest.ts";
+import { printFlagOf } from "../../protocol/contest/index.ts";
 import { QUESTION_KIND, question } from "../../protocol/model/messages/orders.ts";
 import { register } from "../../protocol/model/messages/registration.ts";
 import { type SignedMessage, signMessage } from "../../protocol/model/signing.ts";
@@ -103,7 +104,12 @@ export function questionOf(
   const problem = about === null ? null : problemId(manifest, about);
   const box = key.box.seal([...new Set([...readers, key.signer.id])].sort(), new TextEncoder().encode(text));
   const body = { nonce: secretBytes(NONCE_BYTES), at, problem, content: { type: "sealed", box }, again } as const;
-  return signMessage(key.signer, contest, QUESTION_KIND, countersigned({ key, contest }, question, body));
+  return signMessage(
+    key.signer,
+    contest,
+    QUESTION_KIND,
+    countersigned({ key, contest }, question, { ...body, ...printFlagOf(manifest, text) }),
+  );
 }
 
 export function startOf({ key, contest, at }: SigningContext): SignedMessage {

@@ -3,7 +3,7 @@
  * edits and the reference page are all made from this table. docs/ARCHITECTURE.md says how to add a row.
  */
 import { JAVASCRIPT_TIME_FACTOR } from "../../model/problem.ts";
-import { SUBMISSIONS_MAX } from "../../model/messages/manifest.ts";
+import { SCORE_PRECISION_DEFAULT, SCORE_PRECISION_MAX, SUBMISSIONS_MAX } from "../../model/messages/manifest.ts";
 import type { Setting } from "./row.ts";
 
 const SECOND = 1_000;
@@ -337,6 +337,15 @@ export const CONTEST_SETTINGS = {
     help: "Which submissions count when a problem gives points.",
     default: "max",
   },
+  scorePrecision: {
+    keys: ["score_precision"],
+    section: "scoring",
+    storedIn: { manifest: "rules.scorePrecision", optional: true },
+    kind: { type: "integer", min: 0, max: SCORE_PRECISION_MAX },
+    label: "Decimal places",
+    help: "Total points are rounded to this many decimal places, and contestants with the same total share a rank.",
+    default: SCORE_PRECISION_DEFAULT,
+  },
   rankBy: {
     keys: ["rank_by"],
     section: "scoring",
@@ -380,6 +389,22 @@ export const CONTEST_SETTINGS = {
     help: "The time added for each rejected submission before the accepted one.",
     default: 20 * MINUTE,
     initial: "20",
+  },
+  penaltyRounding: {
+    keys: ["penalty_rounding"],
+    section: "scoring",
+    storedIn: { manifest: "rules.penaltyRounding", optional: true },
+    kind: {
+      type: "choice",
+      choices: {
+        solve: "each solve counts in whole minutes, as at the ICPC",
+        total: "seconds are summed, and the total counts in whole minutes",
+        none: "seconds are summed, and every second counts",
+      },
+    },
+    label: "Rounding of penalty time",
+    help: "Where penalty time is rounded down to minutes.",
+    default: "solve",
   },
   compilePenalty: {
     keys: ["compile_penalty"],
@@ -565,9 +590,9 @@ export const CONTEST_SETTINGS = {
     keys: ["medals", "awards"],
     section: "results",
     storedIn: "folder",
-    kind: { type: "custom", syntax: "map with `gold`, `silver` and `bronze`" },
+    kind: { type: "custom", syntax: "map with `gold`, `silver`, `bronze` and `divisions`" },
     label: "Medals",
-    help: "How many ranks get each medal at the ceremony.",
+    help: "How many ranks of each division get each medal. Under divisions, a division's name can have its own numbers.",
     ifOmitted: "one of each",
     example: "{ gold: 4, silver: 4, bronze: 4 }",
   },
@@ -622,6 +647,10 @@ export const PROBLEM_SETTINGS: readonly Pick<Setting, "keys" | "help" | "example
     keys: ["points"],
     help: "What a full solution is worth. The default is the package's maximum, or 100.",
     example: "100",
+  },
+  {
+    keys: ["score_precision"],
+    help: "Rounds the points for this problem to this many decimal places before they are summed.",
   },
   { keys: ["final_tests"], help: "Replaces the contest's final tests. `[]` means that the problem has none." },
   { keys: ["max_submissions"], help: "Replaces the contest's limit on submissions.", example: "20" },

@@ -19,6 +19,8 @@ export type AdminCommandError =
   | "no-start"
   | "no-restarts"
   | "no-withdrawals"
+  | "needs-protocol-7"
+  | "bad-adjustment"
   | "cannot-settle"
   | "frozen"
   | "not-frozen"

@@ -50,6 +50,7 @@ import { applyExtraTime, applyRestart, setTimeline, validateExtraTime, validateR
 import { afterExtension, afterUnfreeze, hiddenFrom, isScheduled } from "./hidden-from.ts";
 import { awaitedDisputes, closeDisputes, dismiss, dismissible, maySettle } from "./settling.ts";
 import { profilesAt, UPGRADES_MAX } from "../profiles.ts";
+import { applyAdjustment, validateAdjustment } from "./adjustments.ts";
 import { applyWithdrawal, validateWithdrawal } from "./withdrawals.ts";
 
 /** Decodes an admin command. Neither its signature nor its signer's authority is checked here. */
@@ -97,6 +98,7 @@ export function validateAdminCommand(ledger: Ledger, action: Action, at: number)
 
 const AFTER_FINALIZING = new Set<Action["type"]>([
   "notice",
+  "message",
   "freeze",
   "unfreeze",
   "open-verdicts",
@@ -114,6 +116,12 @@ function validateAction(ledger: Ledger, action: Action, at: number): AdminComman
       return validateSecrecyCommand(ledger, action, at, hiddenFrom(ledger, at));
     case "notice":
       return action.problem !== null && !isProblem(ledger, action.problem) ? "unknown-problem" : undefined;
+    case "message":
+      if (!supports(ledger.basis.manifest, "messages")) return "needs-protocol-7";
+      if (!action.to.every((team) => takesPart(ledger.maps, team))) return "unknown-node";
+      return action.problem !== null && !isProblem(ledger, action.problem) ? "unknown-problem" : undefined;
+    case "adjust":
+      return validateAdjustment(ledger, action);
     case "answer":
       return answerable(ledger, action.question, action.toAll) === undefined ? "unknown-question" : undefined;
     case "extend":
@@ -291,6 +299,12 @@ export function carryOut(ledger: Ledger, order: LoggedAdminCommand): void {
       return;
     case "notice":
       administration.notices.push({ id, by, at, problem: action.problem, text: action.text });
+      return;
+    case "message":
+      // Views read messages from the list of commands.
+      return;
+    case "adjust":
+      applyAdjustment(ledger, action);
       return;
     case "answer": {
       const { toAll, asked, content } = action;

@@ -12,6 +12,7 @@ import {
   question as questionShape,
   type NodeId,
   type SignedMessage,
+  supports,
   type Verifier,
   verifyMessage,
 } from "../../model/index.ts";
@@ -26,6 +27,8 @@ export type QuestionError =
   | "unknown-problem"
   | "finalized"
   | "too-many"
+  | "too-many-prints"
+  | "needs-protocol-7"
   | "login-reset"
   | "disqualified";
 
@@ -36,21 +39,23 @@ export function openQuestion(message: SignedMessage): Question | undefined {
 export function validateQuestion(
   ledger: Ledger,
   asker: NodeId,
-  question: Pick<Question, "problem" | "again" | "login">,
+  question: Pick<Question, "problem" | "again" | "login" | "print">,
 ): QuestionError | undefined {
   const { administration, basis, maps } = ledger;
   if (!takesPart(maps, asker)) return "not-in-roster";
   if (administration.disqualified.has(asker)) return "disqualified";
   if (!isCurrentLogin(ledger, asker, question.login?.key)) return "login-reset";
   if (administration.finalized !== null) return "finalized";
-  const { problem } = question;
+  const { problem, print } = question;
+  if (print === true && !supports(basis.manifest, "printRequests")) return "needs-protocol-7";
   if (problem !== null && !basis.manifest.problems.some((each) => each.id === problem)) return "unknown-problem";
   if (administration.requests.size >= REQUESTS_MAX) return "too-many";
   if (question.again !== null) return isToBeResealed(ledger, asker, question.again) ? undefined : "unknown-question";
   const open = [...administration.questions.values()].filter(
-    (each) => each.asker === asker && each.answers.length === 0,
+    (each) => each.asker === asker && each.answers.length === 0 && each.print === print,
   ).length;
-  return open >= QUESTIONS_OPEN_MAX ? "too-many" : undefined;
+  if (open < QUESTIONS_OPEN_MAX) return undefined;
+  return print === true ? "too-many-prints" : "too-many";
 }
 
 /** Once for each transfer, so that one question cannot fill the log. */
@@ -91,6 +96,7 @@ export function recordQuestion(ledger: Ledger, message: SignedMessage, body: Que
     asker: message.signer,
     at: at as Instant,
     problem,
+    ...(body.print && { print: true }),
     content,
     resealed: ledger.administration.seats.chain.length,
     answers: [],

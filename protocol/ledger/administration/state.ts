@@ -20,7 +20,7 @@ export type { AdminCommandError, LoggedAdminCommand } from "./commands.ts";
 
 /** The maximum number of admin commands and questions in a contest. Later ones are void. */
 export const REQUESTS_MAX = 100_000;
-/** The maximum number of unanswered questions per participant. */
+/** The maximum number of unanswered questions per participant, and also of its waiting printouts. */
 export const QUESTIONS_OPEN_MAX = 10;
 
 export interface LoggedNotice {
@@ -45,6 +45,8 @@ export interface LoggedQuestion {
   readonly asker: NodeId;
   at: Instant;
   readonly problem: string | null;
+  /** It is a print request, which is answered when the printout is ready. */
+  readonly print?: true;
   content: Letter;
   /** The number of seat transfers in the log when `content` was encrypted. */
   resealed: number;
@@ -160,5 +162,5 @@ export function newAdministration(timeline: Timeline, manifest: Pick<Manifest, "
 }
 
 export function unansweredOf(administration: ContestAdministration): readonly LoggedQuestion[] {
-  return [...administration.questions.values()].filter((question) => question.answers.length === 0);
+  return [...administration.questions.values()].filter(({ answers, print }) => answers.length === 0 && print !== true);
 }

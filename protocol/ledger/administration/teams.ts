@@ -20,6 +20,7 @@ import {
   type Verifier,
   supports,
 } from "../../model/index.ts";
+import { OFFICIAL_FIELDS } from "../../model/messages/teams.ts";
 import { rankedOf, takesPart } from "../clusters/history.ts";
 import { endMandate } from "../clusters/mandates.ts";
 import type { Ledger } from "../state.ts";
@@ -30,6 +31,8 @@ export function validateTeams(ledger: Ledger, teams: readonly TeamEntry[]): Team
   const { maps, basis, administration } = ledger;
   if (!supports(basis.manifest, "teams")) return "no-rosters";
   if (teams.some(({ erased }) => erased) && !supports(basis.manifest, "erasedTeams")) return "no-rosters";
+  const isOfficial = teams.some((team) => OFFICIAL_FIELDS.some((field) => team[field] !== undefined));
+  if (isOfficial && !supports(basis.manifest, "divisions")) return "no-rosters";
   for (const { id, enrolled, login } of teams) {
     // A machine signs with its one key, so it can have no login.
     const isMachine = maps.members.has(id) || administration.seats.wasSage(id);

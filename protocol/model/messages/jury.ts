@@ -17,6 +17,7 @@ import { countersignature } from "./countersignature.ts";
 import { DURATION_MS_MAX, INSTANT_MAX, SHORT_NAME } from "./manifest.ts";
 
 export const REASON_CHARACTERS_MAX = 300;
+export const ADJUSTED_MINUTES_MAX = 1_000_000;
 export const START_KIND = "start";
 export const START_BYTES_MAX = 256;
 
@@ -57,6 +58,14 @@ export const juryActions = [
     problem: text(60, SHORT_NAME),
     out: boolean,
     reason: text(REASON_CHARACTERS_MAX),
+  }),
+  /** Since protocol 7: sets what is added to a team's totals. Two zeros remove the adjustment. */
+  struct({
+    type: literal("adjust"),
+    node: nodeId,
+    pointsMicros: integer(-1_000_000_000_000, 1_000_000_000_000),
+    penaltyMinutes: integer(-ADJUSTED_MINUTES_MAX, ADJUSTED_MINUTES_MAX),
+    reason: text(REASON_CHARACTERS_MAX, /\S/),
   }),
 ] as const;
 

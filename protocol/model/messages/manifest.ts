@@ -50,6 +50,14 @@ const PROGRAM_BYTES_MAX = 1024 * 1024;
 export const MEASURES = ["time", "memory"] as const;
 export type Measure = (typeof MEASURES)[number];
 
+/** Points are kept in millionths. */
+export const SCORE_PRECISION_MAX = 6;
+export const SCORE_PRECISION_DEFAULT = 2;
+
+/** Penalty time is summed in seconds, and then the `total` is rounded down to minutes, or `none` of it is. */
+export const PENALTY_ROUNDINGS = ["total", "none"] as const;
+export type PenaltyRounding = (typeof PENALTY_ROUNDINGS)[number];
+
 /** An encrypted bundle that the statement key does not open, with the hashes of its content and of its key. */
 export const lockedBundle = struct({ bundle: hash, content: hash, keyHash: hash });
 export type LockedBundle = ShapeOf<typeof lockedBundle>;
@@ -87,6 +95,8 @@ export const problemEntry = struct({
    * the difference between the worst and the best.
    */
   worstScoreMicros: optional(integer(1, 1_000_000_000_000)),
+  /** The decimal places to which a team's points for this problem are rounded before they are summed. */
+  scorePrecision: optional(integer(0, SCORE_PRECISION_MAX)),
   /** The languages that this problem accepts. The default is all of the contest's. */
   languages: optional(list(oneOf(SUBMISSION_LANGUAGES), LANGUAGES.length, 1)),
   /**
@@ -144,6 +154,10 @@ export const contestRules = struct({
   tieBreak: optional(oneOf(MEASURES)),
   /** What a result tells about the hidden tests. Absent: the first one that fails. */
   feedback: optional(oneOf(["verdict", "samples"])),
+  /** The decimal places of a team's total points. Absent: {@link SCORE_PRECISION_DEFAULT}, or all before protocol 7. */
+  scorePrecision: optional(integer(0, SCORE_PRECISION_MAX)),
+  /** Absent: the time of each solve is rounded down to minutes. */
+  penaltyRounding: optional(oneOf(PENALTY_ROUNDINGS)),
 });
 
 export const manifest = struct({
@@ -278,6 +292,9 @@ export function validateManifest(value: Manifest): string | undefined {
 function validateOfficialRules(value: Manifest): string | undefined {
   const { feedback, scoreMode } = value.rules;
   const { exam, oneDevice, loginAddresses } = value.registration;
+  const rounds = [value.rules, ...value.problems].some(({ scorePrecision }) => scorePrecision !== undefined);
+  if ((rounds || value.rules.penaltyRounding !== undefined) && !supports(value, "precision"))
+    return "score_precision and penalty_rounding need version 7 of the protocol";
   if (exam !== undefined && !supports(value, "exams")) return "an exam needs version 6 of the protocol";
   if (
     ((feedback ?? oneDevice ?? loginAddresses) !== undefined || scoreMode === "last") &&
@@ -324,6 +341,12 @@ export function measureOf({
   tieBreak,
 }: Partial<Record<"rankBy" | "tieBreak", Measure | undefined>>): Measure | undefined {
   return rankBy ?? tieBreak;
+}
+
+/** The decimal places of the totals, or undefined if the contest does not round them. */
+export function scorePrecisionOf(value: Pick<Manifest, "protocol" | "rules">): number | undefined {
+  if (value.rules.type !== "ioi" || !supports(value, "precision")) return undefined;
+  return value.rules.scorePrecision ?? SCORE_PRECISION_DEFAULT;
 }
 
 /** Whether a problem's verdicts may carry `testValues`. */

@@ -7,6 +7,7 @@ import {
   bytes,
   hash,
   integer,
+  list,
   literal,
   nodeId,
   nullable,
@@ -37,6 +38,8 @@ export const QUESTION_KIND = "question";
 export const LETTER_CHARACTERS_MAX = 4000;
 /** A text of that length in UTF-8, sealed for every sage and one participant. */
 export const SEALED_BYTES_MAX = 24 * 1024;
+/** No box has more readers than this. */
+const RECIPIENTS_MAX = 40;
 export const ORDER_BYTES_MAX = 32 * 1024;
 export { REASON_CHARACTERS_MAX };
 
@@ -61,6 +64,19 @@ export type Selection = ShapeOf<typeof selection>;
 
 export const action = union(
   struct({ type: literal("notice"), problem, text: text(LETTER_CHARACTERS_MAX, /\S/) }),
+  /**
+   * Since protocol 7: an announcement that only the teams in `to` and the organizers can read. A box has few readers,
+   * so a message to many teams takes several commands, which have the same `message` id. `audience` names all of its
+   * recipients for people, such as "Room 2".
+   */
+  struct({
+    type: literal("message"),
+    message: hash,
+    to: list(nodeId, RECIPIENTS_MAX, 1),
+    audience: text(REASON_CHARACTERS_MAX),
+    problem,
+    content: letter,
+  }),
   /** With `toAll`, everyone can read the answer, together with the question in `asked` unless that is null. */
   struct({
     type: literal("answer"),
@@ -143,6 +159,8 @@ export const question = struct({
   problem,
   content: letter,
   again: nullable(hash),
+  /** Since protocol 7: the text is a print request. */
+  print: optional(literal(true)),
   login: countersignature,
 });
 export type Question = ShapeOf<typeof question>;

@@ -25,6 +25,16 @@ export const teamEntry = struct({
   country: optional(text(3, /^[A-Z]{3}$/)),
   /** The team is shown on the scoreboard, but has no rank. */
   unofficial: optional(literal(true)),
+  /** The team is not shown on the scoreboard. This and the next five fields exist since protocol 7. */
+  hidden: optional(literal(true)),
+  /** Each division has its own ranks, medals and first solves. */
+  division: label,
+  /** The team's id in another system, such as the ICPC's. */
+  externalId: label,
+  /** What the team is called for short, usually a number. */
+  label,
+  room: label,
+  seat: label,
   /** The team comes from the organizer's roster. It is admitted as a guest if it does not take part yet. */
   enrolled: optional(literal(true)),
   /** After a reset: the key that must countersign the team's messages. */
@@ -35,5 +45,10 @@ export const teamEntry = struct({
   erased: optional(literal(true)),
 });
 export type TeamEntry = ShapeOf<typeof teamEntry>;
+
+/** The texts that an official contest needs to know about a team. */
+export const OFFICIAL_TEXTS = ["division", "externalId", "label", "room", "seat"] as const;
+export type OfficialText = (typeof OFFICIAL_TEXTS)[number];
+export const OFFICIAL_FIELDS = [...OFFICIAL_TEXTS, "hidden"] as const;
 
 export const teamsAction = struct({ type: literal("teams"), teams: list(teamEntry, TEAMS_IN_COMMAND_MAX, 1) });

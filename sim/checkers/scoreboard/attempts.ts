@@ -23,6 +23,11 @@ export function rankedTeams(ledger: Ledger): ReadonlySet<NodeId> {
   return new Set([...competing.map(({ id }) => id), ...guests.keys()].filter((team) => isOut.get(team) !== true));
 }
 
+/** The jury's last adjustment of each team. */
+export function adjustmentsOf(ledger: Ledger): ReadonlyMap<NodeId, Record<"pointsMicros" | "penaltyMinutes", number>> {
+  return new Map(commandsOf(ledger).flatMap(({ action }) => (action.type === "adjust" ? [[action.node, action]] : [])));
+}
+
 /** Oldest first. */
 export function attemptsOf(ledger: Ledger): readonly Attempt[] {
   const { manifest, startsAt } = ledger.basis;

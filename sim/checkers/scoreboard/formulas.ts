@@ -108,12 +108,16 @@ function pointsOf(kind: ProblemKind, made: readonly Attempt[], best: Values): nu
 
 type RankedCell = Omit<ExpectedCell, "measured"> & { readonly measured?: number | undefined };
 
+type RankedRow = Pick<ExpectedCell, "pointsMicros" | "penaltyMinutes"> & { readonly cells: readonly RankedCell[] };
+
 /** Teams rank by the first of these numbers in which they differ, and the lower one wins. */
-export function rankingKey({ type, rankBy }: Rules, cells: readonly RankedCell[]): readonly number[] {
+export function rankingKey(
+  { type, rankBy }: Rules,
+  { cells, pointsMicros, penaltyMinutes: penalty }: RankedRow,
+): readonly number[] {
   const figures = cells.flatMap(({ measured }) => measured ?? []);
   const measure = [-figures.length, sum(figures)];
-  if (type === "ioi") return [-sum(cells.map(({ pointsMicros }) => pointsMicros)), ...measure];
-  const penalty = sum(cells.map(({ penaltyMinutes }) => penaltyMinutes));
+  if (type === "ioi") return [-pointsMicros, ...measure];
   return [
     -cells.filter(({ solved }) => solved).length,
     ...(rankBy === undefined ? [penalty, ...measure] : [...measure, penalty]),

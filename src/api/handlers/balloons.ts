@@ -1,6 +1,6 @@
 /** Balloons follow from the standings. The organizers' shared map stores their colours and deliveries. */
 import { standingsView } from "../../../sessions/index.ts";
-import { balloonsOf } from "../../../protocol/contest/index.ts";
+import { balloonsIn, newStandings, record } from "../../../protocol/contest/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { BALLOON_COLOUR } from "../../../protocol/model/messages/manifest.ts";
 import type { BalloonView } from "../views/index.ts";
@@ -17,7 +17,9 @@ export async function balloonViews(node: ServiceNode): Promise<readonly BalloonV
   const { problems = {} } = (await node.archived?.appearance?.()) ?? {};
   const teams = new Map(standings.teams.map((team) => [team.id, team]));
   const labels = new Map(standings.rules.problems.map(({ id, label }) => [id, label]));
-  return balloonsOf(standings.submissions, teams).map(({ team, problem, at, isFirst }) => {
+  const fold = newStandings(standings.rules, standings.teams);
+  for (const submission of standings.submissions) record(fold, submission);
+  return balloonsIn(fold).map(({ team, problem, at, isFirst }) => {
     const tick = desk.get(tickKey(team, problem));
     return {
       team,

@@ -4,7 +4,7 @@ import {
   boardOf,
   clarificationsFor,
   isClosed,
-  noticesOf,
+  announcementsFor,
   peersOf,
   questionsOf,
   standingsView,
@@ -34,7 +34,7 @@ function asSealed<View extends { readonly state: string }>(view: View): View {
 
 function ownClarifications(state: Context["state"]): Omit<MachineReply<"clarifications">, "type"> {
   const live = startedContest(state);
-  return { notices: noticesOf(live), questions: questionsOf(state, live) };
+  return { notices: announcementsFor(state, live), questions: questionsOf(state, live) };
 }
 
 export const CONTEST_HANDLERS: Handlers<typeof CONTEST_OPERATIONS, Context> = {
@@ -106,7 +106,11 @@ export const CONTEST_HANDLERS: Handlers<typeof CONTEST_OPERATIONS, Context> = {
     if (!isClosed(state)) return reply;
     // What others have asked would give the problems away.
     const questions = reply.questions.filter(({ asker }) => asker === state.self);
-    return { ...reply, questions, notices: reply.notices.filter((each) => each.problem === null) };
+    return {
+      ...reply,
+      questions,
+      notices: reply.notices.filter((each) => each.problem === null || each.audience !== undefined),
+    };
   },
   ask: async (context, { problem: about, text }) =>
     await askMachine<"asked">(context, { type: "ask", problem: problemId(context.node, about), text }),

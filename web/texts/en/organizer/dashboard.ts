@@ -258,6 +258,8 @@ export const dashboardTexts = translated("organizer/dashboard", {
       override: "Result overridden",
       "extra-time": "Extra time",
       withdraw: "Problem withdrawn",
+      adjust: "Result adjusted",
+      message: "Message sent",
       "restart-window": "Window restarted",
       replace: "Tests replaced",
       judge: "Trusted judge added",

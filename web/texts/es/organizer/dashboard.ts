@@ -253,6 +253,8 @@ export const dashboard: Translation<typeof dashboardTexts> = {
       "extra-time": "Tiempo extra",
       "close-disputes": "Impugnaciones cerradas",
       withdraw: "Problema retirado",
+      adjust: "Resultado ajustado",
+      message: "Mensaje enviado",
       "restart-window": "Tiempo reiniciado",
       replace: "Casos reemplazados",
       judge: "Juez de confianza añadido",
