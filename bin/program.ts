@@ -6,7 +6,7 @@ import { createProgram, loadCommands } from "./commands/index.ts";
 import { keepBackupAfter } from "./support/keep-backup.ts";
 import { withCommandFirst } from "./support/leading-options.ts";
 import { EXIT_FAILURE, EXIT_USAGE, printJson, reportError } from "./support/output.ts";
-import { askBeforeReplacing } from "./support/replacing.ts";
+import { keepReplacedFiles } from "./support/replacing.ts";
 
 /** The commands that other machines or a browser wait for. */
 const SERVERS: ReadonlySet<string | undefined> = new Set(["sage", "host", "join", "web", "demo", "directory"]);
@@ -39,7 +39,7 @@ function usageMessage({ code, message }: CommanderError): string {
 /** Prints the command's error, if there is one, and sets the exit code. */
 export async function runCommand(typed: readonly string[]): Promise<void> {
   const args = withCommandFirst(typed);
-  const program = createProgram().hook("preAction", askBeforeReplacing).hook("postAction", keepBackupAfter);
+  const program = createProgram().hook("preAction", keepReplacedFiles).hook("postAction", keepBackupAfter);
   await loadCommands(program, args);
   try {
     await program.parseAsync(args, { from: "user" });

@@ -16,7 +16,7 @@ import { submit } from "./submissions/outbox.ts";
 import { submissionView } from "./submissions/view.ts";
 import { reply, watch } from "./submissions/watches.ts";
 import { boardOf, peersOf, statusOf, submissionsOf } from "./view.ts";
-import { acceptLoss, REPAIRING } from "./repair/repair.ts";
+import { acceptLoss, confirmOriginal, REPAIRING } from "./repair/repair.ts";
 import { takeBack, takeSourceBack } from "./guests/taking-back.ts";
 
 const LOG_IS_LATER = {
@@ -103,6 +103,10 @@ export function onCommand(m: Machine, request: string, command: ParticipantComma
       return reply(m, request, takeBack(m, command), true);
     case "accept-loss":
       acceptLoss(m);
+      reply(m, request, { type: "status", status: statusOf(m) }, true);
+      return;
+    case "confirm-original":
+      confirmOriginal(m);
       reply(m, request, { type: "status", status: statusOf(m) }, true);
       return;
     case "guest-clock":

@@ -71,6 +71,8 @@ export type ParticipantCommand =
   | DisputeCommand
   /** Continues without the lost data that no reachable node has. Reply: `status`. */
   | { readonly type: "accept-loss" }
+  /** The owner says that no other copy of this node's data has run. Reply: `status`. */
+  | { readonly type: "confirm-original" }
   | { readonly type: "status" }
   /** With `full`, sages get the unfrozen scoreboard. */
   | { readonly type: "board"; readonly full?: boolean }

@@ -96,6 +96,7 @@ export function* participantRestoring(config: ParticipantConfig): Restoring<Part
     repair: null,
     fence: -1,
     fencesPassed: new Map(),
+    fencesSeen: new Map(),
     guard: newGuard(),
     stopping: null,
     guests: newGuests(),

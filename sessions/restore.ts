@@ -13,6 +13,7 @@ import { BODY_KEY_PREFIX } from "./council/bodies.ts";
 import { restorePromise } from "./election/central-scope.ts";
 import { restoreClusterVote } from "./election/cluster-scope.ts";
 import { restoreGuard } from "./guard/restored.ts";
+import { restoreSignOffs } from "./guard/signing-off.ts";
 import { learnManifest, restoreJoining } from "./joining/joining.ts";
 import { forgetRecent, LOG_KEY_PREFIX } from "./log/catch-up.ts";
 import { TAIL_KEY_PREFIX, VOID_KEY_PREFIX } from "./log/following.ts";
@@ -39,6 +40,7 @@ export function* restoring(m: Machine): Restoring<void> {
   const stored = (wanted: string): Uint8Array | undefined => few.find(({ key }) => key === wanted)?.value;
   if (stored(STORED.forgotten) !== undefined) yield* restoreFromSage(m, stored);
   restoreGuard(m, stored);
+  restoreSignOffs(m, few);
   // The manifest comes before the member list, and both before everything else.
   for (const { key, value } of few) restoreJoining(m, key, value);
   for (const { key, value } of few) {

@@ -80,6 +80,7 @@ import { onInTime } from "./submissions/last-moment.ts";
 import { onStatementRequest } from "./administration/windows.ts";
 import { onSandboxReport } from "./upgrades/switching.ts";
 import { noteOlderReport, onSyncReport, onSyncRequest } from "./guard/reports.ts";
+import { onSignOff } from "./guard/signing-off.ts";
 import { onFence } from "./repair/passing.ts";
 
 interface LiveRoute<T> {
@@ -437,6 +438,7 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
   fence: during("fence", { handle: onFence }),
   "sync-request": during("sync-request", { handle: onSyncRequest }),
   "sync-report": during("sync-report", { handle: onSyncReport }),
+  "sign-off": during("sign-off", { handle: onSignOff }),
 };
 
 /** Indexed by an untrusted kind. */

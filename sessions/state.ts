@@ -112,6 +112,8 @@ export interface Machine {
   fence: number;
   /** repair/passing: the session in which this node last began a new term for each council member. */
   readonly fencesPassed: Map<NodeId, number>;
+  /** repair/passing, at a sage: the fence that each council member last reported. */
+  readonly fencesSeen: Map<NodeId, number>;
   /** guard/ */
   readonly guard: Guard;
   /** stopping/: set once this node has been asked to stop. */

@@ -32,7 +32,8 @@ import { onRollTimer, PRESENCE_TIMER, reportPresence, ROLL_TIMER } from "./liven
 import { endProbe, FORK_TIMER } from "./log/forks.ts";
 import type { Live, Machine } from "./state.ts";
 import { MEMBER_RECOVERY_TIMER, onMemberPoll } from "./recovery/by-members.ts";
-import { onRecoveryTimer, RECOVERY_TIMER } from "./recovery/recovery.ts";
+import { RECOVERY_TIMER } from "./recovery/councils.ts";
+import { onRecoveryTimer } from "./recovery/recovery.ts";
 import { END_TIMER, followClock, MAP_TIMER, onMapTimer, SESSION_TIMER } from "./session.ts";
 import { deliver, OUTBOX_TIMER } from "./submissions/outbox.ts";
 import { onSecrecyTimer, SECRECY_TIMER } from "./secrecy/duties.ts";

@@ -31,7 +31,6 @@ interface KeyOptions extends SharedOptions {
 interface RecoverOptions extends DaemonOptions {
   readonly from?: string;
   readonly dryRun?: true;
-  readonly force?: true;
 }
 
 export function registerRecoveryKey(program: Command): void {
@@ -81,7 +80,7 @@ export function registerRecover(program: Command): void {
     .argument("[key]", "the recovery key, or a file that contains it (default: ask for it)")
     .option("--from <address>", "a node of the contest, such as 192.0.2.7:9000; separate several with commas")
     .option("--dry-run", "only check that the key works; nothing changes")
-    .option("--force", "take over even if the organizer's machine is still running")
+    .option("--force", "no longer needed: a machine that still runs is replaced too")
     .addHelpText(
       "after",
       `
@@ -104,7 +103,7 @@ async function recover(given: string | undefined, options: RecoverOptions): Prom
   const { nodeAddresses } = await import("../../src/api/service/index.ts");
   const from = options.from === undefined ? [] : nodeAddresses(options.from);
   const key = await keyText(given);
-  const { findRecoverable, SAGE_ALIVE } = await import("../../src/host/takeover/from-escrow.ts");
+  const { findRecoverable } = await import("../../src/host/takeover/from-escrow.ts");
   const { isPublic } = await import("../../src/node/network/index.ts");
   let advice: NodeJS.Timeout | undefined;
   const onListening = ([address = ""]: readonly string[]): void => {
@@ -123,14 +122,11 @@ async function recover(given: string | undefined, options: RecoverOptions): Prom
     const sage = isSageAlive ? "is running" : "does not answer";
     return print(`this key can recover ${printable(name)}; the organizer's machine ${sage}, and nothing was changed`);
   }
-  if (isSageAlive && options.force !== true) {
-    const isConfirmed = options.json !== true && (await confirm(`${SAGE_ALIVE}.\nTake over anyway?`)) === true;
-    if (!isConfirmed)
-      throw new CommandError(
-        "DIKAST_SAGE_ALIVE",
-        `${SAGE_ALIVE}; nothing was changed. Use --dry-run to try the key, or --force to take over`,
-      );
-  }
+  // This can be undone, so it needs no question.
+  if (isSageAlive)
+    printNote(
+      "the organizer's machine is still running; to give the contest back, run there: dikast sage transfer --reclaim\n",
+    );
   await found.takeOver();
   printNote("this machine has taken the contest over, and is catching up\n");
   const { hostContest } = await import("./hosting/index.ts");

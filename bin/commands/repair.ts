@@ -16,6 +16,7 @@ import { eraseAgain } from "./class/call.ts";
 interface RepairOptions extends SharedOptions {
   readonly from?: string;
   readonly acceptLoss?: true;
+  readonly original?: true;
   readonly yes?: true;
 }
 
@@ -24,6 +25,7 @@ export function registerRepair(program: Command): void {
     .description("check a contest's stored data, and repair what is damaged")
     .option("--from <backup>", "take what is missing from this backup; the node must be stopped")
     .option("--accept-loss", "continue without what no machine has, and clear the report")
+    .option("--original", "confirm that no other copy of this data directory has run, if it was taken for a copy")
     .option("-y, --yes", "with --accept-loss: do not ask")
     .addHelpText(
       "after",
@@ -35,6 +37,7 @@ Examples:
   dikast repair
   dikast repair --from term.dikast-backup
   dikast repair --accept-loss
+  dikast repair --original
 `,
     )
     .action(repair);
@@ -62,8 +65,10 @@ async function repair(options: RepairOptions): Promise<void> {
     options.from === undefined
       ? undefined
       : { file: path.resolve(options.from), passphrase: async () => await readSecret("Passphrase") };
+  const isOriginal = options.original === true;
   if (isRunning) await verifyProblems(options);
-  else await repairStopped(root, directory, { backup });
+  else await repairStopped(root, directory, { backup, isOriginal });
+  if (isRunning && isOriginal) await ask(options, { type: "confirm-original" });
   if (membershipIn(directory) === undefined)
     throw new CommandError(
       "DIKAST_DAMAGED",
@@ -78,6 +83,7 @@ async function repair(options: RepairOptions): Promise<void> {
   const { findings = [], missing = null, isRepairing = false } = damage ?? {};
   for (const line of damage === null ? ["no damage was found"] : findings) say(line);
   if (damage !== null && (await exists(damage.keptIn))) say(`damaged files are kept in ${damage.keptIn}`);
+  if (isOriginal) say("this data directory now counts as the original");
   if (missing !== null) say(missing);
   const needsConsent = missing !== null && options.json !== true && options.yes !== true;
   const isAccepted =

@@ -1,9 +1,8 @@
-/** Before an export replaces a file, which may be the class list, this asks at a terminal and keeps a copy. */
+/** Before an export replaces a file, which may be the class list, this keeps a copy, so it need not ask. */
 import { statSync } from "node:fs";
 import type { Command } from "commander";
-import { confirm } from "./confirm.ts";
 import { rootDirectory } from "./options.ts";
-import { CommandError, printable, printNote } from "./output.ts";
+import { printable, printNote } from "./output.ts";
 
 /** The other commands with these options refuse an existing file, or add to it. */
 export const EXPORTERS: ReadonlySet<string> = new Set([
@@ -17,18 +16,18 @@ export const EXPORTERS: ReadonlySet<string> = new Set([
 ]);
 const FILE_OPTIONS = ["out", "archive", "submissions", "feed"];
 
-/** Every exporter has this option. */
-export const REPLACE_OPTION = ["-y, --yes", "replace an existing file without asking"] as const;
+/** 0.6.0 asked before replacing a file, so its scripts pass this option. */
+export const REPLACE_OPTION = [
+  "-y, --yes",
+  "no longer needed: an existing file is replaced, and a copy is kept",
+] as const;
 
-export async function askBeforeReplacing(_program: Command, command: Command): Promise<void> {
+export async function keepReplacedFiles(_program: Command, command: Command): Promise<void> {
   const options: Readonly<Record<string, unknown>> = command.opts();
   if (!EXPORTERS.has(command.name())) return;
   const isJson = options["json"] === true;
   for (const file of FILE_OPTIONS.map((name) => options[name])) {
     if (typeof file !== "string" || statSync(file, { throwIfNoEntry: false })?.isFile() !== true) continue;
-    const mayAsk = !isJson && options["yes"] !== true;
-    if (mayAsk && (await confirm(`${printable(file)} already exists. Replace it?`)) === false)
-      throw new CommandError("DIKAST_EXISTS", `${file} was not replaced; choose another name`);
     try {
       const { keepCopy } = await import("../../system/files/replaced/index.ts");
       const copy = await keepCopy(rootDirectory(command.optsWithGlobals()), file);

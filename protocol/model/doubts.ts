@@ -89,5 +89,7 @@ export function refusalText(step: GuardedStep, doubts: readonly Doubt[]): string
   const refusal = `${doubts.map(doubtText).join("; ")}. ${LOSSES[step]}, and that cannot be undone`;
   // The other reasons name what is missing. With browsers alone, these two never go away, so a person has to judge.
   if (!doubts.some(({ type }) => type === "restored" || type === "copied")) return refusal;
-  return `${refusal}. If the contest ran on after this machine's data was saved, first connect the other machines, and open the contest once in every browser that was used`;
+  const advice = `${refusal}. If the contest ran on after this machine's data was saved, first connect the other machines, and open the contest once in every browser that was used`;
+  if (!doubts.some(({ type }) => type === "copied")) return advice;
+  return `${advice}. If the data was only moved, run \`dikast repair --original\` on that machine`;
 }

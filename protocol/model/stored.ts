@@ -46,6 +46,8 @@ export const STORED = {
   caughtUp: "session/caught-up/",
   /** By node: when this sage continued from a copy of its store, until others have confirmed its log. */
   copiedAt: "session/copied-at/",
+  /** By node: the last word of another organizer's machine, which stopped after the end. */
+  signOff: "session/sign-off/",
   /** Forks that this node has seen, by their first block. */
   fork: "session/fork/",
   /** With `/` and an id: what the log lacks of a branch that this node has left. Alone: such a branch of 0.5. */

@@ -42,7 +42,7 @@ export const MEANINGS: Readonly<Record<string, string>> = {
   CARD_FILE: "The sage's card file is damaged.",
   CONTESTANT: "The node is a contestant's, so it cannot take this role.",
   DAMAGED: "Stored data is damaged. The message names the file, and says how to continue.",
-  SAGE_ALIVE: "The organizer's machine still answers, so `dikast recover` needs --force.",
+  SAGE_ALIVE: "The organizer's machine still answers, so the page asks before it takes the contest over.",
   RECOVERY_KEY: "The recovery key is mistyped or belongs to another contest, or this machine has none.",
   DIRECTORY: "The contest directory could not be read or refused the request.",
   DISK_FULL: "The disk is full. Existing data is intact.",

@@ -5,7 +5,7 @@
  */
 import { isClockUnchecked } from "../clock/doubt.ts";
 import { askTime } from "../liveness/clock.ts";
-import { isBehindFence } from "../repair/fence.ts";
+import { isBehindFence, showFenceToSages } from "../repair/fence.ts";
 import {
   type appendRefused,
   type codec,
@@ -184,6 +184,7 @@ function stand(m: Machine, live: Live): void {
   }
   const until = later(m.now, electionTimeout(m, votersOf(live), election.failures));
   election.role = { type: "candidate", votes: new Map(), asked: new Set([m.self]), until, asks: 1, refusedBelow: -1 };
+  showFenceToSages(m, live);
   askVoters(m, live, false);
   setTimer(m, CENTRAL_ELECTION_TIMER, Math.min(until - m.now, requestRetry(m, votersOf(live), 1)));
   tryWin(m, live);

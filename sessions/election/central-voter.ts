@@ -1,5 +1,5 @@
 /** A council member casts at most one vote per term (protocol.md §4, central scope). */
-import { isBehindFence } from "../repair/fence.ts";
+import { isBehindFence, showFenceToSages } from "../repair/fence.ts";
 import {
   later,
   type NodeId,
@@ -46,6 +46,7 @@ export function onCentralVoteRequest(m: Machine, live: Live, body: VoteRequest, 
     send(m, signer, "leader-known", live.leader);
     return ignore("leader-alive");
   }
+  showFenceToSages(m, live);
   if (term <= live.promised) return voteAgain(m, live, term, signer);
   if (isBehindFence(m, live)) return ignore("behind-fence");
   if (body.round > roundBound(m, live, view.session)) return ignore("unheard-of-round");

@@ -19,12 +19,16 @@ import {
   type UnheardCouncil,
 } from "./gaps.ts";
 import { isInOwnLog, isMerging, otherOrganizers } from "./reports.ts";
+import { hasSignedOff } from "./signing-off.ts";
 
 /** A sage greets the council and the other sages every few seconds. */
 const HEARD_WITHIN_MS = 20_000;
 
 /** Why this machine must not take the step on its own. Only answers to what it has asked since `since` count. */
 export function doubtsAbout(m: Machine, live: Live, step: GuardedStep, since: number): readonly Doubt[] {
+  // Final results prevail over any extension, and finalizing has already settled any doubt about silent machines.
+  if (step === "unfreeze" && live.ledger.administration.finalized !== null)
+    return isMerging(m, live) ? [{ type: "merging" }] : [];
   const doubts = otherOrganizers(m).flatMap((node) => doubtAboutMachine(m, live, node, step, since) ?? []);
   if (isMerging(m, live)) doubts.push({ type: "merging" });
   doubts.push(...removalDoubts(m, live));
@@ -36,7 +40,8 @@ export function doubtsAbout(m: Machine, live: Live, step: GuardedStep, since: nu
 /** What is known without asking, for a warning in advance. */
 export function standingDoubts(m: Machine, live: Live): readonly Doubt[] {
   const isGreeting = supports(live.basis.manifest, "fallback") && m.now > live.basis.startsAt + HEARD_WITHIN_MS;
-  const silent = isGreeting ? otherOrganizers(m).filter((node) => !isHeardWithin(m, node, latelyMs(m))) : [];
+  const isSilent = (node: NodeId): boolean => !isHeardWithin(m, node, latelyMs(m)) && !hasSignedOff(m, live, node);
+  const silent = isGreeting ? otherOrganizers(m).filter(isSilent) : [];
   // A new standby gets its confirmation from the main machine within seconds, which is no reason for a warning.
   const isJoining = silent.length === 0 && openArrival(m)?.type === "standby";
   const cutOff = cutOffOf(m);
@@ -89,7 +94,7 @@ function doubtAboutMachine(m: Machine, live: Live, node: NodeId, step: GuardedSt
   const report = m.guard.reports.get(node);
   // It may be running another room, or the organizer may have extended the contest there.
   if (report === undefined || report.askedAt < since || report.askedAt > m.now)
-    return machineDoubt(live, "silent", node);
+    return hasSignedOff(m, live, node) ? undefined : machineDoubt(live, "silent", node);
   // The link has just come back, and one of the two has yet to catch up or to switch branches.
   if (!isInOwnLog(live, report.head)) return machineDoubt(live, "ahead", node);
   // It has switched to this log, but what it accepted meanwhile is not merged yet.

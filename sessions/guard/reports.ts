@@ -35,7 +35,7 @@ export function onSyncRequest(m: Machine, live: Live, { at }: BodyOf<"sync-reque
   return ACCEPT;
 }
 
-function unloggedAt(m: Machine, live: Live): Report["unlogged"] {
+export function unloggedAt(m: Machine, live: Live): Report["unlogged"] {
   const hasCommands = [...m.requests.values()].some(({ message }) => message.kind === ORDER_KIND);
   if (hasCommands || isMerging(m, live)) return "commands";
   // A sage has merged its own branch. A member may be the only one left with what a lost laptop logged.

@@ -6,6 +6,7 @@ import { store } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 import { expectedMembers, type Gap, gapId, lastTakeover, openGaps } from "./gaps.ts";
 import { isInOwnLog, isMerging, otherOrganizers, requestReports } from "./reports.ts";
+import { dropOutdatedSignOffs } from "./signing-off.ts";
 
 /** The record names its machine, so one that came with a backup does not count for the successor. */
 export function restoreGuard(m: Machine, stored: (key: string) => Uint8Array | undefined): void {
@@ -20,6 +21,11 @@ export function noteCopy(m: Machine, live: Live): void {
   if (m.joining.seats?.wasSage(m.self) !== true) return;
   setCopiedAt(m, m.now);
   askWitnessesAgain(m, live);
+}
+
+/** The owner knows that no other copy of this data has run, which no witness could tell if there are only browsers. */
+export function clearCopy(m: Machine): void {
+  if (m.guard.copiedAt !== null) setCopiedAt(m, null);
 }
 
 function setCopiedAt(m: Machine, at: number | null): void {
@@ -42,6 +48,7 @@ export function askWitnessesAgain(m: Machine, live: Live): void {
 
 /** Called every few seconds. Looks at the reports so far, and asks again if they are not enough. */
 export function askWitnesses(m: Machine, live: Live): void {
+  dropOutdatedSignOffs(m);
   checkWitnesses(m, live);
   if (live.ledger.administration.finalized !== null || m.joining.seats?.isHolder(m.self) !== true) return;
   const witnesses = new Set(openGaps(m).flatMap((gap) => witnessesToAsk(m, live, gap)));

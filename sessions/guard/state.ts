@@ -5,6 +5,8 @@ import type { AdminCommand } from "../administration/commands.ts";
 export interface Guard {
   /** The latest report of each organizer's machine or member that was asked. */
   readonly reports: Map<NodeId, BodyOf<"sync-report">>;
+  /** The organizer's machines that have stopped after the end. */
+  readonly signOffs: Map<NodeId, BodyOf<"sign-off">>;
   /** People's commands that wait for reports, by request. They are not signed yet. */
   readonly waiting: Map<string, WaitingStep>;
   /** The changes of machines after which witnesses have confirmed this log, by `gapId`. */
@@ -26,5 +28,12 @@ export interface WaitingStep {
 }
 
 export function newGuard(): Guard {
-  return { reports: new Map(), waiting: new Map(), closedGaps: new Set(), copiedAt: null, withholdsFinalTests: false };
+  return {
+    reports: new Map(),
+    signOffs: new Map(),
+    waiting: new Map(),
+    closedGaps: new Set(),
+    copiedAt: null,
+    withholdsFinalTests: false,
+  };
 }

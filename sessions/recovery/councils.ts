@@ -14,6 +14,7 @@ import {
 import { send } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 
+export const RECOVERY_TIMER = "recovery";
 export const RECOVERY_KEY = STORED.recovery;
 export const SIGNED_KEY = STORED.recoveryVote;
 

@@ -33,10 +33,17 @@ import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
 import { isByFormerSages } from "../../protocol/ledger/certificates/recovery.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import { checkReplacement, countMemberVote, hearsCouncil, scheduleMemberPoll } from "./by-members.ts";
-import { councilsInForce, isInForce, isNewRecovery, RECOVERY_KEY, sameStatement, SIGNED_KEY } from "./councils.ts";
+import {
+  councilsInForce,
+  isInForce,
+  isNewRecovery,
+  RECOVERY_KEY,
+  RECOVERY_TIMER,
+  sameStatement,
+  SIGNED_KEY,
+} from "./councils.ts";
 import { checkForTakeover, checkIntervalMs, takeoverCauseOf } from "./takeover.ts";
 
-export const RECOVERY_TIMER = "recovery";
 /** The number of liveness checks per timeout. */
 const CHECKS_PER_TIMEOUT = 8;
 /** The number of nodes besides the council that each check probes. */

@@ -14,6 +14,7 @@ import { isLongBreakUnverified, mayBeAhead, mayOverrule } from "../clock/doubt.t
 import { lastHeardAt } from "../effects.ts";
 import { isHeardWithin } from "../liveness/dead-nodes.ts";
 import { greet } from "../liveness/greeting.ts";
+import { isCouncilFenced } from "../repair/fence.ts";
 import type { Live, Machine } from "../state.ts";
 import { awaitingReceipt } from "../submissions/attesting.ts";
 import { councilsInForce } from "./councils.ts";
@@ -104,6 +105,8 @@ export function takeoverCauseOf(m: Machine, live: Live): TakeoverCause | undefin
   const { recovery, ledger, chain, leader } = live;
   // The organizer is warned, and corrects the clock or vouches for it.
   if (mayBeAhead(m)) return undefined;
+  // Its members have said that they cannot vote, so waiting would change nothing.
+  if (isCouncilFenced(m, live)) return "silent";
   const isOverdue = (since: number): boolean => m.now - Math.max(since, recovery.watchedSince) >= m.timing.recoveryMs;
   const silentMs = m.now - Math.max(councilHeardAt(m, live), chain.committed.at, recovery.watchedSince);
   if (silentMs >= silenceLimitMs(m, councilsInForce(live).flat())) return isNeeded(m, live) ? "silent" : undefined;

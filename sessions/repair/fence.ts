@@ -2,9 +2,11 @@
  * The fence is the highest term in which a node may have signed something that it has forgotten. The node acts as if it
  * had voted in that term, so it cannot vote, acknowledge or lead twice in any term (protocol.md §8, "Lost data").
  */
+import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
 import { endOf } from "../../protocol/ledger/chain.ts";
 import { codec, roundOfTerm, ROUNDS_MAX, sessionOfTerm, STORED, termOf } from "../../protocol/model/index.ts";
-import { store } from "../effects.ts";
+import { sendAll, store } from "../effects.ts";
+import { councilsInForce } from "../recovery/councils.ts";
 import type { Live, Machine } from "../state.ts";
 
 /** Only in a session of more than 50 minutes could the fence pass this round, and leave too few for later elections. */
@@ -45,4 +47,20 @@ export function lastClusterVote({ castVote }: Machine): number {
  */
 export function isBehindFence(m: Machine, live: Live): boolean {
   return m.fence >= 0 && endOf(live.chain).head.term <= m.fence && m.joining.seats?.wasSage(m.self) !== true;
+}
+
+/** Called when an election needs this node's vote. */
+export function showFenceToSages(m: Machine, live: Live): void {
+  if (isBehindFence(m, live) && councilsInForce(live).flat().includes(m.self))
+    sendAll(m, m.joining.seats?.holders() ?? [], "fence", { term: m.fence });
+}
+
+/** At a sage: so many members of a council are behind their fences that it can elect no one. */
+export function isCouncilFenced(m: Machine, live: Live): boolean {
+  if (m.fencesSeen.size === 0) return false;
+  const { term } = endOf(live.chain).head;
+  return councilsInForce(live).some((council) => {
+    const voters = council.filter((member) => (m.fencesSeen.get(member) ?? Number.NEGATIVE_INFINITY) < term);
+    return voters.length < majorityOf(council.length);
+  });
 }

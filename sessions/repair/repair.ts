@@ -21,11 +21,11 @@ import { CENTRAL_ELECTION_TIMER } from "../election/central-scope.ts";
 import { beginClusterElection } from "../election/cluster-election.ts";
 import { CLUSTER_ELECTION_TIMER } from "../election/cluster-scope.ts";
 import { roundBound } from "../election/intervals.ts";
-import { noteCopy } from "../guard/restored.ts";
+import { clearCopy, noteCopy } from "../guard/restored.ts";
 import { isSage, sagesOf, storeContestAgain } from "../joining/joining.ts";
 import { greet } from "../liveness/greeting.ts";
-import { councilsInForce } from "../recovery/councils.ts";
-import { RECOVERY_TIMER, startWatching } from "../recovery/recovery.ts";
+import { councilsInForce, RECOVERY_TIMER } from "../recovery/councils.ts";
+import { startWatching } from "../recovery/recovery.ts";
 import type { Live, Machine } from "../state.ts";
 import { FENCE_ROUND_MAX, raiseFence } from "./fence.ts";
 import { newRepair, type Repair } from "./state.ts";
@@ -101,6 +101,12 @@ export function acceptLoss(m: Machine): void {
   if (m.repair === null) return;
   m.repair.forgotten = { ...m.repair.forgotten, isAccepted: true };
   startRepair(m);
+}
+
+/** This ends only a suspicion. A node that has proof of damage or of an old copy still has to catch up. */
+export function confirmOriginal(m: Machine): void {
+  if (m.repair?.forgotten.isCopy === true) finish(m, m.repair);
+  clearCopy(m);
 }
 
 /** Takes note of a valid message that came straight from its signer. */

@@ -11,6 +11,7 @@ import { sendAll, setTimer } from "../effects.ts";
 import { hasRetired, standsAsSage, votersOf } from "../election/central-scope.ts";
 import { needsRedraw } from "../council/redrawing.ts";
 import { firstLeaders } from "../election/first-clusters.ts";
+import { sendSignOff } from "../guard/signing-off.ts";
 import { sagesOf } from "../joining/joining.ts";
 import { isHeardWithin } from "../liveness/dead-nodes.ts";
 import { greet } from "../liveness/greeting.ts";
@@ -32,7 +33,14 @@ const GOODBYE_MS = 200;
 const COUNTDOWN_MS_MAX = HAND_OVER_MS_MAX - 5000;
 
 export function beginHandOver(m: Machine, request: string): void {
-  m.stopping ??= { since: m.now, requests: [], askedAt: 0, isRefused: false, waitsForCandidateSince: null };
+  m.stopping ??= {
+    since: m.now,
+    requests: [],
+    askedAt: 0,
+    isRefused: false,
+    waitsForCandidateSince: null,
+    signedOffAt: null,
+  };
   m.stopping.requests.push(request);
   // The contest may be over when this node is back, so what it has acknowledged needs its time now.
   if (m.outbox.size > 0) deliverAtOnce(m);
@@ -46,6 +54,9 @@ export function continueHandOver(m: Machine): void {
   if (owesGoodbye(m) && m.now - stopping.since < GOODBYE_MS) return setTimer(m, HAND_OVER_TIMER, TICK_MS);
   const outcome = live === null ? "done" : advance(m, live, stopping);
   if (outcome === undefined) return setTimer(m, HAND_OVER_TIMER, TICK_MS);
+  if (live !== null && stopping.signedOffAt === null && sendSignOff(m, live)) stopping.signedOffAt = m.now;
+  if (stopping.signedOffAt !== null && m.now - stopping.signedOffAt < GOODBYE_MS)
+    return setTimer(m, HAND_OVER_TIMER, TICK_MS);
   // The leader then need not wait for a trusted judge's silence.
   if (live !== null) reportStatus(m, live);
   for (const request of stopping.requests.splice(0)) reply(m, request, { type: "handed-over", outcome }, true);

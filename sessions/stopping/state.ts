@@ -17,6 +17,8 @@ export interface Stopping {
   isRefused: boolean;
   /** Since when this node has led only because no other could stand. */
   waitsForCandidateSince: Instant | null;
+  /** When this node told the organizer's other machines that it has nothing to add. */
+  signedOffAt: Instant | null;
 }
 
 /** At the central leader: a node's wish to leave. */

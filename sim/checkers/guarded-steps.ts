@@ -4,6 +4,7 @@
  * extension that most members have or a removed machine has signed, or finalize without a cut-off council's receipts.
  */
 import type { ParticipantState } from "../../sessions/index.ts";
+import { isOverForAll } from "../../protocol/contest/index.ts";
 import { openOrder } from "../../protocol/ledger/administration/orders.ts";
 import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
 import { hashIn } from "../../protocol/ledger/forks.ts";
@@ -25,11 +26,11 @@ export const guardedSteps: CheckerMaker = ({ contest, isHonest }) => {
       if (state?.joining.seats?.wasSage(host.id) !== true) return;
       for (const { id, action } of newCommands(state, seen)) {
         seen.add(id);
-        const isStep =
-          action.type === "final-tests" ? !haveFinalTestsBegun : ["finalize", "unfreeze"].includes(action.type);
+        const isStep = action.type === "final-tests" ? !haveFinalTestsBegun : isFinalStep(state, action);
         haveFinalTestsBegun ||= action.type === "final-tests";
         if (!isStep || !isHonest(host.index) || organizer.overruledAt.has(host.index)) continue;
         for (const holder of state.joining.seats.holders()) {
+          if (hasStoppedAfterEnd(state, holder)) continue;
           const other = world.hosts[nodeOf.get(holder) ?? -1];
           if (other?.status === "up" && isHonest(other.index) && lacksBlocksOf(state, contest.stateOf(other)))
             throw new Violation(NAME, `node ${host.index} signs ${action.type} without node ${other.index}'s blocks`);
@@ -44,6 +45,19 @@ export const guardedSteps: CheckerMaker = ({ contest, isHonest }) => {
     },
   };
 };
+
+/** Final results prevail over any extension, so unfreezing them cannot be premature. */
+function isFinalStep({ live }: ParticipantState, { type }: Action): boolean {
+  return type === "finalize" || (type === "unfreeze" && live?.ledger.administration.finalized === null);
+}
+
+/** Such a machine has said that it has nothing to add. The signer cannot know if it has been started again since. */
+function hasStoppedAfterEnd({ guard, live }: ParticipantState, node: NodeId): boolean {
+  if (live === null) return false;
+  const { attendance, history, administration } = live.ledger;
+  const times = [guard.signOffs.get(node)?.at, history.times[attendance.departed.get(node) ?? -1]];
+  return times.some((at) => at !== undefined && isOverForAll(administration.timeline, at));
+}
 
 /** A machine that is the whole council logs its command in the step in which it signs it. */
 function* newCommands(

@@ -27,3 +27,4 @@ export {
 export { otherDrives } from "./drives.ts";
 export { ADDRESS_RANGES_SYNTAX, AddressRanges } from "./address-ranges.ts";
 export { type ProcessTree, processTree } from "./process-tree.ts";
+export { copiesKeepBirthTime } from "./birth-times.ts";

@@ -60,7 +60,10 @@ test("commands: a leading --data-dir is never dropped", async (t) => {
   assert.equal((await run("--data-dir", await temporaryDirectory(t), "--", "status")).code, 2);
 });
 
-test("commands: an export that would ask before replacing its file takes --yes", () => {
+test("commands: every export takes --yes, as scripts for 0.6.0 expect", () => {
   for (const command of below(program).filter((each) => EXPORTERS.has(each.name())))
-    assert.match(command.helpInformation(), /-y, --yes/, command.name());
+    assert.ok(
+      command.options.some(({ flags }) => flags === "-y, --yes"),
+      command.name(),
+    );
 });

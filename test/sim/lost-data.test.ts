@@ -183,6 +183,23 @@ test("lost data: every machine is moved to a current copy: the contest continues
   assertHealthy(s, [id]);
 });
 
+for (const protocol of [4, 6])
+  test(`lost data: protocol ${protocol}: the whole council is moved to copies that lack a block: it continues in 15 s`, () => {
+    const s = begin({ protocol, participants: 3 });
+    const copies = [1, 2, 3].map((node) => copyOf(s, node));
+    const first = s.submit(1);
+    s.until(25);
+    for (const [index, copy] of [copyOf(s, 0), ...copies].entries())
+      restartWith(s, index, [...copy, forgottenRecord({ isCopy: true, isAccepted: true })]);
+    s.until(26);
+    const second = s.submit(2);
+    s.until(40);
+    assert.ok(s.ledger().submissions.has(second));
+    s.until(70);
+    assertHealthy(s, [first, second]);
+    assert.deepEqual([s.ledger().council.length, s.ledger().history.recoveries.length], [3, 1]);
+  });
+
 test("lost data: a member starts from an old copy and is not told: it notices its own signature", () => {
   const s = begin({ participants: 3 });
   const node = s.leader();

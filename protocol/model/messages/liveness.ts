@@ -73,3 +73,6 @@ export const syncReport = struct({
   /** When an organizer's machine continued from copied or incomplete data, until members have confirmed its log. */
   copiedAt: optional(integer(0, INSTANT_MAX)),
 });
+
+/** sage → sage: it is stopping after the end, and holds nothing beside its log (§10). */
+export const signOff = struct({ head: logHead, at: integer(0, INSTANT_MAX) });

@@ -39,6 +39,9 @@ export const NODE_HANDLERS: Handlers<typeof NODE_OPERATIONS, Context> = {
     await askMachine<"status">(context, { type: "accept-loss" });
     context.node.damage?.dismiss();
   },
+  "confirm-original": async (context) => {
+    await askMachine<"status">(context, { type: "confirm-original" });
+  },
   withdraw: async (context) => await askMachine<"withdrawn">(context, { type: "withdraw" }),
   download: async (context, { what, full }) => {
     const { writeDownload } = await import("../handlers/downloads.ts");

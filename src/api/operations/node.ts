@@ -59,6 +59,8 @@ export const NODE_OPERATIONS = {
   "verify-problems": { allow: ["socket"], when: "online" },
   /** Continues without the lost data that no reachable machine has, and clears the report of damage. */
   "accept-loss": { allow: ["owner"], when: "online" },
+  /** Says that no other copy of the data directory has run, so that final steps no longer ask about it. */
+  "confirm-original": { allow: ["owner"], when: "online" },
   /** Leaves the contest. This is possible only before the start. */
   withdraw: { reply: typed<MachineReply<"withdrawn">>(), allow: ["socket"], when: "online" },
   /** Writes a file under `downloads/` in the data directory. The page fetches it with `GET /downloads/FILE`. */

@@ -7,8 +7,9 @@ import { lockDirectory, type Store } from "../../node/store/index.ts";
 import type { Follow } from "../follow.ts";
 import { checkBundles } from "./bundles.ts";
 import { type BackupSource, Checkup } from "./checkup.ts";
+import { confirmOriginal, markIfCopied } from "./origin.ts";
 import { checkKey, checkStateFiles } from "./state-files.ts";
-import { fillFromBackup, markIfCopied, forgottenIn, openRepairedStore, setForgotten } from "./store.ts";
+import { fillFromBackup, forgottenIn, openRepairedStore, setForgotten } from "./store.ts";
 
 export { forgottenIn } from "./store.ts";
 
@@ -45,16 +46,23 @@ export async function openCheckedStore(
   }
 }
 
+interface RepairOptions extends Pick<CheckOptions, "backup"> {
+  readonly acceptsLoss?: boolean;
+  /** The owner says that no other copy of this directory has run. */
+  readonly isOriginal?: boolean;
+}
+
 /** For `dikast repair`. @throws LockError if the contest is running */
 export async function repairStopped(
   root: string,
   directory: string,
-  { backup, acceptsLoss = false }: Pick<CheckOptions, "backup"> & { readonly acceptsLoss?: boolean },
+  { backup, acceptsLoss = false, isOriginal = false }: RepairOptions,
 ): Promise<void> {
   await using held = new AsyncDisposableStack();
   held.adopt(await lockDirectory(directory), async (lock) => await lock.release());
   const store = await openCheckedStore(root, directory, { isReadOnly: false, backup });
   held.defer(async () => await store.close());
+  if (isOriginal) await confirmOriginal(store);
   if (!acceptsLoss) return;
   const forgotten = await forgottenIn(store);
   if (forgotten !== undefined) await setForgotten(store, { ...forgotten, isAccepted: true });

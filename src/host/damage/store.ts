@@ -1,5 +1,5 @@
 /** Opens a contest's store. A damaged one is rebuilt from what can still be read, and from the backup. */
-import { rm, stat, writeFile } from "node:fs/promises";
+import { rm } from "node:fs/promises";
 import path from "node:path";
 import { ROSTER_FILE } from "../../classroom/rules/roster/index.ts";
 import { exists, replaceFile } from "../../../system/files/index.ts";
@@ -19,14 +19,14 @@ import {
 } from "../../node/store/index.ts";
 import type { Checkup } from "./checkup.ts";
 
-const FORGOTTEN_KEY = MACHINE + STORED.forgotten;
-const ORIGIN_KEY = "origin";
+export const FORGOTTEN_KEY = MACHINE + STORED.forgotten;
+export const ORIGIN_KEY = "origin";
 /** The node deletes these when it is done with them, so a backup must not bring them back. */
 const TEMPORARY = [STORED.tail, STORED.letter, STORED.dropped, STORED.forgotten].map((key) => MACHINE + key);
 
 const blocksIn = (keys: Iterable<string>): number => [...keys].sort().reduce(blocksWith, -1);
 
-async function valueOf(store: Store, key: string): Promise<Uint8Array | undefined> {
+export async function valueOf(store: Store, key: string): Promise<Uint8Array | undefined> {
   return (await store.read({ from: key, to: `${key}\0` }))[0]?.value;
 }
 
@@ -131,23 +131,4 @@ export async function fillFromBackup(checkup: Checkup, store: Store, isRequested
     store,
     [...records].flatMap(([key, value]) => (isWanted(key) ? { key, value } : [])),
   );
-}
-
-/**
- * Marks a store whose files were copied since it last ran, because the original may have signed more. No program that
- * copies a file can keep its change time.
- */
-export async function markIfCopied(directory: string, store: Store): Promise<void> {
-  const file = path.join(directory, "store", "ORIGIN");
-  const isNew = !(await exists(file));
-  if (isNew) await writeFile(file, "");
-  const stamp = Buffer.from(String((await stat(file, { bigint: true })).ctimeNs));
-  const known = await valueOf(store, ORIGIN_KEY);
-  if (known !== undefined && stamp.equals(known)) return;
-  // A store that was rebuilt or restored has no such file, and one from an earlier release has no record of it.
-  const wasCopied = !isNew && known !== undefined;
-  // Overwriting the record of a loss would let the node continue without the lost data.
-  if (wasCopied && (await forgottenIn(store)) === undefined)
-    await setForgotten(store, { isCopy: true, isAccepted: true });
-  await store.write([{ key: ORIGIN_KEY, value: stamp }]);
 }

@@ -249,10 +249,9 @@ describe("partial knowledge", { concurrency: 3 }, () => {
 
     const [, from] = /^address +(\S+)/m.exec((await laptop.ok("status")).stdout);
     await assert.rejects(command(node, "recover", old, "--from", from), { code: "DIKAST_RECOVERY_KEY" });
-    await assert.rejects(command(node, "recover", key, "--from", from), { code: "DIKAST_SAGE_ALIVE" });
     assert.equal((await command(node, "recover", key, "--from", from, "--dry-run"))[0].isSageAlive, true);
     assert.equal(node.known(w.contest), undefined);
-    await node.start(["recover", key, "--from", from, "--force", "--guests", "off"]);
+    await node.start(["recover", key, "--from", from, "--guests", "off"]);
     await w.waitFor(laptop, "in-charge", ({ former }) => former === "may-reclaim");
     await w.waitFor(node, "life", ({ life }) => life.mayOrder);
   });

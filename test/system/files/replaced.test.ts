@@ -5,7 +5,7 @@ import { writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
 import { Command } from "commander";
-import { askBeforeReplacing } from "../../../bin/support/replacing.ts";
+import { keepReplacedFiles } from "../../../bin/support/replacing.ts";
 import { writeSamples } from "../../../bin/support/sample-files.ts";
 import { clearReplaced, keepCopy, keepingReplaced } from "../../../system/files/replaced/index.ts";
 import { setupRig } from "../../src/setup/rig.ts";
@@ -21,7 +21,7 @@ test("a repeated export keeps the first file and the latest ones, until they are
   const file = path.join(root, "list.csv");
   await writeFile(file, "mine");
   const command = new Command("grades").option("--out <file>").option("--data-dir <folder>").option("--json");
-  await askBeforeReplacing(command, command.parse(["--out", file, "--data-dir", root, "--json"], { from: "user" }));
+  await keepReplacedFiles(command, command.parse(["--out", file, "--data-dir", root, "--json"], { from: "user" }));
   t.mock.timers.enable({ apis: ["Date"], now: Date.now() });
   const texts = Array.from({ length: 22 }, (_, index) => String(index));
   for (const text of texts) {

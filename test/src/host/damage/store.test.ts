@@ -1,6 +1,17 @@
 /** A store that is damaged, lost or copied, and what a backup may add to it. */
 import assert from "node:assert/strict";
-import { cpSync, existsSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { randomUUID } from "node:crypto";
+import {
+  chmodSync,
+  cpSync,
+  existsSync,
+  linkSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { test } from "node:test";
 import { setImmediate as settled } from "node:timers/promises";
 import { chooseBackupFolder } from "../../../../src/host/backup/folder.ts";
@@ -9,6 +20,7 @@ import { forgottenRecord } from "../../../../protocol/model/forgotten.ts";
 import { STORED } from "../../../../protocol/model/index.ts";
 import { readRegistry, saveEdit } from "../../../../src/classroom/store/index.ts";
 import { holderOf, MACHINE } from "../../../../src/node/store/index.ts";
+import { eventually } from "../../../support/eventually.ts";
 import { contestFolder } from "./folder.ts";
 
 const key = (name, rest = "") => MACHINE + STORED[name] + rest;
@@ -73,20 +85,64 @@ for (const [extension, earlier, blocks, voids] of [
   });
 }
 
+/** Replaces the store with a copy of itself, as moving it to another drive does. */
+async function copyStore(file) {
+  await eventually("the files' clock ticks", () => Date.now() > statSync(file("store", "ORIGIN")).ctimeMs + 20);
+  cpSync(file("store"), file("copy"), { recursive: true, preserveTimestamps: true });
+  rmSync(file("store"), { recursive: true });
+  renameSync(file("copy"), file("store"));
+}
+
 test("damage: a copied store is noticed, but that never hides a loss", async (t) => {
-  const { file, put, start } = await contestFolder(t);
+  const { root, file, put, start } = await contestFolder(t);
   await start();
   assert.equal((await start()).forgotten, undefined);
   await put({ origin: null });
   assert.equal((await start()).forgotten, undefined);
-  await put({ origin: "another time" });
   rmSync(file("store", "ORIGIN"));
   assert.equal((await start()).forgotten, undefined);
-  await put({ origin: "another time" });
+  await copyStore(file);
   assert.equal((await start({ isReadOnly: true })).forgotten, undefined);
   assert.deepEqual((await start()).forgotten, COPY);
-  await put({ origin: "another time", [key("forgotten")]: forgottenRecord(loss(3)).value });
+  await put({ [key("forgotten")]: forgottenRecord(loss(3)).value });
+  await copyStore(file);
+  await repairStopped(root, root, { isOriginal: true });
   assert.deepEqual((await start()).forgotten, loss(3));
+});
+
+test("damage: changed permissions or links: the store is still the original", async (t) => {
+  const { file, put, start } = await contestFolder(t);
+  const origin = file("store", "ORIGIN");
+  const change = async (act) => {
+    const { ctimeMs } = statSync(origin);
+    await eventually("the change time moves", () => (act(), statSync(origin).ctimeMs !== ctimeMs));
+    assert.equal((await start()).forgotten, undefined);
+  };
+  await start();
+  await change(() => chmodSync(origin, 0o600));
+  await change(() => linkSync(origin, file(`link-${randomUUID()}`)));
+  if (process.platform !== "linux") return;
+  // This is the record of 0.6.0.
+  await put({ origin: String(statSync(origin, { bigint: true }).ctimeNs) });
+  await change(() => chmodSync(origin, 0o600));
+});
+
+test("damage: an old copy is written over the original's files: it is noticed", async (t) => {
+  const { put, start } = await contestFolder(t);
+  const { origin } = (await start()).records;
+  await eventually("a start has another identity", async () => (await start()).records.origin !== origin);
+  await put({ origin });
+  assert.deepEqual((await start()).forgotten, COPY);
+});
+
+test("damage: the owner confirms that a copy is the original: the suspicion does not return", async (t) => {
+  const { root, file, put, start } = await contestFolder(t);
+  await start();
+  await put({ [key("copiedAt", "node")]: "1" });
+  await copyStore(file);
+  await repairStopped(root, root, { isOriginal: true });
+  const { forgotten, records } = await start();
+  assert.deepEqual([forgotten, records[key("copiedAt", "node")]], [undefined, undefined]);
 });
 
 const all = (keys, value) => Object.fromEntries(keys.map((each) => [each, value]));

@@ -1,0 +1,55 @@
+/** The guard does not ask where nothing can have been missed. Node 0 is the laptop, and node 1 the standby. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { attempt, copyDirectory, ROOMS, stopCleanly } from "./rooms.ts";
+import { begin } from "./script.ts";
+
+function restart(s, node) {
+  s.world.crash(node);
+  s.world.start(node);
+  s.until(s.world.now / 1e6 + 30);
+}
+
+for (const protocol of [5, 6]) {
+  test(`guard: protocol ${protocol}: the standby stops after the end: nothing asks, even after a restart`, () => {
+    const s = begin({ ...ROOMS, protocol });
+    s.order({ type: "freeze" });
+    s.until(s.end() + 5);
+    stopCleanly(s, [1]);
+    restart(s, 0);
+    assert.deepEqual([attempt(s, "unfreeze"), attempt(s, "finalize")], ["ordered", "ordered"]);
+  });
+
+  test(`guard: protocol ${protocol}: the standby signs off, returns and is cut off: it must answer again`, () => {
+    const s = begin({ ...ROOMS, protocol });
+    s.until(s.end() + 5);
+    stopCleanly(s, [1]);
+    restart(s, 1);
+    s.cutUntil(1000, [1]);
+    restart(s, 0);
+    assert.equal(attempt(s, "finalize"), "silent");
+  });
+}
+
+test("guard: the standby stopped before the end: finalizing asks, and its answer covers the unfreezing", () => {
+  const s = begin({ ...ROOMS, protocol: 6 });
+  s.order({ type: "freeze" });
+  stopCleanly(s, [1]);
+  s.until(s.end() + 5);
+  assert.equal(attempt(s, "finalize"), "silent");
+  s.order({ type: "finalize", force: true });
+  assert.equal(attempt(s, "unfreeze"), "ordered");
+});
+
+test("guard: the owner confirms that a copy is the original: nothing asks, even after a restart", () => {
+  const s = begin({ ...ROOMS, protocol: 6, sages: 1, appointed: {}, participants: 1 });
+  copyDirectory(s)();
+  s.world.crash(1);
+  s.world.start(0);
+  s.until(s.end() + 5);
+  assert.equal(attempt(s, "finalize"), "copied");
+  s.command(0, { type: "confirm-original" });
+  s.until(s.end() + 25);
+  restart(s, 0);
+  assert.equal(attempt(s, "finalize"), "ordered");
+});
