@@ -49,10 +49,9 @@ export function isBehindFence(m: Machine, live: Live): boolean {
   return m.fence >= 0 && endOf(live.chain).head.term <= m.fence && m.joining.seats?.wasSage(m.self) !== true;
 }
 
-/** Called when an election needs this node's vote. */
+/** Called when an election needs this node's vote. The block that puts it on the council may not have reached it. */
 export function showFenceToSages(m: Machine, live: Live): void {
-  if (isBehindFence(m, live) && councilsInForce(live).flat().includes(m.self))
-    sendAll(m, m.joining.seats?.holders() ?? [], "fence", { term: m.fence });
+  if (isBehindFence(m, live)) sendAll(m, m.joining.seats?.holders() ?? [], "fence", { term: m.fence });
 }
 
 /** At a sage: so many members of a council are behind their fences that it can elect no one. */

@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { statusOf } from "../../sessions/index.ts";
 import { forgottenRecord } from "../../protocol/model/forgotten.ts";
 import { decodeBody, STORED, termOf } from "../../protocol/model/index.ts";
+import { stopCleanly } from "./forks/rooms.ts";
 import { begin } from "./forks/script.ts";
 
 const copyOf = (s, node) => s.world.hosts[node].disk.read().map(([key, value]) => ({ key, value }));
@@ -199,6 +200,22 @@ for (const protocol of [4, 6])
     assertHealthy(s, [first, second]);
     assert.deepEqual([s.ledger().council.length, s.ledger().history.recoveries.length], [3, 1]);
   });
+
+test("lost data: members that stopped one by one return from copies: the sage hands back the council in 15 s", () => {
+  const s = begin({ protocol: 6, participants: 3 });
+  for (const node of [1, 2, 3]) stopCleanly(s, [node]);
+  s.order({ type: "notice", problem: null, text: "Good night." });
+  for (const node of [0, 1, 2, 3])
+    restartWith(s, node, [...copyOf(s, node), forgottenRecord({ isCopy: true, isAccepted: true })]);
+  const met = s.world.now / 1e6;
+  s.until(met + 6);
+  const id = s.submit(2);
+  s.until(met + 15);
+  assert.ok(s.ledger().submissions.has(id));
+  s.until(met + 60);
+  assertHealthy(s, [id]);
+  assert.equal(s.ledger().council.length, 3);
+});
 
 test("lost data: a member starts from an old copy and is not told: it notices its own signature", () => {
   const s = begin({ participants: 3 });
