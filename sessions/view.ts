@@ -23,6 +23,7 @@ import { sagesOf } from "./joining/joining.ts";
 import { readsAsOrganizer } from "./administration/reading.ts";
 import { hiddenFrom } from "../protocol/ledger/administration/orders.ts";
 import type { Ledger } from "../protocol/ledger/state.ts";
+import { resultsAgeOf } from "../protocol/ledger/results-age.ts";
 import { uncertaintyMs } from "./liveness/clock.ts";
 import { leaderOf } from "./election/first-clusters.ts";
 import { leadsCluster } from "./liveness/heartbeats.ts";
@@ -62,7 +63,7 @@ export function statusOf(m: Machine): Status {
     ...(window === undefined ? {} : { window }),
     paused: live !== null && isPaused(live.ledger.administration.timeline, m.now),
     frozen: live !== null && hiddenFrom(live.ledger, m.now) !== null,
-    final: (live?.ledger.administration.finalized ?? null) !== null,
+    ...(live === null || live.chain.committed.head.index < 0 ? { final: false } : resultsAgeOf(live.ledger)),
     registered: live?.ledger.maps.members.size ?? m.registered,
     ...((live?.ledger.maps.guests.size ?? 0) === 0 ? {} : { guests: live?.ledger.maps.guests.size ?? 0 }),
     ...(m.manifest?.registration.exam === true && { isExam: true as const }),

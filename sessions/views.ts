@@ -40,6 +40,8 @@ export interface Status {
   readonly frozen: boolean;
   /** The organizers have finalized the contest. */
   readonly final: boolean;
+  /** The time of the finalization, or else of the last change that this node has heard of. Absent before the start. */
+  readonly asOf?: Instant;
   /** The number of nodes. Before the start it is only as many as this node knows of. */
   readonly registered: number;
   /** The number of participants in browsers. Absent if there are none or it is not known yet. */

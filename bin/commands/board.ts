@@ -7,7 +7,8 @@ import { withApi, withReading } from "../support/api.ts";
 import { concealmentAt } from "../support/hidden-board.ts";
 import { boardText } from "../support/board.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
-import { CommandError, jsonText, print } from "../support/output.ts";
+import { CommandError, jsonText, print, printNote } from "../support/output.ts";
+import { ageLine } from "../support/results-age.ts";
 import { IF_ORGANIZER_IS_LOST } from "../support/survival.ts";
 
 interface BoardOptions extends SharedOptions {
@@ -24,7 +25,7 @@ export function registerBoard(program: Command): void {
     .action(async (options: BoardOptions) => {
       await (options.watch === true ? withApi : withReading)(options, async (api) => {
         if (options.watch === true) await watch(api, options);
-        else print(await render(api, options));
+        else show(await render(api, options), options);
       });
     });
 }
@@ -44,10 +45,12 @@ async function watch(api: ApiClient, options: BoardOptions): Promise<void> {
     (drawing ??= (async () => {
       await delay(DEBOUNCE_MS);
       drawing = undefined;
-      const text = await render(api, options);
-      if (text === shown) return;
-      shown = text;
-      print(isScreen ? `${HOME_AND_CLEAR}${text}` : text);
+      const { text, age } = await render(api, options);
+      // In a pipe, a later time alone is no new version.
+      const version = isScreen ? text + age : text + age.replace(/, as of.*/, "");
+      if (version === shown) return;
+      shown = version;
+      show({ text: isScreen ? `${HOME_AND_CLEAR}${text}` : text, age }, options);
     })());
   const fail = Promise.withResolvers<never>();
   const again = (): void => void draw().catch(fail.reject);
@@ -77,7 +80,20 @@ async function watchEvents(api: ApiClient, onChange: () => void): Promise<void> 
     if (body.type === "notice" && BOARD_EVENTS.has(body.notice.type)) onChange();
 }
 
-async function render(api: ApiClient, { json, full }: BoardOptions): Promise<string> {
+interface Rendered {
+  readonly text: string;
+  /** Empty if there is no scoreboard. */
+  readonly age: string;
+}
+
+function show({ text, age }: Rendered, { json }: BoardOptions): void {
+  print(age === "" || json === true ? text : `${text}\n${age}`);
+  if (age !== "" && json === true) printNote(`${age}\n`);
+}
+
+async function render(api: ApiClient, { json, full }: BoardOptions): Promise<Rendered> {
+  // The status comes first, so that the scoreboard is at least as recent as it claims.
+  const { status } = await api.call("status", {});
   const { board } = await api.request({ type: "board", full: full === true });
   // The node ignores `full` unless it is an organizer's.
   if (full === true && board?.frozen === true)
@@ -85,7 +101,8 @@ async function render(api: ApiClient, { json, full }: BoardOptions): Promise<str
       "DIKAST_NOT_AN_ORGANIZER",
       `only organizers can see results hidden by the freeze; run \`dikast board\` without --full, or ${IF_ORGANIZER_IS_LOST}`,
     );
-  if (json === true) return jsonText({ type: "board", board });
-  if (board === null) return "the scoreboard is not available yet";
-  return boardText(board, undefined, await concealmentAt(api, board.frozen));
+  const age = board === null ? "" : ageLine(status);
+  if (json === true) return { text: jsonText({ type: "board", board }), age };
+  if (board === null) return { text: "the scoreboard is not available yet", age };
+  return { text: boardText(board, undefined, await concealmentAt(api, board.frozen)), age };
 }

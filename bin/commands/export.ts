@@ -13,14 +13,16 @@ import {
 } from "../../protocol/contest/export/index.ts";
 import { API_VERSIONS, type ApiVersion } from "../../src/clics/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
+import type { Status } from "../../sessions/index.ts";
 import type { ArchiveSource } from "../../src/archive/index.ts";
 import { rootOf } from "../../src/node/config/index.ts";
 import { checked, withApi, withReading } from "../support/api.ts";
 import { concealmentAt } from "../support/hidden-board.ts";
 import { dataDirectory, type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { version } from "../../src/host/version.ts";
-import { CommandError, counted, print, printJson, styled } from "../support/output.ts";
+import { CommandError, counted, print, printJson, printNote, styled } from "../support/output.ts";
 import { REPLACE_OPTION } from "../support/replacing.ts";
+import { ageLine } from "../support/results-age.ts";
 import { IF_ORGANIZER_IS_LOST } from "../support/survival.ts";
 
 const FORMATS = { tsv: standingsTsv, csv: standingsCsv, json: standingsJson, html: standingsHtml } as const;
@@ -228,6 +230,16 @@ async function exportFile(
   );
 }
 
+let notedAge: string | undefined;
+
+/** Writes to standard error, so that the formats that programs read keep their shape. */
+function noteAge(status: Pick<Status, "final" | "asOf">): void {
+  const line = ageLine(status);
+  // One command can write several files.
+  if (line !== notedAge) printNote(`${line}\n`);
+  notedAge = line;
+}
+
 /** Uses the running node, or the store if the node is stopped. */
 async function byNodeOrStore<T>(
   options: ExportOptions,
@@ -235,12 +247,16 @@ async function byNodeOrStore<T>(
   stopped: (source: ArchiveSource) => Promise<T>,
 ): Promise<T> {
   try {
-    return await withApi(options, running);
+    return await withApi(options, async (api) => {
+      const result = await running(api);
+      noteAge((await api.call("status", {})).status);
+      return result;
+    });
   } catch (error) {
     if ((error as { code?: string }).code !== "DIKAST_NOT_RUNNING") throw error;
     const directory = dataDirectory(options);
     if (!existsSync(path.join(directory, "store"))) throw error;
-    return await withStored(directory, stopped);
+    return await withStored(directory, async (source) => await stopped({ ...source, onAge: noteAge }));
   }
 }
 
@@ -299,8 +315,13 @@ async function unofficialStandings(options: ExportOptions): Promise<ExportedStan
     if (status.pending > 0) caveats.push(`${counted(status.pending, "submission is", "submissions are")} not judged`);
     if ((status.secrecy?.pretests.length ?? 0) > 0) caveats.push("the final tests have not run");
     process.stderr.write(`${caveats.join("; ")}\n`);
-    return { contestName: `${status.name ?? "Contest"} (unofficial)`, board };
+    noteAge(status);
+    return { contestName: `${status.name ?? "Contest"} (unofficial)`, board, age: ageIn(status) };
   });
+}
+
+function ageIn({ final, asOf }: Status): ExportedStandings["age"] {
+  return asOf === undefined ? undefined : { final, asOf };
 }
 
 async function standings(options: ExportOptions): Promise<ExportedStandings> {
@@ -317,7 +338,8 @@ async function standings(options: ExportOptions): Promise<ExportedStandings> {
         `these standings are ${await concealmentAt(api, true)}; organizers get all results with --full\n`,
       );
     const { status } = checked(await api.request({ type: "status" }));
-    const standings = { contestName: status.name ?? "Contest", board };
+    noteAge(status);
+    const standings = { contestName: status.name ?? "Contest", board, age: ageIn(status) };
     // A node of an earlier release does not know the operation.
     const counts = board.frozen ? undefined : await api.call("confirmations", {}).catch(() => undefined);
     if (counts === undefined) return standings;

@@ -1,4 +1,6 @@
 /** Turns a node's store and bundles into the records of an archive. */
+import { resultsAgeOf } from "../../protocol/ledger/results-age.ts";
+import type { ResultsAge } from "../../protocol/model/results-age.ts";
 import type { Appearance } from "../../protocol/contest/index.ts";
 import {
   authorities,
@@ -62,6 +64,8 @@ export interface ArchiveSource {
   readonly at?: number;
   /** Called for each source that this node lacks. The archive lists it as missing. */
   readonly onMissing?: (submission: Hash, isErased: boolean) => void;
+  /** Called once the log has been read. */
+  readonly onAge?: (age: ResultsAge) => void;
   /** Colours, medals and team affiliations from contest.yaml. */
   readonly appearance?: () => Promise<Appearance | null>;
   /** A sage's root keys, which open encrypted sources and frozen verdicts. They never go into an archive. */
@@ -94,6 +98,7 @@ export async function* recordsOf(source: ArchiveSource, parts: ArchiveParts): As
   if (keys !== undefined) yield { name: "keys", payload: keys };
   for await (const group of logOf(store, audit)) yield { name: "log", payload: group };
   assertMayExport(audit, source, parts.sources);
+  source.onAge?.(resultsAgeOf(audit.ledger));
   if (parts.sources) yield* sourcesOf(source, auditedContest(audit).submissions);
   if (parts.bundles) yield* bundlesOf(files, bundlesIn(manifest, auditedContest(audit)));
   if (parts.bundles && parts.packs !== false) yield* bundlesOf(files, packBundlesIn(audit.ledger.basis.manifest));
@@ -140,10 +145,15 @@ export async function contestIn(
 
 /** A store's log with the frozen verdicts that its owner can decrypt. @throws ArchiveError when it is damaged. */
 export async function readableLogIn({
+  onAge,
   store,
   rootKeys,
-}: Pick<ArchiveSource, "store" | "rootKeys">): Promise<{ readonly audit: LogAudit; readonly open: SourceOpener }> {
+}: Pick<ArchiveSource, "store" | "rootKeys" | "onAge">): Promise<{
+  readonly audit: LogAudit;
+  readonly open: SourceOpener;
+}> {
   const audit = await logIn(store);
+  onAge?.(resultsAgeOf(audit.ledger));
   const secrets = new ContestSecrets(audit.ledger, rootKeys?.());
   secrets.openFrozenVerdicts();
   return { audit, open: secrets.open };

@@ -204,6 +204,7 @@ test("export: each format, to standard output and to a file with its extension",
     [0, `scoreboard\t1\n=cmd()<script>\t${team}\t1\t1\t5\t1\t5\n`],
     tsv.stderr,
   );
+  assert.match(tsv.stderr, /^these results are (not )?final/);
   const csv = await dikast(["export", "--data-dir", directory, "--format", "csv"], at);
   assert.match(csv.stdout, /^1,'=cmd\(\)<script>,/m);
   const html = await dikast(["export", "--data-dir", directory, "--out", "board.html", "--json"], at);

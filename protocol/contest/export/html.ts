@@ -6,6 +6,7 @@ import { type ExportedStandings, oneLine, triesOf } from "./model.ts";
 import { teamColumns } from "./team-columns.ts";
 import { rankText } from "../team-details.ts";
 import { confirmationsText } from "../../model/confirmation-counts.ts";
+import { resultsAgeText } from "../../model/results-age.ts";
 
 const ESCAPES: Readonly<Record<string, string>> = {
   "&": "&amp;",
@@ -34,7 +35,7 @@ th[scope=row], .name { text-align: left; white-space: normal; overflow-wrap: any
 .pending { background: #9a670033; }
 @media print { body { margin: 0; max-width: none; } }`;
 
-export function standingsHtml({ contestName, board, confirmations }: ExportedStandings): string {
+export function standingsHtml({ contestName, board, confirmations, age }: ExportedStandings): string {
   const icpc = board.rules === "icpc";
   const problems = board.problems.map(
     ({ label, name }) => `<th scope="col"><abbr title="${escapeHtml(name)}">${escapeHtml(label)}</abbr></th>`,
@@ -73,7 +74,7 @@ export function standingsHtml({ contestName, board, confirmations }: ExportedSta
 </style>
 </head>
 <body>
-<h1>${escapeHtml(contestName)}</h1>
+<h1>${escapeHtml(contestName)}</h1>${age === undefined ? "" : `\n<p>These results are ${resultsAgeText(age)}.</p>`}
 <table>
 <caption>${state}</caption>
 <thead><tr><th scope="col">Rank</th><th scope="col" class="name">Team</th>${headings.join("")}${score}${measureHead}${problems.join("")}</tr></thead>

@@ -2,12 +2,15 @@
 import type { Board, BoardCell, BoardRow } from "../board.ts";
 import type { ConfirmationCounts } from "../../model/confirmation-counts.ts";
 import { EXACT_COST_PER_MS } from "../../model/format.ts";
+import type { ResultsAge } from "../../model/results-age.ts";
 
 export interface ExportedStandings {
   readonly contestName: string;
   readonly board: Board;
   /** Left out of a frozen scoreboard. */
   readonly confirmations?: ConfirmationCounts | undefined;
+  /** Only the page shows it, because the other formats are read by programs. */
+  readonly age?: ResultsAge | undefined;
 }
 
 /** The number of counted and pending submissions in a cell. */

@@ -17,6 +17,7 @@ import type { DownloadKind } from "../views/index.ts";
 import { askMachine } from "./machine.ts";
 import { namedAt, archivedBy, type ServiceNode, type ServiceOptions } from "./node-info.ts";
 import { confirmationCounts } from "../../../protocol/ledger/confirmation/status.ts";
+import { resultsAgeOf } from "../../../protocol/ledger/results-age.ts";
 
 const FOLDER = "downloads";
 const STANDINGS = { html: standingsHtml, csv: standingsCsv, json: standingsJson, tsv: standingsTsv } as const;
@@ -96,7 +97,8 @@ async function write(
     if (board === null) throw new ApiError("DIKAST_NO_BOARD", "the contest has no scoreboard yet");
     const { live } = node.state;
     const confirmations = board.frozen || live === null ? undefined : confirmationCounts(live.ledger);
-    const text = STANDINGS[what]({ contestName, board: namedAt(node, board), confirmations });
+    const age = live === null ? undefined : resultsAgeOf(live.ledger);
+    const text = STANDINGS[what]({ contestName, board: namedAt(node, board), confirmations, age });
     await writeAtomic(target, text, { mode: 0o600 });
     return { bytes: Buffer.byteLength(text), missing: [], isFrozen: board.frozen };
   }

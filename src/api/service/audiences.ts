@@ -1,5 +1,6 @@
 /** How the events of the node's owner differ from those of guests. */
-import { type Notice, seenBy } from "../../../sessions/index.ts";
+import { later } from "../../../protocol/model/index.ts";
+import { type Notice, seenBy, type Status } from "../../../sessions/index.ts";
 import type { ServiceNode, ServiceOptions } from "../handlers/node-info.ts";
 import { guestStatus } from "../live/contest.ts";
 import type { Role, Trigger } from "../operations/operation.ts";
@@ -72,7 +73,10 @@ export function guestAudience({ node, version }: ServiceOptions): Audience {
     stateOf: (guest) => seenBy(node.state, guest),
     hello: (guest) => ({ node: guest, version, at: (node.stateNow?.() ?? node.state).now }),
     // Later updates are usually shared by all guests, whose browsers fill in their own id.
-    status: (guest) => ({ ...guestStatus(seenBy(node.state, guest)), node: guest === ANYONE ? node.id : guest }),
+    status: (guest) => ({
+      ...toTheMinute(guestStatus(seenBy(node.state, guest))),
+      node: guest === ANYONE ? node.id : guest,
+    }),
     volatile: { clock: 0, blocks: 0, head: 0, pending: 0, judged: 0 },
     isStatusThrottled: true,
     recipientOf: (notice: Notice) => {
@@ -84,4 +88,10 @@ export function guestAudience({ node, version }: ServiceOptions): Audience {
     },
     staleDelayMs: (trigger) => (THROTTLED.has(trigger) ? 5_000 : 150),
   };
+}
+
+/** Every change of the status is sent to all pages, so the age of the results must not change with every block. */
+function toTheMinute(status: Status): Status {
+  const { asOf } = status;
+  return asOf === undefined ? status : { ...status, asOf: later(asOf, -(asOf % 60_000)) };
 }

@@ -14,7 +14,7 @@ import { temporaryDirectory } from "../../support/directories.ts";
 import { eventful } from "../../support/eventful-contest.ts";
 import { MemoryStore } from "../../support/memory-store.ts";
 import { releasedSample } from "../../support/released.ts";
-import { serviceNode } from "../../support/service-node.ts";
+import { answerReads, serviceNode } from "../../support/service-node.ts";
 
 function judged(events: readonly FeedEvent[]): number {
   return events.filter(({ type }) => type === "judgements").length;
@@ -27,6 +27,8 @@ function eventsIn(text: string): readonly FeedEvent[] {
     .map((line) => JSON.parse(line) as FeedEvent);
 }
 
+const answerStatus = (_body, reply) => reply({ type: "status", status: { final: true } }, true);
+
 test("export --feed: a sage exports every verdict once the contest is finalized, and a participant only the public ones", async (t) => {
   const maker = eventful("icpc", "finalized");
   const store = new MemoryStore();
@@ -34,8 +36,9 @@ test("export --feed: a sage exports every verdict once the contest is finalized,
   const { manifest, roster } = maker.audit.ledger.basis;
   const exported = async (reader: NodeId): Promise<readonly FeedEvent[]> => {
     const directory = await temporaryDirectory(t);
-    const node = serviceNode({ archived: { store, files: new BundleFiles(directory), reader } });
+    const node = serviceNode({ archived: { store, files: new BundleFiles(directory), reader }, command: answerStatus });
     const server = await serveApi({ node, dataDirectory: directory, version: "1", onStop: () => undefined });
+    answerReads(server.service, node);
     t.after(async () => await server.close());
     const args = ["export", "--feed", "feed.ndjson", "--data-dir", directory, "--json"];
     const outcome = await dikast(args, { cwd: directory });
@@ -65,6 +68,7 @@ test("export --feed: from the data directory of a stopped node of a released ver
   const at = { cwd: sample.directory };
   const outcome = await dikast(["export", "--feed", "f", "--api-version", "2026-01", "--data-dir", "sage"], at);
   assert.equal(outcome.exitCode, 0, outcome.stderr);
+  assert.match(outcome.stderr, /^these results are (not )?final, as of \d{4}-\d\d-\d\d [\d:]{8} UTC/m);
   const events = eventsIn(await readFile(path.join(sample.directory, "f"), "utf8"));
   assert.deepEqual(
     events.filter(({ type }) => type === "judgements").map(({ data }) => data["judgement_type_id"]),
@@ -81,8 +85,9 @@ test("export --contest-package: every endpoint, the feed, and a sage's sources i
   const { manifest, roster } = maker.audit.ledger.basis;
   const packed = async (reader: NodeId): Promise<string> => {
     const cwd = await temporaryDirectory(t);
-    const node = serviceNode({ archived: { store, files: new BundleFiles(cwd), reader } });
+    const node = serviceNode({ archived: { store, files: new BundleFiles(cwd), reader }, command: answerStatus });
     const server = await serveApi({ node, dataDirectory: cwd, version: "1", onStop: () => undefined });
+    answerReads(server.service, node);
     t.after(async () => await server.close());
     const args = ["export", "--contest-package", "spring", "--data-dir", cwd, "--json"];
     const { json, exitCode, stderr } = await dikast(args, { cwd });

@@ -2,6 +2,7 @@
 import { useState } from "preact/hooks";
 import type { DownloadKind } from "../../../src/api/operations/index.ts";
 import { withBase } from "../../base.ts";
+import { ResultsAge } from "../../board/results-age.tsx";
 import { call } from "../../node.ts";
 import { toast } from "../../parts/announce.tsx";
 import { Icon } from "../../parts/icon.tsx";
@@ -28,6 +29,7 @@ export function Files() {
           {juryTexts().exportUnfrozen}
         </label>
       )}
+      <ResultsAge />
       {uncollected > 0 && <p class="message tone-slow">{words.uncollected(uncollected)}</p>}
       <ul class="end-files">
         {KINDS.map((kind) => (

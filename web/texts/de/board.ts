@@ -27,6 +27,7 @@ export const board: Translation<typeof boardTexts> = {
   legendNoPoints: "Versucht, keine Punkte",
   legendPending: "Ausstehend oder eingefroren",
   frozen: "Die Rangliste ist eingefroren. Spätere Ergebnisse bleiben verborgen, bis die Leitung sie freigibt.",
+  notFinal: "Nicht endgültig. Letzte Aktualisierung:",
   final: "Diese Ergebnisse sind endgültig. Danke für die Teilnahme!",
   check: "So lassen sie sich prüfen",
   moment: "Wettbewerbszeit",

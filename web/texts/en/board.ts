@@ -25,6 +25,7 @@ export const boardTexts = translated("board", {
   legendNoPoints: "Attempted, no points",
   legendPending: "Pending or hidden",
   frozen: "The scoreboard is frozen. Later results stay hidden until the organizers reveal them.",
+  notFinal: "Not final. Last update:",
   final: "These results are final. Thank you for taking part!",
   check: "How to verify them",
   behind: "Show hidden results",

@@ -26,6 +26,7 @@ export const board: Translation<typeof boardTexts> = {
   legendPending: "Pendiente u oculto por la congelación",
   frozen:
     "La clasificación está congelada. Los resultados posteriores quedan ocultos hasta que la organización los revele.",
+  notFinal: "No son definitivos. Última actualización:",
   final: "Estos resultados son definitivos. ¡Gracias por participar!",
   check: "Cómo verificarlos",
   behind: "Mostrar sin congelar",

@@ -28,6 +28,7 @@ export const board: Translation<typeof boardTexts> = {
   legendPending: "En attente, ou masqué par le gel",
   frozen:
     "Le classement est gelé. Les résultats suivants restent masqués jusqu’à ce que les organisateurs les dévoilent.",
+  notFinal: "Résultats non définitifs. Dernière mise à jour :",
   final: "Ces résultats sont définitifs. Merci d’avoir participé !",
   check: "Comment les vérifier",
   moment: "Temps du concours",

@@ -27,6 +27,7 @@ export const board: Translation<typeof boardTexts> = {
   legendNoPoints: "Tentado, sem pontos",
   legendPending: "Pendente, ou oculto pelo congelamento",
   frozen: "O placar está congelado. Os resultados seguintes ficam ocultos até a organização revelá-los.",
+  notFinal: "Não são finais. Última atualização:",
   final: "Estes resultados são finais. Obrigado por participar!",
   check: "Como verificá-los",
   moment: "Tempo de prova",

@@ -84,6 +84,7 @@ export const ROUTES: readonly Route[] = [
     reply: schemas.Board,
     errors: [404],
     answer: async ({ ask }) => {
+      const { final, asOf } = (await ask("status", {})).status;
       const { board } = await ask("board", {});
       if (board === null) throw notFound("the contest has no scoreboard yet");
       const rows = board.rows.map(({ rank, displayName, solved, penaltyMinutes, pointsMicros, cells, ...team }) => ({
@@ -105,7 +106,8 @@ export const ROUTES: readonly Route[] = [
           ...measuredField(board, cell),
         })),
       }));
-      return { rules: board.rules, frozen: board.frozen, rows };
+      const age = asOf === undefined ? {} : { final, asOf: timeOf(asOf) };
+      return { rules: board.rules, frozen: board.frozen, ...age, rows };
     },
   }),
   route({

@@ -60,6 +60,8 @@ const measured = { run_time_ms: v.optional(v.number()), memory_bytes: v.optional
 export const Board = object({
   rules: v.picklist(["icpc", "ioi"]),
   frozen: bool,
+  final: v.optional(described(bool, "Whether the organizers have finalized the results.")),
+  asOf: v.optional(described(time, "When they did, or else the last change that this node has heard of.")),
   rows: list(
     object({
       rank: described(count, "0 for an unofficial team."),

@@ -1,0 +1,14 @@
+/** Says how old the results are, so that a machine that is cut off does not show old ones as current. */
+import { Ago } from "../parts/time.tsx";
+import { status } from "../state/contest.ts";
+import { boardTexts } from "../texts/en/board.ts";
+
+export function ResultsAge() {
+  const { final, asOf } = status.value ?? {};
+  if (final === true || asOf === undefined) return null;
+  return (
+    <p class="muted small results-age">
+      {boardTexts().notFinal} <Ago at={asOf} />
+    </p>
+  );
+}
