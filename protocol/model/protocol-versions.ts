@@ -141,6 +141,8 @@ export const CAPABILITIES = {
   messages: 7,
   /** A print request says that it is one, and does not count as a question. */
   printRequests: 7,
+  /** An excluded node's result never counts for a later task, even if its cluster has no majority without it. */
+  strictExclusions: 7,
 } as const;
 
 export type Capability = keyof typeof CAPABILITIES;

@@ -1,4 +1,5 @@
 /** What a council member checks from protocol 3 on that the fold cannot: clocks and sources (protocol.md §5). */
+import { isOverFor } from "../../protocol/contest/index.ts";
 import { compareHeads, type LinkedBlock } from "../../protocol/ledger/linked-block.ts";
 import { endOf } from "../../protocol/ledger/chain.ts";
 import {
@@ -7,6 +8,7 @@ import {
   decodeBody,
   type EntryOf,
   type LogHead,
+  type NodeId,
   type SignedMessage,
   STORED,
   submission,
@@ -14,6 +16,7 @@ import {
   verifyMessage,
   supports,
 } from "../../protocol/model/index.ts";
+import { Seats } from "../../protocol/model/messages/authority.ts";
 import { logHead } from "../../protocol/model/messages/election.ts";
 import { store } from "../effects.ts";
 import { cachingVerifierOf } from "../routing.ts";
@@ -21,6 +24,8 @@ import type { Live, Machine } from "../state.ts";
 
 /** How far a new block's time may be from a council member's clock. */
 export const CLOCK_SKEW_MAX_MS = 15_000;
+/** Honest clocks agree far better than this, since every member follows the others. */
+const RECEIPT_SKEW_MAX_MS = 1000;
 
 /**
  * Why this node must not hold these blocks. A candidate asks too, or it would carry a liar's block into its own term.
@@ -37,7 +42,9 @@ export function objectionTo(
     if (live.chain.tail.some((held) => held.hash === hash)) continue;
     if (block.at > m.now + CLOCK_SKEW_MAX_MS) return "from-the-future";
     for (const entry of block.entries) {
+      if (entry.type === "order" && ignoresRemoval(m, live, entry.message.signer, tail)) return "removed";
       if (entry.type !== "receipt" || live.ledger.submissions.has(entry.submission)) continue;
+      if (isPostdatedPastEnd(m, live, entry)) return "from-the-future";
       if (isReceiptOf(m, entry, live.bodies.get(entry.submission) ?? bodies.get(entry.submission))) continue;
       // The id does not cover the signature, so a stored copy may be spoiled. The next append fetches it again.
       live.bodies.delete(entry.submission);
@@ -45,6 +52,33 @@ export function objectionTo(
     }
   }
   return undefined;
+}
+
+/**
+ * Suppose that Ann submits 12 s before the end, and the leader dates her receipt 13 s ahead, which the clocks' skew
+ * would allow. Her solution would become practice. Without a receipt, she has its time attested instead.
+ */
+function isPostdatedPastEnd({ now }: Machine, { ledger }: Live, { submitter, at }: EntryOf<"receipt">): boolean {
+  const { timeline } = ledger.administration;
+  return at > now + RECEIPT_SKEW_MAX_MS && isOverFor(timeline, submitter, at) && !isOverFor(timeline, submitter, now);
+}
+
+/**
+ * Whether a command would take effect only because the log lacks its signer's removal, which this node has heard of.
+ * Otherwise a leader could undo the lock-out of a stolen machine by ignoring that one message.
+ */
+function ignoresRemoval(m: Machine, { ledger }: Live, signer: NodeId, tail: readonly LinkedBlock[]): boolean {
+  const heard = m.joining.seats;
+  if (heard?.wasRemoved(signer) !== true || !ledger.administration.seats.isHolder(signer)) return false;
+  // An honest leader may log the removal and the command together, and the command is void then.
+  const seats = new Seats(ledger.basis.manifest);
+  const verifier = cachingVerifierOf(m);
+  for (const message of ledger.administration.seats.chain) seats.apply(message, verifier, m.contest);
+  for (const entry of tail.flatMap(({ block }) => block.entries)) {
+    if (entry.type === "order" && entry.message.signer === signer && seats.isHolder(signer)) return true;
+    if (entry.type === "authority") seats.apply(entry.message, verifier, m.contest);
+  }
+  return false;
 }
 
 /** Otherwise a leader could log its own wrong answers in a rival's name. */

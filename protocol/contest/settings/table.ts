@@ -562,7 +562,7 @@ export const CONTEST_SETTINGS = {
     storedIn: { manifest: "keepRegions" },
     kind: { type: "boolean" },
     label: "Keep regions together",
-    help: "Whether clusters are formed from machines in the same region where possible.",
+    help: "Whether clusters are formed from machines in the same region where possible. Each machine declares its own region, so friends can arrange to share a cluster.",
     default: false,
   },
 

@@ -16,6 +16,7 @@ import {
   RESULT_KIND,
   type SignedMessage,
   statement as statementShape,
+  supports,
   type Verifier,
   verifyMessage,
 } from "../../model/index.ts";
@@ -73,17 +74,20 @@ export function suspendVotes({ quarantine }: Ledger, node: NodeId, index: number
 
 /**
  * The members whose results count for a task assigned in block `index`: all except the submitter and those suspended
- * earlier. If too few would be left for a majority, all count, because a disputable verdict is better than none.
+ * earlier. If too few would be left for a majority, those on probation count too, because a disputable verdict is
+ * better than none. Proven liars do not: the task goes to another cluster or to the organizer's machines instead.
  */
 export function electorate(
-  { quarantine, attendance, maps }: Ledger,
+  { quarantine, attendance, maps, excluded, basis }: Ledger,
   members: readonly NodeId[],
   submitter: NodeId,
   index: number,
 ): readonly NodeId[] {
   const others = members.filter((member) => teamOf(maps, member) !== submitter);
   const free = others.filter((member) => !((quarantine.suspended.get(member) ?? Number.POSITIVE_INFINITY) < index));
-  return free.length >= majorityOf(members.length) ? free : others.filter((member) => !attendance.barred.has(member));
+  if (free.length >= majorityOf(members.length)) return free;
+  if (!supports(basis.manifest, "strictExclusions")) return others.filter((member) => !attendance.barred.has(member));
+  return others.filter((member) => free.includes(member) || !excluded.has(member));
 }
 
 /** The nodes whose results count for a task. A task that is not in the log yet is treated as the newest. */
