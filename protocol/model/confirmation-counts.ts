@@ -2,7 +2,7 @@
 import { counted } from "./words.ts";
 
 export interface ConfirmationCounts {
-  /** The verdicts that count for the scoreboard. */
+  /** The verdicts of the contest, except unconfirmed ones that cannot affect a rank or a grade. */
   readonly verdicts: number;
   /** Those that an organizer's machine has signed or run again. */
   readonly confirmed: number;

@@ -1,7 +1,8 @@
 /** Which verdicts this node runs again, and in what order. */
 import { boardOf } from "../../protocol/contest/index.ts";
+import { isRuledOn } from "../../protocol/ledger/administration/settling.ts";
 import { teamOf } from "../../protocol/ledger/clusters/history.ts";
-import { awaitsConfirmation, mayScore } from "../../protocol/ledger/confirmation/status.ts";
+import { awaitsConfirmation, createRelevanceTest, mayScore } from "../../protocol/ledger/confirmation/status.ts";
 import { trustedJudges } from "../../protocol/ledger/secrecy/judges.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import type { Hash, NodeId } from "../../protocol/model/index.ts";
@@ -44,12 +45,26 @@ export function addToBacklog(m: Machine, live: Live, submission: LedgerSubmissio
   noteChange(m, live, submission);
 }
 
+/** The submissions among `due` that finalizing waits for. */
+export function awaitedAmong(live: Live, due: readonly LedgerSubmission[]): readonly LedgerSubmission[] {
+  const { ledger } = live;
+  const isRelevant = createRelevanceTest(ledger);
+  return due.filter((submission) => {
+    // Its confirmation could clear an excluded node.
+    if (submission.testimony !== undefined) return true;
+    if (isNewerLateWork(live, submission)) return false;
+    // An open dispute blocks finalizing, and a confirmation decides it.
+    if (ledger.disputes.open.has(submission.id) && !isRuledOn(ledger, submission)) return true;
+    return isRelevant(submission);
+  });
+}
+
 /**
  * Late submissions can count in a grade, but may never stop coming. Finalizing therefore waits only for those that were
- * there when the organizer began, and for those that could clear an excluded node.
+ * there when the organizer began.
  */
-export function holdsUpFinalizing({ confirming }: Live, { practice, index, testimony }: LedgerSubmission): boolean {
-  return !practice || index < (confirming.lateWork?.receipts ?? 0) || testimony !== undefined;
+function isNewerLateWork({ confirming }: Live, { practice, index }: LedgerSubmission): boolean {
+  return practice && index >= (confirming.lateWork?.receipts ?? 0);
 }
 
 /** A caller that waits repeats its command every few seconds, so a long gap means that it has given up. */
@@ -59,7 +74,8 @@ export function isTryingToFinalize(m: Machine, { confirming: { lateWork } }: Liv
 
 /** Finalizing gives up on a verdict once nothing moves, and a trickle of newer late work must not prevent that. */
 export function noteChange(m: Machine, live: Live, submission: LedgerSubmission): void {
-  if (!isTryingToFinalize(m, live) || holdsUpFinalizing(live, submission)) live.confirming.changedAt = m.now;
+  if (!isTryingToFinalize(m, live) || !isNewerLateWork(live, submission) || submission.testimony !== undefined)
+    live.confirming.changedAt = m.now;
 }
 
 export function recordFailure(m: Machine, { confirming }: Live, id: Hash, reason: string): void {
@@ -121,7 +137,7 @@ export function activeMachines(m: Machine, { ledger, confirming }: Live): readon
 /**
  * The machines split the work by the submissions' hashes, which needs no messages. Each takes its share of the verdicts
  * that give points and then of the rejections, from the top of the scoreboard down. After that it helps the others,
- * from the other end.
+ * from the other end. Verdicts that cannot affect a rank or a grade come last.
  */
 function inOrderOfUrgency(m: Machine, live: Live, available: readonly LedgerSubmission[]): readonly LedgerSubmission[] {
   const { ledger, confirming } = live;
@@ -143,7 +159,13 @@ function inOrderOfUrgency(m: Machine, live: Live, available: readonly LedgerSubm
     if (ownerAmong(isNew ? all : active, submission.id) === m.self) own.push(submission);
     else if (!isNew) others.push(submission);
   }
-  return [...own, ...others.reverse()];
+  const isRelevant = createRelevanceTest(ledger);
+  const { relevant = [], moot = [] } = Object.groupBy([...own, ...others.reverse()], (submission) =>
+    isRelevant(submission) || submission.testimony !== undefined || ledger.disputes.open.has(submission.id)
+      ? "relevant"
+      : "moot",
+  );
+  return [...relevant, ...moot];
 }
 
 function ownerAmong(machines: readonly NodeId[], id: Hash): NodeId | undefined {

@@ -13,16 +13,12 @@ import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import type { ConfirmationCounts } from "../../protocol/model/confirmation-counts.ts";
 import { counted, type Hash } from "../../protocol/model/index.ts";
 import { FALSE_RECEIPT } from "../evaluation/false-receipt.ts";
+import { councilsInForce } from "../recovery/councils.ts";
+import { checkIntervalMs, councilHeardAt, silenceLimitMs } from "../recovery/takeover.ts";
 import { canJudge, type Judge, onlineJudges } from "../secrecy/online-judges.ts";
 import type { Live, Machine } from "../state.ts";
-import {
-  activeMachines,
-  canRerun,
-  dueSubmissions,
-  FAILURES_MAX,
-  holdsUpFinalizing,
-  isTryingToFinalize,
-} from "./backlog.ts";
+import { activeMachines, awaitedAmong, canRerun, dueSubmissions, FAILURES_MAX, isTryingToFinalize } from "./backlog.ts";
+import { isReportUnanswered } from "./reporting.ts";
 import { NO_SOURCE } from "./sources.ts";
 import { isRuledOn } from "../../protocol/ledger/administration/settling.ts";
 import { type Failed, failed, faulty } from "../administration/faults.ts";
@@ -36,11 +32,21 @@ const STUCK_LISTED_MAX = 20;
 const NO_MACHINE = "no machine of the organizer's that can judge it is at work";
 const MISSED_REJUDGING = "a rejudging missed it, so it has to be rejudged on the new tests";
 
+/**
+ * - runs: this machine is running the programs.
+ * - other-machines: only the organizer's other machines can run them.
+ * - sources: their sources have not arrived.
+ * - log: the results are ready, but the machines that keep the log do not take them. This machine takes over then.
+ */
+export type ConfirmationWait = "runs" | "other-machines" | "sources" | "log";
+
 export interface ConfirmationProgress extends ConfirmationCounts {
   /** The verdicts that finalizing waits for. */
   readonly waiting: number;
   /** An estimate of how long those will take. */
   readonly remainingMs: number;
+  /** What the waiting verdicts need next. Absent if there are none. */
+  readonly waitsFor?: ConfirmationWait;
   /** The first verdicts that no machine of the organizer's can confirm now. Waiting would not help. */
   readonly stuck: readonly { readonly submission: Hash; readonly reason: string }[];
 }
@@ -48,12 +54,12 @@ export interface ConfirmationProgress extends ConfirmationCounts {
 export function confirmationProgress(m: Machine, live: Live): ConfirmationProgress {
   const { ledger, confirming } = live;
   const stuck: ConfirmationProgress["stuck"][number][] = [];
-  let waiting = 0;
+  const waiting: LedgerSubmission[] = [];
   let workMs = 0;
   for (const submission of awaitedSubmissions(m, live)) {
     const reason = obstacleTo(m, live, submission);
     if (reason === undefined) {
-      waiting += 1;
+      waiting.push(submission);
       workMs += confirming.runMs ?? costOf(ledger, submission);
     } else if (stuck.length < STUCK_LISTED_MAX && !isRuledOn(ledger, submission))
       stuck.push({ submission: submission.id, reason });
@@ -61,12 +67,31 @@ export function confirmationProgress(m: Machine, live: Live): ConfirmationProgre
   const missed = confirming.isTrusted ? leftOnOldTests(live) : [];
   for (const { id } of missed.slice(0, STUCK_LISTED_MAX - stuck.length))
     stuck.push({ submission: id, reason: MISSED_REJUDGING });
-  return { ...confirmationCounts(ledger), waiting, remainingMs: Math.round(workMs / activeSlots(m, live)), stuck };
+  const progress = { ...confirmationCounts(ledger), waiting: waiting.length, stuck };
+  if (waiting.length === 0) return { ...progress, remainingMs: 0 };
+  const waitsFor = waitOf(m, live, waiting);
+  const takeoverMs = waitsFor === "log" ? timeToTakeoverMs(m, live) : 0;
+  return { ...progress, waitsFor, remainingMs: Math.round(Math.max(workMs / activeSlots(m, live), takeoverMs)) };
+}
+
+function waitOf(m: Machine, live: Live, waiting: readonly LedgerSubmission[]): ConfirmationWait {
+  if (isReportUnanswered(live)) return "log";
+  const available = waiting.filter(({ id }) => !live.uncollected.has(id));
+  if (available.length === 0) return "sources";
+  return available.some((submission) => canRerun(m, live, submission)) ? "runs" : "other-machines";
+}
+
+/** When this machine will replace a council that stays silent. */
+function timeToTakeoverMs(m: Machine, live: Live): number {
+  const heardAt = Math.max(councilHeardAt(m, live), live.chain.committed.at, live.recovery.watchedSince);
+  const limitMs = silenceLimitMs(m, councilsInForce(live).flat());
+  // The sage notices at its next check, and then calls the roll.
+  return Math.max(0, heardAt + limitMs - m.now) + 2 * checkIntervalMs(m);
 }
 
 function awaitedSubmissions(m: Machine, live: Live): readonly LedgerSubmission[] {
   if (!live.confirming.isTrusted) return [];
-  return dueSubmissions(m, live).filter((submission) => holdsUpFinalizing(live, submission));
+  return awaitedAmong(live, dueSubmissions(m, live));
 }
 
 function noteTryToFinalize(m: Machine, live: Live): void {
@@ -78,8 +103,10 @@ function noteTryToFinalize(m: Machine, live: Live): void {
 export function isConfirming(m: Machine, live: Live): boolean {
   const { ledger } = live;
   // A machine that has just taken over begins to confirm when the log names it.
-  if (!isTrustedJudge(ledger, m.self))
-    return [...ledger.submissions.values()].some((each) => !each.practice && awaitsConfirmation(ledger, each));
+  if (!isTrustedJudge(ledger, m.self)) {
+    const due = [...ledger.submissions.values()].filter((each) => !each.practice && awaitsConfirmation(ledger, each));
+    return awaitedAmong(live, due).length > 0;
+  }
   return awaitedSubmissions(m, live).some((each) => obstacleTo(m, live, each) === undefined);
 }
 

@@ -55,6 +55,10 @@ export function reportFindings(m: Machine, live: Live): void {
   report.retryAt = m.now + backOff(m, report.tries);
 }
 
+export function isReportUnanswered({ confirming }: Live): boolean {
+  return (confirming.report?.tries ?? 0) >= TRIES_ALONE;
+}
+
 /** The nodes that are asked to see to it that an ignored report is logged. */
 function watchersOf(m: Machine, live: Live): ReadonlySet<NodeId> {
   const { council, administration } = live.ledger;

@@ -2,8 +2,8 @@
  * No honest evaluator signs a false verdict. And while one honest machine of the organizer's works, no false verdict
  * lasts and no honest evaluator stays excluded, however many contestants lie. Both hold in the final results.
  */
-import type { Ledger } from "../../protocol/ledger/state.ts";
-import { type NodeId, supports } from "../../protocol/model/index.ts";
+import type { Ledger, LedgerSubmission } from "../../protocol/ledger/state.ts";
+import { type Hash, type NodeId, supports } from "../../protocol/model/index.ts";
 import { certificatesIn } from "../../protocol/model/messages/confirmation.ts";
 import { openedStatement } from "../contest/secrets.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
@@ -33,6 +33,17 @@ export const rightVerdict: CheckerMaker = ({ contest, isHonest, model }) => {
     return undefined;
   };
 
+  /** Finalizing does not wait for a verdict that the final scoreboard would not show, whatever it was. */
+  const isOffFinalBoard = ({ administration, standings, submissions }: Ledger, id: Hash): boolean => {
+    if (administration.finalized === null) return false;
+    const { submitter, problem, at, override } = submissions.get(id) as LedgerSubmission;
+    if (administration.disqualified.has(submitter) || override !== undefined) return true;
+    if (standings.rules.withdrawn?.includes(problem) === true) return true;
+    const earlier = standings.submissions.get(submitter)?.filter((each) => each.id !== id && each.at <= at) ?? [];
+    const isSolved = earlier.some((each) => each.problem === problem && plannedOf.get(each.id)?.verdict === "AC");
+    return isSolved && standings.rules.scoreMode !== "last";
+  };
+
   const injustice = (): string | undefined => {
     const ledger = hasLies ? confirmedLedger() : undefined;
     if (ledger === undefined) return undefined;
@@ -40,7 +51,7 @@ export const rightVerdict: CheckerMaker = ({ contest, isHonest, model }) => {
       const [truth, known] = [plannedOf.get(id)?.verdict, model.submissions.get(id)];
       if (verdict === null || practice || truth === undefined || known === undefined) continue;
       const inForce = openedStatement(contest, known, verdict.statement).verdict;
-      if (inForce !== truth) return `${inForce} for ${truth} is still in force`;
+      if (inForce !== truth && !isOffFinalBoard(ledger, id)) return `${inForce} for ${truth} is still in force`;
     }
     for (const id of ledger.excluded) {
       const node = nodeOf.get(id) as number;

@@ -8,7 +8,7 @@ import { FORCE_HELP, sendIrreversibleCommand } from "../../support/admin-command
 import { ask, withApi } from "../../support/api.ts";
 import { canAsk, confirm } from "../../support/confirm.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
-import { CommandError, print, printable } from "../../support/output.ts";
+import { columns, CommandError, counted, fitted, print, printable } from "../../support/output.ts";
 
 interface FinalizeOptions extends SharedOptions {
   readonly withholdKeys?: true;
@@ -19,7 +19,7 @@ interface FinalizeOptions extends SharedOptions {
 /** A terminal's line is redrawn, whereas a log gets a new line each time. */
 const REDRAW_MS = 500;
 const LOG_LINE_MS = 10_000;
-const BAR_WIDTH = 20;
+const BAR_WIDTH = 10;
 const CLEAR_LINE = "\r\u001B[K";
 
 export function registerFinalize(contest: Command): void {
@@ -73,7 +73,9 @@ function showProgress(options: SharedOptions): () => void {
     if (state === "empty")
       process.stderr.write("confirming the verdicts; to finalize without that, add --skip-confirmations\n");
     state = "drawn";
-    process.stderr.write(isTTY ? CLEAR_LINE + progressLine(progress) : `${progressLine(progress)}\n`);
+    process.stderr.write(
+      isTTY ? CLEAR_LINE + fitted(progressLine(progress), columns() - 1) : `${progressLine(progress)}\n`,
+    );
   };
   const timer = setInterval(() => void draw(), isTTY ? REDRAW_MS : LOG_LINE_MS);
   return () => {
@@ -83,9 +85,18 @@ function showProgress(options: SharedOptions): () => void {
   };
 }
 
-export function progressLine({ confirmed, verdicts, remainingMs }: ConfirmationProgress): string {
+export function progressLine(progress: ConfirmationProgress): string {
+  const { confirmed, verdicts } = progress;
   const bar = "#".repeat(Math.floor((BAR_WIDTH * confirmed) / Math.max(1, verdicts))).padEnd(BAR_WIDTH, "-");
-  return `[${bar}] ${confirmed} of ${verdicts}, about ${formatDuration(Math.max(1000, remainingMs))} left`;
+  return `[${bar}] ${confirmed} of ${verdicts}, ${waitText(progress)}`;
+}
+
+function waitText({ waitsFor, waiting, remainingMs }: ConfirmationProgress): string {
+  const time = `about ${formatDuration(Math.max(1000, remainingMs))}`;
+  if (waitsFor === "log") return `no answer from the council; taking over in ${time}`;
+  if (waitsFor === "sources") return `waiting for the sources of ${counted(waiting, "submission")}`;
+  if (waitsFor === "other-machines") return `waiting for your other machines, ${time} left`;
+  return `${time} left`;
 }
 
 /** For `dikast contest state`. */

@@ -1,6 +1,7 @@
 /** Which verdicts an organizer's machine has vouched for, and which ones still wait for that. */
+import { isFull, isScored, type JudgedSubmission } from "../../contest/index.ts";
 import type { ConfirmationCounts } from "../../model/confirmation-counts.ts";
-import { DISPUTE_PANEL, supports, TRUSTED } from "../../model/index.ts";
+import { DISPUTE_PANEL, type NodeId, supports, TRUSTED } from "../../model/index.ts";
 import { isErased } from "../administration/rejudging.ts";
 import { keepsSecrets } from "../secrecy/judges.ts";
 import type { Ledger } from "../state.ts";
@@ -53,10 +54,48 @@ export function awaitsConfirmation(ledger: Ledger, submission: LedgerSubmission)
   return wasRerun(submission) && ledger.disputes.open.has(submission.id);
 }
 
-export function confirmationCounts({ submissions }: Ledger): ConfirmationCounts {
+/**
+ * Returns a test of whether another verdict for a submission could change a rank or a grade. Otherwise one team could
+ * hold up the results for hours by resubmitting a slow solution. The test is valid until the ledger changes.
+ */
+export function createRelevanceTest(ledger: Ledger): (submission: LedgerSubmission) => boolean {
+  const { administration, standings } = ledger;
+  const solutionsByTeam = new Map<NodeId, readonly JudgedSubmission[]>();
+  return (submission) => {
+    const { submitter, problem, at, index } = submission;
+    if (administration.disqualified.has(submitter)) return false;
+    if (standings.rules.withdrawn?.includes(problem) === true) return false;
+    // The running time or memory counts even under an override, and a later solution can improve it.
+    if (submission.measure !== undefined) return true;
+    if (submission.override !== undefined) return false;
+    const solutions = solutionsByTeam.get(submitter) ?? unbeatableSolutions(ledger, submitter);
+    solutionsByTeam.set(submitter, solutions);
+    return !solutions.some((each) => each.problem === problem && (each.at - at || each.index - index) < 0);
+  };
+}
+
+/** The team's first confirmed solution of each problem in which later submissions cannot change its score. */
+function unbeatableSolutions({ standings, submissions }: Ledger, team: NodeId): readonly JudgedSubmission[] {
+  const { rules } = standings;
+  if (rules.type === "ioi" && rules.scoreMode === "last") return [];
+  const first = new Map<string, JudgedSubmission>();
+  for (const each of standings.submissions.get(team) ?? []) {
+    const problem = rules.problems.find(({ id }) => id === each.problem);
+    const submission = submissions.get(each.id);
+    if (problem === undefined || submission === undefined || first.has(problem.id)) continue;
+    const canBeImproved = problem.fullScoreMicros === null || problem.optimization !== undefined;
+    if (rules.type === "ioi" && canBeImproved) continue;
+    if (isConfirmed(submission) && isScored(rules, each) && isFull(rules, problem, each)) first.set(problem.id, each);
+  }
+  return [...first.values()];
+}
+
+export function confirmationCounts(ledger: Ledger): ConfirmationCounts {
   const counts = { verdicts: 0, confirmed: 0, corrected: 0 };
-  for (const submission of submissions.values()) {
+  const isRelevant = createRelevanceTest(ledger);
+  for (const submission of ledger.submissions.values()) {
     if (submission.verdict === null || submission.practice) continue;
+    if (!isConfirmed(submission) && !isRelevant(submission)) continue;
     counts.verdicts += 1;
     if (isConfirmed(submission)) counts.confirmed += 1;
     if (wasRerun(submission) && submission.confirmation?.replaced !== undefined) counts.corrected += 1;

@@ -73,11 +73,11 @@ export function begin(options = {}, early = (_script) => {}) {
       return replies.at(-1).id;
     },
     /** Runs for a moment, and returns the submission's id. */
-    submit(node: number, verdict = "AC", costMs = 50) {
+    submit(node: number, verdict = "AC", costMs = 50, problem = "p0") {
       const source = new TextEncoder().encode(`// ${verdict} ${costMs} ${(serial += 1)}`);
       const replies = command(node, {
         type: "submit",
-        problem: "p0",
+        problem,
         language: "cpp",
         filename: "a.cpp",
         companions: [],

@@ -56,8 +56,8 @@ test("confirmation: after a restart: what is left is done, points first and from
 });
 
 test("confirmation: the leader of the scoreboard comes first", () => {
-  const s = begin({ ...SMALL, durationMs: 600_000 });
-  s.submit(3, "AC");
+  const s = begin({ ...SMALL, durationMs: 600_000, problems: 2 });
+  s.submit(3, "AC", 50, "p1");
   s.until(90);
   const runs = rerunsAt(s, 0);
   const [, leaders] = [s.submit(1, "AC"), s.submit(3, "AC"), s.submit(2, "AC")];
@@ -263,4 +263,55 @@ test("finalizing: the contestants leave before the confirmations are logged: the
   finalize(s);
   wait(s, 300);
   assert.equal(progress(s).confirmed, 1);
+});
+
+/** The sage needs 50 s for each of these programs, and node 1 submits four of them. */
+function flooded(verdict, options = {}) {
+  const s = begin({ ...SMALL, machines: { 0: { slots: 1, speed: 0.001 } }, ...options });
+  for (const _ of range(1, 4)) s.submit(1, verdict);
+  s.until(110);
+  return s;
+}
+
+test("finalizing: a team resubmits its confirmed solution: it does not wait for those verdicts", () => {
+  const s = flooded("AC");
+  assert.ok(s.state().live.confirming.backlog.size > 1);
+  assert.deepEqual([finalize(s), progress(s).confirmed, progress(s).verdicts], ["ordered", 1, 1]);
+});
+
+test("finalizing: a team with unconfirmed verdicts is disqualified: it waits only while the team is ranked", () => {
+  const s = flooded("WA");
+  const disqualify = (out) => s.order({ type: "disqualify", node: s.id(1), out, reason: "flooding" });
+  assert.deepEqual([progress(s).waiting, progress(s).waitsFor], [3, "runs"]);
+  disqualify(true);
+  assert.equal(progress(s).waiting, 0);
+  disqualify(false);
+  assert.equal(finalize(s), "confirming");
+});
+
+test("finalizing: a false AC comes before the real solution: it waits for both", () => {
+  const s = begin({ ...SMALL, machines: { 0: { slots: 1, speed: 0.001 } } });
+  const reform = lie(s, ALL);
+  s.submit(1, "WA");
+  wait(s, 1);
+  reform();
+  s.submit(1, "AC");
+  wait(s, 1);
+  assert.equal(progress(s).waiting, 2);
+});
+
+test("finalizing: the contestants close their laptops: the progress names the council, and the time of the takeover", () => {
+  const s = begin(SMALL);
+  s.until(95);
+  s.submit(1, "AC", 10_000);
+  s.world.runWhile(() => s.ledger().judged === 0, 200e6, 1e5);
+  wait(s, 3);
+  for (const node of ALL) s.world.crash(node);
+  wait(s, 20);
+  const { waitsFor, remainingMs } = progress(s);
+  const from = s.world.now;
+  assert.equal(finalize(s), "confirming");
+  s.world.runWhile(() => progress(s).waiting > 0, 600e6, 1e6);
+  assert.equal(waitsFor, "log");
+  assert.ok(Math.abs((s.world.now - from) / 1000 - remainingMs) < 15_000, `${remainingMs} ms were announced`);
 });

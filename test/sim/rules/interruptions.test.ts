@@ -115,7 +115,7 @@ test("interruption: a successor finalizes before the log names it: it confirms t
 
 test("interruption: the only judge that confirms has gone: finalizing stops until it is back", () => {
   const s = begin(ONLY_A_JUDGE);
-  s.submit(1);
+  s.submit(2);
   wait(s, 12);
   s.world.crash(5);
   lie(s, range(1, 4));

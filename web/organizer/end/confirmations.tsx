@@ -13,13 +13,14 @@ export function ConfirmationProgress() {
   const words = confirmationTexts();
   const progress = usePolled(confirmations);
   if (progress === null || progress.verdicts === 0) return null;
-  const { verdicts, confirmed, corrected, waiting, remainingMs, stuck } = progress;
+  const { verdicts, confirmed, corrected, waiting, remainingMs, stuck, waitsFor = "runs" } = progress;
   return (
     <div class="confirmations">
       <p>
         {words.count(confirmed, verdicts)}{" "}
         {corrected > 0 && <a href="/dashboard/judging">{words.corrected(corrected)}</a>}{" "}
-        {waiting > 0 && words.waiting(duration(Math.max(1000, remainingMs)))} {stuck.length > 0 && words.stuck}
+        {waiting > 0 && words.waiting[waitsFor](duration(Math.max(1000, remainingMs)))}{" "}
+        {stuck.length > 0 && words.stuck}
       </p>
       {waiting > 0 && <progress class="progress" value={confirmed} max={verdicts} aria-label={words.progress} />}
       {stuck.length > 0 && (

@@ -7,7 +7,13 @@ export const confirmationTexts = translated("confirmations", {
   count: (confirmed: number, verdicts: number) =>
     `Your machines have confirmed ${confirmed} of ${counted(verdicts, "verdict")}.`,
   corrected: (count: number) => `${counted(count, "verdict was", "verdicts were")} corrected.`,
-  waiting: (time: string) => `Finalizing waits for the rest, which will take about ${time}.`,
+  waiting: {
+    runs: (time: string) => `Finalizing waits for the rest, which will take about ${time}.`,
+    "other-machines": (time: string) => `Only your other machines can run the rest, which will take about ${time}.`,
+    sources: (_time: string) => "Finalizing waits for the remaining sources to arrive from the contestants' machines.",
+    log: (time: string) =>
+      `The contestants' machines that record the results do not answer. This machine takes over in about ${time}.`,
+  },
   stuck: "These cannot be confirmed at the moment:",
   skip: "Finalize without the remaining confirmations. A false verdict could then become final.",
   corrections: "Corrected verdicts",
