@@ -1,4 +1,5 @@
 /** `dikast sim test` and `dikast sim replay`: simulation testing of the protocol. */
+import { availableParallelism } from "node:os";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { buildCommit } from "../../../src/host/version.ts";
 import type { RunResult, WorldKind } from "../../../sim/index.ts";
@@ -10,7 +11,7 @@ interface TestOptions {
   readonly seeds: number;
   readonly from: number;
   readonly worlds: WorldKind;
-  readonly jobs: number;
+  readonly jobs?: number;
   readonly twice?: true;
   readonly json?: true;
   readonly mutant?: string;
@@ -56,10 +57,10 @@ export function registerSimulationTests(sim: Command): void {
     .requiredOption("--seeds <n>", "how many seeds to run", parseCount)
     .option("--from <seed>", "the first seed", parseSeed, 1)
     .addOption(worldsOption())
-    .option("--jobs <n>", "worker processes", parseCount, 1)
+    .option("--jobs <n>", "worker processes (default: one per core)", parseCount)
     .option("--twice", "run each seed twice and compare the trace hashes")
     .option("--failures <n>", "stop after this many failures", parseCount, 10)
-    .option("--no-shrink", "do not shrink a failing scenario")
+    .option("--no-shrink", "do not shrink the first failure of each invariant")
     .option("--mutant <name>", "inject a known bug into the protocol (only in a checkout)")
     .option("--json", "print JSON Lines; the last line is the summary")
     .action(async (options: TestOptions) => {
@@ -95,6 +96,8 @@ function parseSeed(text: string): number {
 const SEED_SECONDS_MAX = 180;
 /** A seed that needs more memory than this has a leak, and should fail. */
 const SEED_MEGABYTES_MAX = 2048;
+/** These failures do not show in a single run. */
+const CANNOT_SHRINK = ["worker", "repeatable"];
 
 async function runTest(options: TestOptions): Promise<number> {
   const { addResult, newTally, summaryOf } = await import("../../../sim/index.ts");
@@ -104,18 +107,35 @@ async function runTest(options: TestOptions): Promise<number> {
   let next = options.from;
   let isInterrupted = false;
   const progress = new CampaignProgress(options.seeds, options.json === true);
+  // Shrinking takes about a hundred runs, and later failures of an invariant usually have the same cause.
+  const brokenInvariants = new Set(CANNOT_SHRINK);
+  const toShrink: number[] = [];
+  /** The failures that are being shrunk, by seed. They are printed afterwards. */
+  const unreported = new Map<number, WorkerAnswer>();
+  const show = (answer: WorkerAnswer): void => {
+    progress.clear();
+    reportFailure(answer, commit, options);
+  };
   const report = (answer: WorkerAnswer): void => {
-    addResult(tally, answer.result, answer.cpuMs);
-    if (answer.result.failure !== undefined) {
-      progress.clear();
-      reportFailure(answer, commit, options);
+    const { seed, result, shrunk } = answer;
+    const original = unreported.get(seed);
+    if (original !== undefined) return show({ ...original, ...(shrunk && { shrunk }) });
+    addResult(tally, result, answer.cpuMs);
+    if (result.failure !== undefined) {
+      if (options.shrink && !isInterrupted && !brokenInvariants.has(result.failure.invariant)) {
+        unreported.set(seed, answer);
+        toShrink.push(seed);
+      } else show(answer);
+      brokenInvariants.add(result.failure.invariant);
     }
     progress.show(tally.seeds, `seeds, ${tally.failed} failed`);
   };
   const give = (): WorkerTask | undefined => {
+    const failed = toShrink.shift();
+    if (failed !== undefined) return { seed: failed, worlds: options.worlds, twice: false, shrink: true };
     if (isInterrupted || next >= end || tally.failed >= options.failures) return undefined;
     next += 1;
-    return { seed: next - 1, worlds: options.worlds, twice: options.twice === true, shrink: options.shrink };
+    return { seed: next - 1, worlds: options.worlds, twice: options.twice === true, shrink: false };
   };
   // The first Ctrl-C lets the running seeds finish. The second one kills the process as usual.
   const onInterrupt = (): void => {
@@ -128,7 +148,7 @@ async function runTest(options: TestOptions): Promise<number> {
   await workThrough<WorkerTask, WorkerAnswer>({
     worker: "worker",
     environment: { DIKAST_SIM_MUTANT: options.mutant ?? "" },
-    jobs: Math.min(options.jobs, options.seeds),
+    jobs: Math.min(options.jobs ?? availableParallelism(), options.seeds),
     secondsMax: SEED_SECONDS_MAX,
     memoryMax: SEED_MEGABYTES_MAX,
     give,

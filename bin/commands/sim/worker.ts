@@ -8,7 +8,7 @@ export interface WorkerTask {
   readonly worlds: WorldKind;
   /** Run it again and compare the trace hashes. */
   readonly twice: boolean;
-  /** Whether to minimize a failing scenario. */
+  /** The seed is known to fail, and its scenario is to be minimized. */
   readonly shrink: boolean;
 }
 
@@ -71,8 +71,7 @@ async function work(): Promise<void> {
       }
     }
     const answer: WorkerAnswer = { seed: task.seed, result, cpuMs: (used.user + used.system) / 1000 };
-    const isReal = result.failure !== undefined && result.failure.invariant !== "repeatable";
-    if (!task.shrink || !isReal) {
+    if (!task.shrink) {
       process.send?.(answer);
       return;
     }
