@@ -1,5 +1,5 @@
 /*
- * The organizer's machines, and the steps that no merge can undo (protocol.md, sections 5 and 10).
+ * The organizer's machines, and the steps that no merge can undo, up to protocol 6 (protocol.md, sections 5 and 10).
  * test/sim/spin.long.test.ts checks it.
  *
  * A log is a set of facts. The laptop and the standby each append to their own, and a contestant's node only follows.

@@ -85,3 +85,23 @@ for (const [what, defines, assertion] of [
     assert.match(check(defines, "organizers.pml"), new RegExp(`assertion violated.*${assertion}`));
   });
 }
+
+test("spin: protocol 7: work in time counts, a false time needs an outage, and final results stay", { skip }, () => {
+  const report = check([], "results.pml");
+  assert.match(report, /errors: 0/, report);
+  assert.doesNotMatch(report, /Search not completed|max search depth too small/);
+});
+
+for (const [what, broken, assertion] of [
+  ["without outages, a cut-off room loses its work", "NO_OUTAGE", "isWorkDropped"],
+  ["a council that is always believed can backdate", "TRUST_COUNCIL", "isBackdated"],
+  ["an outage that names nothing can be used after it is over", "OPEN_OUTAGE", "isBackdated"],
+  ["results that follow later facts are not final", "LIVE_FINAL", "2048"],
+  ["without a second finalization, a room is dropped", "ONE_FINAL", "isWorkDropped"],
+  ["a removal that depends on the order lets a thief's ruling stand", "LOGGED_REMOVAL", "isRulingUnauthorized"],
+  ["without the guard, the keys are out during an extension", "NO_GUARD", "wasAsked"],
+] as const) {
+  test(`spin: protocol 7: ${what}`, { skip }, () => {
+    assert.match(check([broken], "results.pml"), new RegExp(`assertion violated.*${assertion}`));
+  });
+}
