@@ -109,7 +109,9 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
     const known = model.submissions.get(statement.submission);
     const signers = votes.map(({ evaluator }) => evaluator);
     const isCorrection = statement.cluster === TRUSTED && known?.heard?.attempt === statement.attempt;
-    const isCounted = known?.first === statement || known?.heard === statement || isCorrection;
+    // A panel's verdict makes no solver, but a trusted judge's rejudging of that submission does.
+    const isRejudging = statement.cluster === TRUSTED && known?.rejudgedBy.has(statement.attempt) === true;
+    const isCounted = known?.first === statement || known?.heard === statement || isCorrection || isRejudging;
     if (known === undefined || !isCounted || isPublic) return;
     if (frozen.has(known.id) && (statement.sealed === undefined || statement.verdict !== "JE" || statement.costMax > 0))
       fail(`block ${index} shows a frozen verdict`);
